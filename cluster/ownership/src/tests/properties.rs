@@ -17,7 +17,8 @@ fn command() -> impl Strategy<Value = Command> {
         });
     prop_oneof![
         1 => (6..9_u32, 7..9_u16).prop_map(|(generation, shards)| Command::Found { generation, shards }),
-        6 => (0..NODES.len(), 0..30_u128).prop_map(|(node, nonce)| join(NODES[node], nonce)),
+        // Above the nonces of `Log::join`, which would else be the repeat of a join whose life may be over.
+        6 => (0..NODES.len(), 1000..1030_u128).prop_map(|(node, nonce)| join(NODES[node], nonce)),
         4 => life().prop_map(|incarnation| Command::Depose { incarnation, reason: Reason::Silent }),
         4 => release,
         3 => life().prop_map(|incarnation| Command::Fenced { incarnation }),
