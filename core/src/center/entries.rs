@@ -8,6 +8,7 @@ use super::flow::{file as flow, outside};
 use super::service::files::SCAN;
 use super::service::gms::REPEATS;
 use super::service::masks::LIVE;
+use super::service::timers::write_idle;
 use super::written::{write_duration, write_open, write_size};
 use super::{
     Agent, ApiKey, AtClosing, Center, FIELD_KINDS, Files, FormField, Gms, Group, Hours, Label, Monitoring,
@@ -142,6 +143,7 @@ fn of_service(service: &Service) -> Entry {
     entry.push(("anonymous", plain(service.anonymous)));
     entry.extend(service.identity_key.iter().map(|key| ("identity_key", secret(key))));
     entry.extend(of_timers(&service.timers));
+    entry.extend(service.timers.idle_alert2_after.map(|after| ("timers.idle_alert2_after", duration(after))));
     entry.extend(of_texts(&service.texts));
     entry.extend(of_rate(&service.rate));
     entry.extend(service.files.iter().flat_map(of_files));
@@ -157,7 +159,7 @@ fn of_timers(timers: &Timers) -> Entry {
         ("timers.absent_after", duration(timers.absent_after)),
         ("timers.leave_after", duration(timers.leave_after)),
         ("timers.longest_wait", duration(timers.longest_wait)),
-        ("timers.idle_alert_after", duration(timers.idle_alert_after)),
+        ("timers.idle_alert_after", text(&write_idle(timers.idle_alert_after))),
         ("timers.idle_close_after", duration(timers.idle_close_after)),
         ("timers.wrap_up_max", duration(timers.wrap_up_max)),
         ("timers.post_max", duration(timers.post_max)),

@@ -15,11 +15,11 @@ use super::problem::Problem;
 use super::refer::{self, Kind, Reference};
 use super::service::files::files;
 use super::service::gms;
-use super::service::masks;
+use super::service::{masks, timers};
 use super::written::{is_agent, is_name, no_name, syntax};
 use super::{
     Agent, ApiKey, AtClosing, Center, Group, Monitoring, Passwords, Queue, Rate, Service, SignIn, StaffRole,
-    Texts, Timers, Unit,
+    Texts, Unit,
 };
 use crate::limits;
 use crate::words::AgentId;
@@ -243,7 +243,7 @@ impl Whole {
             dispositions: codes(fields, "dispositions"),
             masks: masks::named(fields).map(|names| self.refer_all(Kind::Mask, names)),
             anonymous: fields.flag("anonymous", true),
-            timers: fields.table("timers", timers).unwrap_or_default(),
+            timers: fields.table("timers", timers::read).unwrap_or_default(),
             texts: fields.table("texts", texts).unwrap_or_default(),
             rate: fields.table("limits", rate).unwrap_or_default(),
             identity_key: fields.text("identity_key", limits::SAID_MAX).map(|(text, _)| text),
@@ -408,27 +408,6 @@ fn password(fields: &mut Fields<'_, '_, '_>) -> String {
         );
     }
     hash
-}
-
-fn timers(fields: &mut Fields<'_, '_, '_>) -> Timers {
-    let usual = Timers::default();
-    let mut read = |key, otherwise| fields.duration(key, 1_000..=limits::CONFIG_DURATION_MAX, otherwise);
-    let timers = Timers {
-        absent_after: read("absent_after", usual.absent_after),
-        leave_after: read("leave_after", usual.leave_after),
-        longest_wait: read("longest_wait", usual.longest_wait),
-        idle_alert_after: read("idle_alert_after", usual.idle_alert_after),
-        idle_close_after: read("idle_close_after", usual.idle_close_after),
-        wrap_up_max: read("wrap_up_max", usual.wrap_up_max),
-        post_max: read("post_max", usual.post_max),
-    };
-    if timers.leave_after <= timers.absent_after {
-        fields.note("leave_after", "wants to be longer than absent_after");
-    }
-    if timers.post_max < timers.wrap_up_max {
-        fields.note("post_max", "wants to be at least wrap_up_max");
-    }
-    timers
 }
 
 fn rate(fields: &mut Fields<'_, '_, '_>) -> Rate {

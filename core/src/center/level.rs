@@ -2,9 +2,9 @@
 //! level is written only when every node understands it, and from then on no older release opens the store: it would misread what is there.
 //! The configuration carries the level, so that all who read it know. Pure.
 
-use super::Center;
 use super::before;
 use super::entries::{KINDS, entries, quoted};
+use super::{Center, Timers};
 
 /// The highest level that this release understands.
 pub const NEWEST: u32 = 2;
@@ -30,6 +30,16 @@ const HEAD: &str = "needs-a-later-release-of-holdfast = ";
 /// The first thing in a configuration that a node of level 1 must not go without, as people would look for it.
 #[must_use]
 pub fn beyond_first(center: &Center) -> Option<String> {
+    later_value(center).or_else(|| later_key(center))
+}
+
+/// A value that the first release refuses under a key that it knows.
+fn later_value(center: &Center) -> Option<String> {
+    let off = center.services.iter().find(|(_, service)| service.timers.idle_alert_after == Timers::OFF);
+    off.map(|(name, _)| format!("`idle_alert_after = \"off\"` of [service.{}]", quoted(name)))
+}
+
+fn later_key(center: &Center) -> Option<String> {
     entries(center).iter().find_map(|((kind, name), entry)| {
         let kind = KINDS[*kind];
         let place = format!("[{kind}.{}]", quoted(name));

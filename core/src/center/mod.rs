@@ -167,14 +167,21 @@ pub struct Timers {
     pub leave_after: u64,
     /// Longest wait for an agent; then the flow says so and closes.
     pub longest_wait: u64,
-    /// Silence until the idle alert.
+    /// Silence until the idle alert, or [`Timers::OFF`].
     pub idle_alert_after: u64,
-    /// From the alert to the idle close.
+    /// From the first alert to a second one, where there is one.
+    pub idle_alert2_after: Option<u64>,
+    /// From the last alert to the idle close.
     pub idle_close_after: u64,
     /// Wrap-up of an agent after the close: then the assignment is concluded without them.
     pub wrap_up_max: u64,
     /// From the close to `stopped` at the latest.
     pub post_max: u64,
+}
+
+impl Timers {
+    /// An `idle_alert_after` that never passes: `"off"` in the file.
+    pub const OFF: u64 = u64::MAX;
 }
 
 impl Default for Timers {
@@ -184,6 +191,7 @@ impl Default for Timers {
             leave_after: 300_000,
             longest_wait: 1_800_000,
             idle_alert_after: 600_000,
+            idle_alert2_after: None,
             idle_close_after: 120_000,
             wrap_up_max: 600_000,
             post_max: 86_400_000,

@@ -53,7 +53,9 @@ impl Session {
             What::Disposition { code } => self.tally.disposition = Some(code.clone()),
             What::Note { .. } | What::Later(_) => {}
             What::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),
-            What::IdleAlert { closes_at } => self.idle_closes = Some(*closes_at),
+            What::IdleAlert { closes_at } => {
+                self.idle.alerted_twice = self.idle_closes.replace(*closes_at).is_some()
+            }
             What::Closed { why } => {
                 self.phase = self.phase.max(Phase::Offline);
                 self.closed = Some(Ended { at: event.at, why: *why });

@@ -60,6 +60,8 @@ pub struct Session {
 pub(crate) struct IdleTimes {
     pub(crate) alert_after: Option<u64>,
     pub(crate) close_after: Option<u64>,
+    /// Whether the present silence has had its second alert.
+    pub(crate) alerted_twice: bool,
 }
 
 /// A party that is here now.

@@ -9,6 +9,7 @@ use crate::center::entries::{Entry, duration, label, list, pairs, text};
 use crate::center::fields::{Fields, Place};
 use crate::center::problem::Problem;
 use crate::center::refer::{Kind, Reference};
+use crate::center::service::timers::{read_idle, write_idle};
 use crate::center::written::{is_name, no_name, read_duration, write_duration};
 use crate::limits;
 use crate::words::typed::hint;
@@ -101,10 +102,7 @@ fn say(fields: &mut Fields<'_, '_, '_>) -> Verb {
 fn set(fields: &mut Fields<'_, '_, '_>) -> Verb {
     let mut set = Set::default();
     for (key, value, place) in fields.pairs("set", limits::SAID_MAX) {
-        let time = || {
-            let range = 1_000..=limits::CONFIG_DURATION_MAX;
-            read_duration(&value).filter(|millis| range.contains(millis))
-        };
+        let time = || read_idle(&key, &value);
         match key.as_str() {
             "disposition" => set.disposition = Some(value.clone()),
             "idle_alert_after" => set.idle_alert_after = time(),
@@ -331,7 +329,7 @@ pub(in crate::center) fn written(step: &Step) -> Entry {
                 value.map(|value| keys.insert(key.to_owned(), value));
             };
             put("disposition", set.disposition.clone());
-            put("idle_alert_after", set.idle_alert_after.map(write_duration));
+            put("idle_alert_after", set.idle_alert_after.map(write_idle));
             put("idle_close_after", set.idle_close_after.map(write_duration));
             entry.push(("set", pairs(&keys)));
         }

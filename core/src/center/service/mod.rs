@@ -3,3 +3,4 @@
 pub(super) mod files;
 pub(super) mod gms;
 pub(super) mod masks;
+pub(super) mod timers;

@@ -2,6 +2,7 @@
 //! says when to wake up and what to do then, so that the two cannot disagree. `docs/endings.md` has a row for each.
 
 use super::Case;
+use crate::center::Timers;
 use crate::limits;
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, LeaveReason, OfferEnd, StopWhy, What};
 use crate::session::{Decision, Phase, Presence, Present, Rules, Session};
@@ -119,11 +120,21 @@ impl Session {
             if self.line.offer.is_none() && own.is_none() {
                 each(self.line.wait_from.plus(timers.longest_wait), Due::LongestWait);
             }
-        } else if let Some(closes) = self.idle_closes {
-            each(closes, Due::IdleClose);
         } else {
-            let after = self.idle.alert_after.unwrap_or(timers.idle_alert_after);
-            each(self.last_talk.plus(after), Due::IdleAlert);
+            self.silence(timers, each);
+        }
+    }
+
+    fn silence(&self, timers: &Timers, each: &mut impl FnMut(Time, Due)) {
+        let alert_after = self.idle.alert_after.unwrap_or(timers.idle_alert_after);
+        match self.idle_closes {
+            None if alert_after == Timers::OFF => {}
+            None => each(self.last_talk.plus(alert_after), Due::IdleAlert),
+            Some(closes) if timers.idle_alert2_after.is_some() && !self.idle.alerted_twice => {
+                let close_after = self.idle.close_after.unwrap_or(timers.idle_close_after);
+                each(Time(closes.0.saturating_sub(close_after)), Due::IdleAlert);
+            }
+            Some(closes) => each(closes, Due::IdleClose),
         }
     }
 
@@ -158,8 +169,10 @@ impl Case<'_> {
             }
             Due::Invitation => self.system(Audience::All, What::Closed { why: CloseWhy::LongestWait }),
             Due::IdleAlert => {
-                let usual = self.rules.service.timers.idle_close_after;
-                let closes_at = self.now.plus(self.state.idle.close_after.unwrap_or(usual));
+                let timers = &self.rules.service.timers;
+                let second = timers.idle_alert2_after.filter(|_| self.state.idle_closes.is_none());
+                let close_after = self.state.idle.close_after.unwrap_or(timers.idle_close_after);
+                let closes_at = self.now.plus(second.unwrap_or(0)).plus(close_after);
                 self.system(Audience::All, What::IdleAlert { closes_at });
                 self.say(&self.rules.service.texts.idle);
             }

@@ -440,3 +440,24 @@ fn a_clock_that_goes_back_stands_still() {
     play.ask(play.by("eve"), crate::session::input::Act::say("early", crate::words::Audience::All));
     play.assert("5:00 1 : late\n 5:00 2 : early");
 }
+
+#[test]
+fn two_idle_alerts() {
+    let mut play = super::Play::at(Start::Served);
+    play.service.timers.idle_alert2_after = Some(300_000);
+    play.script("1:00 customer says hm\n1:00:00 clock");
+    let transcript = play.transcript();
+    let idle: Vec<_> =
+        transcript.lines().filter(|line| line.contains(" close") && !line.contains(" : ")).collect();
+    assert_eq!(
+        idle,
+        ["11:00 - idle alert, closes 18:00", "16:00 - idle alert, closes 18:00", "18:00 - closed Idle"]
+    );
+}
+
+#[test]
+fn idle_control_off() {
+    let mut play = super::Play::at(Start::Served);
+    play.service.timers.idle_alert_after = crate::center::Timers::OFF;
+    play.script("23:00:00 customer says still here").assert("23:00:00 1 : still here");
+}

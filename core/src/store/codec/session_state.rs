@@ -57,6 +57,7 @@ pub fn encode_session(session: &Session, out: &mut Vec<u8>) {
         if let Some(own) = session.flow.as_ref().and_then(|at| at.own.as_ref()) {
             row.nested(32, |row| put_own(row, own));
         }
+        row.flag(33, session.idle.alerted_twice);
     });
 }
 
@@ -104,7 +105,11 @@ pub fn decode_session(bytes: &[u8]) -> Result<Session, DecodeError> {
             messages: row.u64(23)?,
         },
         files: row.rows(28)?.iter().map(get_file).collect::<Result<_, _>>()?,
-        idle: IdleTimes { alert_after: row.opt_u64(30)?, close_after: row.opt_u64(31)? },
+        idle: IdleTimes {
+            alert_after: row.opt_u64(30)?,
+            close_after: row.opt_u64(31)?,
+            alerted_twice: row.flag(33)?,
+        },
     })
 }
 

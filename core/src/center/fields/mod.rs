@@ -2,6 +2,8 @@
 //! key; a key that nobody took is unknown. Never stops at the first mistake. What people write in a form of their own is noted with the
 //! plain one, for releases that know no other.
 
+mod amounts;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Range, RangeInclusive};
 
@@ -10,7 +12,6 @@ use toml::de::{DeTable, DeValue};
 
 use super::entries::string;
 pub(super) use super::problem::{Place, Reading};
-use super::written::{is_plain_duration, read_duration, read_size, write_duration, write_size};
 use crate::limits;
 use crate::words::lookalike::Lookalike;
 use crate::words::typed::{fold, hint, line, lines};
@@ -198,47 +199,6 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
         }
     }
 
-    /// Milliseconds of a duration within `range`.
-    pub(super) fn duration(&mut self, key: &'static str, range: RangeInclusive<u64>, otherwise: u64) -> u64 {
-        let Some((value, place)) = self.take(key) else { return otherwise };
-        let text = value.get_ref().as_str().unwrap_or_default();
-        let Some(millis) = read_duration(text).filter(|millis| range.contains(millis)) else {
-            let (from, to) = (write_duration(*range.start()), write_duration(*range.end()));
-            let shown = self.shown(&place);
-            let message = format!(
-                "wants a duration from {from} to {to}, such as \"30s\", \"5m\", \"24h\" or \"1h30m\", not {shown}"
-            );
-            self.reading.note(&place, message);
-            return otherwise;
-        };
-        if !is_plain_duration(text) {
-            self.instead(&place, string(&write_duration(millis)));
-        }
-        millis
-    }
-
-    /// The same of a duration that may be left out.
-    pub(super) fn optional_duration(&mut self, key: &'static str, range: RangeInclusive<u64>) -> Option<u64> {
-        self.taken.insert(key);
-        self.table.get(key)?;
-        let least = *range.start();
-        Some(self.duration(key, range, least))
-    }
-
-    /// Bytes of a size within `range`.
-    pub(super) fn size(&mut self, key: &'static str, range: RangeInclusive<u64>, otherwise: u64) -> u64 {
-        let Some((value, place)) = self.take(key) else { return otherwise };
-        let text = value.get_ref().as_str().unwrap_or_default();
-        let Some(bytes) = read_size(text).filter(|bytes| range.contains(bytes)) else {
-            let (from, to) = (write_size(*range.start()), write_size(*range.end()));
-            let shown = self.shown(&place);
-            let message = format!("wants a size from {from} to {to}, such as \"10MiB\", not {shown}");
-            self.reading.note(&place, message);
-            return otherwise;
-        };
-        bytes
-    }
-
     /// Texts, each with its place. Dates without quotes count as texts, and one text alone is a list of one.
     pub(super) fn list(&mut self, key: &'static str) -> Vec<(String, Place)> {
         let Some((value, place)) = self.take(key) else { return Vec::new() };
@@ -390,6 +350,12 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     /// Whether a key is there; it is not taken.
     pub(super) fn has(&self, key: &str) -> bool {
         self.table.contains_key(key)
+    }
+
+    /// Takes a key if it holds this word, which stands for a value of another kind.
+    pub(super) fn take_word(&mut self, key: &'static str, word: &str) -> bool {
+        let text = self.table.get(key).and_then(|value| value.get_ref().as_str());
+        text.is_some_and(|text| text.trim().eq_ignore_ascii_case(word)) && self.take(key).is_some()
     }
 
     /// A text, or a number as it is written.
