@@ -100,6 +100,10 @@ impl Session {
                 }))
             }
             StepState::Done(result) => before.and_then(|at| at.own).map(|own| {
+                // The wait for an agent after the chat takes nothing from the time of the steps below.
+                if self.phase == Phase::Offline && self.line.waiting {
+                    self.last_talk = event.at;
+                }
                 // Whoever leaves such a step is not sought for any more.
                 self.line.waiting = false;
                 self.line.changed = event.seq;
@@ -249,7 +253,7 @@ impl Session {
                     self.line.avoid.clear();
                 }
                 self.line.place = Some(Place { queue: queue.clone(), priority: *priority, since: *since });
-                self.line.waiting = self.phase == Phase::Online;
+                self.line.waiting = matches!(self.phase, Phase::Online | Phase::Offline);
                 self.line.changed = event.seq;
                 self.stir(event);
             }

@@ -1,8 +1,8 @@
 //! What the state wants from others now. Level-triggered: read again after every change and after every takeover, so
 //! that nothing has to be remembered about what was already asked. Never performs anything.
 
+use crate::session::Session;
 use crate::session::event::Errand;
-use crate::session::{Phase, Session};
 use crate::words::{AgentId, PartyId, ReservationId, Seq, Time};
 
 /// Something wanted, and the event that must be published before anybody is asked for it.
@@ -86,7 +86,7 @@ impl Session {
     fn seek(&self) -> Option<Effect> {
         let line = &self.line;
         let place = line.place.as_ref()?;
-        if self.phase != Phase::Online || !line.waiting || line.offer.is_some() {
+        if !line.waiting || line.offer.is_some() {
             return None;
         }
         let what = Want::Seek {

@@ -210,6 +210,8 @@ pub struct About {
     since: Option<Time>,
     /// What they said first.
     first: Option<String>,
+    /// What they were called when they came.
+    nick: Option<String>,
 }
 
 impl About {
@@ -222,14 +224,17 @@ impl About {
             _ => None,
         });
         let customer = events().find_map(|event| match &event.what {
-            What::Joined(party) if party.role == Role::Customer => Some(By::Party(party.id)),
+            What::Joined(party) if party.role == Role::Customer => Some(party),
             _ => None,
         });
         let first = events().find_map(|event| match &event.what {
-            What::Message { text, .. } if customer.as_ref() == Some(&event.by) => Some(text),
+            What::Message { text, .. } if customer.is_some_and(|party| event.by == By::Party(party.id)) => {
+                Some(text)
+            }
             _ => None,
         });
-        Self { summary, since, first: first.map(|text| text.chars().take(FIRST_CHARS).collect()) }
+        let nick = customer.map(|party| party.nick.clone());
+        Self { summary, since, nick, first: first.map(|text| text.chars().take(FIRST_CHARS).collect()) }
     }
 }
 
@@ -246,7 +251,9 @@ pub fn offer(reservation: ReservationId, held: &Held, about: Option<&About>) -> 
         "session": held.session.to_string(),
         "queue": held.queue,
         "service": summary.map(|summary| summary.head.service.as_str()),
-        "nick": customer.map(|party| party.nick.as_str()),
+        "nick": customer.map(|party| party.nick.as_str()).or_else(|| about?.nick.as_deref()),
+        "afterwards": summary.is_some_and(|summary| summary.head.ended.is_some()),
+        "summary": summary.and_then(|summary| summary.data.get("system.summary")),
         "deadline": Moment(held.deadline),
         "since": about.and_then(|about| about.since).map(Moment),
         "first": about.and_then(|about| about.first.as_deref()),

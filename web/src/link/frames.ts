@@ -144,6 +144,10 @@ export interface Offer {
   queue: string;
   service?: string;
   nick?: string;
+  /** The chat is over: what is offered is what it left to do. */
+  afterwards?: boolean;
+  /** What a bot has made of it so far. */
+  summary?: string | null;
   deadline: string;
   /** Since when the customer waits, their first words, and who was offered it before. */
   since?: string;

@@ -276,13 +276,21 @@ pub(in crate::center) fn check(steps: &[Placed]) -> Vec<Problem> {
             }
         }
         let is_misplaced = if flow.is_after(place) {
-            matches!(step.verb, Verb::Queue(_) | Verb::Bot(_) | Verb::Close(_))
+            matches!(step.verb, Verb::Bot(_) | Verb::Close(_))
         } else {
             step.verb == Verb::Wait(Pause::WrapUp)
         };
         if is_misplaced {
             let side = if flow.is_after(place) { "before" } else { "after" };
             note("step", format!("may stand {side} the step `{CLOSED}` only"));
+        }
+        let talks =
+            matches!(&step.verb, Verb::Queue(line) if line.bot.is_some() || !line.announce.0.is_empty());
+        if talks && flow.is_after(place) {
+            note(
+                "queue",
+                "stands after the chat, where nobody hears `announce` or `bot`: leave them out".into(),
+            );
         }
         if runs_in_circles(&flow, place) {
             note("step", "leads back to itself and nothing on the way waits: add a `wait`".into());

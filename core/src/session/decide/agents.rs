@@ -49,7 +49,7 @@ impl Case<'_> {
         if state.holds(reservation, agent) {
             return ToldAgent::Held;
         }
-        let wanted = state.phase == Phase::Online
+        let wanted = (state.phase == Phase::Online || state.follows_up(self.rules))
             && state.queue() == Some(queue)
             && state.line.offer.is_none()
             // An old copy of the question: it was offered before, never twice.
@@ -78,6 +78,7 @@ impl Case<'_> {
         }
         let concluded = What::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::Left };
         self.system(Audience::Staff, concluded);
+        self.requeue_follow_up();
         let here = self.state.present.iter().find(|here| here.party.agent.as_ref() == Some(agent));
         if let Some((party, audience)) = here.map(|here| (here.party.id, here.party.audience)) {
             let left = What::Left { party, reason: LeaveReason::Absent, then: AfterLeave::Keep };

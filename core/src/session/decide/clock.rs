@@ -144,12 +144,16 @@ impl Session {
         let grace =
             if self.line.work.is_none() && !self.line.outbox.is_empty() { limits::STOP_GRACE } else { 0 };
         if self.line.work.is_some() {
-            each(closed.plus(timers.wrap_up_max), Due::WrapUp);
+            // Work that was taken after the chat counts from then.
+            let since = if self.is_follow_up_queued(rules) { self.last_talk } else { closed };
+            each(since.plus(timers.wrap_up_max), Due::WrapUp);
         }
         if let Some((at, result)) = self.own_due(rules) {
             each(at, Due::Step(result));
         }
-        each(closed.plus(timers.post_max).plus(grace), Due::PostMax);
+        if !self.follows_up(rules) {
+            each(closed.max(self.last_talk).plus(timers.post_max).plus(grace), Due::PostMax);
+        }
     }
 }
 
@@ -206,6 +210,7 @@ impl Case<'_> {
             let why = ConcludeWhy::TooLong;
             let what = What::Concluded { reservation: work.reservation, agent: work.agent, why };
             self.system(Audience::Staff, what);
+            self.requeue_follow_up();
         }
     }
 }

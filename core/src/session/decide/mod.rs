@@ -5,6 +5,7 @@ mod agents;
 mod check;
 mod clock;
 mod files;
+mod follow_up;
 mod names;
 #[cfg(feature = "next")]
 mod next;
@@ -95,7 +96,7 @@ impl Session {
             case.close_out()
         } else {
             let caller = self.caller(&ask.by, rules)?;
-            self.gate(&caller, &ask.act)?;
+            self.gate(&caller, &ask.act, rules)?;
             if let Some(here) = caller.here {
                 presence.seen(here.party.id, now);
             }
@@ -241,7 +242,7 @@ impl Session {
     }
 
     /// After the close only staff and programs go on, and only with what belongs to the interaction.
-    const fn gate(&self, caller: &Caller<'_>, act: &Act) -> Result<(), Refusal> {
+    fn gate(&self, caller: &Caller<'_>, act: &Act, rules: &Rules<'_>) -> Result<(), Refusal> {
         match self.phase {
             Phase::Stopped => Err(Refusal::Stopped),
             Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Refusal::Closed),
@@ -253,6 +254,7 @@ impl Session {
                 | Act::Answer { .. }
                 | Act::Turn { .. }
                 | Act::RemoveFile { .. } => Ok(()),
+                Act::Accept { .. } | Act::Decline { .. } if self.follows_up(rules) => Ok(()),
                 _ => Err(Refusal::Closed),
             },
             Phase::Unborn | Phase::Online => Ok(()),

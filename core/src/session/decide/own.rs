@@ -27,6 +27,8 @@ pub(super) enum Move {
     Rest(usize),
     /// The agent is gone: in line again.
     Again,
+    /// The chat is over and wrapped up: in line for whoever sees to the rest.
+    FollowUp,
     /// An agent talks now: the bot goes.
     Relieve,
     /// The step is over.
@@ -83,6 +85,7 @@ impl Session {
             }
             return match &step.verb {
                 Verb::Ask(_) if self.surveyed().is_none() => Some(Move::Done("left")),
+                Verb::Queue(_) => self.follow_up_move(rules),
                 Verb::Wait(Pause::WrapUp) => self.line.work.is_none().then_some(Move::Done("done")),
                 _ => None,
             };
@@ -109,7 +112,7 @@ impl Session {
     }
 
     /// Whether it waits in a queue that was taken out of the configuration.
-    fn is_line_gone(&self, rules: &Rules<'_>) -> bool {
+    pub(super) fn is_line_gone(&self, rules: &Rules<'_>) -> bool {
         let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
         place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
     }
@@ -134,6 +137,9 @@ impl Session {
             Verb::Ask(_) => {
                 let usual = (self.phase == Phase::Offline).then_some(SURVEY);
                 step.within.or(usual).map(|millis| (since.plus(millis), "timeout"))
+            }
+            Verb::Queue(_) if self.phase == Phase::Offline => {
+                self.follow_up_due(step, since).map(|at| (at, "timeout"))
             }
             // An open offer is let run out first.
             Verb::Queue(_) => {
@@ -167,6 +173,7 @@ impl<'a> Case<'a> {
         match next {
             Move::Done(result) => self.end_step(result),
             Move::On => self.advance(),
+            Move::FollowUp => self.queue_follow_up(),
             Move::Relieve => self.bot_leaves(),
             Move::Rest(place) => {
                 self.bot_leaves();
@@ -268,6 +275,7 @@ impl<'a> Case<'a> {
             Verb::Say(say) => self.tell(say),
             Verb::Set(set) => self.set(set),
             Verb::Ask(ask) => self.put_question(ask),
+            Verb::Queue(_) if self.state.phase == Phase::Offline => {}
             Verb::Queue(line) => self.queue_up(line),
             Verb::Close(said) => {
                 let text = self.words(said);
@@ -378,12 +386,12 @@ impl<'a> Case<'a> {
 
     fn line_up(&mut self, line: &Line) {
         let usual = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
-        let own = line
-            .priority
-            .as_ref()
-            .map(|priority| self.state.names(self.rules, self.now).text(priority).unwrap_or_default());
-        let priority = own.and_then(|text| text.trim().parse().ok()).unwrap_or(usual);
-        self.wait_in(line.queue.clone(), priority);
+        self.wait_in(line.queue.clone(), self.priority(line).unwrap_or(usual));
+    }
+
+    /// The priority that a step names.
+    pub(super) fn priority(&self, line: &Line) -> Option<i32> {
+        self.text(line.priority.as_deref()?).trim().parse().ok()
     }
 
     /// Tells those who wait in line how it stands.

@@ -98,7 +98,7 @@ impl Session {
 
     /// The rules of a closed chat.
     fn wind_up<'a>(&self, rules: &Rules<'_>) -> Option<Next<'a>> {
-        if self.line.offer.is_some() {
+        if self.line.offer.is_some() && !self.follows_up(rules) {
             return Some(Next::Withdraw);
         }
         // A flow of one's own may still have something to say.

@@ -27,6 +27,9 @@ impl Case<'_> {
         self.offered(agent, reservation)?;
         let what = What::Assigned { reservation, agent: agent.clone() };
         self.push(caller.by.clone(), Audience::Staff, what);
+        if self.state.phase == Phase::Offline {
+            return Ok(());
+        }
         match caller.here {
             Some(here) if here.serves() => {
                 self.receipt = Receipt::Joined { party: here.party.id };

@@ -16,7 +16,8 @@ interface OfferProps {
 }
 
 export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
-  const { nick, service, queue, since, first, agents = [], deadline, heard } = offer;
+  const { nick, service, queue, since, afterwards, agents = [], deadline, heard } = offer;
+  const first = offer.summary || offer.first;
   const end = Date.parse(deadline);
   const left = Math.max(0, Math.ceil((end - now.value) / 1000));
   const name = customerName(nick);
@@ -42,7 +43,8 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
           {first}
         </p>
       )}
-      {(since || others) && (
+      {afterwards && <p class="small-text">{sayDesk("offer.afterwards")}</p>}
+      {!afterwards && (since || others) && (
         <p class="small-text soft">
           {since && sayDesk("offer.waits", { time: duration(secondsSince(since)) })}{" "}
           {others && sayDesk("offer.before", { names: isolate(others) })}

@@ -11,6 +11,8 @@ export interface Here extends Party {
 
 export interface Facts {
   phase: Phase;
+  /** Whether the chat is over: what is taken then is only wrapped up. */
+  isClosed: boolean;
   service: string;
   queue: string;
   /** The customer's party and name; the name stays when they have left. */
@@ -39,6 +41,7 @@ export interface Facts {
 
 export const NOTHING: Facts = {
   phase: "taking",
+  isClosed: false,
   service: "",
   queue: "",
   customer: 0,
@@ -93,11 +96,11 @@ function worked(facts: Facts, event: Event, agent: string): Facts {
     case "queued":
       return { ...facts, queue: event.queue };
     case "assigned":
-      return event.agent === agent ? { ...facts, phase: "open" } : facts;
+      return event.agent === agent ? { ...facts, phase: facts.isClosed ? "wrap-up" : "open" } : facts;
     case "disposition":
       return { ...facts, disposition: event.code };
     case "closed":
-      return { ...facts, phase: facts.phase === "open" ? "wrap-up" : facts.phase, since: null, closesAt: null };
+      return { ...facts, isClosed: true, phase: facts.phase === "open" ? "wrap-up" : facts.phase, since: null, closesAt: null };
     case "concluded":
       return event.agent === agent ? done(facts, event.at) : facts;
     case "stopped":

@@ -28,6 +28,7 @@ const de: DeskTexts = {
   "offer.left": "Sekunden bleiben",
   "offer.waits": "Wartet seit {time}.",
   "offer.before": "Vorher angeboten: {names}.",
+  "offer.afterwards": "Der Chat ist vorbei, es bleibt etwas zu tun.",
   "offer.accept": "Annehmen",
   "offer.decline": "Nicht jetzt",
   "offer.acceptWhom": "{name} annehmen",

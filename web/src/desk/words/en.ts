@@ -26,6 +26,7 @@ const en = {
   "offer.left": "seconds left",
   "offer.waits": "Has waited {time}.",
   "offer.before": "Was offered to {names} before.",
+  "offer.afterwards": "The chat is over and has left something to do.",
   "offer.accept": "Accept",
   "offer.decline": "Not now",
   "offer.acceptWhom": "Accept {name}",

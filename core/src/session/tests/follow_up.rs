@@ -1,0 +1,69 @@
+//! What a chat leaves to do goes to people, and is never forgotten.
+
+use super::Play;
+use super::flows::with;
+use crate::session::{Phase, Want};
+
+const FLOW: &str = r#"
+[flow]
+main = [
+  { step = "agent", queue = "support" },
+  { step = "closed", queue = "billing", within = "72h" },
+  { step = "filed", set = { "system.result" = "{{ result }}" } },
+  { step = "rest", wait = "1h" },
+]
+"#;
+
+/// Eve has served, the customer has closed, and she has wrapped it up.
+fn left_over() -> Play {
+    let mut play = with(FLOW);
+    play.script("0:00 customer creates\n0:01 eve reserved\n0:02 eve accepts\n0:02 journals answer\n1:00 customer closes");
+    assert_eq!(sought(&play), None, "not while it is wrapped up");
+    play.script("2:00 eve concludes solved\n2:00 journals answer");
+    play
+}
+
+fn sought(play: &Play) -> Option<(String, i32)> {
+    play.session.effects().into_iter().find_map(|effect| match effect.what {
+        Want::Seek { queue, priority, .. } => Some((queue, priority)),
+        _ => None,
+    })
+}
+
+fn result(play: &Play) -> Option<&str> {
+    play.session.data().get("system.result").map(String::as_str)
+}
+
+#[test]
+fn it_waits_over_a_weekend_and_a_takeover_and_the_customer_learns_nothing() {
+    let mut play = left_over();
+    let seen = play.view("customer");
+    play.script("60:00:00 clock");
+    play.take_over();
+    assert_eq!(sought(&play), Some(("billing".into(), 4)), "behind customers who wait there");
+    play.script(
+        "60:00:01 adam reserved billing\n60:00:02 adam accepts\n60:00:02 journals answer\n60:09:00 clock",
+    );
+    assert!(play.session.assigned().is_some() && sought(&play).is_none());
+    play.script("60:09:01 adam concludes solved");
+    assert_eq!((result(&play), play.view("customer")), (Some("done"), seen));
+}
+
+#[test]
+fn what_is_declined_or_taken_and_forgotten_is_offered_again() {
+    let mut play = left_over();
+    play.script("3:00 eve reserved billing\n3:01 eve declines\n3:01 journals answer");
+    play.script("4:00 adam reserved billing\n4:01 adam accepts\n4:01 journals answer");
+    assert_eq!(sought(&play), None);
+    play.script("14:01 clock");
+    assert!(sought(&play).is_some() && result(&play).is_none());
+}
+
+#[test]
+fn the_steps_below_have_their_time_when_nobody_came() {
+    let mut play = left_over();
+    play.script("72:30:00 clock");
+    assert_eq!((result(&play), sought(&play), play.session.phase()), (Some("timeout"), None, Phase::Offline));
+    play.script("73:01:00 clock");
+    assert_eq!(play.session.phase(), Phase::Stopped);
+}
