@@ -203,7 +203,7 @@ fn of_agent(agent: &Agent) -> Entry {
     let mut entry = vec![
         ("nick", text(&agent.nick)),
         ("units", list(&agent.units)),
-        ("roles", roles(&agent.roles)),
+        ("roles", if agent.is_bot { list(&["bot".to_owned()]) } else { roles(&agent.roles) }),
         ("queues", list(&agent.queues)),
         ("capacity", plain(agent.capacity)),
     ];

@@ -276,10 +276,12 @@ impl Whole {
             fields.note("queues", format!("wants at most {most} queues"));
         }
         let capacity = fields.number("capacity", 0..=i64::from(limits::AGENT_CAPACITY_MAX), 1);
+        let (roles, is_bot) = agent_roles(fields);
         Agent {
             nick: fields.needed("nick", limits::TITLE_MAX).unwrap_or_default_text(),
             units: self.refer_all(Kind::Unit, units),
-            roles: roles(fields),
+            roles,
+            is_bot,
             queues: self.refer_all(Kind::Queue, queues),
             capacity: u32::try_from(capacity).unwrap_or_default(),
             password: self.password(fields),
@@ -363,7 +365,23 @@ fn is_provider(url: &str) -> bool {
 }
 
 fn roles(fields: &mut Fields<'_, '_, '_>) -> Vec<StaffRole> {
-    let mut roles = fields.choices("roles", &ROLES);
+    let roles = fields.choices("roles", &ROLES);
+    at_least_one(fields, roles)
+}
+
+/// The roles of an agent, and whether it is a bot.
+fn agent_roles(fields: &mut Fields<'_, '_, '_>) -> (Vec<StaffRole>, bool) {
+    let allowed: Vec<_> =
+        ROLES.iter().map(|(word, role)| (*word, Some(*role))).chain([("bot", None)]).collect();
+    let named = fields.choices("roles", &allowed);
+    let is_bot = named.contains(&None);
+    if is_bot && named.iter().any(Option::is_some) {
+        fields.note("roles", "has other roles beside `bot`: write roles = [\"bot\"]");
+    }
+    (at_least_one(fields, named.into_iter().map(|role| role.unwrap_or(StaffRole::Agent)).collect()), is_bot)
+}
+
+fn at_least_one(fields: &mut Fields<'_, '_, '_>, mut roles: Vec<StaffRole>) -> Vec<StaffRole> {
     if roles.is_empty() {
         fields.note("roles", "wants at least one of agent, supervisor, admin");
     }

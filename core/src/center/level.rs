@@ -35,6 +35,9 @@ pub fn beyond_first(center: &Center) -> Option<String> {
 
 /// A value that the first release refuses under a key that it knows.
 fn later_value(center: &Center) -> Option<String> {
+    if let Some((name, _)) = center.agents.iter().find(|(_, agent)| agent.is_bot) {
+        return Some(format!("the role `bot` of [agent.{}]", quoted(&name.0)));
+    }
     let off = center.services.iter().find(|(_, service)| service.timers.idle_alert_after == Timers::OFF);
     off.map(|(name, _)| format!("`idle_alert_after = \"off\"` of [service.{}]", quoted(name)))
 }

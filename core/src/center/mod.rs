@@ -273,6 +273,8 @@ pub struct Agent {
     pub units: Vec<String>,
     /// What they may do.
     pub roles: Vec<StaffRole>,
+    /// Whether it is a program: the role `bot` in the file, which may do what agents may.
+    pub is_bot: bool,
     /// The queues they serve.
     pub queues: Vec<String>,
     /// How many interactions at once.

@@ -88,6 +88,7 @@ impl Person {
             queues: all(|group| &group.queues),
             capacity,
             password: String::new(),
+            is_bot: false,
         })
     }
 }
@@ -111,6 +112,7 @@ impl Center {
     #[must_use]
     pub fn takes_password(&self, agent: &Agent) -> bool {
         let only_admins = self.sign_in.values().any(|way| way.passwords == Passwords::Admins);
-        !agent.password.is_empty() && (!only_admins || agent.roles.contains(&StaffRole::Admin))
+        !agent.password.is_empty()
+            && (!only_admins || agent.is_bot || agent.roles.contains(&StaffRole::Admin))
     }
 }

@@ -450,14 +450,21 @@ impl Session {
 
     /// Whether nobody who keeps a session alive is here.
     pub(crate) fn empty(&self) -> bool {
-        !self.awaits_customer() && !self.has_customer() && !self.served_but(None)
+        let is_served = self.present.iter().any(|here| here.serves() && !here.is_bot_agent());
+        !self.awaits_customer() && !self.has_customer() && !is_served
     }
 }
 
 impl Present {
     /// Whether this is an agent or supervisor whom the customer sees: coaches and silent supervisors do not serve.
     pub(crate) fn serves(&self) -> bool {
-        matches!(self.party.role, Role::Agent | Role::Supervisor) && self.party.audience == Audience::All
+        (matches!(self.party.role, Role::Agent | Role::Supervisor) || self.is_bot_agent())
+            && self.party.audience == Audience::All
+    }
+
+    /// Whether this is a bot that has signed in as agents do.
+    pub(crate) const fn is_bot_agent(&self) -> bool {
+        matches!(self.party.role, Role::Bot) && self.party.agent.is_some()
     }
 
     /// Whether this is a person, who can be absent.

@@ -87,10 +87,14 @@ pub fn join_act(who: &Who, shared: &ApiState, r#as: &str, audience: Option<&str>
     };
     let audience = acts::audience(None, audience)?;
     let silent = audience == Audience::Supervisors;
-    if !who.roles.contains(&needs) || silent && role != Role::Supervisor {
+    let center = shared.router.center();
+    let known = center.agents.get(agent);
+    // A bot comes by offers alone: here it would pass for a person.
+    let is_bot = known.is_some_and(|known| known.is_bot);
+    if is_bot || !who.roles.contains(&needs) || silent && role != Role::Supervisor {
         return Err(Code::NotAllowed.into());
     }
-    let nick = shared.router.center().agents.get(agent).map(|known| known.nick.clone());
+    let nick = known.map(|known| known.nick.clone());
     Ok(Act::Join {
         role,
         nick: nick.unwrap_or_else(|| agent.0.clone()),

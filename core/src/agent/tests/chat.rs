@@ -82,6 +82,7 @@ fn center() -> Center {
         queues: vec!["q".into()],
         capacity: 2,
         password: String::new(),
+        is_bot: false,
     };
     let queue =
         Queue { unit: "main".into(), offer_timeout: 30_000, limit: 100, priority: 0, ..Queue::default() };

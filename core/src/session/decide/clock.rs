@@ -83,7 +83,7 @@ impl Session {
     ) {
         let timers = &rules.service.timers;
         let party = here.party.id;
-        if !here.is_person() {
+        if !here.is_person() && !here.is_bot_agent() {
             return;
         }
         if here.away.is_some_and(|away| presence.returned(party, away)) {
@@ -91,7 +91,10 @@ impl Session {
             return;
         }
         let Some(quiet) = presence.quiet_from(party, here.since) else { return };
-        if here.away.is_some() {
+        if here.is_bot_agent() {
+            // Nobody waits minutes for a program to come back.
+            each(quiet.plus(timers.absent_after), Due::Absent(party));
+        } else if here.away.is_some() {
             each(quiet.plus(timers.leave_after), Due::Absent(party));
         } else {
             each(quiet.plus(timers.absent_after), Due::Away(party));

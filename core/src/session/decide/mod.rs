@@ -268,6 +268,7 @@ impl<'a> Caller<'a> {
             Role::Customer => Rank::Customer,
             Role::Agent => Rank::Agent,
             Role::Supervisor => Rank::Supervisor,
+            Role::Bot if here.is_bot_agent() => Rank::Agent,
             Role::Bot => Rank::Bot,
             Role::Flow | Role::System => Rank::Program,
         };

@@ -27,7 +27,7 @@ impl Session {
         names.put("session", self.id.to_string());
         names.put("language", self.language());
         names.put("disposition", self.tally.disposition.as_deref().unwrap_or_default());
-        let last = self.last_agent();
+        let last = self.last_agent().filter(|agent| !rules.is_bot(agent));
         names.put("last_agent", last.map(|agent| agent.0.as_str()).unwrap_or_default());
         let nick = last.and_then(|agent| rules.center.agents.get(agent)).map(|agent| agent.nick.as_str());
         names.put("last_nick", nick.unwrap_or_default());

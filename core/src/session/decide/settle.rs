@@ -101,6 +101,11 @@ impl Session {
         if self.line.offer.is_some() && !self.follows_up(rules) {
             return Some(Next::Withdraw);
         }
+        // A bot has nothing to wrap up, and its capacity is free at once.
+        let is_bots = |work: &&Work| rules.is_bot(&work.agent) && !self.follows_up(rules);
+        if let Some(work) = self.line.work.as_ref().filter(is_bots) {
+            return Some(Next::Lose(work.clone()));
+        }
         // A flow of one's own may still have something to say.
         let goes_on = self.standing(rules).is_some_and(|standing| standing.place.is_some());
         let leaves = |here: &&Present| !goes_on || here.party.role != Role::Flow;

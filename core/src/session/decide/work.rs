@@ -40,7 +40,8 @@ impl Case<'_> {
             None => {}
         }
         let by = By::Staff(agent.clone());
-        let party = self.newcomer(Role::Agent, self.nick_of(agent), Some(agent), Audience::All);
+        let role = if self.rules.is_bot(agent) { Role::Bot } else { Role::Agent };
+        let party = self.newcomer(role, self.nick_of(agent), Some(agent), Audience::All);
         self.enter(&by, party);
         Ok(())
     }
@@ -93,6 +94,10 @@ impl Case<'_> {
         note: Option<&str>,
     ) -> Result<(), Refusal> {
         let work = self.whose(caller)?;
+        let bot = caller.here.filter(|here| here.is_bot_agent() && self.state.own_step(self.rules).is_some());
+        if let (Some(bot), Some(work)) = (bot, &work) {
+            return self.conclude_bot(caller, (bot.party.id, work.clone()), disposition, note);
+        }
         let disposition = disposition.map(|code| self.code(code)).transpose()?;
         note.map_or(Ok(()), |note| check::text("note", note))?;
         let audience = caller.staff_audience();
@@ -116,6 +121,30 @@ impl Case<'_> {
                 _ => self.push(caller.by.clone(), Audience::All, What::Closed { why: CloseWhy::Asked }),
             }
         }
+        Ok(())
+    }
+
+    /// In a flow of one's own a bot concludes its step and not the chat: with a result in its own word, and a summary for whoever comes next.
+    fn conclude_bot(
+        &mut self,
+        caller: &Caller<'_>,
+        (party, (agent, reservation)): (PartyId, (AgentId, ReservationId)),
+        result: Option<&str>,
+        summary: Option<&str>,
+    ) -> Result<(), Refusal> {
+        let result = result.unwrap_or("done");
+        check::name("disposition", result, limits::NAME_CHARS)?;
+        summary.map_or(Ok(()), |summary| check::text("note", summary))?;
+        self.push(
+            caller.by.clone(),
+            Audience::Staff,
+            What::Concluded { reservation, agent, why: ConcludeWhy::Done },
+        );
+        self.keep(
+            summary.iter().map(|summary| ("system.summary".to_owned(), (*summary).to_owned())).collect(),
+        );
+        self.part(caller, party, LeaveReason::Own);
+        self.end_step(result);
         Ok(())
     }
 

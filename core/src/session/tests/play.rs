@@ -75,6 +75,7 @@ pub fn center(service: &Service, queue: &Queue) -> Center {
             queues: queues.into_iter().map(str::to_owned).collect(),
             capacity: 3,
             password: String::new(),
+            is_bot: false,
         };
         center.agents.insert(AgentId(name.into()), agent);
     }

@@ -8,7 +8,7 @@ use crate::limits;
 use crate::session::event::{By, Event};
 use crate::session::{Reader, Session};
 use crate::shard::api::{Delivery, Mailbox, Original, Who};
-use crate::words::{Seq, Time};
+use crate::words::{Role, Seq, Time};
 
 /// The last of them, the oldest first.
 #[derive(Debug, Default)]
@@ -33,7 +33,10 @@ impl Originals {
         (from, upto): (Seq, Seq),
         now: Time,
     ) {
-        let is_here = matches!(&who.by, By::Staff(agent) if session.party_of(agent).is_some());
+        let By::Staff(agent) = &who.by else { return };
+        let is_here = session
+            .parties()
+            .any(|(party, _)| party.agent.as_ref() == Some(agent) && party.role != Role::Bot);
         let shown = self.0.iter().filter(|(event, original)| {
             event.seq > from && event.seq <= upto && original.until > now && reader.may_see(event)
         });
