@@ -1,6 +1,8 @@
 //! What a message has beside its text: choices, cards, a form, times, a link, or the answer to such a question. One shape for all of them, so
 //! that storing, masking, pages and channels handle one thing. The text of the message always says the same, for whoever cannot show more.
 
+use std::collections::BTreeMap;
+
 use crate::limits;
 use crate::session::Refusal;
 use crate::words::{Seq, Time};
@@ -15,6 +17,8 @@ pub enum Rich {
     Content(Content),
     /// The answer to such a message.
     Answer(Answer),
+    /// What a client of another API has said of its message and wants back unread, by names that our adapter gives.
+    Attributes(BTreeMap<String, String>),
 }
 
 /// Something to look at or to answer.
@@ -137,6 +141,7 @@ impl Rich {
     pub fn texts(&mut self, mut each: impl FnMut(&mut String)) {
         match self {
             Self::Content(content) => content.texts(&mut each),
+            Self::Attributes(attributes) => attributes.values_mut().for_each(each),
             Self::Answer(answer) => {
                 answer.picked.iter_mut().for_each(&mut each);
                 answer.values.iter_mut().for_each(|(id, value)| {
@@ -152,7 +157,7 @@ impl Rich {
     /// # Errors
     /// The first thing that is wrong.
     pub fn check(&self) -> Result<(), Refusal> {
-        let field = if matches!(self, Self::Content(_)) { "content" } else { "answer" };
+        let field = if matches!(self, Self::Answer(_)) { "answer" } else { "content" };
         let (mut bytes, mut hidden) = (0, false);
         self.clone().texts(|text| {
             bytes += text.len();
@@ -172,7 +177,7 @@ impl Rich {
             Self::Answer(answer) if answer.picked.len().max(answer.values.len()) > limits::CONTENT_ITEMS => {
                 Err(Refusal::TooLarge { field, limit: limits::CONTENT_ITEMS as u64 })
             }
-            Self::Answer(_) => Ok(()),
+            Self::Answer(_) | Self::Attributes(_) => Ok(()),
         }
     }
 }

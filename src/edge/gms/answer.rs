@@ -80,7 +80,10 @@ impl IntoResponse for Answer {
 /// The number under which these clients know a refusal.
 fn code(problem: &Problem) -> u16 {
     match (problem.code, problem.field.as_deref()) {
-        (Code::TooLarge, Some("text" | "preview" | "body" | "data")) => 204,
+        (Code::TooLarge, Some("text" | "preview" | "body" | "data" | "content")) => 204,
+        (Code::Malformed, Some("firstName")) => 102,
+        (Code::Malformed, Some("lastName")) => 103,
+        (Code::Malformed, Some("emailAddress")) => 364,
         (Code::TooLarge | Code::Malformed, Some("nick" | "nickname")) => 161,
         (Code::TooManyFiles | Code::FilesOff | Code::NoFileStore | Code::NoAgentYet, _) => 201,
         (Code::FileTooLarge | Code::FilesFull, _) => 202,

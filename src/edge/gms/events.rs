@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::position;
+use super::{attributes, position};
 use crate::edge::files::FileLimits;
 use crate::session::content::{Content, Item, Kind, Rich};
 use crate::session::event::{By, CloseWhy, Event, Notice, What};
@@ -56,7 +56,7 @@ pub struct Message {
     #[serde(skip_serializing_if = "Option::is_none")]
     text: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    message_type: Option<&'static str>,
+    message_type: Option<Cow<'static, str>>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     user_data: BTreeMap<&'static str, String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -173,7 +173,9 @@ impl Cast {
         let mut message = self.said((position::index(event.seq), event.at), &by, kind, text);
         match &event.what {
             What::Message { text, rich } => {
-                message.message_type = Some("text");
+                let (kind, sent) = attributes::sent(rich.as_deref());
+                message.message_type = Some(kind);
+                message.event_attributes = sent.or(message.event_attributes);
                 if let Some(Rich::Content(content)) = rich.as_deref() {
                     message.structure(text, content);
                 }

@@ -2,6 +2,7 @@
 //! public API has, and nothing is kept here that another node would miss. Never sends an event of a type that those clients do not know.
 
 mod answer;
+mod attributes;
 mod chat;
 mod comet;
 mod events;

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use serde_json::{Value, json};
 
 use super::answer::Answer;
+use super::attributes;
 use super::chat::Chat;
 use super::events::CUSTOM;
 use super::files;
@@ -92,6 +93,7 @@ pub async fn begin(
     if !service.anonymous {
         return Err(Code::IdentityRequired.into());
     }
+    check_person(service, form)?;
     let session = key.session(shared, name, &Caller::Anonymous)?;
     shared.creations.count(address)?;
     let (nick, birth) = birth((name, service), center.version, form);
@@ -103,6 +105,22 @@ pub async fn begin(
     let chat = Chat::begun(shared, session, receipt.party.unwrap_or(PartyId(1)));
     let answer = chat.read(shared, 1).await?;
     Ok((chat, answer))
+}
+
+/// What the service's form asks of a person: these clients have codes by which they mark the field.
+fn check_person(service: &Service, form: &Form) -> Result<(), Problem> {
+    let is_required = |name: &str| service.fields.iter().any(|field| field.name == name && field.required);
+    if is_required("name") && form.get("nickname").is_none() {
+        if form.get("firstName").or(form.get("lastName")).is_none() {
+            wanted(form, "nickname")?;
+        }
+        wanted(form, "firstName")?;
+        wanted(form, "lastName")?;
+    }
+    if is_required("email") && !wanted(form, "emailAddress")?.trim().trim_matches('@').contains('@') {
+        return Err(Problem::malformed("emailAddress", "An e-mail address looks like ada@example.com."));
+    }
+    Ok(())
 }
 
 /// The customer's name, and what the conversation is born with.
@@ -157,7 +175,10 @@ pub async fn perform(
         Operation::FileLimits => return files::limits(shared, chat).await,
         _ => {}
     }
-    let act = act(operation, form)?;
+    let mut act = act(operation, form)?;
+    if let Act::Send { text, rich, .. } = &mut act {
+        *rich = attributes::kept(shared, chat, form, text).await?.map(Box::new);
+    }
     let receipt = write(shared, chat, act, (form.position(), key)).await?;
     if operation == Operation::Disconnect {
         let last = read(shared, chat, form.position())

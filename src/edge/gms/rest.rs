@@ -84,7 +84,7 @@ pub async fn answer(
     let old = upstream::of(center, route.service());
     if let (Route::Other, old) = (&route, old) {
         return match old {
-            Some(old) => upstream::forward(old, rest, &parts, body).await,
+            Some(old) => upstream::forward(old, rest, &parts, body).await.into_response(),
             None => Problem::from(Code::NoRoute).into_response(),
         };
     }
@@ -97,7 +97,8 @@ pub async fn answer(
         Err(problem) => return Answer::default().refused(&problem).into_response(),
     };
     if let Some(old) = old.filter(|old| is_there(shared, old, (&route, &form))) {
-        return upstream::forward(old, rest, &parts, body).await;
+        let answer = upstream::forward(old, rest, &parts, body).await;
+        return answer.unwrap_or_else(|problem| unanswered(&route, &form).refused(&problem).into_response());
     }
     let key = match Key::from_request_parts(&mut parts, shared).await {
         Ok(key) => key,
@@ -110,6 +111,19 @@ pub async fn answer(
         return answer.unwrap_or_else(|problem| Answer::default().refused(&problem)).into_response();
     }
     in_chat(shared, &route, (&form, &key), &parts.headers).await
+}
+
+/// What a client of the old server knows already: it keeps whatever an answer says of that.
+fn unanswered(route: &Route, form: &Form) -> Answer {
+    let said = |name| form.get(name).unwrap_or_default().to_owned();
+    Answer {
+        chat_id: if let Route::Chat { chat, .. } = route { chat.clone() } else { String::new() },
+        alias: said("alias"),
+        user_id: said("userId"),
+        secure_key: said("secureKey"),
+        next_position: said("transcriptPosition").parse().unwrap_or(1),
+        ..Answer::default()
+    }
 }
 
 /// Whether a request is for the old server: by its dice for a new conversation, by the key for one that is there.

@@ -47,18 +47,24 @@ pub fn begins_there(shared: &ApiState, old: &Upstream) -> bool {
 }
 
 /// Sends a request on, and its answer back.
-pub async fn forward(old: &Upstream, rest: &str, parts: &Parts, body: Bytes) -> Response {
+pub async fn forward(old: &Upstream, rest: &str, parts: &Parts, body: Bytes) -> Result<Response, Problem> {
     let query = parts.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
-    let request = CLIENT.request(parts.method.clone(), format!("{}/{rest}{query}", old.url));
-    let headers = without_own(&parts.headers);
-    let Ok(answer) = request.headers(headers).body(body).send().await else {
-        return Problem::from(Code::Unknown).into_response();
-    };
+    let parse = |url: String| reqwest::Url::parse(&url).map_err(|_| Code::NoRoute);
+    let (base, url) = (parse(format!("{}/", old.url))?, parse(format!("{}/{rest}{query}", old.url))?);
+    // Dots in a path must not lead to what else that server has.
+    if !url.as_str().starts_with(base.as_str()) {
+        return Err(Code::NoRoute.into());
+    }
+    let request = CLIENT.request(parts.method.clone(), url).headers(without_own(&parts.headers));
+    let answer = request.body(body).send().await.map_err(|error| {
+        let code = if error.is_connect() || error.is_timeout() { Code::Unknown } else { Code::Internal };
+        Problem { detail: "The server that has this chat gives no answer.".into(), ..code.into() }
+    })?;
     let (status, headers) = (answer.status(), without_own(answer.headers()));
     let mut response = Body::new(reqwest::Body::from(answer)).into_response();
     *response.status_mut() = status;
     *response.headers_mut() = headers;
-    response
+    Ok(response)
 }
 
 fn without_own(headers: &HeaderMap) -> HeaderMap {

@@ -190,6 +190,7 @@ fn beside(rich: Option<&Rich>) -> BTreeMap<String, String> {
     let json = match rich {
         Some(Rich::Content(content)) => ("content", serde_json::to_string(&ContentJson::from(content))),
         Some(Rich::Answer(answer)) => ("answer", serde_json::to_string(&AnswerJson::from(answer))),
+        Some(Rich::Attributes(attributes)) => return attributes.clone(),
         None => return BTreeMap::new(),
     };
     BTreeMap::from([(json.0.to_owned(), json.1.unwrap_or_default())])

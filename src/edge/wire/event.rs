@@ -93,6 +93,7 @@ fn what<M: SerializeMap>(map: &mut M, what: &What, staff: bool) -> Result<(), M:
             map.serialize_entry("text", text)?;
             match rich.as_deref() {
                 Some(Rich::Content(content)) => map.serialize_entry("content", &ContentJson::from(content)),
+                Some(Rich::Attributes(attributes)) => map.serialize_entry("attributes", attributes),
                 Some(Rich::Answer(answer)) => map.serialize_entry("answer", &AnswerJson::from(answer)),
                 None => Ok(()),
             }

@@ -58,6 +58,7 @@ pub(crate) fn samples() -> Vec<(&'static str, Rich)> {
     let mut all: Vec<_> =
         contents.into_iter().map(|(name, content)| (name, Rich::Content(content))).collect();
     all.extend([("answer", Rich::Answer(picked)), ("answer-form", Rich::Answer(filled))]);
+    all.push(("attributes", Rich::Attributes([("messageType".into(), "order".into())].into())));
     all
 }
 

@@ -5,22 +5,29 @@ use super::fields::{DecodeError, Fields, Writer};
 use crate::session::content::{Action, Answer, Content, FieldInput, Item, Kind, Question, Rich};
 use crate::words::{Seq, Time};
 
-/// Writes it under one of two fields, that of a content or that of an answer.
-pub fn put_rich(row: &mut Writer<'_>, (content, answer): (u64, u64), rich: Option<&Rich>) {
+/// Writes it under one of three fields: that of a content, of an answer, or of attributes.
+pub fn put_rich(row: &mut Writer<'_>, (content, answer, attributes): (u64, u64, u64), rich: Option<&Rich>) {
     match rich {
         Some(Rich::Content(it)) => row.nested(content, |row| put_content(row, it)),
         Some(Rich::Answer(it)) => row.nested(answer, |row| put_answer(row, it)),
+        Some(Rich::Attributes(it)) => row.texts(attributes, it),
         None => {}
     }
 }
 
 /// Reads what [`put_rich`] wrote.
-pub fn get_rich(row: &Fields<'_>, (content, answer): (u64, u64)) -> Result<Option<Box<Rich>>, DecodeError> {
+pub fn get_rich(
+    row: &Fields<'_>,
+    (content, answer, attributes): (u64, u64, u64),
+) -> Result<Option<Box<Rich>>, DecodeError> {
     if let Some(row) = row.opt_nested(content)? {
         return Ok(get_content(&row)?.map(Rich::Content).map(Box::new));
     }
-    let answer = row.opt_nested(answer)?.map(|row| get_answer(&row)).transpose()?;
-    Ok(answer.map(Rich::Answer).map(Box::new))
+    if let Some(row) = row.opt_nested(answer)? {
+        return Ok(Some(Box::new(Rich::Answer(get_answer(&row)?))));
+    }
+    let attributes = row.texts(attributes)?;
+    Ok((!attributes.is_empty()).then(|| Box::new(Rich::Attributes(attributes))))
 }
 
 fn put_text(row: &mut Writer<'_>, key: u64, text: Option<&str>) {

@@ -42,8 +42,8 @@ const ERRAND: u64 = 33;
 const BIRTH: u64 = 34;
 /// In how many places something was hidden, since level 2.
 const MASKED: u64 = 35;
-/// Two fields: something to answer, an answer.
-const RICH: (u64, u64) = (40, 41);
+/// Three fields: something to answer, an answer, attributes.
+const RICH: (u64, u64, u64) = (40, 41, 42);
 const OF: u64 = 45;
 /// From here on of flows of one's own.
 const FLOW: u64 = 50;

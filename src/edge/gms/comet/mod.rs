@@ -69,7 +69,7 @@ pub async fn answer(
             None => protocol::begins(&messages) && upstream::begins_there(shared, old),
         };
         if is_there {
-            return upstream::forward(old, rest, &parts, body).await;
+            return upstream::forward(old, rest, &parts, body).await.into_response();
         }
     }
     let answers = hear(shared, &messages, address).await;

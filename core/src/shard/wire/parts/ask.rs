@@ -31,8 +31,8 @@ const RESERVATION: u64 = 24;
 const DISPOSITION: u64 = 25;
 const TARGET: u64 = 26;
 const HOLDER: u64 = 27;
-/// Two fields: something to answer, an answer.
-const RICH: (u64, u64) = (28, 29);
+/// Three fields: something to answer, an answer, attributes.
+const RICH: (u64, u64, u64) = (28, 29, 30);
 const FILE: u64 = 32;
 /// From here on what systems outside answer.
 const SEQ: u64 = 50;

@@ -1,0 +1,73 @@
+//! `messageType` and `eventAttributes` of a customer's message: they come back as they were sent, and where they name a question, the message
+//! is its answer. Never keeps anything for a plain text.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use super::chat::Chat;
+use super::form::Form;
+use super::position;
+use crate::edge::ApiState;
+use crate::edge::refusals::Problem;
+use crate::session::content::{Answer, Rich};
+use crate::session::event::What;
+use crate::shard::api::RequestError;
+
+const TYPE: &str = "messageType";
+const ATTRIBUTES: &str = "eventAttributes";
+/// The type of a message that names none.
+const TEXT: &str = "text";
+
+/// What is kept beside the text of a message.
+pub async fn kept(shared: &ApiState, chat: &Chat, form: &Form, text: &str) -> Result<Option<Rich>, Problem> {
+    let kind = form.get(TYPE).filter(|kind| *kind != TEXT);
+    let attributes = form.get(ATTRIBUTES).and_then(|text| serde_json::from_str::<Value>(text).ok());
+    let attributes = attributes.filter(|all| all.as_object().is_some_and(|all| !all.is_empty()));
+    if let (None, Some(index)) = (kind, attributes.as_ref().and_then(related))
+        && let Some(answer) = answer(shared, chat, index, text).await?
+    {
+        return Ok(Some(Rich::Answer(answer)));
+    }
+    let both = [(TYPE, kind.map(str::to_owned)), (ATTRIBUTES, attributes.map(|all| all.to_string()))];
+    let kept: BTreeMap<_, _> =
+        both.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).collect();
+    Ok((!kept.is_empty()).then_some(Rich::Attributes(kept)))
+}
+
+/// The type and the attributes that a message was sent with.
+pub fn sent(rich: Option<&Rich>) -> (Cow<'static, str>, Option<Value>) {
+    match rich {
+        Some(Rich::Attributes(kept)) => (
+            kept.get(TYPE).map_or(TEXT.into(), |kind| kind.clone().into()),
+            kept.get(ATTRIBUTES).and_then(|text| serde_json::from_str(text).ok()),
+        ),
+        Some(Rich::Answer(answer)) => (TEXT.into(), Some(relating_to(position::index(answer.to)))),
+        Some(Rich::Content(_)) | None => (TEXT.into(), None),
+    }
+}
+
+fn relating_to(index: u64) -> Value {
+    json!({"general-properties": {"related-event-id": index.to_string()}})
+}
+
+/// The event that attributes name, if they say nothing else.
+fn related(attributes: &Value) -> Option<u64> {
+    let index = attributes["general-properties"]["related-event-id"].as_str()?.parse().ok()?;
+    (*attributes == relating_to(index)).then_some(index)
+}
+
+/// What the words choose of the question with this number.
+async fn answer(shared: &ApiState, chat: &Chat, index: u64, text: &str) -> Result<Option<Answer>, Problem> {
+    let page = match shared.router.page(chat.who(), chat.session, position::seen(index), 1).await {
+        Err(RequestError::Refused(_)) => return Ok(None),
+        page => page?,
+    };
+    let asked = page.events.first().filter(|event| position::index(event.seq) == index);
+    Ok(asked.and_then(|event| {
+        let What::Message { rich, .. } = &event.what else { return None };
+        let Rich::Content(content) = rich.as_deref()? else { return None };
+        content.question(event.seq)?.understand(text)
+    }))
+}
