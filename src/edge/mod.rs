@@ -35,6 +35,7 @@ use std::sync::Arc;
 use axum::{Extension, Router, middleware};
 
 use crate::shard::api::StaffRouter;
+pub use gms::{Relay, answer_relayed};
 use http::layers::{Surface, around};
 pub use shared::{ApiState, Audit, AuditLine};
 

@@ -13,7 +13,7 @@ mod position;
 mod rest;
 mod upstream;
 
-pub use comet::Clients;
+pub use comet::{Clients, Relay, answer_relayed};
 
 use std::sync::Arc;
 

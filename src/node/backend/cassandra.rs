@@ -98,9 +98,17 @@ pub(super) async fn start(
     watch::note(store.as_ref(), &facts).await;
     let watching = watch::keep(Arc::downgrade(&store), runtime.clone(), facts.wanted, starting.told);
     runtime.spawn(Box::pin(watching));
-    let cluster::Member { router, steward, stop, isolated } = member;
+    let cluster::Member { router, steward, stop, relay, isolated } = member;
     let close = Box::new(move || close(store));
-    Ok(Running { router, rows, cluster: Some(steward), isolated: Some(isolated), stop, close })
+    Ok(Running {
+        router,
+        rows,
+        cluster: Some(steward),
+        isolated: Some(isolated),
+        relay: Some(relay),
+        stop,
+        close,
+    })
 }
 
 struct Starting<'a> {

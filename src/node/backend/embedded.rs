@@ -33,6 +33,7 @@ pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> an
         rows,
         cluster: None,
         isolated: None,
+        relay: None,
         stop,
         close: Box::new(move || close(runtime, store)),
     })

@@ -55,6 +55,7 @@ struct Running {
     cluster: Option<Arc<dyn ClusterAdmin>>,
     /// Whether others cannot be reached from here, where there are others.
     isolated: Option<Isolated>,
+    relay: Option<cluster::peers::LinkedRelay>,
     stop: Stop,
     close: Box<dyn FnOnce() -> Wait<()> + Send>,
 }
@@ -85,7 +86,7 @@ impl Build for Inside {
 fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> anyhow::Result<Built> {
     let deadline = settings.stop.deadline.duration();
     let strangers = strangers(settings);
-    let Running { router, rows, cluster, isolated, stop, close } = running;
+    let Running { router, rows, cluster, isolated, relay, stop, close } = running;
     let files = files::open(settings, &runtime, rows)?;
     let signer = auth::token::Signer::new(&router.secret());
     if let Ok(files) = &files {
@@ -94,6 +95,9 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
     if let Some(isolated) = isolated.clone() {
         shared.watch_isolation(isolated);
+    }
+    if let Some(relay) = relay {
+        relay.connect(&shared);
     }
     Ok(Built {
         public: edge::public(shared.clone()),

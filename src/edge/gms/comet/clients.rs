@@ -2,12 +2,13 @@
 //! known here is told so, begins anew, and its conversations go on from where it stands.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio_util::sync::CancellationToken;
 
+use super::relay::Relay;
 use crate::edge::ApiState;
 use crate::runtime::{Runtime, watch};
 use crate::words::SessionId;
@@ -23,15 +24,31 @@ const CHATS: usize = 16;
 /// What a client's id begins with, so that those of an old server are told from ours.
 const MARK: &str = "hf";
 
+/// What the ids of a node's clients begin with. Strangers learn no name from it.
+pub(super) fn prefix_of(node: &str) -> String {
+    format!("{MARK}{:016x}", xxhash_rust::xxh3::xxh3_64(node.as_bytes()))
+}
+
 /// All clients.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Clients {
     all: Mutex<BTreeMap<String, Arc<Client>>>,
     /// When those who are silent were looked for last.
     swept: Mutex<u64>,
+    relay: OnceLock<Box<dyn Relay>>,
 }
 
 impl Clients {
+    /// Lets clients of the other nodes of a cluster be served here.
+    pub fn relay_by(&self, relay: Box<dyn Relay>) {
+        // A process joins one cluster, once.
+        let _ = self.relay.set(relay);
+    }
+
+    pub(super) fn relay(&self) -> Option<&dyn Relay> {
+        self.relay.get().map(AsRef::as_ref)
+    }
+
     /// A new client; `None` when there are as many as there may be.
     pub fn begin(&self, runtime: &dyn Runtime, acknowledges: bool) -> Option<Arc<Client>> {
         let now = runtime.monotonic();
@@ -40,7 +57,8 @@ impl Clients {
         if all.len() >= CLIENTS {
             return None;
         }
-        let id = format!("{MARK}{:032x}{:032x}", runtime.random(), runtime.random());
+        let prefix = prefix_of(self.relay().map_or("", Relay::me));
+        let id = format!("{prefix}{:032x}{:032x}", runtime.random(), runtime.random());
         let waiting = Waiting { seen: now, acknowledges, ..Waiting::default() };
         let client =
             Arc::new(Client { id: id.clone(), waiting: Mutex::new(waiting), news: watch::channel(0).0 });
@@ -94,6 +112,8 @@ struct Waiting {
     batch: u64,
     /// Whether the client says what it has received.
     acknowledges: bool,
+    /// Whether it has ever let a poll wait.
+    has_waited: bool,
     /// When it asked last.
     seen: u64,
     /// Polls and sockets that are open.
@@ -133,6 +153,14 @@ impl Client {
     /// Whether the client says what it has received: then messages come with polls only.
     pub fn acknowledges(&self) -> bool {
         self.waiting.lock().acknowledges
+    }
+
+    /// Notes a poll, and says whether the client may have missed something for good. One that lets polls wait asks for an answer at once only
+    /// after a poll has failed, and without acknowledgements nobody knows what that one took with it.
+    pub fn may_have_missed(&self, at_once: bool) -> bool {
+        let mut waiting = self.waiting.lock();
+        waiting.has_waited |= !at_once;
+        at_once && waiting.has_waited && !waiting.acknowledges
     }
 
     /// The client has received everything up to an answer, and nothing of later ones: that is news again.

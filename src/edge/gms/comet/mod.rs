@@ -4,6 +4,7 @@
 mod chats;
 mod clients;
 mod protocol;
+mod relay;
 mod socket;
 
 use std::net::IpAddr;
@@ -29,6 +30,7 @@ use crate::edge::refusals::{Code, Problem};
 use crate::limits::POLL_SECONDS;
 
 pub use clients::Clients;
+pub use relay::{Relay, answer_relayed};
 
 /// Whether a path is one of CometD's: clients may write what they send behind it.
 pub fn is_comet(rest: &str) -> bool {
@@ -72,7 +74,10 @@ pub async fn answer(
             return upstream::forward(old, rest, &parts, body).await.into_response();
         }
     }
-    let answers = hear(shared, &messages, address).await;
+    let answers = match relay::ask(shared, &messages, address).await {
+        Some(answers) => answers,
+        None => hear(shared, &messages, address).await,
+    };
     written(&answers, callback, protocol::begins(&messages), &parts)
 }
 

@@ -96,6 +96,10 @@ pub async fn hear(shared: &Arc<ApiState>, message: &Value, address: Option<IpAdd
                 client.received(batch);
             }
             let at_once = message["advice"]["timeout"] == 0;
+            if client.may_have_missed(at_once) {
+                shared.comet.forget(&client);
+                return Reply::Now(unknown(answer));
+            }
             return Reply::Poll(Poll { client, at_once, answer });
         }
         "/meta/disconnect" => shared.comet.forget(&client),

@@ -29,7 +29,7 @@ use secrecy::ExposeSecret as _;
 
 use self::founding::Founding;
 use self::ownership_log::Agreement;
-use self::peers::{ForEdges, LinkedPeers, Served};
+use self::peers::{ForEdges, LinkedPeers, LinkedRelay, Served};
 use self::steward::Keeper;
 use self::threads::Apart;
 use self::transport::{Linked, Pipes};
@@ -73,6 +73,7 @@ pub(super) struct Member {
     /// For operators.
     pub steward: Arc<dyn ops::ClusterAdmin>,
     pub stop: Stop,
+    pub relay: LinkedRelay,
     /// Whether others cannot be reached from here.
     pub isolated: Isolated,
 }
@@ -153,12 +154,10 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         .served_edges
         .serves(many.serve.for_edges(), Some(ForEdges { edge_feed: many.edge_feed.clone(), edges }));
     let (router, isolated) = (many.router.clone(), many.isolated.clone());
-    Ok(Member {
-        router,
-        isolated,
-        steward,
-        stop: Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline))),
-    })
+    let (links, served) = (wires.links.clone(), wires.served.clone());
+    let relay = LinkedRelay { me: settings.node.name.clone(), links, served };
+    let stop: Stop = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
+    Ok(Member { router, steward, stop, relay, isolated })
 }
 
 fn wires(

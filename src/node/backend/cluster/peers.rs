@@ -1,6 +1,6 @@
 //! Calls and lanes of the door over the links, what edges are told and say, and the other side of all of it. Never knows what they mean.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, OnceLock, Weak};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -8,6 +8,7 @@ use futures_util::future::BoxFuture;
 use futures_util::stream::{BoxStream, StreamExt as _};
 use holdfast_cluster::link::{Handler, Links, NotSent, PeerId, Push, Refused, Subscription};
 
+use crate::edge::{ApiState, Relay, answer_relayed};
 use crate::limits;
 use crate::node::backend::pods::Edges;
 use crate::runtime::{Runtime, mpsc};
@@ -20,6 +21,8 @@ use crate::shard::router::edge::EdgeFeed;
 const LANE: u16 = 1;
 /// A stream: what an edge is told.
 const FEED: u16 = 2;
+/// A stream of one item: the answer to a client of CometD. As calls, polls that wait would take the places of messages.
+const RELAY: u16 = 3;
 
 /// A call: an edge says that it is there.
 const HERE: u16 = 4;
@@ -67,6 +70,37 @@ impl Peers for LinkedPeers {
     }
 }
 
+/// The links as the way on which nodes answer each other's clients of CometD.
+pub(in crate::node::backend) struct LinkedRelay {
+    pub(super) me: String,
+    pub(super) links: Arc<Links>,
+    pub(super) served: Arc<Served>,
+}
+
+impl LinkedRelay {
+    /// Opens it in both directions.
+    pub(in crate::node::backend) fn connect(self, api: &Arc<ApiState>) {
+        // A node builds its API once.
+        let _ = self.served.api.set(Arc::downgrade(api));
+        api.comet.relay_by(Box::new(self));
+    }
+}
+
+impl Relay for LinkedRelay {
+    fn me(&self) -> &str {
+        &self.me
+    }
+
+    fn others(&self) -> Vec<String> {
+        self.links.states().into_iter().map(|(peer, _)| peer.name.to_string()).collect()
+    }
+
+    fn ask(&self, node: &str, request: Bytes) -> Wait<Option<Bytes>> {
+        let opened = self.links.open(node, RELAY, request);
+        Box::pin(async move { opened.ok()?.into_stream().boxed().next().await })
+    }
+}
+
 /// Begins to listen to what a node tells edges.
 pub(in crate::node::backend) fn listen(
     open: impl FnOnce(u16, Bytes) -> Result<Subscription, NotSent>,
@@ -92,13 +126,25 @@ pub(super) struct ForEdges {
 
 /// What this node serves to others, or to edges, once its shards are there.
 #[derive(Default)]
-pub(super) struct Served(OnceLock<(PeerServer, Option<ForEdges>)>);
+pub(super) struct Served {
+    shards: OnceLock<(PeerServer, Option<ForEdges>)>,
+    /// Answers what is relayed; never set for edges.
+    api: OnceLock<Weak<ApiState>>,
+}
 
 impl Served {
     /// Edges are told something besides.
     pub(super) fn serves(&self, serve: PeerServer, for_edges: Option<ForEdges>) {
         // A node starts its shards once.
-        let _ = self.0.set((serve, for_edges));
+        let _ = self.shards.set((serve, for_edges));
+    }
+
+    async fn relayed(&self, request: Bytes, down: mpsc::Sender<Bytes>) {
+        let Some(api) = self.api.get().and_then(Weak::upgrade) else { return };
+        if let Some(answer) = answer_relayed(&api, &request).await {
+            // Whoever asked may have gone.
+            let _ = down.send(answer).await;
+        }
     }
 }
 
@@ -109,7 +155,7 @@ fn refused() -> Refused {
 impl Handler for Served {
     fn call(&self, from: PeerId, number: u16, body: Bytes) -> BoxFuture<'_, Result<Bytes, Refused>> {
         Box::pin(async move {
-            let (serve, for_edges) = self.0.get().ok_or_else(refused)?;
+            let (serve, for_edges) = self.shards.get().ok_or_else(refused)?;
             if let (HERE, Some(ForEdges { edges, .. })) = (number, for_edges) {
                 edges.iter().for_each(|edges| edges.heard(&from.name));
                 return Ok(Bytes::new());
@@ -122,9 +168,10 @@ impl Handler for Served {
     fn stream(&self, from: PeerId, number: u16, body: Bytes, mut push: Push) -> BoxFuture<'_, u16> {
         Box::pin(async move {
             let (down, mut downs) = mpsc::channel(limits::LANE_DOWNS);
-            let feed: BoxFuture<'_, ()> = match (self.0.get(), number) {
+            let feed: BoxFuture<'_, ()> = match (self.shards.get(), number) {
                 (Some((serve, _)), LANE) => Box::pin(serve.stream(&from.name, body, down)),
                 (Some((_, Some(edges))), FEED) => Box::pin(edges.edge_feed.tell(down)),
+                (Some(_), RELAY) => Box::pin(self.relayed(body, down)),
                 _ => return NOT_SERVED,
             };
             let pump = async move {
