@@ -3,10 +3,10 @@
 
 use serde_json::{Value, json};
 
-use super::Shared;
+use super::{Shared, bearer};
 use crate::center::flow::outside::Llm;
 use crate::session::input::BotAct;
-use crate::session::outside::Turn;
+use crate::session::outside::{Said, Turn};
 use crate::shard::api::outside::{Answer, Request};
 use crate::words::Role;
 use crate::words::typed::fold;
@@ -19,21 +19,28 @@ const RULE: &str = "You talk with a customer in a chat. Answer in the customer's
 
 impl Shared {
     /// Lets the model answer.
-    pub(super) async fn llm(&self, request: &Request, turn: &Turn, llm: &Llm) -> Answer {
-        let Some(said) = turn.transcript.last().filter(|said| said.seq == turn.seq) else {
-            // It was invited, and has nothing to answer.
-            return Answer::Turn(Vec::new(), None);
-        };
+    pub(super) async fn llm(
+        &self,
+        request: &Request,
+        (turn, said): (&Turn, &Said),
+        llm: &Llm,
+    ) -> Option<Answer> {
         let own = turn.transcript.iter().filter(|said| said.party == turn.party).count();
-        let asks = llm.words.iter().any(|word| fold(word) == fold(&said.text));
-        if asks || own >= llm.turns as usize {
-            return Answer::Turn(Vec::new(), Some("agent".to_owned()));
+        let text = spaced(&said.text);
+        if llm.words.iter().any(|word| text.contains(&spaced(word))) || own >= llm.turns as usize {
+            return Some(Answer::Turn(Vec::new(), Some("agent".to_owned())));
         }
         let url = format!("{}/chat/completions", turn.bot.url.trim_end_matches('/'));
-        let answer = self.speak(&url, &llm.key, &body(turn, llm), request.within).await;
-        let text = answer.as_ref().and_then(|answer| answer.pointer("/choices/0/message/content")?.as_str());
-        text.map_or(Answer::Timeout, said_by_model)
+        let answer = self.speak(&url, bearer(&llm.key), &body(turn, llm), request.within).await?;
+        answer.pointer("/choices/0/message/content")?.as_str().map(said_by_model)
     }
+}
+
+/// The words of a text with one space around each, so that whole words are found.
+fn spaced(text: &str) -> String {
+    let text = fold(text);
+    let words: Vec<_> = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    format!(" {} ", words.join(" "))
 }
 
 fn body(turn: &Turn, llm: &Llm) -> Value {

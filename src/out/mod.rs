@@ -1,6 +1,9 @@
 //! The way out: requests to systems that the configuration names, by HTTP and SMTP. Repeats what has no answer, bounds how many are under way,
 //! and follows no redirect: a customer's words never decide where a request goes.
 
+mod buttons;
+mod dialogflow;
+mod lex;
 mod llm;
 mod mail;
 mod rasa;
@@ -13,7 +16,7 @@ use std::time::Duration;
 
 use parking_lot::Mutex;
 use reqwest::StatusCode;
-use reqwest::header::RETRY_AFTER;
+use reqwest::header::{AUTHORIZATION, HeaderMap, RETRY_AFTER};
 use serde_json::{Value, json};
 use tokio::sync::Semaphore;
 
@@ -132,11 +135,18 @@ impl Shared {
                 if self.rests(&turn.name) {
                     return Answer::Timeout;
                 }
-                let answer = match &turn.bot.speech {
-                    Speech::Webhook => self.turn(&request, turn).await,
-                    Speech::Llm(llm) => self.llm(&request, turn, llm).await,
-                    Speech::Rasa => self.rasa(&request, turn).await,
+                let answer = match (&turn.bot.speech, turn.said()) {
+                    (Speech::Webhook, _) => Some(self.turn(&request, turn).await),
+                    // Other makers' bots know no invitation. It says nothing of their health.
+                    (_, None) => return Answer::Turn(Vec::new(), None),
+                    (Speech::Llm(llm), Some(said)) => self.llm(&request, (turn, said), llm).await,
+                    (Speech::Rasa, Some(said)) => self.rasa(&request, (turn, said)).await,
+                    (Speech::Dialogflow(agent), Some(said)) => {
+                        self.dialogflow(&request, (turn, said), agent).await
+                    }
+                    (Speech::Lex(lex), Some(said)) => self.lex(&request, (turn, said), lex).await,
                 };
+                let answer = answer.unwrap_or(Answer::Timeout);
                 self.did(&turn.name, matches!(answer, Answer::Turn(..) | Answer::Later));
                 answer
             }
@@ -185,7 +195,7 @@ impl Shared {
             let mut pause = elapsed().clamp(PAUSE.0, PAUSE.1);
             match answer {
                 Ok((status, _, body)) if status.is_success() => return Reply::Good(status, body),
-                Ok((status, wait, _)) if is_passing(status) => pause = wait.unwrap_or(pause),
+                Ok((status, wait, _)) if is_passing(status) => pause = wait.unwrap_or(pause).max(PAUSE.0),
                 Ok((status, ..)) => return Reply::Refused(status),
                 Err(error) => tracing::debug!(error = %error.without_url(), "a request is repeated"),
             }
@@ -194,11 +204,11 @@ impl Shared {
     }
 
     /// A request in somebody else's words, with their answer; `None` when the bot has failed.
-    async fn speak(&self, url: &str, key: &str, body: &Value, within: Duration) -> Option<Value> {
+    async fn speak(&self, url: &str, headers: HeaderMap, body: &Value, within: Duration) -> Option<Value> {
         let body = body.to_string();
         let make = |client: &reqwest::Client, _| {
             let request = client.post(url).header("content-type", "application/json").body(body.clone());
-            if key.is_empty() { request } else { request.bearer_auth(key) }
+            request.headers(headers.clone())
         };
         match self.repeat(url, within, make).await {
             Reply::Good(_, answer) => serde_json::from_slice(&answer).ok(),
@@ -231,6 +241,12 @@ impl Shared {
             *health = Health { failures: 0, rests_until: self.runtime.monotonic().saturating_add(rest) };
         }
     }
+}
+
+/// The header of a key; none of an empty one.
+fn bearer(key: &str) -> HeaderMap {
+    let value = format!("Bearer {key}").parse().ok().filter(|_| !key.is_empty());
+    value.map(|value| (AUTHORIZATION, value)).into_iter().collect()
 }
 
 /// Whether another try may have another answer.

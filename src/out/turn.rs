@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::{Reply, Shared};
 use crate::edge::wire::bodies::BotTurn;
+use crate::edge::wire::content::AnswerJson;
 use crate::edge::wire::time::Moment;
 use crate::session::outside::{Said, Turn};
 use crate::shard::api::outside::{Answer, Request};
@@ -17,11 +18,8 @@ impl Shared {
         match reply {
             Reply::Good(status, _) if status.as_u16() == 202 => Answer::Later,
             Reply::Good(status, _) if status.as_u16() == 204 => Answer::Turn(Vec::new(), None),
-            Reply::Good(_, answer) => match serde_json::from_slice::<BotTurn>(&answer) {
-                Ok(answered) => {
-                    let (acts, done) = answered.acts();
-                    Answer::Turn(acts, done)
-                }
+            Reply::Good(_, answer) => match read(&answer) {
+                Ok(answer) => answer,
                 Err(error) => {
                     tracing::warn!(session = %request.session, error = %error, "a bot's answer is none");
                     Answer::Refused
@@ -36,18 +34,30 @@ impl Shared {
     }
 }
 
+/// Where an answer is wrong is told without its words, which belong into no log.
+fn read(answer: &[u8]) -> Result<Answer, String> {
+    let turn: BotTurn = serde_json::from_slice(answer).map_err(|error| {
+        format!("not the JSON of a turn, at line {} column {}", error.line(), error.column())
+    })?;
+    let (acts, done) = turn.acts().map_err(|_| "`content` is wrong, or has no `say` beside it")?;
+    Ok(Answer::Turn(acts, done))
+}
+
 /// What is said last is what it answers, unless it was invited just now.
 fn body(request: &Request, turn: &Turn) -> Value {
     let (before, said) = match turn.transcript.split_last() {
         Some((last, before)) if last.seq == turn.seq => (before, Some(last)),
         _ => (turn.transcript.as_slice(), None),
     };
-    let event = match said {
+    let mut event = match said {
         Some(said) => json!({
             "seq": said.seq.0, "at": Moment(said.at), "by": said.party.0, "type": "message", "text": said.text,
         }),
         None => json!({ "seq": turn.seq.0, "type": "joined" }),
     };
+    if let Some(answer) = said.and_then(|said| said.answer.as_ref()) {
+        event["answer"] = json!(AnswerJson::from(answer));
+    }
     json!({
         "type": if said.is_some() { "bot.message" } else { "bot.invited" },
         "bot": turn.name,

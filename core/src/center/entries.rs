@@ -140,6 +140,7 @@ fn of_service(service: &Service) -> Entry {
     entry.extend(at_closing.map(|(word, _)| ("at_closing", text(word))));
     entry.push(("dispositions", list(&service.dispositions)));
     entry.extend(service.masks.iter().map(|names| ("masks", list(names))));
+    entry.extend(service.bot_masks.iter().map(|names| ("bot_masks", list(names))));
     entry.push(("anonymous", plain(service.anonymous)));
     entry.extend(service.identity_key.iter().map(|key| ("identity_key", secret(key))));
     entry.extend(of_timers(&service.timers));

@@ -130,6 +130,8 @@ pub struct Service {
     pub dispositions: Vec<String>,
     /// The rules by which words are masked, see [`crate::masking`]; `None` are those that are usual.
     pub masks: Option<Vec<String>>,
+    /// The same for what bots are told, beyond those.
+    pub bot_masks: Option<Vec<String>>,
     /// Whether anonymous customers may create sessions here.
     pub anonymous: bool,
     /// What ends what, and when.

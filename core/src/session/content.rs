@@ -137,6 +137,12 @@ pub struct Question {
 }
 
 impl Rich {
+    /// The answer that it is.
+    #[must_use]
+    pub const fn answer(&self) -> Option<&Answer> {
+        if let Self::Answer(answer) = self { Some(answer) } else { None }
+    }
+
     /// Calls `each` with everything that a person may have written.
     pub fn texts(&mut self, mut each: impl FnMut(&mut String)) {
         match self {
@@ -183,6 +189,12 @@ impl Rich {
 }
 
 impl Content {
+    /// A few answers to press, by their ids and titles.
+    pub fn quick_replies(choices: impl IntoIterator<Item = (String, String)>) -> Self {
+        let items = choices.into_iter().map(|(id, title)| Item { id, title, ..Item::default() }).collect();
+        Self { kind: Kind::QuickReplies, button: None, multiple: false, items }
+    }
+
     fn texts(&mut self, each: &mut impl FnMut(&mut String)) {
         self.button.iter_mut().for_each(&mut *each);
         for item in &mut self.items {

@@ -162,6 +162,8 @@ pub enum Act {
 pub enum BotAct {
     /// Says something.
     Say(String),
+    /// Shows choices, cards or a form, with a text that says the same.
+    Show(String, Box<Rich>),
     /// Notes userdata; an empty value removes the key.
     Set(BTreeMap<String, String>),
 }

@@ -103,6 +103,10 @@ impl Hiding<'_> {
             Act::Answer { keep, .. } => self.data(keep),
             Act::Turn { acts, .. } => acts.iter_mut().for_each(|act| match act {
                 BotAct::Say(text) => self.text(Place::Beside, text),
+                BotAct::Show(text, rich) => {
+                    self.text(Place::Beside, text);
+                    rich.texts(|text| self.text(Place::Beside, text));
+                }
                 BotAct::Set(set) => self.data(set),
             }),
             Act::Leave { .. }

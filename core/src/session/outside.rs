@@ -1,10 +1,13 @@
 //! What a conversation asks of systems outside, whole: whoever sends it needs nothing else. Made from the state, so that the next owner asks
 //! the same. Never sends anything.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use crate::center::flow::outside::{Bot, Mail, Webhook};
 use crate::center::flow::steps::{Step, Verb};
+use crate::masking::Masks;
+use crate::session::content::Answer;
 use crate::session::{Asked, Rules, Session};
 use crate::words::{PartyId, Role, Seq, Time};
 
@@ -54,7 +57,7 @@ pub struct Turn {
     pub nick: String,
     /// How many turns wait behind this one.
     pub waiting: usize,
-    /// Userdata as it is now.
+    /// Userdata as it is now, without that of staff.
     pub data: BTreeMap<String, String>,
     /// What was said, up to what it answers.
     pub transcript: Vec<Said>,
@@ -90,6 +93,29 @@ pub struct Said {
     pub nick: String,
     /// The words.
     pub text: String,
+    /// What they choose or fill in.
+    pub answer: Option<Answer>,
+}
+
+impl Turn {
+    /// What the bot answers; nothing when it was invited just now.
+    #[must_use]
+    pub fn said(&self) -> Option<&Said> {
+        self.transcript.last().filter(|said| said.seq == self.seq)
+    }
+
+    /// Hides what people may read and bots may not.
+    pub fn hide(&mut self, masks: &Masks) {
+        let said = self.transcript.iter_mut().flat_map(|said| {
+            let values = said.answer.iter_mut().flat_map(|answer| &mut answer.values).map(|(_, value)| value);
+            values.chain([&mut said.text, &mut said.nick])
+        });
+        for text in said.chain(self.data.values_mut()).chain([&mut self.nick]) {
+            if let Cow::Owned(shown) = masks.hide(text).text {
+                *text = shown;
+            }
+        }
+    }
 }
 
 impl Session {
@@ -102,6 +128,8 @@ impl Session {
             let at = own.bot.as_ref()?;
             let bot = rules.center.bots.get(&at.name)?.clone();
             let within = at.since.plus(bot.answer_within).since(now);
+            let mut data = self.data.clone();
+            data.retain(|key, _| !key.starts_with("staff."));
             let turn = Turn {
                 name: at.name.clone(),
                 bot,
@@ -109,7 +137,7 @@ impl Session {
                 seq,
                 nick: self.customer_nick().to_owned(),
                 waiting: at.turns.len().saturating_sub(1),
-                data: self.data.clone(),
+                data,
                 transcript: Vec::new(),
             };
             return Some((Wish::Turn(Box::new(turn)), within));

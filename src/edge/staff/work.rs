@@ -86,7 +86,7 @@ pub async fn turn(
     let wants = || Problem::malformed("turn", "is none: it is the `webhook-id` of what was asked");
     let (session, party, seq) = turn_of(&asked).ok_or_else(wants)?;
     let id = key.id(&shared, None)?;
-    let (acts, done) = body.acts();
+    let (acts, done) = body.acts()?;
     ops::write(&shared, caller.who, session, (id, None), Act::Turn { party, seq, acts, done }).await
 }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::content::{AnswerJson, ContentJson};
+use super::content::{AnswerJson, ContentJson, rich};
 use crate::edge::refusals::{Code, Problem};
 use crate::session::input;
 
@@ -246,25 +246,38 @@ pub struct BotTurn {
 
 /// One thing that a bot does.
 #[derive(Debug, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum BotAct {
+#[serde(deny_unknown_fields)]
+pub struct BotAct {
     /// Says something.
-    Say(String),
+    pub say: Option<String>,
+    /// What is shown beside that.
+    pub content: Option<ContentJson>,
     /// Notes userdata; an empty value removes the key.
-    Set(BTreeMap<String, serde_json::Value>),
+    pub set: Option<BTreeMap<String, serde_json::Value>>,
 }
 
 impl BotTurn {
     /// The same as the conversation takes it.
-    #[must_use]
-    pub fn acts(self) -> (Vec<input::BotAct>, Option<String>) {
-        let act = |act| match act {
-            BotAct::Say(text) => input::BotAct::Say(text),
-            BotAct::Set(set) => {
-                input::BotAct::Set(set.iter().map(|(key, value)| (key.clone(), plain(value))).collect())
+    ///
+    /// # Errors
+    /// Content that is none, or has no text.
+    pub fn acts(self) -> Result<(Vec<input::BotAct>, Option<String>), Problem> {
+        let mut acts = Vec::new();
+        for BotAct { say, content, set } in self.acts.into_iter().flatten() {
+            match (say, rich(content, None)?) {
+                (Some(text), Some(rich)) => acts.push(input::BotAct::Show(text, rich)),
+                (None, Some(_)) => {
+                    return Err(Problem::malformed(
+                        "say",
+                        "`content` wants a `say` beside it that says the same",
+                    ));
+                }
+                (say, None) => acts.extend(say.map(input::BotAct::Say)),
             }
-        };
-        (self.acts.into_iter().flatten().map(act).collect(), self.done)
+            let values = set.map(|set| set.into_iter().map(|(key, value)| (key, plain(&value))).collect());
+            acts.extend(values.map(input::BotAct::Set));
+        }
+        Ok((acts, self.done))
     }
 }
 

@@ -8,6 +8,8 @@ use crate::limits;
 const ANSWER_WITHIN: u64 = 10_000;
 /// Messages that a bot is told with each turn, unless it says otherwise.
 const CONTEXT: i64 = 40;
+/// The longest private key in PEM, bytes.
+const KEY_BYTES: usize = 8 * 1024;
 
 /// In which words a bot is spoken to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,6 +21,34 @@ pub enum Speech {
     Llm(Llm),
     /// Those of Rasa's REST channel.
     Rasa,
+    /// Those of Dialogflow CX.
+    Dialogflow(Dialogflow),
+    /// Those of Amazon Lex V2.
+    Lex(Lex),
+}
+
+/// An agent of Dialogflow CX, with the values of a service account's key file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Dialogflow {
+    /// The languages that the agent has; the first is for customers who read none of them.
+    pub languages: Vec<String>,
+    /// The service account.
+    pub client_email: String,
+    /// Which of its keys signs.
+    pub private_key_id: String,
+    /// That key, in PEM.
+    pub private_key: String,
+}
+
+/// A bot of Amazon Lex V2.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Lex {
+    /// Where it runs.
+    pub region: String,
+    /// The name of the key that signs.
+    pub access_key_id: String,
+    /// That key.
+    pub secret_access_key: String,
 }
 
 /// A language model as a bot.
@@ -74,12 +104,14 @@ pub struct Mail {
 }
 
 pub(in crate::center) fn bot(fields: &mut Fields<'_, '_, '_>, name: &str) -> Bot {
-    let kinds = [("webhook", 0), ("llm", 1), ("rasa", 2)];
+    let kinds = [("webhook", 0), ("llm", 1), ("rasa", 2), ("dialogflow", 3), ("lex", 4)];
     let kind = fields.choice("kind", &kinds).unwrap_or_default();
     let url = url(fields);
     let (speech, secret) = match kind {
         1 => (Speech::Llm(llm(fields)), String::new()),
         2 => (Speech::Rasa, String::new()),
+        3 => (Speech::Dialogflow(dialogflow(fields)), String::new()),
+        4 => (Speech::Lex(lex(fields)), String::new()),
         _ => (Speech::Webhook, signing(fields)),
     };
     let nick = fields.text("nick", limits::NICK_CHARS).map_or_else(|| name.to_owned(), |(nick, _)| nick);
@@ -108,6 +140,41 @@ fn llm(fields: &mut Fields<'_, '_, '_>) -> Llm {
         turns: u32::try_from(turns).unwrap_or_default(),
         show: list(fields.list("show")),
     }
+}
+
+fn dialogflow(fields: &mut Fields<'_, '_, '_>) -> Dialogflow {
+    let private_key = fields.needed("private_key", KEY_BYTES).map(|(key, place)| {
+        if !key.contains("PRIVATE KEY-----\n") {
+            let wants =
+                "wants `private_key` of the service account's JSON file as it stands there, in double quotes";
+            fields.refuse(&place, wants.into());
+        }
+        key
+    });
+    let languages: Vec<String> = fields.list("languages").into_iter().map(|(code, _)| code).collect();
+    Dialogflow {
+        languages: if languages.is_empty() { vec!["en".into()] } else { languages },
+        client_email: word(fields, "client_email"),
+        private_key_id: word(fields, "private_key_id"),
+        private_key: private_key.unwrap_or_default(),
+    }
+}
+
+fn lex(fields: &mut Fields<'_, '_, '_>) -> Lex {
+    Lex {
+        region: word(fields, "region"),
+        access_key_id: word(fields, "access_key_id"),
+        secret_access_key: word(fields, "secret_access_key"),
+    }
+}
+
+/// A name or key that a provider has given out. It becomes part of a header.
+fn word(fields: &mut Fields<'_, '_, '_>, key: &'static str) -> String {
+    let Some((word, place)) = fields.needed(key, limits::TITLE_MAX) else { return String::new() };
+    if !word.trim().bytes().all(|b| b.is_ascii_graphic()) {
+        fields.refuse(&place, "wants one word of ASCII without spaces, as the provider gave it out".into());
+    }
+    word.trim().to_owned()
 }
 
 pub(in crate::center) fn mail(fields: &mut Fields<'_, '_, '_>) -> Mail {
@@ -160,6 +227,19 @@ pub(in crate::center) fn of_bot(bot: &Bot) -> Entry {
     match &bot.speech {
         Speech::Webhook => entry.push(("secret", secret(&bot.secret))),
         Speech::Rasa => entry.push(("kind", text("rasa"))),
+        Speech::Dialogflow(agent) => entry.extend([
+            ("kind", text("dialogflow")),
+            ("languages", list(&agent.languages)),
+            ("client_email", text(&agent.client_email)),
+            ("private_key_id", text(&agent.private_key_id)),
+            ("private_key", secret(&agent.private_key)),
+        ]),
+        Speech::Lex(lex) => entry.extend([
+            ("kind", text("lex")),
+            ("region", text(&lex.region)),
+            ("access_key_id", text(&lex.access_key_id)),
+            ("secret_access_key", secret(&lex.secret_access_key)),
+        ]),
         Speech::Llm(llm) => {
             entry.extend([("kind", text("llm")), ("model", text(&llm.model)), ("prompt", text(&llm.prompt))]);
             entry.extend((!llm.key.is_empty()).then(|| ("key", secret(&llm.key))));

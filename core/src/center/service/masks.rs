@@ -8,24 +8,33 @@ use crate::masking::{self, Masks, Pattern};
 /// For whom a mask is lifted for a while.
 pub(in crate::center) const LIVE: [(&str, bool); 2] = [("nobody", false), ("staff", true)];
 
+/// What bots are not shown, unless a service says otherwise.
+const FOR_BOTS: [&str; 2] = ["email", "phone"];
+
 impl Center {
     /// What a service of this configuration hides.
     #[must_use]
     pub fn masks_of(&self, service: &Service) -> Masks {
-        let own = |name: &str| self.masks.get(name);
-        match &service.masks {
-            Some(names) => Masks::new(names.iter().map(String::as_str), own),
-            None => Masks::new(masking::DEFAULT, own),
-        }
+        Masks::new(names(service.masks.as_deref(), &masking::DEFAULT), |name| self.masks.get(name))
+    }
+
+    /// What more it hides in the turns of bots.
+    #[must_use]
+    pub fn bot_masks_of(&self, service: &Service) -> Masks {
+        Masks::new(names(service.bot_masks.as_deref(), &FOR_BOTS), |name| self.masks.get(name))
     }
 
     /// Whether any service goes by this rule.
     pub(in crate::center) fn uses_mask(&self, name: &str) -> bool {
-        self.services.values().any(|service| match &service.masks {
-            Some(names) => names.iter().any(|named| named == name),
-            None => masking::DEFAULT.contains(&name),
+        self.services.values().any(|service| {
+            names(service.masks.as_deref(), &masking::DEFAULT).contains(&name)
+                || names(service.bot_masks.as_deref(), &[]).contains(&name)
         })
     }
+}
+
+fn names<'a>(named: Option<&'a [String]>, usual: &[&'a str]) -> Vec<&'a str> {
+    named.map_or_else(|| usual.to_vec(), |names| names.iter().map(String::as_str).collect())
 }
 
 /// Reads `[mask.NAME]`.
@@ -52,6 +61,9 @@ pub(in crate::center) fn pattern(name: &str, fields: &mut Fields<'_, '_, '_>) ->
 }
 
 /// The rules that a service names, with their places; `None` leaves it at those that are usual.
-pub(in crate::center) fn named(fields: &mut Fields<'_, '_, '_>) -> Option<Vec<(String, Place)>> {
-    if fields.absent("masks").is_some() { None } else { Some(fields.names("masks")) }
+pub(in crate::center) fn named(
+    fields: &mut Fields<'_, '_, '_>,
+    key: &'static str,
+) -> Option<Vec<(String, Place)>> {
+    if fields.absent(key).is_some() { None } else { Some(fields.names(key)) }
 }

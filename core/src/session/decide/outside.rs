@@ -67,28 +67,22 @@ impl Case<'_> {
         if !bot.is_some_and(|bot| bot.party == party && bot.turns.front() == Some(&seq)) {
             return Ok(());
         }
-        if done == Some(FAILED) {
+        let checked = self.check_turn(acts, done);
+        // A refusal of what came as the answer to our request would reach nobody, and the customer would wait for nothing.
+        if done == Some(FAILED) || (checked.is_err() && caller.by == By::System) {
             self.bot_fails();
             return Ok(());
         }
-        if acts.len() > BOT_ACTS {
-            return Err(Refusal::TooLarge { field: "acts", limit: BOT_ACTS as u64 });
-        }
-        for act in acts {
-            match act {
-                BotAct::Say(text) => check::text("say", text)?,
-                BotAct::Set(set) if set.keys().all(|key| super::talk::may_write(Rank::Program, key)) => {
-                    check::data(&self.state.data, set, &[])?;
-                }
-                BotAct::Set(_) => return Err(Refusal::WrongNamespace),
-            }
-        }
-        done.map_or(Ok(()), |done| check::name("done", done, limits::NICK_CHARS))?;
+        checked?;
         let by = By::Party(party);
         self.push(by.clone(), Audience::All, What::Notice(Notice::Read(seq)));
         for act in acts {
             match act {
                 BotAct::Say(text) => self.push(by.clone(), Audience::All, What::said(text)),
+                BotAct::Show(text, rich) => {
+                    let what = What::Message { text: text.clone(), rich: Some(rich.clone()) };
+                    self.push(by.clone(), Audience::All, what);
+                }
                 BotAct::Set(set) => self.keep(set.clone()),
             }
         }
@@ -96,6 +90,23 @@ impl Case<'_> {
             self.end_step(done);
         }
         Ok(())
+    }
+
+    fn check_turn(&self, acts: &[BotAct], done: Option<&str>) -> Result<(), Refusal> {
+        if acts.len() > BOT_ACTS {
+            return Err(Refusal::TooLarge { field: "acts", limit: BOT_ACTS as u64 });
+        }
+        for act in acts {
+            match act {
+                BotAct::Say(text) => check::text("say", text)?,
+                BotAct::Show(text, rich) => check::text("say", text).and_then(|()| rich.check())?,
+                BotAct::Set(set) if set.keys().all(|key| super::talk::may_write(Rank::Program, key)) => {
+                    check::data(&self.state.data, set, &[])?;
+                }
+                BotAct::Set(_) => return Err(Refusal::WrongNamespace),
+            }
+        }
+        done.map_or(Ok(()), |done| check::name("done", done, limits::NICK_CHARS))
     }
 
     /// A bot that gives no answer leaves, and the flow goes on: behind its step, or where it talked with those in line, without it.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::{Case, check};
 use crate::center::Label;
 use crate::center::flow::steps::{Ask, CLOSED, Call, Flow, Line, Mail, Pause, Say, Set, Step, Verb};
-use crate::session::content::{Content, Item, Kind, Rich};
+use crate::session::content::{Content, Rich};
 use crate::session::event::{CloseWhy, Entered, Notice, StepState, What};
 use crate::session::outside::{self, DATA};
 use crate::session::{Phase, Rules, Session};
@@ -350,13 +350,8 @@ impl<'a> Case<'a> {
 
     fn put_question(&mut self, ask: &Ask) {
         let mut text = self.words(&ask.text);
-        let choice = |choice: &String| Item { id: choice.clone(), title: choice.clone(), ..Item::default() };
-        let content = Content {
-            kind: Kind::QuickReplies,
-            button: None,
-            multiple: false,
-            items: ask.choices.iter().map(choice).collect(),
-        };
+        let content =
+            Content::quick_replies(ask.choices.iter().map(|choice| (choice.clone(), choice.clone())));
         let rich = (!ask.choices.is_empty()).then(|| Box::new(Rich::Content(content)));
         let can_show = rich.as_ref().is_some_and(|rich| rich.check().is_ok());
         if rich.is_some() {

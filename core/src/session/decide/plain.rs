@@ -35,6 +35,10 @@ impl Act {
             Self::Answer { keep, .. } => values(keep),
             Self::Turn { acts, .. } => acts.iter_mut().for_each(|act| match act {
                 BotAct::Say(text) => many(text),
+                BotAct::Show(text, rich) => {
+                    many(text);
+                    rich.texts(many);
+                }
                 BotAct::Set(set) => values(set),
             }),
             Self::Leave { .. }

@@ -30,10 +30,17 @@ struct Known {
     current: Arc<Center>,
     versions: BTreeMap<u64, Arc<Center>>,
     /// What each service hides, as the newest version has it that knows the service.
-    masks: Arc<BTreeMap<String, Arc<Masks>>>,
+    masks: Arc<BTreeMap<String, Arc<ServiceMasks>>>,
     people: Arc<BTreeMap<AgentId, Person>>,
     /// The newest change of people that is among them.
     people_seen: u64,
+}
+
+/// What a service hides from everybody, and what more from bots.
+#[derive(Debug, Default)]
+struct ServiceMasks {
+    all: Masks,
+    bots: Masks,
 }
 
 impl Known {
@@ -64,7 +71,7 @@ pub struct Place {
     of: Arc<Center>,
     current: Arc<Center>,
     service: String,
-    masks: Arc<Masks>,
+    masks: Arc<ServiceMasks>,
     seen: Seen,
 }
 
@@ -115,7 +122,13 @@ impl Centers {
     pub fn add(&self, center: Center) {
         center.queues.keys().for_each(|queue| crate::metrics::shard().knows(queue));
         // Below level 2 nothing could say that something was hidden.
-        let of = |service| if center.level < 2 { Masks::default() } else { center.masks_of(service) };
+        let of = |service| {
+            if center.level < 2 {
+                ServiceMasks::default()
+            } else {
+                ServiceMasks { all: center.masks_of(service), bots: center.bot_masks_of(service) }
+            }
+        };
         let masks: Vec<_> =
             center.services.iter().map(|(name, service)| (name.clone(), Arc::new(of(service)))).collect();
         self.known.rcu(|known| {
@@ -237,7 +250,13 @@ impl Place {
     /// What the service hides.
     #[must_use]
     pub fn masks(&self) -> &Masks {
-        &self.masks
+        &self.masks.all
+    }
+
+    /// What more it hides from bots.
+    #[must_use]
+    pub fn bot_masks(&self) -> &Masks {
+        &self.masks.bots
     }
 
     /// Whether it is within the opening hours.

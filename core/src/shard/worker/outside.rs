@@ -7,6 +7,7 @@ use std::time::Duration;
 use super::journal::{Machine, OpenJournal, PendingInput};
 use super::{Done, Key, Worker, open};
 use crate::limits;
+use crate::session::content::Rich;
 use crate::session::event::{By, What};
 use crate::session::input::{Act, Ask};
 use crate::session::outside::{Said, Wish};
@@ -14,6 +15,7 @@ use crate::session::{Asked, Session};
 use crate::shard::api::Who;
 use crate::shard::api::messages::{Reply, ToSession};
 use crate::shard::api::outside::{Answer, Request};
+use crate::shard::config::centers::Place;
 use crate::shard::history::reading;
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
@@ -35,7 +37,7 @@ impl Worker {
         }
         journal.outside = Some(asked);
         let key = open::key_of(&journal.id);
-        let Some(request) = self.request(journal, asked) else {
+        let Some((request, place)) = self.request(journal, asked) else {
             // Whom to ask is not in the configuration any more.
             self.wait(async move { Done::Outside(key, asked, Answer::Refused) });
             return;
@@ -52,11 +54,14 @@ impl Worker {
             {
                 runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER)).await;
             }
+            if let Wish::Turn(turn) = &mut request.what {
+                turn.hide(place.bot_masks());
+            }
             Done::Outside(key, asked, outside.ask(request).await)
         });
     }
 
-    fn request(&self, journal: &OpenJournal, asked: Asked) -> Option<Request> {
+    fn request(&self, journal: &OpenJournal, asked: Asked) -> Option<(Request, Place)> {
         let Machine::Session(session, _) = &journal.machine else { return None };
         let place = self.shared.centers.place(session.service(), false, self.today())?;
         let rules = self.rules(&place, journal.ahead);
@@ -65,13 +70,14 @@ impl Worker {
             Asked::Step(seq) => (0, seq),
             Asked::Turn(party, seq) => (party.0, seq),
         };
-        Some(Request {
+        let request = Request {
             id: format!("{}.{party}.{seq}", session.id()),
             session: session.id(),
             service: session.service().to_owned(),
             within: Duration::from_millis(within),
             what,
-        })
+        };
+        Some((request, place))
     }
 
     /// There is an answer, for the conversation to judge.
@@ -130,10 +136,11 @@ async fn read_transcript(
         for event in page {
             match (&event.what, &event.by) {
                 (What::Joined(party), _) => drop(people.insert(party.id, (party.role, party.nick.clone()))),
-                (What::Message { text, .. }, By::Party(party)) if event.audience == Audience::All => {
+                (What::Message { text, rich }, By::Party(party)) if event.audience == Audience::All => {
                     let (role, nick) = people.get(party).cloned().unwrap_or((Role::System, String::new()));
                     let (seq, at, party, text) = (event.seq, event.at, *party, text.clone());
-                    said.push(Said { seq, at, party, role, nick, text });
+                    let answer = rich.as_deref().and_then(Rich::answer).cloned();
+                    said.push(Said { seq, at, party, role, nick, text, answer });
                 }
                 _ => {}
             }

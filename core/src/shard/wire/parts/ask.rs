@@ -140,6 +140,10 @@ fn put_act(row: &mut Writer<'_>, act: &Act) {
             put_text(row, RESULT, done.as_deref());
             row.rows(ACTS, acts.iter(), |row, act| match act {
                 BotAct::Say(text) => row.str(TEXT, text),
+                BotAct::Show(text, rich) => {
+                    row.str(TEXT, text);
+                    put_rich(row, RICH, Some(rich));
+                }
                 BotAct::Set(set) => row.texts(SET, set),
             });
         }
@@ -178,9 +182,10 @@ fn get_act(row: &Fields<'_>) -> Result<Act, DecodeError> {
         25 => Act::Answer { seq: Seq(row.u64(SEQ)?), result: row.str(RESULT)?, keep: row.texts(SET)? },
         26 => {
             let act = |row: &Fields<'_>| {
-                Ok(match row.opt_str(TEXT)? {
-                    Some(text) => BotAct::Say(text),
-                    None => BotAct::Set(row.texts(SET)?),
+                Ok(match (row.opt_str(TEXT)?, get_rich(row, RICH)?) {
+                    (Some(text), None) => BotAct::Say(text),
+                    (Some(text), Some(rich)) => BotAct::Show(text, rich),
+                    (None, _) => BotAct::Set(row.texts(SET)?),
                 })
             };
             let acts = row.rows(ACTS)?.iter().map(act).collect::<Result<_, DecodeError>>()?;

@@ -108,7 +108,9 @@ fn work() -> impl Strategy<Value = Act> {
 }
 
 fn bot_act() -> impl Strategy<Value = BotAct> {
-    prop_oneof![text().prop_map(BotAct::Say), btree_map(text(), text(), 0..3).prop_map(BotAct::Set),]
+    let show = (text(), proptest::sample::select(content::samples()))
+        .prop_map(|(text, (_, rich))| BotAct::Show(text, Box::new(rich)));
+    prop_oneof![show, text().prop_map(BotAct::Say), btree_map(text(), text(), 0..3).prop_map(BotAct::Set),]
 }
 
 pub(super) fn ask() -> impl Strategy<Value = Ask> {
