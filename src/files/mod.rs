@@ -9,11 +9,13 @@
 //! | [`patient`] | writes to that store until the outcome is known |
 //! | [`ledger`] | which copies are still to be looked after |
 //! | [`sweep`] | deletes copies that nobody names, and those whose time is over |
+//! | [`library`] | files of standard responses |
 //! | [`kind`] | the true type of a file |
 //! | [`scanner`] | asks clamd whether a file is harmful |
 
 pub mod kind;
 pub mod ledger;
+pub mod library;
 mod parts;
 pub mod patient;
 pub mod place;

@@ -64,7 +64,7 @@ impl Ground {
 }
 
 /// The file store of this process.
-fn store(shared: &ApiState) -> Result<&Files, Problem> {
+pub(super) fn store(shared: &ApiState) -> Result<&Files, Problem> {
     shared.files.as_ref().map_err(|why| {
         let detail = match why {
             NoFiles::Edge => "Files do not go through this address. Please send them another way.",

@@ -24,6 +24,9 @@ pub struct Found {
     /// What is shown beside the text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub content: Option<ContentJson>,
+    /// The name of the file that goes with it: `POST /v1/sessions/{session}/response-files` sends it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
 }
 
 /// The responses that the typed words fit, the best first; all of them when nothing was typed yet.
@@ -76,5 +79,6 @@ fn filled(name: &str, response: &Response, known: &Known) -> Found {
         category: response.category.clone(),
         text: known.text(template),
         content: content.map(ContentJson::from),
+        file: response.file.as_ref().map(|(name, _)| name.clone()),
     }
 }

@@ -9,13 +9,14 @@ mod tests;
 
 pub use fill::Known;
 pub use find::{Found, find};
-pub use read::read;
+pub use read::{read, with_files};
 
 use std::collections::BTreeMap;
 
 use arc_swap::ArcSwap;
 
 use crate::center::Label;
+use crate::files::library::LibraryId;
 use crate::session::content::Content;
 use crate::shard::api::Document;
 
@@ -35,6 +36,8 @@ pub struct Response {
     pub text: Label,
     /// What is shown beside the text, by language.
     pub content: BTreeMap<String, Content>,
+    /// The file that is sent with it: its name, and its bytes.
+    pub file: Option<(String, LibraryId)>,
 }
 
 impl Response {

@@ -8,6 +8,7 @@ use toml::Spanned;
 use super::{Response, Responses, fill};
 use crate::center::Label;
 use crate::edge::wire::content::ContentJson;
+use crate::files::library::LibraryId;
 use crate::limits;
 use crate::session::content::{Content, Rich};
 
@@ -15,6 +16,8 @@ use crate::session::content::{Content, Rich};
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct File {
+    /// The id of each file that a response names, by its path. [`with_files`] writes it.
+    files: Option<Spanned<BTreeMap<String, String>>>,
     #[serde(default)]
     response: BTreeMap<String, Spanned<Entry>>,
 }
@@ -28,6 +31,7 @@ struct Entry {
     units: Vec<String>,
     text: ByLanguage<String>,
     content: Option<toml::Table>,
+    file: Option<String>,
 }
 
 /// One for everybody, or one for each language.
@@ -43,6 +47,21 @@ enum ByLanguage<T> {
 /// # Errors
 /// All mistakes, each as a line with the file's name and the line.
 pub fn read(name: &str, text: &str) -> Result<Responses, Vec<String>> {
+    let unknown = "is not stored: `holdfast responses apply` brings it along";
+    with_files(name, text, |_, stored| stored.ok_or_else(|| unknown.to_owned()))
+        .map(|(responses, _)| responses)
+}
+
+/// The same where files are at hand: `find` is given the path of each, and the id that the text has for it. Answers also the text to store,
+/// whose `files` says what was found.
+///
+/// # Errors
+/// As [`read`].
+pub fn with_files(
+    name: &str,
+    text: &str,
+    mut find: impl FnMut(&str, Option<LibraryId>) -> Result<LibraryId, String>,
+) -> Result<(Responses, String), Vec<String>> {
     let at = |offset: usize| text.get(..offset).unwrap_or(text).matches('\n').count() + 1;
     if text.len() > limits::RESPONSES_BYTES {
         return Err(vec![format!("{name}: is larger than {} bytes", limits::RESPONSES_BYTES)]);
@@ -51,19 +70,38 @@ pub fn read(name: &str, text: &str) -> Result<Responses, Vec<String>> {
         let line = error.span().map_or(1, |span| at(span.start));
         vec![format!("{name}:{line}: {}", error.message().trim().replace('\n', " "))]
     })?;
-    let (mut responses, mut findings) = (Responses::new(), Vec::new());
+    let (mut responses, mut findings, mut found) = (Responses::new(), Vec::new(), toml::Table::new());
+    let mut attach = |path: &str| {
+        let stored = file.files.as_ref().and_then(|files| LibraryId::parse(files.get_ref().get(path)?));
+        let id = find(path, stored).map_err(|why| format!("the file `{path}` {why}"))?;
+        found.insert(path.to_owned(), id.to_string().into());
+        Ok((path.rsplit(['/', '\\']).next().unwrap_or(path).to_owned(), id))
+    };
     for (key, entry) in file.response {
-        let line = at(entry.span().start);
-        match response(entry.into_inner()) {
+        let (line, entry) = (at(entry.span().start), entry.into_inner());
+        let attached = entry.file.as_deref().map(&mut attach).transpose();
+        match attached.and_then(|file| response(entry, file)) {
             Ok(response) => drop(responses.insert(key, response)),
             Err(why) => findings.push(format!("{name}:{line}: response.{key}: {why}")),
         }
     }
+    let mut stored = text.to_owned();
+    match file.files.map(|files| files.span()) {
+        Some(span) if text[span.clone()].starts_with('{') => {
+            stored.replace_range(span, &toml::Value::Table(found).to_string())
+        }
+        Some(span) => findings.push(format!(
+            "{name}:{}: `files` is written by `holdfast responses apply`: leave it out",
+            at(span.start)
+        )),
+        None if found.is_empty() => {}
+        None => stored.insert_str(0, &format!("files = {}\n", toml::Value::Table(found))),
+    }
     findings.truncate(limits::PROBLEMS_MAX);
-    if findings.is_empty() { Ok(responses) } else { Err(findings) }
+    if findings.is_empty() { Ok((responses, stored)) } else { Err(findings) }
 }
 
-fn response(entry: Entry) -> Result<Response, String> {
+fn response(entry: Entry, file: Option<(String, LibraryId)>) -> Result<Response, String> {
     let text = match entry.text {
         ByLanguage::One(text) => BTreeMap::from([(String::new(), text)]),
         ByLanguage::Each(texts) => texts,
@@ -88,6 +126,7 @@ fn response(entry: Entry) -> Result<Response, String> {
         category: entry.category,
         units: entry.units,
         text: Label(text),
+        file,
         content: entry.content.map(contents).transpose()?.unwrap_or_default(),
     })
 }

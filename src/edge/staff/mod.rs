@@ -73,6 +73,7 @@ pub fn routes() -> OpenApiRouter<Arc<ApiState>> {
         .routes(routes!(records::show))
         .routes(routes!(records::transcript))
         .routes(routes!(responses::list, responses::change))
+        .routes(routes!(responses::send_file))
 }
 
 /// What a staff member asks for who enters a session; coaching and silence are a supervisor's.

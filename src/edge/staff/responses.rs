@@ -11,16 +11,19 @@ use axum::{Extension, Json};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::sessions::writer;
 use crate::center::StaffRole;
 use crate::edge::ApiState;
-use crate::edge::auth::Staff;
-use crate::edge::http::Params;
+use crate::edge::auth::{Session, Staff};
+use crate::edge::files::{self, NewFile};
+use crate::edge::http::{Key, Params};
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::responses::{Found, Known, Responses, find, read};
+use crate::edge::wire::answer::Written;
 use crate::limits;
 use crate::session::event::By;
 use crate::shard::api::{ApplyError, StaffRouter};
-use crate::words::{SessionId, saved};
+use crate::words::{Audience, SessionId, saved};
 
 /// What was found.
 #[derive(Serialize, ToSchema)]
@@ -114,6 +117,45 @@ pub async fn change(
         Err(ApplyError::Invalid(findings)) => Err(malformed(findings.join("\n"))),
         Err(ApplyError::Request(error)) => Err(error.into()),
     }
+}
+
+/// Send the file of a standard response
+///
+/// The conversation gets a copy, as if the caller had uploaded it. Repeat an unanswered one under the same id: it adds nothing.
+#[utoipa::path(post, path = "/v1/sessions/{session}/response-files", tag = "responses", security(("bearer" = [])),
+    params(("session" = String, Path), ("response" = String, Query), ("id" = Option<String>, Query)),
+    responses((status = 200, body = Written), (status = 404, description = "no_file"),
+        (status = 503, description = "unknown: repeat it")))]
+pub async fn send_file(
+    State(shared): State<Arc<ApiState>>,
+    Extension(router): Extension<Arc<dyn StaffRouter>>,
+    caller: Staff,
+    Session(session): Session,
+    key: Key,
+    params: Params,
+) -> Result<Response, Problem> {
+    writer(&caller)?;
+    let latest = shared.responses.of(&router.responses());
+    let response = params.words("response").and_then(|name| latest.1.get(name));
+    let response = response.filter(|response| response.is_for(&caller.who.units));
+    let (name, stored) = response.and_then(|response| response.file.clone()).ok_or(Code::NoFile)?;
+    let store = files::store(&shared)?;
+    if !store.has(stored.copy()).await? {
+        return Err(Code::NoFile.into());
+    }
+    let body = Body::from_stream(store.read(stored.copy(), (0, stored.bytes)));
+    let (id, length) = (key.id(&shared, params.text("id"))?, Some(stored.bytes));
+    let file = NewFile {
+        who: caller.who,
+        session,
+        id: id.clone(),
+        after: None,
+        name,
+        audience: Audience::All,
+        length,
+    };
+    let receipt = files::upload(&shared, file, body).await?;
+    Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
 fn manager(caller: &Staff) -> Result<(), Problem> {

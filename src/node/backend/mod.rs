@@ -105,6 +105,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
             staff: edge::staff(shared.clone(), router.clone()),
             ops: ops::Inside {
                 router,
+                files: shared.files.clone().ok(),
                 admit: Arc::new(Admins { shared: shared.clone() }),
                 cluster,
                 drills: settings.node.drills,

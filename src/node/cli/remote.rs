@@ -71,6 +71,11 @@ impl Node {
         Ok(self.send(request).await?.json::<Applied>().await?.version)
     }
 
+    /// Stores the file of a standard response.
+    pub async fn store_file(&self, bytes: Vec<u8>) -> anyhow::Result<()> {
+        self.send(self.client.post(format!("{}/v1/response-files", self.url)).body(bytes)).await.map(drop)
+    }
+
     /// How the cluster stands, as the node answers it.
     pub async fn cluster(&self) -> anyhow::Result<String> {
         Ok(self.send(self.client.get(format!("{}/cluster.json", self.url))).await?.text().await?)

@@ -1,13 +1,17 @@
 //! `responses`: the file of standard responses and a running node. They have versions of their own; the contact center keeps its.
 
-use std::path::{Path, PathBuf};
+use std::collections::BTreeSet;
+use std::path::{Component, Path, PathBuf};
 
 use clap::{Args, Subcommand};
 
 use super::super::exit::Exit;
 use super::remote::{Node, RESPONSES, block_on};
 use super::{Remote, Wrong};
-use crate::edge::responses::{Responses, read};
+use crate::center::write_size;
+use crate::edge::responses::{Responses, read, with_files};
+use crate::files::library::LibraryId;
+use crate::limits;
 use crate::words::saved;
 
 /// Subcommands of `responses`.
@@ -71,28 +75,68 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
         Command::Show(options) => show(options),
         Command::Diff(options) => diff(options),
         Command::Check { file } => {
-            let (responses, _) = file_of(file)?;
+            let responses = file_of(file)?.responses;
             println!("{} standard responses, no findings", responses.len());
             Ok(Exit::Stopped)
         }
     }
 }
 
-fn file_of(file: &Path) -> anyhow::Result<(Responses, String)> {
+/// A file of responses with the files that it names, which lie beside it.
+struct Local {
+    responses: Responses,
+    /// The text to store.
+    text: String,
+    files: BTreeSet<PathBuf>,
+}
+
+fn file_of(file: &Path) -> anyhow::Result<Local> {
     let name = file.display().to_string();
     let bytes = std::fs::read(file).map_err(|error| Wrong(format!("{name}: cannot be read: {error}")))?;
     let text = saved::text(&bytes).map_err(|why| Wrong(format!("{name}:{}: {}", why.line, why.problem)))?;
-    let responses = read(&name, &text).map_err(|findings| Wrong(findings.join("\n")))?;
-    Ok((responses, text))
+    let mut files = BTreeSet::new();
+    let find = |path: &str, stored: Option<LibraryId>| {
+        let path = PathBuf::from(path.replace('\\', "/"));
+        // Supervisors write into this text, too: they must not name what else lies on an admin's machine.
+        if !path.components().all(|part| matches!(part, Component::Normal(_) | Component::CurDir)) {
+            return Err(format!("lies elsewhere: put it into the folder of {name}, or below"));
+        }
+        let path = file.with_file_name(path);
+        // What `show` has printed can be applied where the files are not.
+        if let Some(stored) = stored.filter(|_| !path.exists()) {
+            return Ok(stored);
+        }
+        let id = LibraryId::of(&attachment(&path)?);
+        files.insert(path);
+        Ok(id)
+    };
+    let (responses, text) = with_files(&name, &text, find).map_err(|findings| Wrong(findings.join("\n")))?;
+    Ok(Local { responses, text, files })
+}
+
+fn attachment(path: &Path) -> Result<Vec<u8>, String> {
+    let unread = |error| format!("cannot be read: {error}");
+    let bytes = path.metadata().map_err(unread)?.len();
+    if !(1..=limits::STORED_FILE_BYTES).contains(&bytes) {
+        return Err(format!(
+            "has {bytes} bytes: it may have 1 byte to {}",
+            write_size(limits::STORED_FILE_BYTES)
+        ));
+    }
+    std::fs::read(path).map_err(unread)
 }
 
 fn apply(options: &Apply) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
-    let text = options.file.as_deref().map(file_of).transpose()?.map(|(_, text)| text);
+    let local = options.file.as_deref().map(file_of).transpose()?;
     block_on(async {
         let (current, _) = node.fetch(RESPONSES, None).await?;
-        let text = match text {
-            Some(text) => text,
+        for path in local.iter().flat_map(|local| &local.files) {
+            eprintln!("storing {}", path.display());
+            node.store_file(attachment(path).map_err(Wrong)?).await?;
+        }
+        let text = match local {
+            Some(local) => local.text,
             None => node.fetch(RESPONSES, options.version).await?.1,
         };
         let version = node.apply(RESPONSES, options.base.unwrap_or(current), text).await?;
@@ -110,7 +154,7 @@ fn show(options: &Show) -> anyhow::Result<Exit> {
 
 fn diff(options: &Diff) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
-    let (new, _) = file_of(&options.file)?;
+    let new = file_of(&options.file)?.responses;
     let (version, text) = block_on(node.fetch(RESPONSES, None))?;
     let old = read("the node's responses", &text).map_err(|findings| anyhow::anyhow!(findings.join("\n")))?;
     let gone = old.keys().filter(|name| !new.contains_key(*name)).map(|name| format!("- response.{name}"));

@@ -18,11 +18,12 @@ use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::http::StatusCode;
 use axum::middleware::{self, Next};
 use axum::response::Response;
-use axum::routing::get;
+use axum::routing::{get, post};
 
 use super::config::Role;
 use super::lifecycle::Lifecycle;
 use super::listeners::REQUEST_ID;
+use crate::files::Files;
 use crate::limits;
 use crate::metrics;
 use crate::runtime::Runtime;
@@ -53,6 +54,8 @@ pub type Check = Arc<dyn Fn() -> Result<(), String> + Send + Sync>;
 pub struct Inside {
     /// The door to the configuration.
     pub router: Arc<dyn StaffRouter>,
+    /// The file store, if there is one.
+    pub files: Option<Files>,
     /// Verifies admins.
     pub admit: Arc<dyn Admit>,
     /// The cluster that this node is a member of, if it is.
@@ -133,6 +136,7 @@ fn admin_routes() -> Router<Ops> {
         .route("/v1/config/{version}", get(center::version))
         .route("/v1/responses", get(responses::current).put(responses::apply))
         .route("/v1/responses/{version}", get(responses::version))
+        .route("/v1/response-files", post(responses::store_file))
         .merge(drill::routes())
         .merge(cluster::routes())
 }

@@ -1,9 +1,9 @@
 //! The standard responses over HTTP: read a version, apply the next. For admins, as the configuration is; each change writes an audit line.
 
 use axum::Json;
-use axum::body::Bytes;
+use axum::body::{Body, Bytes, to_bytes};
 use axum::extract::{Path, State};
-use axum::http::{HeaderMap, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 
 use super::super::logs::audit;
@@ -11,7 +11,8 @@ use super::admin::admin;
 use super::center::{Applied, base, closed, missing, refused};
 use super::{Ops, Problem};
 use crate::edge::responses::read as parse;
-use crate::shard::api::ApplyError;
+use crate::limits;
+use crate::shard::api::{ApplyError, RequestError};
 use crate::words::saved;
 
 /// For the audit line of whoever may not.
@@ -50,6 +51,30 @@ pub(super) async fn apply(
     let outcome = if applied.is_ok() { "done" } else { "refused" };
     audit(&person.name, "apply the standard responses", &format!("on version {base}"), outcome);
     applied.map(|version| Json(Applied { version })).map_err(refused)
+}
+
+/// Stores a file that responses are about to name; answers its id.
+pub(super) async fn store_file(
+    State(ops): State<Ops>,
+    headers: HeaderMap,
+    body: Body,
+) -> Result<String, Problem> {
+    let (inside, person) = admin(&ops, &headers, REACH)?;
+    let off = || {
+        Problem::new(StatusCode::CONFLICT, "no_file_store", "`files.url` is off: responses can have no files")
+    };
+    let files = inside.files.as_ref().ok_or_else(off)?;
+    let too_large = |_| {
+        Problem::new(
+            StatusCode::PAYLOAD_TOO_LARGE,
+            "file_too_large",
+            "a file of a response has 10 MiB at most",
+        )
+    };
+    let bytes = to_bytes(body, limits::STORED_FILE_BYTES as usize).await.map_err(too_large)?;
+    let id = files.add_to_library(bytes).await.map_err(|_| closed(RequestError::Unknown))?.to_string();
+    audit(&person.name, "store a file of the standard responses", &id, "done");
+    Ok(id)
 }
 
 fn answer(version: u64, text: String) -> Response {

@@ -3,6 +3,7 @@
 import { useEffect, useRef } from "preact/hooks";
 import { lead, Shown } from "../../talk/index.ts";
 import { sayDesk } from "../words.ts";
+import { FileName } from "./Attached.tsx";
 import type { Finder, StandardResponse } from "./finder.ts";
 
 import "./responses.css";
@@ -54,7 +55,7 @@ export function Responses({ finder, customer, onTake }: ResponsesProps) {
   );
 }
 
-function Preview({ one: { text, content }, customer }: { one: StandardResponse; customer: string }) {
+function Preview({ one: { text, content, file }, customer }: { one: StandardResponse; customer: string }) {
   return (
     <div class="preview">
       <p class="small-text soft">{sayDesk("responses.seen", { name: customer })}</p>
@@ -64,6 +65,7 @@ function Preview({ one: { text, content }, customer }: { one: StandardResponse; 
             {content ? lead(text, content) : text}
           </p>
           {content && <Shown content={content} />}
+          {file && <FileName name={file} />}
         </div>
       </div>
       <p class="small-text soft how">

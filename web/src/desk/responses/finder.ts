@@ -10,6 +10,8 @@ export interface StandardResponse {
   category?: string;
   text: string;
   content?: Content;
+  /** The name of the file that goes with it. */
+  file?: string;
 }
 
 /** What stands after the slash at the beginning of the last line; null when nothing is looked for. */

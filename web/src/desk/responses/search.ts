@@ -12,10 +12,10 @@ interface Search {
   onKey: (key: KeyboardEvent) => boolean;
 }
 
-/** `text` is the draft, `shown` what goes along with it; without `isOn` nothing is looked for. */
+/** `text` is the draft, `shown` and `file` what goes along with it; without `isOn` nothing is looked for. */
 export function useSearch(
   session: string,
-  { text, shown, isOn }: { text: Signal<string>; shown: Signal<string>; isOn: boolean },
+  { text, shown, file, isOn }: { text: Signal<string>; shown: Signal<string>; file: Signal<string>; isOn: boolean },
 ): Search {
   const finder = useMemo(() => new Finder(session), [session]);
   const typed = isOn ? typedIn(text.value) : null;
@@ -31,6 +31,7 @@ export function useSearch(
       if (response) {
         text.value = withResponse(text.peek(), response.text);
         shown.value = response.content ? JSON.stringify(response.content) : "";
+        if (response.file) file.value = JSON.stringify([response.name, response.file]);
       }
       if (response && sends) setTimeout(() => document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit());
       isTaking = false;
@@ -49,5 +50,5 @@ export function useSearch(
       return true;
     };
     return { finder, take, onKey };
-  }, [finder, text, shown, isOn]);
+  }, [finder, text, shown, file, isOn]);
 }

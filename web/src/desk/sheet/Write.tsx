@@ -5,6 +5,7 @@ import { Button, HushIcon, ListIcon, SendIcon, SlashIcon } from "../../look/inde
 import { Attach, Composer } from "../../talk/index.ts";
 import { isolate, say } from "../../words/index.ts";
 import { keyOf } from "../commands/keys.ts";
+import { Attached, attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
 import { beside, withChoices } from "../responses/choices.ts";
 import { RESPONSES, Responses } from "../responses/Responses.tsx";
@@ -27,8 +28,8 @@ export function Write({ desk, one, name }: WriteProps) {
   const customer = isolate(name);
   const choosing = useSignal(false);
   const text = one.draft(to);
-  const [shown, lines] = [one.draft("content"), one.draft("choices")];
-  const { finder, take, onKey } = useSearch(one.session, { text, shown, isOn: !isWhisper });
+  const [shown, lines, file] = [one.draft("content"), one.draft("choices"), one.draft("file")];
+  const { finder, take, onKey } = useSearch(one.session, { text, shown, file, isOn: !isWhisper });
   const found = finder.found.value;
   return (
     <div class="writes">
@@ -46,6 +47,8 @@ export function Write({ desk, one, name }: WriteProps) {
           const content = isWhisper ? undefined : beside(shown.value, lines.value);
           one.talk.say(withChoices(said, content), { audience: to, ...(content ? { content } : {}) });
           if (isWhisper) return;
+          if (file.value) one.talk.files?.addOfResponse(...attached(file.value));
+          file.value = "";
           shown.value = "";
           lines.value = "";
           choosing.value = false;
@@ -67,6 +70,7 @@ export function Write({ desk, one, name }: WriteProps) {
         after={
           <>
             {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
+            {!isWhisper && <Attached file={file} />}
             <div class="row">
               <Attach talk={one.talk} audience={to} low />
               {!isWhisper && (

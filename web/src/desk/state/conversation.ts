@@ -44,7 +44,7 @@ export class Conversation {
   }
 
   /** Text for customers and text for colleagues wait apart, so that none is sent to the wrong people. */
-  draft(what: To | "choices" | "content" | "note" | "finish" | "result" | "transfer"): Signal<string> {
+  draft(what: To | "choices" | "content" | "file" | "note" | "finish" | "result" | "transfer"): Signal<string> {
     return draft(this.store, `session.${this.session}.draft.${what}`);
   }
 

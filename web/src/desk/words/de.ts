@@ -71,6 +71,7 @@ const de: DeskTexts = {
   "responses.open": "Antworten",
   "responses.title": "Standardantworten",
   "responses.seen": "So sieht es {name}",
+  "responses.noFile": "Ohne die Datei",
   "responses.take": "übernehmen",
   "responses.none": "So heißt keine Antwort. Enter sendet es, wie es dasteht.",
   "choices.open": "Auswählen lassen",

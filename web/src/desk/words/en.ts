@@ -69,6 +69,7 @@ const en = {
   "responses.open": "Responses",
   "responses.title": "Standard responses",
   "responses.seen": "As {name} will see it",
+  "responses.noFile": "Without the file",
   "responses.take": "take it",
   "responses.none": "No response is called that. Enter sends it as it stands.",
   "choices.open": "Let them choose",

@@ -42,7 +42,7 @@ function One({ one: { id, file, sent, audience, refusal }, talk }: { one: Sendin
           </Button>
         </div>
       ) : (
-        <span class="at">{say("file.sent", { sent: size(sent), all: size(file.size) })}</span>
+        <span class="at">{file.size > 0 && say("file.sent", { sent: size(sent), all: size(file.size) })}</span>
       )}
     </div>
   );

@@ -17,6 +17,8 @@ export interface Sending {
   id: string;
   file: File;
   audience: string;
+  /** The standard response whose file it is: the server has the bytes. */
+  response?: string;
   /** Bytes that have left. */
   sent: number;
   refusal?: Refusal;
@@ -61,6 +63,11 @@ export class Files {
       ...(file.size > largest ? { refusal: { code: "file_too_large", status: 413, limit: largest } } : {}),
     }));
     this.sending.value = [...this.sending.value, ...more];
+    void this.run();
+  }
+
+  addOfResponse(response: string, name: string): void {
+    this.sending.value = [...this.sending.value, { id: uid(), file: new File([], name), audience: "all", response, sent: 0 }];
     void this.run();
   }
 
@@ -120,11 +127,12 @@ export class Files {
   }
 
   /** What the server says against it. `fetch` does not tell how much has left. */
-  private post({ id, file, audience }: Sending): Promise<Refusal | null> {
+  private post({ id, file, audience, response }: Sending): Promise<Refusal | null> {
     return new Promise((done) => {
       const request = new XMLHttpRequest();
       const name = encodeURIComponent(file.name || "file");
-      request.open("POST", new URL(`${this.path}?id=${id}&audience=${audience}&name=${name}`, base));
+      const to = response ? `response-files?response=${encodeURIComponent(response)}` : `files?audience=${audience}&name=${name}`;
+      request.open("POST", new URL(`${to}&id=${id}`, new URL(this.path, base)));
       request.setRequestHeader("Authorization", `Bearer ${this.token()}`);
       request.setRequestHeader("Content-Type", "application/octet-stream");
       request.upload.onprogress = ({ loaded }) => this.change(id, (one) => ({ ...one, sent: loaded }));

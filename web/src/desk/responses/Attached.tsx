@@ -1,0 +1,29 @@
+/** The file of a standard response, until the message that it goes with is sent. */
+
+import type { Signal } from "@preact/signals";
+import { Button, CloseIcon, FileIcon } from "../../look/index.tsx";
+import { sayDesk } from "../words.ts";
+
+/** What a draft holds of it. */
+export const attached = (draft: string): [response: string, name: string] => JSON.parse(draft);
+
+export function FileName({ name }: { name: string }) {
+  return (
+    <p class="row grow">
+      <FileIcon />
+      <span class="cut" dir="auto">
+        {name}
+      </span>
+    </p>
+  );
+}
+
+export function Attached({ file }: { file: Signal<string> }) {
+  if (!file.value) return null;
+  return (
+    <div class="row attached">
+      <FileName name={attached(file.value)[1]} />
+      <Button bare low only={sayDesk("responses.noFile")} icon={CloseIcon} onClick={() => (file.value = "")} />
+    </div>
+  );
+}
