@@ -82,6 +82,9 @@ pub struct Takeover {
     /// In every how many rounds they are looked at before the fault, too
     #[arg(long, default_value_t = 5, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     quiet_every: u32,
+    /// For `upgrade`: the program that nodes go to from --binary [default: one that pretends to be a later release]
+    #[arg(long, value_name = "FILE")]
+    later: Option<PathBuf>,
     #[command(flatten)]
     people: People,
     #[command(flatten)]
@@ -114,7 +117,12 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 fn takeover(args: &Takeover) -> anyhow::Result<Report> {
     // It is built first: both are built under one name.
     let upgrades = args.scenarios().contains(&Scenario::Upgrade);
-    let next = upgrades.then(|| args.program.next()).transpose()?;
+    let next = match &args.later {
+        Some(later) => {
+            Some(later.canonicalize().with_context(|| format!("{} is no program", later.display()))?)
+        }
+        None => upgrades.then(|| args.program.next()).transpose()?,
+    };
     let binary = args.program.get()?;
     std::fs::create_dir_all(folder()).context("the build folder cannot be written")?;
     let mut report = Report::new("takeover");

@@ -107,6 +107,7 @@ impl Stage {
             cuts,
             servers,
             next: next.map(Path::to_owned),
+            next_pretends: args.later.is_none(),
             key,
             window,
             quiet_every: args.quiet_every,

@@ -48,6 +48,8 @@ pub struct Scene {
     pub servers: Option<Servers>,
     /// A later release, where one is to come.
     pub next: Option<PathBuf>,
+    /// Whether that one writes, on purpose, what no release knows.
+    pub next_pretends: bool,
     /// The key of an admin.
     pub key: String,
     /// How long people are looked at before a fault and after it.

@@ -27,7 +27,8 @@ impl Scene {
         self.cluster().plan.store.prepare(&self.cluster().plan.binary, false)?;
         let passed = |name| self.looks().iter().map(|(_, look)| look.sum(name, "")).sum();
         let later: f64 = passed("holdfast_events_later_total");
-        round.fact("events of the later release that were passed over", later, ("", Bound::Least(1.0)));
+        let least = if self.next_pretends { 1.0 } else { 0.0 };
+        round.fact("events of the later release that were passed over", later, ("", Bound::Least(least)));
         Ok(())
     }
 }
