@@ -28,9 +28,9 @@ pub struct Args {
     /// Leave out the tests that start servers of Apache Cassandra
     #[arg(long)]
     skip_cassandra: bool,
-    /// Leave out the test that starts a Kubernetes of three machines
+    /// Also start a Kubernetes of three machines and try the chart there: ten minutes more
     #[arg(long)]
-    skip_kubernetes: bool,
+    kubernetes: bool,
     /// Run only the tests on Cassandra
     #[arg(long, conflicts_with = "skip_cassandra")]
     only_cassandra: bool,
@@ -55,8 +55,8 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
             Some(missing) => eprintln!("\n!!! SKIPPED: the chart: {missing} is missing\n"),
             None => minutes.push(("the chart", chart::test(&filter)?)),
         }
-        if args.skip_kubernetes || !args.filter.is_empty() {
-            eprintln!("--- on Kubernetes: left out as asked");
+        if !args.kubernetes {
+            eprintln!("--- on Kubernetes: left out; --kubernetes adds it");
         } else if let Some(spent) = kubernetes::test()? {
             minutes.push(("on Kubernetes", spent));
         }
