@@ -1,6 +1,7 @@
 //! Amazon Lex V2, by `RecognizeText`. Requests are signed as those to a bucket are; no other source of keys is ever asked.
 
 use object_store::aws::{AwsAuthorizer, AwsCredential};
+use object_store::client::HttpRequest;
 use reqwest::header::HeaderMap;
 use serde_json::{Value, json};
 
@@ -35,7 +36,9 @@ fn sign(lex: &Lex, url: &str, body: &Value) -> Option<HeaderMap> {
     let (key_id, secret_key) = (lex.access_key_id.clone(), lex.secret_access_key.clone());
     let credential = AwsCredential { key_id, secret_key, token: None };
     let url = reqwest::Url::parse(url).ok()?;
-    let mut request = hyper::Request::post(url.as_str()).body(body.to_string().into()).ok()?;
+    let mut request = HttpRequest::new(body.to_string().into());
+    *request.method_mut() = reqwest::Method::POST;
+    *request.uri_mut() = url.as_str().parse().ok()?;
     AwsAuthorizer::new(&credential, "lex", &lex.region).try_authorize(&mut request, None).ok()?;
     Some(request.into_parts().0.headers)
 }

@@ -31,7 +31,7 @@ impl Shared {
             return Some(Answer::Turn(Vec::new(), Some("agent".to_owned())));
         }
         let url = format!("{}/chat/completions", turn.bot.url.trim_end_matches('/'));
-        let answer = self.speak(&url, bearer(&llm.key), &body(turn, llm), request.within).await?;
+        let answer = self.speak(&url, bearer(&llm.key), &body(turn, said, llm), request.within).await?;
         answer.pointer("/choices/0/message/content")?.as_str().map(said_by_model)
     }
 }
@@ -43,12 +43,12 @@ fn spaced(text: &str) -> String {
     format!(" {} ", words.join(" "))
 }
 
-fn body(turn: &Turn, llm: &Llm) -> Value {
+fn body(turn: &Turn, last: &Said, llm: &Llm) -> Value {
     let mut about = format!("{}\n\n{RULE}", llm.prompt);
     for (key, value) in turn.data.iter().filter(|(key, _)| llm.show.contains(key)) {
         about.push_str(&format!("\n{key}: {value}"));
     }
-    let said = turn.transcript.iter().map(|said| {
+    let said = turn.transcript.iter().filter(|said| said.seq <= last.seq).map(|said| {
         let role = if said.role == Role::Customer { "user" } else { "assistant" };
         json!({ "role": role, "content": said.text })
     });

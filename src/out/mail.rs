@@ -99,6 +99,7 @@ mod tests {
     #[test]
     fn a_letter_is_readable_and_has_one_subject() {
         let said = |at: u64, nick: &str, text: &str| Said {
+            answer: None,
             seq: Seq(1),
             at: Time(at),
             party: PartyId(1),

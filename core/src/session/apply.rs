@@ -93,7 +93,7 @@ impl Session {
                     flow,
                     seq,
                     since: event.at,
-                    result: String::new(),
+                    result: before.and_then(|at| at.own).map(|own| own.result).unwrap_or_default(),
                     nick,
                     request,
                     bot,

@@ -5,7 +5,7 @@ use crate::masking::Masks;
 use crate::session::Hidden;
 use crate::session::event::{By, Event, What};
 use crate::session::input::ToldAgent;
-use crate::words::{AgentId, Audience, MessageId, PartyId, Seq, Time};
+use crate::words::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 
 /// What the session lives by, and the little it must know of the world; put together by the worker for each decision.
 #[derive(Clone, Copy, Debug)]
@@ -48,6 +48,11 @@ impl Rules<'_> {
     #[must_use]
     pub fn is_bot(&self, agent: &AgentId) -> bool {
         self.center.agents.get(agent).is_some_and(|agent| agent.is_bot)
+    }
+
+    /// As what an agent serves.
+    pub(crate) fn role_of(&self, agent: &AgentId) -> Role {
+        if self.is_bot(agent) { Role::Bot } else { Role::Agent }
     }
 
     /// Whether all nodes understand this level of what is stored. Fields and kinds of events that came with a level are written only then;

@@ -98,10 +98,11 @@ pub struct Said {
 }
 
 impl Turn {
-    /// What the bot answers; nothing when it was invited just now.
+    /// What there is to answer. When the bot is invited, that is what the customer said last, unless somebody has answered it.
     #[must_use]
     pub fn said(&self) -> Option<&Said> {
-        self.transcript.last().filter(|said| said.seq == self.seq)
+        let last = self.transcript.iter().rfind(|said| said.role != Role::Flow);
+        last.filter(|said| said.seq == self.seq || said.role == Role::Customer)
     }
 
     /// Hides what people may read and bots may not.

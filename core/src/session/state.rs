@@ -159,7 +159,7 @@ pub(crate) struct OwnStep {
     /// The event that entered it.
     pub(crate) seq: Seq,
     pub(crate) since: Time,
-    /// What it ended with; empty while it lasts.
+    /// What it ended with; until then, what the last step that has results ended with.
     pub(crate) result: String,
     /// What the customer was called when it began.
     pub(crate) nick: String,

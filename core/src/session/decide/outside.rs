@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 
 use super::{Caller, Case, Rank, check};
+use crate::center::flow::steps::Verb;
 use crate::limits;
-use crate::session::event::{AfterLeave, By, LeaveReason, Notice, What};
+use crate::session::event::{AfterLeave, By, LeaveReason, Notice, OfferEnd, What};
 use crate::session::input::BotAct;
 use crate::session::outside::{BOT_ACTS, BOT_TURNS};
 use crate::session::{Refusal, Rules, Session};
@@ -87,7 +88,7 @@ impl Case<'_> {
             }
         }
         if let Some(done) = done {
-            self.end_step(done);
+            self.end_bot(done);
         }
         Ok(())
     }
@@ -109,13 +110,19 @@ impl Case<'_> {
         done.map_or(Ok(()), |done| check::name("done", done, limits::NICK_CHARS))
     }
 
-    /// A bot that gives no answer leaves, and the flow goes on: behind its step, or where it talked with those in line, without it.
+    /// A bot gives no answer.
     pub(super) fn bot_fails(&mut self) {
-        use crate::center::flow::steps::{Step, Verb};
-        if matches!(self.state.own_step(self.rules), Some(Step { verb: Verb::Queue(_), .. })) {
+        self.end_bot(FAILED);
+    }
+
+    /// The bot's part is over, and with it its step. Who waits in line stays there without it, unless the step names the result.
+    fn end_bot(&mut self, result: &str) {
+        let step = self.state.own_step(self.rules);
+        if step.is_some_and(|step| matches!(step.verb, Verb::Queue(_)) && !step.on.contains_key(result)) {
             self.bot_leaves();
         } else {
-            self.end_step(FAILED);
+            self.withdraw(OfferEnd::Withdrawn);
+            self.end_step(result);
         }
     }
 

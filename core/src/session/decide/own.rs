@@ -206,7 +206,7 @@ impl<'a> Case<'a> {
             place if !is_online && !place.is_some_and(|place| flow.is_after(place)) => flow.find(CLOSED),
             None => Some(0),
             Some(place) => {
-                let own = self.state.flow.as_ref().and_then(|at| at.own.as_ref());
+                let own = self.state.flow.as_ref().filter(|at| !at.begun).and_then(|at| at.own.as_ref());
                 flow.after(place, own.map_or("", |own| &own.result))
             }
         };
@@ -274,6 +274,7 @@ impl<'a> Case<'a> {
             Verb::Pass | Verb::Wait(_) | Verb::Bot(_) | Verb::Call(_) | Verb::Mail(_) => {}
             Verb::Say(say) => self.tell(say),
             Verb::Set(set) => self.set(set),
+            Verb::Ask(_) if self.state.phase == Phase::Offline && self.state.surveyed().is_none() => {}
             Verb::Ask(ask) => self.put_question(ask),
             Verb::Queue(_) if self.state.phase == Phase::Offline => {}
             Verb::Queue(line) => self.queue_up(line),

@@ -46,7 +46,8 @@ impl Case<'_> {
     fn first_parties(&mut self, by: &By, customer: Option<&str>, text: Option<&str>) {
         let mut speaker = by.clone();
         if let By::Staff(agent) = by {
-            let party = self.newcomer(Role::Agent, self.nick_of(agent), Some(agent), Audience::All);
+            let party =
+                self.newcomer(self.rules.role_of(agent), self.nick_of(agent), Some(agent), Audience::All);
             speaker = By::Party(self.enter(by, party));
         }
         if let Some(nick) = customer {

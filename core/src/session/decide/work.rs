@@ -7,7 +7,7 @@ use crate::limits;
 use crate::session::event::{AfterLeave, By, CloseWhy, ConcludeWhy, LeaveReason, OfferEnd, Target, What};
 use crate::session::{Phase, Receipt, Refusal};
 use crate::words::typed::fold;
-use crate::words::{AgentId, Audience, PartyId, ReservationId, Role};
+use crate::words::{AgentId, Audience, PartyId, ReservationId};
 
 impl Case<'_> {
     /// The agent takes the offer and is in the session with the same decision.
@@ -40,8 +40,7 @@ impl Case<'_> {
             None => {}
         }
         let by = By::Staff(agent.clone());
-        let role = if self.rules.is_bot(agent) { Role::Bot } else { Role::Agent };
-        let party = self.newcomer(role, self.nick_of(agent), Some(agent), Audience::All);
+        let party = self.newcomer(self.rules.role_of(agent), self.nick_of(agent), Some(agent), Audience::All);
         self.enter(&by, party);
         Ok(())
     }

@@ -138,3 +138,45 @@ fn nobody_but_programs_answers_for_a_bot() {
     play.ask(By::Party(PartyId(1)), act);
     assert_eq!(play.events.len(), before);
 }
+
+#[test]
+fn an_answer_that_the_conversation_refuses_hands_over_at_once() {
+    let mut play = with(FLOW);
+    play.script("0:00 customer creates");
+    answer(&mut play, "ok", "gold");
+    turn(&mut play, &"x".repeat(40_000), None);
+    assert_eq!(play.session.queue(), Some("support"));
+}
+
+/// Eve is a bot that signs in, and has the conversation.
+fn with_bot_agent() -> super::Play {
+    let mut play = with(
+        "[flow]\nmain = [{ step = \"a\", queue = \"support\", within = \"5s\" }, { step = \"b\", queue = \"billing\" }]",
+    );
+    play.center.agents.iter_mut().for_each(|(name, agent)| agent.is_bot = name.0 == "eve");
+    play.script("0:00 customer creates\n0:01 eve reserved\n0:01 eve accepts\n0:01 journals answer");
+    play
+}
+
+#[test]
+fn a_bot_that_signed_in_keeps_no_chat_alive_and_wraps_nothing_up() {
+    let mut play = with_bot_agent();
+    play.script("0:05 customer leaves\n0:05 journals answer");
+    assert_eq!(play.session.phase(), crate::session::Phase::Stopped);
+}
+
+#[test]
+fn a_bot_that_signed_in_and_died_keeps_nobody_waiting() {
+    let mut play = with_bot_agent();
+    play.take_over();
+    play.script("+0s customer connects\n1:00 clock");
+    assert_eq!((play.session.assigned(), play.session.queue()), (None, Some("billing")));
+}
+
+#[test]
+fn who_asks_a_bot_for_an_agent_while_in_line_stays_in_line() {
+    let mut play = with(FLOW);
+    play.script("0:00 customer creates\n0:10 clock");
+    turn(&mut play, "I will get somebody", Some("agent"));
+    assert_eq!((play.session.queue(), asked(&play)), (Some("support"), None));
+}

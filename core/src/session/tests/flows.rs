@@ -122,7 +122,7 @@ fn the_wait_ends_and_nobody_answers_the_survey() {
 #[test]
 fn who_left_is_asked_nothing() {
     check(
-        SURVEY,
+        &SURVEY.replace("why != 'empty'", "true"),
         "0:00 customer creates
          0:01 customer leaves",
         "0:00 1 created [Staff]
