@@ -2190,7 +2190,7 @@ function cm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			]
 		}) : Z("span", {
 			class: "at",
-			children: J("file.sent", {
+			children: t.size > 0 && J("file.sent", {
 				sent: nl(n),
 				all: nl(t.size)
 			})
@@ -2281,6 +2281,15 @@ var eh = 4, th = class {
 		}));
 		this.sending.value = [...this.sending.value, ...r], this.run();
 	}
+	addOfResponse(e, t) {
+		this.sending.value = [...this.sending.value, {
+			id: aa(),
+			file: new File([], t),
+			audience: "all",
+			response: e,
+			sent: 0
+		}], this.run();
+	}
 	drop(e) {
 		this.now?.id === e && this.now.request.abort(), this.sending.value = this.sending.value.filter((t) => t.id !== e);
 	}
@@ -2324,23 +2333,23 @@ var eh = 4, th = class {
 			this.isBusy = !1;
 		}
 	}
-	post({ id: e, file: t, audience: n }) {
-		return new Promise((r) => {
-			let i = new XMLHttpRequest(), a = encodeURIComponent(t.name || "file");
-			i.open("POST", new URL(`${this.path}?id=${e}&audience=${n}&name=${a}`, ia)), i.setRequestHeader("Authorization", `Bearer ${this.token()}`), i.setRequestHeader("Content-Type", "application/octet-stream"), i.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
+	post({ id: e, file: t, audience: n, response: r }) {
+		return new Promise((i) => {
+			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
+			a.open("POST", new URL(`${s}&id=${e}`, new URL(this.path, ia))), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
 				...e,
 				sent: t
-			})), i.onloadend = () => {
+			})), a.onloadend = () => {
 				this.now = null;
-				let { status: e, responseText: t } = i;
-				r(e >= 200 && e < 300 ? null : {
+				let { status: e, responseText: t } = a;
+				i(e >= 200 && e < 300 ? null : {
 					...nh(t),
 					status: e
 				});
 			}, this.now = {
 				id: e,
-				request: i
-			}, i.send(t);
+				request: a
+			}, a.send(t);
 		});
 	}
 };

@@ -1,12 +1,12 @@
-import { $ as e, $t as t, A as n, At as r, B as i, Bt as a, C as o, Ct as s, D as c, Dt as l, E as u, Et as d, Gt as f, Ht as p, It as m, J as h, Jt as g, K as _, Kt as ee, L as te, Lt as v, M as ne, Mt as re, Nt as ie, O as ae, Ot as oe, P as se, Pt as y, Qt as ce, R as le, Rt as b, S as x, St as ue, T as S, Tt as de, U as C, Ut as et, V as w, W as tt, Wt as T, X as E, Xt as D, Y as nt, Yt as O, Z as rt, Zt as k, _ as it, _t as at, a as ot, at as st, b as ct, bt as lt, c as ut, ct as dt, d as en, en as A, f as tn, g as nn, gt as rn, h as an, ht as on, i as sn, it as cn, j as ln, jt as un, k as dn, kt as j, l as er, lt as M, m as tr, mt as N, nn as nr, nt as rr, o as ir, ot as ar, p as or, q as sr, qt as cr, r as P, rt as F, s as lr, st as ur, tn as I, tt as L, u as dr, ut as ei, v as ti, vt as ni, w as R, wt as ri, x as ii, xt as z, y as ai, yt as oi, zt as si } from "./shared.js";
+import { $ as e, $t as t, A as n, At as r, B as i, Bt as a, C as o, Ct as s, D as c, Dt as l, E as u, Et as d, Ft as f, Gt as p, J as m, Jt as h, K as g, Kt as _, L as v, Lt as ee, M as te, Mt as y, Nt as ne, O as re, Ot as b, P as ie, Pt as ae, Qt as x, R as oe, Rt as se, S, St as ce, T as C, Tt as le, U as w, Ut as ue, V as T, Vt as E, W as de, Wt as et, X as D, Xt as O, Y as tt, Yt as k, Z as nt, Zt as A, _ as rt, _t as it, a as at, at as ot, b as st, bt as ct, c as lt, ct as ut, d as dt, en as j, f as en, g as tn, gt as nn, h as rn, ht as an, i as on, it as sn, j as cn, jt as ln, k as un, kt as dn, l as er, lt as M, m as tr, nn as N, nt as nr, o as rr, ot as ir, p as ar, pt as or, q as sr, qt as cr, r as P, rn as lr, rt as ur, s as dr, st as F, tn as I, tt as L, u as ei, ut as ti, v as ni, vt as ri, w as R, wt as ii, x as ai, xt as oi, y as si, yt as ci, zt as li } from "./shared.js";
 // src/desk/state/focus.ts
-var B = D(document.hasFocus()), ci = () => {
-	B.value = document.hasFocus();
+var z = A(document.hasFocus()), ui = () => {
+	z.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, ci);
-document.addEventListener("visibilitychange", ci);
+for (let e of ["focus", "blur"]) window.addEventListener(e, ui);
+document.addEventListener("visibilitychange", ui);
 // src/desk/words.ts
-var V = et({
+var B = et({
 	"title.calm": "Holdfast desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -34,6 +34,7 @@ var V = et({
 	"offer.left": "seconds left",
 	"offer.waits": "Has waited {time}.",
 	"offer.before": "Was offered to {names} before.",
+	"offer.afterwards": "The chat is over and has left something to do.",
 	"offer.accept": "Accept",
 	"offer.decline": "Not now",
 	"offer.acceptWhom": "Accept {name}",
@@ -77,6 +78,7 @@ var V = et({
 	"responses.open": "Responses",
 	"responses.title": "Standard responses",
 	"responses.seen": "As {name} will see it",
+	"responses.noFile": "Without the file",
 	"responses.take": "take it",
 	"responses.none": "No response is called that. Enter sends it as it stands.",
 	"choices.open": "Let them choose",
@@ -178,35 +180,35 @@ var V = et({
 	"keys.taken": "{key} does something else already.",
 	"keys.bare": "{key} alone is needed for writing. Take one with Ctrl or Alt.",
 	"keys.close": "Close"
-}, { de: () => si(() => import("./desk-de.js"), [], import.meta.url) }), H = (e = "") => e || V("customer.unknown"), li = 3, ui = 120, di = [[659, 0], [880, .16]], ea = D(!1), U = null;
-function ta() {
+}, { de: () => a(() => import("./desk-de.js"), [], import.meta.url) }), V = (e = "") => e || B("customer.unknown"), di = 3, ea = 120, ta = [[659, 0], [880, .16]], H = A(!1), U = null;
+function na() {
 	if (!(U ??= typeof AudioContext > "u" ? null : new AudioContext()) || U.state === "running") return;
 	let { state: e } = U;
 	U.resume().then(() => {
-		ea.value = !1;
-	}), ea.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+		H.value = !1;
+	}), H.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function na(e, t, n) {
+function ra(e, t, n) {
 	if (!U) return null;
 	let r = U.createOscillator(), i = U.createGain();
 	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(U.destination), r.start(e), r.stop(e + .5), r;
 }
-function ra(e, t) {
-	ta();
+function ia(e, t) {
+	na();
 	let n = U?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), ui); i += li) for (let [e, a] of di) r.push(na(n + i + a, e, t));
+	for (let i = 0; i < Math.min(Math.max(e, 1), ea); i += di) for (let [e, a] of ta) r.push(ra(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function ia(e) {
-	ta(), na(U?.currentTime ?? 0, 587, e / 2);
+function aa(e) {
+	na(), ra(U?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var aa = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${oe}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, oa = {
-	calm: aa("#0b5f74", "#fff"),
-	unread: aa("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: aa("#d23a2b", "#fff")
+var W = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${dn}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, oa = {
+	calm: W("#0b5f74", "#fff"),
+	unread: W("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: W("#d23a2b", "#fff")
 };
 function sa(e, t) {
 	document.title !== t && (document.title = t);
@@ -216,7 +218,7 @@ function sa(e, t) {
 // src/desk/alarm/tabs.ts
 var ca = class {
 	constructor(t) {
-		E(this, "isFirst", !navigator.locks), E(this, "id", e()), E(this, "looked", new Set()), E(this, "channel", void 0), E(this, "ended", new AbortController());
+		D(this, "isFirst", !navigator.locks), D(this, "id", e()), D(this, "looked", new Set()), D(this, "channel", void 0), D(this, "ended", new AbortController());
 		let n = `holdfast.desk.${t}`, { signal: r } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(n), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: r });
@@ -238,19 +240,19 @@ var ca = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, la = 1e4, ua = new _("localStorage", "holdfast.desk."), W = {
+}, la = 1e4, ua = new g("localStorage", "holdfast.desk."), G = {
 	off: 0,
 	low: .06,
 	full: .25
-}, G = D(ua.get("loudness") ?? "full");
+}, K = A(ua.get("loudness") ?? "full");
 function da() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
 function eo(e) {
 	let t = new ca(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ta, { signal: r.signal });
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, na, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ra(r, W[G.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? to(n) : null;
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ia(r, G[K.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? to(n) : null;
 		return () => {
 			i(), a?.close();
 		};
@@ -258,14 +260,14 @@ function eo(e) {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = g(() => [...e.conversations.value.values()].filter((t) => !B.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, 0)), s = o.peek(), c = 0, l = O(() => {
+	}), o = k(() => [...e.conversations.value.values()].filter((t) => !z.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, 0)), s = o.peek(), c = 0, l = O(() => {
 		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > la && (c = Date.now(), ia(W[G.peek()])), s = n;
+		n > s && e.isSettled && t.isFirst && Date.now() - c > la && (c = Date.now(), aa(G[K.peek()])), s = n;
 	}), u = O(() => {
 		let [t] = e.offers.value;
-		if (t) return sa("rings", V("title.offer", { name: H(t.nick) }));
+		if (t) return sa("rings", B("title.offer", { name: V(t.nick) }));
 		let n = o.value;
-		sa(n ? "unread" : "calm", n ? V("title.unread", { count: n }) : V("title.calm"));
+		sa(n ? "unread" : "calm", n ? B("title.unread", { count: n }) : B("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -279,7 +281,7 @@ function eo(e) {
 }
 function to({ nick: e, queue: t, service: n, reservation: r }) {
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = V("notify.offer", { name: a(H(e)) });
+	let i = B("notify.offer", { name: E(V(e)) });
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -291,7 +293,7 @@ function to({ nick: e, queue: t, service: n, reservation: r }) {
 	}
 }
 // src/desk/commands/keys.ts
-var K = {
+var q = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -311,15 +313,15 @@ var K = {
 	"nth",
 	"part",
 	"write"
-], ro = new _("localStorage", "holdfast.desk."), q = D(ro.get("keys") ?? {}), J = (e) => q.value[e] ?? K[e];
+], ro = new g("localStorage", "holdfast.desk."), J = A(ro.get("keys") ?? {}), Y = (e) => J.value[e] ?? q[e];
 function io(e, t) {
-	let n = Object.keys(K);
-	if (t && n.some((n) => n !== e && J(n) === t)) return !1;
-	let { [e]: r, ...i } = q.value;
-	return q.value = t && t !== K[e] ? {
+	let n = Object.keys(q);
+	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
+	let { [e]: r, ...i } = J.value;
+	return J.value = t && t !== q[e] ? {
 		...i,
 		[e]: t
-	} : i, ro.set("keys", q.value), !0;
+	} : i, ro.set("keys", J.value), !0;
 }
 var ao = {
 	ArrowDown: "↓",
@@ -344,7 +346,7 @@ function so(e) {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(K).find((e) => J(e) === t);
+	let r = Object.keys(q).find((e) => Y(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/Own.tsx
@@ -354,147 +356,147 @@ var co = [
 	"after call work",
 	"training"
 ];
-function Y(e) {
+function lo(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
 		"after call work": "reason.after",
 		training: "reason.training"
 	};
-	return Object.hasOwn(t, e) ? V(t[e]) : e;
+	return Object.hasOwn(t, e) ? B(t[e]) : e;
 }
-var lo = () => x.value?.reasons.length ? x.value.reasons : co;
-function uo({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.line.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? V("own.ready") : V("own.notReady")}${!i && n?.reason && !r ? `: ${Y(n.reason)}` : ""}`;
-	return j("header", { children: [
-		j("span", {
+var uo = () => S.value?.reasons.length ? S.value.reasons : co;
+function es({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: i } = e.wanted, a = n?.state === "ready", o = e.line.state.value === "connected" && !i, l = `${(i ?? n?.state) === "ready" ? B("own.ready") : B("own.notReady")}${!a && n?.reason && !i ? `: ${lo(n.reason)}` : ""}`;
+	return r("header", { children: [
+		r("span", {
 			class: "own",
-			children: [j(L, {
+			children: [r(L, {
 				id: "ready",
 				low: !0,
-				"aria-pressed": i,
-				title: V(i ? "own.rest" : "own.go"),
+				"aria-pressed": a,
+				title: B(a ? "own.rest" : "own.go"),
 				onClick: () => {
-					da(), e.go(i ? "not_ready" : "ready");
+					da(), e.go(a ? "not_ready" : "ready");
 				},
-				children: [j("span", { class: `dot ${i && a ? "on" : ""}` }), j("span", {
+				children: [r("span", { class: `dot ${a && o ? "on" : ""}` }), r("span", {
 					class: "cut",
-					children: a || !n ? j("b", { children: o }) : V("own.unsure", { state: o })
+					children: o || !n ? r("b", { children: l }) : B("own.unsure", { state: l })
 				})]
-			}), j(c, {
-				label: V("own.menu"),
-				icon: ei,
-				children: [j(L, {
+			}), r(c, {
+				label: B("own.menu"),
+				icon: ti,
+				children: [r(L, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: V("own.ready")
-				}), lo().map((t) => j(L, {
+					children: B("own.ready")
+				}), uo().map((t) => r(L, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
-						V("own.notReady"),
+						B("own.notReady"),
 						": ",
-						Y(t)
+						lo(t)
 					]
 				}, t))]
 			})]
 		}),
-		j("span", { class: "grow" }),
-		j(L, {
+		r("span", { class: "grow" }),
+		r(L, {
 			bare: !0,
 			low: !0,
 			class: "commands",
-			icon: ue,
+			icon: s,
 			onClick: t,
-			children: [j("span", {
+			children: [r("span", {
 				class: "unseen",
-				children: V("commands.title")
-			}), j("kbd", { children: J("commands") })]
+				children: B("commands.title")
+			}), r("kbd", { children: Y("commands") })]
 		})
 	] });
 }
 // src/desk/sheet/Transfer.tsx
-var es = "agent ", ts = "queue ";
-function ns() {
-	let { value: e } = x;
+var ts = "agent ", ns = "queue ";
+function rs() {
+	let { value: e } = S;
 	if (!e) return [];
 	let t = e.queues.map(({ queue: e }) => ({
-		value: ts + e,
+		value: ns + e,
 		label: R(e),
-		group: V("transfer.queue")
-	})), n = e.agents.filter(({ agent: e }) => e !== C.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: es + e,
+		group: B("transfer.queue")
+	})), n = e.agents.filter(({ agent: e }) => e !== w.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: ts + e,
 		label: t || e,
 		hint: [t && t !== e && e, n.map(R).join(", ")].filter(Boolean).join(" · "),
-		group: V("transfer.colleague")
+		group: B("transfer.colleague")
 	}));
 	return [...t, ...n];
 }
-var rs = "transfer";
-function is({ one: e }) {
-	let t = T(""), n = T(""), r = e.draft("transfer"), i = ns(), o = (o) => {
-		let s = new FormData(o), c = String(s.get("target") ?? "").trim(), l = ct(i, c) ?? i.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
-		if (i.length && !l) {
-			let e = i.map(({ label: e }) => a(e)).slice(0, 8);
-			n.value = V("transfer.unknown", {
-				name: a(c),
+var is = "transfer";
+function as({ one: e }) {
+	let t = p(""), n = p(""), i = e.draft("transfer"), a = rs(), o = (r) => {
+		let o = new FormData(r), s = String(o.get("target") ?? "").trim(), c = st(a, s) ?? a.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
+		if (a.length && !c) {
+			let e = a.map(({ label: e }) => E(e)).slice(0, 8);
+			n.value = B("transfer.unknown", {
+				name: E(s),
 				names: e.join(", ")
 			});
 			return;
 		}
-		let u = l?.value ?? `${s.get("kind")} ${c}`, d = u.startsWith(es) ? { agent: u.slice(6) } : { queue: u.slice(6) };
-		e.forget("transfer"), r.value.trim() && e.talk.thread.post({
+		let l = c?.value ?? `${o.get("kind")} ${s}`, u = l.startsWith(ts) ? { agent: l.slice(6) } : { queue: l.slice(6) };
+		e.forget("transfer"), i.value.trim() && e.talk.thread.post({
 			op: "note",
-			text: r.value.trim()
+			text: i.value.trim()
 		}), e.talk.thread.post({
 			op: "transfer",
-			...d
-		}), r.value = "", t.value = "", n.value = "", o.closest("[popover]")?.hidePopover();
+			...u
+		}), i.value = "", t.value = "", n.value = "", r.closest("[popover]")?.hidePopover();
 	};
-	return j(c, {
-		id: rs,
-		label: V("transfer.go"),
-		icon: de,
+	return r(c, {
+		id: is,
+		label: B("transfer.go"),
+		icon: d,
 		worded: !0,
 		form: !0,
-		children: j("form", {
+		children: r("form", {
 			class: "transfer",
 			onSubmit: (e) => {
 				e.preventDefault(), o(e.currentTarget);
 			},
 			children: [
-				!x.value && j(F, {
-					label: V("transfer.kind"),
+				!S.value && r(ur, {
+					label: B("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: V("transfer.queue")
+						label: B("transfer.queue")
 					}, {
 						value: "agent",
-						label: V("transfer.colleague")
+						label: B("transfer.colleague")
 					}]
 				}),
-				j(ai, {
+				r(si, {
 					name: "target",
-					label: V(x.value ? "transfer.to" : "transfer.name"),
-					choices: i,
+					label: B(S.value ? "transfer.to" : "transfer.name"),
+					choices: a,
 					text: t.value,
 					onText: (e) => {
 						t.value = e, n.value = "";
 					},
 					trouble: n.value
 				}),
-				j(F, {
-					label: V("transfer.note"),
+				r(ur, {
+					label: B("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: r.value,
-					onInput: ({ currentTarget: e }) => r.value = e.value
+					value: i.value,
+					onInput: ({ currentTarget: e }) => i.value = e.value
 				}),
-				j(L, {
+				r(L, {
 					type: "submit",
 					main: !0,
-					children: V("transfer.go")
+					children: B("transfer.go")
 				})
 			]
 		})
@@ -502,65 +504,65 @@ function is({ one: e }) {
 }
 // src/desk/side/Finish.tsx
 var X = "finish";
-function as({ one: e, hidden: t }) {
-	let { service: n, disposition: r } = e.facts.value, i = T(""), o = function(e) {
-		return (x.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+function os({ one: e, hidden: t }) {
+	let { service: n, disposition: i } = e.facts.value, a = p(""), o = function(e) {
+		return (S.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: S(e)
+			label: C(e)
 		}));
 	}(n), s = e.draft("result"), c = e.draft("finish"), l = e.talk.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ct(o, n);
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = st(o, n);
 		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => a(e)).slice(0, 8);
-			i.value = V("finish.unknown", {
-				name: a(n),
+			let e = o.map(({ label: e }) => E(e)).slice(0, 8);
+			a.value = B("finish.unknown", {
+				name: E(n),
 				names: e.join(", ")
 			});
 			return;
 		}
 		e.forget("conclude");
-		let s = r?.value ?? n, c = String(new FormData(t).get("note") ?? "").trim();
+		let i = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
 		e.talk.thread.post({
 			op: "conclude",
-			...s ? { disposition: s } : {},
-			...c ? { note: c } : {}
+			...i ? { disposition: i } : {},
+			...s ? { note: s } : {}
 		});
 	};
-	return j("section", {
+	return r("section", {
 		hidden: t,
-		children: [j("h2", { children: V("finish.title") }), j("form", {
+		children: [r("h2", { children: B("finish.title") }), r("form", {
 			id: X,
 			class: "conclude",
 			onSubmit: (e) => {
 				e.preventDefault(), u(e.currentTarget);
 			},
 			children: [
-				j(ai, {
+				r(si, {
 					name: "disposition",
-					label: V("finish.result"),
+					label: B("finish.result"),
 					choices: o,
 					text: s.value,
-					hint: r && S(r),
+					hint: i && C(i),
 					onText: (e) => {
-						s.value = e, i.value = "";
+						s.value = e, a.value = "";
 					},
-					trouble: i.value
+					trouble: a.value
 				}),
-				j(F, {
-					label: V("finish.note"),
+				r(ur, {
+					label: B("finish.note"),
 					name: "note",
 					lines: 2,
 					value: c.value,
 					onInput: ({ currentTarget: e }) => c.value = e.value
 				}),
-				j(L, {
+				r(L, {
 					type: "submit",
-					icon: ur,
+					icon: F,
 					disabled: l,
 					children: [
-						l ? b("talk.sending") : V("finish.go"),
+						l ? li("talk.sending") : B("finish.go"),
 						" ",
-						j("kbd", { children: J("finish") })
+						r("kbd", { children: Y("finish") })
 					]
 				})
 			]
@@ -568,40 +570,40 @@ function as({ one: e, hidden: t }) {
 	});
 }
 // src/desk/commands/commands.ts
-var os = () => document.getElementById("write")?.focus();
-function ss(e, t) {
+var ss = () => document.getElementById("write")?.focus();
+function cs(e, t) {
 	return [
-		...cs(e, t),
 		...ls(e, t),
-		...us(e)
+		...us(e, t),
+		...ds(e)
 	];
 }
-function cs(e, t) {
+function ls(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
 	let { phase: r, audience: i } = n.facts.value, a = r === "open" && i === "all";
 	return [
 		a && {
 			group: "here",
-			label: V("transfer.long"),
-			icon: de,
+			label: B("transfer.long"),
+			icon: d,
 			key: "transfer",
-			run: () => ae("transfer")
+			run: () => re("transfer")
 		},
 		a && {
 			group: "here",
-			label: V("write.toColleagues"),
-			icon: N,
+			label: B("write.toColleagues"),
+			icon: an,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), os();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), ss();
 			}(e)
 		},
 		(a || r === "wrap-up") && {
 			group: "here",
-			label: V("finish.long"),
-			icon: ur,
+			label: B("finish.long"),
+			icon: F,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
@@ -611,87 +613,87 @@ function cs(e, t) {
 		},
 		a && {
 			group: "here",
-			label: V("more.close"),
+			label: B("more.close"),
 			icon: M,
 			run: () => n.talk.thread.post({ op: "close" })
 		},
 		r === "open" && {
 			group: "here",
-			label: V(a ? "more.leave" : "more.leaveCoaching"),
-			icon: cn,
+			label: B(a ? "more.leave" : "more.leaveCoaching"),
+			icon: sn,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: V("person.long"),
-			icon: z,
+			label: B("person.long"),
+			icon: ce,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
-			label: V("done.close"),
+			label: B("done.close"),
 			icon: M,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function ls(e, t) {
-	let [n] = e.offers.value, r = H(n?.nick);
+function us(e, t) {
+	let [n] = e.offers.value, r = V(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: V("offer.acceptWhom", { name: r }),
-			icon: ur,
+			label: B("offer.acceptWhom", { name: r }),
+			icon: F,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: V("offer.declineWhom", { name: r }),
+			label: B("offer.declineWhom", { name: r }),
 			icon: M,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: V("own.toggle"),
-			icon: dt,
+			label: B("own.toggle"),
+			icon: ut,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...lo().map((t) => ({
+		...uo().map((t) => ({
 			group: "self",
-			label: `${V("own.notReady")}: ${Y(t)}`,
-			icon: dt,
+			label: `${B("own.notReady")}: ${lo(t)}`,
+			icon: ut,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(W).filter((e) => e !== G.value).map((e) => ({
+		...Object.keys(G).filter((e) => e !== K.value).map((e) => ({
 			group: "self",
-			label: V(`sound.${e}`),
-			icon: st,
+			label: B(`sound.${e}`),
+			icon: ot,
 			run: () => function(e) {
-				G.value = e, ua.set("loudness", e), ia(W[e]);
+				K.value = e, ua.set("loudness", e), aa(G[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: V("keys.title"),
-			icon: on,
+			label: B("keys.title"),
+			icon: nn,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: V("own.signOut"),
-			icon: s,
-			run: () => void tt()
+			label: B("own.signOut"),
+			icon: ii,
+			run: () => void de()
 		}
 	].filter((e) => e !== !1);
 }
-function us(e) {
+function ds(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -699,44 +701,44 @@ function us(e) {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${H(n)}${i}`,
-			icon: l,
+			label: `${V(n)}${i}`,
+			icon: b,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: V("keys.next"),
-			icon: ei,
+			label: B("keys.next"),
+			icon: ti,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: V("keys.previous"),
-			icon: d,
+			label: B("keys.previous"),
+			icon: l,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function ds({ name: e, nth: t }, n, r) {
+function ec({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: os,
-		part: ec
+		write: ss,
+		part: tc
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = ss(n, r).find(({ key: t }) => t === e);
+	let a = cs(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function ec() {
+function tc() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -746,7 +748,7 @@ function ec() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var tc = {
+var nc = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -762,8 +764,8 @@ var tc = {
 	part: "keys.part",
 	write: "keys.write"
 };
-function nc({ onClose: e }) {
-	let t = T(null), n = T(""), r = (e, r) => {
+function rc({ onClose: e }) {
+	let t = p(null), n = p(""), i = (e, r) => {
 		if (t.value !== r || [
 			"Control",
 			"Alt",
@@ -773,83 +775,83 @@ function nc({ onClose: e }) {
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
 		let i = e.key === "Escape" ? null : oo(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && io(r, i) ? "" : V(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		n.value = a && io(r, i) ? "" : B(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return j(ti, {
-		label: V("keys.title"),
+	return r(ni, {
+		label: B("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			j("h2", { children: V("keys.title") }),
-			j("dl", { children: Object.keys(K).map((e) => j("div", { children: [j("dt", { children: V(tc[e]) }), j("dd", { children: no.includes(e) ? j("kbd", { children: J(e) }) : j("button", {
+			r("h2", { children: B("keys.title") }),
+			r("dl", { children: Object.keys(q).map((e) => r("div", { children: [r("dt", { children: B(nc[e]) }), r("dd", { children: no.includes(e) ? r("kbd", { children: Y(e) }) : r("button", {
 				type: "button",
-				"aria-label": V("keys.change", {
-					command: V(tc[e]),
-					key: J(e)
+				"aria-label": B("keys.change", {
+					command: B(nc[e]),
+					key: Y(e)
 				}),
 				onClick: () => t.value = e,
-				onKeyDown: (t) => r(t, e),
+				onKeyDown: (t) => i(t, e),
 				onBlur: () => t.value = null,
-				children: j("kbd", { children: t.value === e ? V("keys.press") : J(e) })
+				children: r("kbd", { children: t.value === e ? B("keys.press") : Y(e) })
 			}) })] }, e)) }),
-			j("p", {
+			r("p", {
 				class: "trouble",
 				role: "alert",
 				children: n.value
 			}),
-			j("div", {
+			r("div", {
 				class: "row",
-				children: [j("span", {
+				children: [r("span", {
 					class: "grow small-text soft",
-					children: V("keys.how")
-				}), j(L, {
+					children: B("keys.how")
+				}), r(L, {
 					onClick: e,
-					children: V("keys.close")
+					children: B("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var rc = [
+var ic = [
 	"here",
 	"self",
 	"others"
-], ic = {
+], ac = {
 	all: 8,
 	found: 12
-}, ac = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase();
-function oc(e, t) {
-	let n = ac(t).split(/\s+/).filter(Boolean);
+}, oc = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase();
+function sc(e, t) {
+	let n = oc(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = ac(e).split(/[^\p{L}\p{N}]+/u);
+		let t = oc(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function sc({ all: e, customer: n, onClose: r }) {
-	let i = T(""), a = T(0), o = t(null), s = oc(e, i.value), c = rc.map((e) => ({
+function cc({ all: e, customer: t, onClose: n }) {
+	let i = p(""), a = p(0), o = j(null), c = sc(e, i.value), l = ic.map((e) => ({
 		group: e,
-		rows: s.filter((t) => t.group === e).slice(0, i.value ? ic.found : ic.all)
-	})).filter(({ rows: e }) => e.length), l = c.flatMap((e) => e.rows), u = (e) => {
-		e && (r(), setTimeout(e.run));
+		rows: c.filter((t) => t.group === e).slice(0, i.value ? ac.found : ac.all)
+	})).filter(({ rows: e }) => e.length), u = l.flatMap((e) => e.rows), d = (e) => {
+		e && (n(), setTimeout(e.run));
 	};
-	return A(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), j(ti, {
-		label: V("commands.title"),
+	return I(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), r(ni, {
+		label: B("commands.title"),
 		class: "palette",
-		onClose: r,
+		onClose: n,
 		children: [
-			j("div", {
+			r("div", {
 				class: "ask",
 				children: [
-					j(ue, {}),
-					j("input", {
+					r(s, {}),
+					r("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": l.length ? `command-${a.value}` : void 0,
-						"aria-label": V("commands.find"),
-						placeholder: V("commands.find"),
+						"aria-activedescendant": u.length ? `command-${a.value}` : void 0,
+						"aria-label": B("commands.find"),
+						placeholder: B("commands.find"),
 						onInput: ({ currentTarget: e }) => {
 							i.value = e.value, a.value = 0;
 						},
@@ -858,66 +860,66 @@ function sc({ all: e, customer: n, onClose: r }) {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) a.value = (a.value + t + l.length) % Math.max(1, l.length);
-							else if (e.key === "Enter" && !e.isComposing) u(l[a.value]);
+							if (t) a.value = (a.value + t + u.length) % Math.max(1, u.length);
+							else if (e.key === "Enter" && !e.isComposing) d(u[a.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					j("kbd", { children: "Esc" })
+					r("kbd", { children: "Esc" })
 				]
 			}),
-			j("div", {
+			r("div", {
 				id: "commands",
 				ref: o,
 				role: "listbox",
-				"aria-label": V("commands.title"),
+				"aria-label": B("commands.title"),
 				class: "found",
-				children: [c.map(({ group: e, rows: t }) => j("div", {
+				children: [l.map(({ group: e, rows: n }) => r("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [j("p", {
+					children: [r("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? V("commands.here", { name: n }) : V(`commands.${e}`)
-					}), t.map((e) => {
-						let t = l.indexOf(e), { icon: n, key: r, label: i } = e;
-						return j("div", {
+						children: e === "here" ? B("commands.here", { name: t }) : B(`commands.${e}`)
+					}), n.map((e) => {
+						let t = u.indexOf(e), { icon: n, key: i, label: o } = e;
+						return r("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
 							"aria-selected": t === a.value,
 							onPointerMove: () => a.value = t,
-							onClick: () => u(e),
+							onClick: () => d(e),
 							children: [
-								j(n, {}),
-								j("span", {
+								r(n, {}),
+								r("span", {
 									class: "grow cut",
 									dir: "auto",
-									children: i
+									children: o
 								}),
-								r && j("kbd", { children: J(r) })
+								i && r("kbd", { children: Y(i) })
 							]
-						}, i);
+						}, o);
 					})]
-				}, e)), l.length === 0 && j("p", {
+				}, e)), u.length === 0 && r("p", {
 					class: "group",
-					children: V("commands.none")
+					children: B("commands.none")
 				})]
 			}),
-			j("p", {
+			r("p", {
 				class: "how",
-				children: [j("span", { children: [
-					j("kbd", { children: "↑" }),
+				children: [r("span", { children: [
+					r("kbd", { children: "↑" }),
 					" ",
-					j("kbd", { children: "↓" }),
+					r("kbd", { children: "↓" }),
 					" ",
-					V("commands.choose")
-				] }), j("span", { children: [
-					j("kbd", { children: "Enter" }),
+					B("commands.choose")
+				] }), r("span", { children: [
+					r("kbd", { children: "Enter" }),
 					" ",
-					V("commands.do")
+					B("commands.do")
 				] })]
 			})
 		]
@@ -930,17 +932,17 @@ var Z = [
 	"filing",
 	"finished"
 ];
-function cc({ phase: e, since: t }) {
+function lc({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var lc = {
+var uc = {
 	waiting: (e, t) => Q(e.since ?? "~", t.since ?? "~"),
 	answered: (e, t) => Q(t.last?.at ?? "", e.last?.at ?? ""),
 	filing: (e, t) => Q(e.last?.at ?? "", t.last?.at ?? ""),
 	finished: (e, t) => Q(t.doneAt, e.doneAt)
 }, Q = (e, t) => e < t ? -1 : +(e > t);
-function uc(e) {
-	let t = (t) => e.filter(({ facts: e }) => cc(e) === t).sort((e, n) => lc[t](e.facts, n.facts)).map(({ session: e }) => e);
+function dc(e) {
+	let t = (t) => e.filter(({ facts: e }) => lc(e) === t).sort((e, n) => uc[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -948,14 +950,14 @@ function uc(e) {
 		finished: t("finished")
 	};
 }
-function dc(e) {
+function el(e) {
 	let t;
-	return g(() => {
+	return k(() => {
 		let n = e();
 		return t = t && Z.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function el(e, t) {
+function tl(e, t) {
 	let n = new Set(Z.flatMap((e) => t[e])), r = new Set(Z.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
@@ -965,165 +967,169 @@ function el(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var tl = 300;
-function nl({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: c } = e.facts.value, { value: u } = e.unread, d = H(i), f = e.talk.writing.value.has(c), p = t || s === "done" ? "" : e.unsent, m = p || (f ? V("line.writes") : s === "taking" ? V("line.taking") : a?.text ?? ""), h = j("span", {
-		class: `last cut ${f ? "writes" : ""}`,
+var nl = 300;
+function rl({ one: e, isHere: t, brief: n, onOpen: i }) {
+	let { nick: a, last: o, since: s, phase: c, customer: l } = e.facts.value, { value: u } = e.unread, d = V(a), p = e.talk.writing.value.has(l), m = t || c === "done" ? "" : e.unsent, h = m || (p ? B("line.writes") : c === "taking" ? B("line.taking") : o?.text ?? ""), g = r("span", {
+		class: `last cut ${p ? "writes" : ""}`,
 		dir: "auto",
-		children: [p && j("b", {
+		children: [m && r("b", {
 			class: "draft",
-			children: [V("line.draft"), " "]
-		}), m]
-	}), g = o && !n ? w(o) : 0;
-	return j("li", { children: j("button", {
+			children: [B("line.draft"), " "]
+		}), h]
+	}), _ = s && !n ? T(s) : 0;
+	return r("li", { children: r("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${g >= tl ? "hot" : g >= tl * 2 / 3 ? "warm" : ""}`} ${u ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${_ >= nl ? "hot" : _ >= nl * 2 / 3 ? "warm" : ""}`} ${u ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": g / tl },
-		onClick: () => r(e.session),
+		style: { "--t": _ / nl },
+		onClick: () => i(e.session),
 		children: [
-			j(l, {}),
-			j("span", {
+			r(b, {}),
+			r("span", {
 				class: "name",
 				children: [
-					j("b", {
+					r("b", {
 						class: "cut",
 						dir: "auto",
 						children: d
 					}),
-					u > 0 && j("span", {
+					u > 0 && r("span", {
 						class: "count",
-						children: [u, j("span", {
+						children: [u, r("span", {
 							class: "unseen",
-							children: [" ", V("line.unread", { count: u })]
+							children: [" ", B("line.unread", { count: u })]
 						})]
 					}),
-					n && h
+					n && g
 				]
 			}),
-			j("span", {
+			r("span", {
 				class: "time",
-				children: o && !n ? y(g) : a && j(rl, { at: a.at })
+				children: s && !n ? f(_) : o && r(il, { at: o.at })
 			}),
-			!n && h
+			!n && g
 		]
 	}) });
 }
-function rl({ at: e }) {
-	let t = Math.floor(w(e) / 60);
-	return t < 1 ? j(I, { children: V("line.now") }) : t < 60 ? j(I, { children: V("line.minutes", { minutes: t }) }) : j(I, { children: ie(e, i.value) === 0 ? v(e) : re(e, i.value) });
+function il({ at: e }) {
+	let t = Math.floor(T(e) / 60);
+	return t < 1 ? r(N, { children: B("line.now") }) : t < 60 ? r(N, { children: B("line.minutes", { minutes: t }) }) : r(N, { children: ae(e, i.value) === 0 ? se(e) : ne(e, i.value) });
 }
 // src/desk/list/Offer.tsx
-function il({ offer: e, rings: t, onAccept: n, onDecline: r }) {
-	let { nick: o, service: s, queue: c, since: d, first: f, agents: p = [], deadline: m, heard: h } = e, g = Date.parse(m), _ = Math.max(0, Math.ceil((g - i.value) / 1e3)), ee = H(o), te = [s && u(s), R(c)].filter((e, t, n) => e && n.indexOf(e) === t), v = p.map(ii).join(", ");
-	return j("li", {
+function al({ offer: e, rings: t, onAccept: n, onDecline: a }) {
+	let { nick: o, service: s, queue: c, since: l, afterwards: d, agents: p = [], deadline: m, heard: h } = e, g = e.summary || e.first, _ = Date.parse(m), v = Math.max(0, Math.ceil((_ - i.value) / 1e3)), ee = V(o), te = [s && u(s), R(c)].filter((e, t, n) => e && n.indexOf(e) === t), y = p.map(ai).join(", ");
+	return r("li", {
 		class: `offer ${t ? "rings" : ""}`,
 		"data-reservation": e.reservation,
 		children: [
-			j("div", {
+			r("div", {
 				class: "row",
-				children: [j("div", {
+				children: [r("div", {
 					class: "grow",
-					children: [j("b", {
+					children: [r("b", {
 						dir: "auto",
 						children: ee
-					}), j("p", {
+					}), r("p", {
 						class: "row small-text soft",
-						children: [j(l, { size: "small" }), j("span", {
+						children: [r(b, { size: "small" }), r("span", {
 							class: "cut",
 							children: te.join(", ")
 						})]
 					})]
-				}), j("span", {
+				}), r("span", {
 					class: "left",
-					children: [_, j("span", {
+					children: [v, r("span", {
 						class: "unseen",
-						children: [" ", V("offer.left")]
+						children: [" ", B("offer.left")]
 					})]
 				})]
 			}),
-			f && j("p", {
+			g && r("p", {
 				class: "first",
 				dir: "auto",
-				children: f
+				children: g
 			}),
-			(d || v) && j("p", {
+			d && r("p", {
+				class: "small-text",
+				children: B("offer.afterwards")
+			}),
+			!d && (l || y) && r("p", {
 				class: "small-text soft",
 				children: [
-					d && V("offer.waits", { time: y(w(d)) }),
+					l && B("offer.waits", { time: f(T(l)) }),
 					" ",
-					v && V("offer.before", { names: a(v) })
+					y && B("offer.before", { names: E(y) })
 				]
 			}),
-			j("div", {
+			r("div", {
 				class: "row",
-				children: [j(L, {
+				children: [r(L, {
 					main: t,
 					class: "grow",
 					onClick: n,
 					children: [
-						V("offer.accept"),
+						B("offer.accept"),
 						" ",
-						t && j("kbd", { children: J("accept") })
+						t && r("kbd", { children: Y("accept") })
 					]
-				}), j(L, {
-					onClick: r,
-					children: V("offer.decline")
+				}), r(L, {
+					onClick: a,
+					children: B("offer.decline")
 				})]
 			}),
-			j("div", {
+			r("div", {
 				class: "tide",
-				style: { "--t": (g - i.value) / Math.max(1, g - h) }
+				style: { "--t": (_ - i.value) / Math.max(1, _ - h) }
 			})
 		]
 	});
 }
 // src/desk/list/Lines.tsx
-var al = 8e3, ol = {
+var ol = 8e3, sl = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function sl({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: o } = ll(e), { value: s } = e.offers;
-	return j("aside", {
+function cl({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: i, onPointer: a, onRest: o } = ul(e), { value: s } = e.offers;
+	return r("aside", {
 		class: "lines",
-		"aria-label": V("list.title"),
+		"aria-label": B("list.title"),
 		children: [
-			j("h1", {
+			r("h1", {
 				class: "unseen",
-				children: V("list.title")
+				children: B("list.title")
 			}),
-			j(uo, {
+			r(es, {
 				desk: e,
 				onCommands: t
 			}),
-			j("p", {
+			r("p", {
 				class: "unseen",
 				role: "alert",
-				children: s[0] && V("notify.offer", { name: a(H(s[0].nick)) })
+				children: s[0] && B("notify.offer", { name: E(V(s[0].nick)) })
 			}),
-			j("ul", {
+			r("ul", {
 				class: "offers",
-				"aria-label": V("offer.title"),
-				children: s.map((t, n) => j(il, {
+				"aria-label": B("offer.title"),
+				children: s.map((t, n) => r(al, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			j("div", {
+			r("div", {
 				class: "scroll",
-				onPointerMove: i,
+				onPointerMove: a,
 				onPointerLeave: o,
-				onFocusIn: i,
+				onFocusIn: a,
 				onFocusOut: o,
-				children: Z.map((t) => (t === "waiting" || r[t].length > 0) && j(cl, {
+				children: Z.map((t) => (t === "waiting" || i[t].length > 0) && r(ll, {
 					part: t,
-					order: r,
+					order: i,
 					desk: e,
 					onOpen: n
 				}, t))
@@ -1131,206 +1137,206 @@ function sl({ desk: e, onCommands: t, onOpen: n }) {
 		]
 	});
 }
-function cl({ part: e, order: t, desk: n, onOpen: r }) {
-	let i = `part-${e}`, { value: a } = n.conversations;
-	return j("section", {
-		"aria-labelledby": i,
+function ll({ part: e, order: t, desk: n, onOpen: i }) {
+	let a = `part-${e}`, { value: o } = n.conversations;
+	return r("section", {
+		"aria-labelledby": a,
 		class: e,
-		children: [j("h2", { children: [
-			j("b", {
-				id: i,
-				children: V(`list.${e}`)
+		children: [r("h2", { children: [
+			r("b", {
+				id: a,
+				children: B(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && j("span", { children: V(ol[e]) })
-		] }), j("ul", { children: t[e].map((t) => {
-			let i = a.get(t);
-			return i ? j(nl, {
-				one: i,
+			t[e].length > 1 && r("span", { children: B(sl[e]) })
+		] }), r("ul", { children: t[e].map((t) => {
+			let a = o.get(t);
+			return a ? r(rl, {
+				one: a,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
-				onOpen: r
+				onOpen: i
 			}, t) : null;
 		}) })]
 	});
 }
-function ll(e) {
-	let n = T(!1), r = t(e.order.peek()), i = t(void 0), { value: a } = e.order;
-	r.current = n.value ? el(r.current, a) : a;
-	let o = () => {
-		clearTimeout(i.current), n.value = !1;
+function ul(e) {
+	let t = p(!1), n = j(e.order.peek()), r = j(void 0), { value: i } = e.order;
+	n.current = t.value ? tl(n.current, i) : i;
+	let a = () => {
+		clearTimeout(r.current), t.value = !1;
 	};
-	return A(() => o, []), {
-		order: r.current,
+	return I(() => a, []), {
+		order: n.current,
 		onPointer: () => {
-			clearTimeout(i.current), i.current = setTimeout(o, al), n.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, ol), t.value = !0;
 		},
-		onRest: o
+		onRest: a
 	};
 }
 // src/desk/Status.tsx
-var ul = 2, dl = ({ frame: e }) => e.op === "send" || e.op === "note";
-function eu({ desk: e }) {
-	let { value: t } = e.own, n = [...e.conversations.value.values()].reduce((e, { talk: t }) => e + t.outbox.value.filter(dl).length, 0), r = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ul);
-	return j(I, { children: [
-		t && j("span", { children: [
-			j("b", { children: t.busy ?? 0 }),
+var dl = 2, eu = ({ frame: e }) => e.op === "send" || e.op === "note";
+function tu({ desk: e }) {
+	let { value: t } = e.own, n = [...e.conversations.value.values()].reduce((e, { talk: t }) => e + t.outbox.value.filter(eu).length, 0), i = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, dl);
+	return r(N, { children: [
+		t && r("span", { children: [
+			r("b", { children: t.busy ?? 0 }),
 			" ",
-			V("status.room", { capacity: t.capacity ?? 0 })
+			B("status.room", { capacity: t.capacity ?? 0 })
 		] }),
-		r.map(({ queue: e, waiting: t, longest_since: n }) => j("span", { children: [
+		i.map(({ queue: e, waiting: t, longest_since: n }) => r("span", { children: [
 			R(e),
 			":",
 			" ",
-			t ? V("status.line", {
+			t ? B("status.line", {
 				count: t,
-				time: n ? y(w(n)) : ""
-			}) : V("status.nobody")
+				time: n ? f(T(n)) : ""
+			}) : B("status.nobody")
 		] }, e)),
-		!le.value && j(I, { children: [n > 0 && j("span", { children: V("status.unsent", { count: n }) }), j("button", {
+		!oe.value && r(N, { children: [n > 0 && r("span", { children: B("status.unsent", { count: n }) }), r("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.line.check(),
-			children: V("status.try")
+			children: B("status.try")
 		})] }),
-		ea.value && G.value !== "off" && j("span", {
+		H.value && K.value !== "off" && r("span", {
 			class: "mute",
-			children: V("status.mute")
+			children: B("status.mute")
 		})
 	] });
 }
 // src/desk/sheet/Empty.tsx
-function tu({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0], [r] = e.offers.value;
-	return r ? j("section", {
+function nu({ desk: e }) {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0], [i] = e.offers.value;
+	return i ? r("section", {
 		class: "sheet wide",
-		"aria-label": V("empty.title"),
-		children: j("div", {
+		"aria-label": B("empty.title"),
+		children: r("div", {
 			class: "empty",
 			children: [
-				j(nu, {}),
-				j("h2", { children: V("title.offer", { name: a(H(r.nick)) }) }),
-				j("p", { children: V("empty.offer", { key: J("accept") }) })
+				r(ru, {}),
+				r("h2", { children: B("title.offer", { name: E(V(i.nick)) }) }),
+				r("p", { children: B("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : j("section", {
+	}) : r("section", {
 		class: "sheet wide",
-		"aria-label": V("empty.title"),
-		children: j("div", {
+		"aria-label": B("empty.title"),
+		children: r("div", {
 			class: "empty",
 			children: [
-				j(nu, {}),
-				j("h2", { children: V(n ? "empty.some" : "empty.nobody") }),
-				j("p", { children: V(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && j(L, {
+				r(ru, {}),
+				r("h2", { children: B(n ? "empty.some" : "empty.nobody") }),
+				r("p", { children: B(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && r(L, {
 					main: !0,
 					onClick: () => {
 						da(), e.go("ready");
 					},
-					children: V("own.go")
+					children: B("own.go")
 				})
 			]
 		})
 	});
 }
-var nu = () => j("svg", {
+var ru = () => r("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		j("path", {
+		r("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		j("path", {
+		r("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		j("path", {
+		r("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		j("path", {
+		r("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		j("path", {
+		r("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
 });
 // src/desk/sheet/Done.tsx
-function ru({ desk: e, one: t, name: n, onFinish: r }) {
-	let { phase: i, disposition: o } = t.facts.value;
-	return i === "taking" ? j("p", {
+function iu({ desk: e, one: t, name: n, onFinish: i }) {
+	let { phase: a, disposition: o } = t.facts.value;
+	return a === "taking" ? r("p", {
 		class: "done",
-		children: V("done.taking", { name: a(n) })
-	}) : i === "wrap-up" ? j("div", {
+		children: B("done.taking", { name: E(n) })
+	}) : a === "wrap-up" ? r("div", {
 		class: "done row",
-		children: [j("span", {
+		children: [r("span", {
 			class: "grow",
-			children: V("done.file")
-		}), j(L, {
+			children: B("done.file")
+		}), r(L, {
 			main: !0,
 			class: "fold",
-			onClick: r,
-			children: V("finish.go")
+			onClick: i,
+			children: B("finish.go")
 		})]
-	}) : j(iu, {
+	}) : r(au, {
 		desk: e,
 		disposition: o,
 		session: t.session
 	});
 }
-function iu({ desk: e, disposition: n, session: r }) {
-	let i = t(null);
-	A(() => {
+function au({ desk: e, disposition: t, session: n }) {
+	let i = j(null);
+	I(() => {
 		document.activeElement === document.body && i.current?.querySelector("button")?.focus();
 	}, []);
-	let o = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return j("div", {
+	let a = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return r("div", {
 		ref: i,
 		class: "done row",
 		children: [
-			j("span", {
+			r("span", {
 				class: "grow",
-				children: n ? V("done.as", { result: a(S(n)) }) : V("done.done")
+				children: t ? B("done.as", { result: E(C(t)) }) : B("done.done")
 			}),
-			o && j(L, {
+			a && r(L, {
 				main: !0,
-				onClick: () => e.choose(o.session),
-				children: V("done.next", { name: a(H(o.facts.value.nick)) })
+				onClick: () => e.choose(a.session),
+				children: B("done.next", { name: E(V(a.facts.value.nick)) })
 			}),
-			j(L, {
-				onClick: () => e.close(r),
-				children: V("done.close")
+			r(L, {
+				onClick: () => e.close(n),
+				children: B("done.close")
 			})
 		]
 	});
 }
 // src/desk/sheet/More.tsx
-function au({ one: e, isServing: t }) {
-	return j(c, {
-		label: V("more.title"),
-		icon: rn,
-		children: [t && j(L, {
+function ou({ one: e, isServing: t }) {
+	return r(c, {
+		label: B("more.title"),
+		icon: it,
+		children: [t && r(L, {
 			bare: !0,
 			onClick: () => e.talk.thread.post({ op: "close" }),
-			children: V("more.close")
-		}), j(L, {
+			children: B("more.close")
+		}), r(L, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: V(t ? "more.leave" : "more.leaveCoaching")
+			children: B(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
 // src/desk/sheet/tell.ts
-var ou = (e, t) => {
+var su = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
@@ -1339,50 +1345,74 @@ var ou = (e, t) => {
 		case "stopped": return null;
 		case "joined": return e.party.role === "customer" ? null : P(e, t);
 		case "assigned":
-		case "concluded": return e.agent === C.value?.agent ? null : P(e, t);
+		case "concluded": return e.agent === w.value?.agent ? null : P(e, t);
 		case "disposition": return P({
 			...e,
-			code: S(e.code)
+			code: C(e.code)
 		}, t);
 		default: return P(e, t);
 	}
 };
 // src/desk/sheet/Past.tsx
-function su({ one: e, past: t }) {
-	let r = T(null), i = T("");
-	return A(() => (sn(t.session, e.session).then((e) => r.value = e, (e) => i.value = e instanceof sr ? n(e.refusal) : String(e)), () => r.peek()?.erase()), [t.session]), j(I, { children: [j("p", {
+function cu({ one: e, past: t }) {
+	let i = p(null), a = p("");
+	return I(() => (on(t.session, e.session).then((e) => i.value = e, (e) => a.value = e instanceof sr ? n(e.refusal) : String(e)), () => i.peek()?.erase()), [t.session]), r(N, { children: [r("p", {
 		class: "notice quiet",
-		children: [j("span", {
+		children: [r("span", {
 			class: "grow",
-			children: V("past.title", {
+			children: B("past.title", {
 				service: u(t.service),
-				day: re(t.started)
+				day: ne(t.started)
 			})
-		}), j(L, {
+		}), r(L, {
 			low: !0,
 			onClick: () => e.past.value = null,
-			children: V("past.back")
+			children: B("past.back")
 		})]
-	}), r.value ? j(ut, {
-		talk: r.value,
-		tell: ou,
-		whisper: (e, t) => ir(e.event, t)
-	}) : j("p", {
+	}), i.value ? r(lt, {
+		talk: i.value,
+		tell: su,
+		whisper: (e, t) => rr(e.event, t)
+	}) : r("p", {
 		class: "roll waits",
 		role: "status",
-		children: i.value || V("past.loads")
+		children: a.value || B("past.loads")
 	})] });
 }
+// src/desk/responses/Attached.tsx
+var lu = (e) => JSON.parse(e);
+function uu({ name: e }) {
+	return r("p", {
+		class: "row grow",
+		children: [r(or, {}), r("span", {
+			class: "cut",
+			dir: "auto",
+			children: e
+		})]
+	});
+}
+function du({ file: e }) {
+	return e.value ? r("div", {
+		class: "row attached",
+		children: [r(uu, { name: lu(e.value)[1] }), r(L, {
+			bare: !0,
+			low: !0,
+			only: B("responses.noFile"),
+			icon: M,
+			onClick: () => e.value = ""
+		})]
+	}) : null;
+}
 // src/desk/responses/choices.ts
-var cu = {
+var ed = {
 	choices: 5,
 	letters: 24
 };
-function lu(e, t) {
+function td(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= cu.choices && n.every((e) => e.length <= cu.letters) ? "quick_replies" : "list",
+		type: n.length <= ed.choices && n.every((e) => e.length <= ed.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1390,17 +1420,17 @@ function lu(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function uu({ shown: e, lines: t, isOpen: n }) {
-	let r = lu(e.value, t.value);
-	return !r && !n.value ? null : j("div", {
+function nd({ shown: e, lines: t, isOpen: n }) {
+	let i = td(e.value, t.value);
+	return !i && !n.value ? null : r("div", {
 		class: "beside",
-		children: [e.value && r ? j(tn, { content: r }) : j("textarea", {
+		children: [e.value && i ? r(en, { content: i }) : r("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": V("choices.lines"),
-			placeholder: V("choices.lines"),
+			"aria-label": B("choices.lines"),
+			placeholder: B("choices.lines"),
 			value: t.value,
 			ref: (e) => {
 				e && !t.peek() && e.focus();
@@ -1408,10 +1438,10 @@ function uu({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), j(L, {
+		}), r(L, {
 			bare: !0,
 			low: !0,
-			only: V("choices.drop"),
+			only: B("choices.drop"),
 			icon: M,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
@@ -1421,86 +1451,90 @@ function uu({ shown: e, lines: t, isOpen: n }) {
 }
 // src/desk/responses/Responses.tsx
 var $ = "responses";
-function du({ finder: e, customer: n, onTake: r }) {
-	let i = t(null), a = e.found.value, o = e.at.value;
-	if (A(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
+function rd({ finder: e, customer: t, onTake: n }) {
+	let i = j(null), a = e.found.value, o = e.at.value;
+	if (I(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
 	let s = a[o];
-	return j("div", {
+	return r("div", {
 		class: "responses",
-		children: [j("div", {
+		children: [r("div", {
 			id: $,
 			ref: i,
 			role: "listbox",
-			"aria-label": V("responses.title"),
+			"aria-label": B("responses.title"),
 			class: "found",
-			children: [a.map((t, n) => j("div", {
-				id: `${$}-${n}`,
+			children: [a.map((t, i) => r("div", {
+				id: `${$}-${i}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": n === o,
-				onPointerMove: () => e.at.value = n,
+				"aria-selected": i === o,
+				onPointerMove: () => e.at.value = i,
 				onPointerDown: (e) => e.preventDefault(),
-				onClick: r,
-				children: [j("b", {
+				onClick: n,
+				children: [r("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), j("span", {
+				}), r("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && j("p", {
+			}, t.name)), !a.length && r("p", {
 				class: "soft",
-				children: V("responses.none")
+				children: B("responses.none")
 			})]
-		}), s && j(ed, {
+		}), s && r(id, {
 			one: s,
-			customer: n
+			customer: t
 		})]
 	});
 }
-function ed({ one: { text: e, content: t }, customer: n }) {
-	return j("div", {
+function id({ one: { text: e, content: t, file: n }, customer: i }) {
+	return r("div", {
 		class: "preview",
 		children: [
-			j("p", {
+			r("p", {
 				class: "small-text soft",
-				children: V("responses.seen", { name: n })
+				children: B("responses.seen", { name: i })
 			}),
-			j("div", {
+			r("div", {
 				class: "message mine last",
-				children: j("div", {
+				children: r("div", {
 					class: "what",
-					children: [j("p", {
-						class: "text",
-						dir: "auto",
-						children: t ? or(e, t) : e
-					}), t && j(tn, { content: t })]
+					children: [
+						r("p", {
+							class: "text",
+							dir: "auto",
+							children: t ? ar(e, t) : e
+						}),
+						t && r(en, { content: t }),
+						n && r(uu, { name: n })
+					]
 				})
 			}),
-			j("p", {
+			r("p", {
 				class: "small-text soft how",
 				children: [
-					j("kbd", { children: "↑" }),
+					r("kbd", { children: "↑" }),
 					" ",
-					j("kbd", { children: "↓" }),
+					r("kbd", { children: "↓" }),
 					" ",
-					V("commands.choose"),
+					B("commands.choose"),
 					" ",
-					j("kbd", { children: "Enter" }),
+					r("kbd", { children: "Enter" }),
 					" ",
-					V("responses.take")
+					B("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var td = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, nd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), rd = class {
+var ad = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, od = (e, t) => e.replace(/\/[^\n/]*$/, () => t), sd = class {
 	constructor(e) {
-		E(this, "found", D(null)), E(this, "at", D(0)), E(this, "session", void 0), E(this, "typed", null), E(this, "answer", Promise.resolve()), this.session = e;
+		D(this, "found", A(null)), D(this, "at", A(0)), D(this, "session", void 0), D(this, "typed", null), D(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1513,526 +1547,537 @@ var td = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, nd = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let t = `v1/responses?session=${this.session}&q=${encodeURIComponent(e)}`, { responses: n } = await h("GET", t, { token: C.peek()?.token ?? "" }).catch(() => ({ responses: [] }));
+		let t = `v1/responses?session=${this.session}&q=${encodeURIComponent(e)}`, { responses: n } = await m("GET", t, { token: w.peek()?.token ?? "" }).catch(() => ({ responses: [] }));
 		e === this.typed && (this.found.value = n);
 	}
 };
 // src/desk/responses/search.ts
-function id(e, { text: t, shown: n, isOn: r }) {
-	let i = k(() => new rd(e), [e]), a = r ? td(t.value) : null;
-	return A(() => i.look(a), [i, a]), k(() => {
-		let e = !1, a = !1, o = async () => {
-			e = !0, i.look(td(t.peek()));
-			let r = await i.take();
-			r && (t.value = nd(t.peek(), r.text), n.value = r.content ? JSON.stringify(r.content) : ""), r && a && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, a = !1;
+function cd(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = x(() => new sd(e), [e]), o = i ? ad(t.value) : null;
+	return I(() => a.look(o), [a, o]), x(() => {
+		let e = !1, o = !1, s = async () => {
+			e = !0, a.look(ad(t.peek()));
+			let i = await a.take();
+			i && (t.value = od(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
-			finder: i,
-			take: o,
+			finder: a,
+			take: s,
 			onKey: (n) => {
-				let s = i.found.peek();
-				if (!r || td(t.peek()) === null || s?.length === 0) return !1;
+				let r = a.found.peek();
+				if (!i || ad(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
-				if (c) i.move(c);
-				else if (it(n)) e ? a = !0 : o();
+				if (c) a.move(c);
+				else if (rt(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
 		};
 	}, [
-		i,
+		a,
 		t,
 		n,
-		r
+		r,
+		i
 	]);
 }
 // src/desk/sheet/Write.tsx
-function ad({ desk: e, one: t, name: n }) {
-	let { audience: r } = t.facts.value, i = r !== "all", o = i ? "staff" : t.to.value, c = o === "staff", l = a(n), u = T(!1), d = t.draft(o), [f, p] = [t.draft("content"), t.draft("choices")], { finder: m, take: h, onKey: g } = id(t.session, {
-		text: d,
-		shown: f,
-		isOn: !c
-	}), _ = m.found.value;
-	return j("div", {
+function ld({ desk: e, one: t, name: n }) {
+	let { audience: i } = t.facts.value, a = i !== "all", o = a ? "staff" : t.to.value, s = o === "staff", c = E(n), l = p(!1), u = t.draft(o), [d, f, m] = [
+		t.draft("content"),
+		t.draft("choices"),
+		t.draft("file")
+	], { finder: h, take: g, onKey: _ } = cd(t.session, {
+		text: u,
+		shown: d,
+		file: m,
+		isOn: !s
+	}), v = h.found.value;
+	return r("div", {
 		class: "writes",
-		children: [_ && j(du, {
-			finder: m,
-			customer: l,
-			onTake: () => void h()
-		}), j(nn, {
+		children: [v && r(rd, {
+			finder: h,
+			customer: c,
+			onTake: () => void g()
+		}), r(tn, {
 			id: "write",
-			class: c ? "whispers" : "",
-			draft: d,
-			onKey: g,
-			list: _?.length ? {
+			class: s ? "whispers" : "",
+			draft: u,
+			onKey: _,
+			list: v?.length ? {
 				id: $,
-				row: `${$}-${m.at.value}`
+				row: `${$}-${h.at.value}`
 			} : void 0,
 			focus: e.wantsToWrite,
-			hint: c ? V("write.whisperHint", { name: l }) : b("write.hint"),
+			hint: s ? B("write.whisperHint", { name: c }) : li("write.hint"),
 			onSend: (e) => {
 				t.fresh.value = void 0;
-				let n = c ? void 0 : lu(f.value, p.value);
+				let n = s ? void 0 : td(d.value, f.value);
 				t.talk.say(function(e, t) {
-					return !t || !["quick_replies", "list"].includes(t.type) || or(e, t) !== e ? e : `${e}
+					return !t || !["quick_replies", "list"].includes(t.type) || ar(e, t) !== e ? e : `${e}
 ${tr(t.items.map(({ title: e = "" }) => e))}`;
 				}(e, n), {
 					audience: o,
 					...n ? { content: n } : {}
-				}), c || (f.value = "", p.value = "", u.value = !1);
+				}), s || (m.value && t.talk.files?.addOfResponse(...lu(m.value)), m.value = "", d.value = "", f.value = "", l.value = !1);
 			},
 			onTyping: (n) => {
-				c || e.line.send({
+				s || e.line.send({
 					op: "typing",
 					session: t.session,
 					on: n
 				});
 			},
-			before: j("div", {
+			before: r("div", {
 				class: "row",
 				children: [
-					j("fieldset", {
+					r("fieldset", {
 						class: "switch",
 						children: [
-							j("legend", {
+							r("legend", {
 								class: "unseen",
-								children: V("write.to")
+								children: B("write.to")
 							}),
-							!i && j(od, {
+							!a && r(ud, {
 								one: t,
 								to: "all",
-								label: V("write.toCustomer", { name: l })
+								label: B("write.toCustomer", { name: c })
 							}),
-							j(od, {
+							r(ud, {
 								one: t,
 								to: "staff",
-								label: V("write.toColleagues"),
-								isOnly: i
+								label: B("write.toColleagues"),
+								isOnly: a
 							})
 						]
 					}),
-					j("span", { class: "grow" }),
-					c && j("span", {
+					r("span", { class: "grow" }),
+					s && r("span", {
 						class: "small-text soft cut",
-						children: V("write.unseen", { name: l })
+						children: B("write.unseen", { name: c })
 					})
 				]
 			}),
-			after: j(I, { children: [!c && j(uu, {
-				shown: f,
-				lines: p,
-				isOpen: u
-			}), j("div", {
-				class: "row",
-				children: [
-					j(en, {
-						talk: t.talk,
-						audience: o,
-						low: !0
-					}),
-					!c && j(I, { children: [j(L, {
-						bare: !0,
-						low: !0,
-						icon: ri,
-						onClick: () => {
-							_ || (d.value += d.value ? "\n/" : "/"), document.getElementById("write")?.focus();
-						},
-						children: V("responses.open")
-					}), j(L, {
-						bare: !0,
-						low: !0,
-						only: V("choices.open"),
-						icon: on,
-						"aria-pressed": u.value,
-						onClick: () => u.value = !u.value
-					})] }),
-					j("span", {
-						class: "grow small-text soft cut",
-						children: V(c ? "write.back" : "write.how", { key: J("whisper") })
-					}),
-					j(L, {
-						type: "submit",
-						main: !0,
-						low: !0,
-						class: "send",
-						children: [
-							c ? V("write.whisper") : b("write.send"),
-							" ",
-							j(s, { turn: !0 })
-						]
-					})
-				]
-			})] })
+			after: r(N, { children: [
+				!s && r(nd, {
+					shown: d,
+					lines: f,
+					isOpen: l
+				}),
+				!s && r(du, { file: m }),
+				r("div", {
+					class: "row",
+					children: [
+						r(dt, {
+							talk: t.talk,
+							audience: o,
+							low: !0
+						}),
+						!s && r(N, { children: [r(L, {
+							bare: !0,
+							low: !0,
+							icon: le,
+							onClick: () => {
+								v || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+							},
+							children: B("responses.open")
+						}), r(L, {
+							bare: !0,
+							low: !0,
+							only: B("choices.open"),
+							icon: nn,
+							"aria-pressed": l.value,
+							onClick: () => l.value = !l.value
+						})] }),
+						r("span", {
+							class: "grow small-text soft cut",
+							children: B(s ? "write.back" : "write.how", { key: Y("whisper") })
+						}),
+						r(L, {
+							type: "submit",
+							main: !0,
+							low: !0,
+							class: "send",
+							children: [
+								s ? B("write.whisper") : li("write.send"),
+								" ",
+								r(ii, { turn: !0 })
+							]
+						})
+					]
+				})
+			] })
 		})]
 	});
 }
-function od({ one: e, to: t, label: n, isOnly: r }) {
-	return j("label", { children: [
-		j("input", {
+function ud({ one: e, to: t, label: n, isOnly: i }) {
+	return r("label", { children: [
+		r("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
-			checked: r || e.to.value === t,
+			checked: i || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && j(N, { size: "small" }),
-		j("span", {
+		t === "staff" && r(an, { size: "small" }),
+		r("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var sd = {
+var dd = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
 	close: "more.close",
 	note: "notes.title"
 };
-function cd({ desk: e, one: t, onList: r, onPerson: i }) {
-	let { talk: a } = t, { nick: o, service: s, queue: c, phase: l, audience: d } = t.facts.value, f = H(o), p = l === "open" && d === "all", m = e.order.value.waiting.length, h = [s && u(s), c && R(c)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return j("section", {
+function ef({ desk: e, one: t, onList: i, onPerson: a }) {
+	let { talk: o } = t, { nick: s, service: c, queue: l, phase: d, audience: f } = t.facts.value, p = V(s), m = d === "open" && f === "all", h = e.order.value.waiting.length, g = [c && u(c), l && R(l)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return r("section", {
 		class: "sheet",
-		"aria-label": V("sheet.title", { name: f }),
+		"aria-label": B("sheet.title", { name: p }),
 		children: [
-			j("header", { children: [
-				j(L, {
+			r("header", { children: [
+				r(L, {
 					bare: !0,
 					low: !0,
 					class: "back",
-					"aria-label": V("sheet.back", { count: m }),
-					onClick: r,
+					"aria-label": B("sheet.back", { count: h }),
+					onClick: i,
 					children: [
-						j(lt, { class: "back-arrow" }),
+						r(oi, { class: "back-arrow" }),
 						" ",
-						m || ""
+						h || ""
 					]
 				}),
-				j("h2", {
+				r("h2", {
 					class: "cut",
 					dir: "auto",
-					children: f
+					children: p
 				}),
-				j("span", {
+				r("span", {
 					class: "soft cut grow",
-					children: h.join(", ")
+					children: g.join(", ")
 				}),
-				p && j(is, { one: t }),
-				l === "open" && j(au, {
+				m && r(as, { one: t }),
+				d === "open" && r(ou, {
 					one: t,
-					isServing: p
+					isServing: m
 				}),
-				j(L, {
+				r(L, {
 					low: !0,
 					class: "fold",
-					icon: z,
-					onClick: i,
-					children: V("person.title")
+					icon: ce,
+					onClick: a,
+					children: B("person.title")
 				})
 			] }),
-			t.past.value ? j(su, {
+			t.past.value ? r(cu, {
 				one: t,
 				past: t.past.value
-			}) : j(ut, {
-				talk: a,
-				tell: ou,
-				whisper: (e, t) => ir(e.event, t),
-				original: ot,
+			}) : r(lt, {
+				talk: o,
+				tell: su,
+				whisper: (e, t) => rr(e.event, t),
+				original: at,
 				unread: t.fresh.value,
 				children: [
-					j(lr, { talk: a }),
-					j(er, {
-						talk: a,
+					r(dr, { talk: o }),
+					r(er, {
+						talk: o,
 						explain: n,
-						nameOfWrite: ({ frame: e }) => sd[e.op] ? V(sd[e.op]) : e.op,
+						nameOfWrite: ({ frame: e }) => dd[e.op] ? B(dd[e.op]) : e.op,
 						onTakeBack: (e, n) => t.writeAgain(e, n),
-						acts: (e) => j(ud, {
+						acts: (e) => r(nf, {
 							one: t,
 							entry: e
 						})
 					}),
-					j(dr, { talk: a })
+					r(ei, { talk: o })
 				]
 			}),
-			j(dd, { one: t }),
-			l === "open" ? j(ad, {
+			r(rf, { one: t }),
+			d === "open" ? r(ld, {
 				desk: e,
 				one: t,
-				name: f
-			}) : j(ru, {
+				name: p
+			}) : r(iu, {
 				desk: e,
 				one: t,
-				name: f,
-				onFinish: i
+				name: p,
+				onFinish: a
 			})
 		]
 	});
 }
-var ld = [
+var tf = [
 	410,
 	413,
 	422
 ];
-function ud({ one: e, entry: t }) {
-	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !ld.includes(a?.status ?? 0) ? j(L, {
+function nf({ one: e, entry: t }) {
+	let { state: n, tried: i, frame: a, refusal: o } = t;
+	return a.op === "send" ? n === "refused" && !tf.includes(o?.status ?? 0) ? r(L, {
 		low: !0,
 		onClick: () => e.talk.sayAgain(t),
-		children: V("pending.again")
-	}) : n !== "sending" || r ? null : j(L, {
+		children: B("pending.again")
+	}) : n !== "sending" || i ? null : r(L, {
 		bare: !0,
 		low: !0,
 		onClick: () => e.writeAgain(e.talk.takeBack(t), t),
-		children: V("pending.back")
+		children: B("pending.back")
 	}) : null;
 }
-function dd({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: o, nick: s } = e.facts.value, c = t ? Math.max(0, (Date.parse(t) - i.value) / 1e3) : 0;
-	return le.value ? n === "open" ? t ? j("p", {
+function rf({ one: e }) {
+	let { closesAt: t, phase: n, here: a, customer: o, nick: s } = e.facts.value, c = t ? Math.max(0, (Date.parse(t) - i.value) / 1e3) : 0;
+	return oe.value ? n === "open" ? t ? r("p", {
 		class: "notice",
-		children: V("sheet.closes", { time: y(c) })
-	}) : r.get(o)?.away ? j("p", {
+		children: B("sheet.closes", { time: f(c) })
+	}) : a.get(o)?.away ? r("p", {
 		class: "notice quiet",
-		children: [j(N, {}), V("sheet.away", { name: a(H(s)) })]
-	}) : null : null : j("p", {
+		children: [r(an, {}), B("sheet.away", { name: E(V(s)) })]
+	}) : null : null : r("p", {
 		class: "notice",
 		role: "status",
-		children: [j(at, {}), j("span", { children: [
-			j("b", { children: V("lost.since", { time: un(te.value) }) }),
+		children: [r(ri, {}), r("span", { children: [
+			r("b", { children: B("lost.since", { time: y(v.value) }) }),
 			" ",
-			V("lost.writeOn")
+			B("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/state/past.ts
-var ef = () => C.peek()?.token ?? "", tf = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function nf(e, t) {
-	let { records: n } = await h("GET", `v1/records?through=${e}&limit=50`, { token: ef() });
-	return n.filter((n) => n.session !== e && tf(t, n));
+var af = () => w.peek()?.token ?? "", of = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function sf(e, t) {
+	let { records: n } = await m("GET", `v1/records?through=${e}&limit=50`, { token: af() });
+	return n.filter((n) => n.session !== e && of(t, n));
 }
 // src/desk/side/Earlier.tsx
-var rf = 5;
-function af({ one: e }) {
-	let t = T([]), n = T(!1), { session: r } = e;
-	if (f(() => {
-		let { contact: n, identity: i } = e.facts.value;
-		!x.value || !i && Object.keys(n).length === 0 || t.peek().length || nf(r, {
+var cf = 5;
+function lf({ one: e }) {
+	let t = p([]), n = p(!1), { session: i } = e;
+	if (_(() => {
+		let { contact: n, identity: r } = e.facts.value;
+		!S.value || !r && Object.keys(n).length === 0 || t.peek().length || sf(i, {
 			contact: n,
-			identity: i
+			identity: r
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, rf);
-	return j("section", { children: [
-		j("h2", { children: [
-			V("earlier.title"),
+	let a = n.value ? t.value : t.value.slice(0, cf);
+	return r("section", { children: [
+		r("h2", { children: [
+			B("earlier.title"),
 			" ",
-			j("span", {
+			r("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		j("ul", {
+		r("ul", {
 			class: "past",
-			children: i.map((t) => j("li", { children: j("button", {
+			children: a.map((t) => r("li", { children: r("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					j(l, { size: "small" }),
-					j("span", {
+					r(b, { size: "small" }),
+					r("span", {
 						class: "cut",
-						children: [u(t.service), t.disposition && S(t.disposition)].filter(Boolean).join(", ")
+						children: [u(t.service), t.disposition && C(t.disposition)].filter(Boolean).join(", ")
 					}),
-					j("time", {
+					r("time", {
 						dateTime: t.started,
-						children: re(t.started)
+						children: ne(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		i.length < t.value.length && j(L, {
+		a.length < t.value.length && r(L, {
 			bare: !0,
 			low: !0,
 			onClick: () => n.value = !0,
-			children: V("earlier.all", { count: t.value.length })
+			children: B("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var of = ({ by: e, by_staff: t }, { talk: n }) => n.isMine(e) ? V("people.you") : n.party(e)?.nick || (t ? ii(t) : "");
-function sf({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = T(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : j("section", { children: [
-		j("h2", { children: [V("notes.title"), a && !r.value && j(L, {
+var uf = ({ by: e, by_staff: t }, { talk: n }) => n.isMine(e) ? B("people.you") : n.party(e)?.nick || (t ? ai(t) : "");
+function df({ one: e }) {
+	let { notes: t, phase: n } = e.facts.value, i = p(!1), a = e.draft("note"), o = n === "open" || n === "wrap-up";
+	return !o && t.length === 0 ? null : r("section", { children: [
+		r("h2", { children: [B("notes.title"), o && !i.value && r(L, {
 			bare: !0,
 			low: !0,
-			icon: ni,
-			onClick: () => r.value = !0,
-			children: V("notes.add")
+			icon: ci,
+			onClick: () => i.value = !0,
+			children: B("notes.add")
 		})] }),
-		t.map((t) => j("p", { children: [j("span", {
+		t.map((t) => r("p", { children: [r("span", {
 			class: "text",
 			dir: "auto",
 			children: t.text
-		}), j("span", {
+		}), r("span", {
 			class: "small-text soft",
 			children: [
-				of(t, e),
+				uf(t, e),
 				" ",
-				v(t.at)
+				se(t.at)
 			]
 		})] }, t.seq)),
-		r.value && j("form", {
+		i.value && r("form", {
 			class: "new-note",
 			onSubmit: (t) => {
-				t.preventDefault(), i.value.trim() && e.talk.thread.post({
+				t.preventDefault(), a.value.trim() && e.talk.thread.post({
 					op: "note",
-					text: i.value.trim()
-				}), i.value = "", r.value = !1;
+					text: a.value.trim()
+				}), a.value = "", i.value = !1;
 			},
-			children: [j("textarea", {
+			children: [r("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": V("notes.text"),
-				value: i.value,
+				"aria-label": B("notes.text"),
+				value: a.value,
 				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), j("div", {
+				onInput: ({ currentTarget: e }) => a.value = e.value
+			}), r("div", {
 				class: "row",
-				children: [j(L, {
+				children: [r(L, {
 					type: "submit",
 					low: !0,
-					children: V("notes.save")
-				}), j(L, {
+					children: B("notes.save")
+				}), r(L, {
 					bare: !0,
 					low: !0,
-					onClick: () => r.value = !1,
-					children: V("notes.later")
+					onClick: () => i.value = !1,
+					children: B("notes.later")
 				})]
 			})]
 		})
 	] });
 }
 // src/desk/side/People.tsx
-function cf({ one: e }) {
-	let { here: t, me: n } = e.facts.value, r = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return r.length === 0 ? null : j("section", { children: [j("h2", { children: V("people.title") }), j("ul", {
+function ep({ one: e }) {
+	let { here: t, me: n } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
+	return i.length === 0 ? null : r("section", { children: [r("h2", { children: B("people.title") }), r("ul", {
 		class: "people",
-		children: r.map((t) => j("li", {
-			class: lf(t) ? "unseen-by-customer" : "",
+		children: i.map((t) => r("li", {
+			class: tp(t) ? "unseen-by-customer" : "",
 			children: [
-				j(rr, {
+				r(nr, {
 					name: t.nick ?? "",
 					ours: t.party === n,
-					...t.role === "bot" ? { icon: ar } : {}
+					...t.role === "bot" ? { icon: ir } : {}
 				}),
-				j("span", {
+				r("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? V("people.you") : H(t.nick)
+					children: t.party === n ? B("people.you") : V(t.nick)
 				}),
-				j("span", {
+				r("span", {
 					class: "small-text soft",
-					children: uf(t, e)
+					children: np(t, e)
 				})
 			]
 		}, t.party))
 	})] });
 }
-var lf = ({ audience: e = "all" }) => e !== "all";
-function uf(e, t) {
-	return e.away ? V("people.away") : t.talk.writing.value.has(e.party) ? V("people.writes") : e.audience === "supervisors" ? V("people.watches") : lf(e) ? V("people.coaches") : e.role === "customer" ? V("people.customer") : e.party === t.facts.value.me ? V("people.youAnswer") : V(e.role === "bot" ? "people.bot" : "people.answers");
+var tp = ({ audience: e = "all" }) => e !== "all";
+function np(e, t) {
+	return e.away ? B("people.away") : t.talk.writing.value.has(e.party) ? B("people.writes") : e.audience === "supervisors" ? B("people.watches") : tp(e) ? B("people.coaches") : e.role === "customer" ? B("people.customer") : e.party === t.facts.value.me ? B("people.youAnswer") : B(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Person.tsx
-var df = {
+var rp = {
 	email: "person.email",
 	phone: "person.phone",
 	name: "person.name",
 	page: "person.page",
 	language: "person.language"
 };
-function ep(e) {
+function ip(e) {
 	let t = e.replace(/^(customer|staff|system)\./, "");
-	if (Object.hasOwn(df, t)) return V(df[t]);
+	if (Object.hasOwn(rp, t)) return B(rp[t]);
 	let n = t.replace(/[._-]+/g, " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-function tp({ one: e }) {
-	let { nick: t, identity: n, contact: r, data: i } = e.facts.value, o = H(t), s = [...Object.entries(r), ...Object.entries(i)];
-	return j("section", { children: [j("div", {
+function ap({ one: e }) {
+	let { nick: t, identity: n, contact: i, data: a } = e.facts.value, o = V(t), s = [...Object.entries(i), ...Object.entries(a)];
+	return r("section", { children: [r("div", {
 		class: "row who",
-		children: [j(rr, {
+		children: [r(nr, {
 			name: o,
 			class: "big"
-		}), j("div", {
+		}), r("div", {
 			class: "grow",
-			children: [j("h2", {
+			children: [r("h2", {
 				dir: "auto",
 				children: o
-			}), j("p", {
+			}), r("p", {
 				class: "small-text soft row",
-				children: [n ? j(oi, {
+				children: [n ? r(ct, {
 					size: "small",
 					class: "proved"
-				}) : j(z, { size: "small" }), j("span", {
+				}) : r(ce, { size: "small" }), r("span", {
 					class: "cut",
-					children: n ? V("person.proved", { identity: a(n) }) : V("person.said")
+					children: n ? B("person.proved", { identity: E(n) }) : B("person.said")
 				})]
 			})]
 		})]
-	}), s.length > 0 && j("dl", {
+	}), s.length > 0 && r("dl", {
 		class: "facts",
-		children: s.map(([e, t]) => j("div", { children: [j("dt", { children: ep(e) }), j("dd", {
+		children: s.map(([e, t]) => r("div", { children: [r("dt", { children: ip(e) }), r("dd", {
 			class: e === "system.summary" ? "" : "cut",
 			dir: "auto",
 			title: t,
-			children: /(^|\.)language$/.test(e) ? m(t) : t
+			children: /(^|\.)language$/.test(e) ? ee(t) : t
 		})] }, e))
 	})] });
 }
 // src/desk/side/Side.tsx
-function np({ one: e, isOpen: t, onClose: n }) {
-	let { phase: r, audience: i } = e.facts.value;
-	return j("aside", {
+function op({ one: e, isOpen: t, onClose: n }) {
+	let { phase: i, audience: a } = e.facts.value;
+	return r("aside", {
 		class: `side ${t ? "open" : ""}`,
-		"aria-label": V("person.title"),
+		"aria-label": B("person.title"),
 		children: [
-			j(L, {
+			r(L, {
 				bare: !0,
 				low: !0,
 				class: "fold",
 				icon: M,
-				only: V("person.close"),
+				only: B("person.close"),
 				onClick: n
 			}),
-			j(tp, { one: e }),
-			j(af, { one: e }, e.session),
-			j(sf, { one: e }),
-			j(cf, { one: e }),
-			i === "all" && j(as, {
+			r(ap, { one: e }),
+			r(lf, { one: e }, e.session),
+			r(df, { one: e }),
+			r(ep, { one: e }),
+			a === "all" && r(os, {
 				one: e,
-				hidden: r === "done" || r === "taking"
+				hidden: i === "done" || i === "taking"
 			})
 		]
 	});
 }
 // src/desk/state/board.ts
-async function rp(e, t) {
+async function sp(e, t) {
 	await o(t) && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/facts.ts
-var ip = {
+var cp = {
 	phase: "taking",
+	isClosed: !1,
 	service: "",
 	queue: "",
 	customer: 0,
@@ -2051,12 +2096,12 @@ var ip = {
 	closesAt: null,
 	doneAt: ""
 };
-function ap(e, t, n) {
+function lp(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, contact: n = {}, data: r = {}, identity: i = "" } = t;
 			return {
-				...ip,
+				...cp,
 				service: e,
 				contact: n,
 				data: r,
@@ -2064,18 +2109,18 @@ function ap(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return cp(e, t.party, n);
-		case "left": return lp(e, t);
+		case "joined": return em(e, t.party, n);
+		case "left": return tm(e, t);
 		case "away":
 		case "back": return {
 			...e,
-			here: em(e.here, t.party, { away: t.type === "away" })
+			here: im(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return up(e, t);
-		case "notice": return dp(e, t);
+		case "message": return nm(e, t);
+		case "notice": return rm(e, t);
 		case "data": return {
 			...e,
-			data: tm(e.data, t.set, t.removed)
+			data: am(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -2085,10 +2130,10 @@ function ap(e, t, n) {
 			...e,
 			closesAt: t.closes_at
 		};
-		default: return op(e, t, n);
+		default: return up(e, t, n);
 	}
 }
-function op(e, t, n) {
+function up(e, t, n) {
 	switch (t.type) {
 		case "queued": return {
 			...e,
@@ -2096,7 +2141,7 @@ function op(e, t, n) {
 		};
 		case "assigned": return t.agent === n ? {
 			...e,
-			phase: "open"
+			phase: e.isClosed ? "wrap-up" : "open"
 		} : e;
 		case "disposition": return {
 			...e,
@@ -2104,23 +2149,24 @@ function op(e, t, n) {
 		};
 		case "closed": return {
 			...e,
+			isClosed: !0,
 			phase: e.phase === "open" ? "wrap-up" : e.phase,
 			since: null,
 			closesAt: null
 		};
-		case "concluded": return t.agent === n ? sp(e, t.at) : e;
-		case "stopped": return sp(e, t.at);
+		case "concluded": return t.agent === n ? dp(e, t.at) : e;
+		case "stopped": return dp(e, t.at);
 		default: return e;
 	}
 }
-var sp = (e, t) => e.phase === "done" ? e : {
+var dp = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
 };
-function cp(e, t, n) {
+function em(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -2138,16 +2184,16 @@ function cp(e, t, n) {
 		here: r
 	};
 }
-function lp(e, { party: t, reason: n, at: r }) {
+function tm(e, { party: t, reason: n, at: r }) {
 	let i = new Map(e.here);
 	i.delete(t);
 	let a = {
 		...e,
 		here: i
 	};
-	return t === e.me && n !== "closed" && e.phase === "open" ? sp(a, r) : a;
+	return t === e.me && n !== "closed" && e.phase === "open" ? dp(a, r) : a;
 }
-function up(e, { by: t = 0, text: n, at: r, audience: i }) {
+function nm(e, { by: t = 0, text: n, at: r, audience: i }) {
 	if (i !== void 0 && i !== "all") return e;
 	let a = e.here.get(t), o = {
 		...e,
@@ -2166,13 +2212,13 @@ function up(e, { by: t = 0, text: n, at: r, audience: i }) {
 		since: null
 	} : e;
 }
-function dp(e, t) {
+function rm(e, t) {
 	let { by: n = 0, kind: r, nick: i, read: a = 0 } = t;
 	if (r === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, a)
 	} : e;
-	if (r === "file") return up(e, {
+	if (r === "file") return nm(e, {
 		...t,
 		type: "message",
 		text: t.name ?? ""
@@ -2181,21 +2227,21 @@ function dp(e, t) {
 		...e,
 		closesAt: null
 	};
-	let o = em(e.here, n, { nick: i });
+	let o = im(e.here, n, { nick: i });
 	return {
 		...e,
 		here: o,
 		nick: n === e.customer ? i : e.nick
 	};
 }
-function em(e, t, n) {
+function im(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function tm(e, t = {}, n = []) {
+function am(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -2204,19 +2250,19 @@ function tm(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/conversation.ts
-var nm = class {
+var om = class {
 	constructor(e, t, n) {
-		E(this, "session", void 0), E(this, "talk", void 0), E(this, "facts", void 0), E(this, "unread", void 0), E(this, "to", D("all")), E(this, "fresh", D(void 0)), E(this, "past", D(null)), E(this, "store", void 0), E(this, "seen", D(0)), E(this, "next", ip), this.session = e, this.store = t.store, this.talk = t.line.open(e, {
+		D(this, "session", void 0), D(this, "talk", void 0), D(this, "facts", void 0), D(this, "unread", void 0), D(this, "to", A("all")), D(this, "fresh", A(void 0)), D(this, "past", A(null)), D(this, "store", void 0), D(this, "seen", A(0)), D(this, "next", cp), this.session = e, this.store = t.store, this.talk = t.line.open(e, {
 			isBegun: n,
 			onEvent: (e) => {
-				this.next = ap(this.next, e, t.agent);
+				this.next = lp(this.next, e, t.agent);
 			}
-		}), this.facts = g(() => this.talk.events.value.length ? this.next : ip), O(() => {
+		}), this.facts = k(() => this.talk.events.value.length ? this.next : cp), O(() => {
 			if (this.facts.value.phase === "done") for (let e of ["finish", "result"]) this.draft(e).value = "";
-		}), this.unread = g(() => this.news().length);
+		}), this.unread = k(() => this.news().length);
 	}
 	draft(e) {
-		return an(this.store, `session.${this.session}.draft.${e}`);
+		return rn(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -2248,21 +2294,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		for (let t = r.length - 1; t >= 0; --t) {
 			let a = r[t];
 			if (!a || a.seq <= n) break;
-			ne(a) !== null && a.by === e && i.push(a.seq);
+			te(a) !== null && a.by === e && i.push(a.seq);
 		}
 		return i;
 	}
-}, rm = 2e3, im = class {
+}, sm = 2e3, cm = class {
 	constructor() {
-		E(this, "all", D([])), E(this, "told", new Set());
+		D(this, "all", A([])), D(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? rt.now()
+			heard: t?.heard ?? nt.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - rt.now() + rm);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - nt.now() + sm);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -2270,42 +2316,42 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, rm);
+		}, sm);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, am = 6048e5, om = 3e4;
-function sm(e, t) {
+}, lm = 6048e5, um = 3e4;
+function dm(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > am && e.remove(t);
+			n[i] ??= r, r - n[i] > lm && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, om);
+	}, um);
 }
 // src/desk/state/desk.ts
-var cm = 10, lm = 3e3, um = 300, dm = class {
+var eh = 10, th = 3e3, nh = 300, rh = class {
 	constructor(e, t) {
-		E(this, "agent", void 0), E(this, "line", void 0), E(this, "store", void 0), E(this, "conversations", D(new Map())), E(this, "own", D(null)), E(this, "wanted", D(null)), E(this, "board", D(null)), E(this, "trouble", D("")), E(this, "tab", void 0), E(this, "chosen", D(null)), E(this, "current", g(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), E(this, "order", void 0), E(this, "offered", new im()), E(this, "offers", this.offered.all), E(this, "token", void 0), E(this, "since", Date.now()), E(this, "reading", void 0), E(this, "ends", []), E(this, "wantsToWrite", !1), this.agent = e.agent, this.token = t, this.store = new _("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new _("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = this.tab.get("chosen"), this.line = new ln(e, {
+		D(this, "agent", void 0), D(this, "line", void 0), D(this, "store", void 0), D(this, "conversations", A(new Map())), D(this, "own", A(null)), D(this, "wanted", A(null)), D(this, "board", A(null)), D(this, "trouble", A("")), D(this, "tab", void 0), D(this, "chosen", A(null)), D(this, "current", k(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), D(this, "order", void 0), D(this, "offered", new cm()), D(this, "offers", this.offered.all), D(this, "token", void 0), D(this, "since", Date.now()), D(this, "reading", void 0), D(this, "ends", []), D(this, "wantsToWrite", !1), this.agent = e.agent, this.token = t, this.store = new g("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new g("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = this.tab.get("chosen"), this.line = new cn(e, {
 			store: this.store,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up()
-		}), this.order = dc(() => uc([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = el(() => dc([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
 		this.ends.push(O(() => this.tab.set("chosen", this.chosen.value)), O(() => this.keepFinished(this.order.value.finished)), O(() => this.read()), O(() => {
-			B.value && ee(() => this.current.value?.unread.value && this.current.value.open());
+			z.value && cr(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.line.start(), sm(this.store, () => this.conversations.value.keys());
+		this.line.start(), dm(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -2313,13 +2359,13 @@ var cm = 10, lm = 3e3, um = 300, dm = class {
 		this.line.stop();
 	}
 	time() {
-		return rt.now();
+		return nt.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > lm;
+		return Date.now() - this.since > th;
 	}
 	choose(e, t = !0) {
-		this.wantsToWrite = t, cr(() => {
+		this.wantsToWrite = t, h(() => {
 			this.chosen.value = e, this.current.value?.open();
 		});
 	}
@@ -2352,7 +2398,7 @@ var cm = 10, lm = 3e3, um = 300, dm = class {
 		};
 		this.wanted.value = t;
 		try {
-			await nt(() => h("POST", "v1/agents/me/state", {
+			await tt(() => m("POST", "v1/agents/me/state", {
 				token: this.token(),
 				body: i
 			}));
@@ -2364,18 +2410,18 @@ var cm = 10, lm = 3e3, um = 300, dm = class {
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), cr(() => {
+		t.delete(e), h(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.line.shut(e);
 	}
 	read() {
 		let { value: e } = this.current;
-		e && B.value && this.line.state.value === "connected" && (e.talk.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), um));
+		e && z.value && this.line.state.value === "connected" && (e.talk.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), nh));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new nm(e, this, t);
+		let r = new om(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, talk: t }) {
@@ -2387,9 +2433,9 @@ var cm = 10, lm = 3e3, um = 300, dm = class {
 		});
 	}
 	up() {
-		this.since = Date.now(), this.offered.proveAgain(), rp(this.line, this.token());
+		this.since = Date.now(), this.offered.proveAgain(), sp(this.line, this.token());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), lm);
+		setTimeout(() => this.settle(e), th);
 	}
 	settle(e) {
 		if (this.line.state.value === "connected") {
@@ -2408,92 +2454,92 @@ var cm = 10, lm = 3e3, um = 300, dm = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, cm));
-		for (let t of e.slice(cm)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, eh));
+		for (let t of e.slice(eh)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function eh({ desk: e }) {
-	let t = T(null), n = T(!1), r = T(!1), i = T(!0), { value: a } = e.current, o = k(() => ({
-		showCommands: () => t.value = t.value ? null : ss(e, o),
-		showKeys: () => n.value = !0,
-		showPerson: (e) => r.value = e ?? !r.value
-	}), [e]), s = ce((t) => {
-		e.choose(t), i.value = !1;
+function ih({ desk: e }) {
+	let n = p(null), i = p(!1), a = p(!1), o = p(!0), { value: s } = e.current, c = x(() => ({
+		showCommands: () => n.value = n.value ? null : cs(e, c),
+		showKeys: () => i.value = !0,
+		showPerson: (e) => a.value = e ?? !a.value
+	}), [e]), l = t((t) => {
+		e.choose(t), o.value = !1;
 	}, [e]);
-	return A(() => {
+	return I(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), i = t.defaultPrevented || t.isComposing ? null : so(t);
-			!i || i.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || i.name === "commands") && (i.name === "write" && (r.value = !1), ds(i, e, o) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : so(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), ec(r, e, c) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), A(() => {
-		r.value = !1, i.value = a === null;
-	}, [a]), j(se, {
+	}, [e]), I(() => {
+		a.value = !1, o.value = s === null;
+	}, [s]), r(ie, {
 		page: "",
 		line: e.line,
-		status: j(eu, { desk: e }),
-		onKeys: o.showKeys,
+		status: r(tu, { desk: e }),
+		onKeys: c.showKeys,
 		class: "desk",
 		children: [
-			j("main", {
-				class: i.value ? "shows-list" : "",
+			r("main", {
+				class: o.value ? "shows-list" : "",
 				children: [
-					j(sl, {
+					r(cl, {
 						desk: e,
-						onCommands: o.showCommands,
-						onOpen: s
+						onCommands: c.showCommands,
+						onOpen: l
 					}),
-					a ? j("div", {
+					s ? r("div", {
 						class: "panel",
-						"data-phase": a.facts.value.phase,
-						"data-session": a.session,
-						children: [j(cd, {
+						"data-phase": s.facts.value.phase,
+						"data-session": s.session,
+						children: [r(ef, {
 							desk: e,
-							one: a,
-							onList: () => i.value = !0,
-							onPerson: () => o.showPerson()
-						}), j(np, {
-							one: a,
-							isOpen: r.value,
-							onClose: () => r.value = !1
+							one: s,
+							onList: () => o.value = !0,
+							onPerson: () => c.showPerson()
+						}), r(op, {
+							one: s,
+							isOpen: a.value,
+							onClose: () => a.value = !1
 						})]
-					}, a.session) : j(tu, { desk: e }),
-					e.trouble.value && j("p", {
+					}, s.session) : r(nu, { desk: e }),
+					e.trouble.value && r("p", {
 						class: "toast",
 						role: "alert",
-						children: [e.trouble.value, j(L, {
+						children: [e.trouble.value, r(L, {
 							bare: !0,
 							low: !0,
 							icon: M,
-							only: V("trouble.close"),
+							only: B("trouble.close"),
 							onClick: () => e.trouble.value = ""
 						})]
 					})
 				]
 			}),
-			t.value && j(sc, {
-				all: t.value,
-				customer: a?.facts.value.nick ?? "",
-				onClose: () => t.value = null
+			n.value && r(cc, {
+				all: n.value,
+				customer: s?.facts.value.nick ?? "",
+				onClose: () => n.value = null
 			}),
-			n.value && j(nc, { onClose: () => n.value = !1 })
+			i.value && r(rc, { onClose: () => i.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var th = document.getElementById("page");
-await p(navigator.languages, r), th && nr(j(
+var ah = document.getElementById("page");
+await ue(navigator.languages, ln), ah && lr(r(
 	// src/desk/Page.tsx
 	function() {
-		let e = C.value?.agent, t = k(() => C.value ? new dm(C.value, () => C.peek()?.token ?? "") : null, [e]);
-		return A(() => {
+		let e = w.value?.agent, t = x(() => w.value ? new rh(w.value, () => w.peek()?.token ?? "") : null, [e]);
+		return I(() => {
 			if (!t) return;
 			t.start();
 			let e = eo(t);
 			return () => {
 				e(), t.stop();
 			};
-		}, [t]), t ? j(eh, { desk: t }, e) : j(dn, {});
+		}, [t]), t ? r(ih, { desk: t }, e) : r(un, {});
 	},
 	{}
-), th);
+), ah);

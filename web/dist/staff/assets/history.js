@@ -1,6 +1,6 @@
-import { $t as e, At as t, Bt as n, C as r, D as i, E as a, Ft as o, G as s, Gt as c, H as l, Ht as u, J as d, K as f, Lt as p, Mt as m, Nt as h, P as g, Pt as _, Q as v, S as ee, St as te, T as y, U as b, Ut as ne, Vt as x, Wt as S, X as C, Xt as w, Y as re, Zt as T, b as ie, bt as ae, c as oe, dt as E, en as D, et as se, i as ce, j as le, jt as ue, k as de, kt as O, lt as et, n as k, nn as tt, o as nt, q as A, r as rt, rt as j, t as M, tn as N, tt as P, vt as it, w as F, x as I, y as at, zt as ot } from "./shared.js";
+import { At as e, Bt as t, C as n, Ct as r, D as i, E as a, Ft as o, G as s, Gt as c, H as l, Ht as u, It as d, J as f, K as p, Kt as m, Mt as h, Nt as g, P as _, Pt as ee, Q as te, Qt as v, Rt as y, S as ne, T as b, U as x, Ut as re, Vt as S, Wt as ie, X as C, Y as ae, Zt as w, b as oe, c as se, dt as T, en as E, et as ce, i as le, j as ue, jt as de, k as et, lt as tt, n as D, nn as O, o as nt, q as k, r as rt, rn as it, rt as A, t as j, tn as M, tt as N, w as P, x as F, xt as at, y as ot, yt as st } from "./shared.js";
 // src/history/search.ts
-var L = [
+var I = [
 	"from",
 	"to",
 	"contact",
@@ -9,55 +9,55 @@ var L = [
 	"service",
 	"state",
 	"disposition"
-], st = [
+], ct = [
 	"open",
 	"offline",
 	"closed"
-], R = /^\d{4}-\d{2}-\d{2}$/;
-function ct(e, t = 0) {
-	if (!R.test(e)) return null;
+], L = /^\d{4}-\d{2}-\d{2}$/;
+function lt(e, t = 0) {
+	if (!L.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function z(e) {
+function R(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function lt(e) {
+function ut(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${z(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${R(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+}
+function z(e, t) {
+	let n = lt(t, +(e === "to"));
+	return n ? ut(n) : "";
 }
 function B(e, t) {
-	let n = ct(t, +(e === "to"));
-	return n ? lt(n) : "";
-}
-function V(e, t) {
-	if (R.test(t)) return t;
+	if (L.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : z(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : R(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function ut(e) {
+function dt(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function H(e) {
+function V(e) {
 	let t = new URLSearchParams();
-	for (let n of L) {
+	for (let n of I) {
 		let r = e[n];
 		if (r) {
 			if (n === "contact") {
-				let [e, n] = ut(r);
+				let [e, n] = dt(r);
 				t.set(`contact.${e}`, n);
-			} else R.test(r) && (n === "from" || n === "to") ? t.set(n, B(n, r)) : t.set(n, r);
+			} else L.test(r) && (n === "from" || n === "to") ? t.set(n, z(n, r)) : t.set(n, r);
 		}
 	}
 	return t;
 }
-function U({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(R.test(t) && t === e);
+function H({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(L.test(t) && t === e);
 }
 // src/history/words.ts
-var W = ne({
+var U = ie({
 	title: "History",
 	"find.label": "Find a person",
 	"find.hint": "E-mail, phone or name, as it was given",
@@ -129,434 +129,434 @@ var W = ne({
 	"sum.messages": "Messages",
 	"sum.person": "Person",
 	"status.zone": "Times in {zone}"
-}, { de: () => ot(() => import("./history-de.js"), [], import.meta.url) }), G = (e, t) => {
-	let n = V(e, t);
+}, { de: () => t(() => import("./history-de.js"), [], import.meta.url) }), W = (e, t) => {
+	let n = B(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(x.value, i).format(r);
+	return new Intl.DateTimeFormat(u.value, i).format(r);
 };
-function dt(e, t) {
+function en(e, t) {
 	switch (e) {
-		case "from": return W("filter.fromIs", { day: G("from", t) });
-		case "to": return W("filter.toIs", { day: G("to", t) });
-		case "agent": return I(t);
-		case "queue": return F(t);
+		case "from": return U("filter.fromIs", { day: W("from", t) });
+		case "to": return U("filter.toIs", { day: W("to", t) });
+		case "agent": return F(t);
+		case "queue": return P(t);
 		case "service": return a(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? W(`state.${t}`) : t;
-		case "disposition": return y(t);
+		].includes(t) ? U(`state.${t}`) : t;
+		case "disposition": return b(t);
 		default: return t;
 	}
 }
-function en() {
-	let e = k.value;
-	return O(N, { children: L.filter((t) => t !== "contact" && e[t]).map((t) => {
-		let r = dt(t, e[t] ?? ""), i = W("filter.away", { filter: `${W(`filter.${t}`)} ${n(r)}` });
-		return O("button", {
+function tn() {
+	let t = D.value;
+	return e(O, { children: I.filter((e) => e !== "contact" && t[e]).map((n) => {
+		let r = en(n, t[n] ?? ""), i = U("filter.away", { filter: `${U(`filter.${n}`)} ${S(r)}` });
+		return e("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": i,
 			title: i,
-			onClick: () => M({ [t]: "" }, { step: !0 }),
-			children: [O("span", {
+			onClick: () => j({ [n]: "" }, { step: !0 }),
+			children: [e("span", {
 				dir: "auto",
 				children: r
-			}), O(et, { size: "small" })]
-		}, t);
+			}), e(tt, { size: "small" })]
+		}, n);
 	}) });
 }
 // src/history/finder/Filters.tsx
-function tn() {
-	return O(i, {
-		label: W("filter.add"),
-		icon: it,
+function nn() {
+	return e(i, {
+		label: U("filter.add"),
+		icon: st,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: O(nn, { held: k.value }, JSON.stringify(k.value))
+		children: e(rn, { held: D.value }, JSON.stringify(D.value))
 	});
 }
-function nn({ held: e }) {
-	let t = S(e.agent ? I(e.agent) : ""), r = S(""), i = ee.value, o = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function rn({ held: t }) {
+	let n = c(t.agent ? F(t.agent) : ""), r = c(""), i = ne.value, o = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), s = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), c = W("filter.any"), u = (e) => {
-		let t = new FormData(e), i = (e) => String(t.get(e) ?? "").trim(), a = i("agent"), s = ie(o, a);
-		if (a && o.length && !s) {
-			r.value = W("filter.unknown", { name: n(a) });
+	})), s = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), u = U("filter.any"), d = (e) => {
+		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), a = oe(o, i);
+		if (i && o.length && !a) {
+			r.value = U("filter.unknown", { name: S(i) });
 			return;
 		}
 		e.closest("[popover]")?.hidePopover();
-		let c = [
+		let s = [
 			"queue",
 			"service",
 			"state",
 			"disposition"
-		].map((e) => [e, i(e)]);
-		M({
-			...Object.fromEntries(c),
-			from: B("from", i("from")),
-			to: B("to", i("to")),
-			agent: s?.value ?? a,
+		].map((e) => [e, n(e)]);
+		j({
+			...Object.fromEntries(s),
+			from: z("from", n("from")),
+			to: z("to", n("to")),
+			agent: a?.value ?? i,
 			session: ""
 		}, { step: !0 });
 	};
-	return O("form", {
-		"aria-label": W("filter.title"),
+	return e("form", {
+		"aria-label": U("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), u(e.currentTarget);
+			e.preventDefault(), d(e.currentTarget);
 		},
 		children: [
-			O("div", {
+			e("div", {
 				class: "two",
-				children: [O(j, {
-					label: W("filter.from"),
+				children: [e(A, {
+					label: U("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: V("from", e.from ?? "")
-				}), O(j, {
-					label: W("filter.to"),
+					defaultValue: B("from", t.from ?? "")
+				}), e(A, {
+					label: U("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: V("to", e.to ?? "")
+					defaultValue: B("to", t.to ?? "")
 				})]
 			}),
-			l.value && O(rn, {
+			l.value && e(an, {
 				agents: o,
-				text: t,
+				text: n,
 				trouble: r
 			}),
-			O("div", {
+			e("div", {
 				class: "two",
 				children: [
-					O(K, {
+					e(G, {
 						name: "queue",
-						held: e,
-						any: c,
-						all: i?.queues.map(({ queue: e }) => [e, F(e)])
+						held: t,
+						any: u,
+						all: i?.queues.map(({ queue: e }) => [e, P(e)])
 					}),
-					O(K, {
+					e(G, {
 						name: "service",
-						held: e,
-						any: c,
+						held: t,
+						any: u,
 						all: i?.services.map(({ service: e }) => [e, a(e)])
 					}),
-					O(K, {
+					e(G, {
 						name: "state",
-						held: e,
-						any: c,
-						all: st.map((e) => [e, W(`state.${e}`)])
+						held: t,
+						any: u,
+						all: ct.map((e) => [e, U(`state.${e}`)])
 					}),
-					O(K, {
+					e(G, {
 						name: "disposition",
-						held: e,
-						any: c,
-						all: s.length ? s.map((e) => [e, y(e)]) : void 0
+						held: t,
+						any: u,
+						all: s.length ? s.map((e) => [e, b(e)]) : void 0
 					})
 				]
 			}),
-			O(P, {
+			e(N, {
 				type: "submit",
 				main: !0,
-				children: W("filter.go")
+				children: U("filter.go")
 			})
 		]
 	});
 }
-function rn({ agents: e, text: t, trouble: n }) {
-	return O(at, {
+function an({ agents: t, text: n, trouble: r }) {
+	return e(ot, {
 		name: "agent",
-		label: W("filter.agent"),
-		choices: e,
-		text: t.value,
+		label: U("filter.agent"),
+		choices: t,
+		text: n.value,
 		onText: (e) => {
-			t.value = e, n.value = "";
+			n.value = e, r.value = "";
 		},
-		trouble: n.value
+		trouble: r.value
 	});
 }
-function K({ name: e, held: t, any: n, all: r }) {
-	let i = t[e] ?? "", a = W(`filter.${e}`);
-	if (!r) return O(j, {
-		label: a,
-		name: e,
-		defaultValue: i
+function G({ name: t, held: n, any: r, all: i }) {
+	let a = n[t] ?? "", o = U(`filter.${t}`);
+	if (!i) return e(A, {
+		label: o,
+		name: t,
+		defaultValue: a
 	});
-	let o = r.map(([e = "", t = e]) => ({
+	let s = i.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return i && !o.some((e) => e.value === i) && o.push({
-		value: i,
-		label: i
-	}), O(j, {
-		label: a,
-		name: e,
-		choices: o,
-		none: n,
-		value: i
-	}, o.length);
+	return a && !s.some((e) => e.value === a) && s.push({
+		value: a,
+		label: a
+	}), e(A, {
+		label: o,
+		name: t,
+		choices: s,
+		none: r,
+		value: a
+	}, s.length);
 }
 // src/history/finder/Hit.tsx
-var q = ({ contact: e, identity: t }) => e.name || e.email || e.phone || t || Object.values(e)[0] || "", an = [
+var K = ({ contact: e, identity: t }) => e.name || e.email || e.phone || t || Object.values(e)[0] || "", on = [
 	"new",
 	"open",
 	"offline"
 ];
-function on({ head: e }) {
-	let { session: t, service: n, queue: r, agents: i, disposition: s, started: c, messages: l, state: u } = e, d = k.value.session === t, f = `?${new URLSearchParams({
-		...k.value,
-		session: t
-	})}`, g = r ? F(r) : a(n), _ = s && y(s) || (an.includes(u) ? W(`state.${u}`) : ""), v = h(c, Date.now()) < 2;
-	return O("li", { children: O("a", {
+function sn({ head: t }) {
+	let { session: n, service: r, queue: i, agents: o, disposition: s, started: c, messages: l, state: u } = t, f = D.value.session === n, p = `?${new URLSearchParams({
+		...D.value,
+		session: n
+	})}`, m = i ? P(i) : a(r), h = s && b(s) || (on.includes(u) ? U(`state.${u}`) : ""), _ = ee(c, Date.now()) < 2;
+	return e("li", { children: e("a", {
 		class: "hit",
-		href: f,
-		"aria-current": d ? "true" : void 0,
+		href: p,
+		"aria-current": f ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), M({ session: t }, { step: !k.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), j({ session: n }, { step: !D.value.session }));
 		},
 		children: [
-			O("b", {
+			e("b", {
 				class: "cut",
 				dir: "auto",
-				children: q(e) || W("finds.customer")
+				children: K(t) || U("finds.customer")
 			}),
-			O("time", {
+			e("time", {
 				dateTime: c,
-				title: o(c),
-				children: v ? `${m(c)}, ${p(c)}` : m(c)
+				title: d(c),
+				children: _ ? `${g(c)}, ${y(c)}` : g(c)
 			}),
-			O("span", {
+			e("span", {
 				class: "cut",
-				children: [g, i.map(I).join(", ")].filter(Boolean).join(", ")
+				children: [m, o.map(F).join(", ")].filter(Boolean).join(", ")
 			}),
-			O("span", {
+			e("span", {
 				class: "end",
 				dir: "auto",
-				children: _ || W("finds.messages", { count: l })
+				children: h || U("finds.messages", { count: l })
 			})
 		]
 	}) });
 }
 // src/history/save.ts
-var sn = 500, cn = 1e6, J = w(null);
-async function Y(e) {
+var cn = 500, ln = 1e6, q = w(null);
+async function J(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${b.peek()?.token ?? ""}` }, r = await fetch(new URL(e, v), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${x.peek()?.token ?? ""}` }, r = await fetch(new URL(e, te), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new A(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new A(r?.status ?? 0);
-		await se(250 * 2 ** t);
+		if (r && r.status < 500 && r.status !== 429) throw new k(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new k(r?.status ?? 0);
+		await ce(250 * 2 ** t);
 	}
 }
-function X(e, t, n) {
+function Y(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
 		href: r,
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var ln = (e) => e.slice(e.indexOf("\n") + 1), un = (e) => e.split("\n").length - 1;
-async function dn(e, t) {
-	J.value = { rows: 0 };
-	let n = H(e);
-	n.set("limit", String(sn)), n.set("format", t);
+var un = (e) => e.slice(e.indexOf("\n") + 1), dn = (e) => e.split("\n").length - 1;
+async function er(e, t) {
+	q.value = { rows: 0 };
+	let n = V(e);
+	n.set("limit", String(cn)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await Y(`v1/records?${n}`), o;
-			if (J.value === null) return !1;
+			let a = await J(`v1/records?${n}`), o;
+			if (q.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : ln(t)), o = un(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : un(t)), o = dn(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (J.value = { rows: J.value.rows + o }, J.value.rows >= cn) break;
+			if (q.value = { rows: q.value.rows + o }, q.value.rows >= ln) break;
 		}
-		return t === "csv" ? X(r, "text/csv;charset=utf-8", "conversations.csv") : X([
+		return t === "csv" ? Y(r, "text/csv;charset=utf-8", "conversations.csv") : Y([
 			"[\n",
 			r.join(",\n"),
 			"\n]\n"
 		], "application/json", "conversations.json"), !0;
 	} finally {
-		J.value = null;
+		q.value = null;
 	}
 }
-async function er(e, t) {
-	let n = await Y(`v1/records/${e}/transcript?format=${t}`);
-	X([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
+async function tr(e, t) {
+	let n = await J(`v1/records/${e}/transcript?format=${t}`);
+	Y([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function tr() {
-	let e = S(!1), t = (t) => {
-		e.value = !1, dn(k.value, t).catch(() => e.value = !0);
+function nr() {
+	let t = c(!1), n = (e) => {
+		t.value = !1, er(D.value, e).catch(() => t.value = !0);
 	};
-	return J.value ? O("span", {
+	return q.value ? e("span", {
 		class: "row",
 		role: "status",
-		children: [W("save.goes", { count: J.value.rows }), O(P, {
+		children: [U("save.goes", { count: q.value.rows }), e(N, {
 			bare: !0,
 			low: !0,
-			onClick: () => J.value = null,
-			children: W("save.stop")
+			onClick: () => q.value = null,
+			children: U("save.stop")
 		})]
-	}) : O(N, { children: [e.value && O("span", {
+	}) : e(O, { children: [t.value && e("span", {
 		role: "alert",
-		children: W("save.failed")
-	}), O(i, {
-		label: W("save.title"),
-		icon: E,
+		children: U("save.failed")
+	}), e(i, {
+		label: U("save.title"),
+		icon: T,
 		worded: !0,
-		children: [O(P, {
+		children: [e(N, {
 			bare: !0,
-			onClick: () => t("csv"),
-			children: W("save.csv")
-		}), O(P, {
+			onClick: () => n("csv"),
+			children: U("save.csv")
+		}), e(N, {
 			bare: !0,
-			onClick: () => t("json"),
-			children: W("save.json")
+			onClick: () => n("json"),
+			children: U("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Finder.tsx
-function nr({ finds: e }) {
-	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
-	return O("section", {
+function rr({ finds: t }) {
+	let n = t.heads.value, r = t.state.value, i = r === "all" || r === "more";
+	return e("section", {
 		class: "finder",
-		"aria-label": W("finds.title"),
+		"aria-label": U("finds.title"),
 		children: [
-			O(rr, {}),
-			O("div", {
+			e(ir, {}),
+			e("div", {
 				class: "chips",
-				children: [O(en, {}), O(tn, {})]
+				children: [e(tn, {}), e(nn, {})]
 			}),
-			O("div", {
+			e("div", {
 				class: "count-line",
-				children: [O("span", {
+				children: [e("span", {
 					role: "status",
-					children: [r && t.length > 0 && W(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && W(e.isSlow.value ? "finds.slow" : "finds.asks")]
-				}), t.length > 0 && O(tr, {})]
+					children: [i && n.length > 0 && U(r === "all" ? "finds.all" : "finds.some", { count: n.length }), r === "asks" && U(t.isSlow.value ? "finds.slow" : "finds.asks")]
+				}), n.length > 0 && e(nr, {})]
 			}),
-			O("div", {
+			e("div", {
 				class: "roll-list",
 				children: [
-					O(ir, { finds: e }),
-					O("ul", { children: t.map((e) => O(on, { head: e }, e.session)) }),
-					n === "more" && O(ar, { finds: e })
+					e(ar, { finds: t }),
+					e("ul", { children: n.map((t) => e(sn, { head: t }, t.session)) }),
+					r === "more" && e(or, { finds: t })
 				]
 			})
 		]
 	});
 }
-function rr() {
-	let t = e(null), n = k.value.contact ?? "";
-	D(() => {
+function ir() {
+	let t = E(null), n = D.value.contact ?? "";
+	M(() => {
 		t.current && t.current.value !== n && (t.current.value = n);
 	}, [n]);
-	let r = () => M({
+	let i = () => j({
 		contact: t.current?.value.trim() ?? "",
 		session: ""
 	}, { step: !0 });
-	return O("form", {
+	return e("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), r();
+			e.preventDefault(), i();
 		},
 		children: [
-			O(te, {}),
-			O("input", {
+			e(r, {}),
+			e("input", {
 				ref: t,
 				type: "search",
 				dir: "auto",
-				"aria-label": W("find.label"),
-				placeholder: W("find.hint"),
+				"aria-label": U("find.label"),
+				placeholder: U("find.hint"),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && n && r();
+					!e.value && n && i();
 				}
 			}),
-			O(P, {
+			e(N, {
 				type: "submit",
 				bare: !0,
 				low: !0,
-				children: W("find.go")
+				children: U("find.go")
 			})
 		]
 	});
 }
-function ir({ finds: e }) {
-	let t = L.some((e) => k.value[e]), r = t && O(P, {
-		onClick: () => M(Object.fromEntries(L.map((e) => [e, ""])), { step: !0 }),
-		children: W("filter.allAway")
+function ar({ finds: t }) {
+	let n = I.some((e) => D.value[e]), r = n && e(N, {
+		onClick: () => j(Object.fromEntries(I.map((e) => [e, ""])), { step: !0 }),
+		children: U("filter.allAway")
 	});
-	if (U(k.value)) return O(Z, {
-		title: W("finds.backwards"),
-		how: W("finds.backwardsHow"),
+	if (H(D.value)) return e(X, {
+		title: U("finds.backwards"),
+		how: U("finds.backwardsHow"),
 		more: r
 	});
-	if (e.state.value === "refused") {
-		let { detail: t = "", title: i = "" } = e.refusal.value ?? {}, a = W("finds.refusedHow", { detail: n((t || i).replace(/\.$/, "")) });
-		return O(Z, {
-			title: W("finds.refused"),
+	if (t.state.value === "refused") {
+		let { detail: n = "", title: i = "" } = t.refusal.value ?? {}, a = U("finds.refusedHow", { detail: S((n || i).replace(/\.$/, "")) });
+		return e(X, {
+			title: U("finds.refused"),
 			how: a,
 			more: r
 		});
 	}
-	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
-	let i = t ? "none" : "empty";
-	return O(Z, {
-		title: W(`finds.${i}`),
-		how: W(`finds.${i}How`),
+	if (t.state.value !== "all" || t.heads.value.length > 0) return null;
+	let i = n ? "none" : "empty";
+	return e(X, {
+		title: U(`finds.${i}`),
+		how: U(`finds.${i}How`),
 		more: r
 	});
 }
-function Z({ title: e, how: t, more: n }) {
-	return O("div", {
+function X({ title: t, how: n, more: r }) {
+	return e("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			O("p", { children: O("b", { children: e }) }),
-			O("p", { children: t }),
-			n
+			e("p", { children: e("b", { children: t }) }),
+			e("p", { children: n }),
+			r
 		]
 	});
 }
-function ar({ finds: t }) {
-	let n = e(null);
-	return D(() => {
+function or({ finds: t }) {
+	let n = E(null);
+	return M(() => {
 		if (!n.current) return;
 		let e = new IntersectionObserver(([e]) => {
 			e?.isIntersecting && t.more();
 		});
 		return e.observe(n.current), () => e.disconnect();
-	}, []), O("div", {
+	}, []), e("div", {
 		ref: n,
 		class: "more",
-		children: O(P, {
+		children: e(N, {
 			bare: !0,
 			onClick: () => void t.more(),
-			children: W("finds.more")
+			children: U("finds.more")
 		})
 	});
 }
 // src/history/finds.ts
-var or = 50, sr = class {
+var sr = 50, cr = class {
 	constructor() {
 		C(this, "heads", w([])), C(this, "state", w("asks")), C(this, "refusal", w(null)), C(this, "isSlow", w(!1)), C(this, "asked", ""), C(this, "cursor", null), C(this, "turn", 0);
 	}
 	async search(e) {
-		let t = H(e).toString();
+		let t = V(e).toString();
 		t === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (this.asked = t, this.cursor = null, await this.load());
 	}
 	async more() {
@@ -568,26 +568,26 @@ var or = 50, sr = class {
 		this.state.value = "asks";
 		let n = `v1/records?${new URLSearchParams([
 			...new URLSearchParams(this.asked),
-			["limit", String(or)],
+			["limit", String(sr)],
 			...t ? [["cursor", t]] : []
 		])}`;
 		try {
-			let r = await re(() => d("GET", n, { token: b.peek()?.token ?? "" }), () => {
+			let r = await ae(() => f("GET", n, { token: x.peek()?.token ?? "" }), () => {
 				if (e === this.turn) this.isSlow.value = !0;
-				else throw new A(499);
+				else throw new k(499);
 			});
 			if (e !== this.turn) return;
 			let i = new Set(t ? this.heads.peek().map(({ session: e }) => e) : []);
 			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
-			if (!(t instanceof A) || e !== this.turn) return;
+			if (!(t instanceof k) || e !== this.turn) return;
 			t.status === 401 && s(t.code), this.refusal.value = t.refusal, this.heads.value = [], this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, Q = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function cr(e) {
+}, Z = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function Q(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -607,168 +607,168 @@ function cr(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = Q(n, r || o)), r && (t.talked = Q(r, o)), t;
+	return n && (t.waited = Z(n, r || o)), r && (t.talked = Z(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function lr({ session: e }) {
-	let t = S(null), n = S(null), r = S(0);
-	D(() => {
-		let r = e !== "";
-		n.value = null, t.peek()?.head.session !== e && (t.value = null);
-		let i = b.peek()?.token ?? "";
-		return r && Promise.all([d("GET", `v1/records/${e}`, { token: i }), ce(e)]).then(([e, n]) => {
-			r && (t.value = {
-				head: e,
-				talk: n,
+function lr({ session: t }) {
+	let n = c(null), r = c(null), i = c(0);
+	M(() => {
+		let e = t !== "";
+		r.value = null, n.peek()?.head.session !== t && (n.value = null);
+		let i = x.peek()?.token ?? "";
+		return e && Promise.all([f("GET", `v1/records/${t}`, { token: i }), le(t)]).then(([t, r]) => {
+			e && (n.value = {
+				head: t,
+				talk: r,
 				at: Date.now()
 			});
-		}, (e) => {
-			let t = !(e instanceof A) || e.again;
-			r && (n.value = t ? "silent" : "gone");
+		}, (t) => {
+			let n = !(t instanceof k) || t.again;
+			e && (r.value = n ? "silent" : "gone");
 		}), () => {
-			r = !1;
+			e = !1;
 		};
-	}, [e, r.value]);
-	let i = () => r.value += 1, { value: a } = t;
-	return O("section", {
+	}, [t, i.value]);
+	let a = () => i.value += 1, { value: o } = n;
+	return e("section", {
 		class: "sheet",
-		"aria-label": W("sheet.title"),
-		children: a ? O(ur, {
-			read: a,
-			onAgain: i
-		}, a.at) : O("div", {
+		"aria-label": U("sheet.title"),
+		children: o ? e(ur, {
+			read: o,
+			onAgain: a
+		}, o.at) : e("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && O(P, {
+				t && e(N, {
 					bare: !0,
 					class: "back",
-					onClick: () => M({ session: "" }),
-					children: W("sheet.back")
+					onClick: () => j({ session: "" }),
+					children: U("sheet.back")
 				}),
-				O("p", { children: W(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && O(P, {
-					onClick: i,
-					children: W("sheet.again")
+				e("p", { children: U(r.value ? `sheet.${r.value}` : t ? "sheet.loads" : "sheet.choose") }),
+				r.value === "silent" && e(N, {
+					onClick: a,
+					children: U("sheet.again")
 				})
 			]
 		})
 	});
 }
-function ur({ read: { head: e, talk: t, at: n }, onAgain: r }) {
-	let { session: o, started: s, queue: c, service: l, state: u } = e, d = cr(t.events.value), f = q(e) || d.nick || W("finds.customer"), h = c ? F(c) : a(l);
-	return O(N, { children: [
-		O("header", { children: [
-			O(P, {
+function ur({ read: { head: t, talk: n, at: r }, onAgain: o }) {
+	let { session: s, started: c, queue: l, service: u, state: d } = t, f = Q(n.events.value), p = K(t) || f.nick || U("finds.customer"), m = l ? P(l) : a(u);
+	return e(O, { children: [
+		e("header", { children: [
+			e(N, {
 				bare: !0,
 				low: !0,
 				class: "back",
-				only: W("sheet.back"),
-				onClick: () => M({ session: "" }),
-				children: O(ae, { class: "back-arrow" })
+				only: U("sheet.back"),
+				onClick: () => j({ session: "" }),
+				children: e(at, { class: "back-arrow" })
 			}),
-			O("h2", {
+			e("h2", {
 				class: "cut",
 				dir: "auto",
-				children: f
+				children: p
 			}),
-			O("span", {
+			e("span", {
 				class: "soft cut grow",
 				children: [
-					h,
-					m(s),
-					p(s)
+					m,
+					g(c),
+					y(c)
 				].join(", ")
 			}),
-			O(i, {
-				label: W("save.title"),
-				icon: E,
+			e(i, {
+				label: U("save.title"),
+				icon: T,
 				worded: !0,
-				children: ["json", "xml"].map((e) => O(P, {
+				children: ["json", "xml"].map((t) => e(N, {
 					bare: !0,
-					onClick: () => void er(o, e).catch(r),
-					children: W("save.one", { kind: e.toUpperCase() })
-				}, e))
+					onClick: () => void tr(s, t).catch(o),
+					children: U("save.one", { kind: t.toUpperCase() })
+				}, t))
 			})
 		] }),
-		O(dr, {
-			head: e,
-			all: d
+		e(dr, {
+			head: t,
+			all: f
 		}),
-		u !== "closed" && O("p", {
+		d !== "closed" && e("p", {
 			class: "notice",
-			children: [O("span", {
+			children: [e("span", {
 				class: "grow",
-				children: W("sheet.open", { time: ue(n) })
-			}), O(P, {
+				children: U("sheet.open", { time: h(r) })
+			}), e(N, {
 				low: !0,
-				onClick: r,
-				children: W("sheet.reread")
+				onClick: o,
+				children: U("sheet.reread")
 			})]
 		}),
-		O(oe, {
-			talk: t,
+		e(se, {
+			talk: n,
 			tell: rt,
 			whisper: (e, t) => nt(e.event, t)
 		})
 	] });
 }
-function dr({ head: e, all: t }) {
-	let r = (e) => e.map((e) => n(I(e))).join(", "), i = t.coaches.length ? W("sum.coached", {
-		agents: r(t.agents),
-		coaches: r(t.coaches)
-	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
-		["sum.waited", t.waited === null ? "" : _(t.waited)],
-		["sum.talked", t.talked === null ? "" : _(t.talked)],
-		["sum.result", y(e.disposition ?? t.result)],
+function dr({ head: t, all: n }) {
+	let r = (e) => e.map((e) => S(F(e))).join(", "), i = n.coaches.length ? U("sum.coached", {
+		agents: r(n.agents),
+		coaches: r(n.coaches)
+	}) : r(n.agents), a = Object.entries(t.contact).filter(([e]) => e !== "name"), s = [
+		["sum.waited", n.waited === null ? "" : o(n.waited)],
+		["sum.talked", n.talked === null ? "" : o(n.talked)],
+		["sum.result", b(t.disposition ?? n.result)],
 		["sum.by", i],
-		["sum.person", a.map(([, e]) => n(e)).join(", ")]
+		["sum.person", a.map(([, e]) => S(e)).join(", ")]
 	];
-	return O("dl", {
+	return e("dl", {
 		class: "figures",
-		children: o.filter(([, e]) => e).map(([e, t]) => O("div", { children: [O("dt", { children: W(e) }), O("dd", {
+		children: s.filter(([, e]) => e).map(([t, n]) => e("div", { children: [e("dt", { children: U(t) }), e("dd", {
 			dir: "auto",
-			children: t
-		})] }, e))
+			children: n
+		})] }, t))
 	});
 }
-function ei({ who: e }) {
-	let t = T(() => new le(e, {
-		store: new f("sessionStorage", "holdfast.history."),
+function ei({ who: t }) {
+	let r = v(() => new ue(t, {
+		store: new p("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onUp: () => void r(b.peek()?.token ?? "")
-	}), []), n = T(() => new sr(), []);
-	D(() => (t.start(), () => t.stop()), []), c(() => {
-		U(k.value) || n.search(k.value);
+		onUp: () => void n(x.peek()?.token ?? "")
+	}), []), i = v(() => new cr(), []);
+	M(() => (r.start(), () => r.stop()), []), m(() => {
+		H(D.value) || i.search(D.value);
 	});
-	let i = k.value.session ?? "";
-	return O(g, {
+	let a = D.value.session ?? "";
+	return e(_, {
 		page: "history",
-		line: t,
-		status: O("span", { children: W("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(x.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
+		line: r,
+		status: e("span", { children: U("status.zone", { zone: function() {
+			let e = new Intl.DateTimeFormat(u.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
 			return n === t ? t : `${n} (${t})`;
 		}() }) }),
-		children: O("main", {
-			class: `past ${i ? "reads" : ""}`,
+		children: e("main", {
+			class: `past ${a ? "reads" : ""}`,
 			children: [
-				O("h1", {
+				e("h1", {
 					class: "unseen",
-					children: W("title")
+					children: U("title")
 				}),
-				O(nr, { finds: n }),
-				O(lr, { session: i })
+				e(rr, { finds: i }),
+				e(lr, { session: a })
 			]
 		})
 	});
 }
 // src/history/main.tsx
 var $ = document.getElementById("page");
-await u(navigator.languages, t), $ && tt(O(
+await re(navigator.languages, de), $ && it(e(
 	// src/history/History.tsx
 	function() {
-		let e = b.value;
-		return e ? O(ei, { who: e }, e.agent) : O(de, {});
+		let t = x.value;
+		return t ? e(ei, { who: t }, t.agent) : e(et, {});
 	},
 	{}
 ), $);

@@ -1417,7 +1417,7 @@ function X(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/link/call.ts
-var tf = (e) => e === 0 || e === 429 || e >= 500, Z = class extends Error {
+var tf = (e) => e === 0 || e === 429 || e >= 500, nf = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server answered ${e}` : "the server cannot be reached")), X(this, "status", void 0), X(this, "code", void 0), X(this, "refusal", void 0), X(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
@@ -1426,7 +1426,7 @@ var tf = (e) => e === 0 || e === 429 || e >= 500, Z = class extends Error {
 		return tf(this.status);
 	}
 };
-async function Q(e, t, n = {}) {
+async function Z(e, t, n = {}) {
 	let { token: r, body: i, headers: a = {}, limit: o = 1e4 } = n, s, c;
 	try {
 		s = await fetch(new URL(t, sd), {
@@ -1440,7 +1440,7 @@ async function Q(e, t, n = {}) {
 			signal: AbortSignal.timeout(o)
 		}), c = await s.text();
 	} catch {
-		throw new Z(0);
+		throw new nf(0);
 	}
 	Y.note(s.headers.get("Date"));
 	let l = function(e) {
@@ -1451,22 +1451,22 @@ async function Q(e, t, n = {}) {
 		}
 	}(c);
 	if (s.ok) return l;
-	throw new Z(s.status, l, s.headers.get("Retry-After"));
+	throw new nf(s.status, l, s.headers.get("Retry-After"));
 }
-async function nf(e, t = () => {}) {
+async function rf(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof Z) || !e.again) throw e;
+		if (!(e instanceof nf) || !e.again) throw e;
 		t(e), await ud(Math.max(e.retry, ld(n)));
 	}
 }
 // src/link/thread.ts
-var rf = 3e3, af = (e) => `${e.seq} ${e.at} ${e.type}`, of = 0;
-function sf() {
-	return of = Math.max(of + 1, Date.now() * 1e3);
+var af = 3e3, of = (e) => `${e.seq} ${e.at} ${e.type}`, sf = 0;
+function cf() {
+	return sf = Math.max(sf + 1, Date.now() * 1e3);
 }
-var cf = class {
+var lf = class {
 	constructor(e) {
 		X(this, "seq", 0), X(this, "outbox", void 0), X(this, "live", !1), X(this, "options", void 0), X(this, "known", void 0), X(this, "flying", null), X(this, "marks", new Map()), X(this, "unproved", !1), X(this, "doubts", !1), X(this, "proof", void 0), X(this, "slow", void 0), this.options = e;
 		let { name: t, store: n } = e;
@@ -1479,11 +1479,11 @@ var cf = class {
 		return this.doubts = !1, this.unproved = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	belongs(e) {
-		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === af(e));
+		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === of(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.marks.set(e.seq, af(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
+		this.seq = e.seq, this.marks.set(e.seq, of(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.settle(t);
 	}
@@ -1494,7 +1494,7 @@ var cf = class {
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.known);
 		let n = {
-			n: sf(),
+			n: cf(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1504,7 +1504,7 @@ var cf = class {
 	up() {
 		this.live = !0, clearTimeout(this.proof), this.proof = setTimeout(() => {
 			this.unproved && (this.doubts = !0, this.options.onDoubt());
-		}, rf), this.pump();
+		}, af), this.pump();
 	}
 	get busy() {
 		return this.live && this.flying !== null;
@@ -1556,7 +1556,7 @@ var cf = class {
 		this.options.onOutbox(this.outbox), this.pump();
 	}
 };
-function lf(e, t) {
+function uf(e, t) {
 	if (t.event && !e.belongs(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.answered(t.ack);
@@ -1565,24 +1565,24 @@ function lf(e, t) {
 	return !0;
 }
 // src/link/wire.ts
-var uf = {
+var df = {
 	visible: 1500,
 	hidden: 25e3
-}, df = {
+}, ep = {
 	first: 2e3,
 	longest: 16e3
-}, ep = {
+}, tp = {
 	after: 15e3,
 	longest: 3e3
-}, tp = class {
+}, np = class {
 	constructor(e) {
-		X(this, "heard", 0), X(this, "options", void 0), X(this, "socket", null), X(this, "greeted", !1), X(this, "ended", !1), X(this, "attempt", 0), X(this, "said", Date.now()), X(this, "asked", 0), X(this, "answer", df.first), X(this, "beat", void 0), X(this, "limit", void 0), X(this, "again", null), X(this, "wake", () => {
+		X(this, "heard", 0), X(this, "options", void 0), X(this, "socket", null), X(this, "greeted", !1), X(this, "ended", !1), X(this, "attempt", 0), X(this, "said", Date.now()), X(this, "asked", 0), X(this, "answer", ep.first), X(this, "beat", void 0), X(this, "limit", void 0), X(this, "again", null), X(this, "wake", () => {
 			document.visibilityState === "visible" && this.check();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.beat = setInterval(() => {
-			this.open && !this.asked && Date.now() - this.heard > uf[document.visibilityState] && this.check();
+			this.open && !this.asked && Date.now() - this.heard > df[document.visibilityState] && this.check();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1599,7 +1599,7 @@ var uf = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.asked = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(df.longest, this.answer * 2), this.drop());
+			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(ep.longest, this.answer * 2), this.drop());
 		}, this.answer);
 	}
 	renew() {
@@ -1615,7 +1615,7 @@ var uf = {
 		this.limit = setTimeout(() => void this.drop(), r), n.onopen = () => this.up(), n.onmessage = ({ data: e }) => this.hear(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	hear(e, t) {
-		this.heard = Date.now(), this.asked && this.heard - this.asked < df.first && (this.answer = df.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.heard = Date.now(), this.asked && this.heard - this.asked < ep.first && (this.answer = ep.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	move(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.move(e, t), 20) : (this.forget(), this.options.onDown(), this.connect()));
@@ -1632,7 +1632,7 @@ var uf = {
 		return this.options.busy?.() ?? !1;
 	}
 	leisure() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > ep.after ? Math.random() * ep.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > tp.after ? Math.random() * tp.longest : 0;
 	}
 	async drop(e) {
 		let t = this.greeted;
@@ -1641,7 +1641,7 @@ var uf = {
 	}
 };
 // src/link/store.ts
-function np() {
+function rp() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1653,14 +1653,14 @@ function np() {
 		}
 	};
 }
-var rp = class {
+var ip = class {
 	constructor(e, t) {
 		X(this, "prefix", void 0), X(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = np();
+			n = rp();
 		}
 		this.area = n;
 	}
@@ -1682,18 +1682,18 @@ var rp = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, ip = new rp("sessionStorage", "holdfast.desk."), ap = new rp("localStorage", "holdfast."), $ = R(ip.get("me")), op = ri(() => $.value?.roles?.includes("supervisor") ?? $.value !== null), sp = R(null);
-async function cp(e, t) {
-	lp(await Q("POST", "v1/sign-in", { body: {
+}, ap = new ip("sessionStorage", "holdfast.desk."), op = new ip("localStorage", "holdfast."), Q = R(ap.get("me")), sp = ri(() => Q.value?.roles?.includes("supervisor") ?? Q.value !== null), cp = R(null);
+async function lp(e, t) {
+	up(await Z("POST", "v1/sign-in", { body: {
 		agent: e,
 		password: t,
 		device: function() {
-			let e = ap.get("device") ?? `desk-${cd().slice(0, 8)}`;
-			return ap.set("device", e), e;
+			let e = op.get("device") ?? `desk-${cd().slice(0, 8)}`;
+			return op.set("device", e), e;
 		}()
 	} }));
 }
-function lp(e) {
+function up(e) {
 	let { token: t, agent: n, nick: r, roles: i, expires_at: a } = e, o = JSON.parse(JSON.stringify({
 		token: t,
 		agent: n,
@@ -1701,30 +1701,30 @@ function lp(e) {
 		roles: i,
 		expires_at: a
 	}));
-	ip.set("me", o), sp.value = null, $.value = o;
+	ap.set("me", o), cp.value = null, Q.value = o;
 }
-function up(e) {
-	ip.remove("me"), sp.value = e, $.value = null;
+function dp(e) {
+	ap.remove("me"), cp.value = e, Q.value = null;
 }
-async function dp() {
-	let { value: e } = $;
-	up(null), e && await Q("POST", "v1/sign-out", {
+async function em() {
+	let { value: e } = Q;
+	dp(null), e && await Z("POST", "v1/sign-out", {
 		token: e.token,
 		body: {}
 	}).catch(() => null);
 }
 // src/staff/time.ts
-var em = 5e3, tm = R(Y.now()), nm = R(!0), rm = R(Y.now());
-function im(e) {
+var tm = 5e3, nm = R(Y.now()), rm = R(!0), im = R(Y.now());
+function am(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		nm.value = Date.now() - (n || t) < em, n && (rm.value = n + Y.skew), nm.value && (tm.value = Y.now());
+		rm.value = Date.now() - (n || t) < tm, n && (im.value = n + Y.skew), rm.value && (nm.value = Y.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var am = (e) => Math.max(0, Math.floor((tm.value - Date.parse(e)) / 1e3)), om = [
+var om = (e) => Math.max(0, Math.floor((nm.value - Date.parse(e)) / 1e3)), sm = [
 	{
 		page: "",
 		icon: uc,
@@ -1741,13 +1741,13 @@ var am = (e) => Math.max(0, Math.floor((tm.value - Date.parse(e)) / 1e3)), om = 
 		icon: el,
 		word: "page.history"
 	}
-], sm = (e) => new URL(e || ".", sd).href, cm = "holdfast-desk", lm = "holdfast-beside", um = (e, t) => ({
-	href: `${sm(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? lm : t === "" ? cm : void 0
+], cm = (e) => new URL(e || ".", sd).href, lm = "holdfast-desk", um = "holdfast-beside", dm = (e, t) => ({
+	href: `${cm(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? um : t === "" ? lm : void 0
 });
-function dm({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
-	return N(() => im(() => t.heard), [t]), N(() => {
-		e === "" && (window.name = cm);
+function eh({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
+	return N(() => am(() => t.heard), [t]), N(() => {
+		e === "" && (window.name = lm);
 	}, [e]), K("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
@@ -1756,17 +1756,17 @@ function dm({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
 				"aria-label": G("page.all"),
 				children: [
 					K(lc, { class: "mark" }),
-					om.filter(({ supervisors: e }) => !e || op.value).map(({ page: t, icon: n, word: r }) => K("a", {
-						...um(e, t),
+					sm.filter(({ supervisors: e }) => !e || sp.value).map(({ page: t, icon: n, word: r }) => K("a", {
+						...dm(e, t),
 						"aria-current": t === e ? "page" : void 0,
 						children: [K(n, { size: "large" }), K("span", { children: G(r) })]
 					}, t)),
-					K(th, {})
+					K(nh, {})
 				]
 			}),
 			a,
 			K("footer", {
-				class: `status ${nm.value ? "" : "lost"}`,
+				class: `status ${rm.value ? "" : "lost"}`,
 				children: [
 					n,
 					K("span", { class: "grow" }),
@@ -1780,27 +1780,27 @@ function dm({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
 							K("kbd", { children: "?" })
 						]
 					}),
-					K(eh, { state: t.state.value })
+					K(th, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function eh({ state: e }) {
-	let t = ds(rm.value);
+function th({ state: e }) {
+	let t = ds(im.value);
 	return K(b, { children: [K("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [K("span", { class: `dot ${nm.value ? "on" : ""}` }), G(nm.value ? "status.current" : "status.lost", { time: t })]
+		children: [K("span", { class: `dot ${rm.value ? "on" : ""}` }), G(rm.value ? "status.current" : "status.lost", { time: t })]
 	}), K("span", {
 		class: "unseen",
 		role: "status",
-		children: nm.value ? "" : G("status.away")
+		children: rm.value ? "" : G("status.away")
 	})] });
 }
-function th() {
-	let e = $.value?.nick ?? $.value?.agent ?? "";
+function nh() {
+	let e = Q.value?.nick ?? Q.value?.agent ?? "";
 	return K("div", {
 		class: "self",
 		children: [K("button", {
@@ -1821,19 +1821,19 @@ function th() {
 				children: e
 			}) }), K(J, {
 				low: !0,
-				onClick: () => void dp(),
+				onClick: () => void em(),
 				children: G("self.signOut")
 			})]
 		})]
 	});
 }
 // src/talk/files/files.ts
-var nh = 4, rh = class {
+var rh = 4, ih = class {
 	constructor(e, t) {
 		X(this, "sending", R([])), X(this, "limits", R(null)), X(this, "path", void 0), X(this, "token", void 0), X(this, "links", new Map()), X(this, "now", null), X(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
 	}
 	async ask() {
-		this.limits.value || (this.limits.value = await Q("GET", this.path, { token: this.token() }).catch(() => null));
+		this.limits.value || (this.limits.value = await Z("GET", this.path, { token: this.token() }).catch(() => null));
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -1849,6 +1849,15 @@ var nh = 4, rh = class {
 		}));
 		this.sending.value = [...this.sending.value, ...r], this.run();
 	}
+	addOfResponse(e, t) {
+		this.sending.value = [...this.sending.value, {
+			id: cd(),
+			file: new File([], t),
+			audience: "all",
+			response: e,
+			sent: 0
+		}], this.run();
+	}
 	drop(e) {
 		this.now?.id === e && this.now.request.abort(), this.sending.value = this.sending.value.filter((t) => t.id !== e);
 	}
@@ -1862,14 +1871,14 @@ var nh = 4, rh = class {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t) return n;
-		let r = Q("GET", `${this.path}/${e}`, { token: this.token() }).then((t) => (setTimeout(() => this.links.delete(e), 24e4), {
+		let r = Z("GET", `${this.path}/${e}`, { token: this.token() }).then((t) => (setTimeout(() => this.links.delete(e), 24e4), {
 			...t,
 			url: new URL(t.url.slice(1), sd).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, r), r;
 	}
 	remove(e) {
-		return Q("DELETE", `${this.path}/${e}`, { token: this.token() });
+		return Z("DELETE", `${this.path}/${e}`, { token: this.token() });
 	}
 	change(e, t) {
 		this.sending.value = this.sending.value.map((n) => n.id === e ? t(n) : n);
@@ -1880,7 +1889,7 @@ var nh = 4, rh = class {
 			for (let e = 0;;) {
 				let t = this.sending.value.find((e) => !e.refusal);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= nh && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= rh && !!n?.status;
 				n && tf(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -1892,27 +1901,27 @@ var nh = 4, rh = class {
 			this.isBusy = !1;
 		}
 	}
-	post({ id: e, file: t, audience: n }) {
-		return new Promise((r) => {
-			let i = new XMLHttpRequest(), a = encodeURIComponent(t.name || "file");
-			i.open("POST", new URL(`${this.path}?id=${e}&audience=${n}&name=${a}`, sd)), i.setRequestHeader("Authorization", `Bearer ${this.token()}`), i.setRequestHeader("Content-Type", "application/octet-stream"), i.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
+	post({ id: e, file: t, audience: n, response: r }) {
+		return new Promise((i) => {
+			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
+			a.open("POST", new URL(`${s}&id=${e}`, new URL(this.path, sd))), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
 				...e,
 				sent: t
-			})), i.onloadend = () => {
+			})), a.onloadend = () => {
 				this.now = null;
-				let { status: e, responseText: t } = i;
-				r(e >= 200 && e < 300 ? null : {
-					...ih(t),
+				let { status: e, responseText: t } = a;
+				i(e >= 200 && e < 300 ? null : {
+					...ah(t),
 					status: e
 				});
 			}, this.now = {
 				id: e,
-				request: i
-			}, i.send(t);
+				request: a
+			}, a.send(t);
 		});
 	}
 };
-function ih(e) {
+function ah(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -1920,15 +1929,15 @@ function ih(e) {
 	}
 }
 // src/talk/files/said.ts
-function ah(e) {
+function oh(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name ?? "" : null;
 }
 // src/talk/talk.ts
-var oh = 30, sh = 8e3, ch = 9e5, lh = class {
+var sh = 30, ch = 8e3, lh = 9e5, uh = class {
 	constructor(e) {
 		X(this, "session", void 0), X(this, "thread", void 0), X(this, "events", R([])), X(this, "parties", R(new Map())), X(this, "outbox", R([])), X(this, "writing", R(new Map())), X(this, "answers", R(new Map())), X(this, "originals", R(new Map())), X(this, "read", R(0)), X(this, "files", void 0), X(this, "options", void 0), X(this, "mine", new Set()), X(this, "list", []), X(this, "people", new Map()), X(this, "given", new Map()), X(this, "readUpTo", 0), X(this, "drawn", -30), X(this, "later", void 0), X(this, "typingOff", new Map()), X(this, "originalsOff", new Map()), X(this, "marked", 0);
 		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new rh(t, e.token) : null, this.thread = new cf({
+		this.options = e, this.session = t, this.files = e.token ? new ih(t, e.token) : null, this.thread = new lf({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -1942,7 +1951,7 @@ var oh = 30, sh = 8e3, ch = 9e5, lh = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	hear(e) {
-		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || lf(this.thread, e);
+		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || uf(this.thread, e);
 	}
 	say(e, t = {}) {
 		return this.thread.post({
@@ -1966,17 +1975,17 @@ var oh = 30, sh = 8e3, ch = 9e5, lh = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingOff.set(e, setTimeout(() => this.typing({
 			party: e,
 			on: !1
-		}), sh))), (r.size || this.writing.value.size) && (this.writing.value = r);
+		}), ch))), (r.size || this.writing.value.size) && (this.writing.value = r);
 	}
 	original(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), ch);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), lh);
 		r > 0 && (clearTimeout(this.originalsOff.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalsOff.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.list.findLast((e) => ah(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.list.findLast((e) => oh(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.marked || !this.thread.live || (this.marked = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -1996,7 +2005,7 @@ var oh = 30, sh = 8e3, ch = 9e5, lh = class {
 		this.thread.erase();
 	}
 	happened(e) {
-		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), ah(e) !== null && e.by !== void 0 && this.typing({
+		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), oh(e) !== null && e.by !== void 0 && this.typing({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.given = new Map(this.given).set(e.answer.to, e.answer)), this.list.push(e), this.options.onEvent?.(e), this.changed();
@@ -2017,21 +2026,21 @@ var oh = 30, sh = 8e3, ch = 9e5, lh = class {
 	changed() {
 		if (this.later !== void 0) return;
 		let e = performance.now() - this.drawn;
-		e >= oh ? this.show() : this.later = setTimeout(() => this.show(), oh - e);
+		e >= sh ? this.show() : this.later = setTimeout(() => this.show(), sh - e);
 	}
 	show() {
 		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), tr(() => {
 			this.parties.value = this.people, this.read.value = this.readUpTo, this.answers.value = this.given, (this.events.value.length !== this.list.length || this.list.length === 0) && (this.events.value = [...this.list]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, uh = {
+}, dh = {
 	before: 18e5,
 	again: 6e4
-}, dh = 2 ** 31 - 1, eg = class {
+}, eg = 2 ** 31 - 1, tg = class {
 	constructor(e, t) {
-		X(this, "state", R("connecting")), X(this, "talks", R(new Map())), X(this, "options", void 0), X(this, "wire", void 0), X(this, "renewal", void 0), X(this, "fed", new Set()), X(this, "strays", new Set()), this.options = t, this.wire = new tp({
+		X(this, "state", R("connecting")), X(this, "talks", R(new Map())), X(this, "options", void 0), X(this, "wire", void 0), X(this, "renewal", void 0), X(this, "fed", new Set()), X(this, "strays", new Set()), this.options = t, this.wire = new np({
 			path: () => `v1/agents/me/ws?watches=${this.talks.value.size - this.fed.size}`,
-			token: () => $.value?.token ?? e.token,
+			token: () => Q.value?.token ?? e.token,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up(),
 			onDown: () => {
@@ -2063,11 +2072,11 @@ var oh = 30, sh = 8e3, ch = 9e5, lh = class {
 	open(e, { isBegun: t, isFed: n, ...r } = {}) {
 		let i = this.talks.value.get(e);
 		if (i) return i;
-		let a = new lh({
+		let a = new uh({
 			session: e,
 			store: this.options.store,
-			isMe: (e) => e.agent === $.value?.agent,
-			token: () => $.peek()?.token ?? "",
+			isMe: (e) => e.agent === Q.value?.agent,
+			token: () => Q.peek()?.token ?? "",
 			carry: (t) => void this.wire.send({
 				...t,
 				session: e
@@ -2117,8 +2126,8 @@ var oh = 30, sh = 8e3, ch = 9e5, lh = class {
 		this.options.onUp?.();
 	}
 	hear(e) {
-		e.token && $.value && (lp({
-			...$.value,
+		e.token && Q.value && (up({
+			...Q.value,
 			...e.token
 		}), this.keepSignedIn());
 		let t = e.session ?? e.ack?.session ?? e.refused?.session;
@@ -2127,41 +2136,41 @@ var oh = 30, sh = 8e3, ch = 9e5, lh = class {
 	async isStillSignedIn(e) {
 		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
 		try {
-			await Q("GET", "v1/agents/me", { token: $.value?.token ?? "" });
+			await Z("GET", "v1/agents/me", { token: Q.value?.token ?? "" });
 		} catch (e) {
-			return !(e instanceof Z) || e.status !== 401 || (this.end(e.code), !1);
+			return !(e instanceof nf) || e.status !== 401 || (this.end(e.code), !1);
 		}
 		return !0;
 	}
 	end(e) {
-		this.stop(), up(e);
+		this.stop(), dp(e);
 	}
 	keepSignedIn() {
 		clearTimeout(this.renewal);
-		let e = Date.parse($.value?.expires_at ?? "");
+		let e = Date.parse(Q.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(dh, Math.max(0, t - Math.min(uh.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(eg, Math.max(0, t - Math.min(dh.before, t / 2)));
 		this.renewal = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
-		let { value: e } = $;
+		let { value: e } = Q;
 		if (e) {
 			try {
-				lp({
+				up({
 					...e,
-					...await Q("POST", "v1/agents/me/token", {
+					...await Z("POST", "v1/agents/me/token", {
 						token: e.token,
 						body: {}
 					})
 				});
 			} catch (e) {
-				if (!(e instanceof Z) || !e.again) return;
-				await ud(uh.again);
+				if (!(e instanceof nf) || !e.again) return;
+				await ud(dh.again);
 			}
 			this.keepSignedIn();
 		}
 	}
-}, tg = {
+}, ng = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2176,20 +2185,20 @@ var oh = 30, sh = 8e3, ch = 9e5, lh = class {
 	no_disposition: "refused.disposition",
 	not_allowed: "refused.notAllowed"
 };
-function ng(e) {
-	let t = tg[e.code ?? ""];
+function rg(e) {
+	let t = ng[e.code ?? ""];
 	return t ? G(t) : os(e);
 }
 // src/staff/SignIn.tsx
-function rg() {
-	let e = B(sp.value ? ng({ code: sp.value }) : ""), t = B(!1), n = async (n) => {
+function ig() {
+	let e = B(cp.value ? rg({ code: cp.value }) : ""), t = B(!1), n = async (n) => {
 		let r = new FormData(n), i = (e) => String(r.get(e) ?? "");
 		t.value = !0;
 		try {
-			await cp(i("agent").trim(), i("password"));
+			await lp(i("agent").trim(), i("password"));
 		} catch (n) {
-			let r = !(n instanceof Z) || n.status === 0;
-			e.value = r ? G("signIn.silent") : ng(n.refusal), t.value = !1;
+			let r = !(n instanceof nf) || n.status === 0;
+			e.value = r ? G("signIn.silent") : rg(n.refusal), t.value = !1;
 		}
 	};
 	return K("main", {
@@ -2236,13 +2245,13 @@ function rg() {
 	});
 }
 // src/staff/parts/Menu.tsx
-var ig = 4, ag = 8;
-function og({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+var ag = 4, og = 8;
+function sg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
 	let s = tn(), c = i ?? `menu-${s}`, l = P(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + ig;
-		e.style.left = `${Math.max(ag, Math.min(i, innerWidth - n - ag))}px`, e.style.top = `${a + r > innerHeight - ag ? Math.max(ag, t.top - ig - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + ag;
+		e.style.left = `${Math.max(og, Math.min(i, innerWidth - n - og))}px`, e.style.top = `${a + r > innerHeight - og ? Math.max(og, t.top - ag - r) : a}px`;
 	};
 	return K(b, { children: [K("span", {
 		ref: l,
@@ -2280,37 +2289,37 @@ function og({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-var sg = (e) => {
+var cg = (e) => {
 	document.getElementById(e)?.togglePopover();
-}, cg = R(null);
-async function lg(e) {
+}, lg = R(null);
+async function ug(e) {
 	try {
-		cg.value = await Q("GET", "v1/choices", { token: e });
+		lg.value = await Z("GET", "v1/choices", { token: e });
 	} catch (e) {
-		e instanceof Z && e.status === 404 && (cg.value = null);
+		e instanceof nf && e.status === 404 && (lg.value = null);
 	}
-	return cg.value !== null;
+	return lg.value !== null;
 }
-var ug = (e) => n_(e, cg.value?.queues.find((t) => t.queue === e)?.title), dg = (e) => n_(e, cg.value?.services.find((t) => t.service === e)?.title), e_ = (e) => cg.value?.agents.find((t) => t.agent === e)?.nick || e, t_ = (e) => n_(e);
-function n_(e, t = e) {
+var dg = (e) => r_(e, lg.value?.queues.find((t) => t.queue === e)?.title), e_ = (e) => r_(e, lg.value?.services.find((t) => t.service === e)?.title), t_ = (e) => lg.value?.agents.find((t) => t.agent === e)?.nick || e, n_ = (e) => r_(e);
+function r_(e, t = e) {
 	if (t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/staff/parts/Choose.tsx
-var r_ = 50, i_ = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
-function a_(e, t) {
-	let n = i_(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = i_(`${e} ${t} ${r}`);
+var i_ = 50, a_ = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
+function o_(e, t) {
+	let n = a_(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = a_(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = i_(t), o = ({ label: e }) => i_(e) === a ? 0 : 1, s = ({ label: e }) => +!i_(e).startsWith(i);
+	}), [i = ""] = n, a = a_(t), o = ({ label: e }) => a_(e) === a ? 0 : 1, s = ({ label: e }) => +!a_(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var o_ = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => i_(e) === i_(t)));
-function s_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = tn(), c = P(null), l = P(null), u = B(!1), d = B(0), f = B(!1), p = !f.value && o_(n, r) !== void 0, m = a_(n, p ? "" : r).slice(0, r_), h = (e) => {
+var s_ = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => a_(e) === a_(t)));
+function c_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = tn(), c = P(null), l = P(null), u = B(!1), d = B(0), f = B(!1), p = !f.value && s_(n, r) !== void 0, m = o_(n, p ? "" : r).slice(0, i_), h = (e) => {
 		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : a_(n, e)[0], _ = (e) => {
+	}, g = (e) => e === r ? m[d.value] : o_(n, e)[0], _ = (e) => {
 		e && i(e.label), f.value = !1, u.value = !1;
 	};
 	return ut(() => {
@@ -2408,7 +2417,7 @@ function s_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 	});
 }
 // src/staff/parts/Dialog.tsx
-function c_({ label: e, class: t, onClose: n, children: r }) {
+function l_({ label: e, class: t, onClose: n, children: r }) {
 	let i = P(null);
 	return N(() => (i.current?.showModal(), () => i.current?.close()), []), K("dialog", {
 		ref: i,
@@ -2422,17 +2431,17 @@ function c_({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/talk/composer/keys.ts
-function l_(e) {
+function u_(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/talk/composer/typing.ts
-var u_ = 1e3, d_ = 5e3, e1 = class {
+var d_ = 1e3, e1 = 5e3, t1 = class {
 	constructor(e) {
 		X(this, "tell", void 0), X(this, "last", -1e3), X(this, "isOn", !1), X(this, "off", void 0), X(this, "later", void 0), this.tell = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), d_), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + u_ - performance.now()));
+		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), e1), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + d_ - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
@@ -2440,14 +2449,14 @@ var u_ = 1e3, d_ = 5e3, e1 = class {
 	say(e) {
 		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
 	}
-}, t1 = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function n1(e) {
+}, n1 = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function r1(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = dt(() => new e1((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = dt(() => new t1((e, t) => l.current?.(e, t)), []), d = t.value;
 	ut(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), t1 || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), n1 || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), N(() => (s && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
@@ -2479,7 +2488,7 @@ function n1(e) {
 					t.value = e.value, u.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && l_(e) && (e.preventDefault(), f());
+					!i?.(e) && u_(e) && (e.preventDefault(), f());
 				}
 			}),
 			o ?? K(J, {
@@ -2493,35 +2502,35 @@ function n1(e) {
 	});
 }
 // src/talk/composer/draft.ts
-var r1 = new Map(), i1 = new rp("sessionStorage", "holdfast.tab.");
-function a1(e, t) {
-	let n = e.prefix + t, r = r1.get(n);
+var i1 = new Map(), a1 = new ip("sessionStorage", "holdfast.tab.");
+function o1(e, t) {
+	let n = e.prefix + t, r = i1.get(n);
 	if (r) return r;
-	let i = R(i1.get(n) ?? e.get(t) ?? "");
+	let i = R(a1.get(n) ?? e.get(t) ?? "");
 	return z(() => {
-		i1.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), r1.set(n, i), i;
+		a1.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), i1.set(n, i), i;
 }
 // src/talk/content/answers.ts
-function o1({ type: e, items: t }) {
+function s1({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function s1(e, { picked: t = [], values: n = {} }) {
-	let r = o1(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function c1(e, { picked: t = [], values: n = {} }) {
+	let r = s1(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var c1 = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function l1(e, { items: t }) {
+var l1 = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function u1(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function u1(e, t) {
+function d1(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -2530,8 +2539,8 @@ function u1(e, t) {
 	return n;
 }
 // src/talk/content/Choices.tsx
-function d1({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = u1(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => K("div", {
+function e0({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = d1(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => K("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -2547,7 +2556,7 @@ function d1({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && n0(() => n({ picked: t }))(e);
+			t.length && r0(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => K("label", {
 			class: "reply",
@@ -2555,7 +2564,7 @@ function d1({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), K(e0, { item: e })]
+			}), K(t0, { item: e })]
 		}, e.id)), K(J, {
 			type: "submit",
 			main: !0,
@@ -2566,15 +2575,15 @@ function d1({ content: e, given: t, pick: n }) {
 		children: c((e) => K("button", {
 			type: "button",
 			class: "reply",
-			onClick: n0(() => n({ picked: [e.id ?? ""] })),
-			children: [K(e0, { item: e }), K(nu, { turn: !0 })]
+			onClick: r0(() => n({ picked: [e.id ?? ""] })),
+			children: [K(t0, { item: e }), K(nu, { turn: !0 })]
 		}, e.id))
-	}) : K(b, { children: c((e) => K(t0, {
+	}) : K(b, { children: c((e) => K(n0, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var e0 = ({ item: { title: e, text: t } }) => K("span", {
+var t0 = ({ item: { title: e, text: t } }) => K("span", {
 	class: "grow",
 	dir: "auto",
 	children: [K("b", { children: e }), t && K("span", {
@@ -2582,7 +2591,7 @@ var e0 = ({ item: { title: e, text: t } }) => K("span", {
 		children: t
 	})]
 });
-function t0({ item: e, isPicked: t }) {
+function n0({ item: e, isPicked: t }) {
 	return K("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
@@ -2590,22 +2599,22 @@ function t0({ item: e, isPicked: t }) {
 		children: [t && K(cl, { size: "small" }), e.title]
 	});
 }
-var n0 = (e) => ({ currentTarget: t }) => {
+var r0 = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/talk/content/Links.tsx
-function r0({ content: e, pictures: t }) {
+function i0({ content: e, pictures: t }) {
 	return K("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => K("div", {
 			class: "slide",
 			children: [
-				t && K(s0, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? K(o0, {
+				t && K(c0, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? K(s0, {
 					url: a,
-					title: n || a0(a)
-				}) : K(i0, {
+					title: n || o0(a)
+				}) : K(a0, {
 					title: n,
 					file: o
 				}),
@@ -2618,15 +2627,15 @@ function r0({ content: e, pictures: t }) {
 		}, s))
 	});
 }
-var i0 = ({ title: e, file: t }) => K("span", {
+var a0 = ({ title: e, file: t }) => K("span", {
 	class: "row",
 	"data-file": t,
 	children: [K(nd, {}), K("b", {
 		dir: "auto",
 		children: e
 	})]
-}), a0 = (e) => URL.canParse(e) ? new URL(e).host : e;
-function o0({ url: e, title: t }) {
+}), o0 = (e) => URL.canParse(e) ? new URL(e).host : e;
+function s0({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? K("a", {
 		class: "reply",
 		href: e,
@@ -2647,7 +2656,7 @@ function o0({ url: e, title: t }) {
 		children: t
 	});
 }
-function s0({ url: e }) {
+function c0({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : K("img", {
 		src: e,
 		alt: "",
@@ -2659,20 +2668,20 @@ function s0({ url: e }) {
 	});
 }
 // src/talk/content/Fields.tsx
-var c0 = {
+var l0 = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, l0 = {
+}, u0 = {
 	email: "email",
 	phone: "tel"
-}, u0 = ({ at: e = "", minutes: t }) => t ? `${us(e)} – ${us(Date.parse(e) + t * 6e4)}` : us(e), d0 = {
-	quick_replies: d1,
-	list: d1,
+}, d0 = ({ at: e = "", minutes: t }) => t ? `${us(e)} – ${us(Date.parse(e) + t * 6e4)}` : us(e), ev = {
+	quick_replies: e0,
+	list: e0,
 	time: function({ content: e, given: t, pick: n }) {
 		return K("div", {
 			class: "rich",
-			children: u1(e.items, ({ at: e = "" }) => nc(e)).map(([e, r]) => K("div", {
+			children: d1(e.items, ({ at: e = "" }) => nc(e)).map(([e, r]) => K("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2683,10 +2692,10 @@ var c0 = {
 					type: "button",
 					class: "reply",
 					title: ec(e.at ?? ""),
-					onClick: n0(() => n({ picked: [e.id ?? ""] })),
-					children: u0(e)
-				}, e.id) : K(t0, {
-					item: { title: u0(e) },
+					onClick: r0(() => n({ picked: [e.id ?? ""] })),
+					children: d0(e)
+				}, e.id) : K(n0, {
+					item: { title: d0(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2700,7 +2709,7 @@ var c0 = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => K("li", {
 				class: "slide",
 				children: [
-					r && K(s0, { url: a }),
+					r && K(c0, { url: a }),
 					K("b", {
 						dir: "auto",
 						children: e
@@ -2710,15 +2719,15 @@ var c0 = {
 						dir: "auto",
 						children: i
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? K(o0, {
+					o.map(({ id: e = "", title: r, url: i }) => i ? K(s0, {
 						url: i,
 						title: r
 					}, r) : n ? K("button", {
 						type: "button",
 						class: "reply",
-						onClick: n0(() => n({ picked: [e] })),
+						onClick: r0(() => n({ picked: [e] })),
 						children: r
-					}, e) : K(t0, {
+					}, e) : K(n0, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2733,16 +2742,16 @@ var c0 = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && n0(() => n({ values: r }))(e);
+				Object.keys(r).length && r0(() => n({ values: r }))(e);
 			},
 			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => K(id, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : W("form.optional")),
 				required: i,
-				type: c0[r] ?? "text",
+				type: l0[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: l0[r] ?? "on",
+				autocomplete: u0[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -2764,11 +2773,11 @@ var c0 = {
 			})] }, e))
 		});
 	},
-	link: r0,
-	media: r0
+	link: i0,
+	media: i0
 };
-function ev({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = d0[e.type];
+function tv({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = ev[e.type];
 	return i ? K(i, {
 		content: e,
 		given: t,
@@ -2776,11 +2785,11 @@ function ev({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function tv({ event: e, talk: t, customer: n }) {
+function nv({ event: e, talk: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return K(ev, {
+	if (!n) return K(tv, {
 		content: r,
 		given: o
 	});
@@ -2789,10 +2798,10 @@ function tv({ event: e, talk: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : K(ev, {
+	].includes(r.type) ? null : K(tv, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(s1(r, e), {
+		pick: s ? void 0 : (e) => n(c1(r, e), {
 			to: i,
 			...e
 		}),
@@ -2800,11 +2809,11 @@ function tv({ event: e, talk: t, customer: n }) {
 	});
 }
 // src/talk/files/Attach.tsx
-function nv({ talk: e, audience: t = "all", low: n = !1 }) {
+function rv({ talk: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
 	return o.current = t, N(() => void r?.ask(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return iv(e, (e) => r.add(e, o.current));
+		if (r && e && a) return av(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : K(b, { children: [K("input", {
 		ref: i,
 		type: "file",
@@ -2823,11 +2832,11 @@ function nv({ talk: e, audience: t = "all", low: n = !1 }) {
 		onClick: () => i.current?.click()
 	})] });
 }
-var rv = (e) => [...e?.files ?? []];
-function iv(e, t) {
+var iv = (e) => [...e?.files ?? []];
+function av(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = rv(e.clipboardData);
+		let n = iv(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2835,32 +2844,32 @@ function iv(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = rv(e.dataTransfer);
+		let n = iv(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/talk/files/Sendings.tsx
-var av = [
+var ov = [
 	410,
 	413,
 	415,
 	422
 ];
-function ov({ talk: e }) {
+function sv({ talk: e }) {
 	let { files: t } = e;
 	return t?.sending.value.length ? K("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": W("file.pending"),
-		children: t.sending.value.map((t) => K(sv, {
+		children: t.sending.value.map((t) => K(cv, {
 			one: t,
 			talk: e
 		}, t.id))
 	}) : null;
 }
-function sv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
+function cv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
 	let o = H(t.name), s = () => a.files?.drop(e);
 	return K("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
@@ -2892,7 +2901,7 @@ function sv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			role: "alert",
 			children: [
 				K("p", { children: os(i) }),
-				!av.includes(i.status ?? 0) && K(J, {
+				!ov.includes(i.status ?? 0) && K(J, {
 					onClick: () => a.files?.again(e),
 					children: W("file.again")
 				}),
@@ -2904,7 +2913,7 @@ function sv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			]
 		}) : K("span", {
 			class: "at",
-			children: W("file.sent", {
+			children: t.size > 0 && W("file.sent", {
 				sent: is(n),
 				all: is(t.size)
 			})
@@ -2912,7 +2921,7 @@ function sv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 	});
 }
 // src/talk/Pending.tsx
-function cv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => "", acts: i, id: a }) {
+function lv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => "", acts: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return K("div", {
 		class: "pending",
@@ -2931,10 +2940,10 @@ function cv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => ""
 						children: K("p", {
 							class: "text",
 							dir: "auto",
-							children: a.frame.content ? l1(o, a.frame.content) : o
+							children: a.frame.content ? u1(o, a.frame.content) : o
 						})
 					}),
-					s ? K(lv, {
+					s ? K(uv, {
 						entry: a,
 						why: n(a.refusal ?? {}),
 						talk: e,
@@ -2949,7 +2958,7 @@ function cv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => ""
 		})
 	});
 }
-function lv({ entry: e, why: t, talk: n, onTakeBack: r }) {
+function uv({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	return K("div", {
 		class: "why",
 		role: "alert",
@@ -2970,27 +2979,27 @@ function lv({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	});
 }
 // src/talk/timeline/tell.ts
-var uv = {
+var dv = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function dv(e) {
+function $(e) {
 	return H(e?.nick || W("talk.someone"));
 }
 var ey = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: dv(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: $(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return W(uv[e.why] ?? "talk.ended");
+		case "closed": return W(dv[e.why] ?? "talk.ended");
 		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: H(e.nick ?? "") }) : e.kind === "file" ? W("talk.file", {
-			name: dv(t.party(e.by)),
+			name: $(t.party(e.by)),
 			file: H(e.name ?? "")
 		}) : null;
 		default: return null;
@@ -3002,7 +3011,7 @@ var ey = (e, t) => {
 	"image/webp"
 ];
 function ny({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
-	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = B(!1), p = d ? W("talk.you") : dv(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = ty.includes(s) && !!t.files && !f.value;
+	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = B(!1), p = d ? W("talk.you") : $(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = ty.includes(s) && !!t.files && !f.value;
 	return K("div", {
 		class: `message shared last ${r ? "whisper" : d ? "mine" : "theirs"}`,
 		"data-seq": c,
@@ -3143,7 +3152,7 @@ function ly({ row: e, talk: t, customer: n, whisper: r, original: i }) {
 		talk: t,
 		original: i
 	});
-	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && K(tv, {
+	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && K(nv, {
 		event: a,
 		talk: t,
 		customer: n
@@ -3163,13 +3172,13 @@ function ly({ row: e, talk: t, customer: n, whisper: r, original: i }) {
 				children: [
 					K("span", {
 						class: "unseen",
-						children: [o ? W("talk.you") : dv(c), ": "]
+						children: [o ? W("talk.you") : $(c), ": "]
 					}),
 					K(sy, {
 						event: a,
 						talk: t,
 						original: i,
-						shown: l ? l1(a.text, l) : a.text
+						shown: l ? u1(a.text, l) : a.text
 					}),
 					!n && u
 				]
@@ -3219,7 +3228,7 @@ function e2({ event: e, talk: t }) {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : dv(t.parties.value.get(e.by ?? 0)) }),
+			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : $(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? K("a", {
 				href: n,
@@ -3399,7 +3408,7 @@ function l2({ talk: e }) {
 					class: "what",
 					children: [K("span", {
 						class: "unseen",
-						children: W("talk.typing", { name: dv(r) })
+						children: W("talk.typing", { name: $(r) })
 					}), n ? K("span", {
 						class: "preview",
 						dir: "auto",
@@ -3434,22 +3443,22 @@ var u2 = (e, t) => {
 	}
 }, d2 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${H(String(t))}`).join(", "), e4 = (e) => G("talk.original", { time: us(e) });
 function t4(e, t) {
-	let n = dv(t.party(e.by));
+	let n = $(t.party(e.by));
 	return e.type === "note" ? G("event.note") : typeof e.audience == "object" ? G("event.toOne", {
 		name: n,
-		only: dv(t.party(e.audience.only))
+		only: $(t.party(e.audience.only))
 	}) : e.audience === "staff" ? G("event.toColleagues", { name: n }) : e.audience === "supervisors" ? G("event.toSupervisors", { name: n }) : null;
 }
 // src/staff/record.ts
 async function n4(e, t = "") {
-	let { events: n } = await Q("GET", `v1/records/${e}/transcript${t && `?through=${t}`}`, {
-		token: $.peek()?.token ?? "",
+	let { events: n } = await Z("GET", `v1/records/${e}/transcript${t && `?through=${t}`}`, {
+		token: Q.peek()?.token ?? "",
 		limit: 6e4
-	}), r = new lh({
+	}), r = new uh({
 		session: e,
-		store: new rp("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === $.peek()?.agent,
-		token: () => $.peek()?.token ?? "",
+		store: new ip("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === Q.peek()?.agent,
+		token: () => Q.peek()?.token ?? "",
 		carry: () => {},
 		renew: () => {}
 	});
@@ -3461,24 +3470,24 @@ function r4(e) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: ug(e.queue)
+			queue: dg(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: e_(e.agent)
+			agent: t_(e.agent)
 		};
 		case "transferred": {
 			let { agent: t, queue: n } = e.to;
 			return {
 				...e,
-				to: t ? { agent: e_(t) } : { queue: ug(n ?? "") }
+				to: t ? { agent: t_(t) } : { queue: dg(n ?? "") }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: t_(e.code)
+			code: n_(e.code)
 		};
 		default: return e;
 	}
@@ -3498,4 +3507,4 @@ function c4(e, { step: t = !1 } = {}) {
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
 	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), s4.value = Object.fromEntries(n);
 }
-export { cd as $, P as $t, ng as A, ac as At, tm as B, H as Bt, lg as C, ou as Ct, og as D, rl as Dt, dg as E, ed as Et, sm as F, ec as Ft, up as G, eo as Gt, op as H, oo as Ht, um as I, ls as It, Q as J, ri as Jt, rp as K, rr as Kt, rm as L, us as Lt, ah as M, nc as Mt, eh as N, tc as Nt, sg as O, cc as Ot, dm as P, rc as Pt, sd as Q, en as Qt, nm as R, W as Rt, cg as S, nl as St, t_ as T, al as Tt, $ as U, ro as Ut, am as V, V as Vt, dp as W, B as Wt, X, R as Xt, nf as Y, z as Yt, Y as Z, dt as Zt, l_ as _, tu as _t, e4 as a, rd as at, o_ as b, nu as bt, s2 as c, eu as ct, nv as d, uu as dt, N as en, ud as et, ev as f, ul as ft, n1 as g, ol as gt, a1 as h, au as ht, n4 as i, il as it, eg as j, ds as jt, rg as k, K as kt, cv as l, du as lt, c1 as m, ll as mt, s4 as n, O as nn, ad as nt, t4 as o, td as ot, l1 as p, dc as pt, Z as q, tr as qt, a4 as r, id as rt, l2 as s, cl as st, c4 as t, b as tn, J as tt, ov as u, tl as ut, c_ as v, cu as vt, ug as w, ru as wt, e_ as x, su as xt, s_ as y, sl as yt, im as z, U as zt };
+export { cd as $, en as $t, rg as A, K as At, nm as B, U as Bt, ug as C, nl as Ct, sg as D, ed as Dt, e_ as E, al as Et, cm as F, rc as Ft, dp as G, B as Gt, sp as H, V as Ht, dm as I, ec as It, Z as J, tr as Jt, ip as K, eo as Kt, im as L, ls as Lt, oh as M, ds as Mt, th as N, nc as Nt, cg as O, rl as Ot, eh as P, tc as Pt, sd as Q, dt as Qt, rm as R, us as Rt, lg as S, su as St, n_ as T, ru as Tt, Q as U, oo as Ut, om as V, H as Vt, em as W, ro as Wt, X, z as Xt, rf as Y, ri as Yt, Y as Z, R as Zt, u_ as _, ol as _t, e4 as a, rd as at, s_ as b, sl as bt, s2 as c, eu as ct, rv as d, uu as dt, P as en, ud as et, tv as f, ul as ft, r1 as g, au as gt, o1 as h, ll as ht, n4 as i, il as it, tg as j, ac as jt, ig as k, cc as kt, lv as l, du as lt, l1 as m, dc as mt, s4 as n, b as nn, ad as nt, t4 as o, td as ot, u1 as p, nd as pt, nf as q, rr as qt, a4 as r, O as rn, id as rt, l2 as s, cl as st, c4 as t, N as tn, J as tt, sv as u, tl as ut, l_ as v, tu as vt, dg as w, ou as wt, t_ as x, nu as xt, c_ as y, cu as yt, am as z, W as zt };

@@ -1,31 +1,31 @@
-import { $ as e, At as t, C as n, Ht as r, J as i, K as a, N as o, Pt as s, R as c, S as l, U as u, Wt as d, Zt as f, en as p, j as m, k as h, kt as g, n as _, nn as v, tn as y, w as b, z as x } from "./shared.js";
+import { $ as e, At as t, C as n, Ft as r, Gt as i, J as a, K as o, N as s, Qt as c, R as l, S as u, U as d, Ut as f, j as p, jt as m, k as h, n as g, nn as _, rn as v, tn as y, w as b, z as x } from "./shared.js";
 import { c as S, f as C, n as w, p as T, t as E } from "./board.js";
 // src/watch/wall/nightly.ts
 var D = 4, O = 432e5, k = (e, t) => t.getHours() === D && t.getTime() - e > O, A = 8;
-function j({ who: t }) {
-	let r = d(null), s = f(() => {
-		let i = new m(t, {
-			store: new a("sessionStorage", "holdfast.wall."),
+function j({ who: r }) {
+	let f = i(null), m = c(() => {
+		let t = new p(r, {
+			store: new o("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (r.value = e.board);
+				e.board && (f.value = e.board);
 			},
 			onUp: () => {
-				n(u.peek()?.token ?? ""), i.send({
+				n(d.peek()?.token ?? ""), t.send({
 					op: "follow",
 					id: e(),
 					what: "board"
 				});
 			}
 		});
-		return i;
+		return t;
 	}, []);
-	p(() => {
-		s.start();
+	y(() => {
+		m.start();
 		let e = [
-			x(() => s.heard),
+			x(() => m.heard),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					k(e, new Date()) && await i("GET", "v1/agents/me", { token: u.peek()?.token ?? "" }).then(() => !0, () => !1) && location.reload();
+					k(e, new Date()) && await a("GET", "v1/agents/me", { token: d.peek()?.token ?? "" }).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -37,92 +37,92 @@ function j({ who: t }) {
 			}()
 		];
 		return () => {
-			s.stop();
+			m.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let h = _.value.unit ?? "", v = l.value?.units.find((e) => e.unit === h)?.title || h;
-	return g("main", {
-		class: `wall ${c.value ? "" : "lost"}`,
+	let h = g.value.unit ?? "", _ = u.value?.units.find((e) => e.unit === h)?.title || h;
+	return t("main", {
+		class: `wall ${l.value ? "" : "lost"}`,
 		children: [
-			g("h1", {
+			t("h1", {
 				class: "unseen",
 				children: T("wall.title")
 			}),
-			r.value ? g(M, { board: E(r.value, h) }) : g("p", {
+			f.value ? t(M, { board: E(f.value, h) }) : t("p", {
 				role: "status",
 				children: T("board.waits")
 			}),
-			g("footer", { children: [
-				g(o, {}),
-				g("span", { class: "grow" }),
-				g("span", { children: v || T("wall.everything") })
+			t("footer", { children: [
+				t(s, {}),
+				t("span", { class: "grow" }),
+				t("span", { children: _ || T("wall.everything") })
 			] })
 		]
 	});
 }
 function M({ board: e }) {
-	return g(y, { children: [g(w, {
+	return t(_, { children: [t(w, {
 		board: e,
 		trend: {}
-	}), g("section", {
+	}), t("section", {
 		class: "card",
-		children: g("table", { children: [g("thead", { children: g("tr", { children: [
-			g("th", {
+		children: t("table", { children: [t("thead", { children: t("tr", { children: [
+			t("th", {
 				scope: "col",
 				children: T("queues.name")
 			}),
-			g("th", {
+			t("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.line")
 			}),
-			g("th", {
+			t("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.longest")
 			}),
-			g("th", {
+			t("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.room")
 			})
-		] }) }), g("tbody", { children: C(e.queues).slice(0, A).map((e) => g(N, { row: e }, e.queue)) })] })
+		] }) }), t("tbody", { children: C(e.queues).slice(0, A).map((e) => t(N, { row: e }, e.queue)) })] })
 	})] });
 }
-function N({ row: { queue: e, waiting: t, longest_since: n, ready: r } }) {
-	let i = S(n);
-	return g("tr", {
-		class: i.heat,
+function N({ row: { queue: e, waiting: n, longest_since: i, ready: a } }) {
+	let o = S(i);
+	return t("tr", {
+		class: o.heat,
 		children: [
-			g("th", {
+			t("th", {
 				scope: "row",
-				children: [g("span", {
-					class: `tide ${i.heat}`,
-					style: { "--t": i.part }
-				}), g("span", {
+				children: [t("span", {
+					class: `tide ${o.heat}`,
+					style: { "--t": o.part }
+				}), t("span", {
 					dir: "auto",
 					children: b(e)
 				})]
 			}),
-			g("td", {
+			t("td", {
 				class: "n",
-				children: t
+				children: n
 			}),
-			g("td", {
+			t("td", {
 				class: "n time",
-				children: n ? s(i.seconds) : "–"
+				children: i ? r(o.seconds) : "–"
 			}),
-			g("td", {
-				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
-				children: r
+			t("td", {
+				class: `n ${n > 0 && a === 0 ? "bad" : ""}`,
+				children: a
 			})
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var P = document.getElementById("page");
-await r(navigator.languages, t), P && v(g(function() {
-	let e = u.value;
-	return e ? g(j, { who: e }, e.agent) : g(h, {});
+await f(navigator.languages, m), P && v(t(function() {
+	let e = d.value;
+	return e ? t(j, { who: e }, e.agent) : t(h, {});
 }, {}), P);

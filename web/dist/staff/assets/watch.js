@@ -1,71 +1,71 @@
-import { $ as e, $t as t, A as n, At as r, B as i, Bt as a, C as o, Ct as s, D as c, E as l, F as u, Gt as d, H as f, Ht as p, I as m, J as h, Jt as g, K as _, P as ee, Pt as v, Rt as y, S as b, St as te, U as x, V as ne, Wt as S, X as C, Xt as w, Y as T, Yt as E, Zt as D, a as re, b as ie, c as ae, en as oe, ft as se, g as ce, gt as le, h as ue, j as de, k as et, kt as O, l as tt, lt as k, mt as nt, n as A, nn as rt, o as it, pt as at, q as ot, r as st, rt as j, s as M, t as N, tn as P, tt as F, v as I, w as L, x as R, y as ct } from "./shared.js";
+import { $ as e, A as t, At as n, B as r, C as i, Ct as a, D as o, E as s, F as c, Ft as l, Gt as u, H as d, I as f, J as p, K as m, Kt as h, P as ee, Qt as te, S as g, U as _, Ut as ne, V as re, Vt as v, X as y, Xt as b, Y as x, Yt as S, Zt as C, _t as w, a as T, b as E, c as ie, en as D, ft as ae, g as oe, h as se, ht as ce, j as le, jt as ue, k as de, l as et, lt as O, mt as tt, n as k, nn as A, o as nt, q as rt, r as it, rn as at, rt as ot, s as j, t as M, tn as N, tt as P, v as F, w as I, wt as st, x as L, y as ct, zt as R } from "./shared.js";
 import { a as lt, c as z, d as ut, f as dt, i as en, l as tn, n as nn, o as B, p as V, r as rn, s as an, t as on, u as sn } from "./board.js";
 // src/watch/Asks.tsx
 function cn({ floor: e }) {
 	let t = e.asks.value;
-	return t ? t.what === "hand" ? O(un, {
+	return t ? t.what === "hand" ? n(un, {
 		asks: t,
 		floor: e
-	}, t.session) : O(dn, {
+	}, t.session) : n(dn, {
 		asks: t,
 		floor: e
 	}) : null;
 }
 function ln() {
-	let e = b.value?.queues ?? [], t = b.value?.agents ?? [];
+	let e = g.value?.queues ?? [], t = g.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: L(e),
+		label: I(e),
 		group: V("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(L).join(", "),
+		hint: n.map(I).join(", "),
 		group: V("hand.colleague")
 	}))];
 }
-function un({ asks: { session: e, name: t }, floor: n }) {
-	let r = S(""), i = S(""), o = ln(), s = () => n.asks.value = null, c = (t) => {
-		let r = new FormData(t), c = String(r.get("target") ?? "").trim(), l = ie(o, c);
-		if (!l) {
-			i.value = V("hand.unknown", { name: a(c) });
+function un({ asks: { session: e, name: t }, floor: r }) {
+	let i = u(""), a = u(""), o = ln(), s = () => r.asks.value = null, c = (t) => {
+		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), c = E(o, i);
+		if (!c) {
+			a.value = V("hand.unknown", { name: v(i) });
 			return;
 		}
-		let [u = "", d = ""] = l.value.split(/ (.*)/s);
-		s(), n.handOn(e, u === "agent" ? { agent: d } : { queue: d }, l.label, String(r.get("word") ?? "").trim());
-	}, l = V("hand.title", { name: a(t) });
-	return O(I, {
+		let [l = "", u = ""] = c.value.split(/ (.*)/s);
+		s(), r.handOn(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(n.get("word") ?? "").trim());
+	}, l = V("hand.title", { name: v(t) });
+	return n(F, {
 		label: l,
 		class: "ask",
 		onClose: s,
-		children: O("form", {
+		children: n("form", {
 			onSubmit: (e) => {
 				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				O("h2", { children: l }),
-				O(ct, {
+				n("h2", { children: l }),
+				n(ct, {
 					name: "target",
 					label: V("hand.to"),
 					choices: o,
-					text: r.value,
+					text: i.value,
 					onText: (e) => {
-						r.value = e, i.value = "";
+						i.value = e, a.value = "";
 					},
-					trouble: i.value
+					trouble: a.value
 				}),
-				O(j, {
+				n(ot, {
 					label: V("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				O("div", {
+				n("div", {
 					class: "row",
-					children: [O(F, {
+					children: [n(P, {
 						type: "submit",
 						main: !0,
 						children: V("hand.go")
-					}), O(F, {
+					}), n(P, {
 						onClick: s,
 						children: V("dialog.cancel")
 					})]
@@ -74,27 +74,27 @@ function un({ asks: { session: e, name: t }, floor: n }) {
 		})
 	});
 }
-function dn({ asks: { session: e, name: t }, floor: n }) {
-	let r = () => n.asks.value = null, i = V("close.title", { name: a(t) });
-	return O(I, {
-		label: i,
+function dn({ asks: { session: e, name: t }, floor: r }) {
+	let i = () => r.asks.value = null, a = V("close.title", { name: v(t) });
+	return n(F, {
+		label: a,
 		class: "ask",
-		onClose: r,
-		children: O("form", {
+		onClose: i,
+		children: n("form", {
 			onSubmit: (t) => {
-				t.preventDefault(), r(), n.close(e);
+				t.preventDefault(), i(), r.close(e);
 			},
 			children: [
-				O("h2", { children: i }),
-				O("p", { children: V("close.what") }),
-				O("div", {
+				n("h2", { children: a }),
+				n("p", { children: V("close.what") }),
+				n("div", {
 					class: "row",
-					children: [O(F, {
+					children: [n(P, {
 						type: "submit",
 						main: !0,
 						children: V("act.close")
-					}), O(F, {
-						onClick: r,
+					}), n(P, {
+						onClick: i,
 						children: V("dialog.cancel")
 					})]
 				})
@@ -104,73 +104,73 @@ function dn({ asks: { session: e, name: t }, floor: n }) {
 }
 // src/watch/board/Agents.tsx
 function H({ agents: e, floor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...sn(e)].filter(([, e]) => e.length > 0);
-	return O("section", {
+	let r = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, i = [...sn(e)].filter(([, e]) => e.length > 0);
+	return n("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			O("h2", {
+			n("h2", {
 				id: "agents",
 				children: [
 					V("agents.title"),
 					" ",
-					O("span", { children: V("agents.signedIn", { count: n }) })
+					n("span", { children: V("agents.signedIn", { count: r }) })
 				]
 			}),
-			r.length === 0 && O("p", {
+			i.length === 0 && n("p", {
 				class: "none",
 				children: V("agents.none")
 			}),
-			r.map(([e, n]) => O("div", {
+			i.map(([e, r]) => n("div", {
 				class: "group",
-				children: [O("h3", { children: [
+				children: [n("h3", { children: [
 					V(`agents.${e}`),
 					" ",
-					O("span", { children: n.length })
-				] }), O("ul", {
+					n("span", { children: r.length })
+				] }), n("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => O(er, {
-						row: n,
+					children: r.map((r) => n(er, {
+						row: r,
 						group: e,
 						floor: t
-					}, n.agent))
+					}, r.agent))
 				})]
 			}, e))
 		]
 	});
 }
-function er({ row: e, group: t, floor: n }) {
-	let { agent: r, nick: i, busy: o, capacity: s, reason: c, since: l } = e, u = n.followed.value.includes(r), d = a(i);
-	return O("li", { children: [
-		O("button", {
+function er({ row: e, group: t, floor: r }) {
+	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: u } = e, d = r.followed.value.includes(i), f = v(a);
+	return n("li", { children: [
+		n("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": u,
-			title: V(u ? "agents.unfollow" : "agents.follow", { name: d }),
-			onClick: () => u ? n.unfollow(r) : n.follow(r),
-			children: [O("span", {
+			"aria-pressed": d,
+			title: V(d ? "agents.unfollow" : "agents.follow", { name: f }),
+			onClick: () => d ? r.unfollow(i) : r.follow(i),
+			children: [n("span", {
 				class: "cut",
 				dir: "auto",
-				children: i
-			}), O(se, { size: "small" })]
+				children: a
+			}), n(ae, { size: "small" })]
 		}),
-		t === "look" && O("span", {
+		t === "look" && n("span", {
 			class: "soft cut grow",
 			children: V("agents.lost", { count: o })
 		}),
-		t === "away" && O("span", {
+		t === "away" && n("span", {
 			class: "soft cut grow",
 			children: c
 		}),
-		t === "away" && o === 0 ? O("span", {
+		t === "away" && o === 0 ? n("span", {
 			class: "end soft",
-			children: l ? v(ne(l)) : ""
-		}) : O("button", {
+			children: u ? l(re(u)) : ""
+		}) : n("button", {
 			type: "button",
 			class: "load end",
-			title: V("agents.listOf", { name: d }),
-			onClick: () => N({ agent: r }),
-			children: [O("span", {
+			title: V("agents.listOf", { name: f }),
+			onClick: () => M({ agent: i }),
+			children: [n("span", {
 				class: "full",
 				style: { "--t": s ? Math.min(1, o / s) : 1 }
 			}), V("agents.load", {
@@ -194,26 +194,26 @@ function tr(e, t, n) {
 		gone: !1
 	}))];
 }
-function U(e, n, r = "") {
-	let i = S(!1), a = t(e), o = t(r), s = o.current === r;
-	o.current = r;
-	let c = i.value && s ? tr(a.current, e, n) : e.map((e) => ({
+function U(e, t, n = "") {
+	let r = u(!1), i = D(e), a = D(n), o = a.current === n;
+	a.current = n;
+	let s = r.value && o ? tr(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
-	a.current = c.map(({ row: e }) => e);
-	let l = (e) => () => i.value = e;
+	i.current = s.map(({ row: e }) => e);
+	let c = (e) => () => r.value = e;
 	return {
-		list: c,
+		list: s,
 		hands: {
-			onPointerEnter: l(!0),
-			onPointerLeave: l(!1),
+			onPointerEnter: c(!0),
+			onPointerLeave: c(!1),
 			onFocusIn: ({ target: e }) => {
-				e.matches(":focus-visible") && (i.value = !0);
+				e.matches(":focus-visible") && (r.value = !0);
 			},
 			onFocusOut: ({ currentTarget: e, relatedTarget: t }) => {
 				let n = e;
-				!n.contains(t) && !n.matches(":hover") && (i.value = !1);
+				!n.contains(t) && !n.matches(":hover") && (r.value = !1);
 			}
 		}
 	};
@@ -227,42 +227,42 @@ var W = 50, nr = [
 	"after"
 ];
 function rr({ floor: e, board: t }) {
-	let n = S(W), r = A.value, a = tn(ut(t), r, {
-		late: i.value - B.value * 1e3,
-		unitOf: (e) => b.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: R
-	}), { list: o, hands: s } = U(a, ({ session: e }) => e, JSON.stringify(r)), c = [
+	let i = u(W), a = k.value, o = tn(ut(t), a, {
+		late: r.value - B.value * 1e3,
+		unitOf: (e) => g.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: L
+	}), { list: s, hands: c } = U(o, ({ session: e }) => e, JSON.stringify(a)), l = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => r[e]), l = t.more.waiting + t.more.open;
-	return O("section", {
+	].some((e) => a[e]), d = t.more.waiting + t.more.open;
+	return n("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			O("h2", {
+			n("h2", {
 				id: "people",
 				children: [
 					V("people.title"),
 					" ",
-					O("span", { children: [
-						V("people.count", { count: a.length }),
+					n("span", { children: [
+						V("people.count", { count: o.length }),
 						" ",
-						l > 0 && V("people.more", { count: l })
+						d > 0 && V("people.more", { count: d })
 					] })
 				]
 			}),
-			O(ir, { board: t }),
-			o.length === 0 ? O("p", {
+			n(ir, { board: t }),
+			s.length === 0 ? n("p", {
 				class: "none",
 				children: [
-					V(c ? "people.noneFound" : "people.none"),
+					V(l ? "people.noneFound" : "people.none"),
 					" ",
-					c && O(F, {
+					l && n(P, {
 						low: !0,
-						onClick: () => N({
+						onClick: () => M({
 							state: "",
 							queue: "",
 							service: "",
@@ -272,71 +272,71 @@ function rr({ floor: e, board: t }) {
 						children: V("people.clear")
 					})
 				]
-			}) : O("table", {
+			}) : n("table", {
 				class: "waits",
-				...s,
-				children: [O("thead", { children: O("tr", { children: [
+				...c,
+				children: [n("thead", { children: n("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => O("th", {
+				].map((e) => n("th", {
 					scope: "col",
 					class: e,
-					children: O("span", {
+					children: n("span", {
 						class: "unseen",
 						children: V(`people.${e}`)
 					})
-				}, e)) }) }), O("tbody", { children: o.slice(0, n.value).map(({ row: t, gone: n }) => O(or, {
+				}, e)) }) }), n("tbody", { children: s.slice(0, i.value).map(({ row: t, gone: r }) => n(or, {
 					row: t,
-					gone: n,
+					gone: r,
 					floor: e
 				}, t.session)) })]
 			}),
-			o.length > n.value && O(F, {
+			s.length > i.value && n(P, {
 				bare: !0,
 				low: !0,
 				class: "rest",
-				onClick: () => n.value += W,
-				children: V("people.rest", { count: Math.min(W, o.length - n.value) })
+				onClick: () => i.value += W,
+				children: V("people.rest", { count: Math.min(W, s.length - i.value) })
 			})
 		]
 	});
 }
 function ir({ board: e }) {
-	let t = (e) => e === "late" ? V("people.late", { time: v(B.value) }) : V(e ? `people.${e}` : "people.all"), n = b.value?.services ?? [];
-	return O("div", {
+	let t = (e) => e === "late" ? V("people.late", { time: l(B.value) }) : V(e ? `people.${e}` : "people.all"), r = g.value?.services ?? [];
+	return n("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": V("people.title"),
 		children: [
-			O("label", {
+			n("label", {
 				class: "find",
-				children: [O(te, {}), O("input", {
+				children: [n(a, {}), n("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: V("people.find"),
 					"aria-label": V("people.find"),
-					value: A.value.text ?? "",
-					onInput: ({ currentTarget: e }) => N({ text: e.value })
+					value: k.value.text ?? "",
+					onInput: ({ currentTarget: e }) => M({ text: e.value })
 				})]
 			}),
-			O(G, {
+			n(G, {
 				name: "state",
 				label: V("people.state"),
 				all: nr.map((e) => [e, t(e)])
 			}),
-			O(G, {
+			n(G, {
 				name: "queue",
 				label: V("people.queue"),
-				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, L(e)])]
+				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, I(e)])]
 			}),
-			n.length > 1 && O(G, {
+			r.length > 1 && n(G, {
 				name: "service",
 				label: V("people.service"),
-				all: [["", V("people.anyService")], ...n.map(({ service: e }) => [e, l(e)])]
+				all: [["", V("people.anyService")], ...r.map(({ service: e }) => [e, s(e)])]
 			}),
-			O(G, {
+			n(G, {
 				name: "agent",
 				label: V("people.agent"),
 				all: [["", V("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -344,144 +344,144 @@ function ir({ board: e }) {
 		]
 	});
 }
-function G({ name: e, label: t, all: n }) {
-	let r = A.value[e] ?? "";
-	return O("select", {
-		class: `pick ${r ? "on" : ""}`,
+function G({ name: e, label: t, all: r }) {
+	let i = k.value[e] ?? "";
+	return n("select", {
+		class: `pick ${i ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
-		value: r,
-		onChange: ({ currentTarget: t }) => N({ [e]: t.value }),
-		children: n.map(([e, t]) => O("option", {
+		value: i,
+		onChange: ({ currentTarget: t }) => M({ [e]: t.value }),
+		children: r.map(([e, t]) => n("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
 function ar({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? V("people.inLine", { queue: a(L(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: a(R(n)) }) : V("people.alone");
+	return e === "waiting" ? V("people.inLine", { queue: v(I(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: v(L(n)) }) : V("people.alone");
 }
-function or({ row: e, gone: t, floor: n }) {
-	let { session: r, nick: o, service: s, state: c, since: u } = e, d = o || V("people.customer"), f = c === "waiting" ? z(u) : null, p = f?.seconds ?? (i.value - Date.parse(u)) / 1e3;
-	return O("tr", {
+function or({ row: e, gone: t, floor: i }) {
+	let { session: a, nick: o, service: c, state: u, since: d } = e, f = o || V("people.customer"), p = u === "waiting" ? z(d) : null, m = p?.seconds ?? (r.value - Date.parse(d)) / 1e3;
+	return n("tr", {
 		class: t ? "gone" : "",
 		children: [
-			O("th", {
+			n("th", {
 				scope: "row",
-				children: O("button", {
+				children: n("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("act.lookAt", { name: a(d) }),
+					title: V("act.lookAt", { name: v(f) }),
 					disabled: t,
-					onClick: () => n.look(r),
-					children: d
+					onClick: () => i.look(a),
+					children: f
 				})
 			}),
-			O("td", {
+			n("td", {
 				class: "middle",
-				children: [O("span", {
+				children: [n("span", {
 					class: "calm cut soft",
 					dir: "auto",
-					children: l(s)
-				}), !t && O(sr, {
+					children: s(c)
+				}), !t && n(sr, {
 					row: e,
-					name: d,
-					floor: n
+					name: f,
+					floor: i
 				})]
 			}),
-			O("td", {
+			n("td", {
 				class: "cut",
 				children: t ? V("people.gone") : ar(e)
 			}),
-			O("td", {
-				class: `n time ${f?.heat ?? ""}`,
-				children: t ? "–" : v(p)
+			n("td", {
+				class: `n time ${p?.heat ?? ""}`,
+				children: t ? "–" : l(m)
 			})
 		]
 	});
 }
-function sr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
-	let { take: a } = i, o = a.wanted.value.has(e);
-	return O("span", {
+function sr({ row: { session: e, state: t, agent: r }, name: i, floor: a }) {
+	let { take: o } = a, s = o.wanted.value.has(e);
+	return n("span", {
 		class: "acts",
 		children: [
-			O(F, {
+			n(P, {
 				low: !0,
-				onClick: () => i.look(e),
+				onClick: () => a.look(e),
 				children: V("act.look")
 			}),
-			t !== "after" && O(F, {
+			t !== "after" && n(P, {
 				low: !0,
-				onClick: () => i.asks.value = {
+				onClick: () => a.asks.value = {
 					what: "hand",
 					session: e,
-					name: r
+					name: i
 				},
 				children: V("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && O(F, {
+			t !== "after" && r !== a.me && (s || o.isPossible) && n(P, {
 				low: !0,
-				disabled: o,
-				onClick: () => void a.go(e),
-				children: V(o ? "act.taking" : "act.take")
+				disabled: s,
+				onClick: () => void o.go(e),
+				children: V(s ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
 function cr({ queues: e, trend: t }) {
-	let { list: n, hands: r } = U(dt(e), ({ queue: e }) => e);
-	return O("section", {
+	let { list: r, hands: i } = U(dt(e), ({ queue: e }) => e);
+	return n("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [O("h2", {
+		children: [n("h2", {
 			id: "queues",
 			children: [
 				V("queues.title"),
 				" ",
-				O("span", { children: V("queues.order") })
+				n("span", { children: V("queues.order") })
 			]
-		}), e.length === 0 ? O("p", {
+		}), e.length === 0 ? n("p", {
 			class: "none",
 			children: V("queues.none")
-		}) : O("table", {
+		}) : n("table", {
 			class: "queues",
-			...r,
-			children: [O("thead", { children: O("tr", { children: [
-				O("th", {
+			...i,
+			children: [n("thead", { children: n("tr", { children: [
+				n("th", {
 					scope: "col",
-					children: O("span", {
+					children: n("span", {
 						class: "unseen",
 						children: V("queues.name")
 					})
 				}),
-				O("th", {
+				n("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.line")
 				}),
-				O("th", {
+				n("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.longest")
 				}),
-				O("th", {
+				n("th", {
 					scope: "col",
 					class: "hour",
 					children: V("queues.hour")
 				}),
-				O("th", {
+				n("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.room")
 				}),
-				O("th", {
+				n("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.staffed")
 				})
-			] }) }), O("tbody", { children: n.map(({ row: e }) => O(lr, {
+			] }) }), n("tbody", { children: r.map(({ row: e }) => n(lr, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
@@ -489,57 +489,57 @@ function cr({ queues: e, trend: t }) {
 	});
 }
 function lr({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: a, ready: o, staffed: s } = e, c = z(a), l = L(n), u = A.value.queue === n;
-	return O("tr", {
-		class: c.heat,
+	let { queue: i, waiting: a, longest_since: o, ready: s, staffed: c } = e, u = z(o), d = I(i), f = k.value.queue === i;
+	return n("tr", {
+		class: u.heat,
 		children: [
-			O("th", {
+			n("th", {
 				scope: "row",
-				children: [O("span", {
-					class: `tide ${c.heat}`,
-					style: { "--t": c.part }
-				}), O("button", {
+				children: [n("span", {
+					class: `tide ${u.heat}`,
+					style: { "--t": u.part }
+				}), n("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("queues.show", { queue: l }),
-					"aria-pressed": u,
-					onClick: () => N({ queue: u ? "" : n }),
-					children: l
+					title: V("queues.show", { queue: d }),
+					"aria-pressed": f,
+					onClick: () => M({ queue: f ? "" : i }),
+					children: d
 				})]
 			}),
-			O("td", {
+			n("td", {
 				class: "n",
-				children: r
+				children: a
 			}),
-			O("td", {
+			n("td", {
 				class: "n time",
-				children: a ? v(c.seconds) : "–"
+				children: o ? l(u.seconds) : "–"
 			}),
-			O("td", {
+			n("td", {
 				class: "hour",
-				children: O(dr, { counts: en(t, n, i.value) })
+				children: n(dr, { counts: en(t, i, r.value) })
 			}),
-			O("td", {
-				class: `n ${r > 0 && o === 0 ? "bad" : ""}`,
-				children: o
-			}),
-			O("td", {
-				class: "n",
+			n("td", {
+				class: `n ${a > 0 && s === 0 ? "bad" : ""}`,
 				children: s
+			}),
+			n("td", {
+				class: "n",
+				children: c
 			})
 		]
 	});
 }
 var K = 110, ur = 20;
 function dr({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = K / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return O("svg", {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), r = K / (e.length - 1), i = (e, n) => `${(n * r).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, a = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${i(t, n)}`).join("");
+	return n("svg", {
 		class: "spark",
 		viewBox: `0 0 ${K} ${ur}`,
 		role: "img",
 		"aria-label": V("queues.hourIs", { most: t }),
-		children: O("path", { d: i })
+		children: n("path", { d: a })
 	});
 }
 // src/watch/seats/about.ts
@@ -625,15 +625,15 @@ function ti(e, t, n) {
 // src/watch/seats/seat.ts
 var J = class {
 	constructor(e, { line: t, store: n, me: r, followed: i = "" }) {
-		C(this, "session", void 0), C(this, "talk", void 0), C(this, "about", void 0), C(this, "followed", void 0), C(this, "store", void 0), C(this, "next", q), this.session = e, this.store = n, this.followed = i, this.talk = t.open(e, {
+		y(this, "session", void 0), y(this, "talk", void 0), y(this, "about", void 0), y(this, "followed", void 0), y(this, "store", void 0), y(this, "next", q), this.session = e, this.store = n, this.followed = i, this.talk = t.open(e, {
 			isFed: i !== "",
 			onEvent: (e) => {
 				this.next = ti(this.next, e, r);
 			}
-		}), this.about = g(() => this.talk.events.value.length ? this.next : q);
+		}), this.about = S(() => this.talk.events.value.length ? this.next : q);
 	}
 	draft(e) {
-		return ue(this.store, `session.${this.session}.draft.${e}`);
+		return se(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.talk;
@@ -655,13 +655,13 @@ var J = class {
 		id: e(),
 		...n
 	};
-	return T(() => h("POST", t, {
-		token: x.value?.token ?? "",
+	return x(() => p("POST", t, {
+		token: _.value?.token ?? "",
 		body: r
 	}));
 }, ri = class {
 	constructor(e) {
-		C(this, "own", w(null)), C(this, "wanted", w(new Set())), C(this, "floor", void 0), C(this, "before", null), this.floor = e;
+		y(this, "own", C(null)), y(this, "wanted", C(new Set())), y(this, "floor", void 0), y(this, "before", null), this.floor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0 } = this.own.value ?? {};
@@ -670,7 +670,7 @@ var J = class {
 	async go(e) {
 		this.want(e, !0), await this.floor.tell(V("take.comes"), async () => {
 			try {
-				await this.floor.act("transfer", e, { agent: x.value?.agent ?? "" }), await this.ready();
+				await this.floor.act("transfer", e, { agent: _.value?.agent ?? "" }), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
@@ -711,17 +711,17 @@ var J = class {
 			state: "not_ready"
 		}).catch(() => null);
 	}
-}, X = 200, Z = new _("sessionStorage", "holdfast.watch."), ii = class {
+}, X = 200, Z = new m("sessionStorage", "holdfast.watch."), ii = class {
 	constructor(e) {
-		C(this, "line", void 0), C(this, "board", w(null)), C(this, "seats", w([])), C(this, "followed", w(Z.get("followed") ?? [])), C(this, "news", w(null)), C(this, "asks", w(null)), C(this, "trends", new rn(Z)), C(this, "take", void 0), C(this, "me", void 0), C(this, "isOld", w(!1)), C(this, "ends", () => {}), C(this, "question", ""), C(this, "asked", new Map()), this.me = e.agent, this.line = new de(e, {
+		y(this, "line", void 0), y(this, "board", C(null)), y(this, "seats", C([])), y(this, "followed", C(Z.get("followed") ?? [])), y(this, "news", C(null)), y(this, "asks", C(null)), y(this, "trends", new rn(Z)), y(this, "take", void 0), y(this, "me", void 0), y(this, "isOld", C(!1)), y(this, "ends", () => {}), y(this, "question", ""), y(this, "asked", new Map()), this.me = e.agent, this.line = new le(e, {
 			store: Z,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up()
 		}), this.take = new ri(this);
 	}
 	start() {
-		let e = g(() => Math.floor(i.value / 6e4));
-		this.ends = E(() => {
+		let e = S(() => Math.floor(r.value / 6e4));
+		this.ends = b(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Z.get("seats") ?? []) this.look(e);
@@ -738,7 +738,7 @@ var J = class {
 			me: this.me
 		});
 		this.keep([...this.seats.value, t]);
-		let n = E(() => {
+		let n = b(() => {
 			t.talk.events.value.length && setTimeout(() => this.enter(t, n), X);
 		});
 	}
@@ -777,7 +777,7 @@ var J = class {
 		for (let e of this.seats.value) e.about.value.isOver && this.drop(e.session);
 	}
 	async handOn(e, t, n, r = "") {
-		await this.tell(V("done.handed", { name: a(n) }), async () => {
+		await this.tell(V("done.handed", { name: v(n) }), async () => {
 			r && await this.act("notes", e, { text: r }), await this.act("transfer", e, t);
 		});
 	}
@@ -786,30 +786,30 @@ var J = class {
 	}
 	async act(t, n, r = {}) {
 		let i = e();
-		await T(() => h("POST", `v1/sessions/${n}/${t}`, {
-			token: x.value?.token ?? "",
+		await x(() => p("POST", `v1/sessions/${n}/${t}`, {
+			token: _.value?.token ?? "",
 			body: {
 				id: i,
 				...r
 			}
 		}));
 	}
-	async tell(e, t) {
+	async tell(e, n) {
 		try {
-			await t(), this.news.value = {
+			await n(), this.news.value = {
 				text: e,
 				isBad: !1
 			};
 		} catch (e) {
-			if (!(e instanceof ot)) throw e;
+			if (!(e instanceof rt)) throw e;
 			this.news.value = {
-				text: n(e.refusal),
+				text: t(e.refusal),
 				isBad: !0
 			};
 		}
 	}
 	up() {
-		o(x.value?.token ?? ""), this.question = e(), this.line.send({
+		i(_.value?.token ?? ""), this.question = e(), this.line.send({
 			op: "follow",
 			id: this.question,
 			what: "board"
@@ -826,15 +826,15 @@ var J = class {
 		})]), t ? this.isOld.value = !1 : r && r.id === this.question ? this.isOld.value = !0 : r && this.refused(r), this.take.hear(e);
 	}
 	refused(e) {
-		let t = this.asked.get(e.id ?? "");
-		t && this.remember(this.followed.value.filter((e) => e !== t)), this.news.value = {
-			text: n(e),
+		let n = this.asked.get(e.id ?? "");
+		n && this.remember(this.followed.value.filter((e) => e !== n)), this.news.value = {
+			text: t(e),
 			isBad: !0
 		};
 	}
 	isKnown({ queues: e }) {
-		let t = new Set(b.value?.queues.map(({ queue: e }) => e));
-		b.value && e.some(({ queue: e }) => !t.has(e)) && o(x.value?.token ?? "");
+		let t = new Set(g.value?.queues.map(({ queue: e }) => e));
+		g.value && e.some(({ queue: e }) => !t.has(e)) && i(_.value?.token ?? "");
 	}
 	over(e, t) {
 		let n = this.seats.value.find((t) => t.session === e);
@@ -856,13 +856,13 @@ var J = class {
 	}
 };
 // src/watch/seats/Write.tsx
-function ai({ seat: e, line: t, name: n }) {
-	let r = e.about.value.part === "open", i = S("all"), o = r ? i.value : "staff", c = a(n);
-	return O(ce, {
+function ai({ seat: e, line: t, name: r }) {
+	let i = e.about.value.part === "open", a = u("all"), o = i ? a.value : "staff", s = v(r);
+	return n(oe, {
 		class: o === "staff" ? "whispers" : "",
 		draft: e.draft(o),
-		label: o === "staff" ? V("write.coach", { name: c }) : y("write.label"),
-		hint: o === "staff" ? V("write.coach", { name: c }) : y("write.hint"),
+		label: o === "staff" ? V("write.coach", { name: s }) : R("write.label"),
+		hint: o === "staff" ? V("write.coach", { name: s }) : R("write.hint"),
 		onSend: (t) => e.talk.say(t, { audience: o }),
 		onTyping: (n) => {
 			o === "all" && t.send({
@@ -871,30 +871,30 @@ function ai({ seat: e, line: t, name: n }) {
 				on: n
 			});
 		},
-		before: r && O("fieldset", {
+		before: i && n("fieldset", {
 			class: "switch",
-			children: [O("legend", {
+			children: [n("legend", {
 				class: "unseen",
 				children: V("write.to")
-			}), ["all", "staff"].map((t) => O("label", { children: [
-				O("input", {
+			}), ["all", "staff"].map((t) => n("label", { children: [
+				n("input", {
 					type: "radio",
 					name: `to-${e.session}`,
 					checked: o === t,
-					onChange: () => i.value = t
+					onChange: () => a.value = t
 				}),
-				t === "staff" && O(nt, { size: "small" }),
-				O("span", {
+				t === "staff" && n(ce, { size: "small" }),
+				n("span", {
 					class: "cut",
-					children: t === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: c })
+					children: t === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: s })
 				})
 			] }, t))]
 		}),
-		after: O(F, {
+		after: n(P, {
 			type: "submit",
 			main: !0,
-			only: y("write.send"),
-			icon: s,
+			only: R("write.send"),
+			icon: st,
 			class: "send"
 		})
 	}, o);
@@ -908,52 +908,52 @@ var oi = [
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ci({ seat: e, floor: t }) {
-	let { talk: r } = e, i = e.about.value, o = i.nick || V("people.customer"), s = z(i.waits), c = r.events.value.length === 0, u = i.queue ? L(i.queue) : i.service && l(i.service), d = i.agent === t.me;
-	return O("article", {
+function ci({ seat: e, floor: r }) {
+	let { talk: i } = e, a = e.about.value, o = a.nick || V("people.customer"), c = z(a.waits), u = i.events.value.length === 0, d = a.queue ? I(a.queue) : a.service && s(a.service), p = a.agent === r.me;
+	return n("article", {
 		class: "seat",
-		"aria-label": V("seat.title", { name: a(o) }),
+		"aria-label": V("seat.title", { name: v(o) }),
 		children: [
-			O("header", {
-				class: `tide ${s.heat}`,
-				style: { "--t": s.part },
+			n("header", {
+				class: `tide ${c.heat}`,
+				style: { "--t": c.part },
 				children: [
-					O("h3", {
+					n("h3", {
 						class: "cut",
 						dir: "auto",
-						children: c ? V("seat.loads") : o
+						children: u ? V("seat.loads") : o
 					}),
-					O("span", {
+					n("span", {
 						class: "soft cut grow small-text",
-						children: [u, i.agent && V("people.with", { agent: a(R(i.agent)) })].filter(Boolean).join(", ")
+						children: [d, a.agent && V("people.with", { agent: v(L(a.agent)) })].filter(Boolean).join(", ")
 					}),
-					i.waits && O("span", {
+					a.waits && n("span", {
 						class: "time",
-						title: V("seat.waits", { time: v(s.seconds) }),
-						children: v(s.seconds)
+						title: V("seat.waits", { time: l(c.seconds) }),
+						children: l(c.seconds)
 					}),
-					!i.isClosed && !c && O(Q, {
+					!a.isClosed && !u && n(Q, {
 						seat: e,
 						name: o,
-						floor: t
+						floor: r
 					}),
-					O(F, {
+					n(P, {
 						bare: !0,
 						low: !0,
 						only: V("seat.leave"),
-						icon: k,
-						onClick: () => t.leave(e)
+						icon: O,
+						onClick: () => r.leave(e)
 					})
 				]
 			}),
-			O(ae, {
-				talk: r,
-				tell: st,
-				whisper: (e, t) => it(e.event, t),
-				original: re,
-				children: [O(M, { talk: r }), O(tt, {
-					talk: r,
-					explain: n,
+			n(ie, {
+				talk: i,
+				tell: it,
+				whisper: (e, t) => nt(e.event, t),
+				original: T,
+				children: [n(j, { talk: i }), n(et, {
+					talk: i,
+					explain: t,
 					nameOfWrite: ({ frame: e }) => V(si[e.op] ?? "seat.more"),
 					onTakeBack: (t, { frame: n }) => {
 						let r = e.draft(n.audience === "staff" ? "staff" : "all");
@@ -962,72 +962,72 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			i.isClosed ? O("p", {
+			a.isClosed ? n("p", {
 				class: "under",
 				children: V("seat.over")
-			}) : O("footer", { children: [d ? O("p", {
+			}) : n("footer", { children: [p ? n("p", {
 				class: "under",
 				children: [
 					V("seat.yours"),
 					" ",
-					O("a", {
-						...m("watch", ""),
+					n("a", {
+						...f("watch", ""),
 						children: V("seat.desk")
 					})
 				]
-			}) : O(li, {
+			}) : n(li, {
 				seat: e,
-				floor: t
-			}), (i.part === "coach" || i.part === "open") && O(ai, {
+				floor: r
+			}), (a.part === "coach" || a.part === "open") && n(ai, {
 				seat: e,
-				line: t.line,
+				line: r.line,
 				name: o
 			})] })
 		]
 	});
 }
 function li({ seat: e, floor: t }) {
-	let { part: n } = e.about.value;
-	return O("fieldset", {
+	let { part: r } = e.about.value;
+	return n("fieldset", {
 		class: "switch",
-		children: [O("legend", {
+		children: [n("legend", {
 			class: "unseen",
 			children: V("seat.part")
-		}), oi.map((r) => O("label", { children: [O("input", {
+		}), oi.map((i) => n("label", { children: [n("input", {
 			type: "radio",
 			name: `part-${e.session}`,
-			checked: n === r,
-			onChange: () => t.join(e, r)
-		}), V(`seat.${r}`)] }, r))]
+			checked: r === i,
+			onChange: () => t.join(e, i)
+		}), V(`seat.${i}`)] }, i))]
 	});
 }
-function Q({ seat: { session: e, about: t }, name: n, floor: r }) {
-	let { take: i } = r, a = i.wanted.value.has(e);
-	return O(c, {
+function Q({ seat: { session: e, about: t }, name: r, floor: i }) {
+	let { take: a } = i, s = a.wanted.value.has(e);
+	return n(o, {
 		label: V("seat.more"),
-		icon: le,
+		icon: w,
 		children: [
-			O(F, {
+			n(P, {
 				bare: !0,
-				onClick: () => r.asks.value = {
+				onClick: () => i.asks.value = {
 					what: "hand",
 					session: e,
-					name: n
+					name: r
 				},
 				children: V("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && O(F, {
+			t.value.agent !== i.me && (s || a.isPossible) && n(P, {
 				bare: !0,
-				disabled: a,
-				onClick: () => void i.go(e),
-				children: V(a ? "act.taking" : "act.take")
+				disabled: s,
+				onClick: () => void a.go(e),
+				children: V(s ? "act.taking" : "act.take")
 			}),
-			O(F, {
+			n(P, {
 				bare: !0,
-				onClick: () => r.asks.value = {
+				onClick: () => i.asks.value = {
 					what: "close",
 					session: e,
-					name: n
+					name: r
 				},
 				children: V("act.close")
 			})
@@ -1036,130 +1036,130 @@ function Q({ seat: { session: e, about: t }, name: n, floor: r }) {
 }
 // src/watch/seats/Seats.tsx
 function ui({ floor: e }) {
-	let t = e.seats.value, n = t.filter(({ about: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return O("section", {
+	let t = e.seats.value, r = t.filter(({ about: e }) => e.value.isOver).length, i = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
+	return n("section", {
 		class: "seats",
 		"aria-label": V("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && O("header", { children: [
-			e.followed.value.map((t) => O("span", {
+		children: [(e.followed.value.length > 0 || r > 0) && n("header", { children: [
+			e.followed.value.map((t) => n("span", {
 				class: "chip",
-				children: [V("seats.of", { name: a(R(t)) }), O("button", {
+				children: [V("seats.of", { name: v(L(t)) }), n("button", {
 					type: "button",
 					class: "link",
-					"aria-label": V("agents.unfollow", { name: R(t) }),
+					"aria-label": V("agents.unfollow", { name: L(t) }),
 					onClick: () => e.unfollow(t),
 					children: V("seats.stop")
 				})]
 			}, t)),
-			O("span", { class: "grow" }),
-			n > 0 && O(F, {
+			n("span", { class: "grow" }),
+			r > 0 && n(P, {
 				bare: !0,
 				low: !0,
 				onClick: () => e.clear(),
-				children: V("seats.clear", { count: n })
+				children: V("seats.clear", { count: r })
 			})
-		] }), O("div", {
+		] }), n("div", {
 			class: "grid",
-			children: [t.map((t) => O(ci, {
+			children: [t.map((t) => n(ci, {
 				seat: t,
 				floor: e
-			}, t.session)), r.map((e) => O("p", {
+			}, t.session)), i.map((e) => n("p", {
 				class: "seat none",
-				children: V("seats.quiet", { name: a(R(e)) })
+				children: V("seats.quiet", { name: v(L(e)) })
 			}, e))]
 		})]
 	});
 }
 function di({ who: e }) {
-	let t = D(() => new ii(e), []);
-	oe(() => (t.start(), () => t.stop()), []);
-	let n = t.board.value, r = t.seats.value.length > 0 || t.followed.value.length > 0;
-	return O(ee, {
+	let t = te(() => new ii(e), []);
+	N(() => (t.start(), () => t.stop()), []);
+	let r = t.board.value, i = t.seats.value.length > 0 || t.followed.value.length > 0;
+	return n(ee, {
 		page: "watch",
 		line: t.line,
-		status: O(ia, { floor: t }),
-		children: [O("main", {
-			class: `page ${r ? "watching" : ""}`,
+		status: n(ia, { floor: t }),
+		children: [n("main", {
+			class: `page ${i ? "watching" : ""}`,
 			children: [
-				O("header", { children: [
-					O("h1", { children: V("title") }),
-					O(ta, {}),
-					O(na, {}),
-					O("span", { class: "grow" }),
-					O("a", {
+				n("header", { children: [
+					n("h1", { children: V("title") }),
+					n(ta, {}),
+					n(na, {}),
+					n("span", { class: "grow" }),
+					n("a", {
 						class: "button bare low",
 						href: function() {
-							let e = A.value.unit;
-							return `${u("watch/wall")}?${new URLSearchParams({
+							let e = k.value.unit;
+							return `${c("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [O(at, {}), V("wall.open")]
+						children: [n(tt, {}), V("wall.open")]
 					})
 				] }),
-				O(ra, { floor: t }),
-				f.value ? n ? O(ea, {
+				n(ra, { floor: t }),
+				d.value ? r ? n(ea, {
 					floor: t,
-					board: n
-				}) : O(aa, { isOld: t.isOld.value }) : O(oa, {})
+					board: r
+				}) : n(aa, { isOld: t.isOld.value }) : n(oa, {})
 			]
-		}), O(cn, { floor: t })]
+		}), n(cn, { floor: t })]
 	});
 }
 function ea({ floor: e, board: t }) {
-	let n = e.trends.trend.value, r = on(t, A.value.unit ?? ""), i = e.seats.value.length > 0 || e.followed.value.length > 0;
-	return O(P, { children: [
-		t.partial && O("p", {
+	let r = e.trends.trend.value, i = on(t, k.value.unit ?? ""), a = e.seats.value.length > 0 || e.followed.value.length > 0;
+	return n(A, { children: [
+		t.partial && n("p", {
 			class: "notice",
 			role: "status",
 			children: V("board.partial")
 		}),
-		O(nn, {
-			board: r,
-			trend: n
+		n(nn, {
+			board: i,
+			trend: r
 		}),
-		O("div", {
+		n("div", {
 			class: "split",
-			children: [O("div", {
+			children: [n("div", {
 				class: "stack",
 				children: [
-					O(cr, {
-						queues: r.queues,
-						trend: n
+					n(cr, {
+						queues: i.queues,
+						trend: r
 					}),
-					O(rr, {
+					n(rr, {
 						floor: e,
 						board: t
 					}),
-					i && O(H, {
-						agents: r.agents,
+					a && n(H, {
+						agents: i.agents,
 						floor: e
 					})
 				]
-			}), i ? O(ui, { floor: e }) : O(H, {
-				agents: r.agents,
+			}), a ? n(ui, { floor: e }) : n(H, {
+				agents: i.agents,
 				floor: e
 			})]
 		})
 	] });
 }
 function ta() {
-	let e = b.value?.units ?? [];
+	let e = g.value?.units ?? [];
 	if (e.length < 2) return null;
 	let t = V("filter.unit");
-	return O("select", {
+	return n("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: A.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => N({ unit: e.value }),
-		children: [O("option", {
+		value: k.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => M({ unit: e.value }),
+		children: [n("option", {
 			value: "",
 			children: V("filter.units")
-		}), e.map(({ unit: e, title: t }) => O("option", {
+		}), e.map(({ unit: e, title: t }) => n("option", {
 			value: e,
 			children: t || e
 		}, e))]
@@ -1167,65 +1167,65 @@ function ta() {
 }
 function na() {
 	let e = V("filter.limit"), t = [...new Set([...lt, B.value])].sort((e, t) => e - t);
-	return O("select", {
+	return n("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			an(Number(e.value)), N({ limit: "" });
+			an(Number(e.value)), M({ limit: "" });
 		},
-		children: t.map((e) => O("option", {
+		children: t.map((e) => n("option", {
 			value: e,
-			children: V("filter.limitIs", { time: v(e) })
+			children: V("filter.limitIs", { time: l(e) })
 		}, e))
 	});
 }
 function ra({ floor: e }) {
-	let t = e.news.value, n = S(0);
-	return d(() => {
-		e.news.value && (n.value = i.peek());
-	}), d(() => {
-		i.value - n.value > 8e3 && e.news.peek()?.isBad === !1 && (e.news.value = null);
-	}), O("div", {
+	let t = e.news.value, i = u(0);
+	return h(() => {
+		e.news.value && (i.value = r.peek());
+	}), h(() => {
+		r.value - i.value > 8e3 && e.news.peek()?.isBad === !1 && (e.news.value = null);
+	}), n("div", {
 		role: t?.isBad ? "alert" : "status",
 		class: `news ${t?.isBad ? "bad" : ""}`,
-		children: t && O(P, { children: [O("span", {
+		children: t && n(A, { children: [n("span", {
 			class: "grow",
 			children: t.text
-		}), O(F, {
+		}), n(P, {
 			bare: !0,
 			low: !0,
 			only: V("news.away"),
-			icon: k,
+			icon: O,
 			onClick: () => e.news.value = null
 		})] })
 	});
 }
 function ia({ floor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return O("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
+	return n("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
 }
-var aa = ({ isOld: e }) => O("p", {
+var aa = ({ isOld: e }) => n("p", {
 	class: "empty",
 	role: "status",
 	children: V(e ? "board.old" : "board.waits")
-}), oa = () => O("div", {
+}), oa = () => n("div", {
 	class: "empty",
 	children: [
-		O("h2", { children: V("need.supervisor") }),
-		O("p", { children: V("need.how") }),
-		O("a", {
-			...m("watch", ""),
+		n("h2", { children: V("need.supervisor") }),
+		n("p", { children: V("need.how") }),
+		n("a", {
+			...f("watch", ""),
 			children: V("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await p(navigator.languages, r), $ && rt(O(
+await ne(navigator.languages, ue), $ && at(n(
 	// src/watch/Watch.tsx
 	function() {
-		let e = x.value;
-		return e ? O(di, { who: e }, e.agent) : O(et, {});
+		let e = _.value;
+		return e ? n(di, { who: e }, e.agent) : n(de, {});
 	},
 	{}
 ), $);
