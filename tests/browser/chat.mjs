@@ -8,8 +8,8 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { embed } from "./embed.mjs";
-import { Node, until } from "./node.mjs";
-import { Agent, Customer } from "./pages.mjs";
+import { Node, until } from "./support/node.mjs";
+import { Agent, Customer } from "./support/pages.mjs";
 
 const ROOT = path.join(path.dirname(fileURLToPath(import.meta.url)), "../..");
 const PICTURES = path.join(ROOT, "target/browser");

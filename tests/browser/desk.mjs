@@ -8,9 +8,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
-import { Caller } from "./caller.mjs";
-import { Node, until } from "./node.mjs";
-import { Agent } from "./pages.mjs";
+import { Caller } from "./support/caller.mjs";
+import { Node, until } from "./support/node.mjs";
+import { Agent } from "./support/pages.mjs";
 
 const ROOT = path.join(path.dirname(fileURLToPath(import.meta.url)), "../..");
 const PICTURES = path.join(ROOT, "target/browser");

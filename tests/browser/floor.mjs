@@ -4,36 +4,19 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import http from "node:http";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
-import { chromium } from "playwright-core";
-import { Node, until } from "./node.mjs";
-import { Agent } from "./pages.mjs";
-import { Supervisor, Visitor } from "./people.mjs";
+import { look, PICTURES, withBrowser } from "./support/browser.mjs";
+import { Node, until } from "./support/node.mjs";
+import { Agent } from "./support/pages.mjs";
+import { Supervisor, Visitor } from "./support/people.mjs";
 
-const PICTURES = path.join(path.dirname(fileURLToPath(import.meta.url)), "../../target/browser");
-const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const PASSWORD = "holdfast-demo";
 
 const said = [];
 const step = (text) => console.log(`floor: ${text}`);
-
-/** What a checker finds on the page as it is, in light and in dark, and a picture of it. */
-async function look(page, name) {
-  for (const colorScheme of ["light", "dark"]) {
-    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    await page.evaluate(`${AXE};0`);
-    const { violations } = await page.evaluate(() => window.axe.run());
-    const found = violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(" ")}`);
-    await page.screenshot({ path: path.join(PICTURES, `floor-${name}-${colorScheme}.png`) });
-    assert.deepEqual(found, [], `${name}, ${colorScheme}`);
-  }
-  await page.emulateMedia({ colorScheme: "light" });
-}
 
 /** One says it, everybody sees it. */
 async function exchange(from, everybody, text) {
@@ -49,7 +32,7 @@ async function begin({ maria, ann, sue }, node) {
   said.push("Is anybody there?");
   await sue.signIn(node.staff, "sue", PASSWORD);
   await sue.person("Maria", /in line/);
-  await look(sue.page, "board");
+  await look(sue.page, "floor-board");
   step("an agent takes the offer");
   await ann.signIn(node.staff, "ann", PASSWORD);
   await ann.accept();
@@ -71,8 +54,8 @@ async function supervise({ maria, ann, sue }) {
   const open = await maria.messages();
   assert.ok(!open.some(({ text }) => /depot|Who knows/.test(text)), "a word among colleagues reached the customer");
   assert.doesNotMatch(await maria.log().innerText(), /Sue/, "the customer sees the coach");
-  await look(sue.page, "coach");
-  await look(ann.page, "desk");
+  await look(sue.page, "floor-coach");
+  await look(ann.page, "floor-desk");
 }
 
 /** To a colleague, with a word for them. */
@@ -135,17 +118,16 @@ async function finish({ ben, sue }, node, staff) {
   await sue.findRecord(node.staff, "Solved");
   const record = await sue.messages();
   assert.deepEqual(record.slice(0, staff.length), staff, "the record is not what was said");
-  await look(sue.page, "history");
+  await look(sue.page, "floor-history");
   await sue.page.goto(`${node.staff}/watch/wall`);
   await sue.page.locator(".wall .tiles").waitFor();
-  await look(sue.page, "wall");
+  await look(sue.page, "floor-wall");
 }
 
 const shop = (origin) => `<!doctype html><html lang="en"><title>A shop</title><h1>A shop</h1>
 <script src="${origin}/chat.js" data-service="support" data-label="Ask us"></script>`;
 
-async function story(node, browser, site) {
-  const person = async () => (await browser.newContext({ viewport: { width: 1280, height: 860 }, locale: "en" })).newPage();
+async function story(node, person, site) {
   const people = {
     maria: new Visitor(await person(), "the customer", `http://127.0.0.1:${site.address().port}/`),
     ann: new Agent(await person(), "Ann"),
@@ -165,8 +147,6 @@ async function story(node, browser, site) {
 
 async function main() {
   const data = await mkdtemp(path.join(tmpdir(), "holdfast-floor-"));
-  await mkdir(PICTURES, { recursive: true });
-  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--no-sandbox", "--disable-gpu"] });
   const node = await Node.start(path.resolve(process.argv[2]), data);
   const site = http.createServer((_, answer) => {
     answer.setHeader("Content-Type", "text/html; charset=utf-8");
@@ -174,17 +154,14 @@ async function main() {
   }).listen(0, "127.0.0.1");
   await once(site, "listening");
   try {
-    const count = await story(node, browser, site);
+    const count = await withBrowser("floor", (person) => story(node, person, site));
     console.log(`floor: ok, ${count} messages, each once and in one order on every page`);
   } catch (error) {
-    const pages = browser.contexts().flatMap((context) => context.pages());
-    await Promise.all(pages.map((page, at) => page.screenshot({ path: path.join(PICTURES, `floor-failed-${at}.png`) }).catch(() => null)));
     console.error(`floor: FAILED, pictures in ${PICTURES}\n${error.stack}\n${node.log.slice(-3000)}`);
     process.exitCode = 1;
   } finally {
     site.close();
     site.closeAllConnections();
-    await browser.close();
     await node.kill();
     await rm(data, { recursive: true, force: true });
   }

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { chromium } from "playwright-core";
-import { Node } from "./node.mjs";
+import { Node } from "./support/node.mjs";
 
 const BINARY = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
 const CHROMIUM = process.env.CHROMIUM ?? "/usr/bin/chromium";

@@ -10,8 +10,8 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { chromium } from "playwright-core";
-import { Node, until } from "./node.mjs";
-import { Agent, Customer } from "./pages.mjs";
+import { Node, until } from "./support/node.mjs";
+import { Agent, Customer } from "./support/pages.mjs";
 
 const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const step = (text) => console.log(`widget: ${text}`);

@@ -134,6 +134,7 @@ impl On {
         }
         if is_plain && filter.is_empty() {
             self.drills(&cluster)?;
+            self.clients(&cluster)?;
         }
         Ok(began.elapsed())
     }
@@ -149,6 +150,19 @@ impl On {
         drills.args(DRILLED).args(["--most=60000", "--binary"]).arg(step::target().join("debug/holdfast"));
         drills.envs(cluster.variables()?);
         step::run_within("drills as shipped", &mut drills, self.limit).map(drop)
+    }
+
+    /// Other makers' clients and bots, behind a balancer in front of three nodes that are killed.
+    fn clients(&self, cluster: &Cluster) -> anyhow::Result<()> {
+        if !step::installed("npm") {
+            eprintln!("\n!!! SKIPPED: clients and bots on a cluster: npm is missing\n");
+            return Ok(());
+        }
+        step::run("packages of the clients", &mut super::packages())?;
+        for file in ["genesys/comet.mjs", "genesys/pollers.mjs", "flows/kills.mjs"] {
+            step::run_within(file, super::script(file).envs(cluster.variables()?), self.limit)?;
+        }
+        Ok(())
     }
 }
 

@@ -98,20 +98,36 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
     } else if let Some(missing) = missing {
         eprintln!("\n!!! SKIPPED: browser: {missing} is missing\n");
     } else {
-        let folder = step::root().join("tests/browser");
-        part("browser packages", Command::new("npm").args(["ci", "--silent"]).current_dir(&folder))?;
-        let holdfast = step::target().join("debug/holdfast");
-        for (name, script) in [
-            ("clients that speak CometD", "comet.mjs"),
+        part("browser packages", &mut packages())?;
+        for (name, file) in [
+            ("clients that speak CometD", "genesys/comet.mjs"),
+            ("a page that polls as widgets do", "genesys/page.mjs"),
+            ("bots and webhooks", "flows/bots.mjs"),
+            ("the example flow", "flows/example.mjs"),
             ("browser", "chat.mjs"),
             ("the widget", "widget.mjs"),
             ("the desk", "desk.mjs"),
             ("four people on a floor", "floor.mjs"),
         ] {
-            part(name, Command::new("node").arg(script).arg(&holdfast).current_dir(&folder))?;
+            part(name, &mut script(file))?;
         }
     }
     Ok(())
+}
+
+/// Installs what the scripts of `tests/browser` need.
+fn packages() -> Command {
+    let mut npm = Command::new("npm");
+    npm.args(["ci", "--silent"]).current_dir(step::root().join("tests/browser"));
+    npm
+}
+
+/// One of those scripts, on the debug build and the embedded store.
+fn script(file: &str) -> Command {
+    let mut node = Command::new("node");
+    node.arg(file).arg(step::target().join("debug/holdfast")).env_remove(crate::cassandra::VARIABLE);
+    node.current_dir(step::root().join("tests/browser"));
+    node
 }
 
 /// The rules of Prometheus, by its own judge.

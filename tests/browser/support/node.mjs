@@ -7,9 +7,13 @@ import net from "node:net";
 const HOST = "127.0.0.1";
 
 /** Ports that were free a moment ago; the node keeps the same ones over its restarts, as a real one does. */
-async function freePorts(count) {
-  const servers = Array.from({ length: count }, () => net.createServer().listen(0, HOST));
-  await Promise.all(servers.map((s) => once(s, "listening")));
+export async function freePorts(count) {
+  const servers = [];
+  while (servers.length < count) {
+    // Below those that the system gives to connections, one of which would take the port of a node while it is dead.
+    const server = net.createServer().listen(20_000 + Math.floor(Math.random() * 10_000), HOST);
+    await once(server, "listening").then(() => servers.push(server), () => null);
+  }
   const ports = servers.map((s) => s.address().port);
   await Promise.all(servers.map((s) => new Promise((done) => s.close(done))));
   return ports;
@@ -28,8 +32,10 @@ export async function until(what, limit, ask) {
 
 export class Node {
   /** `center`: a file; without one it is the demo's. */
-  static async start(binary, data, center) {
+  static async start(binary, data, center, settings = {}) {
     const node = new Node();
+    const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith("HOLDFAST_"));
+    node.env = { ...Object.fromEntries(inherited), ...settings };
     const [open, staff, ops, peer] = (await freePorts(4)).map((port) => `${HOST}:${port}`);
     node.binary = binary;
     node.data = data;
@@ -37,13 +43,14 @@ export class Node {
     node.public = `http://${open}`;
     node.staff = `http://${staff}`;
     node.ops = `http://${ops}`;
+    node.peer = peer;
     await node.start();
     return node;
   }
 
   async start() {
     this.log = "";
-    this.process = spawn(this.binary, this.args, { stdio: ["ignore", "pipe", "pipe"] });
+    this.process = spawn(this.binary, this.args, { env: this.env, stdio: ["ignore", "pipe", "pipe"] });
     this.process.on("error", (error) => { this.log += `${error}\n`; });
     for (const stream of [this.process.stdout, this.process.stderr]) {
       stream.on("data", (bytes) => { this.log = (this.log + bytes).slice(-20_000); });

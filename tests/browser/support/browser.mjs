@@ -1,0 +1,37 @@
+// browser.mjs: Chromium for a story, and a look at its pages. It knows no page.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { createRequire } from "node:module";
+import { fileURLToPath } from "node:url";
+import { chromium } from "playwright-core";
+
+export const PICTURES = fileURLToPath(new URL("../../../target/browser", import.meta.url));
+const AXE = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+
+/** Runs a story, which is given a function that opens the window of one more person. */
+export async function withBrowser(name, story) {
+  const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: ["--disable-gpu"] });
+  try {
+    return await story(async () => (await browser.newContext({ viewport: { width: 1280, height: 860 }, locale: "en" })).newPage());
+  } catch (error) {
+    const pages = browser.contexts().flatMap((context) => context.pages());
+    await Promise.all(pages.map((page, at) => page.screenshot({ path: `${PICTURES}/${name}-failed-${at}.png` }).catch(() => null)));
+    throw error;
+  } finally {
+    await browser.close();
+  }
+}
+
+/** What a checker finds on the page as it is, in light and in dark, and a picture of it. */
+export async function look(page, name) {
+  for (const colorScheme of ["light", "dark"]) {
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+    await page.evaluate(`${AXE};0`);
+    const { violations } = await page.evaluate(() => window.axe.run());
+    const found = violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(" ")}`);
+    await page.screenshot({ path: `${PICTURES}/${name}-${colorScheme}.png` });
+    assert.deepEqual(found, [], `${name}, ${colorScheme}`);
+  }
+  await page.emulateMedia({ colorScheme: "light" });
+}
