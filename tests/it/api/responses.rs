@@ -60,3 +60,42 @@ async fn a_changed_response_reaches_every_desk_and_leaves_the_center_as_it_was()
     assert_eq!(ann.ask("GET", "/v1/responses").send().await.status, 403, "agents answer with them");
     assert_eq!(version().await, before, "the contact center has no new version");
 }
+
+#[tokio::test]
+async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
+    let node = Node::start().await;
+    let write = |name: &str, text: &str| std::fs::write(node.scratch().join(name), text).expect("written");
+    let responses = async |arguments: &[&str]| {
+        let output = node.command_line(&[&["responses"], arguments].concat()).await;
+        let text = |bytes| String::from_utf8(bytes).expect("text");
+        if output.status.success() { Ok(text(output.stdout)) } else { Err(text(output.stderr)) }
+    };
+    for (path, why) in [("../terms.txt", "lies elsewhere"), ("terms.txt", "cannot be read")] {
+        write("r.toml", &format!("[response.terms]\ntext = \"Here\"\nfile = \"{path}\"\n"));
+        let refused = responses(&["apply", "r.toml"]).await.expect_err(path);
+        assert!(refused.contains("r.toml:1: response.terms") && refused.contains(why), "{refused}");
+    }
+    let customer = Customer::create(&node, "support").await;
+    let sent = async |id: &str| {
+        let url = format!(
+            "{}/v1/sessions/{}/response-files?response=terms&id={id}",
+            node.staff(),
+            customer.session
+        );
+        let seq = ask("POST", &url).bearer(KEY).send().await.good()["seq"].clone();
+        let link = customer.ask("GET", &format!("/files/{seq}")).send().await.good();
+        let url = format!("{}{}", node.public(), link["url"].as_str().expect("a link"));
+        (seq, ask("GET", &url).send().await.text)
+    };
+    for terms in ["first", "second"] {
+        write("terms.txt", terms);
+        responses(&["apply", "r.toml"]).await.expect("applied");
+        let first = sent(terms).await;
+        assert_eq!((first.1.as_str(), &sent(terms).await), (terms, &first), "a repeat adds nothing");
+        write("r.toml", &responses(&["show"]).await.expect("shown"));
+    }
+    std::fs::remove_file(node.scratch().join("terms.txt")).expect("removed");
+    responses(&["diff", "r.toml"]).await.expect("what was shown needs no files beside it");
+    responses(&["apply", "--version", "1"]).await.expect("applied");
+    assert_eq!(sent("again").await.1, "first");
+}

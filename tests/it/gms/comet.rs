@@ -120,3 +120,14 @@ async fn pages_that_cannot_ask_otherwise_poll_by_callback_and_others_over_a_webs
     });
     assert_eq!(begun.await["messages"][0]["from"]["nickname"], "Ada Lee");
 }
+
+#[tokio::test]
+async fn a_client_whose_poll_was_lost_with_a_message_in_it_begins_anew() {
+    let node = node().await;
+    let client = Client::begin(&node).await;
+    let at_once = json!({"channel": "/meta/connect", "clientId": client.id, "advice": {"timeout": 0}});
+    assert_eq!(client.raw("", &at_once).await[0]["successful"], true, "the first poll of every client");
+    client.publish(json!({"operation": "requestChat", "nickname": "Ada"})).await;
+    client.data().await;
+    assert_eq!(client.raw("", &at_once).await[0]["error"], "402::Unknown client");
+}

@@ -2,6 +2,7 @@
 //! insist on.
 
 mod beside;
+mod codes;
 mod comet;
 mod many;
 mod requests;

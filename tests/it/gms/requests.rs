@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::super::support::http::{Answer, ask};
+use super::super::support::node::KEY;
 use super::{Chat, check, node, post, said, types};
 
 #[tokio::test]
@@ -65,7 +66,7 @@ async fn every_operation_answers_what_clients_insist_on_and_does_what_the_native
 }
 
 /// A form with a file, as browsers send it.
-async fn upload(url: &str, key: &str, content: &str) -> Answer {
+pub(super) async fn upload(url: &str, key: &str, content: &str) -> Answer {
     let body = format!(
         "--b\r\ncontent-disposition: form-data; name=\"file\"; filename=\"note.txt\"\r\n\r\n{content}\r\n--b\r\n\
          content-disposition: form-data; name=\"secureKey\"\r\n\r\n{key}\r\n--b--\r\n"
@@ -188,4 +189,24 @@ async fn pages_of_any_site_may_ask_with_cookies() {
     let native = native.headers().await;
     assert_eq!(native.get("access-control-allow-origin").and_then(|value| value.to_str().ok()), Some("*"));
     assert!(native.get("access-control-allow-credentials").is_none(), "tokens are never in cookies");
+}
+
+#[tokio::test]
+async fn attributes_come_back_masked_and_a_pressed_reply_answers_its_question() {
+    let node = node().await;
+    let (mut chat, _) = Chat::begin(&node).await;
+    let attributes = ("eventAttributes", r#"{"order":{"card":"4111111111111111"}}"#);
+    let sent = chat.does("send", &[("message", "This"), ("messageType", "order"), attributes]).await;
+    assert_eq!(sent["messages"][0]["messageType"], "order", "{sent}");
+    assert_eq!(sent["messages"][0]["eventAttributes"], json!({"order": {"card": "************1111"}}));
+
+    let content = json!({"type": "quick_replies", "items": [{"id": "y", "title": "Yes"}]});
+    let question = ask("POST", &format!("{}/v1/sessions/{}/messages", node.staff(), chat.id)).bearer(KEY);
+    let asked = question.json(&json!({"text": "Sure?", "content": content})).send().await.good();
+    let index = chat.hears("Message").await["messages"][0]["index"].to_string();
+    let related = json!({"general-properties": {"related-event-id": index}});
+    let sent = chat.does("send", &[("message", "Yes"), ("eventAttributes", &related.to_string())]).await;
+    assert_eq!(sent["messages"][0]["eventAttributes"], related);
+    let native = chat.native(&node).events().await.pop().expect("an event");
+    assert_eq!((&native["answer"]["to"], &native["answer"]["picked"]), (&asked["seq"], &json!(["y"])));
 }

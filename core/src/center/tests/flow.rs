@@ -37,7 +37,8 @@ fn what_leads_nowhere() {
         "[[flow.f]]\nstep = \"a\"\nsay = \"x\"\n[[flow.f]]\nstep = \"a\"\nqueue = \"q\"\n",
         "there is another step `a`",
     );
-    wrong("[[flow.f]]\nstep = \"closed\"\nqueue = \"q\"\n", "may stand before the step `closed` only");
+    wrong("[[flow.f]]\nstep = \"closed\"\nclose = \"x\"\n", "may stand before the step `closed` only");
+    wrong("[[flow.f]]\nstep = \"closed\"\nqueue = \"q\"\nannounce = \"x\"\n", "nobody hears `announce`");
     wrong("[service.s]\nunit = \"u\"\nqueue = \"q\"\nflow = \"f\"\n", "there is no flow `f`");
 }
 
@@ -62,4 +63,14 @@ fn a_step_does_one_thing() {
         "does nothing: wants one of say, set, ask, queue, bot, call, mail, wait, close, or `next`",
     );
     wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nchoices = [\"y\"]\n", "flow.f.1.choices: unknown key");
+}
+
+#[test]
+fn values_that_the_first_release_refuses_need_a_later_one() {
+    let service = "[service.s]\nunit = \"u\"\nqueue = \"q\"\ntimers.idle_alert_after = \"Off\"\n";
+    let agent = "[agent.r]\nnick = \"R\"\nunits = [\"u\"]\nroles = [\"bot\"]\npassword_hash = \"$argon2id$v=19$m=1$a$b\"\n";
+    for (text, named) in [(service, "[service.s]"), (agent, "[agent.r]")] {
+        let needs = crate::center::level::beyond_first(&good(&format!("{BASE}{text}")));
+        assert!(needs.is_some_and(|what| what.ends_with(named)), "{text}");
+    }
 }

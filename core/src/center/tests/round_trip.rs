@@ -163,12 +163,12 @@ prop_compose! {
             let (title, fields) = (title.clone(), fields.clone());
             let masks = hides.then(|| vec!["iban".to_owned(), "own".to_owned()]);
             let files = anonymous.then(|| Files { count: rate.burst % 200, keep: Some(7_200_000), scan: Some(Scan::Try), ..Files::default() });
-            (name, Service { flow: None, title, fields, unit, queue, greeting, hours, at_closing, dispositions, masks, anonymous, timers, texts, rate, identity_key, files, gms: upstream.clone() })
+            (name, Service { flow: None, title, fields, unit, queue, greeting, hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key, files, gms: upstream.clone() })
         }).collect::<std::collections::BTreeMap<_, _>>();
         let gms = gms.map(|gms: Gms| Gms { later: services.keys().next().cloned(), ..gms });
         let agents = agents.into_iter().map(|(id, (nick, roles, capacity))| {
             let password = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$aGFzaA".to_owned();
-            (AgentId(id), Agent { nick, units: vec![unit.clone()], roles, queues: vec![queue.clone()], capacity, password })
+            (AgentId(id), Agent { nick, units: vec![unit.clone()], is_bot: roles == [StaffRole::Agent] && capacity % 2 == 0, roles, queues: vec![queue.clone()], capacity, password })
         }).collect();
         let keys = keys.into_iter().map(|(name, (hash, roles))| (name, ApiKey { hash, roles, units: vec![unit.clone()] })).collect();
         let own = Pattern { pattern: r"KD-\d+".into(), replace: (!keep && !live).then(|| "[number]".into()), keep, live: live && !keep };

@@ -91,17 +91,7 @@ pub async fn hear(shared: &Arc<ApiState>, message: &Value, address: Option<IpAdd
         return Reply::Now(unknown(answer));
     };
     match channel {
-        "/meta/connect" => {
-            if let Some(batch) = message["ext"]["ack"].as_u64() {
-                client.received(batch);
-            }
-            let at_once = message["advice"]["timeout"] == 0;
-            if client.may_have_missed(at_once) {
-                shared.comet.forget(&client);
-                return Reply::Now(unknown(answer));
-            }
-            return Reply::Poll(Poll { client, at_once, answer });
-        }
+        "/meta/connect" => return connect(shared, client, message, answer),
         "/meta/disconnect" => shared.comet.forget(&client),
         "/meta/subscribe" | "/meta/unsubscribe" => {
             answer.insert("subscription".into(), message["subscription"].clone());
@@ -115,6 +105,18 @@ pub async fn hear(shared: &Arc<ApiState>, message: &Value, address: Option<IpAdd
     }
     answer.insert("successful".into(), true.into());
     Reply::Now(Value::Object(answer))
+}
+
+fn connect(shared: &ApiState, client: Arc<Client>, message: &Value, answer: Map<String, Value>) -> Reply {
+    if let Some(batch) = message["ext"]["ack"].as_u64() {
+        client.received(batch);
+    }
+    let at_once = message["advice"]["timeout"] == 0;
+    if client.may_have_missed(at_once) {
+        shared.comet.forget(&client);
+        return Reply::Now(unknown(answer));
+    }
+    Reply::Poll(Poll { client, at_once, answer })
 }
 
 fn handshake(shared: &ApiState, message: &Value, mut answer: Map<String, Value>) -> Value {

@@ -111,6 +111,7 @@ async fn node_at(rows: Arc<dyn Rows>, name: &'static str, join: Vec<String>, at:
             .expect("applied");
         let steward = member.steward.clone();
         let running = Running {
+            relay: None,
             router: member.router,
             rows,
             cluster: Some(member.steward),

@@ -1,0 +1,107 @@
+//! The codes that widgets know, produced on purpose; those that need no configuration of their own are in `requests`.
+
+use std::io::{Read as _, Write as _};
+use std::net::{TcpListener, TcpStream};
+
+use serde_json::{Value, json};
+
+use super::super::support::Node;
+use super::super::support::node::{Plan, center};
+use super::requests::upload;
+use super::{Chat, check, node, post, said};
+
+fn code(answer: &Value) -> u64 {
+    check(answer);
+    answer["errors"][0]["code"].as_u64().unwrap_or_default()
+}
+
+#[tokio::test]
+async fn what_a_service_asks_for_is_refused_by_its_code() {
+    let more = r#"
+[gms]
+[service.support.files]
+count = 1
+largest = "1KiB"
+[service.known]
+unit = "demo"
+queue = "support"
+anonymous = false
+[service.form]
+unit = "demo"
+queue = "support"
+fields = [{ name = "name", label = "Name", required = true }, { name = "email", label = "E-mail", required = true }]
+"#;
+    let node = Plan::new().center(&(center() + more)).set("HOLDFAST_CREATE__PER_NODE", "2").start().await;
+    let (chat, _) = Chat::begin(&node).await;
+    let (ada, address) = (("nickname", "Ada"), ("emailAddress", "ada@example.com"));
+    for (service, fields, wanted) in [
+        ("form", [("lastName", "Lee"), address], 102),
+        ("form", [("firstName", "Ada"), address], 103),
+        ("form", [("nickname", ""), address], 161),
+        ("form", [ada, ("emailAddress", "ada@")], 364),
+        ("known", [ada, address], 401),
+        ("form", [ada, address], 0),
+        ("form", [ada, address], 240),
+    ] {
+        let answer = post(&format!("{}/genesys/2/chat/{service}", node.public()), &fields).await.good();
+        assert_eq!(code(&answer), wanted, "{answer}");
+    }
+    let url = format!("{}/{}/file", chat.base, chat.id);
+    for (bytes, wanted) in [(2_000, 202), (10, 0), (11, 201)] {
+        assert_eq!(code(&upload(&url, &chat.key, &"x".repeat(bytes)).await.json()), wanted);
+    }
+}
+
+#[tokio::test]
+async fn a_hundred_wrong_keys_do_not_disturb_the_chat_that_they_name() {
+    let node = node().await;
+    let (mut chat, _) = Chat::begin(&node).await;
+    for number in 0..100 {
+        let wrong = Chat { key: format!("{number:016x}"), ..chat.clone() };
+        assert_eq!(code(&wrong.raw("disconnect", &[]).await.good()), 404);
+    }
+    assert_eq!(said(&chat.does("send", &[("message", "Still here")]).await), ["Still here"]);
+}
+
+async fn beside(old: &TcpListener) -> Node {
+    let address = old.local_addr().expect("an address");
+    let more = format!("\n[gms]\n[service.support.gms]\nupstream = \"http://{address}/old\"\n");
+    Plan::new().center(&(center() + &more)).start().await
+}
+
+#[tokio::test]
+async fn an_old_server_that_is_slow_talks_nonsense_or_is_away_ends_no_chat() {
+    let old = TcpListener::bind("127.0.0.1:0").expect("a port");
+    let node = beside(&old).await;
+    old.set_nonblocking(true).expect("a socket");
+    let old = tokio::net::TcpListener::from_std(old).expect("a socket");
+    let (mut ours, _) = Chat::begin(&node).await;
+    let theirs = Chat { id: "0001".into(), key: "4ee1aaaa1c343c8e".into(), ..ours.clone() };
+    let refresh = || theirs.raw("refresh", &[("transcriptPosition", "7")]);
+    let slow = async {
+        let (held, _) = old.accept().await.expect("a request");
+        assert_eq!(said(&ours.does("send", &[("message", "Meanwhile")]).await), ["Meanwhile"]);
+        held.into_std().and_then(|mut held| held.write_all(b"nonsense\r\n\r\n")).expect("written");
+    };
+    let (nonsense, ()) = tokio::join!(refresh(), slow);
+    drop(old);
+    for (answer, wanted) in [(nonsense.good(), 500), (refresh().await.good(), 503)] {
+        assert_eq!(code(&answer), wanted);
+        let kept = ["statusCode", "chatEnded", "secureKey", "nextPosition"].map(|name| &answer[name]);
+        assert_eq!(json!(kept), json!([1, false, theirs.key, 7]));
+    }
+}
+
+#[tokio::test]
+async fn no_path_leads_out_of_the_prefix_of_the_old_server() {
+    let node = beside(&TcpListener::bind("127.0.0.1:0").expect("a port")).await;
+    for path in ["../other", "1/%2e%2e/%2E%2E/other"] {
+        // By hand, for clients take such dots out themselves.
+        let mut wire = TcpStream::connect(node.public().trim_start_matches("http://")).expect("connected");
+        write!(wire, "GET /genesys/{path} HTTP/1.1\r\nhost: here\r\nconnection: close\r\n\r\n")
+            .expect("written");
+        let mut answer = String::new();
+        wire.read_to_string(&mut answer).expect("an answer");
+        assert!(answer.starts_with("HTTP/1.1 404"), "{answer}");
+    }
+}
