@@ -6,7 +6,7 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use super::{Response, Responses, fill};
-use crate::center::Label;
+use crate::center::{Label, explain};
 use crate::edge::wire::content::ContentJson;
 use crate::files::library::LibraryId;
 use crate::limits;
@@ -62,14 +62,8 @@ pub fn with_files(
     text: &str,
     mut find: impl FnMut(&str, Option<LibraryId>) -> Result<LibraryId, String>,
 ) -> Result<(Responses, String), Vec<String>> {
-    let at = |offset: usize| text.get(..offset).unwrap_or(text).matches('\n').count() + 1;
-    if text.len() > limits::RESPONSES_BYTES {
-        return Err(vec![format!("{name}: is larger than {} bytes", limits::RESPONSES_BYTES)]);
-    }
-    let file: File = toml::from_str(text).map_err(|error| {
-        let line = error.span().map_or(1, |span| at(span.start));
-        vec![format!("{name}:{line}: {}", error.message().trim().replace('\n', " "))]
-    })?;
+    let at = |offset| line_of(text, offset);
+    let file = parse(name, text)?;
     let (mut responses, mut findings, mut found) = (Responses::new(), Vec::new(), toml::Table::new());
     let mut attach = |path: &str| {
         let stored = file.files.as_ref().and_then(|files| LibraryId::parse(files.get_ref().get(path)?));
@@ -99,6 +93,28 @@ pub fn with_files(
     }
     findings.truncate(limits::PROBLEMS_MAX);
     if findings.is_empty() { Ok((responses, stored)) } else { Err(findings) }
+}
+
+fn line_of(text: &str, offset: usize) -> usize {
+    text.get(..offset).unwrap_or(text).matches('\n').count() + 1
+}
+
+fn parse(name: &str, text: &str) -> Result<File, Vec<String>> {
+    if text.len() > limits::RESPONSES_BYTES {
+        return Err(vec![format!("{name}: is larger than {} bytes", limits::RESPONSES_BYTES)]);
+    }
+    let (_, mut errors) = toml::de::DeTable::parse_recoverable(text);
+    if !errors.is_empty() {
+        errors.truncate(limits::PROBLEMS_MAX);
+        return Err(explain(text, &errors)
+            .iter()
+            .map(|(line, why)| format!("{name}:{line}: {why}"))
+            .collect());
+    }
+    toml::from_str(text).map_err(|error| {
+        let line = error.span().map_or(1, |span| line_of(text, span.start));
+        vec![format!("{name}:{line}: {}", error.message().trim().replace('\n', " "))]
+    })
 }
 
 fn response(entry: Entry, file: Option<(String, LibraryId)>) -> Result<Response, String> {

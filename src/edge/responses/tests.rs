@@ -109,3 +109,9 @@ fn one_sees_the_responses_of_ones_units() {
             && !responses["b"].is_within(&["shop".into()])
     );
 }
+
+#[test]
+fn a_space_from_a_word_processor_is_named() {
+    let findings = read("f", "[response.a]\ntext =\u{a0}\"Hello\"\n").expect_err("it is no TOML").join("\n");
+    assert!(findings.starts_with("f:2:") && findings.contains("no-break space"), "{findings}");
+}
