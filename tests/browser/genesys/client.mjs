@@ -12,6 +12,7 @@ export class Client {
   /** One request at a time. */
   turn = Promise.resolve();
 
+  /** `url` gives the address for each request. */
   constructor(url, onEvent) {
     this.url = url;
     this.onEvent = onEvent;
@@ -43,7 +44,9 @@ export class Client {
   async post(where, fields) {
     for (;;) {
       const request = { method: "POST", body: new URLSearchParams(fields), headers: { apikey: "any" }, credentials: "include" };
-      const answer = await fetch(this.url + where, { ...request, signal: AbortSignal.timeout(PATIENCE) }).then((one) => one.json()).catch(() => null);
+      const answer = await fetch(this.url() + where, { ...request, signal: AbortSignal.timeout(PATIENCE) }).then((one) => one.json()).catch(() => null);
+      // A chat that is over needs no second goodbye.
+      if (answer?.chatEnded && where.endsWith("/disconnect")) return answer.messages.forEach(this.onEvent);
       if (answer?.statusCode === 2) throw new Error(JSON.stringify(answer.errors));
       if (answer?.statusCode === 0) {
         this.chat = answer;

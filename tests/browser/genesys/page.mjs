@@ -10,7 +10,7 @@ const CLIENT = await readFile(new URL("client.mjs", import.meta.url), "utf8");
 const html = (origin) => `<!doctype html><meta charset="utf-8"><title>A shop</title><ol></ol><form hidden><input aria-label="Message"></form>
 <script type="module">${CLIENT}
 const [list, form, input] = document.querySelectorAll("ol, form, input");
-const client = new Client("${origin}/genesys/2/chat/support", ({ type, text }) => {
+const client = new Client(() => "${origin}/genesys/2/chat/support", ({ type, text }) => {
   if (type === "Message") list.appendChild(document.createElement("li")).textContent = text;
 });
 await client.begin("Ada");

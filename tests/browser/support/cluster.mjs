@@ -36,6 +36,7 @@ export const chance = (seed) => createHash("sha256").update(String(seed)).digest
 export class Cluster {
   nodes = [];
   kills = 0;
+  turn = 0;
   /** By the id of a client of CometD, the node that gave it out. */
   homes = new Map();
 
@@ -45,6 +46,7 @@ export class Cluster {
     cluster.binary = path.resolve(process.argv[2]);
     cluster.folder = await mkdtemp(path.join(tmpdir(), "holdfast-cluster-"));
     process.on("exit", () => cluster.nodes.forEach((node) => node.process.kill("SIGKILL")));
+    for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
     try {
       await cluster.start(center, settings);
       await story(cluster);
@@ -83,18 +85,19 @@ export class Cluster {
     return promisify(execFile)(this.binary, args, { env, cwd: this.folder });
   }
 
+  /** The living node whose turn it is. */
+  next() {
+    const living = this.nodes.filter(({ isDead }) => !isDead);
+    return living[this.turn++ % living.length] ?? this.nodes[0];
+  }
+
   balance(door) {
-    let turn = 0;
-    const next = () => {
-      const living = this.nodes.filter(({ isDead }) => !isDead);
-      return living[turn++ % living.length] ?? this.nodes[0];
-    };
     const note = (node) => (bytes) => {
       const id = /"clientId":"(\w+)"/.exec(bytes.toString("latin1"))?.[1];
       if (id && !this.homes.has(id)) this.homes.set(id, node);
     };
     const server = http.createServer((request, response) => {
-      const node = next();
+      const node = this.next();
       const forwarded = http.request(node[door] + request.url, { method: request.method, headers: request.headers }, (answer) => {
         answer.on("data", note(node)).on("error", () => response.destroy());
         answer.pipe(response.writeHead(answer.statusCode, answer.headers));
@@ -102,7 +105,7 @@ export class Cluster {
       request.pipe(forwarded.on("error", () => response.destroy()));
     });
     server.on("upgrade", (request, socket) => {
-      const node = next();
+      const node = this.next();
       const behind = net.connect(new URL(node[door]).port, "127.0.0.1").on("data", note(node));
       const headers = Object.entries(request.headers).map(([name, value]) => `${name}: ${value}\r\n`);
       behind.write(`GET ${request.url} HTTP/1.1\r\n${headers.join("")}\r\n`);
@@ -155,7 +158,7 @@ export class Cluster {
       body: body && JSON.stringify(body),
     };
     const [status, text] = await until(`an answer to ${where}`, 60_000, () =>
-      fetch(this[door] + where, request).then(async (answer) => [answer.status, await answer.text()]).then((both) => ![429, 503].includes(both[0]) && both, () => null));
+      fetch(this.next()[door] + where, request).then(async (answer) => [answer.status, await answer.text()]).then((both) => ![429, 503].includes(both[0]) && both, () => null));
     if (status >= 300) throw Object.assign(new Error(`${where}: ${status} ${text}`), { status });
     return text && JSON.parse(text);
   }
