@@ -345,15 +345,19 @@ async fn serve(
                 match operate(server, watched, agent, &frame) {
                     Some(Value::Null) => {}
                     Some(answer) => drop(socket.send(Message::text(answer.to_string())).await),
-                    None => {
-                        let resume = CloseFrame { code: 4000, reason: "resume".into() };
-                        let _ = socket.send(Message::Close(Some(resume))).await;
-                        return;
-                    }
+                    None => return hang_up(socket).await,
                 }
             }
         }
     }
+}
+
+/// Closes, and reads to the end. A socket that is dropped with frames unread is reset, which takes the answers before along: a client with
+/// five sends under way, of which every fifth ends the connection, would never get one.
+async fn hang_up(socket: &mut WebSocket) {
+    let resume = CloseFrame { code: 4000, reason: "resume".into() };
+    let _ = socket.send(Message::Close(Some(resume))).await;
+    while let Some(Ok(_)) = socket.recv().await {}
 }
 
 /// Sessions that are offered to an agent, or to nobody yet; each once per socket.
