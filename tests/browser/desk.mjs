@@ -123,7 +123,12 @@ const TESTS = {
 
   /** Rocket.Chat#3738 */
   async "teams, colleagues and results have to be known by heart"({ agent }) {
-    await agent.page.keyboard.press("Alt+t");
+    // Before anything else can happen: the next key of a quick hand must not be written to the customer.
+    const field = await agent.page.evaluate(() => {
+      document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "t", code: "KeyT", altKey: true, bubbles: true }));
+      return document.activeElement.name;
+    });
+    assert.equal(field, "target");
     await agent.page.keyboard.type("sal");
     await agent.page.getByRole("option", { name: /^Sales/ }).waitFor();
     await accessible(agent, "a transfer");

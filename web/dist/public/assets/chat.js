@@ -1735,7 +1735,7 @@ function rf(e) {
 	lt(() => {
 		let { current: e } = c;
 		e && (e.value !== d && (e.value = d), nf || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), M(() => (s && c.current?.focus(), () => u.stop()), []);
+	}, [d]), M(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());

@@ -2276,7 +2276,7 @@ function sg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), t.querySelector("[autofocus], input, button")?.focus());
+			t.matches(":popover-open") && (u(t), cg(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2289,37 +2289,41 @@ function sg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-var cg = (e) => {
-	document.getElementById(e)?.togglePopover();
-}, lg = R(null);
-async function ug(e) {
-	try {
-		lg.value = await Z("GET", "v1/choices", { token: e });
-	} catch (e) {
-		e instanceof nf && e.status === 404 && (lg.value = null);
-	}
-	return lg.value !== null;
+function cg(e) {
+	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var dg = (e) => r_(e, lg.value?.queues.find((t) => t.queue === e)?.title), e_ = (e) => r_(e, lg.value?.services.find((t) => t.service === e)?.title), t_ = (e) => lg.value?.agents.find((t) => t.agent === e)?.nick || e, n_ = (e) => r_(e);
-function r_(e, t = e) {
+var lg = (e) => {
+	let t = document.getElementById(e);
+	t?.togglePopover() && cg(t);
+}, ug = R(null);
+async function dg(e) {
+	try {
+		ug.value = await Z("GET", "v1/choices", { token: e });
+	} catch (e) {
+		e instanceof nf && e.status === 404 && (ug.value = null);
+	}
+	return ug.value !== null;
+}
+var e_ = (e) => i_(e, ug.value?.queues.find((t) => t.queue === e)?.title), t_ = (e) => i_(e, ug.value?.services.find((t) => t.service === e)?.title), n_ = (e) => ug.value?.agents.find((t) => t.agent === e)?.nick || e, r_ = (e) => i_(e);
+function i_(e, t = e) {
 	if (t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/staff/parts/Choose.tsx
-var i_ = 50, a_ = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
-function o_(e, t) {
-	let n = a_(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = a_(`${e} ${t} ${r}`);
+var a_ = 50, o_ = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
+function s_(e, t) {
+	let n = o_(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = o_(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = a_(t), o = ({ label: e }) => a_(e) === a ? 0 : 1, s = ({ label: e }) => +!a_(e).startsWith(i);
+	}), [i = ""] = n, a = o_(t), o = ({ label: e }) => o_(e) === a ? 0 : 1, s = ({ label: e }) => +!o_(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var s_ = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => a_(e) === a_(t)));
-function c_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = tn(), c = P(null), l = P(null), u = B(!1), d = B(0), f = B(!1), p = !f.value && s_(n, r) !== void 0, m = o_(n, p ? "" : r).slice(0, i_), h = (e) => {
+var c_ = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => o_(e) === o_(t)));
+function l_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = tn(), c = P(null), l = P(null), u = B(!1), d = B(0), f = B(!1), p = !f.value && c_(n, r) !== void 0, m = s_(n, p ? "" : r).slice(0, a_), h = (e) => {
 		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : o_(n, e)[0], _ = (e) => {
+	}, g = (e) => e === r ? m[d.value] : s_(n, e)[0], _ = (e) => {
 		e && i(e.label), f.value = !1, u.value = !1;
 	};
 	return ut(() => {
@@ -2417,7 +2421,7 @@ function c_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 	});
 }
 // src/staff/parts/Dialog.tsx
-function l_({ label: e, class: t, onClose: n, children: r }) {
+function u_({ label: e, class: t, onClose: n, children: r }) {
 	let i = P(null);
 	return N(() => (i.current?.showModal(), () => i.current?.close()), []), K("dialog", {
 		ref: i,
@@ -2431,17 +2435,17 @@ function l_({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/talk/composer/keys.ts
-function u_(e) {
+function d_(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/talk/composer/typing.ts
-var d_ = 1e3, e1 = 5e3, t1 = class {
+var e1 = 1e3, t1 = 5e3, n1 = class {
 	constructor(e) {
 		X(this, "tell", void 0), X(this, "last", -1e3), X(this, "isOn", !1), X(this, "off", void 0), X(this, "later", void 0), this.tell = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), e1), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + d_ - performance.now()));
+		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), t1), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + e1 - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
@@ -2449,15 +2453,15 @@ var d_ = 1e3, e1 = 5e3, t1 = class {
 	say(e) {
 		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
 	}
-}, n1 = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function r1(e) {
+}, r1 = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function i1(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = dt(() => new t1((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = dt(() => new n1((e, t) => l.current?.(e, t)), []), d = t.value;
 	ut(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), n1 || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), N(() => (s && c.current?.focus(), () => u.stop()), []);
+		e && (e.value !== d && (e.value = d), r1 || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
@@ -2488,7 +2492,7 @@ function r1(e) {
 					t.value = e.value, u.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && u_(e) && (e.preventDefault(), f());
+					!i?.(e) && d_(e) && (e.preventDefault(), f());
 				}
 			}),
 			o ?? K(J, {
@@ -2502,35 +2506,35 @@ function r1(e) {
 	});
 }
 // src/talk/composer/draft.ts
-var i1 = new Map(), a1 = new ip("sessionStorage", "holdfast.tab.");
-function o1(e, t) {
-	let n = e.prefix + t, r = i1.get(n);
+var a1 = new Map(), o1 = new ip("sessionStorage", "holdfast.tab.");
+function s1(e, t) {
+	let n = e.prefix + t, r = a1.get(n);
 	if (r) return r;
-	let i = R(a1.get(n) ?? e.get(t) ?? "");
+	let i = R(o1.get(n) ?? e.get(t) ?? "");
 	return z(() => {
-		a1.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), i1.set(n, i), i;
+		o1.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), a1.set(n, i), i;
 }
 // src/talk/content/answers.ts
-function s1({ type: e, items: t }) {
+function c1({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function c1(e, { picked: t = [], values: n = {} }) {
-	let r = s1(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function l1(e, { picked: t = [], values: n = {} }) {
+	let r = c1(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var l1 = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function u1(e, { items: t }) {
+var u1 = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function d1(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function d1(e, t) {
+function e0(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -2539,8 +2543,8 @@ function d1(e, t) {
 	return n;
 }
 // src/talk/content/Choices.tsx
-function e0({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = d1(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => K("div", {
+function t0({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = e0(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => K("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -2556,7 +2560,7 @@ function e0({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && r0(() => n({ picked: t }))(e);
+			t.length && i0(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => K("label", {
 			class: "reply",
@@ -2564,7 +2568,7 @@ function e0({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), K(t0, { item: e })]
+			}), K(n0, { item: e })]
 		}, e.id)), K(J, {
 			type: "submit",
 			main: !0,
@@ -2575,15 +2579,15 @@ function e0({ content: e, given: t, pick: n }) {
 		children: c((e) => K("button", {
 			type: "button",
 			class: "reply",
-			onClick: r0(() => n({ picked: [e.id ?? ""] })),
-			children: [K(t0, { item: e }), K(nu, { turn: !0 })]
+			onClick: i0(() => n({ picked: [e.id ?? ""] })),
+			children: [K(n0, { item: e }), K(nu, { turn: !0 })]
 		}, e.id))
-	}) : K(b, { children: c((e) => K(n0, {
+	}) : K(b, { children: c((e) => K(r0, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var t0 = ({ item: { title: e, text: t } }) => K("span", {
+var n0 = ({ item: { title: e, text: t } }) => K("span", {
 	class: "grow",
 	dir: "auto",
 	children: [K("b", { children: e }), t && K("span", {
@@ -2591,7 +2595,7 @@ var t0 = ({ item: { title: e, text: t } }) => K("span", {
 		children: t
 	})]
 });
-function n0({ item: e, isPicked: t }) {
+function r0({ item: e, isPicked: t }) {
 	return K("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
@@ -2599,22 +2603,22 @@ function n0({ item: e, isPicked: t }) {
 		children: [t && K(cl, { size: "small" }), e.title]
 	});
 }
-var r0 = (e) => ({ currentTarget: t }) => {
+var i0 = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/talk/content/Links.tsx
-function i0({ content: e, pictures: t }) {
+function a0({ content: e, pictures: t }) {
 	return K("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => K("div", {
 			class: "slide",
 			children: [
-				t && K(c0, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? K(s0, {
+				t && K(l0, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? K(c0, {
 					url: a,
-					title: n || o0(a)
-				}) : K(a0, {
+					title: n || s0(a)
+				}) : K(o0, {
 					title: n,
 					file: o
 				}),
@@ -2627,15 +2631,15 @@ function i0({ content: e, pictures: t }) {
 		}, s))
 	});
 }
-var a0 = ({ title: e, file: t }) => K("span", {
+var o0 = ({ title: e, file: t }) => K("span", {
 	class: "row",
 	"data-file": t,
 	children: [K(nd, {}), K("b", {
 		dir: "auto",
 		children: e
 	})]
-}), o0 = (e) => URL.canParse(e) ? new URL(e).host : e;
-function s0({ url: e, title: t }) {
+}), s0 = (e) => URL.canParse(e) ? new URL(e).host : e;
+function c0({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? K("a", {
 		class: "reply",
 		href: e,
@@ -2656,7 +2660,7 @@ function s0({ url: e, title: t }) {
 		children: t
 	});
 }
-function c0({ url: e }) {
+function l0({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : K("img", {
 		src: e,
 		alt: "",
@@ -2668,20 +2672,20 @@ function c0({ url: e }) {
 	});
 }
 // src/talk/content/Fields.tsx
-var l0 = {
+var u0 = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, u0 = {
+}, d0 = {
 	email: "email",
 	phone: "tel"
-}, d0 = ({ at: e = "", minutes: t }) => t ? `${us(e)} – ${us(Date.parse(e) + t * 6e4)}` : us(e), ev = {
-	quick_replies: e0,
-	list: e0,
+}, ev = ({ at: e = "", minutes: t }) => t ? `${us(e)} – ${us(Date.parse(e) + t * 6e4)}` : us(e), tv = {
+	quick_replies: t0,
+	list: t0,
 	time: function({ content: e, given: t, pick: n }) {
 		return K("div", {
 			class: "rich",
-			children: d1(e.items, ({ at: e = "" }) => nc(e)).map(([e, r]) => K("div", {
+			children: e0(e.items, ({ at: e = "" }) => nc(e)).map(([e, r]) => K("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2692,10 +2696,10 @@ var l0 = {
 					type: "button",
 					class: "reply",
 					title: ec(e.at ?? ""),
-					onClick: r0(() => n({ picked: [e.id ?? ""] })),
-					children: d0(e)
-				}, e.id) : K(n0, {
-					item: { title: d0(e) },
+					onClick: i0(() => n({ picked: [e.id ?? ""] })),
+					children: ev(e)
+				}, e.id) : K(r0, {
+					item: { title: ev(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2709,7 +2713,7 @@ var l0 = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => K("li", {
 				class: "slide",
 				children: [
-					r && K(c0, { url: a }),
+					r && K(l0, { url: a }),
 					K("b", {
 						dir: "auto",
 						children: e
@@ -2719,15 +2723,15 @@ var l0 = {
 						dir: "auto",
 						children: i
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? K(s0, {
+					o.map(({ id: e = "", title: r, url: i }) => i ? K(c0, {
 						url: i,
 						title: r
 					}, r) : n ? K("button", {
 						type: "button",
 						class: "reply",
-						onClick: r0(() => n({ picked: [e] })),
+						onClick: i0(() => n({ picked: [e] })),
 						children: r
-					}, e) : K(n0, {
+					}, e) : K(r0, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2742,16 +2746,16 @@ var l0 = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && r0(() => n({ values: r }))(e);
+				Object.keys(r).length && i0(() => n({ values: r }))(e);
 			},
 			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => K(id, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : W("form.optional")),
 				required: i,
-				type: l0[r] ?? "text",
+				type: u0[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: u0[r] ?? "on",
+				autocomplete: d0[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -2773,11 +2777,11 @@ var l0 = {
 			})] }, e))
 		});
 	},
-	link: i0,
-	media: i0
+	link: a0,
+	media: a0
 };
-function tv({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = ev[e.type];
+function nv({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = tv[e.type];
 	return i ? K(i, {
 		content: e,
 		given: t,
@@ -2785,11 +2789,11 @@ function tv({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function nv({ event: e, talk: t, customer: n }) {
+function rv({ event: e, talk: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return K(tv, {
+	if (!n) return K(nv, {
 		content: r,
 		given: o
 	});
@@ -2798,10 +2802,10 @@ function nv({ event: e, talk: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : K(tv, {
+	].includes(r.type) ? null : K(nv, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(c1(r, e), {
+		pick: s ? void 0 : (e) => n(l1(r, e), {
 			to: i,
 			...e
 		}),
@@ -2809,11 +2813,11 @@ function nv({ event: e, talk: t, customer: n }) {
 	});
 }
 // src/talk/files/Attach.tsx
-function rv({ talk: e, audience: t = "all", low: n = !1 }) {
+function iv({ talk: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
 	return o.current = t, N(() => void r?.ask(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return av(e, (e) => r.add(e, o.current));
+		if (r && e && a) return ov(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : K(b, { children: [K("input", {
 		ref: i,
 		type: "file",
@@ -2832,11 +2836,11 @@ function rv({ talk: e, audience: t = "all", low: n = !1 }) {
 		onClick: () => i.current?.click()
 	})] });
 }
-var iv = (e) => [...e?.files ?? []];
-function av(e, t) {
+var av = (e) => [...e?.files ?? []];
+function ov(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = iv(e.clipboardData);
+		let n = av(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2844,32 +2848,32 @@ function av(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = iv(e.dataTransfer);
+		let n = av(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/talk/files/Sendings.tsx
-var ov = [
+var sv = [
 	410,
 	413,
 	415,
 	422
 ];
-function sv({ talk: e }) {
+function cv({ talk: e }) {
 	let { files: t } = e;
 	return t?.sending.value.length ? K("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": W("file.pending"),
-		children: t.sending.value.map((t) => K(cv, {
+		children: t.sending.value.map((t) => K(lv, {
 			one: t,
 			talk: e
 		}, t.id))
 	}) : null;
 }
-function cv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
+function lv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
 	let o = H(t.name), s = () => a.files?.drop(e);
 	return K("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
@@ -2901,7 +2905,7 @@ function cv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			role: "alert",
 			children: [
 				K("p", { children: os(i) }),
-				!ov.includes(i.status ?? 0) && K(J, {
+				!sv.includes(i.status ?? 0) && K(J, {
 					onClick: () => a.files?.again(e),
 					children: W("file.again")
 				}),
@@ -2921,7 +2925,7 @@ function cv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 	});
 }
 // src/talk/Pending.tsx
-function lv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => "", acts: i, id: a }) {
+function uv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => "", acts: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return K("div", {
 		class: "pending",
@@ -2940,10 +2944,10 @@ function lv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => ""
 						children: K("p", {
 							class: "text",
 							dir: "auto",
-							children: a.frame.content ? u1(o, a.frame.content) : o
+							children: a.frame.content ? d1(o, a.frame.content) : o
 						})
 					}),
-					s ? K(uv, {
+					s ? K(dv, {
 						entry: a,
 						why: n(a.refusal ?? {}),
 						talk: e,
@@ -2958,7 +2962,7 @@ function lv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => ""
 		})
 	});
 }
-function uv({ entry: e, why: t, talk: n, onTakeBack: r }) {
+function dv({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	return K("div", {
 		class: "why",
 		role: "alert",
@@ -2979,7 +2983,7 @@ function uv({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	});
 }
 // src/talk/timeline/tell.ts
-var dv = {
+var ey = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
@@ -2987,7 +2991,7 @@ var dv = {
 function $(e) {
 	return H(e?.nick || W("talk.someone"));
 }
-var ey = (e, t) => {
+var ty = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
 		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: $(r) });
@@ -2997,21 +3001,21 @@ var ey = (e, t) => {
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return W(dv[e.why] ?? "talk.ended");
+		case "closed": return W(ey[e.why] ?? "talk.ended");
 		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: H(e.nick ?? "") }) : e.kind === "file" ? W("talk.file", {
 			name: $(t.party(e.by)),
 			file: H(e.name ?? "")
 		}) : null;
 		default: return null;
 	}
-}, ty = [
+}, ny = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function ny({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
-	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = B(!1), p = d ? W("talk.you") : $(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = ty.includes(s) && !!t.files && !f.value;
+function ry({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
+	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = B(!1), p = d ? W("talk.you") : $(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = ny.includes(s) && !!t.files && !f.value;
 	return K("div", {
 		class: `message shared last ${r ? "whisper" : d ? "mine" : "theirs"}`,
 		"data-seq": c,
@@ -3032,7 +3036,7 @@ function ny({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
 					n ? K("p", {
 						class: "soft",
 						children: W("file.gone", { file: H(a) })
-					}) : h ? K(ry, {
+					}) : h ? K(iy, {
 						seq: c,
 						name: a,
 						talk: t,
@@ -3068,7 +3072,7 @@ function ny({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
 			}),
 			K("span", {
 				class: "at",
-				children: [!n && t.files && (d || i) && K(iy, {
+				children: [!n && t.files && (d || i) && K(ay, {
 					seq: c,
 					name: a,
 					talk: t
@@ -3081,7 +3085,7 @@ function ny({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
 		]
 	});
 }
-function ry({ seq: e, name: t, talk: n, onTrouble: r }) {
+function iy({ seq: e, name: t, talk: n, onTrouble: r }) {
 	let i = B(""), a = B(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	return N(() => void o(!1), [e]), K("a", {
 		href: i.value || void 0,
@@ -3097,7 +3101,7 @@ function ry({ seq: e, name: t, talk: n, onTrouble: r }) {
 		})
 	});
 }
-function iy({ seq: e, name: t, talk: n }) {
+function ay({ seq: e, name: t, talk: n }) {
 	let r = B(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
@@ -3117,18 +3121,18 @@ function iy({ seq: e, name: t, talk: n }) {
 	});
 }
 // src/talk/timeline/Day.tsx
-var ay = R(Date.now());
+var oy = R(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(ay.value).getDate() && (ay.value = Date.now());
+	new Date().getDate() !== new Date(oy.value).getDate() && (oy.value = Date.now());
 }, 3e4);
-function oy({ at: e }) {
+function sy({ at: e }) {
 	return K("p", {
 		class: "day",
-		children: nc(e, ay.value)
+		children: nc(e, oy.value)
 	});
 }
 // src/talk/timeline/Message.tsx
-function sy({ event: e, talk: t, original: n, shown: r = e.text }) {
+function cy({ event: e, talk: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq);
 	return K(b, { children: [K("p", {
 		class: "text",
@@ -3139,20 +3143,20 @@ function sy({ event: e, talk: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var cy = ({ at: e }) => K("time", {
+var ly = ({ at: e }) => K("time", {
 	dateTime: e,
 	title: ec(e),
 	children: us(e)
 });
-function ly({ row: e, talk: t, customer: n, whisper: r, original: i }) {
+function uy({ row: e, talk: t, customer: n, whisper: r, original: i }) {
 	let { event: a, mine: o, last: s } = e;
-	if (r !== null) return K(dy, {
+	if (r !== null) return K(e2, {
 		event: a,
 		to: r,
 		talk: t,
 		original: i
 	});
-	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && K(nv, {
+	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && K(rv, {
 		event: a,
 		talk: t,
 		customer: n
@@ -3174,11 +3178,11 @@ function ly({ row: e, talk: t, customer: n, whisper: r, original: i }) {
 						class: "unseen",
 						children: [o ? W("talk.you") : $(c), ": "]
 					}),
-					K(sy, {
+					K(cy, {
 						event: a,
 						talk: t,
 						original: i,
-						shown: l ? u1(a.text, l) : a.text
+						shown: l ? d1(a.text, l) : a.text
 					}),
 					!n && u
 				]
@@ -3186,22 +3190,22 @@ function ly({ row: e, talk: t, customer: n, whisper: r, original: i }) {
 			n && u,
 			K("span", {
 				class: "at",
-				children: [o && K(uy, {
+				children: [o && K(dy, {
 					seq: a.seq,
 					talk: t
-				}), K(cy, { at: a.at })]
+				}), K(ly, { at: a.at })]
 			})
 		]
 	});
 }
-function uy({ seq: e, talk: t }) {
+function dy({ seq: e, talk: t }) {
 	let n = t.read.value >= e;
 	return K(b, { children: [K(n ? dl : cl, { size: "small" }), K("span", {
 		class: "mark",
 		children: W(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function dy({ event: e, to: t, ...n }) {
+function e2({ event: e, to: t, ...n }) {
 	return K("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
@@ -3210,19 +3214,19 @@ function dy({ event: e, to: t, ...n }) {
 			K(ll, {}),
 			K("div", {
 				class: "what",
-				children: [K("b", { children: t }), K(sy, {
+				children: [K("b", { children: t }), K(cy, {
 					event: e,
 					...n
 				})]
 			}),
 			K("span", {
 				class: "at",
-				children: K(cy, { at: e.at })
+				children: K(ly, { at: e.at })
 			})
 		]
 	});
 }
-function e2({ event: e, talk: t }) {
+function t2({ event: e, talk: t }) {
 	let n = e.url ?? "";
 	return K("p", {
 		class: "event",
@@ -3244,11 +3248,11 @@ function e2({ event: e, talk: t }) {
 	});
 }
 // src/talk/timeline/rows.ts
-var t2 = (e) => `e${e.seq}`;
-function n2(e, { talk: t, tell: n, unread: r }) {
+var n2 = (e) => `e${e.seq}`;
+function r2(e, { talk: t, tell: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = r2(s, t, n, a);
+		let e = i2(s, t, n, a);
 		e && (o && tc(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
@@ -3256,46 +3260,46 @@ function n2(e, { talk: t, tell: n, unread: r }) {
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), i2(i.at(-1), e), i.push(e), o = s);
+		}), a2(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function r2(e, t, n, r) {
+function i2(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: t2(e),
+		key: n2(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: t2(e),
+		key: n2(e),
 		event: e
 	};
 	if (e.type === "notice" && e.here) return {
 		kind: "file",
-		key: t2(e),
+		key: n2(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: t2(e),
+		key: n2(e),
 		event: e,
 		text: i
 	};
 }
-function i2(e, t) {
+function a2(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/talk/timeline/Timeline.tsx
-var a2 = 120, o2 = 80;
-function s2({ talk: e, tell: t = ey, whisper: n, original: r, customer: i, unread: a, id: o, children: s }) {
-	let c = P(null), l = P(!0), u = P(0), d = P(0), f = B(a2), p = dt(() => ri(() => (e.parties.value, n2(e.events.value, {
+var o2 = 120, s2 = 80;
+function c2({ talk: e, tell: t = ty, whisper: n, original: r, customer: i, unread: a, id: o, children: s }) {
+	let c = P(null), l = P(!0), u = P(0), d = P(0), f = B(o2), p = dt(() => ri(() => (e.parties.value, r2(e.events.value, {
 		talk: e,
 		tell: (n) => t(n, e),
 		unread: a
@@ -3308,7 +3312,7 @@ function s2({ talk: e, tell: t = ey, whisper: n, original: r, customer: i, unrea
 		e && l.current && (e.scrollTop = e.scrollHeight);
 	}, _ = () => {
 		let { current: e } = c;
-		e && h && (d.current = e.scrollHeight - e.scrollTop, f.value += a2);
+		e && h && (d.current = e.scrollHeight - e.scrollTop, f.value += o2);
 	};
 	return ut(() => {
 		c.current && d.current && (c.current.scrollTop = c.current.scrollHeight - d.current), d.current = 0;
@@ -3327,8 +3331,8 @@ function s2({ talk: e, tell: t = ey, whisper: n, original: r, customer: i, unrea
 			if (!e) return;
 			let t = e.scrollTop < u.current;
 			u.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < o2;
-			l.current = n || l.current && !t, e.scrollTop < o2 ? _() : l.current && f.value > a2 && (f.value = a2);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < s2;
+			l.current = n || l.current && !t, e.scrollTop < s2 ? _() : l.current && f.value > o2 && (f.value = o2);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -3348,7 +3352,7 @@ function s2({ talk: e, tell: t = ey, whisper: n, original: r, customer: i, unrea
 					role: "log",
 					"aria-label": W("talk.messages"),
 					"aria-relevant": "additions",
-					children: m.map((t) => K(c2, {
+					children: m.map((t) => K(l2, {
 						row: t,
 						talk: e,
 						whisper: n,
@@ -3361,9 +3365,9 @@ function s2({ talk: e, tell: t = ey, whisper: n, original: r, customer: i, unrea
 		})
 	});
 }
-function c2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
+function l2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 	switch (e.kind) {
-		case "day": return K(oy, { at: e.at });
+		case "day": return K(sy, { at: e.at });
 		case "new": return K("p", {
 			class: "fresh",
 			children: W("talk.new")
@@ -3373,18 +3377,18 @@ function c2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return K(e2, {
+		case "link": return K(t2, {
 			event: e.event,
 			talk: t
 		});
-		case "file": return K(ny, {
+		case "file": return K(ry, {
 			event: e.event,
 			isGone: e.isGone,
 			talk: t,
 			isStaff: !!n,
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return K(ly, {
+		case "message": return K(uy, {
 			row: e,
 			talk: t,
 			customer: i,
@@ -3394,7 +3398,7 @@ function c2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 	}
 }
 // src/talk/Writing.tsx
-function l2({ talk: e }) {
+function u2({ talk: e }) {
 	return K("div", {
 		class: "writing",
 		children: [...e.writing.value].map(([t, n]) => {
@@ -3428,7 +3432,7 @@ function l2({ talk: e }) {
 	});
 }
 // src/talk/staff.ts
-var u2 = (e, t) => {
+var d2 = (e, t) => {
 	switch (e.type) {
 		case "queued": return G("event.queued", { queue: e.queue });
 		case "offered": return G("event.offered", { agent: e.agent });
@@ -3436,13 +3440,13 @@ var u2 = (e, t) => {
 		case "concluded": return G("event.concluded", { agent: e.agent });
 		case "transferred": return G("event.transferred", { to: e.to?.agent ?? e.to?.queue ?? "" });
 		case "disposition": return G("event.disposition", { code: e.code });
-		case "data": return G("event.data", { data: d2(e.set) });
+		case "data": return G("event.data", { data: e4(e.set) });
 		case "idle_alert": return G("event.idle");
 		case "stopped": return G("event.stopped");
-		default: return ey(e, t);
+		default: return ty(e, t);
 	}
-}, d2 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${H(String(t))}`).join(", "), e4 = (e) => G("talk.original", { time: us(e) });
-function t4(e, t) {
+}, e4 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${H(String(t))}`).join(", "), t4 = (e) => G("talk.original", { time: us(e) });
+function n4(e, t) {
 	let n = $(t.party(e.by));
 	return e.type === "note" ? G("event.note") : typeof e.audience == "object" ? G("event.toOne", {
 		name: n,
@@ -3450,7 +3454,7 @@ function t4(e, t) {
 	}) : e.audience === "staff" ? G("event.toColleagues", { name: n }) : e.audience === "supervisors" ? G("event.toSupervisors", { name: n }) : null;
 }
 // src/staff/record.ts
-async function n4(e, t = "") {
+async function r4(e, t = "") {
 	let { events: n } = await Z("GET", `v1/records/${e}/transcript${t && `?through=${t}`}`, {
 		token: Q.peek()?.token ?? "",
 		limit: 6e4
@@ -3466,45 +3470,45 @@ async function n4(e, t = "") {
 	return r;
 }
 // src/staff/tell.ts
-function r4(e) {
+function i4(e) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: dg(e.queue)
+			queue: e_(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: t_(e.agent)
+			agent: n_(e.agent)
 		};
 		case "transferred": {
 			let { agent: t, queue: n } = e.to;
 			return {
 				...e,
-				to: t ? { agent: t_(t) } : { queue: dg(n ?? "") }
+				to: t ? { agent: n_(t) } : { queue: e_(n ?? "") }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: n_(e.code)
+			code: r_(e.code)
 		};
 		default: return e;
 	}
 }
-var i4 = ["offered", "assigned"], a4 = (e, t) => i4.includes(e.type) ? null : u2(r4(e), t);
+var a4 = ["offered", "assigned"], o4 = (e, t) => a4.includes(e.type) ? null : d2(i4(e), t);
 // src/staff/address.ts
-function o4() {
+function s4() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var s4 = R(o4());
-addEventListener("popstate", () => s4.value = o4());
-function c4(e, { step: t = !1 } = {}) {
+var c4 = R(s4());
+addEventListener("popstate", () => c4.value = s4());
+function l4(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...s4.peek(),
+		...c4.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), s4.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), c4.value = Object.fromEntries(n);
 }
-export { cd as $, en as $t, rg as A, K as At, nm as B, U as Bt, ug as C, nl as Ct, sg as D, ed as Dt, e_ as E, al as Et, cm as F, rc as Ft, dp as G, B as Gt, sp as H, V as Ht, dm as I, ec as It, Z as J, tr as Jt, ip as K, eo as Kt, im as L, ls as Lt, oh as M, ds as Mt, th as N, nc as Nt, cg as O, rl as Ot, eh as P, tc as Pt, sd as Q, dt as Qt, rm as R, us as Rt, lg as S, su as St, n_ as T, ru as Tt, Q as U, oo as Ut, om as V, H as Vt, em as W, ro as Wt, X, z as Xt, rf as Y, ri as Yt, Y as Z, R as Zt, u_ as _, ol as _t, e4 as a, rd as at, s_ as b, sl as bt, s2 as c, eu as ct, rv as d, uu as dt, P as en, ud as et, tv as f, ul as ft, r1 as g, au as gt, o1 as h, ll as ht, n4 as i, il as it, tg as j, ac as jt, ig as k, cc as kt, lv as l, du as lt, l1 as m, dc as mt, s4 as n, b as nn, ad as nt, t4 as o, td as ot, u1 as p, nd as pt, nf as q, rr as qt, a4 as r, O as rn, id as rt, l2 as s, cl as st, c4 as t, N as tn, J as tt, sv as u, tl as ut, l_ as v, tu as vt, dg as w, ou as wt, t_ as x, nu as xt, c_ as y, cu as yt, am as z, W as zt };
+export { cd as $, en as $t, rg as A, K as At, nm as B, U as Bt, dg as C, nl as Ct, sg as D, ed as Dt, t_ as E, al as Et, cm as F, rc as Ft, dp as G, B as Gt, sp as H, V as Ht, dm as I, ec as It, Z as J, tr as Jt, ip as K, eo as Kt, im as L, ls as Lt, oh as M, ds as Mt, th as N, nc as Nt, lg as O, rl as Ot, eh as P, tc as Pt, sd as Q, dt as Qt, rm as R, us as Rt, ug as S, su as St, r_ as T, ru as Tt, Q as U, oo as Ut, om as V, H as Vt, em as W, ro as Wt, X, z as Xt, rf as Y, ri as Yt, Y as Z, R as Zt, d_ as _, ol as _t, t4 as a, rd as at, c_ as b, sl as bt, c2 as c, eu as ct, iv as d, uu as dt, P as en, ud as et, nv as f, ul as ft, i1 as g, au as gt, s1 as h, ll as ht, r4 as i, il as it, tg as j, ac as jt, ig as k, cc as kt, uv as l, du as lt, u1 as m, dc as mt, c4 as n, b as nn, ad as nt, n4 as o, td as ot, d1 as p, nd as pt, nf as q, rr as qt, o4 as r, O as rn, id as rt, u2 as s, cl as st, l4 as t, N as tn, J as tt, cv as u, tl as ut, u_ as v, tu as vt, e_ as w, ou as wt, n_ as x, nu as xt, l_ as y, cu as yt, am as z, W as zt };

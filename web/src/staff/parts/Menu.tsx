@@ -55,7 +55,7 @@ export function Menu({ label, icon: Drawn, worded, form, id, class: more, childr
           const box = toggled.currentTarget;
           if (!box.matches(":popover-open")) return;
           place(box);
-          box.querySelector<HTMLElement>("[autofocus], input, button")?.focus();
+          enter(box);
         }}
         onClick={(click) => {
           if (!form && (click.target as Element).closest("button")) click.currentTarget.hidePopover();
@@ -74,7 +74,13 @@ export function Menu({ label, icon: Drawn, worded, form, id, class: more, childr
   );
 }
 
+function enter(box: HTMLElement): void {
+  if (!box.contains(document.activeElement)) box.querySelector<HTMLElement>("[autofocus], input, button")?.focus();
+}
+
 /** Opens or closes what a `Menu` with this id opens. */
 export const toggleMenu = (id: string): void => {
-  document.getElementById(id)?.togglePopover();
+  const box = document.getElementById(id);
+  // At once: `toggle` comes later than the next keys of a quick hand, which would be written to the customer.
+  if (box?.togglePopover()) enter(box);
 };

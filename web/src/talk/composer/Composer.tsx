@@ -55,7 +55,7 @@ export function Composer(props: ComposerProps) {
     current.style.height = `${current.scrollHeight}px`;
   }, [text]);
   useEffect(() => {
-    if (focus) box.current?.focus();
+    if (focus && !document.activeElement?.closest("[popover]")) box.current?.focus();
     return () => sign.stop();
   }, []);
 
