@@ -63,7 +63,7 @@ async fn a_changed_response_reaches_every_desk_and_leaves_the_center_as_it_was()
 
 #[tokio::test]
 async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
-    let node = Node::start().await;
+    let mut node = Node::start().await;
     let write = |name: &str, text: &str| std::fs::write(node.scratch().join(name), text).expect("written");
     let responses = async |arguments: &[&str]| {
         let output = node.command_line(&[&["responses"], arguments].concat()).await;
@@ -98,4 +98,9 @@ async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
     responses(&["diff", "r.toml"]).await.expect("what was shown needs no files beside it");
     responses(&["apply", "--version", "1"]).await.expect("applied");
     assert_eq!(sent("again").await.1, "first");
+
+    node.kill();
+    node.start_again().await;
+    let text = ask("GET", &format!("{}/v1/responses", node.staff())).bearer(KEY).send().await.text;
+    assert!(text.contains("[response.terms]"), "a node that starts has its responses: {text}");
 }

@@ -17,7 +17,7 @@ use crate::shard::api::outside::{NobodyOutside, Outside};
 use crate::shard::api::overview::Overviews;
 use crate::shard::config::centers::Centers;
 use crate::shard::config::levels::Levels;
-use crate::shard::config::versions;
+use crate::shard::config::{responses, versions};
 use crate::shard::fence::{CheckPace, FenceChecks};
 use crate::shard::generation::{self, GenerationError};
 use crate::shard::router::single_node::SingleNodeRouter;
@@ -142,6 +142,7 @@ pub async fn services(
 ) -> Result<NodeServices, StartError> {
     let centers = Arc::new(Centers::empty());
     versions::load(&*rows, &centers).await.map_err(StartError::Config)?;
+    responses::load(&*rows, &centers).await.map_err(StartError::Config)?;
     let local_shards = LocalShards::open(shards, away);
     let takeover_log = TakeoverLog::new(runtime.clone());
     let recovery = RecoveryQueue::new(runtime.clone());
