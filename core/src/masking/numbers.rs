@@ -71,8 +71,9 @@ pub(super) fn find(
 ) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut first = 0;
+    let mut characters = Vec::with_capacity(lengths.end);
     while first < pieces.len() {
-        let end = longest((text, &pieces[first..]), made, &lengths, &is_it);
+        let end = longest((text, &pieces[first..]), made, &lengths, &is_it, &mut characters);
         if let Some(end) = end {
             found.push(pieces[first].place.start..pieces[first + end].place.end);
         }
@@ -87,11 +88,12 @@ fn longest(
     made: Made,
     lengths: &Range<usize>,
     is_it: impl Fn(&[u8], &[Piece]) -> bool,
+    characters: &mut Vec<u8>,
 ) -> Option<usize> {
     if made == Made::OfBoth && pieces[0].before == Gap::Joined {
         return None;
     }
-    let mut characters = Vec::with_capacity(lengths.end);
+    characters.clear();
     let mut last = None;
     for (at, piece) in pieces.iter().enumerate() {
         let goes_on = at == 0 || piece.before != Gap::Text;
@@ -101,7 +103,7 @@ fn longest(
         }
         characters.extend(text.as_bytes()[piece.place.clone()].iter().map(u8::to_ascii_uppercase));
         let ends = made == Made::OfDigits || pieces.get(at + 1).is_none_or(|next| next.before != Gap::Joined);
-        if ends && lengths.contains(&characters.len()) && is_it(&characters, &pieces[..=at]) {
+        if ends && lengths.contains(&characters.len()) && is_it(characters, &pieces[..=at]) {
             last = Some(at);
         }
     }
