@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::support::http::ask;
+use crate::support::node::KEY;
 use crate::support::{Agent, Customer, Node};
 
 #[tokio::test]
@@ -52,4 +53,22 @@ async fn a_list_is_asked_and_answered_over_a_kill() {
             content["properties"]["items"] != Value::Null && !schema.to_string().contains("#/components")
         );
     }
+}
+
+#[tokio::test]
+async fn a_form_with_too_many_fields_is_refused_with_its_limit() {
+    let node = Node::start().await;
+    let customer = Customer::create(&node, "support").await;
+    let url = format!("{}/v1/sessions/{}/messages", node.staff(), customer.session);
+    for (fields, limit) in [(51, 50), (10_000, 256 * 1024)] {
+        let items: Vec<_> = (0..fields).map(|at| json!({"id": format!("f{at}"), "title": "Name"})).collect();
+        let form = json!({"text": "Please fill in", "content": {"type": "form", "items": items}});
+        let refused = ask("POST", &url).bearer(KEY).json(&form).send().await;
+        assert_eq!((refused.status, &refused.json()["limit"]), (413, &json!(limit)), "{}", refused.text);
+    }
+    let values: serde_json::Map<_, _> = (0..10_000).map(|at| (format!("f{at}"), json!("x"))).collect();
+    let answer = json!({"text": "Please fill in", "answer": {"to": 1, "values": values}});
+    let refused = customer.ask("POST", "/messages").json(&answer).send().await;
+    assert_eq!((refused.status, &refused.json()["field"]), (413, &json!("answer")), "{}", refused.text);
+    assert!(customer.events().await.iter().all(|event| event["text"] != "Please fill in"));
 }
