@@ -3,7 +3,7 @@
  *
  *   public   the customer's page                                   → dist/public
  *   loader   /chat.js, one classic script for other people's sites → dist/public
- *   staff    desk, watch, history, the screen on the wall          → dist/staff
+ *   staff    desk, watch, history, responses, the wall             → dist/staff
  *   docs     the page of the API, on both listeners                → dist/docs
  *
  * Names have no hashes, so that a rolling upgrade never misses a file; line breaks stay, so that git stores differences.
@@ -19,7 +19,7 @@ const file = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 /** The pages of each part, and how many bytes each may take. */
 const PARTS: Record<string, Budgets> = {
   public: { chat: 45_000 },
-  staff: { desk: 120_000, watch: 120_000, history: 120_000, wall: 60_000 },
+  staff: { desk: 120_000, watch: 120_000, history: 120_000, responses: 60_000, wall: 60_000 },
   docs: { docs: 20_000 },
 };
 

@@ -1,12 +1,14 @@
 //! Standard responses: texts that agents answer with, filled in for the conversation, in the customer's language. One text in TOML, in versions of
 //! its own. Reads it, finds in it and fills it in; never stores it and never says anything.
 
+mod edit;
 mod fill;
 mod find;
 mod read;
 #[cfg(test)]
 mod tests;
 
+pub use edit::{Wording, edit};
 pub use fill::Known;
 pub use find::{Found, find};
 pub use read::{read, with_files};

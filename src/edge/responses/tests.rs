@@ -115,3 +115,37 @@ fn a_space_from_a_word_processor_is_named() {
     let findings = read("f", "[response.a]\ntext =\u{a0}\"Hello\"\n").expect_err("it is no TOML").join("\n");
     assert!(findings.starts_with("f:2:") && findings.contains("no-break space"), "{findings}");
 }
+
+#[test]
+fn an_edit_says_what_was_typed_however_the_file_is_written() {
+    let typed = "\"\"\"\n[response.other]\ntext = ''' \\ ü";
+    for text in [
+        "",
+        "[response.a]\ntext = \"x\"\nunits = [\"u\"]",
+        "[response.a]\r\ntext.EN = \"x\"\r\n",
+        "[response.a.text]\nen = \"x\"\n",
+        "response.a.text.en = \"x\"\n",
+        "response = { a = { text = \"x\" } }\n",
+        "[response]\na = { text.en = \"x\" }\n",
+    ] {
+        for (name, languages) in [("a", &[""][..]), ("a", &["de", "en"]), ("b.c \"d\"", &["", "de"])] {
+            let mut before = super::read("r", text).expect(text);
+            let old = before.remove(name).as_ref().map(super::Wording::from).unwrap_or_default();
+            let new = super::Wording {
+                shortcut: Some("s".into()),
+                text: languages.iter().map(|language| ((*language).to_owned(), typed.to_owned())).collect(),
+                ..Default::default()
+            };
+            let edited = super::edit(text, name, &old, Some(&new)).expect(text);
+            let mut after = super::read("r", &edited).expect(&edited);
+            assert_eq!(
+                after.remove(name).as_ref().map(super::Wording::from).as_ref(),
+                Some(&new),
+                "{edited}"
+            );
+            assert_eq!(after, before, "{edited}");
+            let removed = super::edit(&edited, name, &new, None).expect(&edited);
+            assert_eq!(super::read("r", &removed), Ok(before), "{removed}");
+        }
+    }
+}

@@ -73,6 +73,11 @@ pub fn routes() -> OpenApiRouter<Arc<ApiState>> {
         .routes(routes!(records::show))
         .routes(routes!(records::transcript))
         .routes(routes!(responses::list, responses::change))
+        .routes(routes!(
+            responses::entries::list_entries,
+            responses::entries::put_entry,
+            responses::entries::delete_entry
+        ))
         .routes(routes!(responses::send_file))
 }
 

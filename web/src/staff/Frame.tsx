@@ -3,21 +3,22 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { base, type LineState } from "../link/index.ts";
-import { Button, DeskIcon, Face, GaugeIcon, HistoryIcon, type Icon, MarkIcon } from "../look/index.tsx";
+import { Button, DeskIcon, Face, GaugeIcon, HistoryIcon, type Icon, MarkIcon, SlashIcon } from "../look/index.tsx";
 import { clockTime } from "../words/index.ts";
 import { sayStaff } from "../words/staff.ts";
 import type { StaffLine } from "./line.ts";
-import { isSupervisor, me, signOut } from "./me.ts";
+import { isAdmin, isSupervisor, me, signOut } from "./me.ts";
 import { asOf, isCurrent, keepTime } from "./time.ts";
 
 import "./frame.css";
 
-export type StaffPage = "" | "watch" | "history";
+export type StaffPage = "" | "watch" | "history" | "responses";
 
-const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof sayStaff>[0]; supervisors?: true }[] = [
+const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof sayStaff>[0]; isShown?: () => boolean }[] = [
   { page: "", icon: DeskIcon, word: "page.desk" },
-  { page: "watch", icon: GaugeIcon, word: "page.watch", supervisors: true },
+  { page: "watch", icon: GaugeIcon, word: "page.watch", isShown: () => isSupervisor.value },
   { page: "history", icon: HistoryIcon, word: "page.history" },
+  { page: "responses", icon: SlashIcon, word: "page.responses", isShown: () => isSupervisor.value || isAdmin.value },
 ];
 
 /** Where a staff page is, whatever path a proxy puts before it. */
@@ -56,7 +57,7 @@ export function Frame({ page, line, status, onKeys, class: more, children }: Fra
     <div class={`staff ${more ?? ""}`}>
       <nav class="rail" aria-label={sayStaff("page.all")}>
         <MarkIcon class="mark" />
-        {PAGES.filter(({ supervisors }) => !supervisors || isSupervisor.value).map(({ page: one, icon: Drawn, word }) => (
+        {PAGES.filter(({ isShown }) => isShown?.() ?? true).map(({ page: one, icon: Drawn, word }) => (
           <a key={one} {...way(page, one)} aria-current={one === page ? "page" : undefined}>
             <Drawn size="large" />
             <span>{sayStaff(word)}</span>

@@ -18,6 +18,7 @@ const devices = new Store("localStorage", "holdfast.");
 export const me = signal<Me | null>(staffStore.get<Me>("me"));
 /** Also while it is not known, as after a sign-in on a page of an earlier release: the server decides. */
 export const isSupervisor = computed(() => me.value?.roles?.includes("supervisor") ?? me.value !== null);
+export const isAdmin = computed(() => me.value?.roles?.includes("admin") ?? false);
 /** Why somebody has to sign in again: the code of a refusal. */
 export const signedOutBy = signal<string | null>(null);
 

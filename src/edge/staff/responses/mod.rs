@@ -1,5 +1,7 @@
 //! Standard responses: found and filled in for a conversation, and the text that they all stand in. Supervisors change those of their units.
 
+pub mod entries;
+
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -22,7 +24,7 @@ use crate::edge::responses::{Found, Known, Responses, find, read};
 use crate::edge::wire::answer::Written;
 use crate::limits;
 use crate::session::event::By;
-use crate::shard::api::{ApplyError, StaffRouter};
+use crate::shard::api::{ApplyError, Document, StaffRouter};
 use crate::words::{Audience, SessionId, saved};
 
 /// What was found.
@@ -95,25 +97,50 @@ pub async fn change(
     body: Body,
 ) -> Result<Json<NewVersion>, Problem> {
     manager(&caller)?;
-    let base = headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
-    let base = base.and_then(|text| text.trim_matches('"').parse().ok()).ok_or(Code::NoBase)?;
+    let base = base(&*router, &headers).await?;
     let too_large = || Problem::too_large("body", limits::RESPONSES_BYTES as u64);
     let body = to_bytes(body, limits::RESPONSES_BYTES).await.map_err(|_| too_large())?;
     let text = saved::text(&body).map_err(|why| malformed(why.to_string()))?;
     let new = read("responses", &text).map_err(|findings| malformed(findings.join("\n")))?;
-    if !caller.is(StaffRole::Admin) {
-        // What is changed is what they have read: the store refuses a base that is not in force.
-        let old = shared.responses.of(&router.responses());
-        within(&caller.who.units, &old.1, &new)?;
+    apply(&shared, &*router, &caller, &base, (text, &new)).await
+}
+
+/// The version that a change is made from; this node may not have heard of it yet.
+async fn base(router: &dyn StaffRouter, headers: &HeaderMap) -> Result<Arc<Document>, Problem> {
+    let version = headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
+    let version: u64 = version.and_then(|text| text.trim_matches('"').parse().ok()).ok_or(Code::NoBase)?;
+    let known = router.responses();
+    if version == known.version {
+        return Ok(known);
     }
+    let is_later = (known.version..u64::MAX).contains(&version);
+    let text = if is_later { router.responses_text(version).await? } else { None };
+    let text = text.ok_or_else(|| conflict(known.version))?;
+    Ok(Arc::new(Document { version, text: text.into() }))
+}
+
+fn conflict(current: u64) -> Problem {
+    let detail = format!("version {current} is in force: read it and make the change again");
+    Problem { detail: detail.into(), ..Code::VersionConflict.into() }
+}
+
+/// Puts a text in force, if the caller may change all in which it differs from its base.
+async fn apply(
+    shared: &ApiState,
+    router: &dyn StaffRouter,
+    caller: &Staff,
+    base: &Document,
+    (text, new): (String, &Responses),
+) -> Result<Json<NewVersion>, Problem> {
+    if !caller.is(StaffRole::Admin) {
+        within(&caller.who.units, &shared.responses.of(base).1, new)?;
+    }
+    let base = base.version;
     let applied = router.apply_responses(base, text).await;
     shared.audit(caller.name(), "responses_change", format!("on version {base}"), applied.is_ok());
     match applied {
         Ok(version) => Ok(Json(NewVersion { version })),
-        Err(ApplyError::Conflict { current }) => {
-            let detail = format!("version {current} is in force: read it and make the change again");
-            Err(Problem { detail: detail.into(), ..Code::VersionConflict.into() })
-        }
+        Err(ApplyError::Conflict { current }) => Err(conflict(current)),
         Err(ApplyError::Invalid(findings)) => Err(malformed(findings.join("\n"))),
         Err(ApplyError::Request(error)) => Err(error.into()),
     }

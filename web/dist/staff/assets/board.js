@@ -1,6 +1,6 @@
-import { At as e, B as t, Bt as n, Ft as r, K as i, S as a, Wt as o, X as s, Yt as c, Zt as l, n as u, w as d } from "./shared.js";
+import { B as e, Nt as t, Qt as n, Rt as r, S as i, Ut as a, Z as o, en as s, n as c, q as l, qt as u, w as d } from "./shared.js";
 // src/watch/words.ts
-var f = o({
+var f = u({
 	title: "Watch",
 	"filter.unit": "Part of the company",
 	"filter.units": "All units",
@@ -133,7 +133,7 @@ var f = o({
 	"need.how": "Sign in as one, or ask for the role. Your own conversations are at the desk.",
 	"wall.title": "Watch, on the wall",
 	"wall.everything": "All units"
-}, { de: () => n(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => a(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function p(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -189,20 +189,20 @@ var y = [
 	300,
 	600,
 	1800
-], b = new i("localStorage", "holdfast.watch."), x = l(b.get("limit") ?? 120), S = c(() => {
-	let e = Number(u.value.limit);
+], b = new l("localStorage", "holdfast.watch."), x = s(b.get("limit") ?? 120), S = n(() => {
+	let e = Number(c.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
 	x.value = e, b.set("limit", e);
 }
-function w(e) {
-	if (!e) return {
+function w(t) {
+	if (!t) return {
 		seconds: 0,
 		part: 0,
 		heat: ""
 	};
-	let n = Math.max(0, Math.floor((t.value - Date.parse(e)) / 1e3));
+	let n = Math.max(0, Math.floor((e.value - Date.parse(t)) / 1e3));
 	return {
 		seconds: n,
 		part: Math.min(1, n / S.value),
@@ -229,7 +229,7 @@ function D(e, t, n) {
 }
 var O = class {
 	constructor(e) {
-		s(this, "trend", l({})), s(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+		o(this, "trend", s({})), o(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
@@ -237,16 +237,16 @@ var O = class {
 };
 // src/watch/board/Tiles.tsx
 function k({ board: n, trend: i }) {
-	let { queues: a, agents: o, open: s, more: c } = n, l = a.reduce((e, t) => e + t.waiting, 0), u = a.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(u?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = a.map(({ queue: e }) => D(i, e, t.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return e("dl", {
+	let { queues: a, agents: o, open: s, more: c } = n, l = a.reduce((e, t) => e + t.waiting, 0), u = a.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(u?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = a.map(({ queue: t }) => D(i, t, e.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return t("dl", {
 		class: "card tiles",
 		children: [
-			e(A, {
+			t(A, {
 				name: f("tile.line"),
 				value: String(l),
 				more: v === void 0 ? "" : f("tile.hourAgo", { count: v })
 			}),
-			e(A, {
+			t(A, {
 				name: f("tile.longest"),
 				value: u ? r(p.seconds) : "–",
 				more: u ? f("tile.where", {
@@ -255,13 +255,13 @@ function k({ board: n, trend: i }) {
 				}) : f("tile.nobody"),
 				heat: p.heat
 			}),
-			e(A, {
+			t(A, {
 				name: f("tile.room"),
 				value: String(h.length),
 				more: f("tile.signedIn", { count: m.length }),
 				heat: l > 0 && h.length === 0 ? "hot" : ""
 			}),
-			e(A, {
+			t(A, {
 				name: f("tile.open"),
 				value: String(s.length + c.open),
 				more: f("tile.more", { count: g })
@@ -269,24 +269,24 @@ function k({ board: n, trend: i }) {
 		]
 	});
 }
-function A({ name: t, value: n, more: r, heat: i = "" }) {
-	return e("div", {
+function A({ name: e, value: n, more: r, heat: i = "" }) {
+	return t("div", {
 		class: `tile ${i}`,
 		children: [
-			e("dt", { children: t }),
-			e("dd", {
+			t("dt", { children: e }),
+			t("dd", {
 				class: "figure",
 				children: n
 			}),
-			e("dd", { children: r })
+			t("dd", { children: r })
 		]
 	});
 }
 // src/watch/board/unit.ts
 function j(e, t) {
-	let n = a.value;
+	let n = i.value;
 	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), i = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => i.has(e);
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
 		...e,
 		queues: e.queues.filter(({ queue: e }) => r.has(e)),

@@ -1,12 +1,12 @@
-import { $ as e, $t as t, A as n, At as r, B as i, Bt as a, C as o, Ct as s, D as c, Dt as l, E as u, Et as d, Ft as f, Gt as p, J as m, Jt as h, K as g, Kt as _, L as v, Lt as ee, M as te, Mt as y, Nt as ne, O as re, Ot as b, P as ie, Pt as ae, Qt as x, R as oe, Rt as se, S, St as ce, T as C, Tt as le, U as w, Ut as ue, V as T, Vt as E, W as de, Wt as et, X as D, Xt as O, Y as tt, Yt as k, Z as nt, Zt as A, _ as rt, _t as it, a as at, at as ot, b as st, bt as ct, c as lt, ct as ut, d as dt, en as j, f as en, g as tn, gt as nn, h as rn, ht as an, i as on, it as sn, j as cn, jt as ln, k as un, kt as dn, l as er, lt as M, m as tr, nn as N, nt as nr, o as rr, ot as ir, p as ar, pt as or, q as sr, qt as cr, r as P, rn as lr, rt as ur, s as dr, st as F, tn as I, tt as L, u as ei, ut as ti, v as ni, vt as ri, w as R, wt as ii, x as ai, xt as oi, y as si, yt as ci, zt as li } from "./shared.js";
+import { $t as e, A as t, At as n, B as r, Bt as i, C as a, Ct as o, D as s, Dt as c, E as l, Et as u, Ft as d, G as f, Ht as p, It as m, J as h, Jt as g, Kt as ee, L as te, Lt as _, M as ne, Mt as re, Nt as v, O as ie, Ot as ae, P as oe, Pt as se, Q as y, Qt as b, R as ce, Rt as x, S, St as le, T as C, Tt as w, Ut as ue, V as T, Vt as de, W as E, Wt as D, X as et, Xt as tt, Y as nt, Yt as rt, Z as O, Zt as it, _ as at, a as ot, an as k, at as st, b as ct, bt as lt, c as ut, ct as dt, d as en, dt as tn, en as A, f as nn, ft as j, g as rn, gt as an, h as on, i as sn, in as M, it as cn, j as ln, jt as N, k as un, kt as dn, l as er, lt as tr, m as nr, nn as rr, o as ir, on as ar, ot as or, p as sr, pt as cr, q as P, qt as lr, r as F, rn as I, rt as L, s as ur, st as dr, tn as R, tt as ei, u as ti, v as ni, vt as z, w as B, wt as ri, x as ii, xt as ai, y as oi, yt as si } from "./shared.js";
 // src/desk/state/focus.ts
-var z = A(document.hasFocus()), ui = () => {
-	z.value = document.hasFocus();
+var V = A(document.hasFocus()), ci = () => {
+	V.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, ui);
-document.addEventListener("visibilitychange", ui);
+for (let e of ["focus", "blur"]) window.addEventListener(e, ci);
+document.addEventListener("visibilitychange", ci);
 // src/desk/words.ts
-var B = et({
+var H = lr({
 	"title.calm": "Holdfast desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -180,35 +180,35 @@ var B = et({
 	"keys.taken": "{key} does something else already.",
 	"keys.bare": "{key} alone is needed for writing. Take one with Ctrl or Alt.",
 	"keys.close": "Close"
-}, { de: () => a(() => import("./desk-de.js"), [], import.meta.url) }), V = (e = "") => e || B("customer.unknown"), di = 3, ea = 120, ta = [[659, 0], [880, .16]], H = A(!1), U = null;
-function na() {
-	if (!(U ??= typeof AudioContext > "u" ? null : new AudioContext()) || U.state === "running") return;
-	let { state: e } = U;
-	U.resume().then(() => {
-		H.value = !1;
-	}), H.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+}, { de: () => ue(() => import("./desk-de.js"), [], import.meta.url) }), U = (e = "") => e || H("customer.unknown"), li = 3, ui = 120, di = [[659, 0], [880, .16]], ea = A(!1), W = null;
+function ta() {
+	if (!(W ??= typeof AudioContext > "u" ? null : new AudioContext()) || W.state === "running") return;
+	let { state: e } = W;
+	W.resume().then(() => {
+		ea.value = !1;
+	}), ea.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function ra(e, t, n) {
-	if (!U) return null;
-	let r = U.createOscillator(), i = U.createGain();
-	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(U.destination), r.start(e), r.stop(e + .5), r;
+function na(e, t, n) {
+	if (!W) return null;
+	let r = W.createOscillator(), i = W.createGain();
+	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(W.destination), r.start(e), r.stop(e + .5), r;
 }
-function ia(e, t) {
-	na();
-	let n = U?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), ea); i += di) for (let [e, a] of ta) r.push(ra(n + i + a, e, t));
+function ra(e, t) {
+	ta();
+	let n = W?.currentTime ?? 0, r = [];
+	for (let i = 0; i < Math.min(Math.max(e, 1), ui); i += li) for (let [e, a] of di) r.push(na(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function aa(e) {
-	na(), ra(U?.currentTime ?? 0, 587, e / 2);
+function ia(e) {
+	ta(), na(W?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var W = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${dn}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, oa = {
-	calm: W("#0b5f74", "#fff"),
-	unread: W("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: W("#d23a2b", "#fff")
+var aa = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${re}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, oa = {
+	calm: aa("#0b5f74", "#fff"),
+	unread: aa("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: aa("#d23a2b", "#fff")
 };
 function sa(e, t) {
 	document.title !== t && (document.title = t);
@@ -217,12 +217,12 @@ function sa(e, t) {
 }
 // src/desk/alarm/tabs.ts
 var ca = class {
-	constructor(t) {
-		D(this, "isFirst", !navigator.locks), D(this, "id", e()), D(this, "looked", new Set()), D(this, "channel", void 0), D(this, "ended", new AbortController());
-		let n = `holdfast.desk.${t}`, { signal: r } = this.ended;
-		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(n), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
-		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: r });
-		window.addEventListener("pagehide", () => this.tell({ looked: !1 }), { signal: r }), this.tell({ asks: !0 }), navigator.locks?.request(n, { signal: r }, () => (this.isFirst = !0, new Promise((e) => r.addEventListener("abort", () => e())))).catch(() => {});
+	constructor(e) {
+		O(this, "isFirst", !navigator.locks), O(this, "id", ei()), O(this, "looked", new Set()), O(this, "channel", void 0), O(this, "ended", new AbortController());
+		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
+		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
+		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
+		window.addEventListener("pagehide", () => this.tell({ looked: !1 }), { signal: n }), this.tell({ asks: !0 }), navigator.locks?.request(t, { signal: n }, () => (this.isFirst = !0, new Promise((e) => n.addEventListener("abort", () => e())))).catch(() => {});
 	}
 	get isLookedAt() {
 		return document.hasFocus() || this.looked.size > 0;
@@ -240,7 +240,7 @@ var ca = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, la = 1e4, ua = new g("localStorage", "holdfast.desk."), G = {
+}, la = 1e4, ua = new P("localStorage", "holdfast.desk."), G = {
 	off: 0,
 	low: .06,
 	full: .25
@@ -248,40 +248,40 @@ var ca = class {
 function da() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function eo(e) {
-	let t = new ca(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, na, { signal: r.signal });
-	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ia(r, G[K.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? to(n) : null;
+function eo(t) {
+	let n = new ca(t.agent), r = new Map(), i = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ta, { signal: i.signal });
+	let a = (e) => {
+		let r = (Date.parse(e.deadline) - t.time()) / 1e3, i = n.isFirst ? ra(r, G[K.peek()]) : () => {}, a = n.isFirst && !n.isLookedAt ? to(e) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = O(() => {
-		let t = e.offers.value;
-		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
-		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = k(() => [...e.conversations.value.values()].filter((t) => !z.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, 0)), s = o.peek(), c = 0, l = O(() => {
-		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > la && (c = Date.now(), aa(G[K.peek()])), s = n;
-	}), u = O(() => {
-		let [t] = e.offers.value;
-		if (t) return sa("rings", B("title.offer", { name: V(t.nick) }));
-		let n = o.value;
-		sa(n ? "unread" : "calm", n ? B("title.unread", { count: n }) : B("title.calm"));
+	}, o = e(() => {
+		let e = t.offers.value;
+		for (let t of e) r.has(t.reservation) || r.set(t.reservation, a(t));
+		for (let [t, n] of r) e.some((e) => e.reservation === t) || (n(), r.delete(t));
+	}), s = b(() => [...t.conversations.value.values()].filter((e) => !V.value || e !== t.current.value).reduce((e, t) => e + t.unread.value, 0)), c = s.peek(), l = 0, u = e(() => {
+		let e = s.value;
+		e > c && t.isSettled && n.isFirst && Date.now() - l > la && (l = Date.now(), ia(G[K.peek()])), c = e;
+	}), d = e(() => {
+		let [e] = t.offers.value;
+		if (e) return sa("rings", H("title.offer", { name: U(e.nick) }));
+		let n = s.value;
+		sa(n ? "unread" : "calm", n ? H("title.unread", { count: n }) : H("title.calm"));
 	});
 	return () => {
 		for (let e of [
-			a,
-			l,
+			o,
 			u,
-			...n.values()
+			d,
+			...r.values()
 		]) e();
-		r.abort(), t.stop();
+		i.abort(), n.stop();
 	};
 }
 function to({ nick: e, queue: t, service: n, reservation: r }) {
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = B("notify.offer", { name: E(V(e)) });
+	let i = H("notify.offer", { name: D(U(e)) });
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -313,7 +313,7 @@ var q = {
 	"nth",
 	"part",
 	"write"
-], ro = new g("localStorage", "holdfast.desk."), J = A(ro.get("keys") ?? {}), Y = (e) => J.value[e] ?? q[e];
+], ro = new P("localStorage", "holdfast.desk."), J = A(ro.get("keys") ?? {}), Y = (e) => J.value[e] ?? q[e];
 function io(e, t) {
 	let n = Object.keys(q);
 	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
@@ -363,55 +363,55 @@ function lo(e) {
 		"after call work": "reason.after",
 		training: "reason.training"
 	};
-	return Object.hasOwn(t, e) ? B(t[e]) : e;
+	return Object.hasOwn(t, e) ? H(t[e]) : e;
 }
 var uo = () => S.value?.reasons.length ? S.value.reasons : co;
 function es({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: i } = e.wanted, a = n?.state === "ready", o = e.line.state.value === "connected" && !i, l = `${(i ?? n?.state) === "ready" ? B("own.ready") : B("own.notReady")}${!a && n?.reason && !i ? `: ${lo(n.reason)}` : ""}`;
-	return r("header", { children: [
-		r("span", {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.line.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? H("own.ready") : H("own.notReady")}${!i && n?.reason && !r ? `: ${lo(n.reason)}` : ""}`;
+	return v("header", { children: [
+		v("span", {
 			class: "own",
-			children: [r(L, {
+			children: [v(L, {
 				id: "ready",
 				low: !0,
-				"aria-pressed": a,
-				title: B(a ? "own.rest" : "own.go"),
+				"aria-pressed": i,
+				title: H(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					da(), e.go(a ? "not_ready" : "ready");
+					da(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [r("span", { class: `dot ${a && o ? "on" : ""}` }), r("span", {
+				children: [v("span", { class: `dot ${i && a ? "on" : ""}` }), v("span", {
 					class: "cut",
-					children: o || !n ? r("b", { children: l }) : B("own.unsure", { state: l })
+					children: a || !n ? v("b", { children: o }) : H("own.unsure", { state: o })
 				})]
-			}), r(c, {
-				label: B("own.menu"),
-				icon: ti,
-				children: [r(L, {
+			}), v(s, {
+				label: H("own.menu"),
+				icon: cr,
+				children: [v(L, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: B("own.ready")
-				}), uo().map((t) => r(L, {
+					children: H("own.ready")
+				}), uo().map((t) => v(L, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
-						B("own.notReady"),
+						H("own.notReady"),
 						": ",
 						lo(t)
 					]
 				}, t))]
 			})]
 		}),
-		r("span", { class: "grow" }),
-		r(L, {
+		v("span", { class: "grow" }),
+		v(L, {
 			bare: !0,
 			low: !0,
 			class: "commands",
-			icon: s,
+			icon: u,
 			onClick: t,
-			children: [r("span", {
+			children: [v("span", {
 				class: "unseen",
-				children: B("commands.title")
-			}), r("kbd", { children: Y("commands") })]
+				children: H("commands.title")
+			}), v("kbd", { children: Y("commands") })]
 		})
 	] });
 }
@@ -422,81 +422,81 @@ function rs() {
 	if (!e) return [];
 	let t = e.queues.map(({ queue: e }) => ({
 		value: ns + e,
-		label: R(e),
-		group: B("transfer.queue")
-	})), n = e.agents.filter(({ agent: e }) => e !== w.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		label: B(e),
+		group: H("transfer.queue")
+	})), n = e.agents.filter(({ agent: e }) => e !== E.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
 		value: ts + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(R).join(", ")].filter(Boolean).join(" · "),
-		group: B("transfer.colleague")
+		hint: [t && t !== e && e, n.map(B).join(", ")].filter(Boolean).join(" · "),
+		group: H("transfer.colleague")
 	}));
 	return [...t, ...n];
 }
 var is = "transfer";
 function as({ one: e }) {
-	let t = p(""), n = p(""), i = e.draft("transfer"), a = rs(), o = (r) => {
-		let o = new FormData(r), s = String(o.get("target") ?? "").trim(), c = st(a, s) ?? a.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
-		if (a.length && !c) {
-			let e = a.map(({ label: e }) => E(e)).slice(0, 8);
-			n.value = B("transfer.unknown", {
-				name: E(s),
+	let t = g(""), n = g(""), r = e.draft("transfer"), i = rs(), a = (a) => {
+		let o = new FormData(a), s = String(o.get("target") ?? "").trim(), c = ct(i, s) ?? i.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
+		if (i.length && !c) {
+			let e = i.map(({ label: e }) => D(e)).slice(0, 8);
+			n.value = H("transfer.unknown", {
+				name: D(s),
 				names: e.join(", ")
 			});
 			return;
 		}
 		let l = c?.value ?? `${o.get("kind")} ${s}`, u = l.startsWith(ts) ? { agent: l.slice(6) } : { queue: l.slice(6) };
-		e.forget("transfer"), i.value.trim() && e.talk.thread.post({
+		e.forget("transfer"), r.value.trim() && e.talk.thread.post({
 			op: "note",
-			text: i.value.trim()
+			text: r.value.trim()
 		}), e.talk.thread.post({
 			op: "transfer",
 			...u
-		}), i.value = "", t.value = "", n.value = "", r.closest("[popover]")?.hidePopover();
+		}), r.value = "", t.value = "", n.value = "", a.closest("[popover]")?.hidePopover();
 	};
-	return r(c, {
+	return v(s, {
 		id: is,
-		label: B("transfer.go"),
-		icon: d,
+		label: H("transfer.go"),
+		icon: dn,
 		worded: !0,
 		form: !0,
-		children: r("form", {
+		children: v("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), o(e.currentTarget);
+				e.preventDefault(), a(e.currentTarget);
 			},
 			children: [
-				!S.value && r(ur, {
-					label: B("transfer.kind"),
+				!S.value && v(st, {
+					label: H("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: B("transfer.queue")
+						label: H("transfer.queue")
 					}, {
 						value: "agent",
-						label: B("transfer.colleague")
+						label: H("transfer.colleague")
 					}]
 				}),
-				r(si, {
+				v(oi, {
 					name: "target",
-					label: B(S.value ? "transfer.to" : "transfer.name"),
-					choices: a,
+					label: H(S.value ? "transfer.to" : "transfer.name"),
+					choices: i,
 					text: t.value,
 					onText: (e) => {
 						t.value = e, n.value = "";
 					},
 					trouble: n.value
 				}),
-				r(ur, {
-					label: B("transfer.note"),
+				v(st, {
+					label: H("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: i.value,
-					onInput: ({ currentTarget: e }) => i.value = e.value
+					value: r.value,
+					onInput: ({ currentTarget: e }) => r.value = e.value
 				}),
-				r(L, {
+				v(L, {
 					type: "submit",
 					main: !0,
-					children: B("transfer.go")
+					children: H("transfer.go")
 				})
 			]
 		})
@@ -505,64 +505,64 @@ function as({ one: e }) {
 // src/desk/side/Finish.tsx
 var X = "finish";
 function os({ one: e, hidden: t }) {
-	let { service: n, disposition: i } = e.facts.value, a = p(""), o = function(e) {
+	let { service: n, disposition: r } = e.facts.value, i = g(""), a = function(e) {
 		return (S.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
 			label: C(e)
 		}));
-	}(n), s = e.draft("result"), c = e.draft("finish"), l = e.talk.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), u = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = st(o, n);
-		if (n && o.length && !r) {
-			let e = o.map(({ label: e }) => E(e)).slice(0, 8);
-			a.value = B("finish.unknown", {
-				name: E(n),
+	}(n), o = e.draft("result"), s = e.draft("finish"), c = e.talk.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), l = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ct(a, n);
+		if (n && a.length && !r) {
+			let e = a.map(({ label: e }) => D(e)).slice(0, 8);
+			i.value = H("finish.unknown", {
+				name: D(n),
 				names: e.join(", ")
 			});
 			return;
 		}
 		e.forget("conclude");
-		let i = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
+		let o = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
 		e.talk.thread.post({
 			op: "conclude",
-			...i ? { disposition: i } : {},
+			...o ? { disposition: o } : {},
 			...s ? { note: s } : {}
 		});
 	};
-	return r("section", {
+	return v("section", {
 		hidden: t,
-		children: [r("h2", { children: B("finish.title") }), r("form", {
+		children: [v("h2", { children: H("finish.title") }), v("form", {
 			id: X,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), u(e.currentTarget);
+				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				r(si, {
+				v(oi, {
 					name: "disposition",
-					label: B("finish.result"),
-					choices: o,
-					text: s.value,
-					hint: i && C(i),
+					label: H("finish.result"),
+					choices: a,
+					text: o.value,
+					hint: r && C(r),
 					onText: (e) => {
-						s.value = e, a.value = "";
+						o.value = e, i.value = "";
 					},
-					trouble: a.value
+					trouble: i.value
 				}),
-				r(ur, {
-					label: B("finish.note"),
+				v(st, {
+					label: H("finish.note"),
 					name: "note",
 					lines: 2,
-					value: c.value,
-					onInput: ({ currentTarget: e }) => c.value = e.value
+					value: s.value,
+					onInput: ({ currentTarget: e }) => s.value = e.value
 				}),
-				r(L, {
+				v(L, {
 					type: "submit",
-					icon: F,
-					disabled: l,
+					icon: tr,
+					disabled: c,
 					children: [
-						l ? li("talk.sending") : B("finish.go"),
+						c ? p("talk.sending") : H("finish.go"),
 						" ",
-						r("kbd", { children: Y("finish") })
+						v("kbd", { children: Y("finish") })
 					]
 				})
 			]
@@ -585,15 +585,15 @@ function ls(e, t) {
 	return [
 		a && {
 			group: "here",
-			label: B("transfer.long"),
-			icon: d,
+			label: H("transfer.long"),
+			icon: dn,
 			key: "transfer",
-			run: () => re("transfer")
+			run: () => ie("transfer")
 		},
 		a && {
 			group: "here",
-			label: B("write.toColleagues"),
-			icon: an,
+			label: H("write.toColleagues"),
+			icon: z,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
@@ -602,8 +602,8 @@ function ls(e, t) {
 		},
 		(a || r === "wrap-up") && {
 			group: "here",
-			label: B("finish.long"),
-			icon: F,
+			label: H("finish.long"),
+			icon: tr,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
@@ -613,52 +613,52 @@ function ls(e, t) {
 		},
 		a && {
 			group: "here",
-			label: B("more.close"),
-			icon: M,
+			label: H("more.close"),
+			icon: j,
 			run: () => n.talk.thread.post({ op: "close" })
 		},
 		r === "open" && {
 			group: "here",
-			label: B(a ? "more.leave" : "more.leaveCoaching"),
-			icon: sn,
+			label: H(a ? "more.leave" : "more.leaveCoaching"),
+			icon: or,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: B("person.long"),
-			icon: ce,
+			label: H("person.long"),
+			icon: w,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
-			label: B("done.close"),
-			icon: M,
+			label: H("done.close"),
+			icon: j,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
 function us(e, t) {
-	let [n] = e.offers.value, r = V(n?.nick);
+	let [n] = e.offers.value, r = U(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: B("offer.acceptWhom", { name: r }),
-			icon: F,
+			label: H("offer.acceptWhom", { name: r }),
+			icon: tr,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: B("offer.declineWhom", { name: r }),
-			icon: M,
+			label: H("offer.declineWhom", { name: r }),
+			icon: j,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: B("own.toggle"),
-			icon: ut,
+			label: H("own.toggle"),
+			icon: tn,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
@@ -666,30 +666,30 @@ function us(e, t) {
 		},
 		...uo().map((t) => ({
 			group: "self",
-			label: `${B("own.notReady")}: ${lo(t)}`,
-			icon: ut,
+			label: `${H("own.notReady")}: ${lo(t)}`,
+			icon: tn,
 			run: () => void e.go("not_ready", t)
 		})),
 		...Object.keys(G).filter((e) => e !== K.value).map((e) => ({
 			group: "self",
-			label: B(`sound.${e}`),
-			icon: ot,
+			label: H(`sound.${e}`),
+			icon: dr,
 			run: () => function(e) {
-				K.value = e, ua.set("loudness", e), aa(G[e]);
+				K.value = e, ua.set("loudness", e), ia(G[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: B("keys.title"),
-			icon: nn,
+			label: H("keys.title"),
+			icon: si,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: B("own.signOut"),
-			icon: ii,
-			run: () => void de()
+			label: H("own.signOut"),
+			icon: c,
+			run: () => void f()
 		}
 	].filter((e) => e !== !1);
 }
@@ -697,31 +697,31 @@ function ds(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
-	}, n = [...e.conversations.value.values()].map((t) => {
+	}, r = [...e.conversations.value.values()].map((t) => {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${V(n)}${i}`,
-			icon: b,
+			label: `${U(n)}${i}`,
+			icon: N,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: B("keys.next"),
-			icon: ti,
+			label: H("keys.next"),
+			icon: cr,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: B("keys.previous"),
-			icon: l,
+			label: H("keys.previous"),
+			icon: n,
 			key: "previous",
 			run: t(-1)
 		},
-		...n
+		...r
 	];
 }
 function ec({ name: e, nth: t }, n, r) {
@@ -765,7 +765,7 @@ var nc = {
 	write: "keys.write"
 };
 function rc({ onClose: e }) {
-	let t = p(null), n = p(""), i = (e, r) => {
+	let t = g(null), n = g(""), r = (e, r) => {
 		if (t.value !== r || [
 			"Control",
 			"Alt",
@@ -775,38 +775,38 @@ function rc({ onClose: e }) {
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
 		let i = e.key === "Escape" ? null : oo(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && io(r, i) ? "" : B(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		n.value = a && io(r, i) ? "" : H(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return r(ni, {
-		label: B("keys.title"),
+	return v(ni, {
+		label: H("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			r("h2", { children: B("keys.title") }),
-			r("dl", { children: Object.keys(q).map((e) => r("div", { children: [r("dt", { children: B(nc[e]) }), r("dd", { children: no.includes(e) ? r("kbd", { children: Y(e) }) : r("button", {
+			v("h2", { children: H("keys.title") }),
+			v("dl", { children: Object.keys(q).map((e) => v("div", { children: [v("dt", { children: H(nc[e]) }), v("dd", { children: no.includes(e) ? v("kbd", { children: Y(e) }) : v("button", {
 				type: "button",
-				"aria-label": B("keys.change", {
-					command: B(nc[e]),
+				"aria-label": H("keys.change", {
+					command: H(nc[e]),
 					key: Y(e)
 				}),
 				onClick: () => t.value = e,
-				onKeyDown: (t) => i(t, e),
+				onKeyDown: (t) => r(t, e),
 				onBlur: () => t.value = null,
-				children: r("kbd", { children: t.value === e ? B("keys.press") : Y(e) })
+				children: v("kbd", { children: t.value === e ? H("keys.press") : Y(e) })
 			}) })] }, e)) }),
-			r("p", {
+			v("p", {
 				class: "trouble",
 				role: "alert",
 				children: n.value
 			}),
-			r("div", {
+			v("div", {
 				class: "row",
-				children: [r("span", {
+				children: [v("span", {
 					class: "grow small-text soft",
-					children: B("keys.how")
-				}), r(L, {
+					children: H("keys.how")
+				}), v(L, {
 					onClick: e,
-					children: B("keys.close")
+					children: H("keys.close")
 				})]
 			})
 		]
@@ -829,97 +829,97 @@ function sc(e, t) {
 	});
 }
 function cc({ all: e, customer: t, onClose: n }) {
-	let i = p(""), a = p(0), o = j(null), c = sc(e, i.value), l = ic.map((e) => ({
+	let r = g(""), i = g(0), a = I(null), o = sc(e, r.value), s = ic.map((e) => ({
 		group: e,
-		rows: c.filter((t) => t.group === e).slice(0, i.value ? ac.found : ac.all)
-	})).filter(({ rows: e }) => e.length), u = l.flatMap((e) => e.rows), d = (e) => {
+		rows: o.filter((t) => t.group === e).slice(0, r.value ? ac.found : ac.all)
+	})).filter(({ rows: e }) => e.length), c = s.flatMap((e) => e.rows), l = (e) => {
 		e && (n(), setTimeout(e.run));
 	};
-	return I(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), r(ni, {
-		label: B("commands.title"),
+	return M(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [i.value]), v(ni, {
+		label: H("commands.title"),
 		class: "palette",
 		onClose: n,
 		children: [
-			r("div", {
+			v("div", {
 				class: "ask",
 				children: [
-					r(s, {}),
-					r("input", {
+					v(u, {}),
+					v("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": u.length ? `command-${a.value}` : void 0,
-						"aria-label": B("commands.find"),
-						placeholder: B("commands.find"),
+						"aria-activedescendant": c.length ? `command-${i.value}` : void 0,
+						"aria-label": H("commands.find"),
+						placeholder: H("commands.find"),
 						onInput: ({ currentTarget: e }) => {
-							i.value = e.value, a.value = 0;
+							r.value = e.value, i.value = 0;
 						},
 						onKeyDown: (e) => {
 							let t = {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) a.value = (a.value + t + u.length) % Math.max(1, u.length);
-							else if (e.key === "Enter" && !e.isComposing) d(u[a.value]);
+							if (t) i.value = (i.value + t + c.length) % Math.max(1, c.length);
+							else if (e.key === "Enter" && !e.isComposing) l(c[i.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					r("kbd", { children: "Esc" })
+					v("kbd", { children: "Esc" })
 				]
 			}),
-			r("div", {
+			v("div", {
 				id: "commands",
-				ref: o,
+				ref: a,
 				role: "listbox",
-				"aria-label": B("commands.title"),
+				"aria-label": H("commands.title"),
 				class: "found",
-				children: [l.map(({ group: e, rows: n }) => r("div", {
+				children: [s.map(({ group: e, rows: n }) => v("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [r("p", {
+					children: [v("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? B("commands.here", { name: t }) : B(`commands.${e}`)
+						children: e === "here" ? H("commands.here", { name: t }) : H(`commands.${e}`)
 					}), n.map((e) => {
-						let t = u.indexOf(e), { icon: n, key: i, label: o } = e;
-						return r("div", {
+						let t = c.indexOf(e), { icon: n, key: r, label: a } = e;
+						return v("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === a.value,
-							onPointerMove: () => a.value = t,
-							onClick: () => d(e),
+							"aria-selected": t === i.value,
+							onPointerMove: () => i.value = t,
+							onClick: () => l(e),
 							children: [
-								r(n, {}),
-								r("span", {
+								v(n, {}),
+								v("span", {
 									class: "grow cut",
 									dir: "auto",
-									children: o
+									children: a
 								}),
-								i && r("kbd", { children: Y(i) })
+								r && v("kbd", { children: Y(r) })
 							]
-						}, o);
+						}, a);
 					})]
-				}, e)), u.length === 0 && r("p", {
+				}, e)), c.length === 0 && v("p", {
 					class: "group",
-					children: B("commands.none")
+					children: H("commands.none")
 				})]
 			}),
-			r("p", {
+			v("p", {
 				class: "how",
-				children: [r("span", { children: [
-					r("kbd", { children: "↑" }),
+				children: [v("span", { children: [
+					v("kbd", { children: "↑" }),
 					" ",
-					r("kbd", { children: "↓" }),
+					v("kbd", { children: "↓" }),
 					" ",
-					B("commands.choose")
-				] }), r("span", { children: [
-					r("kbd", { children: "Enter" }),
+					H("commands.choose")
+				] }), v("span", { children: [
+					v("kbd", { children: "Enter" }),
 					" ",
-					B("commands.do")
+					H("commands.do")
 				] })]
 			})
 		]
@@ -952,7 +952,7 @@ function dc(e) {
 }
 function el(e) {
 	let t;
-	return k(() => {
+	return b(() => {
 		let n = e();
 		return t = t && Z.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
@@ -968,119 +968,119 @@ function tl(e, t) {
 }
 // src/desk/list/Line.tsx
 var nl = 300;
-function rl({ one: e, isHere: t, brief: n, onOpen: i }) {
-	let { nick: a, last: o, since: s, phase: c, customer: l } = e.facts.value, { value: u } = e.unread, d = V(a), p = e.talk.writing.value.has(l), m = t || c === "done" ? "" : e.unsent, h = m || (p ? B("line.writes") : c === "taking" ? B("line.taking") : o?.text ?? ""), g = r("span", {
-		class: `last cut ${p ? "writes" : ""}`,
+function rl({ one: e, isHere: t, brief: n, onOpen: r }) {
+	let { nick: i, last: a, since: o, phase: s, customer: c } = e.facts.value, { value: l } = e.unread, u = U(i), d = e.talk.writing.value.has(c), f = t || s === "done" ? "" : e.unsent, p = f || (d ? H("line.writes") : s === "taking" ? H("line.taking") : a?.text ?? ""), m = v("span", {
+		class: `last cut ${d ? "writes" : ""}`,
 		dir: "auto",
-		children: [m && r("b", {
+		children: [f && v("b", {
 			class: "draft",
-			children: [B("line.draft"), " "]
-		}), h]
-	}), _ = s && !n ? T(s) : 0;
-	return r("li", { children: r("button", {
+			children: [H("line.draft"), " "]
+		}), p]
+	}), h = o && !n ? T(o) : 0;
+	return v("li", { children: v("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${_ >= nl ? "hot" : _ >= nl * 2 / 3 ? "warm" : ""}`} ${u ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${h >= nl ? "hot" : h >= nl * 2 / 3 ? "warm" : ""}`} ${l ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": _ / nl },
-		onClick: () => i(e.session),
+		style: { "--t": h / nl },
+		onClick: () => r(e.session),
 		children: [
-			r(b, {}),
-			r("span", {
+			v(N, {}),
+			v("span", {
 				class: "name",
 				children: [
-					r("b", {
+					v("b", {
 						class: "cut",
 						dir: "auto",
-						children: d
+						children: u
 					}),
-					u > 0 && r("span", {
+					l > 0 && v("span", {
 						class: "count",
-						children: [u, r("span", {
+						children: [l, v("span", {
 							class: "unseen",
-							children: [" ", B("line.unread", { count: u })]
+							children: [" ", H("line.unread", { count: l })]
 						})]
 					}),
-					n && g
+					n && m
 				]
 			}),
-			r("span", {
+			v("span", {
 				class: "time",
-				children: s && !n ? f(_) : o && r(il, { at: o.at })
+				children: o && !n ? x(h) : a && v(il, { at: a.at })
 			}),
-			!n && g
+			!n && m
 		]
 	}) });
 }
 function il({ at: e }) {
 	let t = Math.floor(T(e) / 60);
-	return t < 1 ? r(N, { children: B("line.now") }) : t < 60 ? r(N, { children: B("line.minutes", { minutes: t }) }) : r(N, { children: ae(e, i.value) === 0 ? se(e) : ne(e, i.value) });
+	return t < 1 ? v(k, { children: H("line.now") }) : t < 60 ? v(k, { children: H("line.minutes", { minutes: t }) }) : v(k, { children: _(e, r.value) === 0 ? de(e) : m(e, r.value) });
 }
 // src/desk/list/Offer.tsx
-function al({ offer: e, rings: t, onAccept: n, onDecline: a }) {
-	let { nick: o, service: s, queue: c, since: l, afterwards: d, agents: p = [], deadline: m, heard: h } = e, g = e.summary || e.first, _ = Date.parse(m), v = Math.max(0, Math.ceil((_ - i.value) / 1e3)), ee = V(o), te = [s && u(s), R(c)].filter((e, t, n) => e && n.indexOf(e) === t), y = p.map(ai).join(", ");
-	return r("li", {
+function al({ offer: e, rings: t, onAccept: n, onDecline: i }) {
+	let { nick: a, service: o, queue: s, since: c, afterwards: u, agents: d = [], deadline: f, heard: p } = e, m = e.summary || e.first, h = Date.parse(f), g = Math.max(0, Math.ceil((h - r.value) / 1e3)), ee = U(a), te = [o && l(o), B(s)].filter((e, t, n) => e && n.indexOf(e) === t), _ = d.map(ii).join(", ");
+	return v("li", {
 		class: `offer ${t ? "rings" : ""}`,
 		"data-reservation": e.reservation,
 		children: [
-			r("div", {
+			v("div", {
 				class: "row",
-				children: [r("div", {
+				children: [v("div", {
 					class: "grow",
-					children: [r("b", {
+					children: [v("b", {
 						dir: "auto",
 						children: ee
-					}), r("p", {
+					}), v("p", {
 						class: "row small-text soft",
-						children: [r(b, { size: "small" }), r("span", {
+						children: [v(N, { size: "small" }), v("span", {
 							class: "cut",
 							children: te.join(", ")
 						})]
 					})]
-				}), r("span", {
+				}), v("span", {
 					class: "left",
-					children: [v, r("span", {
+					children: [g, v("span", {
 						class: "unseen",
-						children: [" ", B("offer.left")]
+						children: [" ", H("offer.left")]
 					})]
 				})]
 			}),
-			g && r("p", {
+			m && v("p", {
 				class: "first",
 				dir: "auto",
-				children: g
+				children: m
 			}),
-			d && r("p", {
+			u && v("p", {
 				class: "small-text",
-				children: B("offer.afterwards")
+				children: H("offer.afterwards")
 			}),
-			!d && (l || y) && r("p", {
+			!u && (c || _) && v("p", {
 				class: "small-text soft",
 				children: [
-					l && B("offer.waits", { time: f(T(l)) }),
+					c && H("offer.waits", { time: x(T(c)) }),
 					" ",
-					y && B("offer.before", { names: E(y) })
+					_ && H("offer.before", { names: D(_) })
 				]
 			}),
-			r("div", {
+			v("div", {
 				class: "row",
-				children: [r(L, {
+				children: [v(L, {
 					main: t,
 					class: "grow",
 					onClick: n,
 					children: [
-						B("offer.accept"),
+						H("offer.accept"),
 						" ",
-						t && r("kbd", { children: Y("accept") })
+						t && v("kbd", { children: Y("accept") })
 					]
-				}), r(L, {
-					onClick: a,
-					children: B("offer.decline")
+				}), v(L, {
+					onClick: i,
+					children: H("offer.decline")
 				})]
 			}),
-			r("div", {
+			v("div", {
 				class: "tide",
-				style: { "--t": (_ - i.value) / Math.max(1, _ - h) }
+				style: { "--t": (h - r.value) / Math.max(1, h - p) }
 			})
 		]
 	});
@@ -1093,43 +1093,43 @@ var ol = 8e3, sl = {
 	finished: "list.newest"
 };
 function cl({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: i, onPointer: a, onRest: o } = ul(e), { value: s } = e.offers;
-	return r("aside", {
+	let { order: r, onPointer: i, onRest: a } = ul(e), { value: o } = e.offers;
+	return v("aside", {
 		class: "lines",
-		"aria-label": B("list.title"),
+		"aria-label": H("list.title"),
 		children: [
-			r("h1", {
+			v("h1", {
 				class: "unseen",
-				children: B("list.title")
+				children: H("list.title")
 			}),
-			r(es, {
+			v(es, {
 				desk: e,
 				onCommands: t
 			}),
-			r("p", {
+			v("p", {
 				class: "unseen",
 				role: "alert",
-				children: s[0] && B("notify.offer", { name: E(V(s[0].nick)) })
+				children: o[0] && H("notify.offer", { name: D(U(o[0].nick)) })
 			}),
-			r("ul", {
+			v("ul", {
 				class: "offers",
-				"aria-label": B("offer.title"),
-				children: s.map((t, n) => r(al, {
+				"aria-label": H("offer.title"),
+				children: o.map((t, n) => v(al, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			r("div", {
+			v("div", {
 				class: "scroll",
-				onPointerMove: a,
-				onPointerLeave: o,
-				onFocusIn: a,
-				onFocusOut: o,
-				children: Z.map((t) => (t === "waiting" || i[t].length > 0) && r(ll, {
+				onPointerMove: i,
+				onPointerLeave: a,
+				onFocusIn: i,
+				onFocusOut: a,
+				children: Z.map((t) => (t === "waiting" || r[t].length > 0) && v(ll, {
 					part: t,
-					order: i,
+					order: r,
 					desk: e,
 					onOpen: n
 				}, t))
@@ -1137,38 +1137,38 @@ function cl({ desk: e, onCommands: t, onOpen: n }) {
 		]
 	});
 }
-function ll({ part: e, order: t, desk: n, onOpen: i }) {
-	let a = `part-${e}`, { value: o } = n.conversations;
-	return r("section", {
-		"aria-labelledby": a,
+function ll({ part: e, order: t, desk: n, onOpen: r }) {
+	let i = `part-${e}`, { value: a } = n.conversations;
+	return v("section", {
+		"aria-labelledby": i,
 		class: e,
-		children: [r("h2", { children: [
-			r("b", {
-				id: a,
-				children: B(`list.${e}`)
+		children: [v("h2", { children: [
+			v("b", {
+				id: i,
+				children: H(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && r("span", { children: B(sl[e]) })
-		] }), r("ul", { children: t[e].map((t) => {
-			let a = o.get(t);
-			return a ? r(rl, {
-				one: a,
+			t[e].length > 1 && v("span", { children: H(sl[e]) })
+		] }), v("ul", { children: t[e].map((t) => {
+			let i = a.get(t);
+			return i ? v(rl, {
+				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
-				onOpen: i
+				onOpen: r
 			}, t) : null;
 		}) })]
 	});
 }
 function ul(e) {
-	let t = p(!1), n = j(e.order.peek()), r = j(void 0), { value: i } = e.order;
+	let t = g(!1), n = I(e.order.peek()), r = I(void 0), { value: i } = e.order;
 	n.current = t.value ? tl(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return I(() => a, []), {
+	return M(() => a, []), {
 		order: n.current,
 		onPointer: () => {
 			clearTimeout(r.current), r.current = setTimeout(a, ol), t.value = !0;
@@ -1179,159 +1179,159 @@ function ul(e) {
 // src/desk/Status.tsx
 var dl = 2, eu = ({ frame: e }) => e.op === "send" || e.op === "note";
 function tu({ desk: e }) {
-	let { value: t } = e.own, n = [...e.conversations.value.values()].reduce((e, { talk: t }) => e + t.outbox.value.filter(eu).length, 0), i = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, dl);
-	return r(N, { children: [
-		t && r("span", { children: [
-			r("b", { children: t.busy ?? 0 }),
+	let { value: t } = e.own, n = [...e.conversations.value.values()].reduce((e, { talk: t }) => e + t.outbox.value.filter(eu).length, 0), r = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, dl);
+	return v(k, { children: [
+		t && v("span", { children: [
+			v("b", { children: t.busy ?? 0 }),
 			" ",
-			B("status.room", { capacity: t.capacity ?? 0 })
+			H("status.room", { capacity: t.capacity ?? 0 })
 		] }),
-		i.map(({ queue: e, waiting: t, longest_since: n }) => r("span", { children: [
-			R(e),
+		r.map(({ queue: e, waiting: t, longest_since: n }) => v("span", { children: [
+			B(e),
 			":",
 			" ",
-			t ? B("status.line", {
+			t ? H("status.line", {
 				count: t,
-				time: n ? f(T(n)) : ""
-			}) : B("status.nobody")
+				time: n ? x(T(n)) : ""
+			}) : H("status.nobody")
 		] }, e)),
-		!oe.value && r(N, { children: [n > 0 && r("span", { children: B("status.unsent", { count: n }) }), r("button", {
+		!ce.value && v(k, { children: [n > 0 && v("span", { children: H("status.unsent", { count: n }) }), v("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.line.check(),
-			children: B("status.try")
+			children: H("status.try")
 		})] }),
-		H.value && K.value !== "off" && r("span", {
+		ea.value && K.value !== "off" && v("span", {
 			class: "mute",
-			children: B("status.mute")
+			children: H("status.mute")
 		})
 	] });
 }
 // src/desk/sheet/Empty.tsx
 function nu({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0], [i] = e.offers.value;
-	return i ? r("section", {
+	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0], [r] = e.offers.value;
+	return r ? v("section", {
 		class: "sheet wide",
-		"aria-label": B("empty.title"),
-		children: r("div", {
+		"aria-label": H("empty.title"),
+		children: v("div", {
 			class: "empty",
 			children: [
-				r(ru, {}),
-				r("h2", { children: B("title.offer", { name: E(V(i.nick)) }) }),
-				r("p", { children: B("empty.offer", { key: Y("accept") }) })
+				v(ru, {}),
+				v("h2", { children: H("title.offer", { name: D(U(r.nick)) }) }),
+				v("p", { children: H("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : r("section", {
+	}) : v("section", {
 		class: "sheet wide",
-		"aria-label": B("empty.title"),
-		children: r("div", {
+		"aria-label": H("empty.title"),
+		children: v("div", {
 			class: "empty",
 			children: [
-				r(ru, {}),
-				r("h2", { children: B(n ? "empty.some" : "empty.nobody") }),
-				r("p", { children: B(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && r(L, {
+				v(ru, {}),
+				v("h2", { children: H(n ? "empty.some" : "empty.nobody") }),
+				v("p", { children: H(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && v(L, {
 					main: !0,
 					onClick: () => {
 						da(), e.go("ready");
 					},
-					children: B("own.go")
+					children: H("own.go")
 				})
 			]
 		})
 	});
 }
-var ru = () => r("svg", {
+var ru = () => v("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		r("path", {
+		v("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		r("path", {
+		v("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		r("path", {
+		v("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		r("path", {
+		v("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		r("path", {
+		v("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
 });
 // src/desk/sheet/Done.tsx
-function iu({ desk: e, one: t, name: n, onFinish: i }) {
-	let { phase: a, disposition: o } = t.facts.value;
-	return a === "taking" ? r("p", {
+function iu({ desk: e, one: t, name: n, onFinish: r }) {
+	let { phase: i, disposition: a } = t.facts.value;
+	return i === "taking" ? v("p", {
 		class: "done",
-		children: B("done.taking", { name: E(n) })
-	}) : a === "wrap-up" ? r("div", {
+		children: H("done.taking", { name: D(n) })
+	}) : i === "wrap-up" ? v("div", {
 		class: "done row",
-		children: [r("span", {
+		children: [v("span", {
 			class: "grow",
-			children: B("done.file")
-		}), r(L, {
+			children: H("done.file")
+		}), v(L, {
 			main: !0,
 			class: "fold",
-			onClick: i,
-			children: B("finish.go")
+			onClick: r,
+			children: H("finish.go")
 		})]
-	}) : r(au, {
+	}) : v(au, {
 		desk: e,
-		disposition: o,
+		disposition: a,
 		session: t.session
 	});
 }
 function au({ desk: e, disposition: t, session: n }) {
-	let i = j(null);
-	I(() => {
-		document.activeElement === document.body && i.current?.querySelector("button")?.focus();
+	let r = I(null);
+	M(() => {
+		document.activeElement === document.body && r.current?.querySelector("button")?.focus();
 	}, []);
-	let a = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return r("div", {
-		ref: i,
+	let i = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return v("div", {
+		ref: r,
 		class: "done row",
 		children: [
-			r("span", {
+			v("span", {
 				class: "grow",
-				children: t ? B("done.as", { result: E(C(t)) }) : B("done.done")
+				children: t ? H("done.as", { result: D(C(t)) }) : H("done.done")
 			}),
-			a && r(L, {
+			i && v(L, {
 				main: !0,
-				onClick: () => e.choose(a.session),
-				children: B("done.next", { name: E(V(a.facts.value.nick)) })
+				onClick: () => e.choose(i.session),
+				children: H("done.next", { name: D(U(i.facts.value.nick)) })
 			}),
-			r(L, {
+			v(L, {
 				onClick: () => e.close(n),
-				children: B("done.close")
+				children: H("done.close")
 			})
 		]
 	});
 }
 // src/desk/sheet/More.tsx
 function ou({ one: e, isServing: t }) {
-	return r(c, {
-		label: B("more.title"),
-		icon: it,
-		children: [t && r(L, {
+	return v(s, {
+		label: H("more.title"),
+		icon: lt,
+		children: [t && v(L, {
 			bare: !0,
 			onClick: () => e.talk.thread.post({ op: "close" }),
-			children: B("more.close")
-		}), r(L, {
+			children: H("more.close")
+		}), v(L, {
 			bare: !0,
 			onClick: () => e.leave(),
-			children: B(t ? "more.leave" : "more.leaveCoaching")
+			children: H(t ? "more.leave" : "more.leaveCoaching")
 		})]
 	});
 }
@@ -1343,48 +1343,48 @@ var su = (e, t) => {
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : P(e, t);
+		case "joined": return e.party.role === "customer" ? null : F(e, t);
 		case "assigned":
-		case "concluded": return e.agent === w.value?.agent ? null : P(e, t);
-		case "disposition": return P({
+		case "concluded": return e.agent === E.value?.agent ? null : F(e, t);
+		case "disposition": return F({
 			...e,
 			code: C(e.code)
 		}, t);
-		default: return P(e, t);
+		default: return F(e, t);
 	}
 };
 // src/desk/sheet/Past.tsx
-function cu({ one: e, past: t }) {
-	let i = p(null), a = p("");
-	return I(() => (on(t.session, e.session).then((e) => i.value = e, (e) => a.value = e instanceof sr ? n(e.refusal) : String(e)), () => i.peek()?.erase()), [t.session]), r(N, { children: [r("p", {
+function cu({ one: e, past: n }) {
+	let r = g(null), i = g("");
+	return M(() => (sn(n.session, e.session).then((e) => r.value = e, (e) => i.value = e instanceof h ? t(e.refusal) : String(e)), () => r.peek()?.erase()), [n.session]), v(k, { children: [v("p", {
 		class: "notice quiet",
-		children: [r("span", {
+		children: [v("span", {
 			class: "grow",
-			children: B("past.title", {
-				service: u(t.service),
-				day: ne(t.started)
+			children: H("past.title", {
+				service: l(n.service),
+				day: m(n.started)
 			})
-		}), r(L, {
+		}), v(L, {
 			low: !0,
 			onClick: () => e.past.value = null,
-			children: B("past.back")
+			children: H("past.back")
 		})]
-	}), i.value ? r(lt, {
-		talk: i.value,
+	}), r.value ? v(ut, {
+		talk: r.value,
 		tell: su,
-		whisper: (e, t) => rr(e.event, t)
-	}) : r("p", {
+		whisper: (e, t) => ir(e.event, t)
+	}) : v("p", {
 		class: "roll waits",
 		role: "status",
-		children: a.value || B("past.loads")
+		children: i.value || H("past.loads")
 	})] });
 }
 // src/desk/responses/Attached.tsx
 var lu = (e) => JSON.parse(e);
 function uu({ name: e }) {
-	return r("p", {
+	return v("p", {
 		class: "row grow",
-		children: [r(or, {}), r("span", {
+		children: [v(an, {}), v("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
@@ -1392,13 +1392,13 @@ function uu({ name: e }) {
 	});
 }
 function du({ file: e }) {
-	return e.value ? r("div", {
+	return e.value ? v("div", {
 		class: "row attached",
-		children: [r(uu, { name: lu(e.value)[1] }), r(L, {
+		children: [v(uu, { name: lu(e.value)[1] }), v(L, {
 			bare: !0,
 			low: !0,
-			only: B("responses.noFile"),
-			icon: M,
+			only: H("responses.noFile"),
+			icon: j,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
@@ -1421,16 +1421,16 @@ function td(e, t) {
 }
 // src/desk/responses/Beside.tsx
 function nd({ shown: e, lines: t, isOpen: n }) {
-	let i = td(e.value, t.value);
-	return !i && !n.value ? null : r("div", {
+	let r = td(e.value, t.value);
+	return !r && !n.value ? null : v("div", {
 		class: "beside",
-		children: [e.value && i ? r(en, { content: i }) : r("textarea", {
+		children: [e.value && r ? v(nn, { content: r }) : v("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": B("choices.lines"),
-			placeholder: B("choices.lines"),
+			"aria-label": H("choices.lines"),
+			placeholder: H("choices.lines"),
 			value: t.value,
 			ref: (e) => {
 				e && !t.peek() && e.focus();
@@ -1438,11 +1438,11 @@ function nd({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), r(L, {
+		}), v(L, {
 			bare: !0,
 			low: !0,
-			only: B("choices.drop"),
-			icon: M,
+			only: H("choices.drop"),
+			icon: j,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
 			}
@@ -1452,80 +1452,80 @@ function nd({ shown: e, lines: t, isOpen: n }) {
 // src/desk/responses/Responses.tsx
 var $ = "responses";
 function rd({ finder: e, customer: t, onTake: n }) {
-	let i = j(null), a = e.found.value, o = e.at.value;
-	if (I(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
-	let s = a[o];
-	return r("div", {
+	let r = I(null), i = e.found.value, a = e.at.value;
+	if (M(() => r.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a]), !i) return null;
+	let o = i[a];
+	return v("div", {
 		class: "responses",
-		children: [r("div", {
+		children: [v("div", {
 			id: $,
-			ref: i,
+			ref: r,
 			role: "listbox",
-			"aria-label": B("responses.title"),
+			"aria-label": H("responses.title"),
 			class: "found",
-			children: [a.map((t, i) => r("div", {
-				id: `${$}-${i}`,
+			children: [i.map((t, r) => v("div", {
+				id: `${$}-${r}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
-				"aria-selected": i === o,
-				onPointerMove: () => e.at.value = i,
+				"aria-selected": r === a,
+				onPointerMove: () => e.at.value = r,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: n,
-				children: [r("b", {
+				children: [v("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), r("span", {
+				}), v("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !a.length && r("p", {
+			}, t.name)), !i.length && v("p", {
 				class: "soft",
-				children: B("responses.none")
+				children: H("responses.none")
 			})]
-		}), s && r(id, {
-			one: s,
+		}), o && v(id, {
+			one: o,
 			customer: t
 		})]
 	});
 }
-function id({ one: { text: e, content: t, file: n }, customer: i }) {
-	return r("div", {
+function id({ one: { text: e, content: t, file: n }, customer: r }) {
+	return v("div", {
 		class: "preview",
 		children: [
-			r("p", {
+			v("p", {
 				class: "small-text soft",
-				children: B("responses.seen", { name: i })
+				children: H("responses.seen", { name: r })
 			}),
-			r("div", {
+			v("div", {
 				class: "message mine last",
-				children: r("div", {
+				children: v("div", {
 					class: "what",
 					children: [
-						r("p", {
+						v("p", {
 							class: "text",
 							dir: "auto",
-							children: t ? ar(e, t) : e
+							children: t ? sr(e, t) : e
 						}),
-						t && r(en, { content: t }),
-						n && r(uu, { name: n })
+						t && v(nn, { content: t }),
+						n && v(uu, { name: n })
 					]
 				})
 			}),
-			r("p", {
+			v("p", {
 				class: "small-text soft how",
 				children: [
-					r("kbd", { children: "↑" }),
+					v("kbd", { children: "↑" }),
 					" ",
-					r("kbd", { children: "↓" }),
+					v("kbd", { children: "↓" }),
 					" ",
-					B("commands.choose"),
+					H("commands.choose"),
 					" ",
-					r("kbd", { children: "Enter" }),
+					v("kbd", { children: "Enter" }),
 					" ",
-					B("responses.take")
+					H("responses.take")
 				]
 			})
 		]
@@ -1534,7 +1534,7 @@ function id({ one: { text: e, content: t, file: n }, customer: i }) {
 // src/desk/responses/finder.ts
 var ad = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, od = (e, t) => e.replace(/\/[^\n/]*$/, () => t), sd = class {
 	constructor(e) {
-		D(this, "found", A(null)), D(this, "at", A(0)), D(this, "session", void 0), D(this, "typed", null), D(this, "answer", Promise.resolve()), this.session = e;
+		O(this, "found", A(null)), O(this, "at", A(0)), O(this, "session", void 0), O(this, "typed", null), O(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1547,14 +1547,14 @@ var ad = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, od = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let t = `v1/responses?session=${this.session}&q=${encodeURIComponent(e)}`, { responses: n } = await m("GET", t, { token: w.peek()?.token ?? "" }).catch(() => ({ responses: [] }));
+		let t = `v1/responses?session=${this.session}&q=${encodeURIComponent(e)}`, { responses: n } = await nt("GET", t, { token: E.peek()?.token ?? "" }).catch(() => ({ responses: [] }));
 		e === this.typed && (this.found.value = n);
 	}
 };
 // src/desk/responses/search.ts
 function cd(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = x(() => new sd(e), [e]), o = i ? ad(t.value) : null;
-	return I(() => a.look(o), [a, o]), x(() => {
+	let a = R(() => new sd(e), [e]), o = i ? ad(t.value) : null;
+	return M(() => a.look(o), [a, o]), R(() => {
 		let e = !1, o = !1, s = async () => {
 			e = !0, a.look(ad(t.peek()));
 			let i = await a.take();
@@ -1571,7 +1571,7 @@ function cd(e, { text: t, shown: n, file: r, isOn: i }) {
 					ArrowUp: -1
 				}[n.key];
 				if (c) a.move(c);
-				else if (rt(n)) e ? o = !0 : s();
+				else if (at(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
@@ -1586,125 +1586,125 @@ function cd(e, { text: t, shown: n, file: r, isOn: i }) {
 }
 // src/desk/sheet/Write.tsx
 function ld({ desk: e, one: t, name: n }) {
-	let { audience: i } = t.facts.value, a = i !== "all", o = a ? "staff" : t.to.value, s = o === "staff", c = E(n), l = p(!1), u = t.draft(o), [d, f, m] = [
+	let { audience: r } = t.facts.value, i = r !== "all", a = i ? "staff" : t.to.value, o = a === "staff", s = D(n), l = g(!1), u = t.draft(a), [d, f, m] = [
 		t.draft("content"),
 		t.draft("choices"),
 		t.draft("file")
-	], { finder: h, take: g, onKey: _ } = cd(t.session, {
+	], { finder: h, take: ee, onKey: te } = cd(t.session, {
 		text: u,
 		shown: d,
 		file: m,
-		isOn: !s
-	}), v = h.found.value;
-	return r("div", {
+		isOn: !o
+	}), _ = h.found.value;
+	return v("div", {
 		class: "writes",
-		children: [v && r(rd, {
+		children: [_ && v(rd, {
 			finder: h,
-			customer: c,
-			onTake: () => void g()
-		}), r(tn, {
+			customer: s,
+			onTake: () => void ee()
+		}), v(rn, {
 			id: "write",
-			class: s ? "whispers" : "",
+			class: o ? "whispers" : "",
 			draft: u,
-			onKey: _,
-			list: v?.length ? {
+			onKey: te,
+			list: _?.length ? {
 				id: $,
 				row: `${$}-${h.at.value}`
 			} : void 0,
 			focus: e.wantsToWrite,
-			hint: s ? B("write.whisperHint", { name: c }) : li("write.hint"),
+			hint: o ? H("write.whisperHint", { name: s }) : p("write.hint"),
 			onSend: (e) => {
 				t.fresh.value = void 0;
-				let n = s ? void 0 : td(d.value, f.value);
+				let n = o ? void 0 : td(d.value, f.value);
 				t.talk.say(function(e, t) {
-					return !t || !["quick_replies", "list"].includes(t.type) || ar(e, t) !== e ? e : `${e}
-${tr(t.items.map(({ title: e = "" }) => e))}`;
+					return !t || !["quick_replies", "list"].includes(t.type) || sr(e, t) !== e ? e : `${e}
+${nr(t.items.map(({ title: e = "" }) => e))}`;
 				}(e, n), {
-					audience: o,
+					audience: a,
 					...n ? { content: n } : {}
-				}), s || (m.value && t.talk.files?.addOfResponse(...lu(m.value)), m.value = "", d.value = "", f.value = "", l.value = !1);
+				}), o || (m.value && t.talk.files?.addOfResponse(...lu(m.value)), m.value = "", d.value = "", f.value = "", l.value = !1);
 			},
 			onTyping: (n) => {
-				s || e.line.send({
+				o || e.line.send({
 					op: "typing",
 					session: t.session,
 					on: n
 				});
 			},
-			before: r("div", {
+			before: v("div", {
 				class: "row",
 				children: [
-					r("fieldset", {
+					v("fieldset", {
 						class: "switch",
 						children: [
-							r("legend", {
+							v("legend", {
 								class: "unseen",
-								children: B("write.to")
+								children: H("write.to")
 							}),
-							!a && r(ud, {
+							!i && v(ud, {
 								one: t,
 								to: "all",
-								label: B("write.toCustomer", { name: c })
+								label: H("write.toCustomer", { name: s })
 							}),
-							r(ud, {
+							v(ud, {
 								one: t,
 								to: "staff",
-								label: B("write.toColleagues"),
-								isOnly: a
+								label: H("write.toColleagues"),
+								isOnly: i
 							})
 						]
 					}),
-					r("span", { class: "grow" }),
-					s && r("span", {
+					v("span", { class: "grow" }),
+					o && v("span", {
 						class: "small-text soft cut",
-						children: B("write.unseen", { name: c })
+						children: H("write.unseen", { name: s })
 					})
 				]
 			}),
-			after: r(N, { children: [
-				!s && r(nd, {
+			after: v(k, { children: [
+				!o && v(nd, {
 					shown: d,
 					lines: f,
 					isOpen: l
 				}),
-				!s && r(du, { file: m }),
-				r("div", {
+				!o && v(du, { file: m }),
+				v("div", {
 					class: "row",
 					children: [
-						r(dt, {
+						v(en, {
 							talk: t.talk,
-							audience: o,
+							audience: a,
 							low: !0
 						}),
-						!s && r(N, { children: [r(L, {
+						!o && v(k, { children: [v(L, {
 							bare: !0,
 							low: !0,
-							icon: le,
+							icon: ae,
 							onClick: () => {
-								v || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+								_ || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 							},
-							children: B("responses.open")
-						}), r(L, {
+							children: H("responses.open")
+						}), v(L, {
 							bare: !0,
 							low: !0,
-							only: B("choices.open"),
-							icon: nn,
+							only: H("choices.open"),
+							icon: si,
 							"aria-pressed": l.value,
 							onClick: () => l.value = !l.value
 						})] }),
-						r("span", {
+						v("span", {
 							class: "grow small-text soft cut",
-							children: B(s ? "write.back" : "write.how", { key: Y("whisper") })
+							children: H(o ? "write.back" : "write.how", { key: Y("whisper") })
 						}),
-						r(L, {
+						v(L, {
 							type: "submit",
 							main: !0,
 							low: !0,
 							class: "send",
 							children: [
-								s ? B("write.whisper") : li("write.send"),
+								o ? H("write.whisper") : p("write.send"),
 								" ",
-								r(ii, { turn: !0 })
+								v(c, { turn: !0 })
 							]
 						})
 					]
@@ -1713,17 +1713,17 @@ ${tr(t.items.map(({ title: e = "" }) => e))}`;
 		})]
 	});
 }
-function ud({ one: e, to: t, label: n, isOnly: i }) {
-	return r("label", { children: [
-		r("input", {
+function ud({ one: e, to: t, label: n, isOnly: r }) {
+	return v("label", { children: [
+		v("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
-			checked: i || e.to.value === t,
+			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && r(an, { size: "small" }),
-		r("span", {
+		t === "staff" && v(z, { size: "small" }),
+		v("span", {
 			class: "cut",
 			children: n
 		})
@@ -1737,81 +1737,81 @@ var dd = {
 	close: "more.close",
 	note: "notes.title"
 };
-function ef({ desk: e, one: t, onList: i, onPerson: a }) {
-	let { talk: o } = t, { nick: s, service: c, queue: l, phase: d, audience: f } = t.facts.value, p = V(s), m = d === "open" && f === "all", h = e.order.value.waiting.length, g = [c && u(c), l && R(l)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return r("section", {
+function ef({ desk: e, one: n, onList: r, onPerson: i }) {
+	let { talk: a } = n, { nick: o, service: s, queue: c, phase: u, audience: d } = n.facts.value, f = U(o), p = u === "open" && d === "all", m = e.order.value.waiting.length, h = [s && l(s), c && B(c)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return v("section", {
 		class: "sheet",
-		"aria-label": B("sheet.title", { name: p }),
+		"aria-label": H("sheet.title", { name: f }),
 		children: [
-			r("header", { children: [
-				r(L, {
+			v("header", { children: [
+				v(L, {
 					bare: !0,
 					low: !0,
 					class: "back",
-					"aria-label": B("sheet.back", { count: h }),
-					onClick: i,
+					"aria-label": H("sheet.back", { count: m }),
+					onClick: r,
 					children: [
-						r(oi, { class: "back-arrow" }),
+						v(ri, { class: "back-arrow" }),
 						" ",
-						h || ""
+						m || ""
 					]
 				}),
-				r("h2", {
+				v("h2", {
 					class: "cut",
 					dir: "auto",
-					children: p
+					children: f
 				}),
-				r("span", {
+				v("span", {
 					class: "soft cut grow",
-					children: g.join(", ")
+					children: h.join(", ")
 				}),
-				m && r(as, { one: t }),
-				d === "open" && r(ou, {
-					one: t,
-					isServing: m
+				p && v(as, { one: n }),
+				u === "open" && v(ou, {
+					one: n,
+					isServing: p
 				}),
-				r(L, {
+				v(L, {
 					low: !0,
 					class: "fold",
-					icon: ce,
-					onClick: a,
-					children: B("person.title")
+					icon: w,
+					onClick: i,
+					children: H("person.title")
 				})
 			] }),
-			t.past.value ? r(cu, {
-				one: t,
-				past: t.past.value
-			}) : r(lt, {
-				talk: o,
+			n.past.value ? v(cu, {
+				one: n,
+				past: n.past.value
+			}) : v(ut, {
+				talk: a,
 				tell: su,
-				whisper: (e, t) => rr(e.event, t),
-				original: at,
-				unread: t.fresh.value,
+				whisper: (e, t) => ir(e.event, t),
+				original: ot,
+				unread: n.fresh.value,
 				children: [
-					r(dr, { talk: o }),
-					r(er, {
-						talk: o,
-						explain: n,
-						nameOfWrite: ({ frame: e }) => dd[e.op] ? B(dd[e.op]) : e.op,
-						onTakeBack: (e, n) => t.writeAgain(e, n),
-						acts: (e) => r(nf, {
-							one: t,
+					v(ur, { talk: a }),
+					v(er, {
+						talk: a,
+						explain: t,
+						nameOfWrite: ({ frame: e }) => dd[e.op] ? H(dd[e.op]) : e.op,
+						onTakeBack: (e, t) => n.writeAgain(e, t),
+						acts: (e) => v(nf, {
+							one: n,
 							entry: e
 						})
 					}),
-					r(ei, { talk: o })
+					v(ti, { talk: a })
 				]
 			}),
-			r(rf, { one: t }),
-			d === "open" ? r(ld, {
+			v(rf, { one: n }),
+			u === "open" ? v(ld, {
 				desk: e,
-				one: t,
-				name: p
-			}) : r(iu, {
+				one: n,
+				name: f
+			}) : v(iu, {
 				desk: e,
-				one: t,
-				name: p,
-				onFinish: a
+				one: n,
+				name: f,
+				onFinish: i
 			})
 		]
 	});
@@ -1822,143 +1822,143 @@ var tf = [
 	422
 ];
 function nf({ one: e, entry: t }) {
-	let { state: n, tried: i, frame: a, refusal: o } = t;
-	return a.op === "send" ? n === "refused" && !tf.includes(o?.status ?? 0) ? r(L, {
+	let { state: n, tried: r, frame: i, refusal: a } = t;
+	return i.op === "send" ? n === "refused" && !tf.includes(a?.status ?? 0) ? v(L, {
 		low: !0,
 		onClick: () => e.talk.sayAgain(t),
-		children: B("pending.again")
-	}) : n !== "sending" || i ? null : r(L, {
+		children: H("pending.again")
+	}) : n !== "sending" || r ? null : v(L, {
 		bare: !0,
 		low: !0,
 		onClick: () => e.writeAgain(e.talk.takeBack(t), t),
-		children: B("pending.back")
+		children: H("pending.back")
 	}) : null;
 }
 function rf({ one: e }) {
-	let { closesAt: t, phase: n, here: a, customer: o, nick: s } = e.facts.value, c = t ? Math.max(0, (Date.parse(t) - i.value) / 1e3) : 0;
-	return oe.value ? n === "open" ? t ? r("p", {
+	let { closesAt: t, phase: n, here: i, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - r.value) / 1e3) : 0;
+	return ce.value ? n === "open" ? t ? v("p", {
 		class: "notice",
-		children: B("sheet.closes", { time: f(c) })
-	}) : a.get(o)?.away ? r("p", {
+		children: H("sheet.closes", { time: x(s) })
+	}) : i.get(a)?.away ? v("p", {
 		class: "notice quiet",
-		children: [r(an, {}), B("sheet.away", { name: E(V(s)) })]
-	}) : null : null : r("p", {
+		children: [v(z, {}), H("sheet.away", { name: D(U(o)) })]
+	}) : null : null : v("p", {
 		class: "notice",
 		role: "status",
-		children: [r(ri, {}), r("span", { children: [
-			r("b", { children: B("lost.since", { time: y(v.value) }) }),
+		children: [v(ai, {}), v("span", { children: [
+			v("b", { children: H("lost.since", { time: d(te.value) }) }),
 			" ",
-			B("lost.writeOn")
+			H("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/state/past.ts
-var af = () => w.peek()?.token ?? "", of = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+var af = () => E.peek()?.token ?? "", of = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
 async function sf(e, t) {
-	let { records: n } = await m("GET", `v1/records?through=${e}&limit=50`, { token: af() });
+	let { records: n } = await nt("GET", `v1/records?through=${e}&limit=50`, { token: af() });
 	return n.filter((n) => n.session !== e && of(t, n));
 }
 // src/desk/side/Earlier.tsx
 var cf = 5;
 function lf({ one: e }) {
-	let t = p([]), n = p(!1), { session: i } = e;
-	if (_(() => {
-		let { contact: n, identity: r } = e.facts.value;
-		!S.value || !r && Object.keys(n).length === 0 || t.peek().length || sf(i, {
+	let t = g([]), n = g(!1), { session: r } = e;
+	if (rt(() => {
+		let { contact: n, identity: i } = e.facts.value;
+		!S.value || !i && Object.keys(n).length === 0 || t.peek().length || sf(r, {
 			contact: n,
-			identity: r
+			identity: i
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let a = n.value ? t.value : t.value.slice(0, cf);
-	return r("section", { children: [
-		r("h2", { children: [
-			B("earlier.title"),
+	let i = n.value ? t.value : t.value.slice(0, cf);
+	return v("section", { children: [
+		v("h2", { children: [
+			H("earlier.title"),
 			" ",
-			r("span", {
+			v("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		r("ul", {
+		v("ul", {
 			class: "past",
-			children: a.map((t) => r("li", { children: r("button", {
+			children: i.map((t) => v("li", { children: v("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					r(b, { size: "small" }),
-					r("span", {
+					v(N, { size: "small" }),
+					v("span", {
 						class: "cut",
-						children: [u(t.service), t.disposition && C(t.disposition)].filter(Boolean).join(", ")
+						children: [l(t.service), t.disposition && C(t.disposition)].filter(Boolean).join(", ")
 					}),
-					r("time", {
+					v("time", {
 						dateTime: t.started,
-						children: ne(t.started)
+						children: m(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		a.length < t.value.length && r(L, {
+		i.length < t.value.length && v(L, {
 			bare: !0,
 			low: !0,
 			onClick: () => n.value = !0,
-			children: B("earlier.all", { count: t.value.length })
+			children: H("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var uf = ({ by: e, by_staff: t }, { talk: n }) => n.isMine(e) ? B("people.you") : n.party(e)?.nick || (t ? ai(t) : "");
+var uf = ({ by: e, by_staff: t }, { talk: n }) => n.isMine(e) ? H("people.you") : n.party(e)?.nick || (t ? ii(t) : "");
 function df({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, i = p(!1), a = e.draft("note"), o = n === "open" || n === "wrap-up";
-	return !o && t.length === 0 ? null : r("section", { children: [
-		r("h2", { children: [B("notes.title"), o && !i.value && r(L, {
+	let { notes: t, phase: n } = e.facts.value, r = g(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : v("section", { children: [
+		v("h2", { children: [H("notes.title"), a && !r.value && v(L, {
 			bare: !0,
 			low: !0,
-			icon: ci,
-			onClick: () => i.value = !0,
-			children: B("notes.add")
+			icon: le,
+			onClick: () => r.value = !0,
+			children: H("notes.add")
 		})] }),
-		t.map((t) => r("p", { children: [r("span", {
+		t.map((t) => v("p", { children: [v("span", {
 			class: "text",
 			dir: "auto",
 			children: t.text
-		}), r("span", {
+		}), v("span", {
 			class: "small-text soft",
 			children: [
 				uf(t, e),
 				" ",
-				se(t.at)
+				de(t.at)
 			]
 		})] }, t.seq)),
-		i.value && r("form", {
+		r.value && v("form", {
 			class: "new-note",
 			onSubmit: (t) => {
-				t.preventDefault(), a.value.trim() && e.talk.thread.post({
+				t.preventDefault(), i.value.trim() && e.talk.thread.post({
 					op: "note",
-					text: a.value.trim()
-				}), a.value = "", i.value = !1;
+					text: i.value.trim()
+				}), i.value = "", r.value = !1;
 			},
-			children: [r("textarea", {
+			children: [v("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": B("notes.text"),
-				value: a.value,
+				"aria-label": H("notes.text"),
+				value: i.value,
 				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => a.value = e.value
-			}), r("div", {
+				onInput: ({ currentTarget: e }) => i.value = e.value
+			}), v("div", {
 				class: "row",
-				children: [r(L, {
+				children: [v(L, {
 					type: "submit",
 					low: !0,
-					children: B("notes.save")
-				}), r(L, {
+					children: H("notes.save")
+				}), v(L, {
 					bare: !0,
 					low: !0,
-					onClick: () => i.value = !1,
-					children: B("notes.later")
+					onClick: () => r.value = !1,
+					children: H("notes.later")
 				})]
 			})]
 		})
@@ -1966,23 +1966,23 @@ function df({ one: e }) {
 }
 // src/desk/side/People.tsx
 function ep({ one: e }) {
-	let { here: t, me: n } = e.facts.value, i = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return i.length === 0 ? null : r("section", { children: [r("h2", { children: B("people.title") }), r("ul", {
+	let { here: t, me: n } = e.facts.value, r = [...t.values()].filter(({ role: e }) => e !== "flow");
+	return r.length === 0 ? null : v("section", { children: [v("h2", { children: H("people.title") }), v("ul", {
 		class: "people",
-		children: i.map((t) => r("li", {
+		children: r.map((t) => v("li", {
 			class: tp(t) ? "unseen-by-customer" : "",
 			children: [
-				r(nr, {
+				v(cn, {
 					name: t.nick ?? "",
 					ours: t.party === n,
-					...t.role === "bot" ? { icon: ir } : {}
+					...t.role === "bot" ? { icon: dt } : {}
 				}),
-				r("span", {
+				v("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? B("people.you") : V(t.nick)
+					children: t.party === n ? H("people.you") : U(t.nick)
 				}),
-				r("span", {
+				v("span", {
 					class: "small-text soft",
 					children: np(t, e)
 				})
@@ -1992,7 +1992,7 @@ function ep({ one: e }) {
 }
 var tp = ({ audience: e = "all" }) => e !== "all";
 function np(e, t) {
-	return e.away ? B("people.away") : t.talk.writing.value.has(e.party) ? B("people.writes") : e.audience === "supervisors" ? B("people.watches") : tp(e) ? B("people.coaches") : e.role === "customer" ? B("people.customer") : e.party === t.facts.value.me ? B("people.youAnswer") : B(e.role === "bot" ? "people.bot" : "people.answers");
+	return e.away ? H("people.away") : t.talk.writing.value.has(e.party) ? H("people.writes") : e.audience === "supervisors" ? H("people.watches") : tp(e) ? H("people.coaches") : e.role === "customer" ? H("people.customer") : e.party === t.facts.value.me ? H("people.youAnswer") : H(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Person.tsx
 var rp = {
@@ -2004,72 +2004,72 @@ var rp = {
 };
 function ip(e) {
 	let t = e.replace(/^(customer|staff|system)\./, "");
-	if (Object.hasOwn(rp, t)) return B(rp[t]);
+	if (Object.hasOwn(rp, t)) return H(rp[t]);
 	let n = t.replace(/[._-]+/g, " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 function ap({ one: e }) {
-	let { nick: t, identity: n, contact: i, data: a } = e.facts.value, o = V(t), s = [...Object.entries(i), ...Object.entries(a)];
-	return r("section", { children: [r("div", {
+	let { nick: t, identity: n, contact: r, data: a } = e.facts.value, s = U(t), c = [...Object.entries(r), ...Object.entries(a)];
+	return v("section", { children: [v("div", {
 		class: "row who",
-		children: [r(nr, {
-			name: o,
+		children: [v(cn, {
+			name: s,
 			class: "big"
-		}), r("div", {
+		}), v("div", {
 			class: "grow",
-			children: [r("h2", {
+			children: [v("h2", {
 				dir: "auto",
-				children: o
-			}), r("p", {
+				children: s
+			}), v("p", {
 				class: "small-text soft row",
-				children: [n ? r(ct, {
+				children: [n ? v(o, {
 					size: "small",
 					class: "proved"
-				}) : r(ce, { size: "small" }), r("span", {
+				}) : v(w, { size: "small" }), v("span", {
 					class: "cut",
-					children: n ? B("person.proved", { identity: E(n) }) : B("person.said")
+					children: n ? H("person.proved", { identity: D(n) }) : H("person.said")
 				})]
 			})]
 		})]
-	}), s.length > 0 && r("dl", {
+	}), c.length > 0 && v("dl", {
 		class: "facts",
-		children: s.map(([e, t]) => r("div", { children: [r("dt", { children: ip(e) }), r("dd", {
+		children: c.map(([e, t]) => v("div", { children: [v("dt", { children: ip(e) }), v("dd", {
 			class: e === "system.summary" ? "" : "cut",
 			dir: "auto",
 			title: t,
-			children: /(^|\.)language$/.test(e) ? ee(t) : t
+			children: /(^|\.)language$/.test(e) ? i(t) : t
 		})] }, e))
 	})] });
 }
 // src/desk/side/Side.tsx
 function op({ one: e, isOpen: t, onClose: n }) {
-	let { phase: i, audience: a } = e.facts.value;
-	return r("aside", {
+	let { phase: r, audience: i } = e.facts.value;
+	return v("aside", {
 		class: `side ${t ? "open" : ""}`,
-		"aria-label": B("person.title"),
+		"aria-label": H("person.title"),
 		children: [
-			r(L, {
+			v(L, {
 				bare: !0,
 				low: !0,
 				class: "fold",
-				icon: M,
-				only: B("person.close"),
+				icon: j,
+				only: H("person.close"),
 				onClick: n
 			}),
-			r(ap, { one: e }),
-			r(lf, { one: e }, e.session),
-			r(df, { one: e }),
-			r(ep, { one: e }),
-			a === "all" && r(os, {
+			v(ap, { one: e }),
+			v(lf, { one: e }, e.session),
+			v(df, { one: e }),
+			v(ep, { one: e }),
+			i === "all" && v(os, {
 				one: e,
-				hidden: i === "done" || i === "taking"
+				hidden: r === "done" || r === "taking"
 			})
 		]
 	});
 }
 // src/desk/state/board.ts
 async function sp(e, t) {
-	await o(t) && e.send({
+	await a(t) && e.send({
 		op: "follow",
 		what: "board"
 	});
@@ -2251,18 +2251,18 @@ function am(e, t = {}, n = []) {
 }
 // src/desk/state/conversation.ts
 var om = class {
-	constructor(e, t, n) {
-		D(this, "session", void 0), D(this, "talk", void 0), D(this, "facts", void 0), D(this, "unread", void 0), D(this, "to", A("all")), D(this, "fresh", A(void 0)), D(this, "past", A(null)), D(this, "store", void 0), D(this, "seen", A(0)), D(this, "next", cp), this.session = e, this.store = t.store, this.talk = t.line.open(e, {
-			isBegun: n,
+	constructor(t, n, r) {
+		O(this, "session", void 0), O(this, "talk", void 0), O(this, "facts", void 0), O(this, "unread", void 0), O(this, "to", A("all")), O(this, "fresh", A(void 0)), O(this, "past", A(null)), O(this, "store", void 0), O(this, "seen", A(0)), O(this, "next", cp), this.session = t, this.store = n.store, this.talk = n.line.open(t, {
+			isBegun: r,
 			onEvent: (e) => {
-				this.next = lp(this.next, e, t.agent);
+				this.next = lp(this.next, e, n.agent);
 			}
-		}), this.facts = k(() => this.talk.events.value.length ? this.next : cp), O(() => {
+		}), this.facts = b(() => this.talk.events.value.length ? this.next : cp), e(() => {
 			if (this.facts.value.phase === "done") for (let e of ["finish", "result"]) this.draft(e).value = "";
-		}), this.unread = k(() => this.news().length);
+		}), this.unread = b(() => this.news().length);
 	}
 	draft(e) {
-		return rn(this.store, `session.${this.session}.draft.${e}`);
+		return on(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -2294,21 +2294,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		for (let t = r.length - 1; t >= 0; --t) {
 			let a = r[t];
 			if (!a || a.seq <= n) break;
-			te(a) !== null && a.by === e && i.push(a.seq);
+			ne(a) !== null && a.by === e && i.push(a.seq);
 		}
 		return i;
 	}
 }, sm = 2e3, cm = class {
 	constructor() {
-		D(this, "all", A([])), D(this, "told", new Set());
+		O(this, "all", A([])), O(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? nt.now()
+			heard: t?.heard ?? y.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - nt.now() + sm);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - y.now() + sm);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -2336,8 +2336,8 @@ function dm(e, t) {
 }
 // src/desk/state/desk.ts
 var eh = 10, th = 3e3, nh = 300, rh = class {
-	constructor(e, t) {
-		D(this, "agent", void 0), D(this, "line", void 0), D(this, "store", void 0), D(this, "conversations", A(new Map())), D(this, "own", A(null)), D(this, "wanted", A(null)), D(this, "board", A(null)), D(this, "trouble", A("")), D(this, "tab", void 0), D(this, "chosen", A(null)), D(this, "current", k(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), D(this, "order", void 0), D(this, "offered", new cm()), D(this, "offers", this.offered.all), D(this, "token", void 0), D(this, "since", Date.now()), D(this, "reading", void 0), D(this, "ends", []), D(this, "wantsToWrite", !1), this.agent = e.agent, this.token = t, this.store = new g("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new g("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = this.tab.get("chosen"), this.line = new cn(e, {
+	constructor(t, n) {
+		O(this, "agent", void 0), O(this, "line", void 0), O(this, "store", void 0), O(this, "conversations", A(new Map())), O(this, "own", A(null)), O(this, "wanted", A(null)), O(this, "board", A(null)), O(this, "trouble", A("")), O(this, "tab", void 0), O(this, "chosen", A(null)), O(this, "current", b(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), O(this, "order", void 0), O(this, "offered", new cm()), O(this, "offers", this.offered.all), O(this, "token", void 0), O(this, "since", Date.now()), O(this, "reading", void 0), O(this, "ends", []), O(this, "wantsToWrite", !1), this.agent = t.agent, this.token = n, this.store = new P("localStorage", `holdfast.desk.${t.agent}.`), this.tab = new P("sessionStorage", `holdfast.desk.${t.agent}.`), this.chosen.value = this.tab.get("chosen"), this.line = new ln(t, {
 			store: this.store,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up()
@@ -2346,8 +2346,8 @@ var eh = 10, th = 3e3, nh = 300, rh = class {
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(O(() => this.tab.set("chosen", this.chosen.value)), O(() => this.keepFinished(this.order.value.finished)), O(() => this.read()), O(() => {
-			z.value && cr(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(e(() => this.tab.set("chosen", this.chosen.value)), e(() => this.keepFinished(this.order.value.finished)), e(() => this.read()), e(() => {
+			V.value && tt(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
@@ -2359,13 +2359,13 @@ var eh = 10, th = 3e3, nh = 300, rh = class {
 		this.line.stop();
 	}
 	time() {
-		return nt.now();
+		return y.now();
 	}
 	get isSettled() {
 		return Date.now() - this.since > th;
 	}
 	choose(e, t = !0) {
-		this.wantsToWrite = t, h(() => {
+		this.wantsToWrite = t, it(() => {
 			this.chosen.value = e, this.current.value?.open();
 		});
 	}
@@ -2390,33 +2390,33 @@ var eh = 10, th = 3e3, nh = 300, rh = class {
 			id: `decline-${e}`
 		}) && this.offered.end(e);
 	}
-	async go(t, r = "") {
-		let i = {
-			id: e(),
-			state: t,
-			...r ? { reason: r } : {}
+	async go(e, n = "") {
+		let r = {
+			id: ei(),
+			state: e,
+			...n ? { reason: n } : {}
 		};
-		this.wanted.value = t;
+		this.wanted.value = e;
 		try {
-			await tt(() => m("POST", "v1/agents/me/state", {
+			await et(() => nt("POST", "v1/agents/me/state", {
 				token: this.token(),
-				body: i
+				body: r
 			}));
 		} catch (e) {
-			e instanceof sr && (this.trouble.value = n(e.refusal));
+			e instanceof h && (this.trouble.value = t(e.refusal));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), h(() => {
+		t.delete(e), it(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.line.shut(e);
 	}
 	read() {
 		let { value: e } = this.current;
-		e && z.value && this.line.state.value === "connected" && (e.talk.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), nh));
+		e && V.value && this.line.state.value === "connected" && (e.talk.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), nh));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
@@ -2424,11 +2424,11 @@ var eh = 10, th = 3e3, nh = 300, rh = class {
 		let r = new om(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
-	watchRefusal({ session: e, talk: t }) {
-		let r = O(() => {
-			let i = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
-			(t.events.value.length !== 0 || i) && queueMicrotask(() => {
-				r(), i && (this.trouble.value = n(i.refusal ?? {}), t.takeBack(i), t.events.value.length === 0 && this.close(e));
+	watchRefusal({ session: n, talk: r }) {
+		let i = e(() => {
+			let e = r.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
+			(r.events.value.length !== 0 || e) && queueMicrotask(() => {
+				i(), e && (this.trouble.value = t(e.refusal ?? {}), r.takeBack(e), r.events.value.length === 0 && this.close(n));
 			});
 		});
 	}
@@ -2459,87 +2459,87 @@ var eh = 10, th = 3e3, nh = 300, rh = class {
 	}
 };
 function ih({ desk: e }) {
-	let n = p(null), i = p(!1), a = p(!1), o = p(!0), { value: s } = e.current, c = x(() => ({
-		showCommands: () => n.value = n.value ? null : cs(e, c),
-		showKeys: () => i.value = !0,
-		showPerson: (e) => a.value = e ?? !a.value
-	}), [e]), l = t((t) => {
-		e.choose(t), o.value = !1;
+	let t = g(null), n = g(!1), r = g(!1), i = g(!0), { value: a } = e.current, o = R(() => ({
+		showCommands: () => t.value = t.value ? null : cs(e, o),
+		showKeys: () => n.value = !0,
+		showPerson: (e) => r.value = e ?? !r.value
+	}), [e]), s = rr((t) => {
+		e.choose(t), i.value = !1;
 	}, [e]);
-	return I(() => {
+	return M(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : so(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), ec(r, e, c) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), i = t.defaultPrevented || t.isComposing ? null : so(t);
+			!i || i.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || i.name === "commands") && (i.name === "write" && (r.value = !1), ec(i, e, o) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), I(() => {
-		a.value = !1, o.value = s === null;
-	}, [s]), r(ie, {
+	}, [e]), M(() => {
+		r.value = !1, i.value = a === null;
+	}, [a]), v(oe, {
 		page: "",
 		line: e.line,
-		status: r(tu, { desk: e }),
-		onKeys: c.showKeys,
+		status: v(tu, { desk: e }),
+		onKeys: o.showKeys,
 		class: "desk",
 		children: [
-			r("main", {
-				class: o.value ? "shows-list" : "",
+			v("main", {
+				class: i.value ? "shows-list" : "",
 				children: [
-					r(cl, {
+					v(cl, {
 						desk: e,
-						onCommands: c.showCommands,
-						onOpen: l
+						onCommands: o.showCommands,
+						onOpen: s
 					}),
-					s ? r("div", {
+					a ? v("div", {
 						class: "panel",
-						"data-phase": s.facts.value.phase,
-						"data-session": s.session,
-						children: [r(ef, {
+						"data-phase": a.facts.value.phase,
+						"data-session": a.session,
+						children: [v(ef, {
 							desk: e,
-							one: s,
-							onList: () => o.value = !0,
-							onPerson: () => c.showPerson()
-						}), r(op, {
-							one: s,
-							isOpen: a.value,
-							onClose: () => a.value = !1
+							one: a,
+							onList: () => i.value = !0,
+							onPerson: () => o.showPerson()
+						}), v(op, {
+							one: a,
+							isOpen: r.value,
+							onClose: () => r.value = !1
 						})]
-					}, s.session) : r(nu, { desk: e }),
-					e.trouble.value && r("p", {
+					}, a.session) : v(nu, { desk: e }),
+					e.trouble.value && v("p", {
 						class: "toast",
 						role: "alert",
-						children: [e.trouble.value, r(L, {
+						children: [e.trouble.value, v(L, {
 							bare: !0,
 							low: !0,
-							icon: M,
-							only: B("trouble.close"),
+							icon: j,
+							only: H("trouble.close"),
 							onClick: () => e.trouble.value = ""
 						})]
 					})
 				]
 			}),
-			n.value && r(cc, {
-				all: n.value,
-				customer: s?.facts.value.nick ?? "",
-				onClose: () => n.value = null
+			t.value && v(cc, {
+				all: t.value,
+				customer: a?.facts.value.nick ?? "",
+				onClose: () => t.value = null
 			}),
-			i.value && r(rc, { onClose: () => i.value = !1 })
+			n.value && v(rc, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
 var ah = document.getElementById("page");
-await ue(navigator.languages, ln), ah && lr(r(
+await ee(navigator.languages, se), ah && ar(v(
 	// src/desk/Page.tsx
 	function() {
-		let e = w.value?.agent, t = x(() => w.value ? new rh(w.value, () => w.peek()?.token ?? "") : null, [e]);
-		return I(() => {
+		let e = E.value?.agent, t = R(() => E.value ? new rh(E.value, () => E.peek()?.token ?? "") : null, [e]);
+		return M(() => {
 			if (!t) return;
 			t.start();
 			let e = eo(t);
 			return () => {
 				e(), t.stop();
 			};
-		}, [t]), t ? r(ih, { desk: t }, e) : r(un, {});
+		}, [t]), t ? v(ih, { desk: t }, e) : v(un, {});
 	},
 	{}
 ), ah);

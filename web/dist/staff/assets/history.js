@@ -1,4 +1,4 @@
-import { At as e, Bt as t, C as n, Ct as r, D as i, E as a, Ft as o, G as s, Gt as c, H as l, Ht as u, It as d, J as f, K as p, Kt as m, Mt as h, Nt as g, P as _, Pt as ee, Q as te, Qt as v, Rt as y, S as ne, T as b, U as x, Ut as re, Vt as S, Wt as ie, X as C, Y as ae, Zt as w, b as oe, c as se, dt as T, en as E, et as ce, i as le, j as ue, jt as de, k as et, lt as tt, n as D, nn as O, o as nt, q as k, r as rt, rn as it, rt as A, t as j, tn as M, tt as N, w as P, x as F, xt as at, y as ot, yt as st } from "./shared.js";
+import { C as e, D as t, E as n, Et as r, Ft as i, Gt as a, It as o, J as s, Jt as c, K as l, Kt as u, Lt as d, Nt as f, P as p, Pt as m, Rt as h, S as g, St as _, T as v, U as ee, Ut as te, Vt as y, W as b, Wt as x, X as ne, Y as S, Yt as re, Z as C, an as w, at as T, b as ie, c as ae, en as E, et as oe, ft as se, i as ce, in as D, j as le, k as ue, mt as O, n as k, nt as de, o as et, on as tt, q as nt, qt as rt, r as it, rn as A, rt as j, t as M, tn as N, w as P, wt as at, x as F, y as ot, zt as st } from "./shared.js";
 // src/history/search.ts
 var I = [
 	"from",
@@ -57,7 +57,7 @@ function H({ from: e, to: t }) {
 	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(L.test(t) && t === e);
 }
 // src/history/words.ts
-var U = ie({
+var U = rt({
 	title: "History",
 	"find.label": "Find a person",
 	"find.hint": "E-mail, phone or name, as it was given",
@@ -129,7 +129,7 @@ var U = ie({
 	"sum.messages": "Messages",
 	"sum.person": "Person",
 	"status.zone": "Times in {zone}"
-}, { de: () => t(() => import("./history-de.js"), [], import.meta.url) }), W = (e, t) => {
+}, { de: () => te(() => import("./history-de.js"), [], import.meta.url) }), W = (e, t) => {
 	let n = B(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
@@ -137,7 +137,7 @@ var U = ie({
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(u.value, i).format(r);
+	return new Intl.DateTimeFormat(a.value, i).format(r);
 };
 function en(e, t) {
 	switch (e) {
@@ -145,53 +145,53 @@ function en(e, t) {
 		case "to": return U("filter.toIs", { day: W("to", t) });
 		case "agent": return F(t);
 		case "queue": return P(t);
-		case "service": return a(t);
+		case "service": return n(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
 		].includes(t) ? U(`state.${t}`) : t;
-		case "disposition": return b(t);
+		case "disposition": return v(t);
 		default: return t;
 	}
 }
 function tn() {
-	let t = D.value;
-	return e(O, { children: I.filter((e) => e !== "contact" && t[e]).map((n) => {
-		let r = en(n, t[n] ?? ""), i = U("filter.away", { filter: `${U(`filter.${n}`)} ${S(r)}` });
-		return e("button", {
+	let e = k.value;
+	return f(w, { children: I.filter((t) => t !== "contact" && e[t]).map((t) => {
+		let n = en(t, e[t] ?? ""), r = U("filter.away", { filter: `${U(`filter.${t}`)} ${x(n)}` });
+		return f("button", {
 			type: "button",
 			class: "chip",
-			"aria-label": i,
-			title: i,
-			onClick: () => j({ [n]: "" }, { step: !0 }),
-			children: [e("span", {
+			"aria-label": r,
+			title: r,
+			onClick: () => M({ [t]: "" }, { step: !0 }),
+			children: [f("span", {
 				dir: "auto",
-				children: r
-			}), e(tt, { size: "small" })]
-		}, n);
+				children: n
+			}), f(se, { size: "small" })]
+		}, t);
 	}) });
 }
 // src/history/finder/Filters.tsx
 function nn() {
-	return e(i, {
+	return f(t, {
 		label: U("filter.add"),
-		icon: st,
+		icon: _,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: e(rn, { held: D.value }, JSON.stringify(D.value))
+		children: f(rn, { held: k.value }, JSON.stringify(k.value))
 	});
 }
-function rn({ held: t }) {
-	let n = c(t.agent ? F(t.agent) : ""), r = c(""), i = ne.value, o = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function rn({ held: e }) {
+	let t = c(e.agent ? F(e.agent) : ""), r = c(""), i = g.value, a = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), s = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), u = U("filter.any"), d = (e) => {
-		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), a = oe(o, i);
-		if (i && o.length && !a) {
-			r.value = U("filter.unknown", { name: S(i) });
+	})), o = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), s = U("filter.any"), l = (e) => {
+		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), o = ie(a, i);
+		if (i && a.length && !o) {
+			r.value = U("filter.unknown", { name: x(i) });
 			return;
 		}
 		e.closest("[popover]")?.hidePopover();
@@ -201,69 +201,69 @@ function rn({ held: t }) {
 			"state",
 			"disposition"
 		].map((e) => [e, n(e)]);
-		j({
+		M({
 			...Object.fromEntries(s),
 			from: z("from", n("from")),
 			to: z("to", n("to")),
-			agent: a?.value ?? i,
+			agent: o?.value ?? i,
 			session: ""
 		}, { step: !0 });
 	};
-	return e("form", {
+	return f("form", {
 		"aria-label": U("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), d(e.currentTarget);
+			e.preventDefault(), l(e.currentTarget);
 		},
 		children: [
-			e("div", {
+			f("div", {
 				class: "two",
-				children: [e(A, {
+				children: [f(T, {
 					label: U("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: B("from", t.from ?? "")
-				}), e(A, {
+					defaultValue: B("from", e.from ?? "")
+				}), f(T, {
 					label: U("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: B("to", t.to ?? "")
+					defaultValue: B("to", e.to ?? "")
 				})]
 			}),
-			l.value && e(an, {
-				agents: o,
-				text: n,
+			ee.value && f(an, {
+				agents: a,
+				text: t,
 				trouble: r
 			}),
-			e("div", {
+			f("div", {
 				class: "two",
 				children: [
-					e(G, {
+					f(G, {
 						name: "queue",
-						held: t,
-						any: u,
+						held: e,
+						any: s,
 						all: i?.queues.map(({ queue: e }) => [e, P(e)])
 					}),
-					e(G, {
+					f(G, {
 						name: "service",
-						held: t,
-						any: u,
-						all: i?.services.map(({ service: e }) => [e, a(e)])
+						held: e,
+						any: s,
+						all: i?.services.map(({ service: e }) => [e, n(e)])
 					}),
-					e(G, {
+					f(G, {
 						name: "state",
-						held: t,
-						any: u,
+						held: e,
+						any: s,
 						all: ct.map((e) => [e, U(`state.${e}`)])
 					}),
-					e(G, {
+					f(G, {
 						name: "disposition",
-						held: t,
-						any: u,
-						all: s.length ? s.map((e) => [e, b(e)]) : void 0
+						held: e,
+						any: s,
+						all: o.length ? o.map((e) => [e, v(e)]) : void 0
 					})
 				]
 			}),
-			e(N, {
+			f(j, {
 				type: "submit",
 				main: !0,
 				children: U("filter.go")
@@ -271,39 +271,39 @@ function rn({ held: t }) {
 		]
 	});
 }
-function an({ agents: t, text: n, trouble: r }) {
-	return e(ot, {
+function an({ agents: e, text: t, trouble: n }) {
+	return f(ot, {
 		name: "agent",
 		label: U("filter.agent"),
-		choices: t,
-		text: n.value,
+		choices: e,
+		text: t.value,
 		onText: (e) => {
-			n.value = e, r.value = "";
+			t.value = e, n.value = "";
 		},
-		trouble: r.value
+		trouble: n.value
 	});
 }
-function G({ name: t, held: n, any: r, all: i }) {
-	let a = n[t] ?? "", o = U(`filter.${t}`);
-	if (!i) return e(A, {
-		label: o,
-		name: t,
-		defaultValue: a
+function G({ name: e, held: t, any: n, all: r }) {
+	let i = t[e] ?? "", a = U(`filter.${e}`);
+	if (!r) return f(T, {
+		label: a,
+		name: e,
+		defaultValue: i
 	});
-	let s = i.map(([e = "", t = e]) => ({
+	let o = r.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return a && !s.some((e) => e.value === a) && s.push({
-		value: a,
-		label: a
-	}), e(A, {
-		label: o,
-		name: t,
-		choices: s,
-		none: r,
-		value: a
-	}, s.length);
+	return i && !o.some((e) => e.value === i) && o.push({
+		value: i,
+		label: i
+	}), f(T, {
+		label: a,
+		name: e,
+		choices: o,
+		none: n,
+		value: i
+	}, o.length);
 }
 // src/history/finder/Hit.tsx
 var K = ({ contact: e, identity: t }) => e.name || e.email || e.phone || t || Object.values(e)[0] || "", on = [
@@ -311,50 +311,50 @@ var K = ({ contact: e, identity: t }) => e.name || e.email || e.phone || t || Ob
 	"open",
 	"offline"
 ];
-function sn({ head: t }) {
-	let { session: n, service: r, queue: i, agents: o, disposition: s, started: c, messages: l, state: u } = t, f = D.value.session === n, p = `?${new URLSearchParams({
-		...D.value,
-		session: n
-	})}`, m = i ? P(i) : a(r), h = s && b(s) || (on.includes(u) ? U(`state.${u}`) : ""), _ = ee(c, Date.now()) < 2;
-	return e("li", { children: e("a", {
+function sn({ head: e }) {
+	let { session: t, service: r, queue: i, agents: a, disposition: s, started: c, messages: l, state: u } = e, p = k.value.session === t, m = `?${new URLSearchParams({
+		...k.value,
+		session: t
+	})}`, h = i ? P(i) : n(r), g = s && v(s) || (on.includes(u) ? U(`state.${u}`) : ""), _ = d(c, Date.now()) < 2;
+	return f("li", { children: f("a", {
 		class: "hit",
-		href: p,
-		"aria-current": f ? "true" : void 0,
+		href: m,
+		"aria-current": p ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), j({ session: n }, { step: !D.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), M({ session: t }, { step: !k.value.session }));
 		},
 		children: [
-			e("b", {
+			f("b", {
 				class: "cut",
 				dir: "auto",
-				children: K(t) || U("finds.customer")
+				children: K(e) || U("finds.customer")
 			}),
-			e("time", {
+			f("time", {
 				dateTime: c,
-				title: d(c),
-				children: _ ? `${g(c)}, ${y(c)}` : g(c)
+				title: st(c),
+				children: _ ? `${o(c)}, ${y(c)}` : o(c)
 			}),
-			e("span", {
+			f("span", {
 				class: "cut",
-				children: [m, o.map(F).join(", ")].filter(Boolean).join(", ")
+				children: [h, a.map(F).join(", ")].filter(Boolean).join(", ")
 			}),
-			e("span", {
+			f("span", {
 				class: "end",
 				dir: "auto",
-				children: h || U("finds.messages", { count: l })
+				children: g || U("finds.messages", { count: l })
 			})
 		]
 	}) });
 }
 // src/history/save.ts
-var cn = 500, ln = 1e6, q = w(null);
+var cn = 500, ln = 1e6, q = E(null);
 async function J(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${x.peek()?.token ?? ""}` }, r = await fetch(new URL(e, te), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${b.peek()?.token ?? ""}` }, r = await fetch(new URL(e, oe), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new k(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new k(r?.status ?? 0);
-		await ce(250 * 2 ** t);
+		if (r && r.status < 500 && r.status !== 429) throw new s(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new s(r?.status ?? 0);
+		await de(250 * 2 ** t);
 	}
 }
 function Y(e, t, n) {
@@ -399,30 +399,30 @@ async function tr(e, t) {
 }
 // src/history/finder/SaveList.tsx
 function nr() {
-	let t = c(!1), n = (e) => {
-		t.value = !1, er(D.value, e).catch(() => t.value = !0);
+	let e = c(!1), n = (t) => {
+		e.value = !1, er(k.value, t).catch(() => e.value = !0);
 	};
-	return q.value ? e("span", {
+	return q.value ? f("span", {
 		class: "row",
 		role: "status",
-		children: [U("save.goes", { count: q.value.rows }), e(N, {
+		children: [U("save.goes", { count: q.value.rows }), f(j, {
 			bare: !0,
 			low: !0,
 			onClick: () => q.value = null,
 			children: U("save.stop")
 		})]
-	}) : e(O, { children: [t.value && e("span", {
+	}) : f(w, { children: [e.value && f("span", {
 		role: "alert",
 		children: U("save.failed")
-	}), e(i, {
+	}), f(t, {
 		label: U("save.title"),
-		icon: T,
+		icon: O,
 		worded: !0,
-		children: [e(N, {
+		children: [f(j, {
 			bare: !0,
 			onClick: () => n("csv"),
 			children: U("save.csv")
-		}), e(N, {
+		}), f(j, {
 			bare: !0,
 			onClick: () => n("json"),
 			children: U("save.json")
@@ -430,63 +430,63 @@ function nr() {
 	})] });
 }
 // src/history/finder/Finder.tsx
-function rr({ finds: t }) {
-	let n = t.heads.value, r = t.state.value, i = r === "all" || r === "more";
-	return e("section", {
+function X({ finds: e }) {
+	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
+	return f("section", {
 		class: "finder",
 		"aria-label": U("finds.title"),
 		children: [
-			e(ir, {}),
-			e("div", {
+			f(rr, {}),
+			f("div", {
 				class: "chips",
-				children: [e(tn, {}), e(nn, {})]
+				children: [f(tn, {}), f(nn, {})]
 			}),
-			e("div", {
+			f("div", {
 				class: "count-line",
-				children: [e("span", {
+				children: [f("span", {
 					role: "status",
-					children: [i && n.length > 0 && U(r === "all" ? "finds.all" : "finds.some", { count: n.length }), r === "asks" && U(t.isSlow.value ? "finds.slow" : "finds.asks")]
-				}), n.length > 0 && e(nr, {})]
+					children: [r && t.length > 0 && U(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && U(e.isSlow.value ? "finds.slow" : "finds.asks")]
+				}), t.length > 0 && f(nr, {})]
 			}),
-			e("div", {
+			f("div", {
 				class: "roll-list",
 				children: [
-					e(ar, { finds: t }),
-					e("ul", { children: n.map((t) => e(sn, { head: t }, t.session)) }),
-					r === "more" && e(or, { finds: t })
+					f(ir, { finds: e }),
+					f("ul", { children: t.map((e) => f(sn, { head: e }, e.session)) }),
+					n === "more" && f(ar, { finds: e })
 				]
 			})
 		]
 	});
 }
-function ir() {
-	let t = E(null), n = D.value.contact ?? "";
-	M(() => {
-		t.current && t.current.value !== n && (t.current.value = n);
-	}, [n]);
-	let i = () => j({
-		contact: t.current?.value.trim() ?? "",
+function rr() {
+	let e = A(null), t = k.value.contact ?? "";
+	D(() => {
+		e.current && e.current.value !== t && (e.current.value = t);
+	}, [t]);
+	let n = () => M({
+		contact: e.current?.value.trim() ?? "",
 		session: ""
 	}, { step: !0 });
-	return e("form", {
+	return f("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), i();
+			e.preventDefault(), n();
 		},
 		children: [
-			e(r, {}),
-			e("input", {
-				ref: t,
+			f(r, {}),
+			f("input", {
+				ref: e,
 				type: "search",
 				dir: "auto",
 				"aria-label": U("find.label"),
 				placeholder: U("find.hint"),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && n && i();
+					!e.value && t && n();
 				}
 			}),
-			e(N, {
+			f(j, {
 				type: "submit",
 				bare: !0,
 				low: !0,
@@ -495,65 +495,65 @@ function ir() {
 		]
 	});
 }
-function ar({ finds: t }) {
-	let n = I.some((e) => D.value[e]), r = n && e(N, {
-		onClick: () => j(Object.fromEntries(I.map((e) => [e, ""])), { step: !0 }),
+function ir({ finds: e }) {
+	let t = I.some((e) => k.value[e]), n = t && f(j, {
+		onClick: () => M(Object.fromEntries(I.map((e) => [e, ""])), { step: !0 }),
 		children: U("filter.allAway")
 	});
-	if (H(D.value)) return e(X, {
+	if (H(k.value)) return f(Z, {
 		title: U("finds.backwards"),
 		how: U("finds.backwardsHow"),
-		more: r
+		more: n
 	});
-	if (t.state.value === "refused") {
-		let { detail: n = "", title: i = "" } = t.refusal.value ?? {}, a = U("finds.refusedHow", { detail: S((n || i).replace(/\.$/, "")) });
-		return e(X, {
+	if (e.state.value === "refused") {
+		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = U("finds.refusedHow", { detail: x((t || r).replace(/\.$/, "")) });
+		return f(Z, {
 			title: U("finds.refused"),
-			how: a,
-			more: r
+			how: i,
+			more: n
 		});
 	}
-	if (t.state.value !== "all" || t.heads.value.length > 0) return null;
-	let i = n ? "none" : "empty";
-	return e(X, {
-		title: U(`finds.${i}`),
-		how: U(`finds.${i}How`),
-		more: r
+	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
+	let r = t ? "none" : "empty";
+	return f(Z, {
+		title: U(`finds.${r}`),
+		how: U(`finds.${r}How`),
+		more: n
 	});
 }
-function X({ title: t, how: n, more: r }) {
-	return e("div", {
+function Z({ title: e, how: t, more: n }) {
+	return f("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			e("p", { children: e("b", { children: t }) }),
-			e("p", { children: n }),
-			r
+			f("p", { children: f("b", { children: e }) }),
+			f("p", { children: t }),
+			n
 		]
 	});
 }
-function or({ finds: t }) {
-	let n = E(null);
-	return M(() => {
-		if (!n.current) return;
-		let e = new IntersectionObserver(([e]) => {
-			e?.isIntersecting && t.more();
+function ar({ finds: e }) {
+	let t = A(null);
+	return D(() => {
+		if (!t.current) return;
+		let n = new IntersectionObserver(([t]) => {
+			t?.isIntersecting && e.more();
 		});
-		return e.observe(n.current), () => e.disconnect();
-	}, []), e("div", {
-		ref: n,
+		return n.observe(t.current), () => n.disconnect();
+	}, []), f("div", {
+		ref: t,
 		class: "more",
-		children: e(N, {
+		children: f(j, {
 			bare: !0,
-			onClick: () => void t.more(),
+			onClick: () => void e.more(),
 			children: U("finds.more")
 		})
 	});
 }
 // src/history/finds.ts
-var sr = 50, cr = class {
+var or = 50, sr = class {
 	constructor() {
-		C(this, "heads", w([])), C(this, "state", w("asks")), C(this, "refusal", w(null)), C(this, "isSlow", w(!1)), C(this, "asked", ""), C(this, "cursor", null), C(this, "turn", 0);
+		C(this, "heads", E([])), C(this, "state", E("asks")), C(this, "refusal", E(null)), C(this, "isSlow", E(!1)), C(this, "asked", ""), C(this, "cursor", null), C(this, "turn", 0);
 	}
 	async search(e) {
 		let t = V(e).toString();
@@ -568,26 +568,26 @@ var sr = 50, cr = class {
 		this.state.value = "asks";
 		let n = `v1/records?${new URLSearchParams([
 			...new URLSearchParams(this.asked),
-			["limit", String(sr)],
+			["limit", String(or)],
 			...t ? [["cursor", t]] : []
 		])}`;
 		try {
-			let r = await ae(() => f("GET", n, { token: x.peek()?.token ?? "" }), () => {
+			let r = await ne(() => S("GET", n, { token: b.peek()?.token ?? "" }), () => {
 				if (e === this.turn) this.isSlow.value = !0;
-				else throw new k(499);
+				else throw new s(499);
 			});
 			if (e !== this.turn) return;
 			let i = new Set(t ? this.heads.peek().map(({ session: e }) => e) : []);
 			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
-			if (!(t instanceof k) || e !== this.turn) return;
-			t.status === 401 && s(t.code), this.refusal.value = t.refusal, this.heads.value = [], this.state.value = "refused";
+			if (!(t instanceof s) || e !== this.turn) return;
+			t.status === 401 && l(t.code), this.refusal.value = t.refusal, this.heads.value = [], this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, Z = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function Q(e) {
+}, Q = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function cr(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -607,168 +607,168 @@ function Q(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = Z(n, r || o)), r && (t.talked = Z(r, o)), t;
+	return n && (t.waited = Q(n, r || o)), r && (t.talked = Q(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function lr({ session: t }) {
-	let n = c(null), r = c(null), i = c(0);
-	M(() => {
-		let e = t !== "";
-		r.value = null, n.peek()?.head.session !== t && (n.value = null);
-		let i = x.peek()?.token ?? "";
-		return e && Promise.all([f("GET", `v1/records/${t}`, { token: i }), le(t)]).then(([t, r]) => {
-			e && (n.value = {
-				head: t,
-				talk: r,
+function lr({ session: e }) {
+	let t = c(null), n = c(null), r = c(0);
+	D(() => {
+		let r = e !== "";
+		n.value = null, t.peek()?.head.session !== e && (t.value = null);
+		let i = b.peek()?.token ?? "";
+		return r && Promise.all([S("GET", `v1/records/${e}`, { token: i }), ce(e)]).then(([e, n]) => {
+			r && (t.value = {
+				head: e,
+				talk: n,
 				at: Date.now()
 			});
-		}, (t) => {
-			let n = !(t instanceof k) || t.again;
-			e && (r.value = n ? "silent" : "gone");
+		}, (e) => {
+			let t = !(e instanceof s) || e.again;
+			r && (n.value = t ? "silent" : "gone");
 		}), () => {
-			e = !1;
+			r = !1;
 		};
-	}, [t, i.value]);
-	let a = () => i.value += 1, { value: o } = n;
-	return e("section", {
+	}, [e, r.value]);
+	let i = () => r.value += 1, { value: a } = t;
+	return f("section", {
 		class: "sheet",
 		"aria-label": U("sheet.title"),
-		children: o ? e(ur, {
-			read: o,
-			onAgain: a
-		}, o.at) : e("div", {
+		children: a ? f(ur, {
+			read: a,
+			onAgain: i
+		}, a.at) : f("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				t && e(N, {
+				e && f(j, {
 					bare: !0,
 					class: "back",
-					onClick: () => j({ session: "" }),
+					onClick: () => M({ session: "" }),
 					children: U("sheet.back")
 				}),
-				e("p", { children: U(r.value ? `sheet.${r.value}` : t ? "sheet.loads" : "sheet.choose") }),
-				r.value === "silent" && e(N, {
-					onClick: a,
+				f("p", { children: U(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && f(j, {
+					onClick: i,
 					children: U("sheet.again")
 				})
 			]
 		})
 	});
 }
-function ur({ read: { head: t, talk: n, at: r }, onAgain: o }) {
-	let { session: s, started: c, queue: l, service: u, state: d } = t, f = Q(n.events.value), p = K(t) || f.nick || U("finds.customer"), m = l ? P(l) : a(u);
-	return e(O, { children: [
-		e("header", { children: [
-			e(N, {
+function ur({ read: { head: e, talk: r, at: a }, onAgain: s }) {
+	let { session: c, started: l, queue: u, service: d, state: p } = e, m = cr(r.events.value), h = K(e) || m.nick || U("finds.customer"), g = u ? P(u) : n(d);
+	return f(w, { children: [
+		f("header", { children: [
+			f(j, {
 				bare: !0,
 				low: !0,
 				class: "back",
 				only: U("sheet.back"),
-				onClick: () => j({ session: "" }),
-				children: e(at, { class: "back-arrow" })
+				onClick: () => M({ session: "" }),
+				children: f(at, { class: "back-arrow" })
 			}),
-			e("h2", {
+			f("h2", {
 				class: "cut",
 				dir: "auto",
-				children: p
+				children: h
 			}),
-			e("span", {
+			f("span", {
 				class: "soft cut grow",
 				children: [
-					m,
-					g(c),
-					y(c)
+					g,
+					o(l),
+					y(l)
 				].join(", ")
 			}),
-			e(i, {
+			f(t, {
 				label: U("save.title"),
-				icon: T,
+				icon: O,
 				worded: !0,
-				children: ["json", "xml"].map((t) => e(N, {
+				children: ["json", "xml"].map((e) => f(j, {
 					bare: !0,
-					onClick: () => void tr(s, t).catch(o),
-					children: U("save.one", { kind: t.toUpperCase() })
-				}, t))
+					onClick: () => void tr(c, e).catch(s),
+					children: U("save.one", { kind: e.toUpperCase() })
+				}, e))
 			})
 		] }),
-		e(dr, {
-			head: t,
-			all: f
+		f(dr, {
+			head: e,
+			all: m
 		}),
-		d !== "closed" && e("p", {
+		p !== "closed" && f("p", {
 			class: "notice",
-			children: [e("span", {
+			children: [f("span", {
 				class: "grow",
-				children: U("sheet.open", { time: h(r) })
-			}), e(N, {
+				children: U("sheet.open", { time: i(a) })
+			}), f(j, {
 				low: !0,
-				onClick: o,
+				onClick: s,
 				children: U("sheet.reread")
 			})]
 		}),
-		e(se, {
-			talk: n,
-			tell: rt,
-			whisper: (e, t) => nt(e.event, t)
+		f(ae, {
+			talk: r,
+			tell: it,
+			whisper: (e, t) => et(e.event, t)
 		})
 	] });
 }
-function dr({ head: t, all: n }) {
-	let r = (e) => e.map((e) => S(F(e))).join(", "), i = n.coaches.length ? U("sum.coached", {
-		agents: r(n.agents),
-		coaches: r(n.coaches)
-	}) : r(n.agents), a = Object.entries(t.contact).filter(([e]) => e !== "name"), s = [
-		["sum.waited", n.waited === null ? "" : o(n.waited)],
-		["sum.talked", n.talked === null ? "" : o(n.talked)],
-		["sum.result", b(t.disposition ?? n.result)],
-		["sum.by", i],
-		["sum.person", a.map(([, e]) => S(e)).join(", ")]
+function dr({ head: e, all: t }) {
+	let n = (e) => e.map((e) => x(F(e))).join(", "), r = t.coaches.length ? U("sum.coached", {
+		agents: n(t.agents),
+		coaches: n(t.coaches)
+	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
+		["sum.waited", t.waited === null ? "" : h(t.waited)],
+		["sum.talked", t.talked === null ? "" : h(t.talked)],
+		["sum.result", v(e.disposition ?? t.result)],
+		["sum.by", r],
+		["sum.person", i.map(([, e]) => x(e)).join(", ")]
 	];
-	return e("dl", {
+	return f("dl", {
 		class: "figures",
-		children: s.filter(([, e]) => e).map(([t, n]) => e("div", { children: [e("dt", { children: U(t) }), e("dd", {
+		children: a.filter(([, e]) => e).map(([e, t]) => f("div", { children: [f("dt", { children: U(e) }), f("dd", {
 			dir: "auto",
-			children: n
-		})] }, t))
+			children: t
+		})] }, e))
 	});
 }
 function ei({ who: t }) {
-	let r = v(() => new ue(t, {
-		store: new p("sessionStorage", "holdfast.history."),
+	let n = N(() => new le(t, {
+		store: new nt("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onUp: () => void n(x.peek()?.token ?? "")
-	}), []), i = v(() => new cr(), []);
-	M(() => (r.start(), () => r.stop()), []), m(() => {
-		H(D.value) || i.search(D.value);
+		onUp: () => void e(b.peek()?.token ?? "")
+	}), []), r = N(() => new sr(), []);
+	D(() => (n.start(), () => n.stop()), []), re(() => {
+		H(k.value) || r.search(k.value);
 	});
-	let a = D.value.session ?? "";
-	return e(_, {
+	let i = k.value.session ?? "";
+	return f(p, {
 		page: "history",
-		line: r,
-		status: e("span", { children: U("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(u.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
+		line: n,
+		status: f("span", { children: U("status.zone", { zone: function() {
+			let e = new Intl.DateTimeFormat(a.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
 			return n === t ? t : `${n} (${t})`;
 		}() }) }),
-		children: e("main", {
-			class: `past ${a ? "reads" : ""}`,
+		children: f("main", {
+			class: `past ${i ? "reads" : ""}`,
 			children: [
-				e("h1", {
+				f("h1", {
 					class: "unseen",
 					children: U("title")
 				}),
-				e(rr, { finds: i }),
-				e(lr, { session: a })
+				f(X, { finds: r }),
+				f(lr, { session: i })
 			]
 		})
 	});
 }
 // src/history/main.tsx
 var $ = document.getElementById("page");
-await re(navigator.languages, de), $ && it(e(
+await u(navigator.languages, m), $ && tt(f(
 	// src/history/History.tsx
 	function() {
-		let t = x.value;
-		return t ? e(ei, { who: t }, t.agent) : e(et, {});
+		let e = b.value;
+		return e ? f(ei, { who: e }, e.agent) : f(ue, {});
 	},
 	{}
 ), $);

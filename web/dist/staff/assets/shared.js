@@ -1183,6 +1183,7 @@ var ic = {
 	"page.all": "Pages",
 	"page.desk": "Desk",
 	"page.watch": "Watch",
+	"page.responses": "Texts",
 	"page.history": "History",
 	"self.menu": "{name}: sign out",
 	"self.signOut": "Sign out",
@@ -1682,9 +1683,9 @@ var ip = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, ap = new ip("sessionStorage", "holdfast.desk."), op = new ip("localStorage", "holdfast."), Q = R(ap.get("me")), sp = ri(() => Q.value?.roles?.includes("supervisor") ?? Q.value !== null), cp = R(null);
-async function lp(e, t) {
-	up(await Z("POST", "v1/sign-in", { body: {
+}, ap = new ip("sessionStorage", "holdfast.desk."), op = new ip("localStorage", "holdfast."), Q = R(ap.get("me")), sp = ri(() => Q.value?.roles?.includes("supervisor") ?? Q.value !== null), cp = ri(() => Q.value?.roles?.includes("admin") ?? !1), lp = R(null);
+async function up(e, t) {
+	dp(await Z("POST", "v1/sign-in", { body: {
 		agent: e,
 		password: t,
 		device: function() {
@@ -1693,7 +1694,7 @@ async function lp(e, t) {
 		}()
 	} }));
 }
-function up(e) {
+function dp(e) {
 	let { token: t, agent: n, nick: r, roles: i, expires_at: a } = e, o = JSON.parse(JSON.stringify({
 		token: t,
 		agent: n,
@@ -1701,30 +1702,30 @@ function up(e) {
 		roles: i,
 		expires_at: a
 	}));
-	ap.set("me", o), cp.value = null, Q.value = o;
+	ap.set("me", o), lp.value = null, Q.value = o;
 }
-function dp(e) {
-	ap.remove("me"), cp.value = e, Q.value = null;
+function em(e) {
+	ap.remove("me"), lp.value = e, Q.value = null;
 }
-async function em() {
+async function tm() {
 	let { value: e } = Q;
-	dp(null), e && await Z("POST", "v1/sign-out", {
+	em(null), e && await Z("POST", "v1/sign-out", {
 		token: e.token,
 		body: {}
 	}).catch(() => null);
 }
 // src/staff/time.ts
-var tm = 5e3, nm = R(Y.now()), rm = R(!0), im = R(Y.now());
-function am(e) {
+var nm = 5e3, rm = R(Y.now()), im = R(!0), am = R(Y.now());
+function om(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		rm.value = Date.now() - (n || t) < tm, n && (im.value = n + Y.skew), rm.value && (nm.value = Y.now());
+		im.value = Date.now() - (n || t) < nm, n && (am.value = n + Y.skew), im.value && (rm.value = Y.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var om = (e) => Math.max(0, Math.floor((nm.value - Date.parse(e)) / 1e3)), sm = [
+var sm = (e) => Math.max(0, Math.floor((rm.value - Date.parse(e)) / 1e3)), cm = [
 	{
 		page: "",
 		icon: uc,
@@ -1734,20 +1735,26 @@ var om = (e) => Math.max(0, Math.floor((nm.value - Date.parse(e)) / 1e3)), sm = 
 		page: "watch",
 		icon: dc,
 		word: "page.watch",
-		supervisors: !0
+		isShown: () => sp.value
 	},
 	{
 		page: "history",
 		icon: el,
 		word: "page.history"
+	},
+	{
+		page: "responses",
+		icon: ru,
+		word: "page.responses",
+		isShown: () => sp.value || cp.value
 	}
-], cm = (e) => new URL(e || ".", sd).href, lm = "holdfast-desk", um = "holdfast-beside", dm = (e, t) => ({
-	href: `${cm(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? um : t === "" ? lm : void 0
+], lm = (e) => new URL(e || ".", sd).href, um = "holdfast-desk", dm = "holdfast-beside", eh = (e, t) => ({
+	href: `${lm(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? dm : t === "" ? um : void 0
 });
-function eh({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
-	return N(() => am(() => t.heard), [t]), N(() => {
-		e === "" && (window.name = lm);
+function th({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
+	return N(() => om(() => t.heard), [t]), N(() => {
+		e === "" && (window.name = um);
 	}, [e]), K("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
@@ -1756,17 +1763,17 @@ function eh({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
 				"aria-label": G("page.all"),
 				children: [
 					K(lc, { class: "mark" }),
-					sm.filter(({ supervisors: e }) => !e || sp.value).map(({ page: t, icon: n, word: r }) => K("a", {
-						...dm(e, t),
+					cm.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => K("a", {
+						...eh(e, t),
 						"aria-current": t === e ? "page" : void 0,
 						children: [K(n, { size: "large" }), K("span", { children: G(r) })]
 					}, t)),
-					K(nh, {})
+					K(rh, {})
 				]
 			}),
 			a,
 			K("footer", {
-				class: `status ${rm.value ? "" : "lost"}`,
+				class: `status ${im.value ? "" : "lost"}`,
 				children: [
 					n,
 					K("span", { class: "grow" }),
@@ -1780,26 +1787,26 @@ function eh({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
 							K("kbd", { children: "?" })
 						]
 					}),
-					K(th, { state: t.state.value })
+					K(nh, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function th({ state: e }) {
-	let t = ds(im.value);
+function nh({ state: e }) {
+	let t = ds(am.value);
 	return K(b, { children: [K("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [K("span", { class: `dot ${rm.value ? "on" : ""}` }), G(rm.value ? "status.current" : "status.lost", { time: t })]
+		children: [K("span", { class: `dot ${im.value ? "on" : ""}` }), G(im.value ? "status.current" : "status.lost", { time: t })]
 	}), K("span", {
 		class: "unseen",
 		role: "status",
-		children: rm.value ? "" : G("status.away")
+		children: im.value ? "" : G("status.away")
 	})] });
 }
-function nh() {
+function rh() {
 	let e = Q.value?.nick ?? Q.value?.agent ?? "";
 	return K("div", {
 		class: "self",
@@ -1821,14 +1828,14 @@ function nh() {
 				children: e
 			}) }), K(J, {
 				low: !0,
-				onClick: () => void em(),
+				onClick: () => void tm(),
 				children: G("self.signOut")
 			})]
 		})]
 	});
 }
 // src/talk/files/files.ts
-var rh = 4, ih = class {
+var ih = 4, ah = class {
 	constructor(e, t) {
 		X(this, "sending", R([])), X(this, "limits", R(null)), X(this, "path", void 0), X(this, "token", void 0), X(this, "links", new Map()), X(this, "now", null), X(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
 	}
@@ -1889,7 +1896,7 @@ var rh = 4, ih = class {
 			for (let e = 0;;) {
 				let t = this.sending.value.find((e) => !e.refusal);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= rh && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= ih && !!n?.status;
 				n && tf(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -1911,7 +1918,7 @@ var rh = 4, ih = class {
 				this.now = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...ah(t),
+					...oh(t),
 					status: e
 				});
 			}, this.now = {
@@ -1921,7 +1928,7 @@ var rh = 4, ih = class {
 		});
 	}
 };
-function ah(e) {
+function oh(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -1929,15 +1936,15 @@ function ah(e) {
 	}
 }
 // src/talk/files/said.ts
-function oh(e) {
+function sh(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name ?? "" : null;
 }
 // src/talk/talk.ts
-var sh = 30, ch = 8e3, lh = 9e5, uh = class {
+var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 	constructor(e) {
 		X(this, "session", void 0), X(this, "thread", void 0), X(this, "events", R([])), X(this, "parties", R(new Map())), X(this, "outbox", R([])), X(this, "writing", R(new Map())), X(this, "answers", R(new Map())), X(this, "originals", R(new Map())), X(this, "read", R(0)), X(this, "files", void 0), X(this, "options", void 0), X(this, "mine", new Set()), X(this, "list", []), X(this, "people", new Map()), X(this, "given", new Map()), X(this, "readUpTo", 0), X(this, "drawn", -30), X(this, "later", void 0), X(this, "typingOff", new Map()), X(this, "originalsOff", new Map()), X(this, "marked", 0);
 		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new ih(t, e.token) : null, this.thread = new lf({
+		this.options = e, this.session = t, this.files = e.token ? new ah(t, e.token) : null, this.thread = new lf({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -1975,17 +1982,17 @@ var sh = 30, ch = 8e3, lh = 9e5, uh = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingOff.set(e, setTimeout(() => this.typing({
 			party: e,
 			on: !1
-		}), ch))), (r.size || this.writing.value.size) && (this.writing.value = r);
+		}), lh))), (r.size || this.writing.value.size) && (this.writing.value = r);
 	}
 	original(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), lh);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), uh);
 		r > 0 && (clearTimeout(this.originalsOff.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalsOff.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.list.findLast((e) => oh(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.list.findLast((e) => sh(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.marked || !this.thread.live || (this.marked = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2005,7 +2012,7 @@ var sh = 30, ch = 8e3, lh = 9e5, uh = class {
 		this.thread.erase();
 	}
 	happened(e) {
-		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), oh(e) !== null && e.by !== void 0 && this.typing({
+		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), sh(e) !== null && e.by !== void 0 && this.typing({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.given = new Map(this.given).set(e.answer.to, e.answer)), this.list.push(e), this.options.onEvent?.(e), this.changed();
@@ -2026,17 +2033,17 @@ var sh = 30, ch = 8e3, lh = 9e5, uh = class {
 	changed() {
 		if (this.later !== void 0) return;
 		let e = performance.now() - this.drawn;
-		e >= sh ? this.show() : this.later = setTimeout(() => this.show(), sh - e);
+		e >= ch ? this.show() : this.later = setTimeout(() => this.show(), ch - e);
 	}
 	show() {
 		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), tr(() => {
 			this.parties.value = this.people, this.read.value = this.readUpTo, this.answers.value = this.given, (this.events.value.length !== this.list.length || this.list.length === 0) && (this.events.value = [...this.list]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, dh = {
+}, eg = {
 	before: 18e5,
 	again: 6e4
-}, eg = 2 ** 31 - 1, tg = class {
+}, tg = 2 ** 31 - 1, ng = class {
 	constructor(e, t) {
 		X(this, "state", R("connecting")), X(this, "talks", R(new Map())), X(this, "options", void 0), X(this, "wire", void 0), X(this, "renewal", void 0), X(this, "fed", new Set()), X(this, "strays", new Set()), this.options = t, this.wire = new np({
 			path: () => `v1/agents/me/ws?watches=${this.talks.value.size - this.fed.size}`,
@@ -2072,7 +2079,7 @@ var sh = 30, ch = 8e3, lh = 9e5, uh = class {
 	open(e, { isBegun: t, isFed: n, ...r } = {}) {
 		let i = this.talks.value.get(e);
 		if (i) return i;
-		let a = new uh({
+		let a = new dh({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === Q.value?.agent,
@@ -2126,7 +2133,7 @@ var sh = 30, ch = 8e3, lh = 9e5, uh = class {
 		this.options.onUp?.();
 	}
 	hear(e) {
-		e.token && Q.value && (up({
+		e.token && Q.value && (dp({
 			...Q.value,
 			...e.token
 		}), this.keepSignedIn());
@@ -2143,20 +2150,20 @@ var sh = 30, ch = 8e3, lh = 9e5, uh = class {
 		return !0;
 	}
 	end(e) {
-		this.stop(), dp(e);
+		this.stop(), em(e);
 	}
 	keepSignedIn() {
 		clearTimeout(this.renewal);
 		let e = Date.parse(Q.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(eg, Math.max(0, t - Math.min(dh.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(tg, Math.max(0, t - Math.min(eg.before, t / 2)));
 		this.renewal = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
 		let { value: e } = Q;
 		if (e) {
 			try {
-				up({
+				dp({
 					...e,
 					...await Z("POST", "v1/agents/me/token", {
 						token: e.token,
@@ -2165,12 +2172,12 @@ var sh = 30, ch = 8e3, lh = 9e5, uh = class {
 				});
 			} catch (e) {
 				if (!(e instanceof nf) || !e.again) return;
-				await ud(dh.again);
+				await ud(eg.again);
 			}
 			this.keepSignedIn();
 		}
 	}
-}, ng = {
+}, rg = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2185,20 +2192,20 @@ var sh = 30, ch = 8e3, lh = 9e5, uh = class {
 	no_disposition: "refused.disposition",
 	not_allowed: "refused.notAllowed"
 };
-function rg(e) {
-	let t = ng[e.code ?? ""];
+function ig(e) {
+	let t = rg[e.code ?? ""];
 	return t ? G(t) : os(e);
 }
 // src/staff/SignIn.tsx
-function ig() {
-	let e = B(cp.value ? rg({ code: cp.value }) : ""), t = B(!1), n = async (n) => {
+function ag() {
+	let e = B(lp.value ? ig({ code: lp.value }) : ""), t = B(!1), n = async (n) => {
 		let r = new FormData(n), i = (e) => String(r.get(e) ?? "");
 		t.value = !0;
 		try {
-			await lp(i("agent").trim(), i("password"));
+			await up(i("agent").trim(), i("password"));
 		} catch (n) {
 			let r = !(n instanceof nf) || n.status === 0;
-			e.value = r ? G("signIn.silent") : rg(n.refusal), t.value = !1;
+			e.value = r ? G("signIn.silent") : ig(n.refusal), t.value = !1;
 		}
 	};
 	return K("main", {
@@ -2245,13 +2252,13 @@ function ig() {
 	});
 }
 // src/staff/parts/Menu.tsx
-var ag = 4, og = 8;
-function sg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+var og = 4, sg = 8;
+function cg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
 	let s = tn(), c = i ?? `menu-${s}`, l = P(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + ag;
-		e.style.left = `${Math.max(og, Math.min(i, innerWidth - n - og))}px`, e.style.top = `${a + r > innerHeight - og ? Math.max(og, t.top - ag - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + og;
+		e.style.left = `${Math.max(sg, Math.min(i, innerWidth - n - sg))}px`, e.style.top = `${a + r > innerHeight - sg ? Math.max(sg, t.top - og - r) : a}px`;
 	};
 	return K(b, { children: [K("span", {
 		ref: l,
@@ -2276,7 +2283,7 @@ function sg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), cg(t));
+			t.matches(":popover-open") && (u(t), lg(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2289,41 +2296,41 @@ function sg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function cg(e) {
+function lg(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var lg = (e) => {
+var ug = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && cg(t);
-}, ug = R(null);
-async function dg(e) {
+	t?.togglePopover() && lg(t);
+}, dg = R(null);
+async function e_(e) {
 	try {
-		ug.value = await Z("GET", "v1/choices", { token: e });
+		dg.value = await Z("GET", "v1/choices", { token: e });
 	} catch (e) {
-		e instanceof nf && e.status === 404 && (ug.value = null);
+		e instanceof nf && e.status === 404 && (dg.value = null);
 	}
-	return ug.value !== null;
+	return dg.value !== null;
 }
-var e_ = (e) => i_(e, ug.value?.queues.find((t) => t.queue === e)?.title), t_ = (e) => i_(e, ug.value?.services.find((t) => t.service === e)?.title), n_ = (e) => ug.value?.agents.find((t) => t.agent === e)?.nick || e, r_ = (e) => i_(e);
-function i_(e, t = e) {
+var t_ = (e) => a_(e, dg.value?.queues.find((t) => t.queue === e)?.title), n_ = (e) => a_(e, dg.value?.services.find((t) => t.service === e)?.title), r_ = (e) => dg.value?.agents.find((t) => t.agent === e)?.nick || e, i_ = (e) => a_(e);
+function a_(e, t = e) {
 	if (t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/staff/parts/Choose.tsx
-var a_ = 50, o_ = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
-function s_(e, t) {
-	let n = o_(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = o_(`${e} ${t} ${r}`);
+var o_ = 50, s_ = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
+function c_(e, t) {
+	let n = s_(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = s_(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = o_(t), o = ({ label: e }) => o_(e) === a ? 0 : 1, s = ({ label: e }) => +!o_(e).startsWith(i);
+	}), [i = ""] = n, a = s_(t), o = ({ label: e }) => s_(e) === a ? 0 : 1, s = ({ label: e }) => +!s_(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var c_ = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => o_(e) === o_(t)));
-function l_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = tn(), c = P(null), l = P(null), u = B(!1), d = B(0), f = B(!1), p = !f.value && c_(n, r) !== void 0, m = s_(n, p ? "" : r).slice(0, a_), h = (e) => {
+var l_ = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => s_(e) === s_(t)));
+function u_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = tn(), c = P(null), l = P(null), u = B(!1), d = B(0), f = B(!1), p = !f.value && l_(n, r) !== void 0, m = c_(n, p ? "" : r).slice(0, o_), h = (e) => {
 		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : s_(n, e)[0], _ = (e) => {
+	}, g = (e) => e === r ? m[d.value] : c_(n, e)[0], _ = (e) => {
 		e && i(e.label), f.value = !1, u.value = !1;
 	};
 	return ut(() => {
@@ -2421,7 +2428,7 @@ function l_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 	});
 }
 // src/staff/parts/Dialog.tsx
-function u_({ label: e, class: t, onClose: n, children: r }) {
+function d_({ label: e, class: t, onClose: n, children: r }) {
 	let i = P(null);
 	return N(() => (i.current?.showModal(), () => i.current?.close()), []), K("dialog", {
 		ref: i,
@@ -2435,17 +2442,17 @@ function u_({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/talk/composer/keys.ts
-function d_(e) {
+function e1(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/talk/composer/typing.ts
-var e1 = 1e3, t1 = 5e3, n1 = class {
+var t1 = 1e3, n1 = 5e3, r1 = class {
 	constructor(e) {
 		X(this, "tell", void 0), X(this, "last", -1e3), X(this, "isOn", !1), X(this, "off", void 0), X(this, "later", void 0), this.tell = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), t1), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + e1 - performance.now()));
+		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), n1), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + t1 - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
@@ -2453,14 +2460,14 @@ var e1 = 1e3, t1 = 5e3, n1 = class {
 	say(e) {
 		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
 	}
-}, r1 = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function i1(e) {
+}, i1 = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function a1(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = dt(() => new n1((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = dt(() => new r1((e, t) => l.current?.(e, t)), []), d = t.value;
 	ut(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), r1 || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), i1 || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
@@ -2492,7 +2499,7 @@ function i1(e) {
 					t.value = e.value, u.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && d_(e) && (e.preventDefault(), f());
+					!i?.(e) && e1(e) && (e.preventDefault(), f());
 				}
 			}),
 			o ?? K(J, {
@@ -2506,35 +2513,35 @@ function i1(e) {
 	});
 }
 // src/talk/composer/draft.ts
-var a1 = new Map(), o1 = new ip("sessionStorage", "holdfast.tab.");
-function s1(e, t) {
-	let n = e.prefix + t, r = a1.get(n);
+var o1 = new Map(), s1 = new ip("sessionStorage", "holdfast.tab.");
+function c1(e, t) {
+	let n = e.prefix + t, r = o1.get(n);
 	if (r) return r;
-	let i = R(o1.get(n) ?? e.get(t) ?? "");
+	let i = R(s1.get(n) ?? e.get(t) ?? "");
 	return z(() => {
-		o1.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), a1.set(n, i), i;
+		s1.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), o1.set(n, i), i;
 }
 // src/talk/content/answers.ts
-function c1({ type: e, items: t }) {
+function l1({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function l1(e, { picked: t = [], values: n = {} }) {
-	let r = c1(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function u1(e, { picked: t = [], values: n = {} }) {
+	let r = l1(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var u1 = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function d1(e, { items: t }) {
+var d1 = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function e0(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function e0(e, t) {
+function t0(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -2543,8 +2550,8 @@ function e0(e, t) {
 	return n;
 }
 // src/talk/content/Choices.tsx
-function t0({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = e0(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => K("div", {
+function n0({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = t0(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => K("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -2560,7 +2567,7 @@ function t0({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && i0(() => n({ picked: t }))(e);
+			t.length && a0(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => K("label", {
 			class: "reply",
@@ -2568,7 +2575,7 @@ function t0({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), K(n0, { item: e })]
+			}), K(r0, { item: e })]
 		}, e.id)), K(J, {
 			type: "submit",
 			main: !0,
@@ -2579,15 +2586,15 @@ function t0({ content: e, given: t, pick: n }) {
 		children: c((e) => K("button", {
 			type: "button",
 			class: "reply",
-			onClick: i0(() => n({ picked: [e.id ?? ""] })),
-			children: [K(n0, { item: e }), K(nu, { turn: !0 })]
+			onClick: a0(() => n({ picked: [e.id ?? ""] })),
+			children: [K(r0, { item: e }), K(nu, { turn: !0 })]
 		}, e.id))
-	}) : K(b, { children: c((e) => K(r0, {
+	}) : K(b, { children: c((e) => K(i0, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var n0 = ({ item: { title: e, text: t } }) => K("span", {
+var r0 = ({ item: { title: e, text: t } }) => K("span", {
 	class: "grow",
 	dir: "auto",
 	children: [K("b", { children: e }), t && K("span", {
@@ -2595,7 +2602,7 @@ var n0 = ({ item: { title: e, text: t } }) => K("span", {
 		children: t
 	})]
 });
-function r0({ item: e, isPicked: t }) {
+function i0({ item: e, isPicked: t }) {
 	return K("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
@@ -2603,22 +2610,22 @@ function r0({ item: e, isPicked: t }) {
 		children: [t && K(cl, { size: "small" }), e.title]
 	});
 }
-var i0 = (e) => ({ currentTarget: t }) => {
+var a0 = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/talk/content/Links.tsx
-function a0({ content: e, pictures: t }) {
+function o0({ content: e, pictures: t }) {
 	return K("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => K("div", {
 			class: "slide",
 			children: [
-				t && K(l0, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? K(c0, {
+				t && K(u0, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? K(l0, {
 					url: a,
-					title: n || s0(a)
-				}) : K(o0, {
+					title: n || c0(a)
+				}) : K(s0, {
 					title: n,
 					file: o
 				}),
@@ -2631,15 +2638,15 @@ function a0({ content: e, pictures: t }) {
 		}, s))
 	});
 }
-var o0 = ({ title: e, file: t }) => K("span", {
+var s0 = ({ title: e, file: t }) => K("span", {
 	class: "row",
 	"data-file": t,
 	children: [K(nd, {}), K("b", {
 		dir: "auto",
 		children: e
 	})]
-}), s0 = (e) => URL.canParse(e) ? new URL(e).host : e;
-function c0({ url: e, title: t }) {
+}), c0 = (e) => URL.canParse(e) ? new URL(e).host : e;
+function l0({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? K("a", {
 		class: "reply",
 		href: e,
@@ -2660,7 +2667,7 @@ function c0({ url: e, title: t }) {
 		children: t
 	});
 }
-function l0({ url: e }) {
+function u0({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : K("img", {
 		src: e,
 		alt: "",
@@ -2672,20 +2679,20 @@ function l0({ url: e }) {
 	});
 }
 // src/talk/content/Fields.tsx
-var u0 = {
+var d0 = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, d0 = {
+}, ev = {
 	email: "email",
 	phone: "tel"
-}, ev = ({ at: e = "", minutes: t }) => t ? `${us(e)} – ${us(Date.parse(e) + t * 6e4)}` : us(e), tv = {
-	quick_replies: t0,
-	list: t0,
+}, tv = ({ at: e = "", minutes: t }) => t ? `${us(e)} – ${us(Date.parse(e) + t * 6e4)}` : us(e), nv = {
+	quick_replies: n0,
+	list: n0,
 	time: function({ content: e, given: t, pick: n }) {
 		return K("div", {
 			class: "rich",
-			children: e0(e.items, ({ at: e = "" }) => nc(e)).map(([e, r]) => K("div", {
+			children: t0(e.items, ({ at: e = "" }) => nc(e)).map(([e, r]) => K("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2696,10 +2703,10 @@ var u0 = {
 					type: "button",
 					class: "reply",
 					title: ec(e.at ?? ""),
-					onClick: i0(() => n({ picked: [e.id ?? ""] })),
-					children: ev(e)
-				}, e.id) : K(r0, {
-					item: { title: ev(e) },
+					onClick: a0(() => n({ picked: [e.id ?? ""] })),
+					children: tv(e)
+				}, e.id) : K(i0, {
+					item: { title: tv(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2713,7 +2720,7 @@ var u0 = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => K("li", {
 				class: "slide",
 				children: [
-					r && K(l0, { url: a }),
+					r && K(u0, { url: a }),
 					K("b", {
 						dir: "auto",
 						children: e
@@ -2723,15 +2730,15 @@ var u0 = {
 						dir: "auto",
 						children: i
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? K(c0, {
+					o.map(({ id: e = "", title: r, url: i }) => i ? K(l0, {
 						url: i,
 						title: r
 					}, r) : n ? K("button", {
 						type: "button",
 						class: "reply",
-						onClick: i0(() => n({ picked: [e] })),
+						onClick: a0(() => n({ picked: [e] })),
 						children: r
-					}, e) : K(r0, {
+					}, e) : K(i0, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2746,16 +2753,16 @@ var u0 = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && i0(() => n({ values: r }))(e);
+				Object.keys(r).length && a0(() => n({ values: r }))(e);
 			},
 			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => K(id, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : W("form.optional")),
 				required: i,
-				type: u0[r] ?? "text",
+				type: d0[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: d0[r] ?? "on",
+				autocomplete: ev[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -2777,11 +2784,11 @@ var u0 = {
 			})] }, e))
 		});
 	},
-	link: a0,
-	media: a0
+	link: o0,
+	media: o0
 };
-function nv({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = tv[e.type];
+function rv({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = nv[e.type];
 	return i ? K(i, {
 		content: e,
 		given: t,
@@ -2789,11 +2796,11 @@ function nv({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function rv({ event: e, talk: t, customer: n }) {
+function iv({ event: e, talk: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return K(nv, {
+	if (!n) return K(rv, {
 		content: r,
 		given: o
 	});
@@ -2802,10 +2809,10 @@ function rv({ event: e, talk: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : K(nv, {
+	].includes(r.type) ? null : K(rv, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(l1(r, e), {
+		pick: s ? void 0 : (e) => n(u1(r, e), {
 			to: i,
 			...e
 		}),
@@ -2813,11 +2820,11 @@ function rv({ event: e, talk: t, customer: n }) {
 	});
 }
 // src/talk/files/Attach.tsx
-function iv({ talk: e, audience: t = "all", low: n = !1 }) {
+function av({ talk: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
 	return o.current = t, N(() => void r?.ask(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return ov(e, (e) => r.add(e, o.current));
+		if (r && e && a) return sv(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : K(b, { children: [K("input", {
 		ref: i,
 		type: "file",
@@ -2836,11 +2843,11 @@ function iv({ talk: e, audience: t = "all", low: n = !1 }) {
 		onClick: () => i.current?.click()
 	})] });
 }
-var av = (e) => [...e?.files ?? []];
-function ov(e, t) {
+var ov = (e) => [...e?.files ?? []];
+function sv(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = av(e.clipboardData);
+		let n = ov(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2848,32 +2855,32 @@ function ov(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = av(e.dataTransfer);
+		let n = ov(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/talk/files/Sendings.tsx
-var sv = [
+var cv = [
 	410,
 	413,
 	415,
 	422
 ];
-function cv({ talk: e }) {
+function lv({ talk: e }) {
 	let { files: t } = e;
 	return t?.sending.value.length ? K("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": W("file.pending"),
-		children: t.sending.value.map((t) => K(lv, {
+		children: t.sending.value.map((t) => K(uv, {
 			one: t,
 			talk: e
 		}, t.id))
 	}) : null;
 }
-function lv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
+function uv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
 	let o = H(t.name), s = () => a.files?.drop(e);
 	return K("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
@@ -2905,7 +2912,7 @@ function lv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			role: "alert",
 			children: [
 				K("p", { children: os(i) }),
-				!sv.includes(i.status ?? 0) && K(J, {
+				!cv.includes(i.status ?? 0) && K(J, {
 					onClick: () => a.files?.again(e),
 					children: W("file.again")
 				}),
@@ -2925,7 +2932,7 @@ function lv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 	});
 }
 // src/talk/Pending.tsx
-function uv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => "", acts: i, id: a }) {
+function dv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => "", acts: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return K("div", {
 		class: "pending",
@@ -2944,10 +2951,10 @@ function uv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => ""
 						children: K("p", {
 							class: "text",
 							dir: "auto",
-							children: a.frame.content ? d1(o, a.frame.content) : o
+							children: a.frame.content ? e0(o, a.frame.content) : o
 						})
 					}),
-					s ? K(dv, {
+					s ? K(ey, {
 						entry: a,
 						why: n(a.refusal ?? {}),
 						talk: e,
@@ -2962,7 +2969,7 @@ function uv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => ""
 		})
 	});
 }
-function dv({ entry: e, why: t, talk: n, onTakeBack: r }) {
+function ey({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	return K("div", {
 		class: "why",
 		role: "alert",
@@ -2983,7 +2990,7 @@ function dv({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	});
 }
 // src/talk/timeline/tell.ts
-var ey = {
+var ty = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
@@ -2991,7 +2998,7 @@ var ey = {
 function $(e) {
 	return H(e?.nick || W("talk.someone"));
 }
-var ty = (e, t) => {
+var ny = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
 		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: $(r) });
@@ -3001,21 +3008,21 @@ var ty = (e, t) => {
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return W(ey[e.why] ?? "talk.ended");
+		case "closed": return W(ty[e.why] ?? "talk.ended");
 		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: H(e.nick ?? "") }) : e.kind === "file" ? W("talk.file", {
 			name: $(t.party(e.by)),
 			file: H(e.name ?? "")
 		}) : null;
 		default: return null;
 	}
-}, ny = [
+}, ry = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function ry({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
-	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = B(!1), p = d ? W("talk.you") : $(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = ny.includes(s) && !!t.files && !f.value;
+function iy({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
+	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = B(!1), p = d ? W("talk.you") : $(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = ry.includes(s) && !!t.files && !f.value;
 	return K("div", {
 		class: `message shared last ${r ? "whisper" : d ? "mine" : "theirs"}`,
 		"data-seq": c,
@@ -3036,7 +3043,7 @@ function ry({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
 					n ? K("p", {
 						class: "soft",
 						children: W("file.gone", { file: H(a) })
-					}) : h ? K(iy, {
+					}) : h ? K(ay, {
 						seq: c,
 						name: a,
 						talk: t,
@@ -3072,7 +3079,7 @@ function ry({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
 			}),
 			K("span", {
 				class: "at",
-				children: [!n && t.files && (d || i) && K(ay, {
+				children: [!n && t.files && (d || i) && K(oy, {
 					seq: c,
 					name: a,
 					talk: t
@@ -3085,7 +3092,7 @@ function ry({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
 		]
 	});
 }
-function iy({ seq: e, name: t, talk: n, onTrouble: r }) {
+function ay({ seq: e, name: t, talk: n, onTrouble: r }) {
 	let i = B(""), a = B(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	return N(() => void o(!1), [e]), K("a", {
 		href: i.value || void 0,
@@ -3101,7 +3108,7 @@ function iy({ seq: e, name: t, talk: n, onTrouble: r }) {
 		})
 	});
 }
-function ay({ seq: e, name: t, talk: n }) {
+function oy({ seq: e, name: t, talk: n }) {
 	let r = B(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
@@ -3121,18 +3128,18 @@ function ay({ seq: e, name: t, talk: n }) {
 	});
 }
 // src/talk/timeline/Day.tsx
-var oy = R(Date.now());
+var sy = R(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(oy.value).getDate() && (oy.value = Date.now());
+	new Date().getDate() !== new Date(sy.value).getDate() && (sy.value = Date.now());
 }, 3e4);
-function sy({ at: e }) {
+function cy({ at: e }) {
 	return K("p", {
 		class: "day",
-		children: nc(e, oy.value)
+		children: nc(e, sy.value)
 	});
 }
 // src/talk/timeline/Message.tsx
-function cy({ event: e, talk: t, original: n, shown: r = e.text }) {
+function ly({ event: e, talk: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq);
 	return K(b, { children: [K("p", {
 		class: "text",
@@ -3143,20 +3150,20 @@ function cy({ event: e, talk: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var ly = ({ at: e }) => K("time", {
+var uy = ({ at: e }) => K("time", {
 	dateTime: e,
 	title: ec(e),
 	children: us(e)
 });
-function uy({ row: e, talk: t, customer: n, whisper: r, original: i }) {
+function dy({ row: e, talk: t, customer: n, whisper: r, original: i }) {
 	let { event: a, mine: o, last: s } = e;
-	if (r !== null) return K(e2, {
+	if (r !== null) return K(t2, {
 		event: a,
 		to: r,
 		talk: t,
 		original: i
 	});
-	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && K(rv, {
+	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && K(iv, {
 		event: a,
 		talk: t,
 		customer: n
@@ -3178,11 +3185,11 @@ function uy({ row: e, talk: t, customer: n, whisper: r, original: i }) {
 						class: "unseen",
 						children: [o ? W("talk.you") : $(c), ": "]
 					}),
-					K(cy, {
+					K(ly, {
 						event: a,
 						talk: t,
 						original: i,
-						shown: l ? d1(a.text, l) : a.text
+						shown: l ? e0(a.text, l) : a.text
 					}),
 					!n && u
 				]
@@ -3190,22 +3197,22 @@ function uy({ row: e, talk: t, customer: n, whisper: r, original: i }) {
 			n && u,
 			K("span", {
 				class: "at",
-				children: [o && K(dy, {
+				children: [o && K(e2, {
 					seq: a.seq,
 					talk: t
-				}), K(ly, { at: a.at })]
+				}), K(uy, { at: a.at })]
 			})
 		]
 	});
 }
-function dy({ seq: e, talk: t }) {
+function e2({ seq: e, talk: t }) {
 	let n = t.read.value >= e;
 	return K(b, { children: [K(n ? dl : cl, { size: "small" }), K("span", {
 		class: "mark",
 		children: W(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function e2({ event: e, to: t, ...n }) {
+function t2({ event: e, to: t, ...n }) {
 	return K("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
@@ -3214,19 +3221,19 @@ function e2({ event: e, to: t, ...n }) {
 			K(ll, {}),
 			K("div", {
 				class: "what",
-				children: [K("b", { children: t }), K(cy, {
+				children: [K("b", { children: t }), K(ly, {
 					event: e,
 					...n
 				})]
 			}),
 			K("span", {
 				class: "at",
-				children: K(ly, { at: e.at })
+				children: K(uy, { at: e.at })
 			})
 		]
 	});
 }
-function t2({ event: e, talk: t }) {
+function n2({ event: e, talk: t }) {
 	let n = e.url ?? "";
 	return K("p", {
 		class: "event",
@@ -3248,11 +3255,11 @@ function t2({ event: e, talk: t }) {
 	});
 }
 // src/talk/timeline/rows.ts
-var n2 = (e) => `e${e.seq}`;
-function r2(e, { talk: t, tell: n, unread: r }) {
+var r2 = (e) => `e${e.seq}`;
+function i2(e, { talk: t, tell: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = i2(s, t, n, a);
+		let e = a2(s, t, n, a);
 		e && (o && tc(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
@@ -3260,46 +3267,46 @@ function r2(e, { talk: t, tell: n, unread: r }) {
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), a2(i.at(-1), e), i.push(e), o = s);
+		}), o2(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function i2(e, t, n, r) {
+function a2(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: n2(e),
+		key: r2(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: n2(e),
+		key: r2(e),
 		event: e
 	};
 	if (e.type === "notice" && e.here) return {
 		kind: "file",
-		key: n2(e),
+		key: r2(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: n2(e),
+		key: r2(e),
 		event: e,
 		text: i
 	};
 }
-function a2(e, t) {
+function o2(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/talk/timeline/Timeline.tsx
-var o2 = 120, s2 = 80;
-function c2({ talk: e, tell: t = ty, whisper: n, original: r, customer: i, unread: a, id: o, children: s }) {
-	let c = P(null), l = P(!0), u = P(0), d = P(0), f = B(o2), p = dt(() => ri(() => (e.parties.value, r2(e.events.value, {
+var s2 = 120, c2 = 80;
+function l2({ talk: e, tell: t = ny, whisper: n, original: r, customer: i, unread: a, id: o, children: s }) {
+	let c = P(null), l = P(!0), u = P(0), d = P(0), f = B(s2), p = dt(() => ri(() => (e.parties.value, i2(e.events.value, {
 		talk: e,
 		tell: (n) => t(n, e),
 		unread: a
@@ -3312,7 +3319,7 @@ function c2({ talk: e, tell: t = ty, whisper: n, original: r, customer: i, unrea
 		e && l.current && (e.scrollTop = e.scrollHeight);
 	}, _ = () => {
 		let { current: e } = c;
-		e && h && (d.current = e.scrollHeight - e.scrollTop, f.value += o2);
+		e && h && (d.current = e.scrollHeight - e.scrollTop, f.value += s2);
 	};
 	return ut(() => {
 		c.current && d.current && (c.current.scrollTop = c.current.scrollHeight - d.current), d.current = 0;
@@ -3331,8 +3338,8 @@ function c2({ talk: e, tell: t = ty, whisper: n, original: r, customer: i, unrea
 			if (!e) return;
 			let t = e.scrollTop < u.current;
 			u.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < s2;
-			l.current = n || l.current && !t, e.scrollTop < s2 ? _() : l.current && f.value > o2 && (f.value = o2);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < c2;
+			l.current = n || l.current && !t, e.scrollTop < c2 ? _() : l.current && f.value > s2 && (f.value = s2);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -3352,7 +3359,7 @@ function c2({ talk: e, tell: t = ty, whisper: n, original: r, customer: i, unrea
 					role: "log",
 					"aria-label": W("talk.messages"),
 					"aria-relevant": "additions",
-					children: m.map((t) => K(l2, {
+					children: m.map((t) => K(u2, {
 						row: t,
 						talk: e,
 						whisper: n,
@@ -3365,9 +3372,9 @@ function c2({ talk: e, tell: t = ty, whisper: n, original: r, customer: i, unrea
 		})
 	});
 }
-function l2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
+function u2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 	switch (e.kind) {
-		case "day": return K(sy, { at: e.at });
+		case "day": return K(cy, { at: e.at });
 		case "new": return K("p", {
 			class: "fresh",
 			children: W("talk.new")
@@ -3377,18 +3384,18 @@ function l2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return K(t2, {
+		case "link": return K(n2, {
 			event: e.event,
 			talk: t
 		});
-		case "file": return K(ry, {
+		case "file": return K(iy, {
 			event: e.event,
 			isGone: e.isGone,
 			talk: t,
 			isStaff: !!n,
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return K(uy, {
+		case "message": return K(dy, {
 			row: e,
 			talk: t,
 			customer: i,
@@ -3398,7 +3405,7 @@ function l2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 	}
 }
 // src/talk/Writing.tsx
-function u2({ talk: e }) {
+function d2({ talk: e }) {
 	return K("div", {
 		class: "writing",
 		children: [...e.writing.value].map(([t, n]) => {
@@ -3432,7 +3439,7 @@ function u2({ talk: e }) {
 	});
 }
 // src/talk/staff.ts
-var d2 = (e, t) => {
+var e4 = (e, t) => {
 	switch (e.type) {
 		case "queued": return G("event.queued", { queue: e.queue });
 		case "offered": return G("event.offered", { agent: e.agent });
@@ -3440,13 +3447,13 @@ var d2 = (e, t) => {
 		case "concluded": return G("event.concluded", { agent: e.agent });
 		case "transferred": return G("event.transferred", { to: e.to?.agent ?? e.to?.queue ?? "" });
 		case "disposition": return G("event.disposition", { code: e.code });
-		case "data": return G("event.data", { data: e4(e.set) });
+		case "data": return G("event.data", { data: t4(e.set) });
 		case "idle_alert": return G("event.idle");
 		case "stopped": return G("event.stopped");
-		default: return ty(e, t);
+		default: return ny(e, t);
 	}
-}, e4 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${H(String(t))}`).join(", "), t4 = (e) => G("talk.original", { time: us(e) });
-function n4(e, t) {
+}, t4 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${H(String(t))}`).join(", "), n4 = (e) => G("talk.original", { time: us(e) });
+function r4(e, t) {
 	let n = $(t.party(e.by));
 	return e.type === "note" ? G("event.note") : typeof e.audience == "object" ? G("event.toOne", {
 		name: n,
@@ -3454,11 +3461,11 @@ function n4(e, t) {
 	}) : e.audience === "staff" ? G("event.toColleagues", { name: n }) : e.audience === "supervisors" ? G("event.toSupervisors", { name: n }) : null;
 }
 // src/staff/record.ts
-async function r4(e, t = "") {
+async function i4(e, t = "") {
 	let { events: n } = await Z("GET", `v1/records/${e}/transcript${t && `?through=${t}`}`, {
 		token: Q.peek()?.token ?? "",
 		limit: 6e4
-	}), r = new uh({
+	}), r = new dh({
 		session: e,
 		store: new ip("sessionStorage", "holdfast.past."),
 		isMe: (e) => e.agent === Q.peek()?.agent,
@@ -3470,45 +3477,45 @@ async function r4(e, t = "") {
 	return r;
 }
 // src/staff/tell.ts
-function i4(e) {
+function a4(e) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: e_(e.queue)
+			queue: t_(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: n_(e.agent)
+			agent: r_(e.agent)
 		};
 		case "transferred": {
 			let { agent: t, queue: n } = e.to;
 			return {
 				...e,
-				to: t ? { agent: n_(t) } : { queue: e_(n ?? "") }
+				to: t ? { agent: r_(t) } : { queue: t_(n ?? "") }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: r_(e.code)
+			code: i_(e.code)
 		};
 		default: return e;
 	}
 }
-var a4 = ["offered", "assigned"], o4 = (e, t) => a4.includes(e.type) ? null : d2(i4(e), t);
+var o4 = ["offered", "assigned"], s4 = (e, t) => o4.includes(e.type) ? null : e4(a4(e), t);
 // src/staff/address.ts
-function s4() {
+function c4() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var c4 = R(s4());
-addEventListener("popstate", () => c4.value = s4());
-function l4(e, { step: t = !1 } = {}) {
+var l4 = R(c4());
+addEventListener("popstate", () => l4.value = c4());
+function u4(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...c4.peek(),
+		...l4.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), c4.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), l4.value = Object.fromEntries(n);
 }
-export { cd as $, en as $t, rg as A, K as At, nm as B, U as Bt, dg as C, nl as Ct, sg as D, ed as Dt, t_ as E, al as Et, cm as F, rc as Ft, dp as G, B as Gt, sp as H, V as Ht, dm as I, ec as It, Z as J, tr as Jt, ip as K, eo as Kt, im as L, ls as Lt, oh as M, ds as Mt, th as N, nc as Nt, lg as O, rl as Ot, eh as P, tc as Pt, sd as Q, dt as Qt, rm as R, us as Rt, ug as S, su as St, r_ as T, ru as Tt, Q as U, oo as Ut, om as V, H as Vt, em as W, ro as Wt, X, z as Xt, rf as Y, ri as Yt, Y as Z, R as Zt, d_ as _, ol as _t, t4 as a, rd as at, c_ as b, sl as bt, c2 as c, eu as ct, iv as d, uu as dt, P as en, ud as et, nv as f, ul as ft, i1 as g, au as gt, s1 as h, ll as ht, r4 as i, il as it, tg as j, ac as jt, ig as k, cc as kt, uv as l, du as lt, u1 as m, dc as mt, c4 as n, b as nn, ad as nt, n4 as o, td as ot, d1 as p, nd as pt, nf as q, rr as qt, o4 as r, O as rn, id as rt, u2 as s, cl as st, l4 as t, N as tn, J as tt, cv as u, tl as ut, u_ as v, tu as vt, e_ as w, ou as wt, n_ as x, nu as xt, l_ as y, cu as yt, am as z, W as zt };
+export { ld as $, z as $t, ig as A, ed as At, rm as B, ls as Bt, e_ as C, sl as Ct, cg as D, ou as Dt, n_ as E, nl as Et, lm as F, ds as Ft, tm as G, V as Gt, cp as H, W as Ht, eh as I, nc as It, nf as J, B as Jt, em as K, oo as Kt, am as L, tc as Lt, sh as M, cc as Mt, nh as N, K as Nt, ug as O, ru as Ot, th as P, ac as Pt, Y as Q, ri as Qt, im as R, rc as Rt, dg as S, cu as St, i_ as T, su as Tt, sp as U, U as Ut, sm as V, us as Vt, Q as W, H as Wt, rf as X, rr as Xt, Z as Y, eo as Yt, X as Z, tr as Zt, e1 as _, dc as _t, n4 as a, b as an, id as at, l_ as b, ol as bt, l2 as c, td as ct, av as d, eu as dt, R as en, sd as et, rv as f, du as ft, a1 as g, nd as gt, c1 as h, ul as ht, i4 as i, N as in, ad as it, ng as j, rl as jt, ag as k, al as kt, dv as l, cl as lt, d1 as m, uu as mt, l4 as n, en as nn, ud as nt, r4 as o, O as on, il as ot, e0 as p, tl as pt, ip as q, ro as qt, s4 as r, P as rn, J as rt, d2 as s, rd as st, u4 as t, dt as tn, cd as tt, lv as u, iu as ut, d_ as v, ll as vt, t_ as w, nu as wt, r_ as x, tu as xt, u_ as y, au as yt, om as z, ec as zt };

@@ -18,6 +18,7 @@ var e = {
 	"page.all": "Seiten",
 	"page.desk": "Platz",
 	"page.watch": "Lage",
+	"page.responses": "Texte",
 	"page.history": "Verlauf",
 	"self.menu": "{name}: abmelden",
 	"self.signOut": "Abmelden",

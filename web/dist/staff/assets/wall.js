@@ -1,31 +1,31 @@
-import { $ as e, At as t, C as n, Ft as r, Gt as i, J as a, K as o, N as s, Qt as c, R as l, S as u, U as d, Ut as f, j as p, jt as m, k as h, n as g, nn as _, rn as v, tn as y, w as b, z as x } from "./shared.js";
+import { C as e, Jt as t, Kt as n, N as r, Nt as i, Pt as a, R as o, Rt as s, S as c, W as l, Y as u, an as d, in as f, j as p, k as m, n as h, on as g, q as _, tn as v, tt as y, w as b, z as x } from "./shared.js";
 import { c as S, f as C, n as w, p as T, t as E } from "./board.js";
 // src/watch/wall/nightly.ts
 var D = 4, O = 432e5, k = (e, t) => t.getHours() === D && t.getTime() - e > O, A = 8;
-function j({ who: r }) {
-	let f = i(null), m = c(() => {
-		let t = new p(r, {
-			store: new o("sessionStorage", "holdfast.wall."),
+function j({ who: n }) {
+	let a = t(null), s = v(() => {
+		let t = new p(n, {
+			store: new _("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (f.value = e.board);
+				e.board && (a.value = e.board);
 			},
 			onUp: () => {
-				n(d.peek()?.token ?? ""), t.send({
+				e(l.peek()?.token ?? ""), t.send({
 					op: "follow",
-					id: e(),
+					id: y(),
 					what: "board"
 				});
 			}
 		});
 		return t;
 	}, []);
-	y(() => {
-		m.start();
+	f(() => {
+		s.start();
 		let e = [
-			x(() => m.heard),
+			x(() => s.heard),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					k(e, new Date()) && await a("GET", "v1/agents/me", { token: d.peek()?.token ?? "" }).then(() => !0, () => !1) && location.reload();
+					k(e, new Date()) && await u("GET", "v1/agents/me", { token: l.peek()?.token ?? "" }).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -37,92 +37,92 @@ function j({ who: r }) {
 			}()
 		];
 		return () => {
-			m.stop();
+			s.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let h = g.value.unit ?? "", _ = u.value?.units.find((e) => e.unit === h)?.title || h;
-	return t("main", {
-		class: `wall ${l.value ? "" : "lost"}`,
+	let d = h.value.unit ?? "", m = c.value?.units.find((e) => e.unit === d)?.title || d;
+	return i("main", {
+		class: `wall ${o.value ? "" : "lost"}`,
 		children: [
-			t("h1", {
+			i("h1", {
 				class: "unseen",
 				children: T("wall.title")
 			}),
-			f.value ? t(M, { board: E(f.value, h) }) : t("p", {
+			a.value ? i(M, { board: E(a.value, d) }) : i("p", {
 				role: "status",
 				children: T("board.waits")
 			}),
-			t("footer", { children: [
-				t(s, {}),
-				t("span", { class: "grow" }),
-				t("span", { children: _ || T("wall.everything") })
+			i("footer", { children: [
+				i(r, {}),
+				i("span", { class: "grow" }),
+				i("span", { children: m || T("wall.everything") })
 			] })
 		]
 	});
 }
 function M({ board: e }) {
-	return t(_, { children: [t(w, {
+	return i(d, { children: [i(w, {
 		board: e,
 		trend: {}
-	}), t("section", {
+	}), i("section", {
 		class: "card",
-		children: t("table", { children: [t("thead", { children: t("tr", { children: [
-			t("th", {
+		children: i("table", { children: [i("thead", { children: i("tr", { children: [
+			i("th", {
 				scope: "col",
 				children: T("queues.name")
 			}),
-			t("th", {
+			i("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.line")
 			}),
-			t("th", {
+			i("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.longest")
 			}),
-			t("th", {
+			i("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.room")
 			})
-		] }) }), t("tbody", { children: C(e.queues).slice(0, A).map((e) => t(N, { row: e }, e.queue)) })] })
+		] }) }), i("tbody", { children: C(e.queues).slice(0, A).map((e) => i(N, { row: e }, e.queue)) })] })
 	})] });
 }
-function N({ row: { queue: e, waiting: n, longest_since: i, ready: a } }) {
-	let o = S(i);
-	return t("tr", {
-		class: o.heat,
+function N({ row: { queue: e, waiting: t, longest_since: n, ready: r } }) {
+	let a = S(n);
+	return i("tr", {
+		class: a.heat,
 		children: [
-			t("th", {
+			i("th", {
 				scope: "row",
-				children: [t("span", {
-					class: `tide ${o.heat}`,
-					style: { "--t": o.part }
-				}), t("span", {
+				children: [i("span", {
+					class: `tide ${a.heat}`,
+					style: { "--t": a.part }
+				}), i("span", {
 					dir: "auto",
 					children: b(e)
 				})]
 			}),
-			t("td", {
+			i("td", {
 				class: "n",
-				children: n
+				children: t
 			}),
-			t("td", {
+			i("td", {
 				class: "n time",
-				children: i ? r(o.seconds) : "–"
+				children: n ? s(a.seconds) : "–"
 			}),
-			t("td", {
-				class: `n ${n > 0 && a === 0 ? "bad" : ""}`,
-				children: a
+			i("td", {
+				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
+				children: r
 			})
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var P = document.getElementById("page");
-await f(navigator.languages, m), P && v(t(function() {
-	let e = d.value;
-	return e ? t(j, { who: e }, e.agent) : t(h, {});
+await n(navigator.languages, a), P && g(i(function() {
+	let e = l.value;
+	return e ? i(j, { who: e }, e.agent) : i(m, {});
 }, {}), P);

@@ -1,72 +1,72 @@
-import { $ as e, A as t, At as n, B as r, C as i, Ct as a, D as o, E as s, F as c, Ft as l, Gt as u, H as d, I as f, J as p, K as m, Kt as h, P as ee, Qt as te, S as g, U as _, Ut as ne, V as re, Vt as v, X as y, Xt as b, Y as x, Yt as S, Zt as C, _t as w, a as T, b as E, c as ie, en as D, ft as ae, g as oe, h as se, ht as ce, j as le, jt as ue, k as de, l as et, lt as O, mt as tt, n as k, nn as A, o as nt, q as rt, r as it, rn as at, rt as ot, s as j, t as M, tn as N, tt as P, v as F, w as I, wt as st, x as L, y as ct, zt as R } from "./shared.js";
+import { $t as e, A as t, B as n, C as r, D as i, Dt as a, E as o, Et as s, F as c, Ht as l, I as u, J as d, Jt as f, Kt as ee, Nt as p, P as m, Pt as te, Qt as h, Rt as g, S as _, U as ne, V as re, W as v, Wt as y, X as b, Y as x, Yt as S, Z as C, _t as w, a as T, an as E, at as ie, b as ae, bt as oe, c as se, en as D, ft as O, g as ce, h as le, ht as ue, in as de, j as et, k as tt, l as nt, n as k, o as rt, on as it, q as at, r as ot, rn as A, rt as j, s as M, t as N, tn as P, tt as F, v as I, vt as st, w as L, x as R, y as ct } from "./shared.js";
 import { a as lt, c as z, d as ut, f as dt, i as en, l as tn, n as nn, o as B, p as V, r as rn, s as an, t as on, u as sn } from "./board.js";
 // src/watch/Asks.tsx
 function cn({ floor: e }) {
 	let t = e.asks.value;
-	return t ? t.what === "hand" ? n(un, {
+	return t ? t.what === "hand" ? p(un, {
 		asks: t,
 		floor: e
-	}, t.session) : n(dn, {
+	}, t.session) : p(dn, {
 		asks: t,
 		floor: e
 	}) : null;
 }
 function ln() {
-	let e = g.value?.queues ?? [], t = g.value?.agents ?? [];
+	let e = _.value?.queues ?? [], t = _.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: I(e),
+		label: L(e),
 		group: V("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(I).join(", "),
+		hint: n.map(L).join(", "),
 		group: V("hand.colleague")
 	}))];
 }
-function un({ asks: { session: e, name: t }, floor: r }) {
-	let i = u(""), a = u(""), o = ln(), s = () => r.asks.value = null, c = (t) => {
-		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), c = E(o, i);
+function un({ asks: { session: e, name: t }, floor: n }) {
+	let r = f(""), i = f(""), a = ln(), o = () => n.asks.value = null, s = (t) => {
+		let r = new FormData(t), s = String(r.get("target") ?? "").trim(), c = ae(a, s);
 		if (!c) {
-			a.value = V("hand.unknown", { name: v(i) });
+			i.value = V("hand.unknown", { name: y(s) });
 			return;
 		}
 		let [l = "", u = ""] = c.value.split(/ (.*)/s);
-		s(), r.handOn(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(n.get("word") ?? "").trim());
-	}, l = V("hand.title", { name: v(t) });
-	return n(F, {
-		label: l,
+		o(), n.handOn(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(r.get("word") ?? "").trim());
+	}, c = V("hand.title", { name: y(t) });
+	return p(I, {
+		label: c,
 		class: "ask",
-		onClose: s,
-		children: n("form", {
+		onClose: o,
+		children: p("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), c(e.currentTarget);
+				e.preventDefault(), s(e.currentTarget);
 			},
 			children: [
-				n("h2", { children: l }),
-				n(ct, {
+				p("h2", { children: c }),
+				p(ct, {
 					name: "target",
 					label: V("hand.to"),
-					choices: o,
-					text: i.value,
+					choices: a,
+					text: r.value,
 					onText: (e) => {
-						i.value = e, a.value = "";
+						r.value = e, i.value = "";
 					},
-					trouble: a.value
+					trouble: i.value
 				}),
-				n(ot, {
+				p(ie, {
 					label: V("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				n("div", {
+				p("div", {
 					class: "row",
-					children: [n(P, {
+					children: [p(j, {
 						type: "submit",
 						main: !0,
 						children: V("hand.go")
-					}), n(P, {
-						onClick: s,
+					}), p(j, {
+						onClick: o,
 						children: V("dialog.cancel")
 					})]
 				})
@@ -74,27 +74,27 @@ function un({ asks: { session: e, name: t }, floor: r }) {
 		})
 	});
 }
-function dn({ asks: { session: e, name: t }, floor: r }) {
-	let i = () => r.asks.value = null, a = V("close.title", { name: v(t) });
-	return n(F, {
-		label: a,
+function dn({ asks: { session: e, name: t }, floor: n }) {
+	let r = () => n.asks.value = null, i = V("close.title", { name: y(t) });
+	return p(I, {
+		label: i,
 		class: "ask",
-		onClose: i,
-		children: n("form", {
+		onClose: r,
+		children: p("form", {
 			onSubmit: (t) => {
-				t.preventDefault(), i(), r.close(e);
+				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				n("h2", { children: a }),
-				n("p", { children: V("close.what") }),
-				n("div", {
+				p("h2", { children: i }),
+				p("p", { children: V("close.what") }),
+				p("div", {
 					class: "row",
-					children: [n(P, {
+					children: [p(j, {
 						type: "submit",
 						main: !0,
 						children: V("act.close")
-					}), n(P, {
-						onClick: i,
+					}), p(j, {
+						onClick: r,
 						children: V("dialog.cancel")
 					})]
 				})
@@ -104,78 +104,78 @@ function dn({ asks: { session: e, name: t }, floor: r }) {
 }
 // src/watch/board/Agents.tsx
 function H({ agents: e, floor: t }) {
-	let r = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, i = [...sn(e)].filter(([, e]) => e.length > 0);
-	return n("section", {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...sn(e)].filter(([, e]) => e.length > 0);
+	return p("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			n("h2", {
+			p("h2", {
 				id: "agents",
 				children: [
 					V("agents.title"),
 					" ",
-					n("span", { children: V("agents.signedIn", { count: r }) })
+					p("span", { children: V("agents.signedIn", { count: n }) })
 				]
 			}),
-			i.length === 0 && n("p", {
+			r.length === 0 && p("p", {
 				class: "none",
 				children: V("agents.none")
 			}),
-			i.map(([e, r]) => n("div", {
+			r.map(([e, n]) => p("div", {
 				class: "group",
-				children: [n("h3", { children: [
+				children: [p("h3", { children: [
 					V(`agents.${e}`),
 					" ",
-					n("span", { children: r.length })
-				] }), n("ul", {
+					p("span", { children: n.length })
+				] }), p("ul", {
 					class: e === "look" ? "one" : "",
-					children: r.map((r) => n(er, {
-						row: r,
+					children: n.map((n) => p(er, {
+						row: n,
 						group: e,
 						floor: t
-					}, r.agent))
+					}, n.agent))
 				})]
 			}, e))
 		]
 	});
 }
-function er({ row: e, group: t, floor: r }) {
-	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: u } = e, d = r.followed.value.includes(i), f = v(a);
-	return n("li", { children: [
-		n("button", {
+function er({ row: e, group: t, floor: n }) {
+	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = y(i);
+	return p("li", { children: [
+		p("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": d,
-			title: V(d ? "agents.unfollow" : "agents.follow", { name: f }),
-			onClick: () => d ? r.unfollow(i) : r.follow(i),
-			children: [n("span", {
+			"aria-pressed": l,
+			title: V(l ? "agents.unfollow" : "agents.follow", { name: u }),
+			onClick: () => l ? n.unfollow(r) : n.follow(r),
+			children: [p("span", {
 				class: "cut",
 				dir: "auto",
-				children: a
-			}), n(ae, { size: "small" })]
+				children: i
+			}), p(ue, { size: "small" })]
 		}),
-		t === "look" && n("span", {
+		t === "look" && p("span", {
 			class: "soft cut grow",
-			children: V("agents.lost", { count: o })
+			children: V("agents.lost", { count: a })
 		}),
-		t === "away" && n("span", {
+		t === "away" && p("span", {
 			class: "soft cut grow",
-			children: c
+			children: s
 		}),
-		t === "away" && o === 0 ? n("span", {
+		t === "away" && a === 0 ? p("span", {
 			class: "end soft",
-			children: u ? l(re(u)) : ""
-		}) : n("button", {
+			children: c ? g(re(c)) : ""
+		}) : p("button", {
 			type: "button",
 			class: "load end",
-			title: V("agents.listOf", { name: f }),
-			onClick: () => M({ agent: i }),
-			children: [n("span", {
+			title: V("agents.listOf", { name: u }),
+			onClick: () => N({ agent: r }),
+			children: [p("span", {
 				class: "full",
-				style: { "--t": s ? Math.min(1, o / s) : 1 }
+				style: { "--t": o ? Math.min(1, a / o) : 1 }
 			}), V("agents.load", {
-				busy: o,
-				capacity: s
+				busy: a,
+				capacity: o
 			})]
 		})
 	] });
@@ -195,7 +195,7 @@ function tr(e, t, n) {
 	}))];
 }
 function U(e, t, n = "") {
-	let r = u(!1), i = D(e), a = D(n), o = a.current === n;
+	let r = f(!1), i = A(e), a = A(n), o = a.current === n;
 	a.current = n;
 	let s = r.value && o ? tr(i.current, e, t) : e.map((e) => ({
 		row: e,
@@ -227,42 +227,42 @@ var W = 50, nr = [
 	"after"
 ];
 function rr({ floor: e, board: t }) {
-	let i = u(W), a = k.value, o = tn(ut(t), a, {
-		late: r.value - B.value * 1e3,
-		unitOf: (e) => g.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: L
-	}), { list: s, hands: c } = U(o, ({ session: e }) => e, JSON.stringify(a)), l = [
+	let r = f(W), i = k.value, a = tn(ut(t), i, {
+		late: n.value - B.value * 1e3,
+		unitOf: (e) => _.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: R
+	}), { list: o, hands: s } = U(a, ({ session: e }) => e, JSON.stringify(i)), c = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => a[e]), d = t.more.waiting + t.more.open;
-	return n("section", {
+	].some((e) => i[e]), l = t.more.waiting + t.more.open;
+	return p("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			n("h2", {
+			p("h2", {
 				id: "people",
 				children: [
 					V("people.title"),
 					" ",
-					n("span", { children: [
-						V("people.count", { count: o.length }),
+					p("span", { children: [
+						V("people.count", { count: a.length }),
 						" ",
-						d > 0 && V("people.more", { count: d })
+						l > 0 && V("people.more", { count: l })
 					] })
 				]
 			}),
-			n(ir, { board: t }),
-			s.length === 0 ? n("p", {
+			p(ir, { board: t }),
+			o.length === 0 ? p("p", {
 				class: "none",
 				children: [
-					V(l ? "people.noneFound" : "people.none"),
+					V(c ? "people.noneFound" : "people.none"),
 					" ",
-					l && n(P, {
+					c && p(j, {
 						low: !0,
-						onClick: () => M({
+						onClick: () => N({
 							state: "",
 							queue: "",
 							service: "",
@@ -272,71 +272,71 @@ function rr({ floor: e, board: t }) {
 						children: V("people.clear")
 					})
 				]
-			}) : n("table", {
+			}) : p("table", {
 				class: "waits",
-				...c,
-				children: [n("thead", { children: n("tr", { children: [
+				...s,
+				children: [p("thead", { children: p("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => n("th", {
+				].map((e) => p("th", {
 					scope: "col",
 					class: e,
-					children: n("span", {
+					children: p("span", {
 						class: "unseen",
 						children: V(`people.${e}`)
 					})
-				}, e)) }) }), n("tbody", { children: s.slice(0, i.value).map(({ row: t, gone: r }) => n(or, {
+				}, e)) }) }), p("tbody", { children: o.slice(0, r.value).map(({ row: t, gone: n }) => p(or, {
 					row: t,
-					gone: r,
+					gone: n,
 					floor: e
 				}, t.session)) })]
 			}),
-			s.length > i.value && n(P, {
+			o.length > r.value && p(j, {
 				bare: !0,
 				low: !0,
 				class: "rest",
-				onClick: () => i.value += W,
-				children: V("people.rest", { count: Math.min(W, s.length - i.value) })
+				onClick: () => r.value += W,
+				children: V("people.rest", { count: Math.min(W, o.length - r.value) })
 			})
 		]
 	});
 }
 function ir({ board: e }) {
-	let t = (e) => e === "late" ? V("people.late", { time: l(B.value) }) : V(e ? `people.${e}` : "people.all"), r = g.value?.services ?? [];
-	return n("div", {
+	let t = (e) => e === "late" ? V("people.late", { time: g(B.value) }) : V(e ? `people.${e}` : "people.all"), n = _.value?.services ?? [];
+	return p("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": V("people.title"),
 		children: [
-			n("label", {
+			p("label", {
 				class: "find",
-				children: [n(a, {}), n("input", {
+				children: [p(s, {}), p("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: V("people.find"),
 					"aria-label": V("people.find"),
 					value: k.value.text ?? "",
-					onInput: ({ currentTarget: e }) => M({ text: e.value })
+					onInput: ({ currentTarget: e }) => N({ text: e.value })
 				})]
 			}),
-			n(G, {
+			p(G, {
 				name: "state",
 				label: V("people.state"),
 				all: nr.map((e) => [e, t(e)])
 			}),
-			n(G, {
+			p(G, {
 				name: "queue",
 				label: V("people.queue"),
-				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, I(e)])]
+				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, L(e)])]
 			}),
-			r.length > 1 && n(G, {
+			n.length > 1 && p(G, {
 				name: "service",
 				label: V("people.service"),
-				all: [["", V("people.anyService")], ...r.map(({ service: e }) => [e, s(e)])]
+				all: [["", V("people.anyService")], ...n.map(({ service: e }) => [e, o(e)])]
 			}),
-			n(G, {
+			p(G, {
 				name: "agent",
 				label: V("people.agent"),
 				all: [["", V("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -344,144 +344,144 @@ function ir({ board: e }) {
 		]
 	});
 }
-function G({ name: e, label: t, all: r }) {
-	let i = k.value[e] ?? "";
-	return n("select", {
-		class: `pick ${i ? "on" : ""}`,
+function G({ name: e, label: t, all: n }) {
+	let r = k.value[e] ?? "";
+	return p("select", {
+		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
-		value: i,
-		onChange: ({ currentTarget: t }) => M({ [e]: t.value }),
-		children: r.map(([e, t]) => n("option", {
+		value: r,
+		onChange: ({ currentTarget: t }) => N({ [e]: t.value }),
+		children: n.map(([e, t]) => p("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
 function ar({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? V("people.inLine", { queue: v(I(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: v(L(n)) }) : V("people.alone");
+	return e === "waiting" ? V("people.inLine", { queue: y(L(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: y(R(n)) }) : V("people.alone");
 }
-function or({ row: e, gone: t, floor: i }) {
-	let { session: a, nick: o, service: c, state: u, since: d } = e, f = o || V("people.customer"), p = u === "waiting" ? z(d) : null, m = p?.seconds ?? (r.value - Date.parse(d)) / 1e3;
-	return n("tr", {
+function or({ row: e, gone: t, floor: r }) {
+	let { session: i, nick: a, service: s, state: c, since: l } = e, u = a || V("people.customer"), d = c === "waiting" ? z(l) : null, f = d?.seconds ?? (n.value - Date.parse(l)) / 1e3;
+	return p("tr", {
 		class: t ? "gone" : "",
 		children: [
-			n("th", {
+			p("th", {
 				scope: "row",
-				children: n("button", {
+				children: p("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("act.lookAt", { name: v(f) }),
+					title: V("act.lookAt", { name: y(u) }),
 					disabled: t,
-					onClick: () => i.look(a),
-					children: f
+					onClick: () => r.look(i),
+					children: u
 				})
 			}),
-			n("td", {
+			p("td", {
 				class: "middle",
-				children: [n("span", {
+				children: [p("span", {
 					class: "calm cut soft",
 					dir: "auto",
-					children: s(c)
-				}), !t && n(sr, {
+					children: o(s)
+				}), !t && p(sr, {
 					row: e,
-					name: f,
-					floor: i
+					name: u,
+					floor: r
 				})]
 			}),
-			n("td", {
+			p("td", {
 				class: "cut",
 				children: t ? V("people.gone") : ar(e)
 			}),
-			n("td", {
-				class: `n time ${p?.heat ?? ""}`,
-				children: t ? "–" : l(m)
+			p("td", {
+				class: `n time ${d?.heat ?? ""}`,
+				children: t ? "–" : g(f)
 			})
 		]
 	});
 }
-function sr({ row: { session: e, state: t, agent: r }, name: i, floor: a }) {
-	let { take: o } = a, s = o.wanted.value.has(e);
-	return n("span", {
+function sr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
+	let { take: a } = i, o = a.wanted.value.has(e);
+	return p("span", {
 		class: "acts",
 		children: [
-			n(P, {
+			p(j, {
 				low: !0,
-				onClick: () => a.look(e),
+				onClick: () => i.look(e),
 				children: V("act.look")
 			}),
-			t !== "after" && n(P, {
+			t !== "after" && p(j, {
 				low: !0,
-				onClick: () => a.asks.value = {
+				onClick: () => i.asks.value = {
 					what: "hand",
 					session: e,
-					name: i
+					name: r
 				},
 				children: V("act.hand")
 			}),
-			t !== "after" && r !== a.me && (s || o.isPossible) && n(P, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && p(j, {
 				low: !0,
-				disabled: s,
-				onClick: () => void o.go(e),
-				children: V(s ? "act.taking" : "act.take")
+				disabled: o,
+				onClick: () => void a.go(e),
+				children: V(o ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
 function cr({ queues: e, trend: t }) {
-	let { list: r, hands: i } = U(dt(e), ({ queue: e }) => e);
-	return n("section", {
+	let { list: n, hands: r } = U(dt(e), ({ queue: e }) => e);
+	return p("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [n("h2", {
+		children: [p("h2", {
 			id: "queues",
 			children: [
 				V("queues.title"),
 				" ",
-				n("span", { children: V("queues.order") })
+				p("span", { children: V("queues.order") })
 			]
-		}), e.length === 0 ? n("p", {
+		}), e.length === 0 ? p("p", {
 			class: "none",
 			children: V("queues.none")
-		}) : n("table", {
+		}) : p("table", {
 			class: "queues",
-			...i,
-			children: [n("thead", { children: n("tr", { children: [
-				n("th", {
+			...r,
+			children: [p("thead", { children: p("tr", { children: [
+				p("th", {
 					scope: "col",
-					children: n("span", {
+					children: p("span", {
 						class: "unseen",
 						children: V("queues.name")
 					})
 				}),
-				n("th", {
+				p("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.line")
 				}),
-				n("th", {
+				p("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.longest")
 				}),
-				n("th", {
+				p("th", {
 					scope: "col",
 					class: "hour",
 					children: V("queues.hour")
 				}),
-				n("th", {
+				p("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.room")
 				}),
-				n("th", {
+				p("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.staffed")
 				})
-			] }) }), n("tbody", { children: r.map(({ row: e }) => n(lr, {
+			] }) }), p("tbody", { children: n.map(({ row: e }) => p(lr, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
@@ -489,57 +489,57 @@ function cr({ queues: e, trend: t }) {
 	});
 }
 function lr({ row: e, trend: t }) {
-	let { queue: i, waiting: a, longest_since: o, ready: s, staffed: c } = e, u = z(o), d = I(i), f = k.value.queue === i;
-	return n("tr", {
-		class: u.heat,
+	let { queue: r, waiting: i, longest_since: a, ready: o, staffed: s } = e, c = z(a), l = L(r), u = k.value.queue === r;
+	return p("tr", {
+		class: c.heat,
 		children: [
-			n("th", {
+			p("th", {
 				scope: "row",
-				children: [n("span", {
-					class: `tide ${u.heat}`,
-					style: { "--t": u.part }
-				}), n("button", {
+				children: [p("span", {
+					class: `tide ${c.heat}`,
+					style: { "--t": c.part }
+				}), p("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("queues.show", { queue: d }),
-					"aria-pressed": f,
-					onClick: () => M({ queue: f ? "" : i }),
-					children: d
+					title: V("queues.show", { queue: l }),
+					"aria-pressed": u,
+					onClick: () => N({ queue: u ? "" : r }),
+					children: l
 				})]
 			}),
-			n("td", {
+			p("td", {
 				class: "n",
-				children: a
+				children: i
 			}),
-			n("td", {
+			p("td", {
 				class: "n time",
-				children: o ? l(u.seconds) : "–"
+				children: a ? g(c.seconds) : "–"
 			}),
-			n("td", {
+			p("td", {
 				class: "hour",
-				children: n(dr, { counts: en(t, i, r.value) })
+				children: p(dr, { counts: en(t, r, n.value) })
 			}),
-			n("td", {
-				class: `n ${a > 0 && s === 0 ? "bad" : ""}`,
-				children: s
+			p("td", {
+				class: `n ${i > 0 && o === 0 ? "bad" : ""}`,
+				children: o
 			}),
-			n("td", {
+			p("td", {
 				class: "n",
-				children: c
+				children: s
 			})
 		]
 	});
 }
 var K = 110, ur = 20;
 function dr({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), r = K / (e.length - 1), i = (e, n) => `${(n * r).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, a = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${i(t, n)}`).join("");
-	return n("svg", {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = K / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+	return p("svg", {
 		class: "spark",
 		viewBox: `0 0 ${K} ${ur}`,
 		role: "img",
 		"aria-label": V("queues.hourIs", { most: t }),
-		children: n("path", { d: a })
+		children: p("path", { d: i })
 	});
 }
 // src/watch/seats/about.ts
@@ -625,15 +625,15 @@ function ti(e, t, n) {
 // src/watch/seats/seat.ts
 var J = class {
 	constructor(e, { line: t, store: n, me: r, followed: i = "" }) {
-		y(this, "session", void 0), y(this, "talk", void 0), y(this, "about", void 0), y(this, "followed", void 0), y(this, "store", void 0), y(this, "next", q), this.session = e, this.store = n, this.followed = i, this.talk = t.open(e, {
+		C(this, "session", void 0), C(this, "talk", void 0), C(this, "about", void 0), C(this, "followed", void 0), C(this, "store", void 0), C(this, "next", q), this.session = e, this.store = n, this.followed = i, this.talk = t.open(e, {
 			isFed: i !== "",
 			onEvent: (e) => {
 				this.next = ti(this.next, e, r);
 			}
-		}), this.about = S(() => this.talk.events.value.length ? this.next : q);
+		}), this.about = h(() => this.talk.events.value.length ? this.next : q);
 	}
 	draft(e) {
-		return se(this.store, `session.${this.session}.draft.${e}`);
+		return le(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.talk;
@@ -650,18 +650,18 @@ var J = class {
 			}[e]
 		});
 	}
-}, ni = 3e4, Y = (t, n) => {
-	let r = {
-		id: e(),
-		...n
+}, ni = 3e4, Y = (e, t) => {
+	let n = {
+		id: F(),
+		...t
 	};
-	return x(() => p("POST", t, {
-		token: _.value?.token ?? "",
-		body: r
+	return b(() => x("POST", e, {
+		token: v.value?.token ?? "",
+		body: n
 	}));
 }, ri = class {
 	constructor(e) {
-		y(this, "own", C(null)), y(this, "wanted", C(new Set())), y(this, "floor", void 0), y(this, "before", null), this.floor = e;
+		C(this, "own", D(null)), C(this, "wanted", D(new Set())), C(this, "floor", void 0), C(this, "before", null), this.floor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0 } = this.own.value ?? {};
@@ -670,7 +670,7 @@ var J = class {
 	async go(e) {
 		this.want(e, !0), await this.floor.tell(V("take.comes"), async () => {
 			try {
-				await this.floor.act("transfer", e, { agent: _.value?.agent ?? "" }), await this.ready();
+				await this.floor.act("transfer", e, { agent: v.value?.agent ?? "" }), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
@@ -711,18 +711,18 @@ var J = class {
 			state: "not_ready"
 		}).catch(() => null);
 	}
-}, X = 200, Z = new m("sessionStorage", "holdfast.watch."), ii = class {
+}, X = 200, Z = new at("sessionStorage", "holdfast.watch."), ii = class {
 	constructor(e) {
-		y(this, "line", void 0), y(this, "board", C(null)), y(this, "seats", C([])), y(this, "followed", C(Z.get("followed") ?? [])), y(this, "news", C(null)), y(this, "asks", C(null)), y(this, "trends", new rn(Z)), y(this, "take", void 0), y(this, "me", void 0), y(this, "isOld", C(!1)), y(this, "ends", () => {}), y(this, "question", ""), y(this, "asked", new Map()), this.me = e.agent, this.line = new le(e, {
+		C(this, "line", void 0), C(this, "board", D(null)), C(this, "seats", D([])), C(this, "followed", D(Z.get("followed") ?? [])), C(this, "news", D(null)), C(this, "asks", D(null)), C(this, "trends", new rn(Z)), C(this, "take", void 0), C(this, "me", void 0), C(this, "isOld", D(!1)), C(this, "ends", () => {}), C(this, "question", ""), C(this, "asked", new Map()), this.me = e.agent, this.line = new et(e, {
 			store: Z,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up()
 		}), this.take = new ri(this);
 	}
 	start() {
-		let e = S(() => Math.floor(r.value / 6e4));
-		this.ends = b(() => {
-			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
+		let t = h(() => Math.floor(n.value / 6e4));
+		this.ends = e(() => {
+			this.board.value && this.trends.add(this.board.value.queues, t.value * 6e4);
 		});
 		for (let e of Z.get("seats") ?? []) this.look(e);
 		this.line.start();
@@ -730,16 +730,16 @@ var J = class {
 	stop() {
 		this.ends(), this.line.stop();
 	}
-	look(e) {
-		if (this.seats.value.some((t) => t.session === e)) return;
-		let t = new J(e, {
+	look(t) {
+		if (this.seats.value.some((e) => e.session === t)) return;
+		let n = new J(t, {
 			line: this.line,
 			store: Z,
 			me: this.me
 		});
-		this.keep([...this.seats.value, t]);
-		let n = b(() => {
-			t.talk.events.value.length && setTimeout(() => this.enter(t, n), X);
+		this.keep([...this.seats.value, n]);
+		let r = e(() => {
+			n.talk.events.value.length && setTimeout(() => this.enter(n, r), X);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -757,40 +757,40 @@ var J = class {
 	follow(e) {
 		this.followed.value.includes(e) || (this.remember([...this.followed.value, e]), this.ask(e));
 	}
-	ask(t) {
-		let n = e();
-		this.asked.set(n, t), this.line.send({
+	ask(e) {
+		let t = F();
+		this.asked.set(t, e), this.line.send({
 			op: "follow",
-			id: n,
-			what: `agent:${t}`
+			id: t,
+			what: `agent:${e}`
 		});
 	}
-	unfollow(t) {
-		this.remember(this.followed.value.filter((e) => e !== t)), this.line.send({
+	unfollow(e) {
+		this.remember(this.followed.value.filter((t) => t !== e)), this.line.send({
 			op: "unfollow",
-			id: e(),
-			what: `agent:${t}`
+			id: F(),
+			what: `agent:${e}`
 		});
-		for (let e of this.seats.value) e.followed === t && this.drop(e.session);
+		for (let t of this.seats.value) t.followed === e && this.drop(t.session);
 	}
 	clear() {
 		for (let e of this.seats.value) e.about.value.isOver && this.drop(e.session);
 	}
 	async handOn(e, t, n, r = "") {
-		await this.tell(V("done.handed", { name: v(n) }), async () => {
+		await this.tell(V("done.handed", { name: y(n) }), async () => {
 			r && await this.act("notes", e, { text: r }), await this.act("transfer", e, t);
 		});
 	}
 	async close(e) {
 		await this.tell(V("done.closed"), () => this.act("close", e));
 	}
-	async act(t, n, r = {}) {
-		let i = e();
-		await x(() => p("POST", `v1/sessions/${n}/${t}`, {
-			token: _.value?.token ?? "",
+	async act(e, t, n = {}) {
+		let r = F();
+		await b(() => x("POST", `v1/sessions/${t}/${e}`, {
+			token: v.value?.token ?? "",
 			body: {
-				id: i,
-				...r
+				id: r,
+				...n
 			}
 		}));
 	}
@@ -801,7 +801,7 @@ var J = class {
 				isBad: !1
 			};
 		} catch (e) {
-			if (!(e instanceof rt)) throw e;
+			if (!(e instanceof d)) throw e;
 			this.news.value = {
 				text: t(e.refusal),
 				isBad: !0
@@ -809,7 +809,7 @@ var J = class {
 		}
 	}
 	up() {
-		i(_.value?.token ?? ""), this.question = e(), this.line.send({
+		r(v.value?.token ?? ""), this.question = F(), this.line.send({
 			op: "follow",
 			id: this.question,
 			what: "board"
@@ -833,8 +833,8 @@ var J = class {
 		};
 	}
 	isKnown({ queues: e }) {
-		let t = new Set(g.value?.queues.map(({ queue: e }) => e));
-		g.value && e.some(({ queue: e }) => !t.has(e)) && i(_.value?.token ?? "");
+		let t = new Set(_.value?.queues.map(({ queue: e }) => e));
+		_.value && e.some(({ queue: e }) => !t.has(e)) && r(v.value?.token ?? "");
 	}
 	over(e, t) {
 		let n = this.seats.value.find((t) => t.session === e);
@@ -856,13 +856,13 @@ var J = class {
 	}
 };
 // src/watch/seats/Write.tsx
-function ai({ seat: e, line: t, name: r }) {
-	let i = e.about.value.part === "open", a = u("all"), o = i ? a.value : "staff", s = v(r);
-	return n(oe, {
+function ai({ seat: e, line: t, name: n }) {
+	let r = e.about.value.part === "open", i = f("all"), o = r ? i.value : "staff", s = y(n);
+	return p(ce, {
 		class: o === "staff" ? "whispers" : "",
 		draft: e.draft(o),
-		label: o === "staff" ? V("write.coach", { name: s }) : R("write.label"),
-		hint: o === "staff" ? V("write.coach", { name: s }) : R("write.hint"),
+		label: o === "staff" ? V("write.coach", { name: s }) : l("write.label"),
+		hint: o === "staff" ? V("write.coach", { name: s }) : l("write.hint"),
 		onSend: (t) => e.talk.say(t, { audience: o }),
 		onTyping: (n) => {
 			o === "all" && t.send({
@@ -871,30 +871,30 @@ function ai({ seat: e, line: t, name: r }) {
 				on: n
 			});
 		},
-		before: i && n("fieldset", {
+		before: r && p("fieldset", {
 			class: "switch",
-			children: [n("legend", {
+			children: [p("legend", {
 				class: "unseen",
 				children: V("write.to")
-			}), ["all", "staff"].map((t) => n("label", { children: [
-				n("input", {
+			}), ["all", "staff"].map((t) => p("label", { children: [
+				p("input", {
 					type: "radio",
 					name: `to-${e.session}`,
 					checked: o === t,
-					onChange: () => a.value = t
+					onChange: () => i.value = t
 				}),
-				t === "staff" && n(ce, { size: "small" }),
-				n("span", {
+				t === "staff" && p(st, { size: "small" }),
+				p("span", {
 					class: "cut",
 					children: t === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: s })
 				})
 			] }, t))]
 		}),
-		after: n(P, {
+		after: p(j, {
 			type: "submit",
 			main: !0,
-			only: R("write.send"),
-			icon: st,
+			only: l("write.send"),
+			icon: a,
 			class: "send"
 		})
 	}, o);
@@ -908,51 +908,51 @@ var oi = [
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ci({ seat: e, floor: r }) {
-	let { talk: i } = e, a = e.about.value, o = a.nick || V("people.customer"), c = z(a.waits), u = i.events.value.length === 0, d = a.queue ? I(a.queue) : a.service && s(a.service), p = a.agent === r.me;
-	return n("article", {
+function ci({ seat: e, floor: n }) {
+	let { talk: r } = e, i = e.about.value, a = i.nick || V("people.customer"), s = z(i.waits), c = r.events.value.length === 0, l = i.queue ? L(i.queue) : i.service && o(i.service), d = i.agent === n.me;
+	return p("article", {
 		class: "seat",
-		"aria-label": V("seat.title", { name: v(o) }),
+		"aria-label": V("seat.title", { name: y(a) }),
 		children: [
-			n("header", {
-				class: `tide ${c.heat}`,
-				style: { "--t": c.part },
+			p("header", {
+				class: `tide ${s.heat}`,
+				style: { "--t": s.part },
 				children: [
-					n("h3", {
+					p("h3", {
 						class: "cut",
 						dir: "auto",
-						children: u ? V("seat.loads") : o
+						children: c ? V("seat.loads") : a
 					}),
-					n("span", {
+					p("span", {
 						class: "soft cut grow small-text",
-						children: [d, a.agent && V("people.with", { agent: v(L(a.agent)) })].filter(Boolean).join(", ")
+						children: [l, i.agent && V("people.with", { agent: y(R(i.agent)) })].filter(Boolean).join(", ")
 					}),
-					a.waits && n("span", {
+					i.waits && p("span", {
 						class: "time",
-						title: V("seat.waits", { time: l(c.seconds) }),
-						children: l(c.seconds)
+						title: V("seat.waits", { time: g(s.seconds) }),
+						children: g(s.seconds)
 					}),
-					!a.isClosed && !u && n(Q, {
+					!i.isClosed && !c && p(Q, {
 						seat: e,
-						name: o,
-						floor: r
+						name: a,
+						floor: n
 					}),
-					n(P, {
+					p(j, {
 						bare: !0,
 						low: !0,
 						only: V("seat.leave"),
 						icon: O,
-						onClick: () => r.leave(e)
+						onClick: () => n.leave(e)
 					})
 				]
 			}),
-			n(ie, {
-				talk: i,
-				tell: it,
-				whisper: (e, t) => nt(e.event, t),
+			p(se, {
+				talk: r,
+				tell: ot,
+				whisper: (e, t) => rt(e.event, t),
 				original: T,
-				children: [n(j, { talk: i }), n(et, {
-					talk: i,
+				children: [p(M, { talk: r }), p(nt, {
+					talk: r,
 					explain: t,
 					nameOfWrite: ({ frame: e }) => V(si[e.op] ?? "seat.more"),
 					onTakeBack: (t, { frame: n }) => {
@@ -962,72 +962,72 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			a.isClosed ? n("p", {
+			i.isClosed ? p("p", {
 				class: "under",
 				children: V("seat.over")
-			}) : n("footer", { children: [p ? n("p", {
+			}) : p("footer", { children: [d ? p("p", {
 				class: "under",
 				children: [
 					V("seat.yours"),
 					" ",
-					n("a", {
-						...f("watch", ""),
+					p("a", {
+						...u("watch", ""),
 						children: V("seat.desk")
 					})
 				]
-			}) : n(li, {
+			}) : p(li, {
 				seat: e,
-				floor: r
-			}), (a.part === "coach" || a.part === "open") && n(ai, {
+				floor: n
+			}), (i.part === "coach" || i.part === "open") && p(ai, {
 				seat: e,
-				line: r.line,
-				name: o
+				line: n.line,
+				name: a
 			})] })
 		]
 	});
 }
 function li({ seat: e, floor: t }) {
-	let { part: r } = e.about.value;
-	return n("fieldset", {
+	let { part: n } = e.about.value;
+	return p("fieldset", {
 		class: "switch",
-		children: [n("legend", {
+		children: [p("legend", {
 			class: "unseen",
 			children: V("seat.part")
-		}), oi.map((i) => n("label", { children: [n("input", {
+		}), oi.map((r) => p("label", { children: [p("input", {
 			type: "radio",
 			name: `part-${e.session}`,
-			checked: r === i,
-			onChange: () => t.join(e, i)
-		}), V(`seat.${i}`)] }, i))]
+			checked: n === r,
+			onChange: () => t.join(e, r)
+		}), V(`seat.${r}`)] }, r))]
 	});
 }
-function Q({ seat: { session: e, about: t }, name: r, floor: i }) {
-	let { take: a } = i, s = a.wanted.value.has(e);
-	return n(o, {
+function Q({ seat: { session: e, about: t }, name: n, floor: r }) {
+	let { take: a } = r, o = a.wanted.value.has(e);
+	return p(i, {
 		label: V("seat.more"),
-		icon: w,
+		icon: oe,
 		children: [
-			n(P, {
+			p(j, {
 				bare: !0,
-				onClick: () => i.asks.value = {
+				onClick: () => r.asks.value = {
 					what: "hand",
 					session: e,
-					name: r
+					name: n
 				},
 				children: V("act.hand")
 			}),
-			t.value.agent !== i.me && (s || a.isPossible) && n(P, {
+			t.value.agent !== r.me && (o || a.isPossible) && p(j, {
 				bare: !0,
-				disabled: s,
+				disabled: o,
 				onClick: () => void a.go(e),
-				children: V(s ? "act.taking" : "act.take")
+				children: V(o ? "act.taking" : "act.take")
 			}),
-			n(P, {
+			p(j, {
 				bare: !0,
-				onClick: () => i.asks.value = {
+				onClick: () => r.asks.value = {
 					what: "close",
 					session: e,
-					name: r
+					name: n
 				},
 				children: V("act.close")
 			})
@@ -1036,57 +1036,57 @@ function Q({ seat: { session: e, about: t }, name: r, floor: i }) {
 }
 // src/watch/seats/Seats.tsx
 function ui({ floor: e }) {
-	let t = e.seats.value, r = t.filter(({ about: e }) => e.value.isOver).length, i = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return n("section", {
+	let t = e.seats.value, n = t.filter(({ about: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
+	return p("section", {
 		class: "seats",
 		"aria-label": V("seats.title"),
-		children: [(e.followed.value.length > 0 || r > 0) && n("header", { children: [
-			e.followed.value.map((t) => n("span", {
+		children: [(e.followed.value.length > 0 || n > 0) && p("header", { children: [
+			e.followed.value.map((t) => p("span", {
 				class: "chip",
-				children: [V("seats.of", { name: v(L(t)) }), n("button", {
+				children: [V("seats.of", { name: y(R(t)) }), p("button", {
 					type: "button",
 					class: "link",
-					"aria-label": V("agents.unfollow", { name: L(t) }),
+					"aria-label": V("agents.unfollow", { name: R(t) }),
 					onClick: () => e.unfollow(t),
 					children: V("seats.stop")
 				})]
 			}, t)),
-			n("span", { class: "grow" }),
-			r > 0 && n(P, {
+			p("span", { class: "grow" }),
+			n > 0 && p(j, {
 				bare: !0,
 				low: !0,
 				onClick: () => e.clear(),
-				children: V("seats.clear", { count: r })
+				children: V("seats.clear", { count: n })
 			})
-		] }), n("div", {
+		] }), p("div", {
 			class: "grid",
-			children: [t.map((t) => n(ci, {
+			children: [t.map((t) => p(ci, {
 				seat: t,
 				floor: e
-			}, t.session)), i.map((e) => n("p", {
+			}, t.session)), r.map((e) => p("p", {
 				class: "seat none",
-				children: V("seats.quiet", { name: v(L(e)) })
+				children: V("seats.quiet", { name: y(R(e)) })
 			}, e))]
 		})]
 	});
 }
 function di({ who: e }) {
-	let t = te(() => new ii(e), []);
-	N(() => (t.start(), () => t.stop()), []);
-	let r = t.board.value, i = t.seats.value.length > 0 || t.followed.value.length > 0;
-	return n(ee, {
+	let t = P(() => new ii(e), []);
+	de(() => (t.start(), () => t.stop()), []);
+	let n = t.board.value, r = t.seats.value.length > 0 || t.followed.value.length > 0;
+	return p(m, {
 		page: "watch",
 		line: t.line,
-		status: n(ia, { floor: t }),
-		children: [n("main", {
-			class: `page ${i ? "watching" : ""}`,
+		status: p(ia, { floor: t }),
+		children: [p("main", {
+			class: `page ${r ? "watching" : ""}`,
 			children: [
-				n("header", { children: [
-					n("h1", { children: V("title") }),
-					n(ta, {}),
-					n(na, {}),
-					n("span", { class: "grow" }),
-					n("a", {
+				p("header", { children: [
+					p("h1", { children: V("title") }),
+					p(ta, {}),
+					p(na, {}),
+					p("span", { class: "grow" }),
+					p("a", {
 						class: "button bare low",
 						href: function() {
 							let e = k.value.unit;
@@ -1097,69 +1097,69 @@ function di({ who: e }) {
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [n(tt, {}), V("wall.open")]
+						children: [p(w, {}), V("wall.open")]
 					})
 				] }),
-				n(ra, { floor: t }),
-				d.value ? r ? n(ea, {
+				p(ra, { floor: t }),
+				ne.value ? n ? p(ea, {
 					floor: t,
-					board: r
-				}) : n(aa, { isOld: t.isOld.value }) : n(oa, {})
+					board: n
+				}) : p(aa, { isOld: t.isOld.value }) : p(oa, {})
 			]
-		}), n(cn, { floor: t })]
+		}), p(cn, { floor: t })]
 	});
 }
 function ea({ floor: e, board: t }) {
-	let r = e.trends.trend.value, i = on(t, k.value.unit ?? ""), a = e.seats.value.length > 0 || e.followed.value.length > 0;
-	return n(A, { children: [
-		t.partial && n("p", {
+	let n = e.trends.trend.value, r = on(t, k.value.unit ?? ""), i = e.seats.value.length > 0 || e.followed.value.length > 0;
+	return p(E, { children: [
+		t.partial && p("p", {
 			class: "notice",
 			role: "status",
 			children: V("board.partial")
 		}),
-		n(nn, {
-			board: i,
-			trend: r
+		p(nn, {
+			board: r,
+			trend: n
 		}),
-		n("div", {
+		p("div", {
 			class: "split",
-			children: [n("div", {
+			children: [p("div", {
 				class: "stack",
 				children: [
-					n(cr, {
-						queues: i.queues,
-						trend: r
+					p(cr, {
+						queues: r.queues,
+						trend: n
 					}),
-					n(rr, {
+					p(rr, {
 						floor: e,
 						board: t
 					}),
-					a && n(H, {
-						agents: i.agents,
+					i && p(H, {
+						agents: r.agents,
 						floor: e
 					})
 				]
-			}), a ? n(ui, { floor: e }) : n(H, {
-				agents: i.agents,
+			}), i ? p(ui, { floor: e }) : p(H, {
+				agents: r.agents,
 				floor: e
 			})]
 		})
 	] });
 }
 function ta() {
-	let e = g.value?.units ?? [];
+	let e = _.value?.units ?? [];
 	if (e.length < 2) return null;
 	let t = V("filter.unit");
-	return n("select", {
+	return p("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
 		value: k.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => M({ unit: e.value }),
-		children: [n("option", {
+		onChange: ({ currentTarget: e }) => N({ unit: e.value }),
+		children: [p("option", {
 			value: "",
 			children: V("filter.units")
-		}), e.map(({ unit: e, title: t }) => n("option", {
+		}), e.map(({ unit: e, title: t }) => p("option", {
 			value: e,
 			children: t || e
 		}, e))]
@@ -1167,33 +1167,33 @@ function ta() {
 }
 function na() {
 	let e = V("filter.limit"), t = [...new Set([...lt, B.value])].sort((e, t) => e - t);
-	return n("select", {
+	return p("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			an(Number(e.value)), M({ limit: "" });
+			an(Number(e.value)), N({ limit: "" });
 		},
-		children: t.map((e) => n("option", {
+		children: t.map((e) => p("option", {
 			value: e,
-			children: V("filter.limitIs", { time: l(e) })
+			children: V("filter.limitIs", { time: g(e) })
 		}, e))
 	});
 }
 function ra({ floor: e }) {
-	let t = e.news.value, i = u(0);
-	return h(() => {
-		e.news.value && (i.value = r.peek());
-	}), h(() => {
-		r.value - i.value > 8e3 && e.news.peek()?.isBad === !1 && (e.news.value = null);
-	}), n("div", {
+	let t = e.news.value, r = f(0);
+	return S(() => {
+		e.news.value && (r.value = n.peek());
+	}), S(() => {
+		n.value - r.value > 8e3 && e.news.peek()?.isBad === !1 && (e.news.value = null);
+	}), p("div", {
 		role: t?.isBad ? "alert" : "status",
 		class: `news ${t?.isBad ? "bad" : ""}`,
-		children: t && n(A, { children: [n("span", {
+		children: t && p(E, { children: [p("span", {
 			class: "grow",
 			children: t.text
-		}), n(P, {
+		}), p(j, {
 			bare: !0,
 			low: !0,
 			only: V("news.away"),
@@ -1204,28 +1204,28 @@ function ra({ floor: e }) {
 }
 function ia({ floor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return n("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
+	return p("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
 }
-var aa = ({ isOld: e }) => n("p", {
+var aa = ({ isOld: e }) => p("p", {
 	class: "empty",
 	role: "status",
 	children: V(e ? "board.old" : "board.waits")
-}), oa = () => n("div", {
+}), oa = () => p("div", {
 	class: "empty",
 	children: [
-		n("h2", { children: V("need.supervisor") }),
-		n("p", { children: V("need.how") }),
-		n("a", {
-			...f("watch", ""),
+		p("h2", { children: V("need.supervisor") }),
+		p("p", { children: V("need.how") }),
+		p("a", {
+			...u("watch", ""),
 			children: V("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await ne(navigator.languages, ue), $ && at(n(
+await ee(navigator.languages, te), $ && it(p(
 	// src/watch/Watch.tsx
 	function() {
-		let e = _.value;
-		return e ? n(di, { who: e }, e.agent) : n(de, {});
+		let e = v.value;
+		return e ? p(di, { who: e }, e.agent) : p(tt, {});
 	},
 	{}
 ), $);

@@ -21,6 +21,7 @@ const de: StaffTexts = {
   "page.all": "Seiten",
   "page.desk": "Platz",
   "page.watch": "Lage",
+  "page.responses": "Texte",
   "page.history": "Verlauf",
   "self.menu": "{name}: abmelden",
   "self.signOut": "Abmelden",

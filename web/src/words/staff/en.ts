@@ -19,6 +19,7 @@ const en = {
   "page.all": "Pages",
   "page.desk": "Desk",
   "page.watch": "Watch",
+  "page.responses": "Texts",
   "page.history": "History",
   "self.menu": "{name}: sign out",
   "self.signOut": "Sign out",

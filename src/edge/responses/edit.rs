@@ -1,0 +1,88 @@
+//! Changes one response in the text that they all stand in. Never touches what it is not told to: comments, order, `content` and `file` stay.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+use toml_edit::{DocumentMut, Item, Table, TableLike, value};
+use utoipa::ToSchema;
+
+use super::Response;
+
+/// What of a response can be changed without its file.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Wording {
+    /// What one types to find it first.
+    pub shortcut: Option<String>,
+    /// Where it stands among others, as in `orders/refunds`.
+    pub category: Option<String>,
+    /// Whose it is; empty for everybody's.
+    #[serde(default)]
+    pub units: Vec<String>,
+    /// A template by language; under the empty name, one for all.
+    pub text: BTreeMap<String, String>,
+}
+
+impl From<&Response> for Wording {
+    fn from(response: &Response) -> Self {
+        let Response { shortcut, category, units, text, .. } = response;
+        Self {
+            shortcut: shortcut.clone(),
+            category: category.clone(),
+            units: units.clone(),
+            text: text.0.clone(),
+        }
+    }
+}
+
+/// The text in which a response is `new` instead of `old`, or is gone; nothing if it is no text of responses.
+#[must_use]
+pub fn edit(text: &str, name: &str, old: &Wording, new: Option<&Wording>) -> Option<String> {
+    let mut document: DocumentMut = text.parse().ok()?;
+    let mut unnamed = Table::new();
+    unnamed.set_implicit(true);
+    let all = document.entry("response").or_insert(Item::Table(unnamed)).as_table_like_mut()?;
+    let Some(new) = new else {
+        all.remove(name);
+        return Some(document.to_string());
+    };
+    if !all.contains_key(name) {
+        all.insert(name, toml_edit::table());
+    }
+    let entry = all.get_mut(name)?.as_table_like_mut()?;
+    if new.shortcut != old.shortcut {
+        set(entry, "shortcut", new.shortcut.as_ref().map(value));
+    }
+    if new.category != old.category {
+        set(entry, "category", new.category.as_ref().map(value));
+    }
+    if new.units != old.units {
+        let units: toml_edit::Array = new.units.iter().collect();
+        set(entry, "units", (!units.is_empty()).then(|| value(units)));
+    }
+    if new.text != old.text {
+        set(entry, "text", Some(texts(&new.text)));
+    }
+    Some(document.to_string())
+}
+
+fn set(entry: &mut dyn TableLike, key: &str, item: Option<Item>) {
+    match (entry.get_mut(key).and_then(Item::as_value_mut), item) {
+        (Some(old), Some(Item::Value(mut new))) => {
+            *new.decor_mut() = old.decor().clone();
+            *old = new;
+        }
+        (_, Some(item)) => drop(entry.insert(key, item)),
+        (_, None) => drop(entry.remove(key)),
+    }
+}
+
+/// `text = …`, or a line `text.en = …` for each language.
+fn texts(texts: &BTreeMap<String, String>) -> Item {
+    if let (1, Some(only)) = (texts.len(), texts.get("")) {
+        return value(only);
+    }
+    let mut each: Table = texts.iter().map(|(language, text)| (language, value(text))).collect();
+    each.set_dotted(true);
+    Item::Table(each)
+}

@@ -1,0 +1,120 @@
+//! Standard responses one by one, as JSON, for pages. Each change is a version of the one text; nothing is kept beside it.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+use axum::http::HeaderMap;
+use axum::{Extension, Json};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::{NewVersion, apply, base, malformed, manager};
+use crate::center::StaffRole;
+use crate::edge::ApiState;
+use crate::edge::auth::Staff;
+use crate::edge::http::{Body, Params};
+use crate::edge::refusals::{Code, Problem};
+use crate::edge::responses::{Wording, edit, read};
+use crate::limits::NAME_CHARS;
+use crate::shard::api::StaffRouter;
+
+/// All standard responses.
+#[derive(Serialize, ToSchema)]
+pub struct ResponseEntries {
+    /// The version of the text that they stand in.
+    version: u64,
+    /// By name.
+    responses: Vec<ResponseEntry>,
+}
+
+/// One of them, not filled in.
+#[derive(Serialize, ToSchema)]
+pub struct ResponseEntry {
+    name: String,
+    wording: Wording,
+    /// Whether something is shown beside its text.
+    has_content: bool,
+    /// The name of the file that is sent with it.
+    file: Option<String>,
+    /// Whether the caller may change it.
+    editable: bool,
+}
+
+/// All standard responses as they are written
+///
+/// For supervisors and admins.
+#[utoipa::path(get, path = "/v1/responses/entries", tag = "responses", security(("bearer" = [])),
+    responses((status = 200, body = ResponseEntries), (status = 403, description = "not_allowed")))]
+pub async fn list_entries(
+    State(shared): State<Arc<ApiState>>,
+    Extension(router): Extension<Arc<dyn StaffRouter>>,
+    caller: Staff,
+) -> Result<Json<ResponseEntries>, Problem> {
+    manager(&caller)?;
+    let latest = shared.responses.of(&router.responses());
+    let entries = latest.1.iter().map(|(name, response)| ResponseEntry {
+        name: name.clone(),
+        wording: response.into(),
+        has_content: !response.content.is_empty(),
+        file: response.file.as_ref().map(|(name, _)| name.clone()),
+        editable: caller.is(StaffRole::Admin) || response.is_within(&caller.who.units),
+    });
+    Ok(Json(ResponseEntries { version: latest.0, responses: entries.collect() }))
+}
+
+/// Add or change one standard response
+///
+/// `If-Match` is the version that was read. Its `content` and `file` stay as they are, and so does the rest of the text.
+#[utoipa::path(put, path = "/v1/responses/entries", tag = "responses", security(("bearer" = [])),
+    request_body = Wording, params(("name" = String, Query), ("If-Match" = String, Header)),
+    responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
+        (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
+pub async fn put_entry(
+    State(shared): State<Arc<ApiState>>,
+    Extension(router): Extension<Arc<dyn StaffRouter>>,
+    caller: Staff,
+    params: Params,
+    headers: HeaderMap,
+    Body(wording): Body<Wording>,
+) -> Result<Json<NewVersion>, Problem> {
+    change(&shared, &*router, &caller, (&params, &headers), Some(&wording)).await
+}
+
+/// Delete one standard response
+#[utoipa::path(delete, path = "/v1/responses/entries", tag = "responses", security(("bearer" = [])),
+    params(("name" = String, Query), ("If-Match" = String, Header)),
+    responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
+        (status = 412, description = "version_conflict")))]
+pub async fn delete_entry(
+    State(shared): State<Arc<ApiState>>,
+    Extension(router): Extension<Arc<dyn StaffRouter>>,
+    caller: Staff,
+    params: Params,
+    headers: HeaderMap,
+) -> Result<Json<NewVersion>, Problem> {
+    change(&shared, &*router, &caller, (&params, &headers), None).await
+}
+
+async fn change(
+    shared: &ApiState,
+    router: &dyn StaffRouter,
+    caller: &Staff,
+    (params, headers): (&Params, &HeaderMap),
+    wording: Option<&Wording>,
+) -> Result<Json<NewVersion>, Problem> {
+    manager(caller)?;
+    let name = params.words("name").unwrap_or_default();
+    if name.trim().is_empty() || name.chars().count() > NAME_CHARS {
+        let detail = format!("The name of a response has 1 to {NAME_CHARS} letters.");
+        return Err(Problem::field(Code::Malformed, "name", detail));
+    }
+    let base = base(router, headers).await?;
+    let old = shared.responses.of(&base).1.get(name).map(Wording::from).unwrap_or_default();
+    let text = edit(&base.text, name, &old, wording).ok_or(Code::Internal)?;
+    let new = read("responses", &text).map_err(|findings| {
+        // The caller has seen no file and no line.
+        let (said, place) = (findings.join("\n"), format!("response.{name}: "));
+        malformed(said.split_once(&place).map_or(said.as_str(), |(_, why)| why).to_owned())
+    })?;
+    apply(shared, router, caller, &base, (text, &new)).await
+}

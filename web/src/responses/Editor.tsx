@@ -1,0 +1,153 @@
+/** One response as a form: saved, discarded or deleted. Whatever is refused, what was typed stays. */
+
+import { type Signal, useSignal } from "@preact/signals";
+import { Problem } from "../link/index.ts";
+import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../look/index.tsx";
+import { choices } from "../staff/choices.ts";
+import { isAdmin } from "../staff/me.ts";
+import { refusedStaff } from "../words/staff/refused.ts";
+import { Fields } from "./Fields.tsx";
+import { type Draft, type Library, NEW, type Wording } from "./library.ts";
+import { sayResponses as say } from "./words.ts";
+
+/** Why something was not done; of a mistake in a template only the server knows more. */
+export function reason(problem: unknown): string {
+  if (!(problem instanceof Problem)) throw problem;
+  return problem.code === "malformed_field" ? problem.message : refusedStaff(problem.refusal);
+}
+
+/** Without what was left empty. */
+const trimmed = ({ shortcut, category, units, text }: Wording): Wording => ({
+  shortcut: shortcut?.trim().replace(/^\//, "") || null,
+  category: category?.trim() || null,
+  units,
+  text: Object.fromEntries(Object.entries(text).filter(([, one]) => one.trim())),
+});
+
+const blank = (): Wording => ({
+  shortcut: null,
+  category: null,
+  units: choices.value?.units.map(({ unit }) => unit) ?? [],
+  text: { "": "" },
+});
+
+interface EditorProps {
+  library: Library;
+  name: string;
+  open: Signal<string | null>;
+  /** The name of the response that was saved last. */
+  saved: Signal<string | null>;
+}
+
+/** Saves a draft, or without `to` deletes its response. Answers why not; nothing when it is done. */
+async function store({ library, name, open, saved }: EditorProps, draft: Draft, to: Wording | null): Promise<string> {
+  if (to && Object.keys(to.text).length === 0) return say("text.needed");
+  if (to?.units.length === 0 && !isAdmin.value) return say("units.needed");
+  const called = name === NEW ? draft.name.trim() : name;
+  if (await library.change(called, draft.from, to)) {
+    library.keep(name, null);
+    saved.value = called;
+    if (open.value === name) open.value = to && called;
+    return "";
+  }
+  if (name === NEW) return say("name.taken", { name: called });
+  const from = library.entry(name)?.wording ?? null;
+  library.keep(name, { ...draft, from });
+  return from ? say("changed", { text: Object.values(from.text).join(" · ") }) : say("deleted");
+}
+
+export function Editor(props: EditorProps) {
+  const { library, name, open, saved } = props;
+  const [entry, typed] = [library.entry(name), library.drafts.value.get(name)];
+  const draft = typed ?? { name, wording: entry?.wording ?? blank(), from: entry?.wording ?? null };
+  const [trouble, isBusy, isSure] = [useSignal(""), useSignal(false), useSignal(false)];
+  const keep = (next: Draft | null) => {
+    trouble.value = "";
+    saved.value = null;
+    library.keep(name, next);
+  };
+  const send = async (to: Wording | null) => {
+    if (isBusy.value) return;
+    isBusy.value = true;
+    trouble.value = await store(props, draft, to).catch(reason);
+    isBusy.value = false;
+  };
+  const remove = () => {
+    if (isSure.value) void send(null);
+    isSure.value = !isSure.value;
+  };
+  const isForeign = entry?.editable === false;
+  return (
+    <form
+      aria-busy={isBusy}
+      onSubmit={(event) => {
+        event.preventDefault();
+        void send(trimmed(draft.wording));
+      }}
+    >
+      <div class="row">
+        <h2 class="grow cut" dir="auto">
+          {name || say("new")}
+        </h2>
+        {entry?.has_content && (
+          <span class="chip">
+            <ListIcon />
+            {say("content")}
+          </span>
+        )}
+        {entry?.file && (
+          <span class="chip">
+            <ClipIcon />
+            {entry.file}
+          </span>
+        )}
+        <Button
+          bare
+          icon={CloseIcon}
+          only={say("back")}
+          onClick={() => {
+            open.value = null;
+          }}
+        />
+      </div>
+      <fieldset disabled={isForeign || isBusy.value}>
+        {name === NEW && (
+          <Field
+            label={say("name")}
+            required
+            value={draft.name}
+            onInput={({ currentTarget }) => keep({ ...draft, name: currentTarget.value })}
+          />
+        )}
+        <Fields wording={draft.wording} onChange={(change) => keep({ ...draft, wording: { ...draft.wording, ...change } })} />
+      </fieldset>
+      {trouble.value && (
+        <p class="refusal" role="alert">
+          {trouble}
+        </p>
+      )}
+      {isForeign ? (
+        <p class="soft">{say("foreign")}</p>
+      ) : (
+        <div class="row wraps">
+          <Button main type="submit">
+            {say("save")}
+          </Button>
+          {typed && (
+            <Button bare onClick={() => keep(null)}>
+              {say("discard")}
+            </Button>
+          )}
+          <span class="grow soft" role="status">
+            {saved.value === name && say("saved")}
+          </span>
+          {entry && (
+            <Button bare={!isSure.value} onClick={remove}>
+              {say(isSure.value ? "delete.sure" : "delete")}
+            </Button>
+          )}
+        </div>
+      )}
+    </form>
+  );
+}

@@ -1,0 +1,93 @@
+/** The fields of a response: its texts by language, shortcut, category and units. They keep nothing. */
+
+import { Field } from "../look/index.tsx";
+import { choices } from "../staff/choices.ts";
+import { isAdmin } from "../staff/me.ts";
+import { language } from "../words/index.ts";
+import type { Wording } from "./library.ts";
+import { sayResponses as say } from "./words.ts";
+
+/** Those in which the widget speaks; a file may name any other. */
+const LANGUAGES = ["ar", "de", "en", "es", "fr", "it", "ja", "nl", "pl", "pt", "tr", "zh"];
+
+function languageName(code: string): string {
+  try {
+    return new Intl.DisplayNames(language.value, { type: "language" }).of(code) ?? code;
+  } catch {
+    return code;
+  }
+}
+
+interface FieldsProps {
+  wording: Wording;
+  onChange: (change: Partial<Wording>) => void;
+}
+
+export function Fields({ wording, onChange }: FieldsProps) {
+  const write = (code: string, text: string) => onChange({ text: { ...wording.text, [code]: text } });
+  return (
+    <>
+      {Object.entries(wording.text).map(([code, text]) => (
+        <Field
+          key={code}
+          lines={4}
+          label={code ? say("text.in", { language: languageName(code) }) : say("text")}
+          value={text}
+          onInput={({ currentTarget }) => write(code, currentTarget.value)}
+        />
+      ))}
+      <div class="row wraps">
+        <select
+          class="field"
+          aria-label={say("language.add")}
+          value=""
+          onChange={({ currentTarget }) => currentTarget.value && write(currentTarget.value, "")}
+        >
+          <option value="">{say("language.add")}</option>
+          {LANGUAGES.filter((code) => !(code in wording.text)).map((code) => (
+            <option key={code} value={code}>
+              {languageName(code)}
+            </option>
+          ))}
+        </select>
+        <p class="soft small-text grow">{say("names", { nick: "{{ nick }}", agent: "{{ agent }}" })}</p>
+      </div>
+      <div class="pair">
+        <Field
+          label={say("shortcut")}
+          hint={say("shortcut.hint")}
+          value={wording.shortcut ?? ""}
+          onInput={({ currentTarget }) => onChange({ shortcut: currentTarget.value })}
+        />
+        <Field
+          label={say("category")}
+          hint={say("optional")}
+          value={wording.category ?? ""}
+          onInput={({ currentTarget }) => onChange({ category: currentTarget.value })}
+        />
+      </div>
+      <Units wording={wording} onChange={onChange} />
+    </>
+  );
+}
+
+function Units({ wording: { units }, onChange }: FieldsProps) {
+  const titles = new Map(choices.value?.units.map(({ unit, title }) => [unit, title]));
+  const toggle = (unit: string) =>
+    onChange({ units: units.includes(unit) ? units.filter((one) => one !== unit) : [...units, unit] });
+  return (
+    <fieldset>
+      <legend>
+        <b>{say("units")}</b> {isAdmin.value && <span class="soft">{say("units.all")}</span>}
+      </legend>
+      <div class="row wraps">
+        {[...new Set([...titles.keys(), ...units])].map((unit) => (
+          <label key={unit} class="row">
+            <input type="checkbox" checked={units.includes(unit)} onChange={() => toggle(unit)} />
+            {titles.get(unit) || unit}
+          </label>
+        ))}
+      </div>
+    </fieldset>
+  );
+}

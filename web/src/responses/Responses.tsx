@@ -1,0 +1,125 @@
+/** Standard responses for supervisors: the list, and one of them beside it to be changed. */
+
+import { type Signal, useSignal } from "@preact/signals";
+import { useEffect, useMemo } from "preact/hooks";
+import { Store } from "../link/index.ts";
+import { Button, PlusIcon } from "../look/index.tsx";
+import { learnChoices } from "../staff/choices.ts";
+import { Frame, type Me, me, SignIn, StaffLine } from "../staff/index.ts";
+import { Editor, reason } from "./Editor.tsx";
+import { type Entry, Library, NEW } from "./library.ts";
+import { sayResponses as say } from "./words.ts";
+
+import "./responses.css";
+
+export function Responses() {
+  const who = me.value;
+  return who ? <Page key={who.agent} who={who} /> : <SignIn />;
+}
+
+function Page({ who }: { who: Me }) {
+  const library = useMemo(() => new Library(who.agent), []);
+  const open = useSignal<string | null>([...library.drafts.peek().keys()].at(-1) ?? null);
+  const saved = useSignal<string | null>(null);
+  const trouble = useSignal("");
+  const load = async () => {
+    await learnChoices(me.peek()?.token ?? "");
+    trouble.value = await library.load().then(() => "", reason);
+  };
+  const line = useMemo(
+    () =>
+      new StaffLine(who, {
+        store: new Store("sessionStorage", "holdfast.responses."),
+        onFrame: () => {},
+        onUp: () => void load(),
+      }),
+    [],
+  );
+  useEffect(() => {
+    line.start();
+    return () => line.stop();
+  }, []);
+  const entries = library.entries.value;
+  return (
+    <Frame page="responses" line={line} status={entries && <span>{say("version", { version: entries.version })}</span>}>
+      <main class={`library ${open.value === null ? "" : "edits"}`}>
+        <h1 class="unseen">{say("title")}</h1>
+        {entries ? (
+          <List library={library} open={open} />
+        ) : (
+          <p class="empty" role="alert">
+            {trouble}
+          </p>
+        )}
+        <div class="leaf">
+          {entries &&
+            (open.value === null ? (
+              <p class="empty">{say("choose")}</p>
+            ) : (
+              <Editor key={open.value} library={library} name={open.value} open={open} saved={saved} />
+            ))}
+        </div>
+      </main>
+    </Frame>
+  );
+}
+
+const words = ({ name, wording }: Entry) =>
+  [name, `/${wording.shortcut ?? ""}`, wording.category, ...Object.values(wording.text)].join(" ").toLocaleLowerCase();
+const byCategory = (one: Entry, other: Entry) =>
+  (one.wording.category ?? "").localeCompare(other.wording.category ?? "") || one.name.localeCompare(other.name);
+
+function List({ library, open }: { library: Library; open: Signal<string | null> }) {
+  const typed = useSignal("");
+  const wanted = typed.value.trim().toLocaleLowerCase();
+  const found = (library.entries.value?.responses ?? []).filter((entry) => words(entry).includes(wanted)).sort(byCategory);
+  return (
+    <div class="entries">
+      <div class="row">
+        <input
+          type="search"
+          class="field"
+          aria-label={say("find")}
+          placeholder={say("find")}
+          onInput={({ currentTarget }) => {
+            typed.value = currentTarget.value;
+          }}
+        />
+        <Button
+          icon={PlusIcon}
+          onClick={() => {
+            open.value = NEW;
+          }}
+        >
+          {say("new")}
+        </Button>
+      </div>
+      {found.length === 0 && <p class="empty">{say("none")}</p>}
+      <ul>
+        {found.map(({ name, wording }) => (
+          <li key={name}>
+            <button
+              type="button"
+              aria-current={open.value === name || undefined}
+              onClick={() => {
+                open.value = name;
+              }}
+            >
+              <span class="row">
+                <b class="cut" dir="auto">
+                  {name}
+                </b>
+                {wording.shortcut && <kbd>/{wording.shortcut}</kbd>}
+                <span class="grow" />
+                <span class="soft small-text cut">{library.drafts.value.has(name) ? say("unsaved") : wording.category}</span>
+              </span>
+              <span class="soft cut" dir="auto">
+                {wording.text[""] ?? wording.text["en"] ?? Object.values(wording.text)[0]}
+              </span>
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}

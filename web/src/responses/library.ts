@@ -1,0 +1,104 @@
+/** The standard responses as the server has them, and what was typed and is not saved. Never writes over a change that its reader has not seen. */
+
+import { signal } from "@preact/signals";
+import { backoff, wait } from "../link/base.ts";
+import { call, Problem, Store } from "../link/index.ts";
+import { me } from "../staff/index.ts";
+
+export interface Wording {
+  shortcut: string | null;
+  category: string | null;
+  units: string[];
+  /** By language; under "" for all. */
+  text: Record<string, string>;
+}
+
+export interface Entry {
+  name: string;
+  wording: Wording;
+  has_content: boolean;
+  file: string | null;
+  editable: boolean;
+}
+
+export interface Draft {
+  name: string;
+  wording: Wording;
+  /** What the response was when typing began; null for a new one. */
+  from: Wording | null;
+}
+
+interface Entries {
+  version: number;
+  responses: Entry[];
+}
+
+/** What stands for the name of a response that is not saved yet. */
+export const NEW = "";
+const ROUTE = "v1/responses/entries";
+/** How often a change is sent while others are faster, or no answer comes. */
+const TRIES = 6;
+
+const spelled = (one: Wording | null) =>
+  JSON.stringify(one && [one.shortcut, one.category, one.units, Object.entries(one.text).sort()]);
+const token = () => me.peek()?.token ?? "";
+
+export class Library {
+  readonly entries = signal<Entries | null>(null);
+  /** By name. They outlive a reload. */
+  readonly drafts = signal(new Map<string, Draft>());
+  readonly #store: Store;
+
+  constructor(agent: string) {
+    this.#store = new Store("sessionStorage", `holdfast.responses.${agent}.`);
+    this.drafts.value = new Map(this.#store.get<[string, Draft][]>("drafts"));
+  }
+
+  entry(name: string): Entry | undefined {
+    return this.entries.value?.responses.find((one) => one.name === name);
+  }
+
+  keep(name: string, draft: Draft | null): void {
+    const drafts = new Map(this.drafts.value);
+    if (draft) drafts.set(name, draft);
+    else drafts.delete(name);
+    this.#store.set("drafts", [...drafts]);
+    this.drafts.value = drafts;
+  }
+
+  async load(): Promise<void> {
+    const read = await call<Entries>("GET", ROUTE, { token: token() });
+    // Another node may be a moment behind.
+    if (read.version >= (this.entries.value?.version ?? 0)) this.entries.value = read;
+  }
+
+  /** Makes `to` of a response, or deletes it. False when it is not `from` any more; changes of other responses do not matter. */
+  async change(name: string, from: Wording | null, to: Wording | null): Promise<boolean> {
+    for (let attempt = 0; ; attempt += 1) {
+      try {
+        await this.load();
+        const stored = spelled(this.entry(name)?.wording ?? null);
+        if (stored === spelled(to)) return true;
+        if (stored !== spelled(from)) return false;
+        await this.#write(name, to);
+        return true;
+      } catch (problem) {
+        const isWorthIt = problem instanceof Problem && (problem.again || problem.code === "version_conflict");
+        if (!isWorthIt || attempt + 1 >= TRIES) throw problem;
+        await wait(backoff(attempt));
+      }
+    }
+  }
+
+  async #write(name: string, wording: Wording | null): Promise<void> {
+    const { version: base, responses } = this.entries.value ?? { version: 0, responses: [] };
+    const request = { token: token(), headers: { "If-Match": String(base) }, body: wording ?? undefined };
+    const { version } = await call<{ version: number }>(
+      wording ? "PUT" : "DELETE",
+      `${ROUTE}?${new URLSearchParams({ name })}`,
+      request,
+    );
+    const written = wording ? [{ name, has_content: false, file: null, editable: true, ...this.entry(name), wording }] : [];
+    this.entries.value = { version, responses: [...responses.filter((one) => one.name !== name), ...written] };
+  }
+}
