@@ -32,6 +32,7 @@ pub mod wire;
 
 use std::sync::Arc;
 
+use axum::routing::get;
 use axum::{Extension, Router, middleware};
 
 use crate::shard::api::StaffRouter;
@@ -42,9 +43,24 @@ pub use shared::{ApiState, Audit, AuditLine};
 /// The public listener: customers, and nothing else.
 pub fn public(shared: Arc<ApiState>) -> Router {
     let routes = pages::openapi::documented(api::routes(), Surface::Public);
+    let routes = match shared.file_relay.get() {
+        Some(_) => {
+            routes.route_layer(middleware::from_fn_with_state(Arc::clone(&shared), files::relay::intercept))
+        }
+        None => routes,
+    };
     let routes = routes.merge(pages::routes(Surface::Public)).fallback(gms::serve);
     let cross_origin = middleware::from_fn_with_state(Arc::clone(&shared), gms::cross_origin);
     around(routes, Surface::Public, shared).layer(cross_origin)
+}
+
+/// What a node answers edges: the public routes of files, which ask for a customer's token as everywhere, and no others.
+pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
+    let routes = Router::new()
+        .route("/v1/sessions/{session}/files", get(api::files::limits).post(api::files::upload))
+        .route("/v1/sessions/{session}/files/{seq}", get(api::files::link).delete(api::files::remove))
+        .route("/v1/files/{link}", get(api::files::download));
+    around(routes.fallback(gms::serve_files), Surface::Public, shared)
 }
 
 /// The staff listener: agents, supervisors, integrations. What they need beyond a customer's door stands behind this one.

@@ -2,7 +2,7 @@
 //! forget.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use parking_lot::Mutex;
@@ -13,6 +13,7 @@ use super::auth::creations::{Bounds, Creations};
 use super::auth::oidc::Providers;
 use super::auth::password::Passwords;
 use super::auth::token::{Claim, Signer};
+use super::files::relay::FileRelay;
 use super::gms::Clients;
 use super::http::address::Proxies;
 use super::parting::StaggeredClose;
@@ -70,6 +71,8 @@ pub struct ApiState {
     pub streams: Streams,
     /// The file store, or why there is none.
     pub files: Result<Files, NoFiles>,
+    /// On an edge, the way to nodes that have one.
+    pub file_relay: OnceLock<Box<dyn FileRelay>>,
     audit: Audit,
 }
 
@@ -103,6 +106,7 @@ impl ApiState {
             comet: Clients::default(),
             streams: Streams::default(),
             files,
+            file_relay: OnceLock::new(),
             audit,
         })
     }

@@ -129,7 +129,16 @@ async fn what_may_not_be_sent_is_refused_with_the_reason() {
     let named = customer.ask("POST", "/notices").json(&named).send().await;
     assert_eq!(named.code(), "not_allowed", "only programs are believed where it is said what may be sent");
     send("1.png", photo(500)).send().await.good();
-    send("2.png", photo(500)).send().await.good();
+    for name in ["../../a.png", "..%5C..%5Ca.png", "/etc/a.png", "a/%2e%2e/b.png", ".."] {
+        let refused = send(name, photo(500)).send().await;
+        assert!(refused.status == 422 && refused.text.contains("is a path"), "{name}: {}", refused.text);
+    }
+    let stored = ask("GET", &format!("{}/v1/files/..%2F..%2Fcenter.toml", node.public())).send().await;
+    assert_eq!(stored.code(), "link_over");
+    let last = |bytes| send("bill+3/2026...png&id=last", photo(bytes)).send();
+    assert_eq!(last(500).await.good()["repeated"], false);
+    assert_eq!(last(500).await.good()["repeated"], true, "its answer may have been lost");
+    assert_eq!(last(600).await.code(), "message_id_reused");
     let third = send("3.png", photo(500)).send().await;
     assert_eq!((third.code().as_str(), &third.json()["limit"]), ("too_many_files", &json!(2)));
     assert_eq!(copies(&node.data().join("files")).len(), 2, "nothing is left of what was refused");

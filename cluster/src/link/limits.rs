@@ -75,6 +75,15 @@ pub const STREAM_ITEMS: u32 = 256;
 /// Bytes of one stream that its reader has not taken yet; a single larger item needs all of it.
 pub const STREAM_BYTES: u32 = 256 * 1024;
 
+// --- tunnels ---
+
+/// Tunnels of all edges that a node serves at once.
+pub const TUNNELS: usize = 256;
+/// Hellos for tunnels that one edge has under way: whatever its clients ask for, places of [`STRANGERS`] are left for nodes.
+pub const TUNNEL_HELLOS: usize = 4;
+/// How long the other end of a tunnel may take nothing: it reads at the pace of somebody's phone.
+pub const TUNNEL_STALLED: Duration = Duration::from_secs(120);
+
 // --- pool ---
 
 /// Peers that are kept connected.

@@ -8,6 +8,7 @@
 //! | [`Dialer`] | connects: TCP, TLS, hello |
 //! | [`Calls`] | many requests and pushed streams over one connection |
 //! | [`Pipe`] | frames in order, for one use |
+//! | [`Tunnel`] | bytes of an edge, for one use |
 //! | [`Links`] | one [`Calls`] per known peer, kept up; says how each link fares |
 
 pub(crate) mod calls;
@@ -19,6 +20,7 @@ mod pipe;
 mod pool;
 mod port;
 mod tasks;
+mod tunnel;
 mod wire;
 mod words;
 
@@ -31,5 +33,6 @@ pub use hello::{HelloError, HelloRefusal, Identity, IdentityError, TlsFault};
 pub use pipe::{Broken, Pipe, PipeHandler};
 pub use pool::{ConnectError, LinkState, Links, Observer};
 pub use port::{Met, Port, Services};
+pub use tunnel::{Duplex, Tunnel, TunnelHandler};
 pub use wire::{Connection, cut_off};
 pub use words::{Addressee, ConnectionKind, Peer, PeerId, PipeLane};

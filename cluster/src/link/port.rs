@@ -20,6 +20,7 @@ use super::hello::{HelloError, Identity, TlsFault, receive};
 use super::limits;
 use super::pipe::{Pipe, PipeHandler};
 use super::tasks::Tasks;
+use super::tunnel::{self, TunnelHandler};
 use super::wire::{Connection, Socket, strange, wants_tls};
 use super::words::{ConnectionKind, PeerId};
 
@@ -33,6 +34,8 @@ pub struct Services {
     pub calls: Option<Arc<dyn Handler>>,
     /// Calls and streams of edges.
     pub edges: Option<Arc<dyn Handler>>,
+    /// Tunnels of edges.
+    pub tunnels: Option<TunnelHandler>,
     /// Pipes.
     pub pipes: Option<Arc<dyn PipeHandler>>,
     /// Told of every node that was let in: it is up, whatever this node's own attempts said of it. Must not block.
@@ -48,6 +51,7 @@ impl Services {
             ConnectionKind::Beats => self.beats.is_some(),
             ConnectionKind::Pipe(_) => self.pipes.is_some(),
             ConnectionKind::Edge => self.edges.is_some(),
+            ConnectionKind::Tunnel => self.tunnels.is_some(),
         }
     }
 }
@@ -64,6 +68,7 @@ pub struct Port {
     /// Connections of edges, and their calls: what edges do takes no place from nodes.
     edges: Arc<Semaphore>,
     handled_for_edges: Arc<Semaphore>,
+    tunnels: Semaphore,
     /// Connections of each edge: one that looks for its cluster has two for a moment.
     edges_here: Mutex<BTreeMap<Arc<str>, usize>>,
     /// When a refusal was last told to the log.
@@ -91,6 +96,7 @@ impl Port {
             handled: Arc::new(Semaphore::new(limits::CALLS_AT_ONCE)),
             edges: Arc::new(Semaphore::new(limits::EDGES)),
             handled_for_edges: Arc::new(Semaphore::new(limits::EDGE_CALLS_AT_ONCE)),
+            tunnels: Semaphore::new(limits::TUNNELS),
             edges_here: Mutex::default(),
             told: Mutex::default(),
             tasks: Tasks::default(),
@@ -208,6 +214,9 @@ impl Port {
         if connection.lane == ConnectionKind::Edge {
             return self.host_edge(connection).await;
         }
+        if connection.lane == ConnectionKind::Tunnel {
+            return self.host_tunnel(connection).await;
+        }
         if let Some(met) = &services.met {
             met(&from, at);
         }
@@ -221,6 +230,13 @@ impl Port {
             // The detector bounds what it reads; a beat connection that it has no place for is closed.
             (ConnectionKind::Beats, _, _, Some(beats)) => drop(beats.try_send(connection)),
             _ => {}
+        }
+    }
+
+    async fn host_tunnel(&self, connection: Connection) {
+        let Ok(_place) = self.tunnels.try_acquire() else { return count(&self.counters.crowded_out) };
+        if let (Some(serve), Ok(tunnel)) = (&self.services.tunnels, tunnel::open(connection)) {
+            serve(tunnel).await;
         }
     }
 

@@ -72,6 +72,8 @@ pub enum ConnectionKind {
     Pipe(PipeLane),
     /// Calls and streams of an edge, which is no node: proved with a secret of its own, and served by other hands.
     Edge,
+    /// Bytes of an edge, proved with the same secret. A node that does not know it hangs up, which holds no other hello back.
+    Tunnel,
 }
 
 /// What a pipe is for, so that one use never waits behind another.

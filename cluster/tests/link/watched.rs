@@ -48,6 +48,7 @@ impl Watched {
         let nudged = Arc::clone(&links);
         let services = Services {
             edges: None,
+            tunnels: None,
             calls: Some(Arc::<Work>::default() as Arc<dyn Handler>),
             pipes: None,
             met: Some(Arc::new(move |peer: &PeerId, at| {

@@ -1,13 +1,14 @@
 //! What public and staff routes do with files in the same way, given who asks; and other interfaces, too. Who may send one is asked before the
 //! first byte, and again of the session's owner when all are here; who may have one is whoever may see the event that shared it.
 
+pub mod relay;
 mod serve;
 pub mod staff;
 mod upload;
 
 use std::sync::Arc;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 pub use serve::{Link, download, link, remove};
@@ -16,13 +17,13 @@ pub use upload::{NewFile, upload};
 use crate::center::{Files as Rules, FilesSent};
 use crate::edge::ApiState;
 use crate::edge::refusals::{Code, Problem};
-use crate::files::{Files, FilesError, NoFiles};
+use crate::files::{Files, FilesError};
 use crate::session::RecordState;
 use crate::shard::api::{Summary, Who};
 use crate::words::{Role, SessionId};
 
 /// Which files may be sent in a conversation, and how many its customers have sent.
-#[derive(Clone, Debug, Serialize, ToSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct FileLimits {
     /// Whether files can be sent here at all.
     pub allowed: bool,
@@ -48,6 +49,8 @@ struct Ground {
     sent: FilesSent,
     /// Whether an agent is there whom the customer sees.
     served: bool,
+    /// Whether the upload is one that the conversation has already, and so counts against nothing.
+    repeats: bool,
 }
 
 impl Ground {
@@ -59,19 +62,13 @@ impl Ground {
             rules.largest = rules.largest.min(files.place.largest());
         }
         let served = summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
-        Self { rules, sent: summary.files, served }
+        Self { rules, sent: summary.files, served, repeats: false }
     }
 }
 
 /// The file store of this process.
 pub(super) fn store(shared: &ApiState) -> Result<&Files, Problem> {
-    shared.files.as_ref().map_err(|why| {
-        let detail = match why {
-            NoFiles::Edge => "Files do not go through this address. Please send them another way.",
-            NoFiles::Off => "Files cannot be sent here.",
-        };
-        Problem { detail: detail.into(), ..Code::NoFileStore.into() }
-    })
+    shared.files.as_ref().map_err(|_| Code::NoFileStore.into())
 }
 
 /// Which files may be sent, and what was sent already.
@@ -79,6 +76,9 @@ pub(super) fn store(shared: &ApiState) -> Result<&Files, Problem> {
 /// # Errors
 /// The session is not there, or not for this caller.
 pub async fn limits(shared: &Arc<ApiState>, who: Who, session: SessionId) -> Result<FileLimits, Problem> {
+    if let Some(limits) = relay::limits(shared, &who, session).await {
+        return Ok(limits);
+    }
     let summary = shared.router.summary(who, session).await?;
     let Ground { rules, sent, .. } = Ground::new(shared, &summary);
     let is_open = matches!(summary.head.state, RecordState::New | RecordState::Open);

@@ -91,7 +91,7 @@ fn count(problem: &Problem) {
 }
 
 /// Reads on for a moment and forgets it.
-async fn listen_on(shared: Arc<ApiState>, mut body: BodyDataStream) {
+pub(super) async fn listen_on(shared: Arc<ApiState>, mut body: BodyDataStream) {
     tokio::select! {
         () = async { while let Some(Ok(_)) = body.next().await {} } => {}
         () = shared.runtime.sleep(Duration::from_millis(limits::REFUSED_LISTENS)) => {}
@@ -108,22 +108,42 @@ async fn admit(
         let detail = format!("The name of a file has 1 to {} letters.", limits::NAME_CHARS);
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
+    if leads_elsewhere(&file.name) {
+        let detail = "The name of the file is a path: it begins with a slash or has `..` in it. Give the name alone, such as `photo.png`.";
+        return Err(Problem::field(Code::Malformed, "name", detail));
+    }
     let summary = shared.router.summary(file.who.clone(), file.session).await?;
+    let repeats = matches!(file.who.by, By::Party(_)) && is_repeat(shared, file, summary.seq).await?;
     match summary.head.state {
+        _ if repeats => {}
         RecordState::New | RecordState::Open => {}
         RecordState::Offline => return Err(Code::SessionClosed.into()),
         RecordState::Closed => return Err(Code::SessionStopped.into()),
     }
-    let ground = Ground::new(shared, &summary);
+    let ground = Ground { repeats, ..Ground::new(shared, &summary) };
     ground.admit(file, file.length.unwrap_or_default())?;
     let room = files.room().ok_or_else(|| Problem::later(Code::Busy, limits::REPEAT_AFTER))?;
     Ok((ground, room))
 }
 
+/// No name is ever a path here; but programs that fetch a file may save it under its name.
+fn leads_elsewhere(name: &str) -> bool {
+    const BETWEEN: [char; 2] = ['/', '\\'];
+    name.trim_start().starts_with(BETWEEN) || name.split(BETWEEN).any(|part| part.trim() == "..")
+}
+
+/// Whether one of the last events has this id. The file may have been the last that there was room for, and its answer lost.
+async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool, RequestError> {
+    let from = Seq(last.0.saturating_sub(limits::PAGE_EVENTS as u64));
+    let page = shared.router.page(file.who.clone(), file.session, from, limits::PAGE_EVENTS).await?;
+    let mut files = page.events.iter().filter(|event| uploaded(event).is_some());
+    Ok(files.any(|event| event.id.as_ref() == Some(&file.id) && event.by == file.who.by))
+}
+
 impl Ground {
     fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRefusal> {
         self.rules.admit_size(bytes)?;
-        if matches!(file.who.by, By::Party(_)) {
+        if matches!(file.who.by, By::Party(_)) && !self.repeats {
             self.rules.admit(self.sent, self.served, bytes)?;
         }
         Ok(())

@@ -62,6 +62,15 @@ pub async fn serve(State(shared): State<Arc<ApiState>>, request: Request) -> Res
     rest::answer(&shared, (&center, rest), parts, body).await
 }
 
+/// The same for requests about files alone.
+pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) -> Response {
+    let route = below(&shared.router.center(), request.uri().path()).map(rest::Route::of);
+    if route.is_some_and(|route| route.is_of_files()) {
+        return serve(State(shared), request).await;
+    }
+    Problem::from(Code::NoRoute).into_response()
+}
+
 /// Pages of any site may ask, some of them with cookies, which prove nothing here: their own site is named, for `*` would not do.
 pub async fn cross_origin(State(shared): State<Arc<ApiState>>, request: Request, next: Next) -> Response {
     let origin = request.headers().get(header::ORIGIN).cloned();

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Bytes;
-use axum::extract::FromRequestParts as _;
+use axum::extract::{FromRequestParts as _, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method};
 use axum::response::{IntoResponse, Response};
@@ -17,6 +17,7 @@ use super::operations::{self, Operation};
 use super::upstream;
 use crate::center::{Center, Upstream};
 use crate::edge::ApiState;
+use crate::edge::files::relay;
 use crate::edge::http::{Address, Key};
 use crate::edge::refusals::{Code, Problem};
 
@@ -59,6 +60,15 @@ impl Route {
         }
     }
 
+    /// Whether it is about files.
+    pub fn is_of_files(&self) -> bool {
+        match self {
+            Self::Files => true,
+            Self::Chat { operation, .. } => Operation::of(operation) == Some(Operation::File),
+            Self::Create(_) | Self::Other => false,
+        }
+    }
+
     fn service(&self) -> Option<&str> {
         match self {
             Self::Create(service) | Self::Chat { service, .. } => Some(service),
@@ -77,7 +87,7 @@ fn decoded(part: &str) -> String {
 pub async fn answer(
     shared: &Arc<ApiState>,
     (center, rest): (&Center, &str),
-    mut parts: Parts,
+    parts: Parts,
     body: Bytes,
 ) -> Response {
     let route = Route::of(rest);
@@ -100,20 +110,28 @@ pub async fn answer(
         let answer = upstream::forward(old, rest, &parts, body).await;
         return answer.unwrap_or_else(|problem| unanswered(&route, &form).refused(&problem).into_response());
     }
+    if shared.file_relay.get().is_some() && route.is_of_files() {
+        let answer = relay::forward(shared, Request::from_parts(parts, body.into())).await;
+        return answer.unwrap_or_else(|problem| unanswered(&route, &form).refused(&problem).into_response());
+    }
+    answer_here(shared, &route, &form, parts).await
+}
+
+async fn answer_here(shared: &Arc<ApiState>, route: &Route, form: &Form, mut parts: Parts) -> Response {
     let key = match Key::from_request_parts(&mut parts, shared).await {
         Ok(key) => key,
         Err(problem) => return Answer::default().refused(&problem).into_response(),
     };
     let Ok(Address(address)) = Address::from_request_parts(&mut parts, shared).await;
-    if let Route::Create(service) = &route {
-        let begun = in_time(shared, operations::begin(shared, service, &form, (address, key))).await;
+    if let Route::Create(service) = route {
+        let begun = in_time(shared, operations::begin(shared, service, form, (address, key))).await;
         let answer = begun.map(|(_, answer)| answer);
         return answer.unwrap_or_else(|problem| Answer::default().refused(&problem)).into_response();
     }
-    in_chat(shared, &route, (&form, &key), &parts.headers).await
+    in_chat(shared, route, (form, &key), &parts.headers).await
 }
 
-/// What a client of the old server knows already: it keeps whatever an answer says of that.
+/// What a client knows already: it keeps whatever an answer says of that.
 fn unanswered(route: &Route, form: &Form) -> Answer {
     let said = |name| form.get(name).unwrap_or_default().to_owned();
     Answer {

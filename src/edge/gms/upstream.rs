@@ -5,27 +5,15 @@ use std::time::Duration;
 
 use axum::body::{Body, Bytes};
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, HeaderName, header};
 use axum::response::{IntoResponse, Response};
 
 use crate::center::{Center, Upstream};
 use crate::edge::ApiState;
+use crate::edge::http::forward::without_own;
 use crate::edge::refusals::{Code, Problem};
 
 /// How long the old server may take, seconds: it holds some requests for half a minute.
 const WITHIN: Duration = Duration::from_secs(60);
-
-/// What belongs to one connection and not to the request.
-const OWN: [HeaderName; 8] = [
-    header::HOST,
-    header::CONNECTION,
-    header::CONTENT_LENGTH,
-    header::TRANSFER_ENCODING,
-    header::UPGRADE,
-    header::TE,
-    header::TRAILER,
-    header::EXPECT,
-];
 
 static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
     let client = reqwest::Client::builder().timeout(WITHIN).redirect(reqwest::redirect::Policy::none());
@@ -65,9 +53,4 @@ pub async fn forward(old: &Upstream, rest: &str, parts: &Parts, body: Bytes) -> 
     *response.status_mut() = status;
     *response.headers_mut() = headers;
     Ok(response)
-}
-
-fn without_own(headers: &HeaderMap) -> HeaderMap {
-    let kept = headers.iter().filter(|(name, _)| !OWN.contains(name));
-    kept.map(|(name, value)| (name.clone(), value.clone())).collect()
 }

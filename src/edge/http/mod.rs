@@ -3,6 +3,7 @@
 
 pub mod address;
 pub mod body;
+pub mod forward;
 pub mod ids;
 pub mod layers;
 pub mod meter;

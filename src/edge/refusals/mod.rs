@@ -235,7 +235,7 @@ table! {
         "Nobody was signed in. Begin again in a moment, or use a password if you may."
         "The company's sign-in does not answer at the moment. Please try again, or use a password if you have one."
     NoFileStore 503 "no_file_store" "This process has no place for files"
-        "Set `files.url` on the nodes, and let edges in front of them pass files on to a node; `holdfast doctor` says more."
+        "Set `files.url` on the nodes, and bring them to the release of their edges; `holdfast doctor` says more."
         "Files cannot be sent here."
     FilesAway 503 "files_away" "The file store does not answer"
         "Nothing was shared. Send it again later under the same id; words go through."

@@ -7,6 +7,7 @@ mod pace;
 #[cfg(test)]
 mod tests;
 mod tls;
+pub(super) mod tunnel;
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::sync::Arc;

@@ -35,6 +35,7 @@ export const chance = (seed) => createHash("sha256").update(String(seed)).digest
 
 export class Cluster {
   nodes = [];
+  edges = [];
   kills = 0;
   turn = 0;
   /** By the id of a client of CometD, the node that gave it out. */
@@ -45,7 +46,7 @@ export class Cluster {
     const cluster = new Cluster();
     cluster.binary = path.resolve(process.argv[2]);
     cluster.folder = await mkdtemp(path.join(tmpdir(), "holdfast-cluster-"));
-    process.on("exit", () => cluster.nodes.forEach((node) => node.process.kill("SIGKILL")));
+    process.on("exit", () => [...cluster.nodes, ...cluster.edges].forEach((node) => node.process.kill("SIGKILL")));
     for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
     try {
       await cluster.start(center, settings);
@@ -78,6 +79,14 @@ export class Cluster {
     await this.settle();
     this.public = await this.balance("public");
     this.staff = await this.balance("staff");
+  }
+
+  /** An edge in front of nodes that were given the same settings. */
+  async edge(settings) {
+    const name = `e${this.edges.length + 1}`;
+    const own = { HOLDFAST_NODE__ROLE: "edge", HOLDFAST_NODE__NAME: name, HOLDFAST_CLUSTER__JOIN: this.nodes[0].peer };
+    this.edges.push(await Node.start(this.binary, path.join(this.folder, name), null, { ...own, ...settings }));
+    return this.edges.at(-1);
   }
 
   /** The command line, as an admin. */

@@ -40,6 +40,7 @@ export class Node {
     node.binary = binary;
     node.data = data;
     node.args = ["serve", ...(center ? ["--center", center] : ["--demo"]), "--data", data, "--public", open, "--staff", staff, "--ops", ops, "--peer", peer];
+    if (settings.HOLDFAST_NODE__ROLE === "edge") node.args = ["serve", "--data", data, "--public", open, "--ops", ops];
     node.public = `http://${open}`;
     node.staff = `http://${staff}`;
     node.ops = `http://${ops}`;

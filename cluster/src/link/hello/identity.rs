@@ -83,7 +83,10 @@ impl Identity {
 
     /// What proves a lane; none for a lane that this process neither opens nor serves.
     pub(crate) fn key(&self, lane: ConnectionKind) -> Option<&hmac::Key> {
-        if lane == ConnectionKind::Edge { self.edge.as_ref() } else { self.node.as_ref() }
+        match lane {
+            ConnectionKind::Edge | ConnectionKind::Tunnel => self.edge.as_ref(),
+            ConnectionKind::Calls | ConnectionKind::Beats | ConnectionKind::Pipe(_) => self.node.as_ref(),
+        }
     }
 
     /// The lane of this process's own calls.

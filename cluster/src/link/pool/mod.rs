@@ -12,18 +12,20 @@ use std::time::Duration;
 use arc_swap::ArcSwap;
 use bytes::Bytes;
 use parking_lot::Mutex;
+use tokio::sync::Semaphore;
 
 use super::calls::{CallError, NotSent, Subscription};
 use super::dial::{DialError, Dialer};
 use super::limits;
 use super::pipe::Pipe;
 use super::tasks::Tasks;
-use super::words::{Peer, PeerId, PipeLane};
+use super::tunnel::{self, Tunnel};
+use super::words::{Addressee, ConnectionKind, Peer, PeerId, PipeLane};
 
 use keep::Kept;
 pub use state::{LinkState, Observer};
 
-/// Why there is no pipe.
+/// Why there is no pipe or tunnel.
 #[derive(Debug, thiserror::Error)]
 pub enum ConnectError {
     /// The peer is not among those that were set.
@@ -42,6 +44,7 @@ pub struct Links {
     observer: Observer,
     kept: ArcSwap<Kepts>,
     changing: Mutex<()>,
+    tunnel_hellos: Semaphore,
     tasks: Tasks,
 }
 
@@ -55,6 +58,7 @@ impl Links {
             observer,
             kept: ArcSwap::default(),
             changing: Mutex::new(()),
+            tunnel_hellos: Semaphore::new(limits::TUNNEL_HELLOS),
             tasks: Tasks::default(),
         })
     }
@@ -112,6 +116,15 @@ impl Links {
     pub async fn connect(&self, peer: &str, lane: PipeLane) -> Result<Pipe, ConnectError> {
         let kept = self.kept(peer).ok_or(ConnectError::NoPeer)?;
         kept.pipe(lane).await
+    }
+
+    /// One attempt of an edge to open a tunnel to a node.
+    pub async fn tunnel(&self, peer: &str) -> Result<Tunnel, ConnectError> {
+        let _turn = self.tunnel_hellos.acquire().await;
+        let kept = self.kept(peer).ok_or(ConnectError::NoPeer)?;
+        let to = Addressee::Node(peer.to_owned());
+        let connection = self.dialer.dial(kept.addr(), to, ConnectionKind::Tunnel).await?;
+        Ok(tunnel::open(connection).map_err(DialError::Failed)?)
     }
 
     /// A peer was met on another connection: an attempt to reach it that waits is made now, whatever was

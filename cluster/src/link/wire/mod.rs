@@ -7,6 +7,7 @@ mod gate;
 use std::io;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
+use std::time::Duration;
 
 use socket2::{SockRef, TcpKeepalive};
 use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt as _, ReadBuf, ReadHalf, WriteHalf};
@@ -45,8 +46,7 @@ impl Socket {
             .with_interval(limits::KEEP_ALIVE)
             .with_retries(limits::KEEP_ALIVE_PROBES);
         socket.set_tcp_keepalive(&probes)?;
-        #[cfg(target_os = "linux")]
-        socket.set_tcp_user_timeout(Some(limits::USER_TIMEOUT))?;
+        give_up_after(&stream, limits::USER_TIMEOUT)?;
         Ok(Self(Some(stream), DrillCut::default()))
     }
 
@@ -105,6 +105,25 @@ pub(crate) fn rehome(io: &mut Io) -> io::Result<()> {
         Either::Left(socket) => socket.rehome(),
         Either::Right(tls) => tls.get_mut().0.rehome(),
     }
+}
+
+/// Lets the other side take nothing for this long before the connection ends.
+pub(crate) fn may_stall(io: &Io, within: Duration) -> io::Result<()> {
+    let socket = match io {
+        Either::Left(socket) => socket,
+        Either::Right(tls) => tls.get_ref().0,
+    };
+    give_up_after(socket.0.as_ref().ok_or(io::ErrorKind::NotConnected)?, within)
+}
+
+#[cfg(target_os = "linux")]
+fn give_up_after(stream: &TcpStream, within: Duration) -> io::Result<()> {
+    SockRef::from(stream).set_tcp_user_timeout(Some(within))
+}
+
+#[cfg(not(target_os = "linux"))]
+fn give_up_after(_: &TcpStream, _: Duration) -> io::Result<()> {
+    Ok(())
 }
 
 /// Both halves, each for a task of its own.

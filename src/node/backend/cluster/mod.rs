@@ -188,6 +188,7 @@ fn wires(
     let services = Services {
         calls: Some(served.clone()),
         edges: edges.is_some().then(|| served_edges.clone() as Arc<dyn Handler>),
+        tunnels: edges.is_some().then(|| served.tunnels()),
         pipes: Some(pipes.clone()),
         met: Some(Arc::new(move |peer, at| {
             meets.met(&peer.name, at);

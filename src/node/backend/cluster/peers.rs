@@ -6,11 +6,12 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{BoxStream, StreamExt as _};
-use holdfast_cluster::link::{Handler, Links, NotSent, PeerId, Push, Refused, Subscription};
+use holdfast_cluster::link::{Handler, Links, NotSent, PeerId, Push, Refused, Subscription, TunnelHandler};
 
-use crate::edge::{ApiState, Relay, answer_relayed};
+use crate::edge::{self, ApiState, Relay, answer_relayed};
 use crate::limits;
 use crate::node::backend::pods::Edges;
+use crate::node::listeners::tunnel;
 use crate::runtime::{Runtime, mpsc};
 use crate::shard::api::Wait;
 use crate::shard::api::nodes::{Lost, Method, Peers};
@@ -70,7 +71,7 @@ impl Peers for LinkedPeers {
     }
 }
 
-/// The links as the way on which nodes answer each other's clients of CometD.
+/// The links as the way on which nodes answer each other's clients of CometD, and what edges ask of files.
 pub(in crate::node::backend) struct LinkedRelay {
     pub(super) me: String,
     pub(super) links: Arc<Links>,
@@ -137,6 +138,19 @@ impl Served {
     pub(super) fn serves(&self, serve: PeerServer, for_edges: Option<ForEdges>) {
         // A node starts its shards once.
         let _ = self.shards.set((serve, for_edges));
+    }
+
+    /// Answers the tunnels of edges.
+    pub(super) fn tunnels(self: &Arc<Self>) -> TunnelHandler {
+        let served = self.clone();
+        Arc::new(move |opened| {
+            let routes = served.api.get().and_then(Weak::upgrade).map(edge::files_of_edges);
+            Box::pin(async move {
+                if let Some(routes) = routes {
+                    tunnel::serve(opened, routes).await;
+                }
+            })
+        })
     }
 
     async fn relayed(&self, request: Bytes, down: mpsc::Sender<Bytes>) {

@@ -1,6 +1,7 @@
 //! An edge: the public door alone. It has no store, no shard, no vote and no key but the customers', which nodes tell it and
 //! which stays in memory. Never listens to anybody but customers and whoever scrapes it.
 
+mod files;
 mod listening;
 #[cfg(test)]
 pub(super) mod tests;
@@ -67,6 +68,7 @@ async fn start(
     let signer = Signer::of_customers(&key);
     let (audit, strangers) = (Arc::new(audit), strangers(settings));
     let shared = ApiState::new((router, signer), runtime.clone(), audit, strangers, Err(NoFiles::Edge));
+    shared.file_relay.get_or_init(|| Box::new(files::Tunnels::new(links.clone(), runtime.clone())));
     shared.watch_isolation(heard.isolated());
     runtime.spawn(Box::pin(renew(shared.clone(), heard.clone())));
     let (counted, kept) = (heard.clone(), links.clone());

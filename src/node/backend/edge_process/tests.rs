@@ -7,7 +7,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};
-use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError};
+use holdfast_cluster::link::{Addressee, ConnectionKind, DialError, HelloError, Peer};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use tower::ServiceExt as _;
@@ -15,6 +15,7 @@ use tower::ServiceExt as _;
 use super::super::super::cli::demo;
 use super::super::{Running, begin_with, built, cluster};
 use super::*;
+use crate::edge::files::relay::FileRelay as _;
 use crate::node::ops::ClusterAdmin;
 use crate::node::temporary_store::store;
 use crate::runtime::Real;
@@ -111,7 +112,7 @@ async fn node_at(rows: Arc<dyn Rows>, name: &'static str, join: Vec<String>, at:
             .expect("applied");
         let steward = member.steward.clone();
         let running = Running {
-            relay: None,
+            relay: Some(member.relay),
             router: member.router,
             rows,
             cluster: Some(member.steward),
@@ -354,4 +355,25 @@ async fn an_edge_with_another_secret_gets_nothing_and_says_why() {
     let thief = Dialer::new(identity, None, Arc::default());
     let dialed = thief.dial(&node.what.address, Addressee::Any, ConnectionKind::Calls).await;
     assert!(matches!(dialed, Err(DialError::Hello(HelloError::Secret))), "{dialed:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_tunnel_of_an_edge_leads_to_files_and_nowhere_else() {
+    let node = node(store(), "a", Vec::new()).await;
+    let cleo = Customer::create(&node.what.public).await;
+    let identity = Identity::of_edge("holdfast", "dmz", SECRET.as_bytes()).expect("an identity");
+    let links = Links::new(Dialer::new(identity, None, Arc::default()), Arc::new(|_, _| {}));
+    links.set_peers(&[Peer::new("a", 0, &node.what.address)]);
+    let tunnels = files::Tunnels::new(links, Real::start());
+    let own = |rest: &str| format!("/v1/sessions/{}/{rest}", cleo.session);
+    for (path, token, status) in [
+        (own("files"), cleo.token.as_str(), 200),
+        (own("files"), "none", 401),
+        (own("events"), &cleo.token, 404),
+        ("/v1/records".to_owned(), &cleo.token, 404),
+    ] {
+        let request = Request::get(&path).header("authorization", format!("Bearer {token}"));
+        let answer = tunnels.send(request.body(Body::empty()).expect("a request")).await;
+        assert_eq!(answer.expect("an answer").status(), status, "{path}");
+    }
 }

@@ -1,0 +1,58 @@
+//! An edge's way for files: a tunnel of its own for each request, to the nodes in turn. Never sends a request twice.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
+
+use axum::extract::Request;
+use axum::response::Response;
+use holdfast_cluster::link::{LinkState, Links};
+
+use crate::edge::files::relay::{FileRelay, NotRelayed};
+use crate::limits;
+use crate::node::listeners::tunnel;
+use crate::runtime::Runtime;
+use crate::shard::api::Wait;
+
+/// The nodes that an edge has links to.
+pub(super) struct Tunnels {
+    links: Arc<Links>,
+    runtime: Arc<dyn Runtime>,
+    turn: AtomicUsize,
+}
+
+impl Tunnels {
+    pub(super) fn new(links: Arc<Links>, runtime: Arc<dyn Runtime>) -> Self {
+        Self { links, runtime, turn: AtomicUsize::new(0) }
+    }
+
+    /// The order in which they are tried.
+    fn nodes(&self) -> Vec<Arc<str>> {
+        let mut nodes = self.links.states();
+        let first = self.turn.fetch_add(1, Ordering::Relaxed) % nodes.len().max(1);
+        nodes.rotate_left(first);
+        nodes.sort_by_key(|(_, state)| *state != LinkState::Connected);
+        nodes.into_iter().map(|(node, _)| node.name).collect()
+    }
+}
+
+impl FileRelay for Tunnels {
+    fn send(&self, request: Request) -> Wait<Result<Response, NotRelayed>> {
+        let (nodes, links, runtime) = (self.nodes(), self.links.clone(), self.runtime.clone());
+        Box::pin(async move {
+            for node in nodes {
+                let Ok(opened) = links.tunnel(&node).await else { continue };
+                let lost = until_deposed(links, node, runtime.clone());
+                return tunnel::send(opened, request, &*runtime, lost).await.ok_or(NotRelayed::Unknown);
+            }
+            Err(NotRelayed::NoNode)
+        })
+    }
+}
+
+/// A node that stands still keeps its connections open.
+async fn until_deposed(links: Arc<Links>, node: Arc<str>, runtime: Arc<dyn Runtime>) {
+    while links.states().iter().any(|(known, _)| known.name == node) {
+        runtime.sleep(Duration::from_millis(limits::EDGE_SILENT)).await;
+    }
+}

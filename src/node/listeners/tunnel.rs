@@ -1,0 +1,44 @@
+//! One HTTP request through a tunnel from an edge to a node, and each side of it. Never knows what the routes do.
+
+use axum::Router;
+use axum::body::Body;
+use axum::extract::Request;
+use axum::response::Response;
+use hyper::body::Incoming;
+use hyper_util::rt::{TokioIo, TokioTimer};
+use tokio::io::{AsyncRead, AsyncWrite};
+use tower::ServiceExt as _;
+
+use crate::limits;
+use crate::runtime::Runtime;
+
+/// Answers the request.
+pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router) {
+    let service =
+        hyper::service::service_fn(move |request: Request<Incoming>| router.clone().oneshot(request));
+    let served = hyper::server::conn::http1::Builder::new()
+        .timer(TokioTimer::new())
+        .keep_alive(false)
+        .max_buf_size(limits::REQUEST_HEAD_BYTES)
+        .serve_connection(TokioIo::new(tunnel), service);
+    if let Err(error) = served.await {
+        tracing::debug!(%error, "a tunnel broke");
+    }
+}
+
+/// Sends the request; without an answer its outcome is unknown. Both bodies flow as they are read, and break off when `lost` ends.
+pub async fn send(
+    tunnel: impl AsyncRead + AsyncWrite + Unpin + Send + 'static,
+    request: Request,
+    runtime: &dyn Runtime,
+    lost: impl Future<Output = ()> + Send + 'static,
+) -> Option<Response> {
+    let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(tunnel)).await.ok()?;
+    runtime.spawn(Box::pin(async move {
+        tokio::select! {
+            _ = connection => {}
+            () = lost => {}
+        }
+    }));
+    Some(sender.send_request(request).await.ok()?.map(Body::new))
+}
