@@ -6,6 +6,8 @@ mod image;
 mod test;
 mod tools;
 
+pub use tools::conda;
+
 use std::path::PathBuf;
 
 use cluster::node::Node;

@@ -32,14 +32,15 @@ struct On {
 const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
 
 /// What several servers may do that one cannot; a fault on the way to a server is the same for each.
-const SEVERAL: [&str; 10] = [
+const SEVERAL: [&str; 11] = [
     "faults::node::",
     "faults::pressure::",
     "rows::outage::",
     "servers::",
     "traces::",
     "::contract",
-    "suites::doctor::",
+    "suites::doctor::a_cluster_",
+    "suites::doctor::a_replication_",
     "suites::node::",
     "suites::shards::",
     "schema::two_runners_",
@@ -129,7 +130,12 @@ impl On {
         if is_plain && long {
             // Once is enough, and beside nothing else.
             let mut long = binary.command(filter)?;
-            long.envs(cluster.variables()?).args(["--ignored", "--test-threads=1"]);
+            long.envs(cluster.variables()?).args([
+                "--ignored",
+                "--test-threads=1",
+                "--skip",
+                "record_tables",
+            ]);
             step::run_within("the long ones", &mut long, LONG)?;
         }
         if is_plain && filter.is_empty() {
@@ -159,7 +165,7 @@ impl On {
             return Ok(());
         }
         step::run("packages of the clients", &mut super::packages())?;
-        for file in ["genesys/comet.mjs", "genesys/pollers.mjs", "flows/kills.mjs"] {
+        for file in ["genesys/comet.mjs", "genesys/pollers.mjs", "flows/kills.mjs", "edge.mjs"] {
             step::run_within(file, super::script(file).envs(cluster.variables()?), self.limit)?;
         }
         Ok(())

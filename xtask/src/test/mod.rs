@@ -1,5 +1,6 @@
 //! `cargo xtask test`: every test that a change must pass, in one command. Says loudly what it had to leave out.
 
+mod background;
 mod cassandra;
 pub mod chart;
 pub mod drill;
@@ -12,6 +13,7 @@ pub mod web;
 use std::process::Command;
 use std::time::Duration;
 
+use self::background::Background;
 use crate::dashboards::{self, PROMTOOL};
 use crate::step;
 
@@ -49,6 +51,7 @@ type Minutes = Vec<(&'static str, Duration)>;
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let mut minutes = Minutes::new();
     let filter: Vec<&str> = args.filter.iter().map(String::as_str).collect();
+    let simulated = (!args.only_cassandra).then(|| simulate(&filter)).transpose()?;
     if !args.only_cassandra {
         without_servers(args, &filter, &mut minutes)?;
         match chart::missing() {
@@ -66,11 +69,21 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     } else {
         cassandra::run(&filter, args.long, |name, spent| minutes.push((name, spent)))?;
     }
+    if let Some(simulated) = simulated {
+        minutes.push(("rest of model and simulation", simulated.wait()?));
+    }
     for (name, spent) in &minutes {
         eprintln!("{name:<30} {:5.1} min", spent.as_secs_f64() / 60.0);
     }
     eprintln!("all tests passed");
     Ok(())
+}
+
+/// Optimised, for it walks through millions of states and plays hundreds of clusters through hours of their time; and the core alone, which is
+/// built in a third of the time.
+fn simulate(filter: &[&str]) -> anyhow::Result<Background> {
+    let core = ["test", "--release", "-p", "holdfast-core", "--test", "model", "--test", "sim", "--"];
+    Background::start("the protocol's model and simulated clusters", &step::cargo(&[&core, filter].concat()))
 }
 
 fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyhow::Result<()> {
@@ -85,12 +98,6 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
     part("damaged input", &mut cargo(&["test", "--workspace", "--test", "fuzz"]))?;
     rules()?;
     part("the cluster", &mut cargo(&["test", "--workspace", "--test", "link", "--test", "contract"]))?;
-    // Optimised, for it walks through millions of states and plays hundreds of clusters through hours of their time; and the
-    // core alone, which is built in a third of the time.
-    let core = ["test", "--release", "-p", "holdfast-core", "--test", "model", "--test", "sim"];
-    part("build the core optimised", &mut step::cargo(&[&core[..], &["--no-run"]].concat()))?;
-    part("the protocol's model", &mut cargo(&core[..6]))?;
-    part("whole clusters, simulated", &mut cargo(&[&core[..4], &core[6..]].concat()))?;
     part("front door", &mut cargo(&["test", "--workspace", "--test", "it"]))?;
     let missing = browser_misses();
     if args.skip_browser || !args.filter.is_empty() {
@@ -107,6 +114,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("browser", "chat.mjs"),
             ("the widget", "widget.mjs"),
             ("the desk", "desk.mjs"),
+            ("the page of responses", "responses.mjs"),
             ("four people on a floor", "floor.mjs"),
         ] {
             part(name, &mut script(file))?;

@@ -1,7 +1,7 @@
 //! Programs that conda-forge has built already, where micromamba is there to fetch them: seconds instead of ten minutes. Never
 //! for etcd and CoreDNS, which it has only in versions of years ago.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Context as _;
@@ -38,28 +38,41 @@ fn folder(module: &Module) -> anyhow::Result<PathBuf> {
 }
 
 /// Where a program is, or would be; nothing where it has to be built.
-pub fn file(tool: &Tool) -> anyhow::Result<Option<PathBuf>> {
+pub(super) fn file(tool: &Tool) -> anyhow::Result<Option<PathBuf>> {
     module(tool).map(|module| Ok(folder(module)?.join("bin").join(tool.name))).transpose()
 }
 
 /// Whether a program can be fetched.
-pub fn has(tool: &Tool) -> bool {
-    module(tool).is_some() && step::installed(MICROMAMBA)
+pub(super) fn has(tool: &Tool) -> bool {
+    module(tool).is_some() && is_there()
 }
 
 /// Fetches all programs of a module, by way of a folder beside theirs, so that half of them never look like all.
-pub fn fetch(tool: &Tool) -> anyhow::Result<()> {
+pub(super) fn fetch(tool: &Tool) -> anyhow::Result<()> {
     let module = module(tool).with_context(|| format!("{} has to be built", tool.name))?;
     let folder = folder(module)?;
     // Not `with_extension`, which would cut the version.
     let partial = folder.with_file_name(format!("{}-partial-{}", module.name, std::process::id()));
-    let mut fetch = Command::new(MICROMAMBA);
-    fetch.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]).arg(&partial);
-    fetch.args(module.packages.iter().map(|package| format!("{package}={}", module.version)));
-    let what = format!("fetch {} {}", module.name, module.version);
-    step::run(&what, fetch.stdout(std::process::Stdio::null()))?;
+    let packages: Vec<_> =
+        module.packages.iter().map(|package| format!("{package}={}", module.version)).collect();
+    install(&partial, &packages)?;
     if folder.exists() {
         std::fs::remove_dir_all(&folder)?;
     }
     std::fs::rename(&partial, &folder).with_context(|| format!("cannot write {}", folder.display()))
+}
+
+/// Whether anything can be fetched.
+pub fn is_there() -> bool {
+    step::installed(MICROMAMBA)
+}
+
+/// Puts packages, each as `NAME=VERSION`, into a new folder.
+pub fn install(prefix: &Path, packages: &[String]) -> anyhow::Result<()> {
+    let mut fetch = Command::new(MICROMAMBA);
+    fetch
+        .args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"])
+        .arg(prefix)
+        .args(packages);
+    step::run(&format!("fetch {}", packages.join(" ")), fetch.stdout(std::process::Stdio::null())).map(drop)
 }

@@ -1,7 +1,7 @@
 //! The programs that a cluster is made of, once for each machine and version: fetched where somebody has built them already,
 //! else built from their own modules. Never takes a version that the pins do not name.
 
-mod conda;
+pub mod conda;
 pub mod debian;
 mod go;
 mod pins;

@@ -1,0 +1,51 @@
+//! A command that gets the processor only while other tests wait for servers, browsers and timers. Never for one that a clock can fail.
+
+use std::fs::File;
+use std::path::PathBuf;
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+
+use crate::step;
+
+/// It runs until it is waited for, or dropped.
+pub struct Background {
+    name: &'static str,
+    child: Child,
+    log: PathBuf,
+}
+
+impl Background {
+    /// Starts the program of a command with its arguments, at the lowest priority.
+    pub fn start(name: &'static str, command: &Command) -> anyhow::Result<Self> {
+        std::fs::create_dir_all(step::target())?;
+        let log = step::target().join("background.log");
+        eprintln!("--- {name}: in the background, writing to {}", log.display());
+        let output = File::create(&log).with_context(|| format!("cannot write {}", log.display()))?;
+        let mut nice = Command::new("nice");
+        nice.args(["-n", "19"]).arg(command.get_program()).args(command.get_args()).current_dir(step::root());
+        nice.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
+        let child = nice.spawn().with_context(|| format!("{name}: cannot run {nice:?}"))?;
+        Ok(Self { name, child, log })
+    }
+
+    /// Prints what it said and fails if it did; answers how long it had to be waited for.
+    #[expect(clippy::disallowed_methods, reason = "a task for people measures itself; no simulation runs it")]
+    pub fn wait(mut self) -> anyhow::Result<Duration> {
+        eprintln!("--- {}: to its end; follow it in {}", self.name, self.log.display());
+        let began = std::time::Instant::now();
+        let status = self.child.wait()?;
+        std::io::copy(&mut File::open(&self.log)?, &mut std::io::stdout())?;
+        ensure!(status.success(), "{} failed ({status})", self.name);
+        Ok(began.elapsed())
+    }
+}
+
+impl Drop for Background {
+    fn drop(&mut self) {
+        // It may have ended by itself.
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
