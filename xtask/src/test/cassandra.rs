@@ -24,7 +24,7 @@ struct On {
     name: &'static str,
     settings: Settings,
     /// Parts of names of tests; all when empty.
-    tests: &'static [&'static str],
+    tests: Vec<&'static str>,
     limit: Duration,
 }
 
@@ -32,36 +32,47 @@ struct On {
 const OLDER: [&str; 4] = ["::contract", "suites::doctor::", "schema::steps_", "schema::statements_"];
 
 /// What several servers may do that one cannot; a fault on the way to a server is the same for each.
-const SEVERAL: [&str; 11] = [
+const SEVERAL: [&str; 8] = [
     "faults::node::",
-    "faults::pressure::",
+    "faults::pressure::one_frozen_",
     "rows::outage::",
     "servers::",
     "traces::",
-    "::contract",
-    "suites::doctor::a_cluster_",
+    "rows::contract",
     "suites::doctor::a_replication_",
-    "suites::node::",
     "suites::shards::",
-    "schema::two_runners_",
 ];
 
-fn clusters() -> [On; 4] {
+/// What has passed on one server, and is tried on several again by `--long`.
+const SEVERAL_AGAIN: [&str; 5] =
+    ["faults::pressure::", "::contract", "suites::doctor::", "suites::node::", "schema::two_runners_"];
+
+fn clusters(long: bool) -> [On; 4] {
     let one = |version| Settings::of(1, version);
     let minutes = |minutes: u64| Duration::from_secs(60 * minutes);
     [
-        On { name: "on one Cassandra 5.0", settings: one(Version::V5_0), tests: &[], limit: minutes(20) },
-        On { name: "on one Cassandra 4.1", settings: one(Version::V4_1), tests: &OLDER, limit: minutes(20) },
+        On {
+            name: "on one Cassandra 5.0",
+            settings: one(Version::V5_0),
+            tests: Vec::new(),
+            limit: minutes(20),
+        },
+        On {
+            name: "on one Cassandra 4.1",
+            settings: one(Version::V4_1),
+            tests: OLDER.into(),
+            limit: minutes(20),
+        },
         On {
             name: "on one with TLS, passwords",
             settings: Settings { auth: true, tls: true, ..one(Version::V5_0) },
-            tests: &["secured::"],
+            tests: vec!["secured::"],
             limit: minutes(5),
         },
         On {
             name: "on three Cassandra 5.0",
             settings: Settings::of(3, Version::V5_0),
-            tests: &SEVERAL,
+            tests: if long { [&SEVERAL[..], &SEVERAL_AGAIN].concat() } else { SEVERAL.into() },
             limit: minutes(40),
         },
     ]
@@ -77,8 +88,8 @@ pub fn run(filter: &[&str], long: bool, mut spent: impl FnMut(&'static str, Dura
         return Ok(());
     }
     let binary = binary()?;
-    for on in clusters() {
-        let filter = both(on.tests, filter);
+    for on in clusters(long) {
+        let filter = both(&on.tests, filter);
         if binary.list(&filter)? == 0 {
             continue;
         }

@@ -36,7 +36,7 @@ pub struct Args {
     /// Run only the tests on Cassandra
     #[arg(long, conflicts_with = "skip_cassandra")]
     only_cassandra: bool,
-    /// On Cassandra, also those that write for many minutes: 100,000 ends, 100,000 events, a gigabyte
+    /// On Cassandra, also those that write for many minutes: 100,000 ends, 100,000 events, a gigabyte; and on three what one has shown
     #[arg(long, conflicts_with = "skip_cassandra")]
     long: bool,
     /// Only tests whose name contains this; leaves out the browser
