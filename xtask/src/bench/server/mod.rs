@@ -103,6 +103,8 @@ impl Server {
         command.args(["serve", "--log-level", "warn", "--public", &public.to_string()]);
         command.args(["--staff", &staff.to_string(), "--ops", &ops.to_string(), "--peer", &peer.to_string()]);
         command.arg("--data").arg(data).arg("--center").arg(&center.file);
+        // Where files are few, the listeners share them by these numbers.
+        command.env("HOLDFAST_LISTEN__STAFF__CONNECTIONS", "500");
         command.env("HOLDFAST_LISTEN__PUBLIC__CONNECTIONS", "40000").envs(settings.iter().copied());
         let began = now();
         let process =
