@@ -128,8 +128,9 @@ async fn what_may_not_be_sent_is_refused_with_the_reason() {
     let named = json!({"kind": "file", "file": "crm:1", "name": "a", "bytes": 1, "mime": "text/plain"});
     let named = customer.ask("POST", "/notices").json(&named).send().await;
     assert_eq!(named.code(), "not_allowed", "only programs are believed where it is said what may be sent");
-    send("1.png", photo(500)).send().await.good();
-    for name in ["../../a.png", "..%5C..%5Ca.png", "/etc/a.png", "a/%2e%2e/b.png", ".."] {
+    send("/storage/camera/1.png", photo(500)).send().await.good();
+    assert_eq!(self::files(&customer.events().await)[0]["name"], "1.png");
+    for name in ["../../a.png", "..%5C..%5Ca.png", "/../a.png", "a/%2e%2e/b.png", ".."] {
         let refused = send(name, photo(500)).send().await;
         assert!(refused.status == 422 && refused.text.contains("is a path"), "{name}: {}", refused.text);
     }

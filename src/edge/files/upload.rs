@@ -57,9 +57,9 @@ struct Received {
 ///
 /// # Errors
 /// Whatever speaks against it, as early as it is known; what is unknown can be sent again under the same id.
-pub async fn upload(shared: &Arc<ApiState>, file: NewFile, body: Body) -> Result<Receipt, Problem> {
+pub async fn upload(shared: &Arc<ApiState>, mut file: NewFile, body: Body) -> Result<Receipt, Problem> {
     let mut body = body.into_data_stream();
-    let (ground, room) = match admit(shared, &file).await {
+    let (ground, room) = match admit(shared, &mut file).await {
         Ok(admitted) => admitted,
         Err(problem) => {
             count(&problem);
@@ -101,15 +101,12 @@ pub(super) async fn listen_on(shared: Arc<ApiState>, mut body: BodyDataStream) {
 /// What can be said before the first byte.
 async fn admit(
     shared: &Arc<ApiState>,
-    file: &NewFile,
+    file: &mut NewFile,
 ) -> Result<(Ground, tokio::sync::OwnedSemaphorePermit), Problem> {
     let files = store(shared)?;
+    file.name = plain_name(&file.name)?;
     if file.name.trim().is_empty() || file.name.chars().count() > limits::NAME_CHARS {
         let detail = format!("The name of a file has 1 to {} letters.", limits::NAME_CHARS);
-        return Err(Problem::field(Code::Malformed, "name", detail));
-    }
-    if leads_elsewhere(&file.name) {
-        let detail = "The name of the file is a path: it begins with a slash or has `..` in it. Give the name alone, such as `photo.png`.";
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
     let summary = shared.router.summary(file.who.clone(), file.session).await?;
@@ -127,9 +124,16 @@ async fn admit(
 }
 
 /// No name is ever a path here; but programs that fetch a file may save it under its name.
-fn leads_elsewhere(name: &str) -> bool {
+/// Apps give the whole path of a photo, and mean its last part.
+fn plain_name(name: &str) -> Result<String, Problem> {
     const BETWEEN: [char; 2] = ['/', '\\'];
-    name.trim_start().starts_with(BETWEEN) || name.split(BETWEEN).any(|part| part.trim() == "..")
+    if name.split(BETWEEN).any(|part| part.trim() == "..") {
+        let detail =
+            "The name of the file is a path with `..` in it. Give the name alone, such as `photo.png`.";
+        return Err(Problem::field(Code::Malformed, "name", detail));
+    }
+    let last = name.rsplit(BETWEEN).next().filter(|_| name.trim_start().starts_with(BETWEEN));
+    Ok(last.unwrap_or(name).to_owned())
 }
 
 /// Whether one of the last events has this id. The file may have been the last that there was room for, and its answer lost.
