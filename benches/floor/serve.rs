@@ -7,7 +7,6 @@ use anyhow::Result;
 use holdfast::edge;
 use holdfast::edge::auth::creations::Bounds;
 use holdfast::edge::auth::token::Signer;
-use holdfast::files::NoFiles;
 use holdfast::node::assembly::{self, Build, Built, Peering, prepare};
 use holdfast::node::config::{Role, Settings};
 use holdfast::node::lifecycle::Lifecycle;
@@ -35,7 +34,7 @@ impl Build for Inside {
                 runtime,
                 Arc::new(|_| ()),
                 (bounds, Default::default()),
-                Err(NoFiles::Off),
+                None,
             );
             Ok(Built {
                 public: edge::public(shared),

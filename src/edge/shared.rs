@@ -18,7 +18,7 @@ use super::gms::Clients;
 use super::http::address::Proxies;
 use super::parting::StaggeredClose;
 use super::responses::Latest;
-use crate::files::{Files, NoFiles};
+use crate::files::Files;
 use crate::limits::{
     CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER, QUIET_EACH_US,
     QUIET_LONGEST, SIGNED_OUT_TOKENS,
@@ -69,8 +69,8 @@ pub struct ApiState {
     pub comet: Clients,
     /// Ends long-lived connections when the node stops.
     pub streams: Streams,
-    /// The file store, or why there is none.
-    pub files: Result<Files, NoFiles>,
+    /// The file store, if there is one.
+    pub files: Option<Files>,
     /// On an edge, the way to nodes that have one.
     pub file_relay: OnceLock<Box<dyn FileRelay>>,
     audit: Audit,
@@ -90,7 +90,7 @@ impl ApiState {
         runtime: Arc<dyn Runtime>,
         audit: Audit,
         (bounds, proxies): (Bounds, Proxies),
-        files: Result<Files, NoFiles>,
+        files: Option<Files>,
     ) -> Arc<Self> {
         Arc::new(Self {
             router,

@@ -61,15 +61,6 @@ pub enum FilesError {
     Gone,
 }
 
-/// Why a process takes no files.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NoFiles {
-    /// It is an edge, which has no store.
-    Edge,
-    /// Its settings say so.
-    Off,
-}
-
 /// What a process has to do with files.
 #[derive(Clone)]
 pub struct Files {

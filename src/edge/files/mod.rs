@@ -58,7 +58,7 @@ impl Ground {
         let center = shared.router.center();
         let service = center.services.get(&summary.head.service);
         let mut rules = service.and_then(|service| service.files.clone()).unwrap_or_default();
-        if let Ok(files) = &shared.files {
+        if let Some(files) = &shared.files {
             rules.largest = rules.largest.min(files.place.largest());
         }
         let served = summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
@@ -68,7 +68,7 @@ impl Ground {
 
 /// The file store of this process.
 pub(super) fn store(shared: &ApiState) -> Result<&Files, Problem> {
-    shared.files.as_ref().map_err(|_| Code::NoFileStore.into())
+    shared.files.as_ref().ok_or_else(|| Code::NoFileStore.into())
 }
 
 /// Which files may be sent, and what was sent already.
@@ -83,7 +83,7 @@ pub async fn limits(shared: &Arc<ApiState>, who: Who, session: SessionId) -> Res
     let Ground { rules, sent, .. } = Ground::new(shared, &summary);
     let is_open = matches!(summary.head.state, RecordState::New | RecordState::Open);
     Ok(FileLimits {
-        allowed: is_open && shared.files.is_ok() && rules.count > 0,
+        allowed: is_open && shared.files.is_some() && rules.count > 0,
         count: rules.count,
         largest: rules.largest,
         together: rules.together,

@@ -6,23 +6,23 @@ use std::sync::Arc;
 use anyhow::Context as _;
 
 use super::super::config::{FilesAt, Settings};
+use crate::files::Files;
 use crate::files::ledger::Ledger;
 use crate::files::patient::PatientRows;
 use crate::files::place::{Bucket, Place};
 use crate::files::scanner::{Daemon, Scanner};
-use crate::files::{Files, NoFiles};
 use crate::runtime::Runtime;
 use crate::store::rows::Rows;
 
-/// The file store, or why there is none.
+/// The file store, if there is one.
 pub(super) fn open(
     settings: &Settings,
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
-) -> anyhow::Result<Result<Files, NoFiles>> {
+) -> anyhow::Result<Option<Files>> {
     let rows = PatientRows::new(rows, runtime.clone());
     let place = match settings.files_at() {
-        FilesAt::Nowhere => return Ok(Err(NoFiles::Off)),
+        FilesAt::Nowhere => return Ok(None),
         FilesAt::Store => Place::store(rows.clone()),
         FilesAt::Directory(path) => Place::directory(&path)
             .with_context(|| format!("files cannot lie in {} (files.url)", path.display()))?,
@@ -34,5 +34,5 @@ pub(super) fn open(
     };
     let scanner = settings.files.scanner.as_deref();
     let scanner = scanner.map(|at| Scanner::new(Daemon::parse(at), runtime.clone()));
-    Ok(Ok(Files::new(runtime.clone(), place, Ledger::new(rows), scanner)))
+    Ok(Some(Files::new(runtime.clone(), place, Ledger::new(rows), scanner)))
 }

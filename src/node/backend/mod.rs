@@ -89,7 +89,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     let Running { router, rows, cluster, isolated, relay, stop, close } = running;
     let files = files::open(settings, &runtime, rows)?;
     let signer = auth::token::Signer::new(&router.secret());
-    if let Ok(files) = &files {
+    if let Some(files) = &files {
         runtime.spawn(Box::pin(Sweeper::new(files.clone(), router.clone(), runtime.clone()).run()));
     }
     let shared = edge::ApiState::new((router.clone(), signer), runtime, Arc::new(audit), strangers, files);
@@ -105,7 +105,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
             staff: edge::staff(shared.clone(), router.clone()),
             ops: ops::Inside {
                 router,
-                files: shared.files.clone().ok(),
+                files: shared.files.clone(),
                 admit: Arc::new(Admins { shared: shared.clone() }),
                 cluster,
                 drills: settings.node.drills,

@@ -22,7 +22,6 @@ use super::cluster::peers::LinkedPeers;
 use super::{audit, part, strangers};
 use crate::edge::auth::token::Signer;
 use crate::edge::{self, ApiState};
-use crate::files::NoFiles;
 use crate::metrics;
 use crate::runtime::Runtime;
 use crate::shard::api::Wait;
@@ -67,7 +66,7 @@ async fn start(
     let key = heard.key().borrow().context("it is told before anything is served")?;
     let signer = Signer::of_customers(&key);
     let (audit, strangers) = (Arc::new(audit), strangers(settings));
-    let shared = ApiState::new((router, signer), runtime.clone(), audit, strangers, Err(NoFiles::Edge));
+    let shared = ApiState::new((router, signer), runtime.clone(), audit, strangers, None);
     shared.file_relay.get_or_init(|| Box::new(files::Tunnels::new(links.clone(), runtime.clone())));
     shared.watch_isolation(heard.isolated());
     runtime.spawn(Box::pin(renew(shared.clone(), heard.clone())));

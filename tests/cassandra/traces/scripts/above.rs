@@ -11,7 +11,6 @@ use holdfast::edge::ApiState;
 use holdfast::edge::auth::token::Signer;
 use holdfast::edge::http::Key;
 use holdfast::edge::http::ids::Caller;
-use holdfast::files::NoFiles;
 use holdfast::runtime::Real;
 use holdfast::session::event::What;
 use holdfast::session::input::Act;
@@ -44,7 +43,7 @@ pub async fn a_session_is_created_twice(play: &Play<'_>, kept: bool) {
 async fn created(node: &Node, keyed: bool) -> SessionId {
     let signer = Signer::new(&node.router.secret());
     let (router, audit) = (node.router.clone(), Arc::new(|_| {}));
-    let edge = ApiState::new((router, signer), Real::start(), audit, Default::default(), Err(NoFiles::Off));
+    let edge = ApiState::new((router, signer), Real::start(), audit, Default::default(), None);
     let key = Key(keyed.then(|| "a key of 128 random bits".to_owned()));
     let id = key.session(&edge, "support", &Caller::Anonymous);
     let id = id.unwrap_or_else(|_| panic!("the key is long enough"));
