@@ -62,7 +62,7 @@ files:
   # Secret with the key `key`: two words, the name of the bucket's key and its secret.
   secretName: ""
 
-# Other settings of the process, by the names of docs/settings.md.
+# Other settings of the process, by the names of docs/reference/settings.md.
 settings:
   create:
     # Behind a proxy all customers have one address: limit there, or name the proxies in `listen.proxies` and limit here.

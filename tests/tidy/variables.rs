@@ -11,7 +11,7 @@ const WRONG: [&str; 6] = [
     "src/node/config/",
     "tests/it/typed/config.rs",
     "tests/tidy/",
-    "docs/configure.md",
+    "docs/guides/configuration.md",
     "CHANGELOG.md",
     "web/",
 ];

@@ -160,7 +160,7 @@ pub enum AtClosing {
     Close,
 }
 
-/// Durations of a service, milliseconds. `docs/endings.md` has one row for each.
+/// Durations of a service, milliseconds. `docs/reference/endings.md` has one row for each.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timers {
     /// A party that is not seen for this long is shown away.

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use super::table::{ALL, Kind, PATIENCE, SECONDS};
 
-/// The page as it stands in `docs/metrics.md`.
+/// The page as it stands in `docs/reference/metrics.md`.
 #[must_use]
 pub fn page() -> String {
     let mut page = String::from(

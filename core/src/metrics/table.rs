@@ -1,4 +1,4 @@
-//! The table of metrics: name, kind, labels, unit and meaning, each in one place. `docs/metrics.md` is made from it.
+//! The table of metrics: name, kind, labels, unit and meaning, each in one place. `docs/reference/metrics.md` is made from it.
 //! Never counts anything.
 
 /// What a metric is.
@@ -138,7 +138,7 @@ metrics! {
     TIMERS_FIRED = Counter "holdfast_timers_fired_total" [] "timers"
         "Timers that fired, each by the one event that it makes.";
     FILES = Counter "holdfast_files_total" ["result"] "files"
-        "Files that people sent, by what came of them: taken, or the code of the refusal (docs/refusals.md).";
+        "Files that people sent, by what came of them: taken, or the code of the refusal (docs/reference/errors.md).";
     FILES_SWEPT = Counter "holdfast_files_swept_total" ["why"] "files"
         "Files that were deleted because nobody names them (orphaned) or because their service keeps them no longer (over).";
     SCAN_SECONDS = Histogram "holdfast_scan_seconds" [] "seconds"

@@ -1,5 +1,5 @@
 //! The one table of refusals: every "no" that a client can see, with its status, its meaning and what the client should
-//! do. `docs/refusals.md` is made from it. Never decides to refuse.
+//! do. `docs/reference/errors.md` is made from it. Never decides to refuse.
 
 mod people;
 mod problem;
@@ -248,7 +248,7 @@ table! {
         "This server is starting or stopping. Please connect again."
 }
 
-/// The table as Markdown, for `docs/refusals.md`.
+/// The table as Markdown, for `docs/reference/errors.md`.
 #[must_use]
 pub fn markdown() -> String {
     use std::fmt::Write as _;

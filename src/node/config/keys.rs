@@ -1,4 +1,4 @@
-//! Every key of the process configuration in one table: what it means, its default, what it may be. `docs/settings.md`
+//! Every key of the process configuration in one table: what it means, its default, what it may be. `docs/reference/settings.md`
 //! is made from it. Never reads a value.
 
 use std::fmt::Write as _;
@@ -331,7 +331,7 @@ pub const KEYS: [Key; 65] = [
         "files.scanner",
         "",
         "host:port, or path of a socket",
-        "The clamd that looks at each file before anybody sees it. What services may let through without one: `scan` in docs/files.md.",
+        "The clamd that looks at each file before anybody sees it. What services may let through without one: `scan` in docs/guides/files.md.",
     ),
 ];
 
@@ -357,7 +357,7 @@ impl Key {
     }
 }
 
-/// The table as it stands in `docs/settings.md`.
+/// The table as it stands in `docs/reference/settings.md`.
 #[must_use]
 pub fn table() -> String {
     let mut page = String::from(

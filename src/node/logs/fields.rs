@@ -1,5 +1,5 @@
 //! The names of all log fields, with what they hold. `tracing` wants them written out at each place; this list is what
-//! they are checked against and what `docs/logs.md` shows. Never holds a value.
+//! they are checked against and what `docs/reference/logs.md` shows. Never holds a value.
 
 /// Target of audit lines: sign-ins, configuration changes, transcript reads, drains.
 pub const AUDIT: &str = "audit";

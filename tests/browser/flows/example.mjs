@@ -1,4 +1,4 @@
-// example.mjs BINARY: the first flow of config/flows.example.toml in two browsers, with the bot of docs/bots.md as it is printed there and a
+// example.mjs BINARY: the first flow of config/flows.example.toml in two browsers, with the bot of docs/guides/bots.md as it is printed there and a
 // real mail server: bot, hand-over, standard responses, survey, one letter; then a message that is left for tomorrow. The exit code tells.
 
 import assert from "node:assert/strict";
@@ -23,7 +23,7 @@ content = { type = "list", items = [{ id = "a", title = "Monday" }, { id = "b", 
 `;
 
 const [port] = await freePorts(1);
-const program = /```python\n(.*?)```/s.exec(await read("docs/bots.md"))[1].replace("8000", port);
+const program = /```python\n(.*?)```/s.exec(await read("docs/guides/bots.md"))[1].replace("8000", port);
 const bot = spawn("python3", ["-c", program], { env: { ...process.env, BOT_SECRET: SECRET }, stdio: "ignore" });
 process.on("exit", () => bot.kill());
 await until("the bot listens", 15_000, () => fetch(`http://127.0.0.1:${port}`).catch(() => null));

@@ -13,7 +13,7 @@ async fn the_guide_to_the_api_holds_what_it_says() {
         ("hk_...", KEY.to_owned()),
     ];
     let own: Vec<_> = own.iter().map(|(example, own)| (*example, own.as_str())).collect();
-    Desk::new().follows(include_str!("../../../docs/api.md"), &own).await;
+    Desk::new().follows(include_str!("../../../docs/integration/api.md"), &own).await;
 }
 
 #[tokio::test]
@@ -25,14 +25,14 @@ async fn a_crm_begins_a_conversation_and_gets_its_transcript() {
         ("http://127.0.0.1:7082", node.ops()),
     ];
     let own: Vec<_> = own.iter().map(|(example, own)| (*example, own.as_str())).collect();
-    Desk::new().follows(include_str!("../../../docs/integrate.md"), &own).await;
+    Desk::new().follows(include_str!("../../../docs/integration/crm.md"), &own).await;
 }
 
 #[tokio::test]
 async fn a_contact_center_is_changed_and_changed_back_as_the_guide_says() {
     let node = Node::start().await;
     let desk = Desk::new().set("HOLDFAST_OPS_URL", &node.ops());
-    desk.follows(include_str!("../../../docs/configure.md"), &[("hk_...", KEY)]).await;
+    desk.follows(include_str!("../../../docs/guides/configuration.md"), &[("hk_...", KEY)]).await;
 }
 
 #[tokio::test]

@@ -19,12 +19,12 @@ pub fn current(path: &str, page: &str) {
 
 #[test]
 fn metrics_are_documented() {
-    current("docs/metrics.md", &holdfast::metrics::page());
+    current("docs/reference/metrics.md", &holdfast::metrics::page());
 }
 
 #[test]
 fn settings_are_documented() {
-    current("docs/settings.md", &holdfast::node::config::table());
+    current("docs/reference/settings.md", &holdfast::node::config::table());
 }
 
 #[test]
@@ -40,5 +40,5 @@ fn log_fields_are_documented() {
     for field in FIELDS {
         let _ = writeln!(page, "| `{}` | {} |", field.name, field.help);
     }
-    current("docs/logs.md", &page);
+    current("docs/reference/logs.md", &page);
 }

@@ -3,7 +3,7 @@
 import { backoff, base, wait } from "./base.ts";
 import { clock } from "./clock.ts";
 
-/** The fields of a refusal that pages use; all of them are in docs/refusals.md. */
+/** The fields of a refusal that pages use; all of them are in docs/reference/errors.md. */
 export interface Refusal {
   code?: string;
   status?: number;

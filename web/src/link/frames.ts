@@ -1,4 +1,4 @@
-/** What server and pages say to each other: docs/api.md, sections "Events" and "Live: WebSocket". */
+/** What server and pages say to each other: docs/integration/api.md, sections "Events" and "Live: WebSocket". */
 
 import type { Refusal } from "./call.ts";
 

@@ -1,4 +1,4 @@
-/** What happened and what to do, in the reader's words, for the codes of docs/refusals.md. Never a field's name or a parser's rule. */
+/** What happened and what to do, in the reader's words, for the codes of docs/reference/errors.md. Never a field's name or a parser's rule. */
 
 import type { Refusal } from "../link/call.ts";
 import { say } from "./customer.ts";

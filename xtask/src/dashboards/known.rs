@@ -1,4 +1,4 @@
-//! Which metrics there are, as `docs/metrics.md` says, which a test keeps equal to the code; and whether rules and dashboards
+//! Which metrics there are, as `docs/reference/metrics.md` says, which a test keeps equal to the code; and whether rules and dashboards
 //! name others. Never asks a server.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,11 +21,11 @@ pub struct Known(BTreeMap<String, BTreeSet<String>>);
 impl Known {
     /// Metrics, and what rules record.
     pub fn read() -> anyhow::Result<Self> {
-        let page =
-            std::fs::read_to_string(step::root().join("docs/metrics.md")).context("docs/metrics.md")?;
+        let page = std::fs::read_to_string(step::root().join("docs/reference/metrics.md"))
+            .context("docs/reference/metrics.md")?;
         let mut known: BTreeMap<_, _> =
             page.lines().filter(|line| line.starts_with("| `holdfast_")).flat_map(series).collect();
-        ensure!(!known.is_empty(), "the table of docs/metrics.md looks different");
+        ensure!(!known.is_empty(), "the table of docs/reference/metrics.md looks different");
         for (_, rules) in yaml()? {
             let records = rules.lines().filter_map(|line| line.trim().strip_prefix("- record: "));
             known.extend(records.map(|name| (name.to_owned(), words(["slo"]))));

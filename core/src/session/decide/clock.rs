@@ -1,5 +1,5 @@
 //! Time: every deadline, computed from the state and from who was seen, and what happens when it comes. The same list
-//! says when to wake up and what to do then, so that the two cannot disagree. `docs/endings.md` has a row for each.
+//! says when to wake up and what to do then, so that the two cannot disagree. `docs/reference/endings.md` has a row for each.
 
 use super::Case;
 use crate::center::Timers;

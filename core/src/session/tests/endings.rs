@@ -1,4 +1,4 @@
-//! One test for each row of `docs/endings.md`, named after it; those of hours, queues and offers stand in `endings_in_line.rs`.
+//! One test for each row of `docs/reference/endings.md`, named after it; those of hours, queues and offers stand in `endings_in_line.rs`.
 
 use super::{Play, Start, check};
 

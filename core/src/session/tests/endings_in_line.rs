@@ -1,4 +1,4 @@
-//! One test for each row of `docs/endings.md` that concerns opening hours, queues and offers, named after it.
+//! One test for each row of `docs/reference/endings.md` that concerns opening hours, queues and offers, named after it.
 
 use super::{Play, Start, check};
 use crate::center::AtClosing;

@@ -28,7 +28,7 @@ A scene says what people do and, after `>`, what must be seen:
   0:20     Cora: cora@example.com
          > closed flow
 
-Write the lines without `>` and let --write add the others. docs/flows.md has all that can happen.")]
+Write the lines without `>` and let --write add the others. docs/guides/flows.md has all that can happen.")]
     Test {
         /// Contact center files; together they are the whole configuration
         #[arg(value_name = "FILES", required = true)]
