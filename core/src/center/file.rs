@@ -11,7 +11,7 @@ use super::flow::outside;
 use super::flow::steps::Flow;
 use super::form::form;
 use super::hours::hours;
-use super::problem::Problem;
+use super::problem::{Origin, Problem};
 use super::refer::{self, Kind, Reference};
 use super::service::files::files;
 use super::service::gms;
@@ -31,6 +31,19 @@ pub struct Source<'a> {
     pub name: &'a str,
     /// Its text.
     pub text: &'a str,
+}
+
+/// A valid configuration.
+#[derive(Clone, Debug, Default)]
+pub struct Parsed {
+    /// Its value, as version 0.
+    pub center: Center,
+    /// The text of each file with lenient values in their canonical form, which earlier releases require.
+    pub texts: Vec<String>,
+    /// What works but should be changed, at most [`limits::PROBLEMS_MAX`].
+    pub warnings: Vec<Problem>,
+    /// The first key that a level-2 release would reject or misread.
+    pub(super) level_3_key: Option<String>,
 }
 
 /// The words for roles.
@@ -53,20 +66,21 @@ pub(super) const PASSWORDS: [(&str, Passwords); 2] = [("all", Passwords::All), (
 /// # Errors
 /// All mistakes found, in the order of the files and lines, at most [`limits::PROBLEMS_MAX`].
 pub fn parse(sources: &[Source<'_>]) -> Result<Center, Vec<Problem>> {
-    read(sources).map(|(center, _)| center)
+    read(sources, Origin::New).map(|parsed| parsed.center)
 }
 
-/// The same, and the text of each file with plain values in the place of those that people write in a form of their own: earlier
-/// releases on the same store know no other.
+/// As [`parse`], with the canonical texts and the warnings.
 ///
 /// # Errors
 /// As [`parse`].
-pub fn read(sources: &[Source<'_>]) -> Result<(Center, Vec<String>), Vec<Problem>> {
+pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<Parsed, Vec<Problem>> {
     let mut all = Whole::default();
-    let (mut problems, mut texts) = (Vec::new(), Vec::new());
+    let (mut problems, mut parsed) = (Vec::new(), Parsed::default());
     for source in sources {
-        let reading = one(source, &mut all);
-        texts.push(reading.plain());
+        let reading = one(source, origin, &mut all);
+        parsed.texts.push(reading.plain());
+        parsed.warnings.extend(reading.warnings);
+        parsed.level_3_key = parsed.level_3_key.or(reading.level_3_key);
         problems.extend(reading.problems);
     }
     for (name, steps) in all.flows {
@@ -76,7 +90,8 @@ pub fn read(sources: &[Source<'_>]) -> Result<(Center, Vec<String>), Vec<Problem
     }
     problems.extend(refer::check(&all.center, &all.references));
     if problems.is_empty() {
-        return Ok((all.center, texts));
+        parsed.warnings.truncate(limits::PROBLEMS_MAX);
+        return Ok(Parsed { center: all.center, ..parsed });
     }
     let order: BTreeMap<_, _> =
         sources.iter().enumerate().map(|(index, source)| (source.name, index)).collect();
@@ -96,8 +111,8 @@ struct Whole {
     flows: BTreeMap<String, Vec<Placed>>,
 }
 
-fn one<'a>(source: &Source<'a>, all: &mut Whole) -> Reading<'a> {
-    let mut reading = Reading::new(source.name, source.text);
+fn one<'a>(source: &Source<'a>, origin: Origin, all: &mut Whole) -> Reading<'a> {
+    let mut reading = Reading::new(source.name, source.text, origin);
     if source.text.len() > limits::CONFIG_FILE_MAX {
         let place = reading.place(0..0, String::new());
         reading.note(&place, format!("the file is larger than {} bytes", limits::CONFIG_FILE_MAX));

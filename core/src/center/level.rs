@@ -4,10 +4,71 @@
 
 use super::before;
 use super::entries::{KINDS, entries, quoted};
-use super::{Center, Timers};
+use super::{Center, Parsed, Timers};
 
 /// The highest level that this release understands.
-pub const NEWEST: u32 = 2;
+pub const NEWEST: u32 = 3;
+
+/// The keys that a level-2 release reads, by top-level table, including those of nested tables. Frozen: any other
+/// key requires level 3. The empty name is the root of the file.
+const LEVEL_2_KEYS: [(&str, &str); 14] = [
+    ("", "unit hours queue service agent key sign_in gms flow bot webhook mail mask"),
+    ("unit", "title reasons monitoring"),
+    ("hours", "zone open closed"),
+    ("queue", "unit title offer_timeout limit priority"),
+    (
+        "service",
+        "unit queue title greeting hours flow at_closing dispositions masks bot_masks anonymous identity_key \
+         fields name label kind required choices \
+         timers absent_after leave_after longest_wait idle_alert_after idle_alert2_after idle_close_after \
+         wrap_up_max post_max \
+         texts closed full nobody waited idle again closing \
+         limits events_per_second burst \
+         files count largest together types with_agent scan keep \
+         gms upstream share",
+    ),
+    ("agent", "nick units roles queues capacity password_hash"),
+    ("key", "key_sha256 roles units"),
+    ("sign_in", "issuer client title secret name groups scope passwords group units roles queues capacity"),
+    ("gms", "prefix async repeats service"),
+    (
+        "flow",
+        "step if say to url set ask choices save queue priority prefer announce every bot call send keep \
+         mail subject text wait close within on next",
+    ),
+    (
+        "bot",
+        "kind url secret nick answer_within context model prompt key words turns show languages \
+         client_email private_key_id private_key region access_key_id secret_access_key",
+    ),
+    ("webhook", "url secret"),
+    ("mail", "smtp from"),
+    ("mask", "pattern replace keep live"),
+];
+
+/// The lowest level at which a configuration can be stored.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Requirement {
+    /// At least 2.
+    pub level: u32,
+    /// The first key or value that requires it.
+    pub cause: String,
+}
+
+/// The level that a configuration requires; `None` if level 1 is enough.
+#[must_use]
+pub fn required(parsed: &Parsed) -> Option<Requirement> {
+    match &parsed.level_3_key {
+        Some(key) => Some(Requirement { level: 3, cause: format!("`{key}`") }),
+        None => beyond_first(&parsed.center).map(|cause| Requirement { level: 2, cause }),
+    }
+}
+
+/// Whether a level-2 release reads `key` in the table at `path`.
+pub(super) fn is_level_2_key(path: &str, key: &str) -> bool {
+    let table = path.split('.').next().unwrap_or_default();
+    LEVEL_2_KEYS.iter().any(|(name, keys)| *name == table && keys.split(' ').any(|known| known == key))
+}
 
 /// What came after the first release and it may go without, by `kind.key`, or by `kind` alone for all of it. Everything else that it does
 /// not know needs level 2.

@@ -20,9 +20,9 @@ mod written;
 
 pub use diff::{Change, Difference, diff};
 pub use entries::export;
-pub use file::{Source, parse, read};
+pub use file::{Parsed, Source, parse, read};
 pub use form::{FIELD_KINDS, FieldKind, FormField, Label};
-pub use problem::Problem;
+pub use problem::{Origin, Problem};
 pub use service::files::{FileRefusal, Files, FilesSent, Scan};
 pub use service::gms::{Gms, Repeats, Upstream};
 pub use sign_in::{Group, Passwords, Person, SignIn};

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
+use crate::limits;
+
 /// One mistake.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Problem {
@@ -26,6 +28,16 @@ impl fmt::Display for Problem {
         }
         f.write_str(&self.message)
     }
+}
+
+/// Where a configuration comes from, which decides how strictly it is checked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// It is about to be applied.
+    New,
+    /// It is in the store. An earlier release may have accepted a value that this one rejects, and the store
+    /// must still open.
+    Stored,
 }
 
 /// A place in a file.
@@ -50,32 +62,58 @@ impl Place {
 pub(super) struct Reading<'a> {
     pub(super) file: &'a str,
     pub(super) text: &'a str,
+    origin: Origin,
+    /// The offset of every line feed.
+    line_ends: Vec<usize>,
     pub(super) problems: Vec<Problem>,
+    pub(super) warnings: Vec<Problem>,
+    /// The first key that a level-2 release would reject or misread.
+    pub(super) level_3_key: Option<String>,
     /// What to write in the place of values so that every release reads them: by where they begin, with where they end.
     pub(super) plain: BTreeMap<usize, (usize, String)>,
 }
 
 impl<'a> Reading<'a> {
-    pub(super) fn new(file: &'a str, text: &'a str) -> Self {
-        Self { file, text, problems: Vec::new(), plain: BTreeMap::new() }
+    pub(super) fn new(file: &'a str, text: &'a str, origin: Origin) -> Self {
+        // A larger file is rejected unread.
+        let indexed = text.bytes().take(limits::CONFIG_FILE_MAX).enumerate();
+        Self {
+            file,
+            text,
+            origin,
+            line_ends: indexed.filter(|(_, byte)| *byte == b'\n').map(|(offset, _)| offset).collect(),
+            problems: Vec::new(),
+            warnings: Vec::new(),
+            level_3_key: None,
+            plain: BTreeMap::new(),
+        }
     }
 
     pub(super) fn place(&self, span: Range<usize>, key: String) -> Place {
-        let before = self.text.as_bytes().get(..span.start).unwrap_or_default();
-        let line = 1 + before.iter().filter(|byte| **byte == b'\n').count();
+        let line = 1 + self.line_ends.partition_point(|end| *end < span.start);
         Place { file: self.file.to_owned(), line, key, span, alone: false }
     }
 
     /// The text with plain values.
     pub(super) fn plain(&self) -> String {
-        let mut text = self.text.to_owned();
-        for (begin, (end, value)) in self.plain.iter().rev() {
-            text.replace_range(*begin..*end, value);
+        let (mut text, mut copied) = (String::with_capacity(self.text.len()), 0);
+        for (begin, (end, value)) in &self.plain {
+            text.push_str(self.text.get(copied..*begin).unwrap_or_default());
+            text.push_str(value);
+            copied = *end;
         }
-        text
+        text + self.text.get(copied..).unwrap_or_default()
     }
 
     pub(super) fn note(&mut self, place: &Place, message: impl Into<String>) {
         self.problems.push(place.problem(message));
+    }
+
+    /// An error in a new configuration, a warning in a stored one.
+    pub(super) fn reject_if_new(&mut self, place: &Place, message: impl Into<String>) {
+        match self.origin {
+            Origin::New => self.problems.push(place.problem(message)),
+            Origin::Stored => self.warnings.push(place.problem(message)),
+        }
     }
 }

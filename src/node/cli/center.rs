@@ -8,7 +8,7 @@ use anyhow::{Context as _, bail};
 use super::super::exit::Exit;
 use super::remote::{CONFIG, Node, block_on};
 use super::{Apply, Diff, Export, Wrong};
-use crate::center::{self, Center, Source};
+use crate::center::{self, Center, Origin, Parsed, Source};
 use crate::words::saved;
 
 /// Reads files as one configuration: the value and its text in one piece, or one line for each finding.
@@ -26,7 +26,7 @@ pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     if !unread.is_empty() {
         return Err(unread);
     }
-    let read = parse(&texts)?;
+    let read = parse(&texts, Origin::New)?;
     if read.0 == Center::default() {
         let names: Vec<&str> = texts.iter().map(|(name, _)| name.as_str()).collect();
         return Err(vec![format!("{}: defines nothing: is the file empty?", names.join(", "))]);
@@ -34,10 +34,13 @@ pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     Ok(read)
 }
 
-fn parse(texts: &[(String, String)]) -> Result<(Center, String), Vec<String>> {
+fn parse(texts: &[(String, String)], origin: Origin) -> Result<(Center, String), Vec<String>> {
     let sources: Vec<Source<'_>> = texts.iter().map(|(name, text)| Source { name, text }).collect();
-    let (center, mut plain) = center::read(&sources)
+    let Parsed { center, texts: mut plain, warnings, .. } = center::read(&sources, origin)
         .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<String>>())?;
+    if origin == Origin::New {
+        warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
+    }
     // Text that stands alone keeps its comments; several files become one in the canonical form.
     let text = plain.pop().filter(|_| plain.is_empty()).unwrap_or_else(|| center::export(&center));
     Ok((center, text))
@@ -68,7 +71,7 @@ pub fn diff(options: &Diff) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let (new, _) = read(&options.files).map_err(|findings| Wrong(findings.join("\n")))?;
     let (version, text) = block_on(node.fetch(CONFIG, None))?;
-    let (old, _) = parse(&[(format!("version {version}"), text)])
+    let (old, _) = parse(&[(format!("version {version}"), text)], Origin::Stored)
         .map_err(|findings| anyhow::anyhow!(findings.join("\n")))
         .context("the node's configuration cannot be read by this release")?;
     let changes = center::diff(&old, &new);

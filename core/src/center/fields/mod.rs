@@ -3,6 +3,7 @@
 //! plain one, for releases that know no other.
 
 mod amounts;
+mod compatibility;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Range, RangeInclusive};
@@ -11,6 +12,7 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use super::entries::string;
+use super::level;
 pub(super) use super::problem::{Place, Reading};
 use crate::limits;
 use crate::words::lookalike::Lookalike;
@@ -47,7 +49,11 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     fn take(&mut self, key: &'static str) -> Option<(Value<'a>, Place)> {
         self.taken.insert(key);
         let value = self.table.get(key)?;
-        Some((value, self.reading.place(value.span(), self.key(key))))
+        let place = self.reading.place(value.span(), self.key(key));
+        if !level::is_level_2_key(&self.path, key) {
+            self.require_level_3(&place);
+        }
+        Some((value, place))
     }
 
     /// Notes a problem with a key, or with the table when the key is not there.

@@ -1,7 +1,7 @@
 //! What a level needs, and how it is stored.
 
-use super::super::level::{NEWEST, applied, beyond_first, stored};
-use super::super::{Source, parse};
+use super::super::level::{NEWEST, applied, beyond_first, required, stored};
+use super::super::{Origin, Source, parse, read};
 use super::good;
 
 const CENTER: &str = "[unit.u]\ntitle = \"U\"\nreasons = [\"break\"]\n[queue.q]\nunit = \"u\"\n[service.s]\nunit = \"u\"\nqueue = \"q\"\ntitle = \"S\"\n";
@@ -26,4 +26,14 @@ fn whoever_does_not_understand_the_level_refuses_the_configuration() {
     assert_eq!(level, 1);
     let refused = parse(&[Source { name: "configuration", text: &text }]).expect_err("it is no key");
     assert!(refused[0].to_string().contains("needs-a-later-release-of-holdfast"), "{refused:?}");
+}
+
+#[test]
+fn the_keys_of_release_0_2_require_at_most_level_2() {
+    let level = |text: &str| {
+        let parsed = read(&[Source { name: "c.toml", text }], Origin::Stored).expect("it is valid");
+        required(&parsed).map_or(1, |required| required.level)
+    };
+    assert_eq!(level(include_str!("../../../../tests/released/39955e8/center.toml")), 1);
+    assert_eq!(level(include_str!("../../../../tests/released/format-2/center-2.toml")), 2);
 }

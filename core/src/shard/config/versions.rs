@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 
-use crate::center::{self, Center, Source, StaffRole, level};
+use crate::center::{self, Center, Origin, Parsed, Source, StaffRole, level};
 use crate::shard::api::{ApplyError, RequestError};
 use crate::shard::config::centers::Centers;
 use crate::shard::config::levels::{Levels, TooEarly};
@@ -25,7 +25,7 @@ pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<u64, ReadError> 
         let version = number(&row.clustering);
         let text = std::str::from_utf8(&row.value).map_err(|e| ReadError(e.to_string()))?;
         let (text, level) = level::applied(text);
-        let (mut center, _) = read(&text)
+        let Parsed { mut center, .. } = read(&text, Origin::Stored)
             .map_err(|found| ReadError(format!("configuration {version}: {}", found.join("; "))))?;
         (center.version, center.level) = (version, level);
         centers.add(center);
@@ -45,18 +45,19 @@ pub async fn apply(
     (centers, levels): (&Centers, &Levels),
     (base, text): (u64, String),
 ) -> Result<u64, ApplyError> {
-    let (new, text) = read(&text).map_err(ApplyError::Invalid)?;
+    let parsed = read(&text, Origin::New).map_err(ApplyError::Invalid)?;
+    let (new, text) = (&parsed.center, parsed.texts.concat());
     load(rows, centers).await.map_err(|_| RequestError::Unknown)?;
     let current = centers.current().version;
     if base != current {
         return Err(ApplyError::Conflict { current });
     }
-    if has_admin(&centers.current()) && !has_admin(&new) {
+    if has_admin(&centers.current()) && !has_admin(new) {
         let why = "nobody would have the role admin, and then nobody could change the configuration again";
         return Err(ApplyError::Invalid(vec![why.to_owned()]));
     }
-    let level = level_for(&centers.current(), &new, levels).await?;
-    let (at, text) = ((Bytes::from_static(KIND), key(base + 1)), level::stored(&text, &new, level));
+    let level = level_for(&centers.current(), level::required(&parsed), levels).await?;
+    let (at, text) = ((Bytes::from_static(KIND), key(base + 1)), level::stored(&text, new, level));
     let won = rows.compare_and_set(Table::Config, at, None, Bytes::from(text.clone())).await;
     match won {
         Ok(Swap::Won) => {}
@@ -73,23 +74,31 @@ pub async fn apply(
     Ok(base + 1)
 }
 
-/// The level that a new version is stored at: what it needs, but no more, so that an upgrade can be taken back. The first version of all has
-/// nothing to go back to, and takes the newest that all nodes understand.
-async fn level_for(current: &Center, new: &Center, levels: &Levels) -> Result<u32, ApplyError> {
-    let (now, needs) = (current.level.max(1), level::beyond_first(new));
-    if now >= level::NEWEST || (needs.is_none() && current.version > 0) {
-        return Ok(now);
+/// The level that a new version is stored at: the one it requires and no higher, so that an upgrade can be rolled
+/// back. The first version has nothing to roll back to, and gets the highest level that all nodes support.
+async fn level_for(
+    current: &Center,
+    required: Option<level::Requirement>,
+    levels: &Levels,
+) -> Result<u32, ApplyError> {
+    let now = current.level.max(1);
+    let required = required.filter(|required| required.level > now);
+    let lowest = required.as_ref().map_or(now, |required| required.level);
+    let highest = if current.version == 0 { level::NEWEST } else { lowest };
+    let mut older = Vec::new();
+    for level in (lowest.max(now + 1)..=highest).rev() {
+        match levels.raise(level).await {
+            Ok(()) => return Ok(level),
+            Err(TooEarly::Older(nodes)) => older = nodes,
+            Err(TooEarly::Unknown) => return Err(RequestError::Unknown.into()),
+        }
     }
-    match (levels.raise(level::NEWEST).await, needs) {
-        (Ok(()), _) => Ok(level::NEWEST),
-        (Err(TooEarly::Older(_)), None) => Ok(now),
-        (Err(TooEarly::Older(nodes)), Some(what)) => Err(ApplyError::Invalid(vec![format!(
-            "{what} needs a release that these nodes do not have yet: {}. Upgrade them first, or take out what will not come back with \
-             `holdfast cluster remove`",
-            nodes.join(", ")
-        )])),
-        (Err(TooEarly::Unknown), _) => Err(RequestError::Unknown.into()),
-    }
+    let Some(level::Requirement { cause, .. }) = required else { return Ok(now) };
+    Err(ApplyError::Invalid(vec![format!(
+        "{cause} needs a release that these nodes do not have yet: {}. Upgrade them first, or remove nodes \
+         that will not return with `holdfast cluster remove`",
+        older.join(", ")
+    )]))
 }
 
 /// The text of one version.
@@ -118,12 +127,9 @@ fn has_admin(center: &Center) -> bool {
     roles.any(|roles| roles.contains(&StaffRole::Admin))
 }
 
-/// The configuration of a text, and the text as every release reads it.
-fn read(text: &str) -> Result<(Center, String), Vec<String>> {
-    let found = center::read(&[Source { name: "configuration", text }]);
-    let (center, texts) =
-        found.map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<_>>())?;
-    Ok((center, texts.concat()))
+fn read(text: &str, origin: Origin) -> Result<Parsed, Vec<String>> {
+    center::read(&[Source { name: "configuration", text }], origin)
+        .map_err(|problems| problems.iter().map(ToString::to_string).collect())
 }
 
 fn key(version: u64) -> Bytes {

@@ -1,0 +1,22 @@
+//! Findings that concern other releases: warnings, rules that stored configurations predate, and the level that a
+//! value requires.
+
+use super::{Fields, Place};
+
+impl Fields<'_, '_, '_> {
+    /// Reports a value that works but should be changed.
+    pub(in crate::center) fn warn(&mut self, place: &Place, message: impl Into<String>) {
+        self.reading.warnings.push(place.problem(message));
+    }
+
+    /// Rejects a value that an earlier release accepted. A stored configuration gets a warning and still loads,
+    /// so the code that uses the value must fail safely.
+    pub(in crate::center) fn reject_if_new(&mut self, place: &Place, message: impl Into<String>) {
+        self.reading.reject_if_new(place, message);
+    }
+
+    /// Marks a value that a level-2 release would reject or misread. New keys are marked automatically.
+    pub(in crate::center) fn require_level_3(&mut self, place: &Place) {
+        self.reading.level_3_key.get_or_insert_with(|| place.key.clone());
+    }
+}
