@@ -66,14 +66,14 @@ async function files(customer, agent) {
   const saved = customer.page.waitForEvent("download");
   await customer.log().getByRole("button", { name: "form.txt" }).click();
   assert.equal((await saved).suggestedFilename(), "form.txt");
-  await agent.panel().getByRole("radio", { name: "To colleagues" }).check();
+  await agent.panel().getByRole("radio", { name: "Internal note" }).check();
   await agent.attach("notes.txt", "text/plain", Buffer.from("Is she right?"));
   await agent.log().locator(".whisper.shared").waitFor();
-  await agent.panel().getByRole("radio", { name: /^To \W?(?!colleagues)/ }).check();
+  await agent.panel().getByRole("radio", { name: /^Reply to/ }).check();
   assert.deepEqual(await customer.files(), ["the lid.png", "a new one.png", "form.txt"]);
   await customer.attach("photo.png", "image/png", Buffer.from("MZ\x90\0\x03\0 no picture"));
-  await customer.panel().getByText("Files of this kind cannot be sent here.").waitFor();
-  await customer.panel().getByRole("button", { name: "Throw away" }).click();
+  await customer.panel().getByText("This file type is not allowed.").waitFor();
+  await customer.panel().getByRole("button", { name: "Discard" }).click();
 }
 
 async function reloads(customer, agent) {

@@ -168,8 +168,8 @@ const TESTS = {
     await agent.page.getByRole("option", { name: /^Transfer/ }).waitFor();
     await accessible(agent, "the palette");
     await agent.page.keyboard.press("Escape");
-    await agent.page.getByRole("button", { name: /^Keys/ }).click();
-    await agent.page.getByRole("heading", { name: "All keys" }).waitFor();
+    await agent.page.getByRole("button", { name: /^Shortcuts/ }).click();
+    await agent.page.getByRole("heading", { name: "Keyboard shortcuts" }).waitFor();
     await accessible(agent, "the keys");
     await agent.page.keyboard.press("Escape");
   },

@@ -31,7 +31,7 @@ await Cluster.run(SHOP + staff("sue", "supervisor") + staff("ann", "agent"), (cl
   await new Agent(page, "Sue").signIn(`${cluster.staff}/responses`, "sue", "holdfast-demo", { ready: false });
 
   await press(/^greeting/);
-  await page.getByText("an admin can change it").waitFor();
+  await page.getByText("Only an admin can change it").waitFor();
   for (const agent of ["sue", "ann"]) {
     const { token } = await cluster.ask("staff", "/v1/sign-in", { token: null, body: { agent, password: "holdfast-demo", device: "program" } });
     const headers = { Authorization: `Bearer ${token}`, "If-Match": "1" };
@@ -41,7 +41,7 @@ await Cluster.run(SHOP + staff("sue", "supervisor") + staff("ann", "agent"), (cl
   await press("New response");
   await page.getByLabel("Name").fill("delivery");
   await text.fill("It is on its way, {{ nick");
-  await save("Another response is called delivery");
+  await save("A response named delivery already exists");
   await page.getByLabel("Name").fill("Money <b>back</b>");
   await save(/`text`: /);
   await text.fill("It is on its way, {{ nick }}.");
@@ -53,7 +53,7 @@ await Cluster.run(SHOP + staff("sue", "supervisor") + staff("ann", "agent"), (cl
   await page.reload();
   await text.waitFor();
   await apply(FILE.replace("morning", "day"));
-  await save("Every desk has it");
+  await save("Agents can use it now");
   await look(page, "responses");
 
   const ann = new Agent(await person(), "Ann");
@@ -65,15 +65,15 @@ await Cluster.run(SHOP + staff("sue", "supervisor") + staff("ann", "agent"), (cl
   await talk.comes({ text: 'Ihr "Geld" kommt, Kim.' });
 
   await press("Delete");
-  await press("Delete it for everybody");
-  await page.getByText("Choose a response").waitFor();
+  await press("Delete for everyone");
+  await page.getByText("Select a response").waitFor();
   await press(/^delivery/);
   await text.fill("Which day?");
   await apply((await shown()).replace("When?", "How soon?"));
-  await save(/Somebody has changed it meanwhile: .*How soon/);
+  await save(/Another user changed this response: .*How soon/);
   await page.setViewportSize({ width: 420, height: 800 });
   await look(page, "responses-conflict");
-  await save("Every desk has it");
+  await save("Agents can use it now");
   assert.equal((await shown()).trim(), FILE.replace("morning", "day").replace("When?", "Which day?").trim());
   console.log("the page of responses: ok");
 }));

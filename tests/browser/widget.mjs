@@ -66,10 +66,10 @@ async function nothingIsLost(customer, agent) {
   assert.equal(await customer.draft(), "かな", "an input method's Enter sent the message");
   await customer.box().fill("x".repeat(40_000));
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: "Change it" }).waitFor();
+  await page.getByRole("button", { name: "Edit" }).waitFor();
   await accessible(page, "a message that was refused");
   await page.reload();
-  await page.getByRole("button", { name: "Change it" }).click();
+  await page.getByRole("button", { name: "Edit" }).click();
   assert.equal((await customer.draft()).length, 40_000, "a refused message was lost by a reload");
   await customer.box().fill("half a sentence");
   await customer.end();

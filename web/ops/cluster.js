@@ -6,10 +6,10 @@ const WAIT_MS = 5_000;
 const COLOURS = 8;
 const KEPT = "holdfast-admin";
 const PHASES = {
-  deposed: "found to be gone, until the map shows new owners",
-  fenced: "until the fences are stored",
-  read: "until the lists of its sessions are read",
-  acknowledged: "until the first acknowledgement",
+  deposed: "failure detected, new owners assigned",
+  fenced: "fences written",
+  read: "session lists loaded",
+  acknowledged: "first write acknowledged",
 };
 
 const at = (id) => document.getElementById(id);
@@ -58,8 +58,8 @@ function cell(text, number = false) {
 }
 
 function roleOf(node) {
-  if (node.votes) return node.leads ? "leads" : "votes";
-  return node.learns ? "learns" : "–";
+  if (node.votes) return node.leads ? "leader" : "voter";
+  return node.learns ? "learner" : "–";
 }
 
 function stateOf(node) {
@@ -80,7 +80,7 @@ function nodeRow(node, report) {
 }
 
 function showNodes(report) {
-  const heads = [["node"], ["state"], ["role"], ["shards", 1], ["life", 1], ["zone"], ["link"], ["lag", 1], ["level", 1], ["peer"]];
+  const heads = [["node"], ["state"], ["role"], ["shards", 1], ["incarnation", 1], ["zone"], ["link"], ["lag", 1], ["level", 1], ["peer"]];
   const head = el("tr", "", ...heads.map(([text, number]) => tagged(el("th", text), number ? "number" : "")));
   const rows = report.nodes.map((node) => nodeRow(node, report));
   at("nodes").replaceChildren(el("thead", "", head), el("tbody", "", ...rows));
@@ -90,15 +90,15 @@ function showRaft(report) {
   const { raft } = report;
   const behind = raft.last_log - raft.applied;
   const parts = [
-    raft.leader ? `${raft.leader} leads in term ${raft.term}` : null,
+    raft.leader ? `leader ${raft.leader}, term ${raft.term}` : null,
     `generation ${report.generation}, level ${report.level}`,
-    report.edges ? `edges connected here: ${report.edges}` : null,
-    `the map stands at entry ${raft.applied}${behind > 0 ? `, ${behind} behind the log` : ""}`,
-    raft.quorum_silent_ms === null ? null : `a majority answered ${raft.quorum_silent_ms} ms ago`,
+    report.edges ? `connected edges: ${report.edges}` : null,
+    `applied index ${raft.applied}${behind > 0 ? `, ${behind} behind the log` : ""}`,
+    raft.quorum_silent_ms === null ? null : `last quorum contact ${raft.quorum_silent_ms} ms ago`,
   ];
   const line = el("span", parts.filter(Boolean).join(" · "));
-  const nobody = raft.leader ? null : tagged(el("span", "Nobody leads. "), "bad");
-  const failed = raft.failed && tagged(el("span", `This node has left the agreement: ${raft.failed} `), "bad");
+  const nobody = raft.leader ? null : tagged(el("span", "No leader. "), "bad");
+  const failed = raft.failed && tagged(el("span", `Raft has failed on this node: ${raft.failed} `), "bad");
   at("raft").replaceChildren(...[failed, nobody, line].filter(Boolean));
 }
 
@@ -127,12 +127,12 @@ function showShards(report) {
 function said(takeover) {
   const sessions = many(takeover.sessions, "session");
   if (takeover.what === "hand_over") {
-    return `${takeover.node} gave ${many(takeover.gained, "shard")} to this node, with ${sessions}`;
+    return `${takeover.node} handed over ${many(takeover.gained, "shard")} to this node, with ${sessions}`;
   }
   const why = takeover.why ? ` (${spaced(takeover.why)})` : "";
-  if (takeover.shards === 0) return `${takeover.node} was deposed${why}; it had no shards`;
+  if (takeover.shards === 0) return `${takeover.node} was evicted${why}; it had no shards`;
   const all = many(takeover.shards, "shard");
-  return `${takeover.node} was deposed${why}: ${takeover.gained} of its ${all} came to this node, with ${sessions}`;
+  return `${takeover.node} was evicted${why}: ${takeover.gained} of its ${all} moved to this node, with ${sessions}`;
 }
 
 function bar(takeover, longest) {
@@ -157,7 +157,7 @@ function takeoverItem(takeover, report, longest) {
   when.title = new Date(takeover.at).toLocaleString();
   const times = takeover.phases.map(({ phase, ms }) => `${phase} ${ms} ms`).join(" · ");
   const idle = takeover.gained > 0 && !takeover.phases.some(({ phase }) => phase === "acknowledged");
-  const note = idle ? `${times ? `${times} · ` : ""}nobody has sent since` : times;
+  const note = idle ? `${times ? `${times} · ` : ""}no writes since` : times;
   const shown = lasted(takeover) > 0 ? [bar(takeover, longest), tagged(el("div", note), "times")] : [];
   return el("li", "", el("p", "", el("span", said(takeover)), when), ...shown);
 }
@@ -173,14 +173,14 @@ function showTakeovers(report) {
   // A hand-over takes its time, because nobody waits for it: it has a scale of its own.
   const scales = Object.fromEntries(["takeover", "hand_over"].map((what) => [what, scaleOf(newest.filter((one) => one.what === what))]));
   const items = newest.map((takeover) => takeoverItem(takeover, report, scales[takeover.what] ?? 1));
-  const none = el("li", "This node has seen none since it started.");
+  const none = el("li", "None since this node started.");
   at("takeovers").replaceChildren(...(items.length ? items : [none]));
   const legend = Object.entries(PHASES).map(([phase, text]) => el("li", "", swatch(`--phase-${phase}`), `${phase}: ${text}`));
   at("phases").replaceChildren(...(items.length ? legend : []));
 }
 
 function show(report) {
-  at("asked").textContent = `as ${report.node} sees it, release ${report.release}`;
+  at("asked").textContent = `reported by ${report.node}, version ${report.release}`;
   document.title = `Cluster · ${report.node}`;
   for (const node of report.nodes) colourOf(node.name);
   showNodes(report);
@@ -240,7 +240,7 @@ async function keepLooking() {
       again = await look();
     } catch (error) {
       at("view").classList.add("stale");
-      state("reconnecting", `no answer: ${error.message}`);
+      state("reconnecting", `no response: ${error.message}`);
     }
     if (again) await new Promise((done) => setTimeout(done, EVERY_MS));
   }

@@ -38,7 +38,7 @@ const center = (await read("config/flows.example.toml"))
 async function served(cluster, cora, ann) {
   await cora.page.goto(`${cluster.public}/chat?service=support`);
   await cora.page.getByLabel("Your name").fill("Cora");
-  await cora.page.getByLabel("E-mail").fill("cora@example.com");
+  await cora.page.getByLabel(/^E-?mail/).fill("cora@example.com");
   await cora.page.getByLabel("Your question").fill("Good morning");
   await cora.page.getByRole("button", { name: "Start chat" }).click();
   await cora.isTold(/Robin answers/);
@@ -71,7 +71,7 @@ async function served(cluster, cora, ann) {
 async function leftForTomorrow(cluster, ann) {
   const talk = await Conversation.begin(cluster, "support", { nick: "Kim", text: "Please write to me", data: { "customer.email": "kim@example.com" } });
   await talk.does("leave", { then: "close" });
-  await ann.page.locator(".offer", { hasText: "Kim" }).getByText("has left something to do").waitFor();
+  await ann.page.locator(".offer", { hasText: "Kim" }).getByText("needs follow-up").waitFor();
   await look(ann.page, "flow-afterwards-offer");
   await ann.page.getByRole("button", { name: "Accept" }).click();
   await ann.phase("wrap-up");

@@ -121,7 +121,7 @@ export class Agent extends ChatPage {
     await this.page.getByRole("button", { name: "Sign in" }).click();
     await this.connected();
     if (!ready) return;
-    await this.page.getByRole("button", { name: "Not ready" }).click();
+    await this.page.getByRole("button", { name: "Unavailable" }).click();
     await this.page.locator('#ready[aria-pressed="true"]').waitFor();
   }
 
@@ -141,9 +141,9 @@ export class Agent extends ChatPage {
   }
 
   async whisper(text) {
-    await this.panel().getByRole("radio", { name: "To colleagues" }).check();
+    await this.panel().getByRole("radio", { name: "Internal note" }).check();
     await this.say(text);
-    await this.panel().getByRole("radio", { name: /^To \W?(?!colleagues)/ }).check();
+    await this.panel().getByRole("radio", { name: /^Reply to/ }).check();
   }
 
   async seesTyping(text) {
@@ -153,19 +153,19 @@ export class Agent extends ChatPage {
   /** Hands on to a colleague or a queue, with a word for them. */
   async transfer(to, note) {
     await this.panel().getByRole("button", { name: "Transfer" }).first().click();
-    await this.page.getByRole("combobox", { name: "Queue or colleague" }).fill(to);
+    await this.page.getByRole("combobox", { name: "Queue or agent" }).fill(to);
     await this.page.keyboard.press("Enter");
-    await this.page.getByLabel("A word for whoever takes it").fill(note);
+    await this.page.getByLabel("Transfer note").fill(note);
     await this.page.locator("form.transfer").getByRole("button", { name: "Transfer" }).click();
   }
 
   async conclude(disposition, note) {
     // In a narrow window the form lies folded beside the conversation.
-    const fold = this.panel().locator(".done").getByRole("button", { name: "Finish" });
+    const fold = this.panel().locator(".done").getByRole("button", { name: /^(Wrap-up|Complete)/ });
     if (await fold.isVisible()) await fold.click();
-    await this.panel().getByRole("combobox", { name: "Result" }).fill(disposition);
-    await this.panel().getByLabel("Note for the next colleague").fill(note);
-    await this.panel().locator("form.conclude").getByRole("button", { name: /^Finish/ }).click();
+    await this.panel().getByRole("combobox", { name: "Disposition" }).fill(disposition);
+    await this.panel().getByLabel("Wrap-up note").fill(note);
+    await this.panel().locator("form.conclude").getByRole("button", { name: /^Complete/ }).click();
     await this.phase("done");
   }
 

@@ -55,7 +55,7 @@ export class Supervisor extends Customer {
   /** Looks into a conversation, unseen. */
   async look(name) {
     await this.page.locator(".waits").getByRole("button", { name, exact: true }).click();
-    await this.panel().getByRole("radio", { name: "Unseen", checked: true }).waitFor();
+    await this.panel().getByRole("radio", { name: "Monitor", checked: true }).waitFor();
   }
 
   async coach() {

@@ -39,10 +39,10 @@ function Fields({ schema, schemas }: { schema: Schema; schemas: Record<string, S
   const rows = Object.entries(shape.properties ?? {}).map(([name, field]) => [
     name,
     typeOf(field),
-    shape.required?.includes(name) ? "required" : "optional",
+    shape.required?.includes(name) ? "yes" : "no",
     field.description ?? "",
   ]);
-  return rows.length ? <Table heads={["field", "type", "needed", "meaning"]} rows={rows} /> : <p>{typeOf(schema)}</p>;
+  return rows.length ? <Table heads={["Field", "Type", "Required", "Description"]} rows={rows} /> : <p>{typeOf(schema)}</p>;
 }
 
 function Card({ name, operation, schemas }: { name: string; operation: Operation; schemas: Record<string, Schema> }) {
@@ -54,12 +54,16 @@ function Card({ name, operation, schemas }: { name: string; operation: Operation
         <code>{name}</code> {operation.summary}
       </summary>
       {operation.description && <p>{operation.description}</p>}
-      {!!operation.security?.length && <p>Needs a token: Authorization: Bearer TOKEN.</p>}
+      {!!operation.security?.length && (
+        <p>
+          Requires the header <code>Authorization: Bearer TOKEN</code>.
+        </p>
+      )}
       {params.length > 0 && <h3>Parameters</h3>}
-      {params.length > 0 && <Table heads={["name", "in", "type", "meaning"]} rows={params} />}
-      {body && <h3>Body</h3>}
+      {params.length > 0 && <Table heads={["Name", "In", "Type", "Description"]} rows={params} />}
+      {body && <h3>Request body</h3>}
       {body && <Fields schema={body} schemas={schemas} />}
-      <h3>Answers</h3>
+      <h3>Responses</h3>
       {Object.entries(operation.responses ?? {}).map(([status, answer]) => {
         const schema = answer.content?.["application/json"]?.schema;
         return (

@@ -27,7 +27,7 @@ export class Problem extends Error {
 
   constructor(status: number, refusal?: Refusal | null, retryAfter?: string | null) {
     const said = refusal?.detail || refusal?.title;
-    super(said || (status ? `the server answered ${status}` : "the server cannot be reached"));
+    super(said || (status ? `the server returned HTTP ${status}` : "the server cannot be reached"));
     this.status = status;
     this.refusal = refusal ?? {};
     this.code = refusal?.code ?? "";

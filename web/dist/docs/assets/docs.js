@@ -304,7 +304,7 @@ function W(e, t, n) {
 var G = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server answered ${e}` : "the server cannot be reached")), W(this, "status", void 0), W(this, "code", void 0), W(this, "refusal", void 0), W(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), W(this, "status", void 0), W(this, "code", void 0), W(this, "refusal", void 0), W(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get again() {
 		return G(this.status);
@@ -355,15 +355,15 @@ function Q({ schema: e, schemas: t }) {
 	let n = t[q(e)] ?? e, r = Object.entries(n.properties ?? {}).map(([e, t]) => [
 		e,
 		J(t),
-		n.required?.includes(e) ? "required" : "optional",
+		n.required?.includes(e) ? "yes" : "no",
 		t.description ?? ""
 	]);
 	return r.length ? X(Z, {
 		heads: [
-			"field",
-			"type",
-			"needed",
-			"meaning"
+			"Field",
+			"Type",
+			"Required",
+			"Description"
 		],
 		rows: r
 	}) : X("p", { children: J(e) });
@@ -382,23 +382,27 @@ function ne({ name: e, operation: t, schemas: n }) {
 			t.summary
 		] }),
 		t.description && X("p", { children: t.description }),
-		!!t.security?.length && X("p", { children: "Needs a token: Authorization: Bearer TOKEN." }),
+		!!t.security?.length && X("p", { children: [
+			"Requires the header ",
+			X("code", { children: "Authorization: Bearer TOKEN" }),
+			"."
+		] }),
 		r.length > 0 && X("h3", { children: "Parameters" }),
 		r.length > 0 && X(Z, {
 			heads: [
-				"name",
-				"in",
-				"type",
-				"meaning"
+				"Name",
+				"In",
+				"Type",
+				"Description"
 			],
 			rows: r
 		}),
-		i && X("h3", { children: "Body" }),
+		i && X("h3", { children: "Request body" }),
 		i && X(Q, {
 			schema: i,
 			schemas: n
 		}),
-		X("h3", { children: "Answers" }),
+		X("h3", { children: "Responses" }),
 		Object.entries(t.responses ?? {}).map(([e, t]) => {
 			let r = t.content?.["application/json"]?.schema;
 			return X("div", { children: [X("p", { children: [
