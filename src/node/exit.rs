@@ -21,11 +21,11 @@ impl Exit {
     /// Every end with the words for it, as `docs/runbook/node.md` shows them. A failed sync of the store ends the process with
     /// 70 from within the store.
     pub const ALL: [(Self, u8, &'static str); 5] = [
-        (Self::Stopped, 0, "done, or stopped as asked"),
-        (Self::Failed, 1, "could not be done; verdict BROKEN; differences found"),
-        (Self::Usage, 2, "the command line or a configuration is wrong"),
-        (Self::Deadline, 75, "stopped, but the deadline passed with work in flight"),
-        (Self::Hurried, 130, "a second signal: stopped at once"),
+        (Self::Stopped, 0, "success, or a clean shutdown"),
+        (Self::Failed, 1, "the command failed, the verdict is BROKEN, or differences were found"),
+        (Self::Usage, 2, "invalid command line or configuration"),
+        (Self::Deadline, 75, "the shutdown deadline passed with work in flight"),
+        (Self::Hurried, 130, "immediate shutdown after a second signal"),
     ];
 
     /// Its number.

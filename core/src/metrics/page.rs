@@ -9,10 +9,10 @@ use super::table::{ALL, Kind, PATIENCE, SECONDS};
 pub fn page() -> String {
     let mut page = String::from(
         "# Metrics\n\n\
-         Made from `core/src/metrics/table.rs`: `HOLDFAST_BLESS=1 cargo test --test tidy` writes it again.\n\n\
-         Scraped from `/metrics` of the ops listener. Labels come from small closed sets; none holds chat text, userdata,\n\
-         a token or the name of a person. The process metrics of Prometheus (`process_*`) are there too.\n\n\
-         | name | kind | labels | unit | meaning |\n|---|---|---|---|---|\n",
+         Prometheus metrics are served at `/metrics` on the ops listener, together with the standard `process_*`\n\
+         metrics. Labels have few values, and never contain chat text, userdata, tokens or names of people.\n\n\
+         This page is generated from `core/src/metrics/table.rs` by `HOLDFAST_BLESS=1 cargo test --test tidy`.\n\n\
+         | Name | Type | Labels | Unit | Description |\n|---|---|---|---|---|\n",
     );
     for metric in ALL {
         let kind = match metric.kind {
@@ -29,6 +29,10 @@ pub fn page() -> String {
     let waits = ALL.iter().filter(|metric| metric.kind == Kind::Waits);
     let waits: Vec<String> = waits.map(|metric| format!("`{}`", metric.name)).collect();
     let (machines, people) = (bounds(&SECONDS), bounds(&PATIENCE));
-    let _ = write!(page, "\nBounds of histograms, seconds: {machines}; of {}: {people}.\n", waits.join(", "));
+    let _ = write!(
+        page,
+        "\nHistogram buckets, in seconds: {machines}.\n\nBuckets of {}: {people}.\n",
+        waits.join(", ")
+    );
     page
 }

@@ -51,182 +51,199 @@ macro_rules! metrics {
 
 metrics! {
     REQUESTS = Counter "holdfast_requests_total" ["surface", "outcome"] "requests"
-        "Requests answered, by surface and outcome: ok, refused, unknown (ask again under the same id), failed.";
+        "Completed requests, by surface and outcome: ok, refused, unknown (retry with the same id), failed.";
     REQUEST_SECONDS = Histogram "holdfast_request_seconds" ["surface"] "seconds"
-        "From the request to its answer; long polls and streams are not in it.";
+        "Request latency, excluding long polls and streams.";
     SHED = Counter "holdfast_shed_total" ["reason"] "requests"
-        "Refused because a bound was reached, by reason.";
+        "Requests rejected by load shedding or a rate limit, by reason.";
     SOCKETS = Gauge "holdfast_sockets" ["surface"] "connections"
-        "WebSocket connections that are open.";
+        "Open WebSocket connections.";
     CONNECTIONS = Gauge "holdfast_connections" ["listener"] "connections"
-        "TCP connections that are open, WebSockets included.";
+        "Open TCP connections, including WebSockets.";
     CONNECTIONS_TOTAL = Counter "holdfast_connections_total" ["listener"] "connections"
         "TCP connections accepted.";
     TLS_FAILURES = Counter "holdfast_tls_failures_total" ["listener"] "connections"
-        "TLS handshakes that failed or took too long.";
+        "TLS handshakes that failed or timed out.";
     CERTIFICATE_ENDS = Gauge "holdfast_certificate_ends_timestamp_seconds" ["listener"] "unix time"
-        "When the certificate in force ends, or an earlier one of its chain. Listeners without TLS have none.";
+        "Earliest expiry time in the active certificate chain. Absent for listeners without TLS.";
     SENDS_ACKNOWLEDGED = Counter "holdfast_sends_acknowledged_total" [] "changes"
-        "Changes acknowledged to their sender: stored, published, never lost.";
+        "Changes that were stored durably, published and acknowledged to their sender.";
     SEND_SECONDS = Histogram "holdfast_send_seconds" ["outcome"] "seconds"
-        "From the arrival of a change here, over HTTP or a WebSocket, to its answer, wherever its session lives: ok, refused, unknown (ask again under the same id; also when nobody heard the answer), failed.";
+        "Send latency at the receiving process (HTTP or WebSocket), including forwarding to the owner, by \
+         outcome: ok, refused, unknown (also when the client disconnected first), failed.";
     SESSIONS_ACTIVE = Gauge "holdfast_sessions_active" [] "sessions"
-        "Sessions whose machines are in memory.";
+        "Sessions loaded in memory.";
     SESSIONS_QUARANTINED = Gauge "holdfast_sessions_quarantined" [] "sessions"
-        "Sessions whose machine failed; their published events can still be read. Not zero: report a defect.";
+        "Sessions whose state machine failed; their published events remain readable. Report any nonzero \
+         value as a bug.";
     OPENED = Counter "holdfast_sessions_opened_total" [] "sessions"
-        "Sessions brought into memory: created, woken or recovered.";
+        "Sessions loaded into memory: created, woken or recovered.";
     RECOVERING = Gauge "holdfast_sessions_recovering" [] "sessions"
-        "Sessions of shards that changed hands which are not in memory yet; whoever asks for one is answered before the others are read.";
+        "Sessions waiting to be loaded after their shard changed owner. Requested sessions are loaded first.";
     RECOVERY_TURNS = Gauge "holdfast_recovery_turns" [] "sessions"
-        "How many of those may be opened at once: more while the store is only far away, few while it or the node has work enough.";
+        "Adaptive concurrency limit for session recovery; it falls when the store or the node is saturated.";
     EVENTS_LATER = Counter "holdfast_events_later_total" [] "events"
-        "Events of a later release that were read and passed over: after an upgrade that was taken back, until those sessions have ended.";
-    DEPOSITIONS = Counter "holdfast_depositions_total" ["why"] "depositions"
-        "Nodes that this one proposed to depose: port_closed, unreachable, silent, never_heard.";
+        "Events written by a newer release and ignored. Expected after a rollback, until those sessions end.";
+    DEPOSITIONS = Counter "holdfast_depositions_total" ["why"] "evictions"
+        "Node evictions (failovers) proposed by this node, by reason: port_closed, unreachable, silent, \
+         never_heard.";
     PODS_UNREADY = Counter "holdfast_pods_unready_total" ["outcome"] "pods"
-        "Pods of deposed nodes and of silent edges that were to be taken out of the Services of Kubernetes: told, failed.";
+        "Attempts to remove the pod of an evicted node or unresponsive edge from Kubernetes Services, by \
+         outcome: told (succeeded), failed.";
     RAFT_TERM = Gauge "holdfast_raft_term" [] "terms"
-        "The term of the agreement on the map; it grows with each election.";
-    RAFT_LEADS = Gauge "holdfast_raft_leads" [] "1 or 0"
-        "Whether this node leads the agreement on the map.";
-    RAFT_VOTES = Gauge "holdfast_raft_votes" [] "1 or 0"
-        "Whether this node votes on the map.";
+        "Current Raft term; it increases with each election.";
+    RAFT_LEADS = Gauge "holdfast_raft_leads" [] "0 or 1"
+        "1 if this node is the Raft leader.";
+    RAFT_VOTES = Gauge "holdfast_raft_votes" [] "0 or 1"
+        "1 if this node is a Raft voter.";
     RAFT_VOTERS = Gauge "holdfast_raft_voters" ["state"] "nodes"
-        "Nodes that vote on the map, as this one knows them: up, down. More than half must be up for anything to change.";
+        "Raft voters as seen by this node, by state: up, down. Failover needs a quorum (more than half) up.";
     MAP_APPLIED = Gauge "holdfast_map_applied" [] "entries"
-        "The entry of the Raft log that this node's map stands at.";
+        "Index of the last Raft log entry applied to this node's ownership map.";
     PROPOSALS = Gauge "holdfast_proposals" ["outcome"] "proposals"
-        "Changes of the map that this node has proposed since its start: answered, refused, unknown, unsent, busy.";
+        "Ownership map changes proposed by this node since it started, by outcome: answered, refused, \
+         unknown, unsent, busy.";
     NODES_UP = Gauge "holdfast_nodes_up" [] "nodes"
-        "Nodes that are up in this node's map.";
+        "Nodes that are up in this node's ownership map.";
     BEAT_GAP = Gauge "holdfast_beat_gap_microseconds" [] "microseconds"
-        "The longest time without a beat of some peer since the last scrape.";
+        "Longest gap between heartbeats from any peer since the last scrape.";
     STALL = Gauge "holdfast_stall_microseconds" [] "microseconds"
-        "The longest time that this node itself stood still since the last scrape.";
+        "Longest stall of this process since the last scrape.";
     SUSPECT_AFTER = Gauge "holdfast_suspect_after_milliseconds" [] "milliseconds"
-        "The silence after which a peer is deposed now.";
+        "Current heartbeat timeout, after which a peer is evicted.";
     LINKS = Gauge "holdfast_links" ["state"] "links"
-        "Links to other nodes: connected, resetting, refused, unreachable, silent, turned_away.";
-    PEER_HELLOS = Gauge "holdfast_peer_hellos" ["outcome"] "hellos"
-        "Hellos between nodes since the start. Of others: welcomed; refused for secret, named, tls; broken, crowded_out. Of \
-         this node: dialed, refused_there, failed_there.";
+        "Links to other nodes, by state: connected, resetting, refused, unreachable, silent, turned_away.";
+    PEER_HELLOS = Gauge "holdfast_peer_hellos" ["outcome"] "handshakes"
+        "Peer handshakes since the start. Inbound: welcomed, secret, named, tls (three reasons for \
+         rejection), broken, crowded_out. Outbound: dialed, refused_there, failed_there.";
     EDGES = Gauge "holdfast_edges" [] "edges"
-        "Edges (`serve --role edge`) that are connected to this node.";
+        "Edges (`serve --role edge`) connected to this node.";
     EDGE_DENIED = Counter "holdfast_edge_denied_total" ["what"] "requests"
-        "What edges asked this node for and did not get: act (a customer asked for what is not theirs), service (one that is not there, or not for strangers), who, agent, note, queues, recovered, store. Other than act and service: not what an edge asks for; look who has it.";
+        "Edge requests denied by this node, by kind. act (a customer lacked permission) and service \
+         (unknown, or closed to anonymous clients) are normal. who, agent, note, queues, recovered and \
+         store suggest a compromised edge.";
     NODES_HEARD = Gauge "holdfast_edge_nodes_heard" [] "nodes"
-        "Of an edge: nodes that it hears. 0 on a node, and on an edge that sends its clients elsewhere.";
+        "Nodes from which this edge receives heartbeats. 0 on a node, and on an edge that is turning \
+         clients away.";
     HANDED_OVER = Counter "holdfast_shards_handed_over_total" [] "shards"
-        "Shards that this node has given to another by its own release.";
+        "Shards that this node handed over gracefully to another node.";
     TAKEOVER_SECONDS = Histogram "holdfast_takeover_seconds" ["phase"] "seconds"
-        "Takeovers as this node saw them, from when the lost node was found to be gone until the map showed the new owners (deposed), this node's new shards had their fences (fenced), their active lists were read (read), and the first change in any of them was acknowledged (acknowledged). handed_over: from a release to this node until the first acknowledgement.";
+        "Failover time from failure detection to each phase: deposed (new owners assigned), fenced (fences \
+         stored), read (active lists read), acknowledged (first acknowledgement). handed_over: from a \
+         graceful release to the first acknowledgement.";
     SHARDS_OWNED = Gauge "holdfast_shards_owned" [] "shards"
-        "Shards whose workers run on this node.";
-    LIVES_ENDED = Counter "holdfast_lives_ended_total" ["why"] "lives"
-        "Incarnations of this node that ended: cut (the store answered others only), deposed, fenced, failed, stopped.";
+        "Shards owned by this node.";
+    LIVES_ENDED = Counter "holdfast_lives_ended_total" ["why"] "incarnations"
+        "Incarnations of this node that ended, by reason: cut (only this node lost the store), deposed \
+         (evicted), fenced, failed, stopped.";
     QUEUE_WAITING = Gauge "holdfast_queue_waiting" ["queue"] "sessions"
-        "Sessions that wait for an agent.";
+        "Sessions waiting for an agent.";
     QUEUE_WAIT = Waits "holdfast_queue_wait_seconds" ["queue", "outcome"] "seconds"
-        "How long sessions waited for an agent, until one took them (answered) or the chat ended without one (abandoned).";
+        "Time in queue until an agent accepted (answered) or the chat ended without one (abandoned).";
     OUTSIDE_SECONDS = Histogram "holdfast_outside_seconds" ["to", "result"] "seconds"
-        "Requests to systems outside with all their repeats, by bot or webhook as the configuration names it (mail: letters), and result: ok, refused, timeout.";
+        "Duration of calls to external systems, including retries, by configured bot or webhook name (mail \
+         for email) and result: ok, refused, timeout.";
     FLOW_STEPS = Counter "holdfast_flow_steps_total" ["flow", "step"] "steps"
-        "Steps that conversations entered in flows of one's own.";
+        "Steps entered in custom flows.";
     OFFERS = Counter "holdfast_offers_total" ["outcome"] "offers"
         "Offers to agents by outcome: accepted, declined, expired, withdrawn.";
     TIMERS_FIRED = Counter "holdfast_timers_fired_total" [] "timers"
-        "Timers that fired, each by the one event that it makes.";
+        "Timers that fired; each produces one event.";
     FILES = Counter "holdfast_files_total" ["result"] "files"
-        "Files that people sent, by what came of them: taken, or the code of the refusal (docs/reference/errors.md).";
+        "File uploads by result: taken (accepted), or the error code (docs/reference/errors.md).";
     FILES_SWEPT = Counter "holdfast_files_swept_total" ["why"] "files"
-        "Files that were deleted because nobody names them (orphaned) or because their service keeps them no longer (over).";
+        "Files deleted because nothing references them (orphaned) or their retention period ended (over).";
     SCAN_SECONDS = Histogram "holdfast_scan_seconds" [] "seconds"
-        "From the last byte of a file to the scanner's verdict.";
+        "Time from the last byte of a file to the virus scanner's verdict.";
     SCANNER_AWAY = Counter "holdfast_scanner_away_total" [] "files"
-        "Files for which the scanner did not answer: refused, or let through unscanned where the service says `try`.";
+        "Files for which the scanner was unavailable: rejected, or accepted unscanned if the service sets \
+         `try`.";
     STORE_WRITE_SECONDS = Histogram "holdfast_store_write_seconds" [] "seconds"
-        "From handing a batch to the store to its certain answer.";
+        "Time from submitting a batch to the store until its outcome is definite.";
     STORE_UNKNOWN = Counter "holdfast_store_unknown_total" [] "writes"
-        "Writes without a certain answer, written again until they have one.";
-    LOOKS = Counter "holdfast_looks_total" [] "looks"
-        "Looks at this node's own fence: what is stored is acknowledged and shown after one that found none.";
-    LOOKS_FAILED = Counter "holdfast_looks_failed_total" [] "looks"
-        "Looks that gave no answer and were repeated.";
+        "Writes with an unknown outcome; they are retried until the outcome is definite.";
+    LOOKS = Counter "holdfast_looks_total" [] "checks"
+        "Fence checks. Stored events are acknowledged and published only after a check finds no fence.";
+    LOOKS_FAILED = Counter "holdfast_looks_failed_total" [] "checks"
+        "Fence checks that failed and were retried.";
     LOOK_SECONDS = Histogram "holdfast_look_seconds" [] "seconds"
-        "Time of a look that found nothing; not counted where the store answers at once.";
+        "Latency of fence checks that found no fence; not recorded when the store responds synchronously.";
     LOOKS_SHARED = Counter "holdfast_looks_shared_total" [] "publications"
-        "Publications that clean looks allowed, one per session; divided by the looks, how many share one.";
+        "Publications released by fence checks, one per session. Divide by the checks to get the batching \
+         factor.";
     STORE_COMMITS = Counter "holdfast_store_commits_total" [] "commits"
         "Group commits of the embedded store, one sync each.";
     STORE_ROWS = Counter "holdfast_store_rows_total" [] "rows"
-        "Rows that those commits wrote.";
+        "Rows written by embedded store commits.";
     STORE_BYTES = Counter "holdfast_store_bytes_total" [] "bytes"
-        "Bytes of keys and values that those commits wrote.";
+        "Key and value bytes written by embedded store commits.";
     STORE_COMMIT_SECONDS = Counter "holdfast_store_commit_seconds_total" [] "seconds"
-        "Time that those commits took; divided by their number, the time of one.";
+        "Total time spent in embedded store commits. Divide by the commits to get the mean.";
     STORE_CHECKPOINTS = Counter "holdfast_store_checkpoints_total" [] "checkpoints"
-        "Times that the log ahead of the database was folded into it.";
+        "Checkpoints of the write-ahead log into the database.";
     STORE_CHECKPOINT_SECONDS = Counter "holdfast_store_checkpoint_seconds_total" [] "seconds"
-        "Time that those took.";
+        "Total time spent in checkpoints.";
     STORE_REFUSED = Counter "holdfast_store_refused_total" ["reason"] "batches"
-        "Batches refused before anything was written: full (no free space), busy (too much waits).";
+        "Batches rejected before writing, by reason: full (no free space), busy (the queue is full).";
     STORE_REOPENED = Counter "holdfast_store_reopened_total" [] "times"
-        "Times that the file was opened again after it had refused a write.";
+        "Times the database file was reopened after a write error.";
     STORE_QUEUE = Gauge "holdfast_store_queue_depth" [] "changes"
-        "Changes that wait for a commit.";
+        "Changes waiting for a commit.";
     STORE_FREE = Gauge "holdfast_store_free_bytes" [] "bytes"
-        "Free space of the store's file system.";
+        "Free space on the store's file system.";
     STORE_FULL = Gauge "holdfast_store_full" [] "0 or 1"
-        "1 while new messages are refused because free space is below the reserve.";
+        "1 while new messages are rejected because free space is below the reserve.";
     CASSANDRA_REQUESTS = Counter "holdfast_cassandra_requests_total" ["kind", "outcome"] "requests"
-        "Requests to Cassandra, by kind (write, read, look, claim, pulse) and outcome: ok, timeout, unavailable, overloaded, connection, failure, other.";
+        "Cassandra requests by kind (write, read, look, claim, pulse) and outcome (ok, timeout, \
+         unavailable, overloaded, connection, failure, other). look is a fence check; pulse is a health \
+         probe.";
     CASSANDRA_SECONDS = Histogram "holdfast_cassandra_request_seconds" ["kind"] "seconds"
-        "Time of those that were answered well.";
+        "Latency of successful Cassandra requests.";
     CASSANDRA_IN_FLIGHT = Gauge "holdfast_cassandra_in_flight" ["kind"] "requests"
-        "Requests on their way.";
+        "Cassandra requests in flight.";
     CASSANDRA_RETRIES = Counter "holdfast_cassandra_retries_total" [] "requests"
-        "Requests that were sent once more, to another server, after an error.";
+        "Requests retried on another server after an error.";
     CASSANDRA_SPECULATED = Counter "holdfast_cassandra_speculated_total" [] "requests"
-        "Requests that were sent to a second server too, because the first was slow.";
+        "Speculative executions: requests also sent to a second server because the first was slow.";
     CASSANDRA_BATCHES = Counter "holdfast_cassandra_batches_total" [] "requests"
-        "Writes that carried more than one row.";
+        "Writes that contained more than one row.";
     CASSANDRA_ROWS = Counter "holdfast_cassandra_rows_total" [] "rows"
-        "Rows put or deleted.";
+        "Rows written or deleted.";
     CASSANDRA_BYTES = Counter "holdfast_cassandra_bytes_total" [] "bytes"
-        "Bytes of keys and values in them.";
+        "Key and value bytes written.";
     CASSANDRA_MERGED = Counter "holdfast_cassandra_merged_total" [] "groups"
-        "Groups of rows that travelled with another group's request.";
+        "Row groups merged into another group's request.";
     CASSANDRA_READ_TOGETHER = Counter "holdfast_cassandra_read_together_total" [] "reads"
-        "Reads that travelled with another read's request.";
+        "Reads merged into another read's request.";
     CASSANDRA_ROWS_READ = Counter "holdfast_cassandra_rows_read_total" [] "rows"
-        "Rows that reads returned.";
+        "Rows returned by reads.";
     CASSANDRA_HALVED = Counter "holdfast_cassandra_halved_total" [] "reads"
-        "Reads that the servers refused, mostly over tombstones, and that went on in halves.";
+        "Reads that Cassandra rejected, usually because of tombstones, and that were retried in two halves.";
     CASSANDRA_QUEUED = Gauge "holdfast_cassandra_queued" [] "groups"
-        "Groups of rows that wait to be sent.";
+        "Row groups waiting to be sent.";
     CASSANDRA_HELD_BYTES = Gauge "holdfast_cassandra_held_bytes" [] "bytes"
-        "Bytes that wait or are on their way.";
+        "Bytes queued or in flight.";
     CASSANDRA_REFUSED = Counter "holdfast_cassandra_refused_total" [] "batches"
-        "Batches refused because too much waited, or because Cassandra did not answer.";
+        "Batches rejected because the queue was full or Cassandra was unavailable.";
     CASSANDRA_CONNECTIONS = Gauge "holdfast_cassandra_connections" [] "connections"
-        "TCP connections to all servers.";
+        "TCP connections to all Cassandra servers.";
     CASSANDRA_CONNECTED = Gauge "holdfast_cassandra_connected" [] "0 or 1"
-        "1 while there is a session with Cassandra.";
+        "1 while the driver has a Cassandra session.";
     CASSANDRA_CONNECTS = Counter "holdfast_cassandra_connects_total" [] "sessions"
-        "Sessions that were made.";
-    CASSANDRA_CONNECT_FAILURES = Counter "holdfast_cassandra_connect_failures_total" [] "tries"
-        "Tries to make one that failed.";
+        "Cassandra sessions established.";
+    CASSANDRA_CONNECT_FAILURES = Counter "holdfast_cassandra_connect_failures_total" [] "attempts"
+        "Failed attempts to establish a Cassandra session.";
     CASSANDRA_CIRCUIT_OPEN = Gauge "holdfast_cassandra_circuit_open" [] "0 or 1"
-        "1 while requests are held back, because no quorum answers.";
+        "1 while the circuit breaker is open because no quorum responds.";
     CASSANDRA_CIRCUIT_OPENED = Counter "holdfast_cassandra_circuit_opened_total" [] "times"
-        "Times that this began.";
+        "Times the circuit breaker opened.";
     STORE_ASSUMPTION = Gauge "holdfast_store_assumption" ["code"] "0, 1 or 2"
-        "What was found about each thing that is assumed of the store: 0 as it should be, 1 look at it, 2 a node does not start on this. The codes are headings of docs/runbook/cassandra.md.";
+        "Result of each store check: 0 ok, 1 warning, 2 error (a node will not start). The codes are \
+         headings in docs/runbook/cassandra.md.";
     BUILD = Gauge "holdfast_build_info" ["version"] "1"
-        "Always 1; the label says which release runs.";
+        "Always 1; the label gives the running version.";
     READY = Gauge "holdfast_ready" [] "0 or 1"
-        "1 while the node takes traffic, as /readyz says.";
+        "1 while the node accepts traffic, as reported by /readyz.";
     CONFIG_VERSION = Gauge "holdfast_config_version" [] "version"
-        "Version of the contact center's configuration that is in force.";
+        "Version of the active contact center configuration.";
 }

@@ -10,13 +10,13 @@ fn called(field: &str) -> &'static str {
         "text" | "preview" => "The message",
         "note" => "The note",
         "nick" => "The name",
-        "url" => "The address",
-        "name" | "file" | "mime" => "The name of the file",
-        "contact" | "contact key" => "What is said about the person",
-        "disposition" => "The code",
+        "url" => "The URL",
+        "name" | "file" | "mime" => "The file name",
+        "contact" | "contact key" => "The contact information",
+        "disposition" => "The disposition",
         "reason" => "The reason",
-        "device" => "The name of the device",
-        "cursor" => "The place in the list",
+        "device" => "The device name",
+        "cursor" => "The cursor",
         "content" => "The content",
         "answer" => "The answer",
         _ => "The request",
@@ -27,17 +27,18 @@ fn called(field: &str) -> &'static str {
 pub(super) fn too_large(field: &str, limit: u64) -> String {
     let most = thousands(limit);
     match field {
-        "parties" => format!("There are already {most} people in this conversation."),
+        "parties" => format!("This conversation already has {most} participants."),
         "text" | "preview" | "note" => {
             format!(
-                "{} is too long: {most} letters fit, fewer if some have accents. Please send it in parts.",
+                "{} is too long: the limit is {most} characters, fewer with accents or emoji. \
+                 Please send it in parts.",
                 called(field)
             )
         }
         "contact" | "data" | "data key" | "body" | "content" | "answer" => {
-            format!("{} is too large: it may have {most} bytes or entries.", called(field))
+            format!("{} is too large: the limit is {most} bytes or entries.", called(field))
         }
-        _ => format!("{} is too long: it may have {most} letters.", called(field)),
+        _ => format!("{} is too long: the limit is {most} characters.", called(field)),
     }
 }
 
@@ -51,15 +52,15 @@ pub(super) fn file(refusal: FileRefusal) -> Cow<'static, str> {
     match refusal {
         FileRefusal::Off => "Files cannot be sent here.".into(),
         FileRefusal::Type => "Files of this type cannot be sent here.".into(),
-        FileRefusal::NoAgent => "Files can be sent as soon as somebody from our team is here.".into(),
+        FileRefusal::NoAgent => "You can send files once an agent has joined.".into(),
         FileRefusal::TooMany { limit } => {
-            format!("{limit} files have been sent in this conversation: there can be no more.").into()
+            format!("This conversation has reached its limit of {limit} files.").into()
         }
         FileRefusal::TooLarge { limit } => {
-            format!("This file is too large: it may have {}.", weight(limit)).into()
+            format!("This file is too large: the limit is {}.", weight(limit)).into()
         }
         FileRefusal::Together { limit } => {
-            format!("All files of a conversation may have {} together: this one is too much.", weight(limit))
+            format!("This file would exceed the limit of {} for all files in a conversation.", weight(limit))
                 .into()
         }
     }
@@ -85,9 +86,10 @@ mod tests {
     fn people_are_told_in_their_words() {
         assert_eq!(
             too_large("text", 32_768),
-            "The message is too long: 32,768 letters fit, fewer if some have accents. Please send it in parts."
+            "The message is too long: the limit is 32,768 characters, fewer with accents or emoji. \
+             Please send it in parts."
         );
-        assert_eq!(too_large("nick", 128), "The name is too long: it may have 128 letters.");
+        assert_eq!(too_large("nick", 128), "The name is too long: the limit is 128 characters.");
         assert_eq!(malformed("note", "is empty"), "The note is empty.");
     }
 }

@@ -40,133 +40,150 @@ pub struct Cli {
 }
 
 const EXIT_CODES: &str = "\
-Try it:  holdfast serve --demo --data /tmp/holdfast-demo
+Examples:
+  holdfast serve --demo --data /tmp/holdfast-demo    # Run a demo contact center
+  holdfast config check center.toml                  # Validate a configuration
+  holdfast apply center.toml                         # Apply it to a running node
+  holdfast cluster status                            # Show nodes, shards and the Raft quorum
 
 Exit codes:
-   0  done, or stopped as asked
-   1  could not be done; verdict BROKEN; differences found
-   2  the command line or a configuration is wrong
+   0  success, or a clean shutdown
+   1  the command failed, the verdict is BROKEN, or differences were found
+   2  invalid command line or configuration
   70  the store could not be synced to disk
-  71  gave up what must not go on without its memory; start it again
-  75  stopped, but the deadline passed with work in flight
- 130  a second signal: stopped at once";
+  71  unrecoverable internal failure; restart the process
+  75  the shutdown deadline passed with work in flight
+ 130  immediate shutdown after a second signal";
 
 /// What can be asked.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Run a node: it serves customers, agents and operators until it is told to stop. Or an edge, which serves customers alone.
+    /// Run a node, or an edge that serves only customers.
     Serve(Box<Serve>),
-    /// Check configuration files without starting or changing anything.
+    /// Validate configuration files and list the available settings.
     #[command(subcommand)]
     Config(Config),
-    /// Apply the contact center's configuration to a running node, without a restart.
+    /// Apply a contact center configuration to a running node, without a restart.
     Apply(Apply),
-    /// Show what applying files would change. Exit code 1 when there are differences.
+    /// Show what `apply` would change. Exits with 1 if there are differences.
     Diff(Diff),
-    /// Print the contact center's configuration of a running node as one file.
+    /// Print a running node's contact center configuration as one file.
     Export(Export),
-    /// The standard responses that agents answer with: apply, show, compare and check them.
+    /// Manage the library of standard (canned) responses for agents.
     #[command(subcommand)]
     Responses(responses::Command),
-    /// Try the flows of the contact center's configuration before they are used.
+    /// Test flows before you apply them.
     #[command(subcommand)]
     Flow(flow::Flow),
-    /// Try what is hidden of conversations: numbers of cards and accounts, and what your own patterns name.
+    /// Test masking rules against sample text.
     #[command(subcommand)]
     Mask(mask::Mask),
-    /// Look at the cluster through any of its nodes, and change who serves and votes in it.
+    /// Show cluster status, drain or remove nodes, and change the Raft voters.
     #[command(subcommand)]
     Cluster(cluster::Cluster),
-    /// Make and check the tables of Apache Cassandra.
+    /// Create and verify the Apache Cassandra schema.
     #[command(subcommand)]
     Schema(schema::Schema),
-    /// Look at everything that a node rests on, without changing anything: the machine, the store, what is assumed of it.
+    /// Run read-only checks of the machine, the configuration and the store.
     Doctor(doctor::Doctor),
-    /// Read a password and print its hash, for the agents of the contact center's configuration.
+    /// Read an agent's password and print its hash for the contact center configuration.
     HashPassword,
-    /// Make an API key: print it once, with the hash for the contact center's configuration.
+    /// Generate an API key and print it with its hash for the contact center configuration.
     HashKey,
-    /// Play conversations as customers and agents against running nodes, and judge what they saw.
+    /// Run a load test with simulated customers and agents, and verify what they received.
     Load(Box<LoadArgs>),
-    /// Judge a history that `holdfast load` wrote.
+    /// Check a `holdfast load` history for lost, duplicated or reordered messages.
     Check(CheckArgs),
-    /// Break a running cluster on purpose, and measure what people notice.
+    /// Run a failover drill: inject a fault into a running cluster and measure the pause.
     Drill(Box<DrillArgs>),
-    /// Make conversation files for `holdfast load`.
+    /// Generate conversation files for `holdfast load`.
     Corpus(CorpusArgs),
-    /// Print the version and what it was built for.
+    /// Print the version and build target.
     Version,
-    /// Hold all threads of a node for a while. A node that is drilled starts this by itself.
+    /// Freeze all threads of a node temporarily. Internal: started by a node during a drill.
     #[command(hide = true)]
     Hold {
-        /// The node's process.
+        /// Process id of the node.
         node: i32,
         /// Milliseconds.
         for_ms: u64,
     },
-    /// Mend what a drill has broken, when its time has come or the drill is gone. A drill starts this by itself.
+    /// Repair a drill's fault after a timeout or when the drill exits. Internal: started by a drill.
     #[command(hide = true)]
     Mend {
         /// Milliseconds.
         within_ms: u64,
-        /// The command that mends it.
+        /// The repair command.
         command: String,
     },
 }
 
-/// Options of `serve`. What is not given comes from the environment (`HOLDFAST_STORE__DIRECTORY` …), then from the file.
+const SERVE_HELP: &str = "\
+Examples:
+  holdfast serve --demo --data /tmp/holdfast-demo
+  holdfast serve --config holdfast.toml --center center.toml
+  holdfast serve --config holdfast.toml --join node-1:7083
+
+Options override environment variables (such as HOLDFAST_STORE__DIRECTORY), which override holdfast.toml.
+Run `holdfast config keys` to list all settings.
+
+Signals:
+  SIGTERM, SIGINT  Shut down gracefully within stop.deadline; a second signal stops immediately
+  SIGHUP           Reload TLS certificates";
+
+/// Options of `serve`.
 #[derive(Clone, Debug, Default, Args)]
 #[command(
-    after_help = "Signals: SIGTERM or SIGINT stops within stop.deadline, a second one at once; SIGHUP reads \
-                        certificates again.\nAll keys of holdfast.toml: holdfast config keys"
+    after_help = SERVE_HELP
 )]
 pub struct Serve {
-    /// Process configuration [default: holdfast.toml, if it is there]
+    /// Process configuration [default: holdfast.toml, if it exists]
     #[arg(long, value_name = "FILE", env = "HOLDFAST_CONFIG")]
     pub config: Option<PathBuf>,
-    /// What to be: node, edge (the public door alone, without store, shard or vote) [node.role]
+    /// Role: node, or edge (public listener only; no store, shards or vote) [node.role]
     #[arg(long, value_name = "ROLE")]
     pub role: Option<String>,
-    /// Directory of the store [store.directory]
+    /// Data directory [store.directory]
     #[arg(long, value_name = "DIR")]
     pub data: Option<String>,
-    /// Which store: embedded, cassandra [store.kind]
+    /// Store type: embedded, cassandra [store.kind]
     #[arg(long, value_name = "KIND")]
     pub store: Option<String>,
-    /// Servers of Apache Cassandra to ask first [store.cassandra.contact_points]
+    /// Cassandra contact points [store.cassandra.contact_points]
     #[arg(long, value_name = "HOST:PORT,...")]
     pub contact_points: Option<String>,
-    /// Nodes to join by, or of an edge: to ask first; without it a node with an empty directory founds a cluster [cluster.join]
+    /// Seed nodes; without them, a node with an empty directory bootstraps a cluster [cluster.join]
     #[arg(long, value_name = "HOST:PORT,...")]
     pub join: Option<String>,
-    /// Who founds a cluster: alone (a node without --join), once (the first of nodes that all have the same --join) [cluster.found]
+    /// Bootstrap mode: alone (a node without --join), or once (the first of several nodes that share the
+    /// same --join) [cluster.found]
     #[arg(long, value_name = "WHO")]
     pub found: Option<String>,
-    /// Address for customers [listen.public.address]
+    /// Listen address for customers [listen.public.address]
     #[arg(long, value_name = "ADDRESS:PORT")]
     pub public: Option<String>,
-    /// Address for agents and supervisors [listen.staff.address]
+    /// Listen address for agents and supervisors [listen.staff.address]
     #[arg(long, value_name = "ADDRESS:PORT")]
     pub staff: Option<String>,
-    /// Address for metrics, probes and administration [listen.ops.address]
+    /// Listen address for metrics, probes and administration [listen.ops.address]
     #[arg(long, value_name = "ADDRESS:PORT")]
     pub ops: Option<String>,
-    /// Address for other nodes [listen.peer.address]
+    /// Listen address for other nodes [listen.peer.address]
     #[arg(long, value_name = "ADDRESS:PORT")]
     pub peer: Option<String>,
     /// Name of this node [node.name]
     #[arg(long)]
     pub name: Option<String>,
-    /// How much is logged: error, warn, info, debug, trace, or filters [log.level]
+    /// Log level: error, warn, info, debug, trace, or filters [log.level]
     #[arg(long, value_name = "LEVEL")]
     pub log_level: Option<String>,
-    /// json or text [log.format]
+    /// Log format: json or text [log.format]
     #[arg(long, value_name = "FORMAT")]
     pub log_format: Option<String>,
-    /// Contact center files to begin with, if the store has no configuration yet; later changes go through `apply`
+    /// Initial contact center files, used only if the store has no configuration; change it with `apply`
     #[arg(long, value_name = "FILE", conflicts_with = "demo")]
     pub center: Vec<PathBuf>,
-    /// Begin with the demo contact center, if the store has none, and print where to chat
+    /// Load the demo contact center if the store has no configuration, and print its URLs
     #[arg(long)]
     pub demo: bool,
 }
@@ -174,34 +191,36 @@ pub struct Serve {
 /// Subcommands of `config`.
 #[derive(Debug, Subcommand)]
 pub enum Config {
-    /// Check the process configuration and, if given, contact center files. Each finding names file, line, key and what
-    /// is allowed.
+    /// Validate the process configuration and any contact center files. Each error gives the file, line,
+    /// key and allowed values.
     Check {
-        /// Process configuration [default: holdfast.toml, if it is there]
+        /// Process configuration [default: holdfast.toml, if it exists]
         #[arg(long, value_name = "FILE", env = "HOLDFAST_CONFIG")]
         config: Option<PathBuf>,
         /// Contact center files
         #[arg(value_name = "FILES")]
         files: Vec<PathBuf>,
     },
-    /// Print every key of the process configuration: default, allowed values, meaning.
+    /// List every process setting with its default, allowed values and description.
     Keys,
 }
 
 /// Options of `apply`.
 #[derive(Debug, Args)]
-#[command(
-    after_help = "The files are checked here first; they replace the whole configuration. To roll back, apply \
-                        an older version:\n  holdfast apply --version 7"
-)]
+#[command(after_help = "\
+The files are validated locally, then replace the whole configuration.
+
+Examples:
+  holdfast apply center.toml flows.toml
+  holdfast apply --version 7    # Roll back to version 7")]
 pub struct Apply {
     /// Contact center files; together they are the whole configuration
     #[arg(value_name = "FILES", required_unless_present = "version")]
     pub files: Vec<PathBuf>,
-    /// Apply this older version again instead of files
+    /// Roll back to this earlier version instead of applying files
     #[arg(long, value_name = "N", conflicts_with = "files")]
     pub version: Option<u64>,
-    /// Refuse unless this version is in force [default: the one in force now]
+    /// Fail unless this version is active [default: the currently active version]
     #[arg(long, value_name = "N")]
     pub base: Option<u64>,
     /// The node to ask.
@@ -223,7 +242,7 @@ pub struct Diff {
 /// Options of `export`.
 #[derive(Debug, Args)]
 pub struct Export {
-    /// An older version [default: the one in force]
+    /// Version to export [default: the active version]
     #[arg(long, value_name = "N")]
     pub version: Option<u64>,
     /// The node to ask.
@@ -238,7 +257,7 @@ pub struct Remote {
     /// URL of the node's ops listener
     #[arg(long, value_name = "URL", env = "HOLDFAST_OPS_URL", default_value = "http://127.0.0.1:7082")]
     pub ops: String,
-    /// File that holds the API key or admin token [default: the variable HOLDFAST_KEY]
+    /// File containing the API key or admin token [default: the HOLDFAST_KEY environment variable]
     #[arg(long, value_name = "FILE")]
     pub key_file: Option<PathBuf>,
 }

@@ -113,7 +113,7 @@ async fn a_filter_finds_what_was_meant_or_says_what_it_did_not_understand() {
         ("service=suport", "service", "There is no service `suport`; did you mean `support`?"),
         ("agent=bne", "agent", "There is no agent `bne`; did you mean `ben`?"),
         ("state=close", "state", "did you mean `closed`?"),
-        ("cursor=abc", "cursor", "The place in the list is none that a page ended with."),
+        ("cursor=abc", "cursor", "The cursor is none that a page ended with."),
         ("from=1.2.", "from", "`1.2.` is no time"),
     ] {
         let refused = records(&node, query).await;
@@ -167,7 +167,7 @@ async fn an_invitation_is_for_the_first_who_uses_it() {
     for (key, nick) in [(Some("browser-of-lou"), None), (Some("browser-of-lou"), Some("Lou")), (None, None)] {
         let other = join(&node, key, nick).await;
         assert_eq!((other.status, other.code().as_str()), (410, "invitation_used"), "{}", other.text);
-        assert!(other.text.contains("Somebody has used this invitation already"), "{}", other.text);
+        assert!(other.text.contains("This invitation has already been used"), "{}", other.text);
     }
     node.kill();
     node.start_again().await;

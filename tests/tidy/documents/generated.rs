@@ -31,11 +31,11 @@ fn settings_are_documented() {
 fn log_fields_are_documented() {
     let mut page = String::from(
         "# Log fields\n\n\
-         Made from `src/node/logs/fields.rs`: `HOLDFAST_BLESS=1 cargo test --test tidy` writes it again.\n\n\
-         One JSON object a line on standard error. No chat text, userdata or token is in any of them. Audit lines have the\n\
-         target `audit`. Lines that are written while a request is served carry its span: `span.request_id` finds all of them,\n\
-         and the traces.\n\n\
-         | field | holds |\n|---|---|\n",
+         Holdfast logs one JSON object per line to standard error. Logs never contain chat text, userdata or tokens.\n\
+         Audit lines have the target `audit`. Lines written while serving a request carry its span: search for\n\
+         `span.request_id` to find them and the matching traces.\n\n\
+         This page is generated from `src/node/logs/fields.rs` by `HOLDFAST_BLESS=1 cargo test --test tidy`.\n\n\
+         | Field | Description |\n|---|---|\n",
     );
     for field in FIELDS {
         let _ = writeln!(page, "| `{}` | {} |", field.name, field.help);
