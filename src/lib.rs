@@ -22,8 +22,9 @@
 //! | [`shard`] | one worker for each shard; the router to whichever node owns a journal; a node's membership | know a client's wire format |
 //! | [`cassandra`] | the port `rows` on Apache Cassandra | know a rule of the protocol |
 //! | [`files`] | the bytes of files that people send each other: where they lie, scanning, sweeping | decide who may have one |
+//! | [`json`] | JSON types shared by the API and outbound requests | check more than the shape |
+//! | [`outbound`] | requests to bots, webhooks and the SMTP server | decide what follows from a response |
 //! | [`edge`] | HTTP, WebSocket, tokens, refusals, pages | keep anything that matters |
-//! | [`out`] | requests to systems outside: bots, webhooks, mail | decide what follows from an answer |
 //! | [`node`] | a process: configuration, listeners, start and stop, operations | know chat |
 //! | [`tools`] | `load`, `check`, `drill`: the proof that people run | reach inside: they use the public API |
 //!
@@ -45,8 +46,9 @@
 pub mod cassandra;
 pub mod edge;
 pub mod files;
+pub mod json;
 pub mod node;
-pub mod out;
+pub mod outbound;
 pub mod tools;
 
 pub use holdfast_core::{

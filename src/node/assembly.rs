@@ -148,6 +148,7 @@ pub async fn run(
         Role::Node => tracing::info!(version, node, "the node starts"),
         Role::Edge => tracing::info!(version, node, "the edge starts"),
     }
+    runtime.beside(Box::new(crate::outbound::http_client::check_root_certificates));
     let serving = Serving::new(Arc::clone(&runtime));
     let ops = Ops::new(serving.life.clone(), Arc::clone(&runtime));
     let Doors { public, staff, ops: ops_door, peer, mutual } = doors;

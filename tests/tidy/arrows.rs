@@ -3,7 +3,7 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 18] = [
+const MAP: [&str; 19] = [
     "limits",
     "metrics",
     "words",
@@ -18,8 +18,9 @@ const MAP: [&str; 18] = [
     "shard",
     "cassandra",
     "files",
+    "json",
+    "outbound",
     "edge",
-    "out",
     "node",
     "tools",
 ];

@@ -25,12 +25,15 @@ const IMPURE: [&str; 13] = [
 
 /// Libraries, and the only places that may name them.
 const OWNED: [(&str, &[&str]); 8] = [
-    ("serde_json::", &["src/edge/", "src/node/", "src/out/", "src/tools/"]),
+    ("serde_json::", &["src/edge/", "src/json/", "src/node/", "src/outbound/", "src/tools/"]),
     ("axum::", &["src/edge/", "src/node/"]),
     ("hyper::", &["src/node/listeners/"]),
     ("redb::", &["src/store/rows/embedded/"]),
     ("minicbor::", &["src/store/"]),
-    ("reqwest::", &["src/tools/", "src/node/", "src/out/", "src/edge/auth/oidc/", "src/edge/gms/upstream"]),
+    (
+        "reqwest::",
+        &["src/tools/", "src/node/", "src/outbound/", "src/edge/auth/oidc/", "src/edge/gms/upstream"],
+    ),
     ("prometheus::", &["src/metrics/"]),
     ("figment::", &["src/node/config/"]),
 ];

@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::content::{AnswerJson, ContentJson, rich};
+use super::content::{AnswerJson, ContentJson};
 use crate::edge::refusals::{Code, Problem};
-use crate::session::input;
+pub use crate::json::bot_turn::{BotAct, BotTurn};
 
 /// Create a session as a customer.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -232,63 +232,6 @@ pub struct Disposition {
     pub id: Option<String>,
     /// A code of the service.
     pub code: String,
-}
-
-/// What a bot makes of its turn.
-#[derive(Debug, Default, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct BotTurn {
-    /// What it does, in order.
-    pub acts: Option<Vec<BotAct>>,
-    /// Its part is over, with this result, such as `agent` or `solved`.
-    pub done: Option<String>,
-}
-
-/// One thing that a bot does.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct BotAct {
-    /// Says something.
-    pub say: Option<String>,
-    /// What is shown beside that.
-    pub content: Option<ContentJson>,
-    /// Notes userdata; an empty value removes the key.
-    pub set: Option<BTreeMap<String, serde_json::Value>>,
-}
-
-impl BotTurn {
-    /// The same as the conversation takes it.
-    ///
-    /// # Errors
-    /// Content that is none, or has no text.
-    pub fn acts(self) -> Result<(Vec<input::BotAct>, Option<String>), Problem> {
-        let mut acts = Vec::new();
-        for BotAct { say, content, set } in self.acts.into_iter().flatten() {
-            match (say, rich(content, None)?) {
-                (Some(text), Some(rich)) => acts.push(input::BotAct::Show(text, rich)),
-                (None, Some(_)) => {
-                    return Err(Problem::malformed(
-                        "say",
-                        "`content` wants a `say` beside it that says the same",
-                    ));
-                }
-                (say, None) => acts.extend(say.map(input::BotAct::Say)),
-            }
-            let values = set.map(|set| set.into_iter().map(|(key, value)| (key, plain(&value))).collect());
-            acts.extend(values.map(input::BotAct::Set));
-        }
-        Ok((acts, self.done))
-    }
-}
-
-/// A value of JSON as userdata.
-#[must_use]
-pub fn plain(value: &serde_json::Value) -> String {
-    match value {
-        serde_json::Value::String(text) => text.clone(),
-        serde_json::Value::Null => String::new(),
-        other => other.to_string(),
-    }
 }
 
 /// Sign in.

@@ -4,11 +4,19 @@
 pub mod acts;
 pub mod answer;
 pub mod bodies;
-pub mod content;
 pub mod event;
 pub mod frame;
-pub mod time;
 pub mod words;
+
+use crate::edge::refusals::Problem;
+use crate::json::Malformed;
+pub use crate::json::{content, time};
+
+impl From<Malformed> for Problem {
+    fn from(error: Malformed) -> Self {
+        Self::malformed(error.field, error.detail)
+    }
+}
 
 #[cfg(test)]
 mod tests;

@@ -9,7 +9,7 @@ use super::super::ops::drill::store::FaultyStore;
 use super::{Running, figures};
 use crate::limits;
 use crate::metrics;
-use crate::out::Out;
+use crate::outbound::Outbound;
 use crate::runtime::Runtime;
 use crate::shard;
 use crate::shard::fence::CheckPace;
@@ -22,7 +22,7 @@ pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> an
     options.reserve_bytes = settings.store.reserve.0;
     let store = open(runtime, options).await?;
     let rows = FaultyStore::around(store.clone(), runtime.clone());
-    let outside = Arc::new(Out::new(runtime.clone()));
+    let outside = Arc::new(Outbound::new(runtime.clone()));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
     let shards = shard::start_reaching(runtime.clone(), rows.clone(), pace, outside);
     let shards = shards.await.context("the shards do not start")?;

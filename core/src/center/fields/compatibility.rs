@@ -15,6 +15,12 @@ impl Fields<'_, '_, '_> {
         self.reading.reject_if_new(place, message);
     }
 
+    /// The location of a key whose value is a table. Does not consume the key.
+    pub(in crate::center) fn table_place(&self, key: &str) -> Option<Place> {
+        let value = self.table.get(key).filter(|value| value.get_ref().is_table())?;
+        Some(self.reading.place(value.span(), self.key(key)))
+    }
+
     /// Marks a value that a level-2 release would reject or misread. New keys are marked automatically.
     pub(in crate::center) fn require_level_3(&mut self, place: &Place) {
         self.reading.level_3_key.get_or_insert_with(|| place.key.clone());

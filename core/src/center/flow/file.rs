@@ -191,8 +191,18 @@ fn call(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> Ver
 
 fn mail(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> Verb {
     references.push(Reference { kind: Kind::Mail, name: String::new(), place: fields.here() });
-    let mut read = |key| one(fields, key).unwrap_or_default();
-    Verb::Mail(Mail { to: read("mail"), subject: read("subject"), text: read("text") })
+    let to = one(fields, "mail").unwrap_or_default();
+    Verb::Mail(Mail { to, subject: email_template(fields, "subject"), text: email_template(fields, "text") })
+}
+
+/// One template, which may be empty, or one per language, which level 2 does not know.
+fn email_template(fields: &mut Fields<'_, '_, '_>, key: &'static str) -> Label {
+    if let Some(place) = fields.table_place(key) {
+        fields.require_level_3(&place);
+        return template(fields, key);
+    }
+    let text = one(fields, key).filter(|text| !text.is_empty());
+    Label(text.map(|text| (String::new(), text)).into_iter().collect())
 }
 
 fn wait(fields: &mut Fields<'_, '_, '_>) -> Verb {
@@ -361,8 +371,9 @@ pub(in crate::center) fn written(step: &Step) -> Entry {
             entry.extend((!call.keep.is_empty()).then(|| ("keep", pairs(&call.keep))));
         }
         Verb::Mail(mail) => {
-            let keys = [("mail", &mail.to), ("subject", &mail.subject), ("text", &mail.text)];
-            entry.extend(keys.into_iter().filter(|(_, is)| !is.is_empty()).map(|(key, is)| (key, text(is))));
+            entry.extend((!mail.to.is_empty()).then(|| ("mail", text(&mail.to))));
+            entry.extend(words("subject", &mail.subject));
+            entry.extend(words("text", &mail.text));
         }
         Verb::Wait(Pause::WrapUp) => entry.push(("wait", text("wrap-up"))),
         Verb::Wait(Pause::For(millis)) => entry.push(("wait", duration(*millis))),

@@ -125,10 +125,10 @@ pub struct Call {
 pub struct Mail {
     /// To whom.
     pub to: String,
-    /// Its subject.
-    pub subject: String,
-    /// What stands above what was said.
-    pub text: String,
+    /// The subject, by language.
+    pub subject: Label,
+    /// The text above the transcript, by language.
+    pub text: Label,
 }
 
 /// What a step waits for.

@@ -3,6 +3,7 @@
 mod before;
 mod example;
 mod flow;
+mod integrations;
 mod level;
 mod mistakes;
 mod opening;

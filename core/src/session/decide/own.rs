@@ -298,8 +298,10 @@ impl<'a> Case<'a> {
     }
 
     fn letter(&self, mail: &Mail) -> BTreeMap<String, String> {
-        let parts = [(outside::MAIL, &mail.to), ("subject", &mail.subject), ("text", &mail.text)];
-        parts.into_iter().map(|(key, value)| (key.to_owned(), self.text(value))).collect()
+        let (to, subject, text) = (self.text(&mail.to), self.words(&mail.subject), self.words(&mail.text));
+        [(outside::MAIL, to), ("subject", subject), ("text", text)]
+            .map(|(key, is)| (key.to_owned(), is))
+            .into()
     }
 
     fn tell(&mut self, say: &Say) {

@@ -45,7 +45,7 @@ use crate::center;
 use crate::edge::auth::token::customers_key;
 use crate::limits;
 use crate::metrics;
-use crate::out::Out;
+use crate::outbound::Outbound;
 use crate::runtime::Runtime;
 use crate::shard::api::StaffRouter;
 use crate::shard::fence::CheckPace;
@@ -146,7 +146,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         rows: ground.rows.clone(),
         runtime: ground.runtime.clone(),
     });
-    let outside = Arc::new(Out::new(ground.runtime.clone()));
+    let outside = Arc::new(Outbound::new(ground.runtime.clone()));
     let ports = Ports { ownership_log, peers, takeover_log, outside };
     let many = start_many((ground.runtime.clone(), ground.rows), ports, member).await?;
     wires.served.serves(many.serve.clone(), None);

@@ -41,8 +41,11 @@ impl Args {
 /// Where the program is in an image.
 pub const PROGRAM: &str = "usr/bin/holdfast";
 
-/// Authorities that the system trusts: what an https:// collector of traces shows is checked with them.
+/// Where the image has its root certificates, which every outbound TLS connection needs.
 const AUTHORITIES: &str = "/etc/ssl/certs/ca-certificates.crt";
+/// Where Debian, Red Hat, SUSE and Alpine keep that bundle.
+const BUNDLES: [&str; 4] =
+    [AUTHORITIES, "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"];
 
 /// Builds the program alone, which runs on this machine, too.
 pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
@@ -61,6 +64,7 @@ pub fn binary(args: &Args) -> anyhow::Result<PathBuf> {
 
 /// Builds program and image.
 pub fn make(args: &Args) -> anyhow::Result<PathBuf> {
+    let bundle = root_certificates(&BUNDLES.map(Path::new))?;
     let binary = binary(args)?;
     let bill = serde_json::to_vec_pretty(&sbom::of(&metadata(&target()?)?, &lock()?)?)?;
     let mut entries = archive::ground();
@@ -73,10 +77,8 @@ pub fn make(args: &Args) -> anyhow::Result<PathBuf> {
         Entry::text("usr/share/holdfast/sbom.cdx.json", bill.clone()),
         Entry::file("usr/share/holdfast/LICENSE", &step::root().join("LICENSE")),
         Entry::data("var/lib/holdfast"),
+        Entry::file(AUTHORITIES.trim_start_matches('/'), bundle),
     ]);
-    if Path::new(AUTHORITIES).is_file() {
-        entries.push(Entry::file(AUTHORITIES.trim_start_matches('/'), Path::new(AUTHORITIES)));
-    }
     if let Some(folder) = &args.folder {
         archive::unpack(&entries, folder)?;
         return Ok(folder.clone());
@@ -88,6 +90,16 @@ pub fn make(args: &Args) -> anyhow::Result<PathBuf> {
     std::fs::write(out.with_extension("cdx.json"), bill)?;
     eprintln!("    {name} is {digest}, {} MB", std::fs::metadata(&out)?.len() / 1_000_000);
     Ok(out)
+}
+
+/// The first of `candidates` that contains a certificate.
+fn root_certificates<'a>(candidates: &[&'a Path]) -> anyhow::Result<&'a Path> {
+    let is_bundle = |path: &&Path| {
+        std::fs::read(path).is_ok_and(|pem| String::from_utf8_lossy(&pem).contains("BEGIN CERTIFICATE"))
+    };
+    candidates.iter().copied().find(is_bundle).with_context(|| {
+        format!("the image needs root certificates, and none are in {candidates:?}: install ca-certificates")
+    })
 }
 
 /// What a container is told; the `Dockerfile` says the same.
@@ -152,4 +164,16 @@ fn metadata(target: &str) -> anyhow::Result<Value> {
 
 fn lock() -> anyhow::Result<String> {
     std::fs::read_to_string(step::root().join("Cargo.lock")).context("there is no Cargo.lock")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_image_requires_root_certificates() {
+        let (missing, no_pem) = (step::root().join("missing.pem"), step::root().join("LICENSE"));
+        let error = root_certificates(&[&missing, &no_pem]).unwrap_err();
+        assert!(error.to_string().contains("install ca-certificates"), "{error}");
+    }
 }

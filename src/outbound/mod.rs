@@ -3,6 +3,7 @@
 
 mod buttons;
 mod dialogflow;
+pub mod http_client;
 mod lex;
 mod llm;
 mod mail;
@@ -20,8 +21,8 @@ use reqwest::header::{AUTHORIZATION, HeaderMap, RETRY_AFTER};
 use serde_json::{Value, json};
 use tokio::sync::Semaphore;
 
-use crate::center::flow::outside::Speech;
-use crate::edge::wire::bodies::plain;
+use crate::center::flow::outside::BotProtocol;
+use crate::json::bot_turn::plain;
 use crate::metrics;
 use crate::runtime::Runtime;
 use crate::session::outside::Wish;
@@ -43,7 +44,7 @@ const REST: Duration = Duration::from_secs(10);
 
 /// The way out of a node.
 #[derive(Clone)]
-pub struct Out(Arc<Shared>);
+pub struct Outbound(Arc<Shared>);
 
 struct Shared {
     runtime: Arc<dyn Runtime>,
@@ -69,7 +70,7 @@ enum Reply {
     Timeout,
 }
 
-impl Out {
+impl Outbound {
     /// Opens it; nothing is connected yet.
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>) -> Self {
@@ -87,7 +88,7 @@ impl Out {
     }
 }
 
-impl Outside for Out {
+impl Outside for Outbound {
     fn ask(&self, request: Request) -> Pending<Answer> {
         let shared = self.0.clone();
         Box::pin(async move {
@@ -121,7 +122,8 @@ impl Shared {
                     "type": "flow.call", "call": name, "session": request.session.to_string(),
                     "service": request.service, "data": data,
                 });
-                let reply = self.post(&to.url, &to.secret, (&request.id, &body), request.within).await;
+                let reply =
+                    self.post(&to.url, &to.secrets.current, (&request.id, &body), request.within).await;
                 match reply {
                     Reply::Good(_, answer) => Answer::Done(kept(&answer, keep)),
                     Reply::Refused(status) => {
@@ -135,16 +137,16 @@ impl Shared {
                 if self.rests(&turn.name) {
                     return Answer::Timeout;
                 }
-                let answer = match (&turn.bot.speech, turn.said()) {
-                    (Speech::Webhook, _) => Some(self.turn(&request, turn).await),
+                let answer = match (&turn.bot.protocol, turn.said()) {
+                    (BotProtocol::Webhook, _) => Some(self.turn(&request, turn).await),
                     // Other makers' bots know no invitation. It says nothing of their health.
                     (_, None) => return Answer::Turn(Vec::new(), None),
-                    (Speech::Llm(llm), Some(said)) => self.llm(&request, (turn, said), llm).await,
-                    (Speech::Rasa, Some(said)) => self.rasa(&request, (turn, said)).await,
-                    (Speech::Dialogflow(agent), Some(said)) => {
+                    (BotProtocol::Llm(llm), Some(said)) => self.llm(&request, (turn, said), llm).await,
+                    (BotProtocol::Rasa, Some(said)) => self.rasa(&request, (turn, said)).await,
+                    (BotProtocol::Dialogflow(agent), Some(said)) => {
                         self.dialogflow(&request, (turn, said), agent).await
                     }
-                    (Speech::Lex(lex), Some(said)) => self.lex(&request, (turn, said), lex).await,
+                    (BotProtocol::Lex(lex), Some(said)) => self.lex(&request, (turn, said), lex).await,
                 };
                 let answer = answer.unwrap_or(Answer::Timeout);
                 self.did(&turn.name, matches!(answer, Answer::Turn(..) | Answer::Later));

@@ -108,7 +108,7 @@ mod tests {
             text: text.into(),
         };
         let letter = Letter {
-            by: Mail { smtp: String::new(), from: "Shop <chat@example.com>".into() },
+            by: Mail { smtp: String::new(), from: "Shop <chat@example.com>".into(), ..Mail::default() },
             to: "cora@example.com".into(),
             subject: "Your chat\r\nBcc: eve@example.com".into(),
             text: "Thank you.".into(),

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::{Reply, Shared};
-use crate::edge::wire::bodies::BotTurn;
-use crate::edge::wire::content::AnswerJson;
-use crate::edge::wire::time::Moment;
+use crate::json::bot_turn::BotTurn;
+use crate::json::content::AnswerJson;
+use crate::json::time::Moment;
 use crate::session::outside::{Said, Turn};
 use crate::shard::api::outside::{Answer, Request};
 use crate::words::Role;
@@ -14,7 +14,8 @@ impl Shared {
     /// Asks a bot.
     pub(super) async fn turn(&self, request: &Request, turn: &Turn) -> Answer {
         let body = body(request, turn);
-        let reply = self.post(&turn.bot.url, &turn.bot.secret, (&request.id, &body), request.within).await;
+        let reply =
+            self.post(&turn.bot.url, &turn.bot.secrets.current, (&request.id, &body), request.within).await;
         match reply {
             Reply::Good(status, _) if status.as_u16() == 202 => Answer::Later,
             Reply::Good(status, _) if status.as_u16() == 204 => Answer::Turn(Vec::new(), None),

@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};
 
+use super::Malformed;
 use super::time::{self, Moment};
-use crate::edge::refusals::Problem;
 use crate::session::content::{Action, Answer, Content, FieldInput, Item, Kind, Rich};
 use crate::words::Seq;
 
@@ -148,12 +148,14 @@ pub struct AnswerJson {
 ///
 /// # Errors
 /// Both, or a time that is none.
-pub fn rich(content: Option<ContentJson>, answer: Option<AnswerJson>) -> Result<Option<Box<Rich>>, Problem> {
+pub fn rich(
+    content: Option<ContentJson>,
+    answer: Option<AnswerJson>,
+) -> Result<Option<Box<Rich>>, Malformed> {
     match (content, answer) {
-        (Some(_), Some(_)) => Err(Problem::malformed(
-            "answer",
-            "`content` and `answer` were both given: a message asks or answers",
-        )),
+        (Some(_), Some(_)) => {
+            Err(Malformed::new("answer", "`content` and `answer` were both given: a message asks or answers"))
+        }
         (Some(content), None) => Ok(Some(Box::new(Rich::Content(content.content()?)))),
         (None, Some(answer)) => Ok(Some(Box::new(Rich::Answer(answer.into())))),
         (None, None) => Ok(None),
@@ -235,7 +237,7 @@ impl ContentJson {
     ///
     /// # Errors
     /// A time that is none.
-    pub fn content(self) -> Result<Content, Problem> {
+    pub fn content(self) -> Result<Content, Malformed> {
         let items = self.items.into_iter().map(ItemJson::item).collect::<Result<_, _>>()?;
         Ok(Content { kind: self.r#type.into(), button: self.button, multiple: self.multiple, items })
     }
@@ -253,10 +255,9 @@ impl From<&Content> for ContentJson {
 }
 
 impl ItemJson {
-    fn item(self) -> Result<Item, Problem> {
-        let wants = "`at` is no time such as 2026-12-24T18:00:00+01:00";
-        let at =
-            self.at.as_deref().map(|at| time::parse(at).ok_or_else(|| Problem::malformed("content", wants)));
+    fn item(self) -> Result<Item, Malformed> {
+        let wants = "`at` must be a time such as 2026-12-24T18:00:00+01:00";
+        let at = self.at.as_deref().map(|at| time::parse(at).ok_or_else(|| Malformed::new("content", wants)));
         let action = |action: ActionJson| Action { id: action.id, title: action.title, url: action.url };
         Ok(Item {
             id: self.id,

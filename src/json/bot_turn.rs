@@ -1,0 +1,67 @@
+//! A bot's response to a turn, as the body of an HTTP response or of `POST /v1/turns/{turn}`.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::Malformed;
+use super::content::{ContentJson, rich};
+use crate::session::input;
+
+/// A bot's response to a turn.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BotTurn {
+    /// What it does, in order.
+    pub acts: Option<Vec<BotAct>>,
+    /// Its part is over, with this result, such as `agent` or `solved`.
+    pub done: Option<String>,
+}
+
+/// One thing that a bot does.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct BotAct {
+    /// Says something.
+    pub say: Option<String>,
+    /// What is shown beside that.
+    pub content: Option<ContentJson>,
+    /// Notes userdata; an empty value removes the key.
+    pub set: Option<BTreeMap<String, serde_json::Value>>,
+}
+
+impl BotTurn {
+    /// Converts the response to session input.
+    ///
+    /// # Errors
+    /// The content is invalid or has no text.
+    pub fn acts(self) -> Result<(Vec<input::BotAct>, Option<String>), Malformed> {
+        let mut acts = Vec::new();
+        for BotAct { say, content, set } in self.acts.into_iter().flatten() {
+            match (say, rich(content, None)?) {
+                (Some(text), Some(rich)) => acts.push(input::BotAct::Show(text, rich)),
+                (None, Some(_)) => {
+                    return Err(Malformed::new(
+                        "say",
+                        "`content` requires a `say` with the same information as plain text",
+                    ));
+                }
+                (say, None) => acts.extend(say.map(input::BotAct::Say)),
+            }
+            let values = set.map(|set| set.into_iter().map(|(key, value)| (key, plain(&value))).collect());
+            acts.extend(values.map(input::BotAct::Set));
+        }
+        Ok((acts, self.done))
+    }
+}
+
+/// A value of JSON as userdata.
+#[must_use]
+pub fn plain(value: &serde_json::Value) -> String {
+    match value {
+        serde_json::Value::String(text) => text.clone(),
+        serde_json::Value::Null => String::new(),
+        other => other.to_string(),
+    }
+}
