@@ -1,8 +1,12 @@
 //! The nouns that every module shares: identities, time, audience; and how people write them down. Never holds behaviour of a machine and
 //! never touches IO.
 
+pub mod email;
 pub mod file;
 pub mod lookalike;
+pub mod matching;
+#[cfg(test)]
+mod matching_tests;
 pub mod saved;
 pub mod typed;
 

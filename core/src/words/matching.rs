@@ -1,0 +1,285 @@
+//! Compares typed text regardless of case, accents, punctuation, emoji, width and digit script. Flow answers,
+//! response search and bot handover words all use it. Never changes text that is stored or shown.
+
+use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
+use icu_properties::props::{GeneralCategory, GeneralCategoryGroup, Script};
+use icu_properties::{CodePointMapData, CodePointMapDataBorrowed};
+
+use super::typed::fold;
+
+const NFC: ComposingNormalizerBorrowed<'static> = ComposingNormalizerBorrowed::new_nfc();
+const NFKD: DecomposingNormalizerBorrowed<'static> = DecomposingNormalizerBorrowed::new_nfkd();
+const CATEGORY: CodePointMapDataBorrowed<'static, GeneralCategory> = CodePointMapData::new();
+const SCRIPT: CodePointMapDataBorrowed<'static, Script> = CodePointMapData::new();
+
+/// A longer answer is prose, not a choice.
+const ANSWER_BYTES_MAX: usize = 2048;
+
+/// Phrases that may precede or follow a choice without changing it, as search keys.
+const COURTESIES: &str = "please,pls,thanks,thank you,thx,bitte,danke,merci,s il vous plait,svp,gracias,\
+    por favor,grazie,per favore,obrigado,obrigada,bedankt,graag,lutfen,спасибо,пожалуиста,شكرا";
+/// Emoji that contradict the words beside them.
+const NEGATING_EMOJI: &str = "👎❌❎✖✗✘🚫⛔🙅🛑";
+/// First words of choices that such an emoji confirms, as search keys.
+const NEGATIVE_WORDS: &str =
+    "no,not,bad,nein,non,nao,nee,nej,nei,nie,ne,hayir,нет,ні,οχι,لا,לא,नहीं,いいえ,否,不,不是,아니요";
+
+/// The words of a text in comparable form, separated by single spaces: `¡ENVÍO nº ２!` becomes `envio no 2`.
+#[must_use]
+pub fn search_key(text: &str) -> String {
+    Key::of(text).words
+}
+
+/// Whether a text contains a phrase as whole words. Scripts that are written without spaces match anywhere.
+#[must_use]
+pub fn contains_phrase(text: &str, phrase: &str) -> bool {
+    let wanted = search_key(phrase);
+    if wanted.is_empty() {
+        // The phrase consists of emoji or punctuation.
+        let phrase = fold(phrase);
+        return !phrase.is_empty() && fold(text).contains(&phrase);
+    }
+    let text = search_key(text);
+    let is_boundary = |outer: Option<char>, inner: Option<char>| {
+        outer.is_none_or(|c| c == ' ' || is_unspaced(c)) || inner.is_some_and(is_unspaced)
+    };
+    text.match_indices(&wanted).any(|(at, _)| {
+        is_boundary(text[..at].chars().next_back(), wanted.chars().next())
+            && is_boundary(text[at + wanted.len()..].chars().next(), wanted.chars().next_back())
+    })
+}
+
+/// The result of comparing an answer with a list of choices.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Match {
+    /// The index of the only choice that fits.
+    One(usize),
+    /// Several choices fit equally well.
+    Ambiguous,
+    /// No choice fits.
+    None,
+}
+
+/// Finds the choice that an answer names. The whole answer must be the choice, apart from a "please" or
+/// "thanks": a choice inside a sentence could be negated. Accents, units and emoji count only where they
+/// tell choices apart.
+#[must_use]
+pub fn match_choice(answer: &str, choices: &[&str]) -> Match {
+    if answer.len() > ANSWER_BYTES_MAX {
+        return Match::None;
+    }
+    let literal = fold(answer);
+    let mut found: Vec<usize> = (0..choices.len()).filter(|at| fold(choices[*at]) == literal).collect();
+    if found.is_empty() {
+        let (answer, keys) = (Key::of(answer), choices.iter().map(|choice| Key::of(choice)).collect());
+        found = closest(&answer, keys);
+    }
+    match found.as_slice() {
+        [] => Match::None,
+        [only] => Match::One(*only),
+        _ => Match::Ambiguous,
+    }
+}
+
+fn closest(answer: &Key, choices: Vec<Key>) -> Vec<usize> {
+    let named = |words: &str| -> Vec<usize> {
+        let words = compact(words);
+        (0..choices.len()).filter(|at| choices[*at].is_named_by(&words, answer)).collect()
+    };
+    let mut found = named(&answer.words);
+    if let Some(rest) = without_courtesy(&answer.words).filter(|_| found.is_empty()) {
+        found = named(rest);
+    }
+    let details: [fn(&Key) -> &str; 4] =
+        [|key| &key.words, |key| &key.spelling, |key| &key.units, |key| &key.emoji];
+    for detail in details {
+        let is_same = |at: &usize| detail(&choices[*at]) == detail(answer);
+        if found.iter().any(is_same) {
+            found.retain(is_same);
+        }
+    }
+    found
+}
+
+fn without_courtesy(words: &str) -> Option<&str> {
+    COURTESIES.split(',').find_map(|phrase| {
+        let before = || words.strip_suffix(phrase)?.strip_suffix(' ');
+        before().or_else(|| words.strip_prefix(phrase)?.strip_prefix(' '))
+    })
+}
+
+/// Removes spaces, so that `call back` equals `callback`. Those between digits stay: `1 2` is not `12`.
+fn compact(words: &str) -> String {
+    let mut joined = String::with_capacity(words.len());
+    for word in words.split(' ') {
+        if joined.ends_with(|c: char| c.is_ascii_digit()) && word.starts_with(|c: char| c.is_ascii_digit()) {
+            joined.push(' ');
+        }
+        joined.push_str(word);
+    }
+    joined
+}
+
+/// A text, split into the parts that matching treats differently.
+#[derive(Default)]
+struct Key {
+    /// Lowercase words without accents.
+    words: String,
+    /// The letters with their accents, decomposed.
+    spelling: String,
+    /// Characters that change what a number or word means, as in `-1`, `<18` and `C++`.
+    signs: String,
+    /// Currency and percent signs.
+    units: String,
+    /// Emoji and other pictures, without skin tones.
+    emoji: String,
+}
+
+impl Key {
+    fn of(text: &str) -> Self {
+        let (mut key, mut gap) = (Self::default(), String::new());
+        for c in NFKD.normalize(text).chars().flat_map(char::to_lowercase) {
+            match class(c) {
+                Class::Ignored => {}
+                Class::Accent => key.spelling.push(c),
+                Class::Letter(letter) => {
+                    key.separate(&gap, letter);
+                    gap.clear();
+                    key.spelling.push(letter);
+                    push_base(&mut key.words, letter);
+                }
+                Class::Other => {
+                    key.note_symbol(c, gap.is_empty());
+                    gap.push(c);
+                }
+            }
+        }
+        if !key.words.contains(|c: char| c.is_ascii_digit()) {
+            // Without a number these are quotation marks or parts of an emoticon.
+            key.signs.retain(|sign| !matches!(sign, '<' | '>'));
+        }
+        if !key.words.is_ascii() {
+            key.words = NFC.normalize(&key.words).into_owned();
+        }
+        key
+    }
+
+    /// Handles the characters between the previous letter and `next`.
+    fn separate(&mut self, gap: &str, next: char) {
+        if self.words.is_empty() {
+            if next.is_ascii_digit() && gap.ends_with(['-', '−', '–']) {
+                self.signs.push('-');
+            }
+        } else if !gap.is_empty() {
+            let is_in_number = next.is_ascii_digit() && self.words.ends_with(|c: char| c.is_ascii_digit());
+            if is_in_number && matches!(gap, "." | "," | "٫") {
+                self.signs.push('.');
+            }
+            self.words.push(' ');
+        }
+    }
+
+    fn note_symbol(&mut self, c: char, follows_letter: bool) {
+        match (c, CATEGORY.get(c)) {
+            // U+0338 is the stroke of a decomposed `≠`.
+            ('+' | '<' | '>' | '≤' | '≥' | '¬' | '\u{338}', _) => self.signs.push(c),
+            ('#', _) if follows_letter && !self.words.is_empty() => self.signs.push(c),
+            ('%' | '٪', _) => self.units.push('%'),
+            (_, GeneralCategory::CurrencySymbol) => self.units.push(c),
+            (_, GeneralCategory::OtherSymbol) => self.emoji.push(c),
+            _ => {}
+        }
+    }
+
+    /// Whether an answer with these compacted words can mean this choice.
+    fn is_named_by(&self, words: &str, answer: &Self) -> bool {
+        if words.is_empty() {
+            return !answer.emoji.is_empty() && answer.emoji == self.emoji;
+        }
+        let has_words = compact(&self.words) == words || self.transliterated() == words;
+        let has_units = self.units == answer.units || self.units.is_empty() || answer.units.is_empty();
+        let is_negative = NEGATIVE_WORDS.split(',').any(|word| self.words.split(' ').next() == Some(word));
+        let is_negated = answer.emoji.chars().any(|c| NEGATING_EMOJI.contains(c) && !self.emoji.contains(c));
+        has_words && has_units && self.signs == answer.signs && (is_negative || !is_negated)
+    }
+
+    /// The spelling on a keyboard without German and Nordic letters: `zurueck` for `zurück`.
+    fn transliterated(&self) -> String {
+        if !self.spelling.contains(['\u{308}', '\u{30a}', 'ø']) {
+            return compact(&self.words);
+        }
+        search_key(&self.spelling.replace('\u{308}', "e").replace('\u{30a}', "a").replace('ø', "oe"))
+    }
+}
+
+enum Class {
+    /// Invisible or purely decorative.
+    Ignored,
+    /// A mark that people often omit. Vowel signs, tone marks and voicing marks of Asian scripts are letters.
+    Accent,
+    /// A letter, or a digit as ASCII.
+    Letter(char),
+    /// A space, punctuation or a symbol.
+    Other,
+}
+
+fn class(c: char) -> Class {
+    match c {
+        'a'..='z' | '0'..='9' => Class::Letter(c),
+        '\0'..='\u{7f}' | '\u{338}' | 'ʼ' | '\u{200b}' => Class::Other,
+        // The Arabic tatweel, variation selectors and the keycap.
+        '\u{640}' | '\u{fe00}'..='\u{fe0f}' | '\u{20e3}' => Class::Ignored,
+        'ς' => Class::Letter('σ'),
+        _ => match CATEGORY.get(c) {
+            GeneralCategory::Format => Class::Ignored,
+            GeneralCategory::DecimalNumber => Class::Letter(ascii_digit(c)),
+            GeneralCategory::NonspacingMark if is_accent(c) => Class::Accent,
+            category if GeneralCategoryGroup::Mark.contains(category) || c.is_alphanumeric() => {
+                Class::Letter(c)
+            }
+            _ => Class::Other,
+        },
+    }
+}
+
+/// The marks of Latin, Greek, Cyrillic, Hebrew, Arabic and Syriac, and the Devanagari nukta.
+const fn is_accent(mark: char) -> bool {
+    matches!(mark, '\u{300}'..='\u{74f}' | '\u{8d3}'..='\u{8ff}' | '\u{93c}' | '\u{1ab0}'..='\u{1dff}')
+}
+
+/// Unicode encodes each set of decimal digits as a run from 0 to 9.
+fn ascii_digit(digit: char) -> char {
+    let is_digit = |code: &u32| CATEGORY.get32(*code) == GeneralCategory::DecimalNumber;
+    let value = (0..u32::from(digit)).rev().take_while(is_digit).count() % 10;
+    char::from(b"0123456789"[value])
+}
+
+/// Appends a letter, replacing variants that Unicode does not decompose.
+fn push_base(words: &mut String, letter: char) {
+    let base = match letter {
+        'ß' => return words.push_str("ss"),
+        'æ' => return words.push_str("ae"),
+        'œ' => return words.push_str("oe"),
+        'þ' => return words.push_str("th"),
+        'ı' => 'i',
+        'ø' => 'o',
+        'ł' => 'l',
+        'đ' | 'ð' => 'd',
+        'ħ' => 'h',
+        'ٱ' => 'ا',
+        'ة' => 'ه',
+        'ى' | 'ی' => 'ي',
+        'ک' => 'ك',
+        'ँ' => 'ं',
+        // Katakana to hiragana.
+        'ァ'..='ヶ' => char::from_u32(u32::from(letter) - 0x60).unwrap_or(letter),
+        _ => letter,
+    };
+    words.push(base);
+}
+
+/// Whether a character belongs to a script without spaces between words, or with attached particles.
+fn is_unspaced(c: char) -> bool {
+    let unspaced = [Script::Han, Script::Hiragana, Script::Hangul, Script::Thai, Script::Lao, Script::Khmer];
+    c == 'ー' || SCRIPT.get(c) == Script::Myanmar || unspaced.contains(&SCRIPT.get(c))
+}
