@@ -50,16 +50,18 @@ fn what_people_write_means_the_same_and_is_stored_plainly() {
         let text = PLAIN.replacen(one, other, 1);
         assert_ne!(text, PLAIN, "{one}");
         let source = Source { name: "c.toml", text: &text };
-        let (center, texts) = read(&[source]).unwrap_or_else(|found| panic!("{other}: {}", found[0]));
+        let crate::center::Parsed { center, texts, .. } = read(&[source], crate::center::Origin::New)
+            .unwrap_or_else(|found| panic!("{other}: {}", found[0]));
         assert_eq!(center, plain, "{other}");
         // A comment is somebody's, and stays; the value is what the release before can read.
         assert!(texts[0].contains("# Who we are.") && !texts[0].contains(other), "{other}: {}", texts[0]);
         assert_eq!(
-            read(&[Source { name: "c.toml", text: &texts[0] }]).map(|(_, texts)| texts),
+            read(&[Source { name: "c.toml", text: &texts[0] }], crate::center::Origin::New)
+                .map(|parsed| parsed.texts),
             Ok(texts.clone())
         );
     }
-    let (_, texts) = read(&[Source { name: "c.toml", text: PLAIN }]).unwrap();
+    let texts = read(&[Source { name: "c.toml", text: PLAIN }], crate::center::Origin::New).unwrap().texts;
     assert_eq!(texts, [PLAIN], "what is plain is not touched");
 }
 
