@@ -1,7 +1,7 @@
 //! What the documents tell people to type, typed: each block marked `sh`, against a node on the embedded store. What a cluster needs
 //! is typed in `tests/cassandra/suites/documents.rs`.
 
-use crate::support::node::{KEY, Node};
+use crate::support::node::{KEY, Node, Plan};
 use crate::support::{Customer, Desk};
 
 #[tokio::test]
@@ -44,4 +44,20 @@ async fn a_node_is_looked_at_as_its_runbook_says() {
         .expect("a link");
     let ops = node.ops();
     desk.follows(include_str!("../../../docs/runbook/node.md"), &[("http://127.0.0.1:7082", &ops)]).await;
+}
+
+#[tokio::test]
+async fn the_first_contact_center_is_set_up_as_the_guide_says() {
+    let guide = include_str!("../../../docs/getting-started/first-contact-center.md");
+    let (before_start, after_start) =
+        guide.split_once("## 3. Start the node").expect("the guide has this step");
+    let desk = Desk::new();
+    desk.follows(before_start, &[]).await;
+    let center = std::fs::read_to_string(desk.folder().join("center.toml")).expect("the guide writes it");
+    let node = Plan::new().center(&center).start().await;
+    let desk = desk.set("HOLDFAST_OPS_URL", &node.ops());
+    desk.follows(after_start, &[]).await;
+    let ben = r#"{"agent":"ben","password":"another long password","device":"guide"}"#;
+    desk.runs(&format!("curl {}/v1/sign-in -H 'Content-Type: application/json' -d '{ben}'", node.staff()))
+        .await;
 }

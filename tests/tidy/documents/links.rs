@@ -1,23 +1,18 @@
-//! Links in the documents lead somewhere: a file of this repository, or out of it.
+//! Links in the documentation lead to a file of this repository and to a heading in it, or to another site.
 
+use super::markdown::prose;
 use crate::tidy::tree::{File, Tree, expect_none};
 
-/// Link targets of one document, outside code blocks.
-fn targets(file: &File) -> Vec<&str> {
-    let mut code = false;
-    let mut targets = Vec::new();
-    for line in file.text.lines() {
-        if line.trim_start().starts_with("```") {
-            code = !code;
-        } else if !code {
-            targets.extend(line.split("](").skip(1).filter_map(|rest| rest.split(')').next()));
-        }
-    }
-    targets
+/// The link targets of a document, outside code blocks.
+fn targets(file: &File) -> impl Iterator<Item = &str> {
+    prose(file).flat_map(|(_, line)| line.split("](").skip(1).filter_map(|rest| rest.split(')').next()))
 }
 
-/// `a/b/../c` without the dots, from the root; `None` above it.
+/// The path of `target` from the repository's root; `None` if it leaves the repository.
 fn resolve(from: &str, target: &str) -> Option<String> {
+    if target.is_empty() {
+        return Some(from.to_owned());
+    }
     let folder = from.rsplit_once('/').map_or("", |(folder, _)| folder);
     let mut parts: Vec<&str> = folder.split('/').filter(|part| !part.is_empty()).collect();
     for part in target.split('/').filter(|part| !part.is_empty() && *part != ".") {
@@ -29,31 +24,83 @@ fn resolve(from: &str, target: &str) -> Option<String> {
     Some(parts.join("/"))
 }
 
-fn check(tree: &Tree) -> Vec<String> {
+/// The anchor that GitHub generates for a heading.
+fn anchor(heading: &str) -> String {
+    let kept = heading.trim().chars().filter(|c| c.is_alphanumeric() || " -_".contains(*c));
+    kept.collect::<String>().to_lowercase().replace(' ', "-")
+}
+
+fn has_anchor(tree: &Tree, path: &str, wanted: &str) -> bool {
+    let lines = tree.ending(".md").filter(|file| file.path == path).flat_map(prose);
+    let mut headings = lines.filter(|(_, line)| line.starts_with('#'));
+    headings.any(|(_, line)| anchor(line.trim_start_matches('#')) == wanted)
+}
+
+fn is_valid(tree: &Tree, from: &str, target: &str) -> bool {
+    if target.contains("://") || target.starts_with("mailto:") {
+        return true;
+    }
+    let (path, wanted) = target.split_once('#').unwrap_or((target, ""));
+    resolve(from, path)
+        .is_some_and(|path| tree.holds(&path) && (wanted.is_empty() || has_anchor(tree, &path, wanted)))
+}
+
+fn broken_links(tree: &Tree) -> Vec<String> {
+    let links = tree.ending(".md").flat_map(|file| targets(file).map(move |target| (&file.path, target)));
+    let broken = links.filter(|(from, target)| !is_valid(tree, from, target));
+    broken.map(|(from, target)| format!("{from}: broken link {target}")).collect()
+}
+
+/// Pages that the program, the chart and the alerts point to, written as `docs/PAGE.md#anchor`.
+fn broken_references(tree: &Tree) -> Vec<String> {
+    let shipped = |file: &&File| {
+        ["src/", "core/src/", "helm/", "config/"].iter().any(|folder| file.path.starts_with(folder))
+            && !file.is_test()
+            && !file.path.ends_with(".md")
+    };
     let mut findings = Vec::new();
-    for file in tree.ending(".md") {
-        for target in targets(file) {
-            let path = target.split('#').next().unwrap_or_default();
-            let outside = path.is_empty() || path.contains("://") || path.starts_with("mailto:");
-            if !outside && !resolve(&file.path, path).is_some_and(|path| tree.holds(&path)) {
-                findings.push(format!("{}: the link {target} leads nowhere", file.path));
-            }
-        }
+    for file in tree.0.iter().filter(shipped) {
+        let words = file.text.split(|c: char| !c.is_ascii_alphanumeric() && !"/.#-_".contains(c));
+        let pages = words.filter(|word| word.starts_with("docs/") && word.contains(".md"));
+        let broken = pages.filter(|page| !is_valid(tree, "", page.trim_end_matches('.')));
+        findings.extend(broken.map(|page| format!("{}: broken reference {page}", file.path)));
     }
     findings
 }
 
-#[test]
-fn links_lead_somewhere() {
-    expect_none(&check(Tree::repository()));
+fn unlisted_pages(tree: &Tree) -> Vec<String> {
+    const INDEX: &str = "docs/README.md";
+    let index = tree.ending(".md").filter(|file| file.path == INDEX);
+    let listed: Vec<String> = index.flat_map(targets).filter_map(|target| resolve(INDEX, target)).collect();
+    let pages = tree.ending(".md").filter(|file| file.path.starts_with("docs/") && file.path != INDEX);
+    let unlisted = pages.filter(|page| !listed.contains(&page.path));
+    unlisted.map(|page| format!("{}: not listed in {INDEX}", page.path)).collect()
 }
 
 #[test]
-fn a_link_to_nowhere_is_found() {
-    let text = "[a](../README.md#top) [b](api.md) [c](missing.md) [d](https://example.org) [e](#here)\n```\n[f](code.md)\n```\n[g](../../x)\n";
-    let tree = Tree::of(&[("README.md", ""), ("docs/api.md", ""), ("docs/a.md", text)]);
-    assert_eq!(
-        check(&tree),
-        ["docs/a.md: the link missing.md leads nowhere", "docs/a.md: the link ../../x leads nowhere"]
-    );
+fn links_and_references_are_valid() {
+    expect_none(&[broken_links(Tree::repository()), broken_references(Tree::repository())].concat());
+}
+
+#[test]
+fn the_index_lists_every_page() {
+    expect_none(&unlisted_pages(Tree::repository()));
+}
+
+#[test]
+fn broken_links_and_anchors_are_found() {
+    let text = "## Here, `now`\n[a](../README.md#top) [b](api.md) [c](missing.md) [d](https://example.org)\n\
+                [e](#here-now) [f](api.md#gone)\n```\n[g](code.md)\n```\n[h](../../x)\n";
+    let tree = Tree::of(&[("README.md", "# Top"), ("docs/api.md", ""), ("docs/a.md", text)]);
+    let expected =
+        ["missing.md", "api.md#gone", "../../x"].map(|link| format!("docs/a.md: broken link {link}"));
+    assert_eq!(broken_links(&tree), expected);
+}
+
+#[test]
+fn broken_references_and_unlisted_pages_are_found() {
+    let source = "// See docs/a.md#top. See (docs/b.md).";
+    let tree = Tree::of(&[("src/a.rs", source), ("docs/a.md", "# Top"), ("docs/README.md", "")]);
+    assert_eq!(broken_references(&tree), ["src/a.rs: broken reference docs/b.md"]);
+    assert_eq!(unlisted_pages(&tree), ["docs/a.md: not listed in docs/README.md"]);
 }

@@ -1,9 +1,12 @@
 //! Rules for what people read.
 
+mod cited_tests;
 mod commands;
 mod generated;
 mod links;
+mod markdown;
 mod openapi;
 mod protocol;
 mod shell;
+mod style;
 mod typed;

@@ -6,14 +6,14 @@ use crate::tidy::tree::{File, Tree, expect_none};
 
 const PROTOCOL: &str = "docs/protocol.md";
 
-/// What can be cited: `4` for the rule that begins with `4. **`, `F7` for the trace of a table's first column.
+/// What can be cited: `4` for the rule that begins with `4. **`, `F7` for the trace that begins with `- **F7**`.
 fn standing(tree: &Tree) -> BTreeSet<&str> {
     let lines = tree.0.iter().filter(|file| file.path == PROTOCOL).flat_map(|file| file.text.lines());
     lines
         .filter_map(|line| {
             let rule = line.split_once(". **").map(|(number, _)| number).filter(|number| is_number(number));
-            let trace = line.strip_prefix("| F").and_then(|rest| rest.split_once(" |"));
-            rule.or_else(|| trace.map(|(number, _)| &line[2..3 + number.len()]))
+            let trace = line.strip_prefix("- **").and_then(|rest| rest.split_once("**"));
+            rule.or_else(|| trace.map(|(name, _)| name))
         })
         .collect()
 }
@@ -67,7 +67,7 @@ fn each_rule_and_trace_that_is_cited_exists() {
 
 #[test]
 fn a_rule_that_nobody_wrote_is_found() {
-    let rules = "1. **One.** Text\n2. **Two.** Text\n\n| F1 | x |\n";
+    let rules = "1. **One.** Text\n2. **Two.** Text\n\n- **F1** x\n";
     let code = "//! Rules 1, 2 and 3 (rule 4), rules 1 to 2, trace F2: `rule 1`.\n// Traces F1 and F3. A rule of 5 words.\n";
     let found = check(&Tree::of(&[(PROTOCOL, rules), ("core/src/a.rs", code)]));
     let names: Vec<&str> = found.iter().filter_map(|finding| finding.rsplit(' ').next()).collect();
