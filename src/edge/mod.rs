@@ -66,6 +66,8 @@ pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
 /// The staff listener: agents, supervisors, integrations. What they need beyond a customer's door stands behind this one.
 pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
     let routes = pages::openapi::documented(staff::routes(), Surface::Staff);
+    let enforce = middleware::from_fn_with_state(Arc::clone(&shared), auth::access::guard::enforce);
+    let routes = routes.route_layer(enforce);
     let routes = routes.merge(pages::routes(Surface::Staff)).fallback(no_route);
     around(routes, Surface::Staff, shared).layer(Extension(router))
 }

@@ -1,11 +1,9 @@
 //! What all handlers share: the door, the runtime, keys and limits. Keeps nothing that a restart of the node may not
 //! forget.
 
-use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use parking_lot::Mutex;
 use tokio_util::sync::CancellationToken;
 
 use super::auth::attempts::Attempts;
@@ -21,7 +19,7 @@ use super::responses::Latest;
 use crate::files::Files;
 use crate::limits::{
     CLOSE_WITHIN, CUSTOMER_TOKEN, GOODBYE_WITHIN, INVITATION, ON_THE_WAY, QUIET_AFTER, QUIET_EACH_US,
-    QUIET_LONGEST, SIGNED_OUT_TOKENS,
+    QUIET_LONGEST,
 };
 use crate::runtime::{Runtime, watch};
 use crate::shard::api::SessionRouter;
@@ -61,8 +59,6 @@ pub struct ApiState {
     pub creations: Creations,
     /// Who may say where a request came from.
     pub proxies: Proxies,
-    /// Staff tokens that were signed out here.
-    pub signed_out: SignedOut,
     /// The standard responses in force.
     pub responses: Latest,
     /// Clients that speak CometD.
@@ -101,7 +97,6 @@ impl ApiState {
             attempts: Attempts::default(),
             creations: Creations::new(bounds),
             proxies,
-            signed_out: SignedOut::default(),
             responses: Latest::default(),
             comet: Clients::default(),
             streams: Streams::default(),
@@ -227,37 +222,4 @@ impl Streams {
     pub fn has_ended(&self) -> bool {
         self.stopping.is_cancelled() || self.is_isolated()
     }
-}
-
-/// Tokens that were signed out on this node, until they expire. Other nodes do not know: a token is good until its
-/// expiry wherever its device signs in again, so this is a courtesy and not a wall.
-#[derive(Debug, Default)]
-pub struct SignedOut(Mutex<BTreeMap<[u8; 32], Time>>);
-
-impl SignedOut {
-    /// Whether the token was signed out here.
-    #[must_use]
-    pub fn holds(&self, token: &str) -> bool {
-        self.0.lock().contains_key(&mark(token))
-    }
-
-    /// Remembers a token until it expires; past the limit the one that expires first is forgotten.
-    pub fn add(&self, token: &str, expires: Time, now: Time) {
-        let mut tokens = self.0.lock();
-        if tokens.len() >= SIGNED_OUT_TOKENS {
-            tokens.retain(|_, expires| *expires > now);
-        }
-        if tokens.len() >= SIGNED_OUT_TOKENS {
-            let first = tokens.iter().min_by_key(|(_, expires)| **expires).map(|(mark, _)| *mark);
-            first.map(|mark| tokens.remove(&mark));
-        }
-        tokens.insert(mark(token), expires);
-    }
-}
-
-fn mark(token: &str) -> [u8; 32] {
-    let digest = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, token.as_bytes());
-    let mut out = [0; 32];
-    out.copy_from_slice(digest.as_ref());
-    out
 }

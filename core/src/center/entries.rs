@@ -9,6 +9,7 @@ use super::service::files::SCAN;
 use super::service::gms::REPEATS;
 use super::service::masks::LIVE;
 use super::service::timers::write_idle;
+use super::sign_in::{EMAIL_VERIFIED, EmailVerified};
 use super::written::{write_duration, write_open, write_size};
 use super::{
     Agent, ApiKey, AtClosing, Center, FIELD_KINDS, Files, FormField, Gms, Group, Hours, Label, Monitoring,
@@ -224,6 +225,9 @@ fn of_sign_in(way: &SignIn) -> Entry {
         ("scope", text(&way.scope)),
         ("passwords", text(word(&PASSWORDS, way.passwords))),
     ]);
+    if way.email_verified != EmailVerified::default() {
+        entry.push(("email_verified", text(word(&EMAIL_VERIFIED, way.email_verified))));
+    }
     entry
 }
 

@@ -16,6 +16,7 @@ use super::refer::{self, Kind, Reference};
 use super::service::files::files;
 use super::service::gms;
 use super::service::{masks, timers};
+use super::sign_in::{EMAIL_VERIFIED, is_sign_in_name};
 use super::written::{is_agent, is_name, no_name, syntax};
 use super::{
     Agent, ApiKey, AtClosing, Center, Group, Monitoring, Passwords, Queue, Rate, Service, SignIn, StaffRole,
@@ -151,7 +152,10 @@ impl Whole {
             }
         });
         fields.each("agent", |name, place, fields| {
-            if self.is_new(name, &place, fields, is_agent) {
+            if self.is_new(name, &place, fields, is_sign_in_name) {
+                if !is_agent(name) {
+                    fields.require_level_3(&place);
+                }
                 let agent = self.agent(fields);
                 self.center.agents.insert(AgentId(name.to_owned()), agent);
             }
@@ -332,6 +336,7 @@ impl Whole {
             groups: usual(fields.text("groups", limits::TITLE_MAX), "groups"),
             scope: usual(fields.text("scope", limits::SAID_MAX), "openid profile email"),
             passwords: fields.choice("passwords", &PASSWORDS).unwrap_or_default(),
+            email_verified: fields.choice("email_verified", &EMAIL_VERIFIED).unwrap_or_default(),
             group: BTreeMap::new(),
         };
         fields.each("group", |name, _, fields| {

@@ -13,7 +13,7 @@ pub mod level;
 mod problem;
 mod refer;
 mod service;
-mod sign_in;
+pub mod sign_in;
 #[cfg(test)]
 mod tests;
 mod written;
@@ -26,9 +26,7 @@ pub use problem::{Origin, Problem};
 pub use service::files::{FileRefusal, Files, FilesSent, Scan};
 pub use service::gms::{Gms, Repeats, Upstream};
 pub use sign_in::{Group, Passwords, Person, SignIn};
-pub use written::{
-    is_agent as is_agent_name, read_duration, read_size, syntax::explain, write_duration, write_size,
-};
+pub use written::{read_duration, read_size, syntax::explain, write_duration, write_size};
 
 use std::collections::BTreeMap;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Agent, Center, StaffRole};
-use crate::words::AgentId;
+use crate::words::{AgentId, Time};
 
 /// An identity provider that speaks OpenID Connect.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,6 +24,8 @@ pub struct SignIn {
     pub scope: String,
     /// Who may still use a password.
     pub passwords: Passwords,
+    /// How the `email_verified` claim is treated.
+    pub email_verified: EmailVerified,
     /// What whoever is in a group, and in no file, may do.
     pub group: BTreeMap<String, Group>,
 }
@@ -36,6 +38,68 @@ pub enum Passwords {
     All,
     /// Admins, for the day on which the provider is away.
     Admins,
+}
+
+/// When an email address is accepted as the sign-in name.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum EmailVerified {
+    /// The provider must state that it has verified the address.
+    Required,
+    /// The provider must not state that it is unverified.
+    #[default]
+    IfPresent,
+    /// Always: for directories in which only admins can set addresses.
+    Ignored,
+}
+
+/// The values of the key `email_verified`.
+pub(super) const EMAIL_VERIFIED: [(&str, EmailVerified); 3] = [
+    ("required", EmailVerified::Required),
+    ("if_present", EmailVerified::IfPresent),
+    ("ignored", EmailVerified::Ignored),
+];
+
+/// The identity that an account is bound to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Binding {
+    /// The provider's issuer URL, without a trailing slash.
+    pub issuer: String,
+    /// The `sub` claim.
+    pub subject: String,
+}
+
+impl Binding {
+    /// The identity of a provider's user.
+    #[must_use]
+    pub fn new(provider: &SignIn, subject: &str) -> Self {
+        Self { issuer: provider.issuer.trim_end_matches('/').to_owned(), subject: subject.to_owned() }
+    }
+
+    /// Whether this is an identity of that provider.
+    #[must_use]
+    pub fn is_from(&self, provider: &SignIn) -> bool {
+        self.issuer == provider.issuer.trim_end_matches('/')
+    }
+}
+
+/// Revokes the tokens of an agent's sign-ins. A sign-in is identified by the time at which it ends, which the
+/// tokens of all releases carry and renewals keep.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Revocation {
+    /// Whose tokens.
+    pub agent: AgentId,
+    /// On which device; `None` for all.
+    pub device: Option<String>,
+    /// Sign-ins that end at or before this time are revoked.
+    pub cutoff: Time,
+}
+
+/// Whether a text can be a sign-in name: what earlier releases accept, and the other characters that are common
+/// in email addresses and user principal names.
+#[must_use]
+pub fn is_sign_in_name(text: &str) -> bool {
+    (1..=64).contains(&text.len())
+        && text.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b"._-@'+#".contains(&b))
 }
 
 /// What a group may do.

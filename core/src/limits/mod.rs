@@ -77,7 +77,7 @@ pub const INVITATION: u64 = 24 * 3_600_000;
 /// By how much the clock of a site that signs identities may differ from ours, seconds.
 pub const IDENTITY_LEEWAY: f64 = 60.0;
 /// Largest token that is looked at, bytes.
-pub const TOKEN_BYTES: usize = 1024;
+pub const TOKEN_BYTES: usize = 1280;
 /// Wrong passwords: how many at once, and the milliseconds after which each is made up for.
 #[derive(Clone, Copy, Debug)]
 pub struct Failures {
@@ -104,8 +104,6 @@ pub const DEVICE_BYTES: usize = 64;
 pub const CREATION_KEY_MIN: usize = 22;
 /// Longest creation key, characters.
 pub const CREATION_KEY_MAX: usize = 128;
-/// Signed-out staff tokens that this node remembers until they expire.
-pub const SIGNED_OUT_TOKENS: usize = 10_000;
 // The embedded store.
 
 /// Free bytes of the file system below which new input is refused, so that closing and recording go on: 256 MiB.

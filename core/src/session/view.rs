@@ -131,8 +131,9 @@ impl Session {
     }
 
     fn staff_reader(&self, agent: &AgentId, supervisor: bool) -> Result<(Vec<PartyId>, Level), Refusal> {
-        let stays = self.stays_of(agent);
-        let role_supervisor = stays.iter().any(|(_, role)| *role == Role::Supervisor);
+        let mut stays = self.stays_of(agent);
+        // Having joined as a supervisor grants nothing once the role is gone.
+        stays.retain(|(_, role)| supervisor || *role != Role::Supervisor);
         let line = &self.line;
         let concerned = !stays.is_empty()
             || self.tally.agents.contains(agent)
@@ -141,7 +142,7 @@ impl Session {
         if !concerned && !supervisor {
             return Err(Refusal::NotInSession);
         }
-        let level = if supervisor || role_supervisor { Level::Supervisor } else { Level::Staff };
+        let level = if supervisor { Level::Supervisor } else { Level::Staff };
         Ok((stays.into_iter().map(|(party, _)| party).collect(), level))
     }
 

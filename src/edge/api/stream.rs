@@ -10,6 +10,7 @@ use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, Stream};
 
 use crate::edge::ApiState;
+use crate::edge::auth::access::expiry;
 use crate::edge::http::{Params, wants_stream};
 use crate::edge::live::follow::{Follower, News};
 use crate::edge::live::render::Typing;
@@ -58,9 +59,9 @@ fn last_event_id(headers: &HeaderMap) -> Result<Option<Seq>, Problem> {
         return Ok(None);
     };
     let number = value.to_str().ok().and_then(|text| text.parse().ok());
-    number
-        .map(|seq| Some(Seq(seq)))
-        .ok_or_else(|| Problem::field(Code::MalformedQuery, "Last-Event-ID", "a seq is wanted"))
+    number.map(|seq| Some(Seq(seq))).ok_or_else(|| {
+        Problem::field(Code::MalformedQuery, "Last-Event-ID", "Last-Event-ID must be an event's seq.")
+    })
 }
 
 /// How long a stream may last before its proxy cuts it in the middle of a word, where the proxy says so.
@@ -96,6 +97,7 @@ async fn poll(
     };
     let mut events = tokio::select! {
         events = news => events?,
+        () = expiry(&shared, reader.until) => return Err(Code::TokenExpired.into()),
         () = runtime.sleep(Duration::from_secs(wait)) => Vec::new(),
         () = shared.streams.requests.turn(&*runtime, runtime.random()), if to_tell => Vec::new(),
     };
@@ -157,16 +159,6 @@ fn frames(from: Source, (until, staff): (Option<Time>, bool)) -> impl Stream<Ite
         }
     })
     .flat_map(|burst: Vec<SseEvent>| stream::iter(burst.into_iter().map(Ok)))
-}
-
-/// Comes when the token expires; never when it does not.
-async fn expiry(shared: &ApiState, until: Option<Time>) {
-    match until {
-        Some(until) => {
-            shared.runtime.sleep(Duration::from_millis(until.since(shared.runtime.patient()))).await;
-        }
-        None => std::future::pending().await,
-    }
 }
 
 fn frame(event: &Event, staff: bool) -> SseEvent {

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use axum::extract::{FromRequestParts, RawPathParams};
-use axum::http::HeaderMap;
 use axum::http::request::Parts;
 
+use super::access::{Grant, Holder};
 use super::token::Claim;
 use super::{bearer, keys};
 use crate::center::{Agent, Center, StaffRole};
@@ -114,6 +114,8 @@ pub struct Staff {
     pub expires: Option<Time>,
     /// What the next token rests on; `None` for integrations.
     pub renewal: Option<Renewal>,
+    /// For checking later that the caller still has these rights.
+    pub grant: Grant,
 }
 
 /// What a token of staff rests on, beside who has it.
@@ -134,10 +136,10 @@ impl Renewal {
         Self { mark: way_mark(name), until, is_short: true }
     }
 
-    /// Whether that password, or that identity provider, is still there.
+    /// Whether that password is still accepted, or that identity provider still configured.
     #[must_use]
     pub fn counts(&self, center: &Center, agent: &Agent) -> bool {
-        let by_password = !agent.password.is_empty() && self.mark == password_mark(&agent.password);
+        let by_password = center.takes_password(agent) && self.mark == password_mark(&agent.password);
         by_password || center.sign_in.keys().any(|name| self.mark == way_mark(name))
     }
 
@@ -171,7 +173,7 @@ impl Staff {
         match (&self.who.by, &self.device) {
             (By::Staff(agent), Some(device)) => Ok((agent, device)),
             _ => Err(Problem {
-                detail: "only signed-in agents have a working day".into(),
+                detail: "This request requires a signed-in agent, not an API key.".into(),
                 ..Code::NotAllowed.into()
             }),
         }
@@ -193,44 +195,47 @@ impl FromRequestParts<Arc<ApiState>> for Staff {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self, Problem> {
-        let found = staff(&parts.headers, shared);
-        // Whoever has just signed in at another node by an identity provider may not be known here yet.
-        if found.as_ref().err() == Some(&Code::TokenExpired)
-            && !shared.router.center().sign_in.is_empty()
-            && let Some(router) = parts.extensions.get::<Arc<dyn StaffRouter>>().cloned()
-        {
-            router.look_for_center().await;
-            return staff(&parts.headers, shared).map_err(Problem::from);
+        match parts.extensions.remove::<Result<Self, Code>>() {
+            Some(caller) => Ok(caller?),
+            None => Ok(authenticate(parts, shared).await?),
         }
-        found.map_err(Problem::from)
     }
 }
 
-/// The staff member or integration that these headers prove.
-pub fn staff(headers: &HeaderMap, shared: &ApiState) -> Result<Staff, Code> {
-    by_token(bearer::token(headers).ok_or(Code::TokenMissing)?, shared)
+/// The staff member or integration that sent a request.
+pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Code> {
+    let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
+    let found = by_token(token, shared);
+    // A user whose first single sign-on has just happened on another node may not be known here yet.
+    if found.as_ref().err() == Some(&Code::TokenExpired)
+        && !shared.router.center().sign_in.is_empty()
+        && let Some(router) = parts.extensions.get::<Arc<dyn StaffRouter>>()
+    {
+        router.look_for_center().await;
+        return by_token(token, shared);
+    }
+    found
 }
 
-/// The staff member or integration that a token or API key proves. Also what the operations listener asks.
+/// The staff member or integration that a token or API key authenticates. The ops listener uses this too.
 pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
-    let center = shared.router.center();
     if token.starts_with(keys::PREFIX) {
+        let center = shared.router.center();
         let (name, key) = keys::find(&center, token).ok_or(Code::TokenBad)?;
-        let who =
-            Who { by: By::Integration(name.to_owned()), roles: key.roles.clone(), units: key.units.clone() };
-        return Ok(Staff { who, device: None, expires: None, renewal: None });
+        let holder = Holder::Key { name: name.to_owned(), mark: password_mark(&key.hash) };
+        let who = holder.who(shared).ok_or(Code::TokenBad)?;
+        let grant = Grant::new(holder, &who, None);
+        return Ok(Staff { who, device: None, expires: None, renewal: None, grant });
     }
     let (claim, expires) = shared.signer.open(token, shared.runtime.patient())?;
     let Claim::Staff { agent, device, password, until } = claim else {
         return Err(Code::TokenBad);
     };
-    let known = center.agents.get(&agent).ok_or(Code::TokenExpired)?;
     let renewal = Renewal { mark: password, until: until.unwrap_or(expires), is_short: until.is_some() };
-    if shared.signed_out.holds(token) || !renewal.counts(&center, known) {
-        return Err(Code::TokenExpired);
-    }
-    let who = Who { by: By::Staff(agent), roles: known.roles.clone(), units: known.units.clone() };
-    Ok(Staff { who, device: Some(device), expires: Some(expires), renewal: Some(renewal) })
+    let holder = Holder::Agent { agent, device: device.clone(), renewal };
+    let who = holder.who(shared).ok_or(Code::TokenExpired)?;
+    let grant = Grant::new(holder, &who, Some(expires));
+    Ok(Staff { who, device: Some(device), expires: Some(expires), renewal: Some(renewal), grant })
 }
 
 /// A mark of an identity provider, so that taking it out of the configuration ends the tokens that it gave.

@@ -21,10 +21,13 @@ struct Claims {
 /// The verified subject of an identity.
 pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem> {
     let refuse = |detail: &'static str| Problem::field(Code::IdentityBad, "identity", detail);
-    let key = service.identity_key.as_deref().ok_or_else(|| refuse("this service takes no identities"))?;
+    let key = service
+        .identity_key
+        .as_deref()
+        .ok_or_else(|| refuse("this service does not accept signed identities"))?;
     let (algorithm, key) = if key.contains("-----BEGIN") {
-        let key =
-            DecodingKey::from_ec_pem(key.as_bytes()).map_err(|_| refuse("the service's key is damaged"))?;
+        let key = DecodingKey::from_ec_pem(key.as_bytes())
+            .map_err(|_| refuse("the service's identity key is invalid"))?;
         (Algorithm::ES256, key)
     } else {
         (Algorithm::HS256, DecodingKey::from_secret(key.as_bytes()))
@@ -35,11 +38,13 @@ pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem
     validation.validate_aud = false;
     validation.set_required_spec_claims(&["exp", "sub"]);
     let claims = decode::<Claims>(jwt, &key, &validation)
-        .map_err(|_| refuse("it is not a JWT with `sub` and `exp` that the service's key signed"))?
+        .map_err(|_| {
+            refuse("the identity must be a JWT with `sub` and `exp`, signed with the service's key")
+        })?
         .claims;
     let now = now.0 as f64 / 1_000.0;
     let by_clock = |what: &str, seconds: f64| {
-        let detail = format!("it {what} {seconds:.0} seconds by this server's clock");
+        let detail = format!("the identity {what} {seconds:.0} seconds by this server's clock");
         Problem::field(Code::IdentityBad, "identity", detail)
     };
     if now >= claims.exp + IDENTITY_LEEWAY {

@@ -1,6 +1,7 @@
 //! Who is it? Tokens that any node verifies, API keys by their hash, passwords, signed identities. Never keeps a session
 //! or an agent; what an agent may do is read from the configuration at every request, so that a change counts at once.
 
+pub mod access;
 pub mod attempts;
 pub mod bearer;
 pub mod callers;

@@ -9,6 +9,8 @@ use aws_lc_rs::{hmac, rand};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
+use super::access::{Grant, Holder};
+use super::callers::Renewal;
 use crate::edge::refusals::Code;
 use crate::limits::TOKEN_BYTES;
 use crate::words::{AgentId, PartyId, SessionId, Time};
@@ -66,6 +68,8 @@ pub struct SharedFile {
     pub mime: String,
     /// Its name.
     pub name: String,
+    /// The staff member whose access the link ends with. Release 0.2.0 rejects links that have one.
+    pub grant: Option<Box<Grant>>,
 }
 
 impl std::fmt::Debug for Claim {
@@ -191,9 +195,42 @@ fn write(claim: &Claim, expires: Time) -> Vec<u8> {
             out.extend_from_slice(&file.bytes.to_be_bytes());
             text(&mut out, &file.mime);
             text(&mut out, &file.name);
+            file.grant.iter().for_each(|grant| write_grant(&mut out, grant));
         }
     }
     out
+}
+
+fn write_grant(out: &mut Vec<u8>, grant: &Grant) {
+    out.extend_from_slice(&grant.rights.to_be_bytes());
+    match &grant.holder {
+        Holder::Key { name, mark } => {
+            out.extend_from_slice(&mark.to_be_bytes());
+            text(out, name);
+        }
+        Holder::Agent { agent, device, renewal } => {
+            out.extend_from_slice(&renewal.mark.to_be_bytes());
+            text(out, &agent.0);
+            text(out, device);
+            out.extend_from_slice(&renewal.until.0.to_be_bytes());
+            out.push(u8::from(renewal.is_short));
+        }
+    }
+}
+
+fn read_grant(rest: &mut &[u8]) -> Option<Grant> {
+    let (rights, mark) = (u64::from_be_bytes(take(rest)?), u64::from_be_bytes(take(rest)?));
+    let name = take_text(rest)?;
+    if rest.is_empty() {
+        return Some(Grant { holder: Holder::Key { name, mark }, rights, expires: None });
+    }
+    let (device, until) = (take_text(rest)?, Time(u64::from_be_bytes(take(rest)?)));
+    let renewal = Renewal { mark, until, is_short: take::<1>(rest)? == [1] };
+    Some(Grant {
+        holder: Holder::Agent { agent: AgentId(name), device, renewal },
+        rights,
+        expires: Some(until),
+    })
 }
 
 fn text(out: &mut Vec<u8>, text: &str) {
@@ -227,6 +264,7 @@ fn read(body: &[u8]) -> Option<(Claim, Time)> {
             bytes: u64::from_be_bytes(take(&mut rest)?),
             mime: take_text(&mut rest)?,
             name: take_text(&mut rest)?,
+            grant: if rest.is_empty() { None } else { Some(Box::new(read_grant(&mut rest)?)) },
         }),
         _ => return None,
     };

@@ -13,6 +13,8 @@ use super::store;
 use super::upload::uploaded;
 use crate::center::StaffRole;
 use crate::edge::ApiState;
+use crate::edge::auth::access::Grant;
+use crate::edge::auth::access::guard::guard_response;
 use crate::edge::auth::token::{Claim, SharedFile};
 use crate::edge::http::Params;
 use crate::edge::refusals::{Code, Problem};
@@ -77,6 +79,16 @@ async fn find(shared: &ApiState, who: &Who, session: SessionId, seq: Seq) -> Res
 /// # Errors
 /// There is no such file for them, or it is deleted.
 pub async fn link(shared: &Arc<ApiState>, who: Who, session: SessionId, seq: Seq) -> Result<Link, Problem> {
+    link_while(shared, (who, None), session, seq).await
+}
+
+/// The same link, valid only while a staff member's grant is.
+pub(super) async fn link_while(
+    shared: &Arc<ApiState>,
+    (who, grant): (Who, Option<Box<Grant>>),
+    session: SessionId,
+    seq: Seq,
+) -> Result<Link, Problem> {
     let files = store(shared)?;
     let Shared { id, name, bytes, mime } = find(shared, &who, session, seq).await?;
     let copy = FileCopy { session, key: id.key };
@@ -84,8 +96,14 @@ pub async fn link(shared: &Arc<ApiState>, who: Who, session: SessionId, seq: Seq
         return Err(Code::FileGone.into());
     }
     let expires = shared.runtime.now().plus(limits::FILE_LINK);
-    let claim =
-        Claim::File(SharedFile { session, key: id.key, bytes, mime: mime.clone(), name: short(&name) });
+    let claim = Claim::File(SharedFile {
+        session,
+        key: id.key,
+        bytes,
+        mime: mime.clone(),
+        name: short(&name),
+        grant,
+    });
     Ok(Link {
         url: format!("/v1/files/{}", shared.signer.seal(&claim, expires)),
         expires_at: Moment(expires),
@@ -128,6 +146,9 @@ pub async fn download(
     let files = store(shared)?;
     let (claim, _) = shared.signer.open(token, shared.runtime.patient()).map_err(|_| Code::LinkOver)?;
     let Claim::File(file) = claim else { return Err(Code::LinkOver.into()) };
+    if let Some(grant) = &file.grant {
+        grant.check(shared).map_err(|_| Code::LinkOver)?;
+    }
     let range = headers.get(header::RANGE).and_then(|range| range.to_str().ok());
     let range = range.and_then(|range| wanted(range, file.bytes));
     let (from, to) = match range {
@@ -157,7 +178,10 @@ pub async fn download(
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, max-age=300"));
     // Should a browser open it all the same, it runs nothing and reaches nobody.
     headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static("sandbox; default-src 'none'"));
-    Ok(response)
+    Ok(match file.grant {
+        Some(grant) => guard_response(shared, *grant, response),
+        None => response,
+    })
 }
 
 fn text(value: &str) -> HeaderValue {

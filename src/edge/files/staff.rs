@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use axum::Json;
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
+use axum::{Extension, Json};
 
 use super::{FileLimits, Link};
 use crate::edge::ApiState;
@@ -16,6 +16,7 @@ use crate::edge::http::{Key, Params};
 use crate::edge::refusals::Problem;
 use crate::edge::staff::sessions::writer;
 use crate::edge::wire::answer::Written;
+use crate::shard::api::StaffRouter;
 
 type Shares = State<Arc<ApiState>>;
 
@@ -60,11 +61,14 @@ pub async fn upload(
         (status = 410, description = "file_gone")))]
 pub async fn link(
     State(shared): Shares,
+    Extension(router): Extension<Arc<dyn StaffRouter>>,
     caller: Staff,
     Session(session): Session,
     Event(seq): Event,
 ) -> Result<Json<Link>, Problem> {
-    super::link(&shared, caller.who, session, seq).await.map(Json)
+    // During a rolling upgrade the link must also work on nodes that cannot read a grant.
+    let grant = router.all_nodes_support(3).then(|| Box::new(caller.grant));
+    super::serve::link_while(&shared, (caller.who, grant), session, seq).await.map(Json)
 }
 
 /// Delete a file, whoever has sent it

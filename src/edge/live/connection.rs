@@ -15,6 +15,7 @@ use super::render::{Out, ResumeFrame};
 use super::socket::{self, End};
 use super::watches::Subscriptions;
 use crate::edge::ApiState;
+use crate::edge::auth::access::{Grant, Lapse};
 use crate::edge::auth::callers::Renewal;
 use crate::edge::http::meter::{Sent, Socket as Counted};
 use crate::edge::staff::sign_in::signed_in;
@@ -24,7 +25,6 @@ use crate::limits::{
     SILENT_AFTER,
 };
 use crate::runtime::mpsc;
-use crate::session::event::By;
 use crate::shard::api::{Delivery, Mailbox, StaffRouter, Wait, Who};
 use crate::words::{AgentId, MessageId, Seq, SessionId, Time};
 
@@ -40,6 +40,8 @@ pub struct Peer {
     pub only: Option<SessionId>,
     /// A signed-in agent.
     pub agent: Option<Box<AtWork>>,
+    /// The rights that staff connected with.
+    pub grant: Option<Box<Grant>>,
     /// Until when the token is good.
     pub expires: Option<Time>,
 }
@@ -118,8 +120,8 @@ enum Turn {
     Done(Box<Done>),
     Frame(Option<Result<Message, axum::Error>>),
     Timer,
-    /// Another configuration is in force.
-    Renewed,
+    /// The rights of staff have ended or changed.
+    Lapsed(Lapse),
     Leaving,
     Stopping,
 }
@@ -184,7 +186,10 @@ impl Connection {
         let mut stopping = std::pin::pin!(shared.streams.ended());
         let mut heard = runtime.monotonic();
         let mut timer = runtime.sleep(self.pause());
-        let mut renewed = shared.router.renewed(shared.router.center().version);
+        let mut lapsed: Wait<Lapse> = match self.peer.grant.clone() {
+            Some(grant) => Box::pin(grant.lapsed(Arc::clone(&shared))),
+            None => Box::pin(std::future::pending()),
+        };
         loop {
             let reading = self.reads();
             let turn = tokio::select! {
@@ -194,8 +199,11 @@ impl Connection {
                 () = &mut leaving, if self.leaving == Leaving::No => Turn::Leaving,
                 () = &mut stopping, if self.leaving < Leaving::Stopping => Turn::Stopping,
                 () = &mut timer => Turn::Timer,
-                () = &mut renewed, if self.is_staff() => Turn::Renewed,
+                lapse = &mut lapsed => Turn::Lapsed(lapse),
             };
+            // The select is fair, so another branch may have won against a lapse.
+            let lapse = self.peer.grant.as_ref().and_then(|grant| grant.check(&shared).err());
+            let turn = lapse.map_or(turn, Turn::Lapsed);
             if matches!(turn, Turn::Frame(_)) || !reading {
                 heard = runtime.monotonic();
             }
@@ -204,7 +212,9 @@ impl Connection {
                 Turn::Delivery(first) => self.drain(first, inbox),
                 Turn::Done(done) => self.done(*done),
                 Turn::Frame(frame) => self.message(frame),
-                Turn::Renewed => self.heed(&mut renewed),
+                Turn::Lapsed(Lapse::Ended) => Err(End::Token),
+                // The client reconnects and gets its new rights.
+                Turn::Lapsed(Lapse::Changed) => Err(End::Resume),
                 Turn::Leaving => self.leave(Leaving::Soon),
                 Turn::Stopping => self.stop(),
                 Turn::Timer => self.tick(runtime.monotonic().saturating_sub(heard) / 1_000_000),
@@ -224,22 +234,6 @@ impl Connection {
         let written = socket::write(socket, &mut self.out.frames, &self.shared).await;
         self.out.rest();
         written
-    }
-
-    /// Who may do something else than when they came comes again, and is known as they are now.
-    fn heed(&self, renewed: &mut Wait<()>) -> Result<(), End> {
-        let center = self.shared.router.center();
-        *renewed = self.shared.router.renewed(center.version);
-        let now = match &self.peer.who.by {
-            By::Staff(agent) => center.agents.get(agent).map(|known| (&known.roles, &known.units)),
-            By::Integration(name) => center.keys.get(name).map(|known| (&known.roles, &known.units)),
-            By::Party(_) | By::System => return Ok(()),
-        };
-        match now {
-            None => Err(End::Token),
-            Some(now) if now == (&self.peer.who.roles, &self.peer.who.units) => Ok(()),
-            Some(_) => Err(End::Resume),
-        }
     }
 
     /// Whether frames of the client are taken in now.

@@ -76,7 +76,7 @@ enum What {
 }
 
 fn what(frame: &Frame<'_>) -> Result<What, Problem> {
-    let wants = || Problem::malformed("what", "`what` wants `board`, or an agent such as `agent:ann`");
+    let wants = || Problem::malformed("what", "`what` must be `board` or an agent, such as `agent:ann`.");
     match frame.what.as_deref().ok_or_else(wants)? {
         "board" => Ok(What::Board),
         other => other.strip_prefix("agent:").map(|name| What::Agent(AgentId(fold(name)))).ok_or_else(wants),

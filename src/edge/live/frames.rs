@@ -99,7 +99,7 @@ impl Connection {
         let named = match frame.session.as_deref() {
             None => return Ok(self.peer.only),
             Some(text) => SessionId::parse(text)
-                .ok_or_else(|| Problem::malformed("session", "`session` is no id of a session"))?,
+                .ok_or_else(|| Problem::malformed("session", "`session` must be a session ID."))?,
         };
         match self.peer.only {
             Some(only) if only != named => Err(Code::WrongSession.into()),
@@ -143,7 +143,7 @@ impl Connection {
                 let after = frame.after.map(Seq);
                 let act = frame
                     .act()?
-                    .ok_or_else(|| Problem::malformed("op", "`op` is none that is taken here"))?;
+                    .ok_or_else(|| Problem::malformed("op", "`op` is not supported on this socket."))?;
                 // A customer learns of nobody's name.
                 let act = match self.is_staff() {
                     true => named::target(&self.shared.router.center(), &self.peer.who, act)?,

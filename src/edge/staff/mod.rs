@@ -39,6 +39,11 @@ pub fn routes() -> OpenApiRouter<Arc<ApiState>> {
         .routes(routes!(sign_in::sign_in))
         .routes(routes!(providers::ways))
         .routes(routes!(providers::renew))
+        .routes(routes!(
+            providers::identities::show_identity,
+            providers::identities::bind_identity,
+            providers::identities::unbind_identity
+        ))
         .routes(routes!(sign_in::sign_out))
         .routes(routes!(board::show))
         .routes(routes!(choices::list))

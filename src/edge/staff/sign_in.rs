@@ -3,16 +3,17 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use axum::http::{HeaderMap, StatusCode};
+use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 
 use super::providers;
 use crate::agent::event::AgentAct;
+use crate::center::sign_in::Revocation;
 use crate::edge::ApiState;
+use crate::edge::auth::Staff;
 use crate::edge::auth::attempts::Who;
 use crate::edge::auth::callers::{Renewal, password_mark};
-use crate::edge::auth::{Staff, bearer};
 use crate::edge::http::{Address, Body};
 use crate::edge::live::jobs;
 use crate::edge::refusals::{Code, Problem};
@@ -20,12 +21,16 @@ use crate::edge::wire::answer::{SignedIn, moment};
 use crate::edge::wire::{bodies, words};
 use crate::limits::{DEVICE_BYTES, STAFF_TOKEN};
 use crate::shard::api::StaffRouter;
-use crate::words::AgentId;
 use crate::words::typed::{fold, line};
+use crate::words::{AgentId, Time};
+
+/// Longest name or password that is looked at; thousands of attempts may wait for a verifier.
+const CREDENTIAL_BYTES: usize = 4_096;
 
 /// Sign in on a device
 ///
-/// With a name and a password, or with the code that an identity provider has sent the page back with; `GET /v1/sign-in` says which ways there are.
+/// With a name and a password, or with an identity provider's authorization code. `GET /v1/sign-in` lists the
+/// providers.
 #[utoipa::path(post, path = "/v1/sign-in", tag = "agents", request_body = bodies::SignIn,
     responses((status = 200, body = SignedIn), (status = 401, description = "sign_in_failed"),
         (status = 429, description = "too_many_attempts")))]
@@ -38,27 +43,25 @@ pub async fn sign_in(
     if body.code.is_some() {
         return by_provider((&shared, &router), body).await;
     }
-    if body.agent.trim().is_empty() {
-        return Err(Problem::malformed("agent", "Please enter your name."));
-    }
-    if body.password.is_empty() {
-        return Err(Problem::malformed("password", "Please enter your password."));
+    let typed = body.agent.ok_or_else(|| Problem::malformed("agent", "Please enter your name."))?;
+    let password =
+        body.password.ok_or_else(|| Problem::malformed("password", "Please enter your password."))?;
+    if typed.len().max(password.len()) > CREDENTIAL_BYTES || typed.trim().is_empty() || password.is_empty() {
+        return Err(Code::SignInFailed.into());
     }
     // From here on there is one name, however it was typed.
     let center = shared.router.center();
-    let name = center.agent(&body.agent).map_or_else(|| fold(&body.agent), |(agent, _)| agent.0.clone());
-    let password = body.password;
+    let name = center.agent(&typed).map_or_else(|| fold(&typed), |(agent, _)| agent.0.clone());
     let tries = Who { agent: &name, device: body.device.as_deref(), address };
     let device = device(&shared, tries.device)?;
     let allowed = check(&shared, tries, password).await;
     // The name is cut: it is what somebody typed.
     let who: String = name.chars().take(64).filter(|c| !c.is_control()).collect();
     shared.audit(format!("agent:{who}"), "sign_in", device.clone(), allowed.is_ok());
-    allowed?;
-    let agent = AgentId(name);
+    let (mark, agent) = (allowed?, AgentId(name));
+    let until = sign_in_end((&shared, &*router), &agent, &device).await?;
     jobs::sign_in((&shared, &router), &agent, &device).await?;
-    let mark = shared.router.center().agents.get(&agent).map_or(0, |known| password_mark(&known.password));
-    let renewal = Renewal { mark, until: shared.runtime.now().plus(STAFF_TOKEN), is_short: false };
+    let renewal = Renewal { mark, until, is_short: false };
     Ok(Json(signed_in(&shared, &agent, &device, renewal)?).into_response())
 }
 
@@ -68,7 +71,7 @@ async fn by_provider(
     body: bodies::SignIn,
 ) -> Result<Response, Problem> {
     let device = device(shared, body.device.as_deref())?;
-    let found = providers::returned((shared, router), body).await;
+    let found = providers::returned((shared, router), body, &device).await;
     let who = found.as_ref().map_or_else(|_| "agent:".to_owned(), |(agent, _)| format!("agent:{}", agent.0));
     shared.audit(who, "sign_in", device.clone(), found.is_ok());
     let (agent, renewal) = found?;
@@ -97,16 +100,41 @@ pub fn signed_in(
     })
 }
 
-async fn check(shared: &Arc<ApiState>, who: Who<'_>, password: String) -> Result<(), Problem> {
+/// When a sign-in that starts now ends: after every revocation of the device, whatever the nodes' clocks say.
+pub async fn sign_in_end(
+    (shared, router): (&ApiState, &dyn StaffRouter),
+    agent: &AgentId,
+    device: &str,
+) -> Result<Time, Problem> {
+    router.refresh_revocations().await?;
+    let cutoff = router.access().and_then(|access| access.cutoff(agent, device)).unwrap_or(Time(0));
+    Ok(shared.runtime.now().plus(STAFF_TOKEN).max(cutoff.plus(1)))
+}
+
+/// Revokes on all nodes every token issued so far: those of one device, whose current sign-in ends at the given
+/// time, or those of all devices.
+pub async fn revoke(
+    (shared, router): (&ApiState, &dyn StaffRouter),
+    agent: &AgentId,
+    device: Option<(&str, Time)>,
+) -> Result<(), Problem> {
+    let (device, until) = device.map(|(device, until)| (device.to_owned(), until)).unzip();
+    let cutoff = shared.runtime.now().plus(STAFF_TOKEN).max(until.unwrap_or(Time(0)));
+    Ok(router.revoke(Revocation { agent: agent.clone(), device, cutoff }).await?)
+}
+
+/// Verifies a password. Returns the mark of the hash that it matched, which may have been replaced meanwhile.
+async fn check(shared: &Arc<ApiState>, who: Who<'_>, password: String) -> Result<u64, Problem> {
     let attempt = shared.attempts.begin(who, shared.runtime.monotonic())?;
     let center = shared.router.center();
     let known =
         center.agents.get(&AgentId(who.agent.to_owned())).filter(|known| center.takes_password(known));
     let hash = known.map(|known| known.password.clone());
+    let mark = hash.as_deref().map_or(0, password_mark);
     match shared.passwords.verify(hash, password).await {
         Ok(true) => {
             attempt.good(who, shared.runtime.monotonic());
-            Ok(())
+            Ok(mark)
         }
         Ok(false) => {
             attempt.wrong(shared.runtime.monotonic());
@@ -125,7 +153,7 @@ fn device(shared: &ApiState, given: Option<&str>) -> Result<String, Problem> {
         Some(device) if device.len() > DEVICE_BYTES => Err(Problem::too_large("device", DEVICE_BYTES as u64)),
         Some(device) => match line(device).into_owned() {
             device if device.is_empty() => {
-                Err(Problem::malformed("device", "The name of the device is empty."))
+                Err(Problem::malformed("device", "The device name must not be empty."))
             }
             device => Ok(device),
         },
@@ -134,20 +162,20 @@ fn device(shared: &ApiState, given: Option<&str>) -> Result<String, Problem> {
 
 /// Sign the device out
 ///
-/// The token is refused by this node from now on; other nodes refuse it when it expires.
+/// Revokes every token of this device and ends its streams: on this node at once, on the others within a second.
 #[utoipa::path(post, path = "/v1/sign-out", tag = "agents", security(("bearer" = [])), responses((status = 204)))]
 pub async fn sign_out(
     State(shared): State<Arc<ApiState>>,
     Extension(router): Extension<Arc<dyn StaffRouter>>,
     caller: Staff,
-    headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let (agent, device) = caller.agent()?;
+    let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
+    // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
+    let revoked = revoke((&shared, &*router), agent, Some((device, renewal.until))).await;
     let act = AgentAct::SignOut { device: device.to_owned() };
     router.ask_agent(agent.clone(), shared.draw_id(), act).await?;
-    if let (Some(token), Some(expires)) = (bearer::token(&headers), caller.expires) {
-        shared.signed_out.add(token, expires, shared.runtime.now());
-    }
+    revoked?;
     shared.audit(caller.name(), "sign_out", device.to_owned(), true);
     Ok(StatusCode::NO_CONTENT.into_response())
 }

@@ -1,17 +1,20 @@
-//! Earlier conversations with the person whom one talks to: whoever has a conversation, or is offered it, may read others of the same person,
-//! in their own units, for as long as it lasts. Looked up at its owner each time, and audited.
+//! A customer's earlier conversations. An agent may read them, within their own units, while they hold or are offered
+//! a conversation with that customer that was routed to them. Checked at every request, and audited.
 
 use std::sync::Arc;
 
+use crate::agent::event::Stage;
+use crate::center::StaffRole;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
 use crate::edge::http::params::Given;
 use crate::edge::refusals::{Code, Problem};
-use crate::session::event::By;
+use crate::session::event::{By, What};
 use crate::session::{Head, RecordState};
-use crate::shard::api::Who;
-use crate::words::SessionId;
+use crate::shard::api::request::Request;
+use crate::shard::api::{Summary, Who};
+use crate::words::{Seq, SessionId};
 
 /// What says who somebody is, the strongest first. A name does not, and what a company calls otherwise has to be asked for by `contact.KEY`.
 const KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
@@ -35,11 +38,11 @@ pub async fn through(
 ) -> Result<Option<Through>, Problem> {
     let Some(text) = params.text("through") else { return Ok(None) };
     let wrong = |why| Problem::field(Code::MalformedQuery, "through", why);
-    let session = SessionId::parse(text).ok_or_else(|| wrong("`through` wants the id of a conversation"))?;
+    let session = SessionId::parse(text).ok_or_else(|| wrong("`through` must be a session ID."))?;
     let found = contact(shared, caller, session, asked).await;
     shared.audit(caller.name(), "history_read", session.to_string(), found.is_ok());
     let contact = found?.ok_or_else(|| {
-        wrong("That conversation does not say who the person is, by customer, email or phone.")
+        wrong("That conversation has no `customer`, `email` or `phone` attribute to search by.")
     })?;
     let who =
         Who { by: By::Integration("through".into()), roles: Vec::new(), units: caller.who.units.clone() };
@@ -53,15 +56,42 @@ async fn contact(
     session: SessionId,
     asked: Option<(&str, &Given)>,
 ) -> Result<Option<(String, String)>, Problem> {
-    let head = shared.router.summary(caller.who.clone(), session).await?.head;
+    let summary = shared.router.summary(caller.who.clone(), session).await?;
+    let head = &summary.head;
     if head.state == RecordState::Closed {
         return Err(Code::SessionStopped.into());
+    }
+    // Supervisors can read all records of their units anyway.
+    if !caller.is(StaffRole::Supervisor) && !is_routed_to(shared, &caller.who, &summary).await? {
+        let detail = "`through` must name a conversation that was routed to you and that you still hold.";
+        return Err(Problem::field(Code::NotAllowed, "through", detail));
     }
     let known = |key: &&str| head.contact.get(*key).map(|value| ((*key).to_owned(), value.clone()));
     Ok(match asked {
         Some((key, given)) => known(&key).filter(|(_, known)| [&given.typed, &given.form].contains(&known)),
         None => KEYS.iter().find_map(known),
     })
+}
+
+/// Whether an agent holds or is offered a conversation whose contact attributes they did not choose themselves.
+async fn is_routed_to(shared: &ApiState, who: &Who, summary: &Summary) -> Result<bool, Problem> {
+    let (By::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
+    let day = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
+    // The agent's journal learns of a transfer a moment after the session does.
+    let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
+    let holds = day.held.values().filter(|held| held.session == session).any(|held| match held.stage {
+        Stage::Reserved | Stage::Offered => true,
+        Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
+    });
+    if !holds {
+        return Ok(false);
+    }
+    // An agent can create a session for any address and transfer it to their own queue.
+    let first = shared.router.page(who.clone(), session, Seq(0), 1).await?;
+    Ok(first
+        .events
+        .iter()
+        .any(|event| matches!(&event.what, What::Created(birth) if birth.creator != who.by)))
 }
 
 impl Through {

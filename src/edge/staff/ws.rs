@@ -47,6 +47,7 @@ pub async fn socket(
         })
     };
     let agent = caller.agent().ok().map(at_work);
-    let peer = Peer { who: caller.who, only: None, agent, expires: caller.expires };
+    let grant = Some(Box::new(caller.grant.without_expiry()));
+    let peer = Peer { who: caller.who, only: None, agent, grant, expires: caller.expires };
     Ok(sized(upgrade).on_upgrade(move |socket| serve(Box::new(socket), shared, peer, Seq(0))))
 }

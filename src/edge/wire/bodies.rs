@@ -239,11 +239,11 @@ pub struct Disposition {
 #[serde(deny_unknown_fields)]
 pub struct SignIn {
     /// The sign-in name.
-    #[serde(default)]
-    pub agent: String,
+    #[schema(nullable = false)]
+    pub agent: Option<String>,
     /// The password.
-    #[serde(default)]
-    pub password: String,
+    #[schema(nullable = false)]
+    pub password: Option<String>,
     /// The device's own name; drawn when absent.
     pub device: Option<String>,
     /// In place of name and password: the identity provider that sent the page back; may be left out where there is one.

@@ -1,5 +1,6 @@
 //! The API as its clients use it: delivery, and what staff do. Never its refusals: those are in `bad`.
 
+mod access;
 mod cluster;
 mod content;
 mod decisions;

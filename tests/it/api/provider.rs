@@ -10,7 +10,8 @@ use crate::support::{Agent, Customer, Node};
 fn center(provider: &Provider) -> String {
     format!(
         "{}\n[sign_in.company]\ntitle = \"Company account\"\nissuer = \"{}\"\nclient = \"{}\"\nsecret = \"{}\"\npasswords = \"admins\"\n\
-         [sign_in.company.group.\"CC Support\"]\nunits = [\"demo\"]\nroles = [\"agent\"]\nqueues = [\"support\"]\ncapacity = 2\n",
+         [sign_in.company.group.\"CC Support\"]\nunits = [\"demo\"]\nroles = [\"agent\"]\nqueues = [\"support\"]\ncapacity = 2\n\
+         [sign_in.company.group.\"CC Leads\"]\nunits = [\"demo\"]\nroles = [\"supervisor\"]\n",
         node::center(),
         provider.url,
         CLIENT.0,
@@ -85,4 +86,121 @@ async fn who_is_not_proved_or_in_no_group_stays_outside() {
     let refused = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await;
     assert_eq!(refused.code(), "sign_in_failed", "passwords are for admins here");
     Agent::sign_in(&node, "sue").await;
+}
+
+/// A whole sign-in with these claims in the ID token, and these in UserInfo.
+async fn sign_in(node: &Node, provider: &Provider, claims: &Value, user_info: &Value) -> Answer {
+    let drawn = ("verifier", "nonce");
+    provider.describes("code", user_info);
+    back(node, &provider.signs_in("code", drawn, claims), drawn).await
+}
+
+fn agent(node: &Node, signed: &Answer) -> Agent {
+    Agent::with_token(node, signed.good()["token"].as_str().expect("a token"))
+}
+
+#[tokio::test]
+async fn an_account_belongs_to_one_subject_until_an_admin_rebinds_it() {
+    let provider = Provider::start().await;
+    let root = "[agent.\"o'neil@example.com\"]\nnick = \"Root\"\nunits = [\"demo\"]\nroles = [\"admin\"]\n";
+    let sue =
+        "\"Sue\"\nunits = [\"demo\"]\nroles = [\"agent\", \"supervisor\", \"admin\"]\nqueues = [\"support\"]";
+    let usual = center(&provider).replace(sue, "\"Sue\"\nunits = [\"other\"]\nroles = [\"admin\"]");
+    let mut node =
+        Plan::new().center(&format!("{usual}{root}[unit.other]\ntitle = \"Other\"\n")).start().await;
+    let user = async |node: &Node, sub: Option<&str>, email: &str| {
+        sign_in(node, &provider, &json!({"sub": sub, "email": email, "groups": []}), &json!({})).await
+    };
+    let email = "O'Neil@example.com";
+    let first = agent(&node, &user(&node, Some("1"), email).await);
+    node.kill();
+    node.start_again().await;
+    assert_eq!(user(&node, Some("2"), email).await.code(), "sign_in_failed");
+    assert_eq!(user(&node, None, email).await.code(), "sign_in_failed");
+    assert_eq!(user(&node, Some("1"), "renamed@example.com").await.good()["agent"], "o'neil@example.com");
+
+    let path = "/v1/identities/o'neil@example.com";
+    let claims = json!({"sub": "3", "email": "lea@example.com", "groups": ["CC Support", "CC Leads"]});
+    let supervisor = agent(&node, &sign_in(&node, &provider, &claims, &json!({})).await);
+    for method in ["GET", "PUT", "DELETE"] {
+        assert_eq!(supervisor.ask(method, path).json(&json!({"subject": "3"})).send().await.status, 403);
+        assert_eq!(ask(method, &format!("{}{path}", node.staff())).send().await.status, 401);
+    }
+    // Admins are not limited to their units.
+    let admin = Agent::sign_in(&node, "sue").await;
+    assert_eq!(admin.ask("GET", path).send().await.good(), json!({"issuer": provider.url, "subject": "1"}));
+    admin.ask("PUT", path).json(&json!({"subject": "2"})).send().await.good();
+    assert_eq!(first.ask("GET", path).send().await.status, 401, "the former user is signed out");
+    assert_eq!(user(&node, Some("1"), email).await.code(), "sign_in_failed");
+    agent(&node, &user(&node, Some("2"), email).await).ask("GET", path).send().await.good();
+    admin.ask("DELETE", path).send().await.good();
+    user(&node, Some("4"), email).await.good();
+}
+
+#[tokio::test]
+async fn user_info_completes_a_thin_token_and_errors_name_their_cause() {
+    let provider = Provider::start().await;
+    let node = Plan::new().center(&center(&provider)).start().await;
+    let (thin, email) = (json!({"sub": "1"}), "sean.o'brien+cc@example.com");
+    let info = json!({"sub": "1", "email": email, "groups": ["CC Support"]});
+    let signed = sign_in(&node, &provider, &thin, &info).await;
+    assert_eq!(signed.good()["agent"], email);
+    let mut socket = agent(&node, &signed).ready().await;
+    let overage = json!({"sub": "1", "email": email, "_claim_names": {"groups": "src1"}});
+    for (claims, info, status, cause) in [
+        (&json!({"sub": "2"}), &info, 503, "provider_away"),
+        (&thin, &thin, 401, "no `email` claim"),
+        (&overage, &thin, 403, "overage"),
+        (&thin, &json!({"sub": "1", "email": email, "email_verified": "false"}), 401, "not verified"),
+        (&thin, &json!({"sub": "1", "email": email, "groups": ["/CC Support"]}), 403, "/CC Support"),
+    ] {
+        let answer = sign_in(&node, &provider, claims, info).await;
+        assert!(answer.status == status && answer.text.contains(cause), "{cause}: {}", answer.text);
+    }
+    assert_eq!(socket.end().await, 4001, "a sign-in that shows the group is gone ends earlier ones");
+}
+
+#[tokio::test]
+async fn provider_settings_apply_at_once_and_a_wrong_secret_is_logged() {
+    let provider = Provider::start().await;
+    let node = Node::start().await;
+    let apply = async |text: String| {
+        let version = node.admin("GET", "/v1/config").send().await.tag;
+        node.admin("PUT", "/v1/config").header("if-match", &version).text(text).send().await.good();
+    };
+    let (ann, sue) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "sue").await);
+    let claims = |verified: Option<bool>| json!({"sub": "1", "email": "lea@example.com", "email_verified": verified, "groups": ["CC Support"]});
+    for (policy, statuses) in
+        [("required", [200, 401, 401]), ("if_present", [200, 200, 401]), ("ignored", [200; 3])]
+    {
+        apply(
+            center(&provider).replace("passwords =", &format!("email_verified = \"{policy}\"\npasswords =")),
+        )
+        .await;
+        for (verified, status) in [Some(true), None, Some(false)].into_iter().zip(statuses) {
+            let answer = sign_in(&node, &provider, &claims(verified), &json!({"sub": "1"})).await;
+            assert_eq!(answer.status, status, "{policy}, {verified:?}");
+        }
+    }
+    assert_eq!(ann.ask("GET", "/v1/agents/me").send().await.status, 401, "passwords are now for admins");
+    sue.ask("GET", "/v1/agents/me").send().await.good();
+
+    apply(center(&provider).replace(CLIENT.1, "an outdated secret")).await;
+    let answer = sign_in(&node, &provider, &claims(None), &json!({})).await;
+    assert!(answer.status == 401 && answer.text.contains("invalid_client"), "{}", answer.text);
+    crate::support::wait::until("a warning", || async {
+        node.log().contains("invalid_client").then_some(())
+    })
+    .await;
+    assert!(!node.log().contains("an outdated secret"));
+}
+
+#[tokio::test]
+async fn single_sign_on_over_http_needs_no_root_certificates() {
+    let (provider, empty) = (Provider::start().await, tempfile::tempdir().expect("a directory"));
+    let path = empty.path().to_str().expect("a path");
+    let plan = Plan::new().set("SSL_CERT_DIR", path).set("SSL_CERT_FILE", "/dev/null");
+    let node = plan.center(&center(&provider)).start().await;
+    let claims = json!({"sub": "1", "email": "lea@example.com", "groups": ["CC Support"]});
+    sign_in(&node, &provider, &claims, &json!({})).await.good();
 }

@@ -58,7 +58,10 @@ async fn a_token_that_expires_ends_its_socket_and_a_renewed_one_goes_on() {
     let mut page = Socket::open(&format!("{url}/ws"), &short).await.expect("a socket");
     let renewed = ask("POST", &format!("{url}/token")).bearer(&short).send().await.good();
     let stream = ask("GET", &format!("{url}/events")).bearer(&short).header("accept", "text/event-stream");
-    let (stream, _) = tokio::join!(stream.send(), page.message("before"));
+    let next = ask("GET", &format!("{url}/events")).bearer(&short).send().await.good()["next"].clone();
+    let poll = ask("GET", &format!("{url}/events?from={next}&wait=60")).bearer(&short);
+    let (stream, poll, _) = tokio::join!(stream.send(), poll.send(), page.message("before"));
+    refused(&poll, 401, "token_expired");
     assert!(stream.text.contains("before") && stream.text.contains("event: refused"), "{}", stream.text);
     assert!(stream.text.contains("token_expired"), "{}", stream.text);
     assert_eq!(page.end().await, 4001);

@@ -34,6 +34,8 @@ struct Inner {
     public: Value,
     /// What each code stands for, until it is changed.
     codes: Mutex<BTreeMap<String, (String, Value)>>,
+    /// The UserInfo response for each access token, which is the code that it was issued for.
+    user_info: Mutex<BTreeMap<String, Value>>,
 }
 
 impl Provider {
@@ -49,11 +51,15 @@ impl Provider {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("http://{}", listener.local_addr().expect("an address"));
         let key = EncodingKey::from_ec_der(bytes.as_ref());
-        let provider = Self { url, inner: Arc::new(Inner { key, public, codes: Mutex::default() }) };
+        let provider = Self {
+            url,
+            inner: Arc::new(Inner { key, public, codes: Mutex::default(), user_info: Mutex::default() }),
+        };
         let routes = Router::new()
             .route("/.well-known/openid-configuration", get(describe))
             .route("/keys", get(keys))
             .route("/token", post(token))
+            .route("/userinfo", get(user_info))
             .with_state(provider.clone());
         tokio::spawn(async move { axum::serve(listener, routes).await });
         provider
@@ -70,13 +76,24 @@ impl Provider {
         self.inner.codes.lock().insert(code.to_owned(), (challenge, claims));
         code.to_owned()
     }
+
+    /// Sets what UserInfo returns after this code is exchanged; without it, UserInfo fails.
+    pub fn describes(&self, code: &str, claims: &Value) {
+        self.inner.user_info.lock().insert(format!("Bearer {code}"), claims.clone());
+    }
 }
 
 async fn describe(State(provider): State<Provider>) -> Json<Value> {
     let at = |path: &str| format!("{}/{path}", provider.url);
     Json(
-        json!({"issuer": provider.url, "authorization_endpoint": at("authorize"), "token_endpoint": at("token"), "jwks_uri": at("keys")}),
+        json!({"issuer": provider.url, "authorization_endpoint": at("authorize"), "token_endpoint": at("token"),
+        "jwks_uri": at("keys"), "userinfo_endpoint": at("userinfo")}),
     )
+}
+
+async fn user_info(State(provider): State<Provider>, headers: HeaderMap) -> Result<Json<Value>, StatusCode> {
+    let token = headers.get("authorization").and_then(|value| value.to_str().ok()).unwrap_or_default();
+    provider.inner.user_info.lock().get(token).cloned().map(Json).ok_or(StatusCode::BAD_GATEWAY)
 }
 
 async fn keys(State(provider): State<Provider>) -> Json<Value> {
@@ -88,18 +105,26 @@ async fn token(
     State(provider): State<Provider>,
     headers: HeaderMap,
     body: String,
-) -> Result<Json<Value>, StatusCode> {
+) -> Result<Json<Value>, (StatusCode, Json<Value>)> {
+    let error = |code: &str| (StatusCode::BAD_REQUEST, Json(json!({ "error": code })));
     let form: BTreeMap<_, _> = body.split('&').filter_map(|pair| pair.split_once('=')).collect();
     let of = |name: &str| form.get(name).copied().unwrap_or_default();
     let secret = STANDARD.encode(format!("{}:a%20secret%20%26%20more", CLIENT.0));
     let is_client = headers.get("authorization").is_some_and(|given| *given == format!("Basic {secret}"));
+    if !is_client {
+        return Err(error("invalid_client"));
+    }
+    // As Okta does: two sets of client credentials are an error.
+    if form.contains_key("client_id") {
+        return Err(error("invalid_request"));
+    }
     let (challenge, claims) =
-        provider.inner.codes.lock().remove(of("code")).ok_or(StatusCode::BAD_REQUEST)?;
+        provider.inner.codes.lock().remove(of("code")).ok_or_else(|| error("invalid_grant"))?;
     let is_page = challenge == URL_SAFE_NO_PAD.encode(digest(&SHA256, of("code_verifier").as_bytes()));
-    if !is_client || !is_page || of("redirect_uri") != "https%3A%2F%2Fdesk.example.com%2F" {
-        return Err(StatusCode::BAD_REQUEST);
+    if !is_page || of("redirect_uri") != "https%3A%2F%2Fdesk.example.com%2F" {
+        return Err(error("invalid_grant"));
     }
     let header = Header { kid: Some("one".into()), ..Header::new(Algorithm::ES256) };
     let token = encode(&header, &claims, &provider.inner.key).expect("signed");
-    Ok(Json(json!({"access_token": "unused", "token_type": "Bearer", "id_token": token})))
+    Ok(Json(json!({"access_token": of("code"), "token_type": "Bearer", "id_token": token})))
 }

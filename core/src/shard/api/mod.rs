@@ -1,6 +1,7 @@
 //! What can be asked of whoever owns a journal, what comes back, and the ports behind which owners, other nodes and the agreement on the
 //! map stand. Never finds an owner: [`super::router`] does. Never knows a wire format.
 
+pub mod access;
 pub mod messages;
 pub mod nodes;
 pub mod outside;
@@ -317,6 +318,11 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(std::future::pending())
     }
 
+    /// Revoked staff tokens; `None` in a process that serves only customers.
+    fn access(&self) -> Option<&access::Access> {
+        None
+    }
+
     /// Asks the owner, and the next owner the same under the same ids, until there is an answer or the deadline.
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>>;
 
@@ -368,7 +374,7 @@ pub trait SessionRouter: Send + Sync + 'static {
 }
 
 /// What the router does for those who serve, beside that. A process that serves customers alone has no such router.
-pub trait StaffRouter: SessionRouter {
+pub trait StaffRouter: SessionRouter + access::Accounts {
     /// Asks an agent's journal for a change and waits for its publication.
     fn ask_agent(&self, agent: AgentId, id: MessageId, act: AgentAct) -> Wait<Result<Receipt, RequestError>> {
         let sent = self.send(Request::ChangeAgent { agent, id, act });

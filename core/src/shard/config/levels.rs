@@ -40,6 +40,12 @@ impl Levels {
         Self { runtime, map: Some(map) }
     }
 
+    /// Whether every node supports a level, whether or not it has been raised.
+    #[must_use]
+    pub fn is_supported(&self, level: u32) -> bool {
+        self.map.as_ref().is_none_or(|map| older(&map.view().map, level).is_empty())
+    }
+
     /// Raises it, so that no older release joins from here on.
     ///
     /// # Errors

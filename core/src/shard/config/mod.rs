@@ -1,5 +1,6 @@
 //! The versioned configuration on this node and in the store. Never decides what a version means.
 
+pub mod accounts;
 pub mod centers;
 #[cfg(test)]
 mod centers_tests;

@@ -8,6 +8,7 @@ use super::stream::Target;
 use super::streams::Streams;
 use crate::center::Center;
 use crate::session::input::{Act, Ask};
+use crate::shard::api::access::Access;
 use crate::shard::api::nodes::Owner;
 use crate::shard::api::place;
 use crate::shard::api::request::{Request, Response};
@@ -20,6 +21,11 @@ pub trait CenterSource: Send + Sync + 'static {
     /// The configuration in force now, as far as the process may know it.
     fn center(&self) -> Arc<Center>;
 
+    /// [`SessionRouter::access`].
+    fn access(&self) -> Option<&Access> {
+        None
+    }
+
     /// [`SessionRouter::renewed`].
     fn renewed(&self, _known: u64) -> Wait<()> {
         Box::pin(std::future::pending())
@@ -29,6 +35,10 @@ pub trait CenterSource: Send + Sync + 'static {
 impl CenterSource for NodeServices {
     fn center(&self) -> Arc<Center> {
         self.centers.current()
+    }
+
+    fn access(&self) -> Option<&Access> {
+        Some(&self.access)
     }
 
     fn renewed(&self, known: u64) -> Wait<()> {
@@ -58,6 +68,10 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
 
     fn renewed(&self, known: u64) -> Wait<()> {
         self.behind.renewed(known)
+    }
+
+    fn access(&self) -> Option<&Access> {
+        self.behind.access()
     }
 
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {

@@ -12,6 +12,7 @@
 //! | `remote` | what workers say to each other across nodes |
 //! | [`edge`] | what nodes tell processes that serve customers alone, and what they let them do |
 
+mod accounts;
 mod cluster;
 pub mod edge;
 mod frames;

@@ -10,6 +10,7 @@ use crate::center::Center;
 use crate::limits;
 use crate::runtime::Runtime;
 use crate::session::input::Ask;
+use crate::shard::api::access::Access;
 use crate::shard::api::messages::{Reply, ToSession};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{Mailbox, RequestError, SessionRouter, Wait, Who};
@@ -59,6 +60,10 @@ impl SessionRouter for SingleNodeRouter {
 
     fn renewed(&self, known: u64) -> Wait<()> {
         Box::pin(self.services.centers.renewed(known))
+    }
+
+    fn access(&self) -> Option<&Access> {
+        Some(&self.services.access)
     }
 
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use crate::center::Person;
 use crate::runtime::Runtime;
 use crate::session::Refusal;
+use crate::shard::api::access::Access;
 use crate::shard::api::outside::Outside;
 use crate::shard::api::overview::Overviews;
 use crate::shard::api::queues::QueueStats;
@@ -34,6 +35,8 @@ pub struct NodeServices {
     pub local_shards: LocalShards,
     /// The configuration, all versions in use.
     pub centers: Arc<Centers>,
+    /// Revoked staff tokens.
+    pub access: Arc<Access>,
     /// What all nodes understand.
     pub levels: Levels,
     /// What the matchmaker tells everybody.
@@ -83,8 +86,12 @@ impl NodeServices {
 
     /// Writes down who somebody is who signed in by an identity provider.
     pub fn put_person(&self, agent: AgentId, person: Person) -> Wait<Result<(), RequestError>> {
-        let (rows, centers) = (self.rows.clone(), self.centers.clone());
-        Box::pin(async move { people::put(&*rows, &centers, &agent, &person).await })
+        let (rows, centers, access) = (self.rows.clone(), self.centers.clone(), self.access.clone());
+        Box::pin(async move {
+            let stored = people::put(&*rows, &centers, &agent, &person).await;
+            access.note_people(centers.people_seen());
+            stored
+        })
     }
 
     /// Reads what was applied, or who signed in, on other nodes just now.

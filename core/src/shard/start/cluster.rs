@@ -15,6 +15,7 @@ use crate::shard::api::outside::Outside;
 use crate::shard::api::ownership::OwnershipLog;
 use crate::shard::api::place;
 use crate::shard::api::request::Request;
+use crate::shard::config::accounts::revocations;
 use crate::shard::config::levels::Levels;
 use crate::shard::config::{responses, versions};
 use crate::shard::fence::CheckPace;
@@ -151,6 +152,10 @@ async fn keep_center(services: NodeServices) {
         services.runtime.sleep(Duration::from_millis(limits::CENTER_EVERY)).await;
         if let Err(error) = versions::load(&*services.rows, &services.centers).await {
             tracing::debug!(%error, "the configuration could not be read; what is known stays in force");
+        }
+        services.access.note_people(services.centers.people_seen());
+        if let Err(error) = revocations::load(&*services.rows, &services.access).await {
+            tracing::debug!(%error, "cannot read revocations; the known ones stay active");
         }
         if let Err(error) = responses::load(&*services.rows, &services.centers).await {
             tracing::debug!(%error, "the standard responses could not be read; what is known stays in force");

@@ -13,8 +13,10 @@ use futures_util::future::join_all;
 use crate::limits;
 use crate::runtime::Runtime;
 use crate::shard::api::StaffRouter;
+use crate::shard::api::access::Access;
 use crate::shard::api::outside::{NobodyOutside, Outside};
 use crate::shard::api::overview::Overviews;
+use crate::shard::config::accounts::revocations;
 use crate::shard::config::centers::Centers;
 use crate::shard::config::levels::Levels;
 use crate::shard::config::{responses, versions};
@@ -143,6 +145,8 @@ pub async fn services(
     let centers = Arc::new(Centers::empty());
     versions::load(&*rows, &centers).await.map_err(StartError::Config)?;
     responses::load(&*rows, &centers).await.map_err(StartError::Config)?;
+    let access = Arc::new(Access::default());
+    revocations::load(&*rows, &access).await.map_err(StartError::Config)?;
     let local_shards = LocalShards::open(shards, away);
     let takeover_log = TakeoverLog::new(runtime.clone());
     let recovery = RecoveryQueue::new(runtime.clone());
@@ -153,6 +157,7 @@ pub async fn services(
         rows,
         local_shards,
         centers,
+        access,
         levels,
         queue_stats: Arc::default(),
         overviews,

@@ -6,13 +6,13 @@ use super::{Done, Worker};
 use crate::agent::AgentDay;
 use crate::agent::event::AgentAct;
 use crate::center::{Agent, Center, StaffRole};
-use crate::session::event::{By, Notice};
+use crate::session::event::{AfterLeave, By, Notice};
 use crate::session::input::{Act, Ask, FromAgent};
 use crate::session::{Rules, Session};
 use crate::shard::api::Who;
 use crate::shard::api::messages::{Reply, ToAgent, ToSession};
 use crate::shard::config::centers::Place;
-use crate::words::{Audience, MessageId};
+use crate::words::{Audience, MessageId, Role};
 
 impl Worker {
     /// What the machine of a conversation has to know beside its own state, `ahead` being how far its time is before this worker's.
@@ -77,6 +77,15 @@ impl Worker {
         for (party, _) in session.parties() {
             let Some(agent) = &party.agent else { continue };
             let (Some(was), Some(is)) = (before.agents.get(agent), now.agents.get(agent)) else { continue };
+            let supervises = |known: &Agent| known.roles.contains(&StaffRole::Supervisor);
+            // A party keeps the powers of its role, so a demoted supervisor must leave.
+            if party.role == Role::Supervisor && supervises(was) && !supervises(is) {
+                let act = Act::Leave { then: AfterLeave::Keep };
+                let ask = Ask { by: By::Staff(agent.clone()), id: self.drawn(), after: None, act };
+                let who = Who { by: By::System, roles: Vec::new(), units: Vec::new() };
+                asks.push(PendingInput::Session(ToSession::Ask(who, ask, Reply::Nobody)));
+                continue;
+            }
             // Who has another name than the configuration gave them keeps it.
             if was.nick != is.nick && party.nick == was.nick {
                 let act = Act::Notice { notice: Notice::Nick(is.nick.clone()), audience: Audience::All };

@@ -1,5 +1,6 @@
 //! Stored bytes: CBOR maps with integer keys and a version byte in front, read by every later release.
 
+pub mod access;
 pub mod agent_event;
 pub mod agent_state;
 pub mod cluster;

@@ -1,4 +1,4 @@
-//! What a provider has signed of a person: the ID token, verified, and who that is here. Pure.
+//! Verifies an ID token and reads the user's name and groups from its claims. Never does IO.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,8 @@ use jsonwebtoken::{Algorithm, DecodingKey, Validation, decode, decode_header};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::center::{SignIn, is_agent_name};
+use crate::center::SignIn;
+use crate::center::sign_in::{EmailVerified, is_sign_in_name};
 use crate::words::{AgentId, Time};
 
 /// Clocks may differ by so many seconds.
@@ -15,55 +16,73 @@ const LEEWAY: u64 = 60;
 /// Characters of a nickname.
 const NICK_CHARS: usize = 64;
 
-/// The claims of an ID token that count.
+/// Longest `sub` claim that OpenID Connect allows.
+pub const SUBJECT_BYTES: usize = 255;
+
+/// The claims of an ID token.
 #[derive(Debug, Deserialize)]
 pub struct Claims {
     iss: String,
     aud: Value,
     azp: Option<String>,
     exp: u64,
-    /// What the page drew.
+    /// The nonce of the authorization request.
     pub nonce: Option<String>,
     #[serde(flatten)]
     rest: BTreeMap<String, Value>,
 }
 
-/// Who somebody is, by the provider's word.
+/// A user, as the provider describes them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Identity {
+    /// The `sub` claim. It is mandatory, but release 0.2.0 accepted tokens without it.
+    pub subject: Option<String>,
     /// The sign-in name.
     pub agent: AgentId,
-    /// What people call them.
+    /// The display name.
     pub nick: String,
-    /// All of their groups.
-    pub groups: Vec<String>,
+    /// Their groups.
+    pub groups: Groups,
 }
 
-/// Why an ID token is not believed.
+/// What is known about a user's groups.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Groups {
+    /// All of them.
+    Listed(Vec<String>),
+    /// The provider sent no such claim.
+    Absent,
+    /// Entra ID left them out because there are too many.
+    Overage,
+    /// They are not in the ID token, and the UserInfo request failed.
+    Unavailable,
+}
+
+/// Why an ID token is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum Unproved {
-    /// It names a key that is not known.
-    #[error("the ID token is signed with a key that the identity provider does not show")]
+pub enum InvalidToken {
+    /// It names an unknown key.
+    #[error("The ID token is signed with a key that the identity provider does not publish.")]
     Key,
-    /// The signature, or the form.
-    #[error("the ID token is not one that the identity provider has signed")]
+    /// The signature or the format is wrong.
+    #[error("The ID token is malformed or its signature is invalid.")]
     Signature,
-    /// It is for somebody else.
-    #[error("the ID token is for another client or of another issuer")]
+    /// It is meant for someone else.
+    #[error("The ID token is for another client or from another issuer.")]
     Audience,
     /// It is too old.
-    #[error("the ID token has expired")]
+    #[error("The ID token has expired. Check the clocks of the node and the identity provider.")]
     Expired,
 }
 
 /// Verifies an ID token. The algorithm must be one of public keys, and of the key that is named.
-pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Claims, Unproved> {
-    let header = decode_header(token).map_err(|_| Unproved::Signature)?;
+pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Claims, InvalidToken> {
+    let header = decode_header(token).map_err(|_| InvalidToken::Signature)?;
     let key = match &header.kid {
         Some(kid) => keys.find(kid),
         None => keys.keys.first().filter(|_| keys.keys.len() == 1),
     };
-    let key = key.ok_or(Unproved::Key)?;
+    let key = key.ok_or(InvalidToken::Key)?;
     let fits = match &key.algorithm {
         AlgorithmParameters::RSA(_) => {
             use Algorithm::{PS256, PS384, PS512, RS256, RS384, RS512};
@@ -75,19 +94,19 @@ pub fn verify(token: &str, way: &SignIn, keys: &JwkSet, now: Time) -> Result<Cla
         _ => false,
     };
     if !fits {
-        return Err(Unproved::Signature);
+        return Err(InvalidToken::Signature);
     }
     let mut validation = Validation::new(header.alg);
     // These are compared below: times with the runtime's clock.
     validation.validate_exp = false;
     validation.validate_aud = false;
     validation.required_spec_claims.clear();
-    let key = DecodingKey::from_jwk(key).map_err(|_| Unproved::Key)?;
-    let claims = decode::<Claims>(token, &key, &validation).map_err(|_| Unproved::Signature)?.claims;
+    let key = DecodingKey::from_jwk(key).map_err(|_| InvalidToken::Key)?;
+    let claims = decode::<Claims>(token, &key, &validation).map_err(|_| InvalidToken::Signature)?.claims;
     if !claims.is_for(way) {
-        return Err(Unproved::Audience);
+        return Err(InvalidToken::Audience);
     }
-    if claims.exp.saturating_add(LEEWAY) <= now.0 / 1_000 { Err(Unproved::Expired) } else { Ok(claims) }
+    if claims.exp.saturating_add(LEEWAY) <= now.0 / 1_000 { Err(InvalidToken::Expired) } else { Ok(claims) }
 }
 
 impl Claims {
@@ -98,24 +117,92 @@ impl Claims {
             && (audience.len() == 1 || self.azp.as_ref() == Some(&way.client))
     }
 
-    /// Who that is here.
-    pub fn identity(&self, way: &SignIn) -> Result<Identity, &'static str> {
-        let text =
-            |name: &str| self.rest.get(name).and_then(Value::as_str).filter(|text| !text.trim().is_empty());
-        let name =
-            text(&way.name).ok_or("the identity provider does not say the claim that is the sign-in name")?;
-        if way.name == "email" && self.rest.get("email_verified") == Some(&Value::Bool(false)) {
-            return Err("the identity provider has not verified this e-mail address");
+    /// A claim by its name, or by a dotted path such as `realm_access.roles`.
+    fn get(&self, name: &str) -> Option<&Value> {
+        let nested = || {
+            let (first, rest) = name.split_once('.')?;
+            rest.split('.').try_fold(self.rest.get(first)?, |value, key| value.get(key))
+        };
+        self.rest.get(name).or_else(nested).filter(|value| !value.is_null())
+    }
+
+    fn text(&self, name: &str) -> Option<&str> {
+        self.get(name).and_then(Value::as_str).filter(|text| !text.trim().is_empty())
+    }
+
+    /// Whether UserInfo should be asked for a claim that the sign-in needs.
+    #[must_use]
+    pub fn is_incomplete(&self, way: &SignIn) -> bool {
+        let needs_proof = way.name == "email" && way.email_verified == EmailVerified::Required;
+        self.text(&way.name).is_none()
+            || (!way.group.is_empty() && self.get(&way.groups).is_none())
+            || (needs_proof && self.is_email_verified().is_none())
+    }
+
+    /// Adds the missing claims from a UserInfo response; `false` if that describes another user.
+    pub fn complete(&mut self, mut info: BTreeMap<String, Value>) -> bool {
+        if self.text("sub").is_none() || info.get("sub") != self.rest.get("sub") {
+            return false;
         }
-        let agent = name.trim().to_lowercase();
-        if !is_agent_name(&agent) {
-            return Err("the sign-in name has characters other than a-z, 0-9 and . _ - @");
+        // The flag vouches only for the address that it came with.
+        if self.text("email").is_some() && info.get("email") != self.rest.get("email") {
+            info.remove("email_verified");
         }
-        let nick = text("given_name").or_else(|| text("name")).or_else(|| text("preferred_username"));
+        info.retain(|name, _| self.get(name).is_none_or(|known| known == ""));
+        self.rest.extend(info);
+        true
+    }
+
+    /// Some providers send the flag as a string. `xms_edov` is Entra ID's counterpart.
+    fn is_email_verified(&self) -> Option<bool> {
+        let flag = self.get("email_verified").or_else(|| self.get("xms_edov"))?;
+        Some(match flag {
+            Value::Bool(flag) => *flag,
+            Value::String(text) => text.eq_ignore_ascii_case("true") || text == "1",
+            other => other.as_u64() == Some(1),
+        })
+    }
+
+    /// The user that the claims describe, or why they cannot sign in.
+    pub fn identity(&self, way: &SignIn) -> Result<Identity, String> {
+        let claim = &way.name;
+        let name = self.text(claim).ok_or_else(|| {
+            format!(
+                "The identity provider sent no `{claim}` claim. Ask an admin to check `name` and `scope`."
+            )
+        })?;
+        let is_trusted = match way.email_verified {
+            EmailVerified::Required => self.is_email_verified() == Some(true),
+            EmailVerified::IfPresent => self.is_email_verified() != Some(false),
+            EmailVerified::Ignored => true,
+        };
+        if claim == "email" && !is_trusted {
+            return Err("The identity provider has not verified your email address.".into());
+        }
+        // Full case folding would turn the Kelvin sign into another user's `k`.
+        let agent = name.trim().to_ascii_lowercase();
+        if !is_sign_in_name(&agent) {
+            return Err(format!(
+                "The `{claim}` claim must have 1 to 64 characters: a-z, 0-9 and . _ - @ ' + #"
+            ));
+        }
+        let subject = self.text("sub").map(str::to_owned);
+        if subject.as_ref().is_some_and(|subject| subject.len() > SUBJECT_BYTES) {
+            return Err(format!("The `sub` claim exceeds {SUBJECT_BYTES} bytes."));
+        }
+        let nick = ["given_name", "name", "preferred_username"].into_iter().find_map(|name| self.text(name));
         let nick: String =
             nick.unwrap_or(&agent).chars().filter(|c| !c.is_control()).take(NICK_CHARS).collect();
-        let groups = self.rest.get(&way.groups).map(texts).unwrap_or_default();
-        Ok(Identity { agent: AgentId(agent), nick, groups })
+        Ok(Identity { subject, agent: AgentId(agent), nick, groups: self.groups(way) })
+    }
+
+    fn groups(&self, way: &SignIn) -> Groups {
+        let is_elsewhere = self.get("_claim_names").is_some_and(|names| names.get(&way.groups).is_some());
+        match self.get(&way.groups) {
+            Some(groups) => Groups::Listed(texts(groups)),
+            None if is_elsewhere || self.get("hasgroups").is_some() => Groups::Overage,
+            None => Groups::Absent,
+        }
     }
 }
 

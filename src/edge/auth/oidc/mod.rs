@@ -1,20 +1,21 @@
-//! Sign-in with the company's identity provider: OpenID Connect, the code flow with PKCE. The page goes there and comes back with a code; any
-//! node changes it for an ID token and believes what the provider has signed. Keeps nothing of a sign-in, and no token of the provider.
+//! Single sign-on with OpenID Connect: the authorization code flow with PKCE. The page returns from the provider with
+//! a code, and any node exchanges it for an ID token. Never keeps a pending sign-in or a token of the provider.
 
 mod claims;
+mod http;
 mod provider;
 
-pub use claims::{Claims, Identity};
-pub use provider::{Described, Providers};
+pub use claims::{Claims, Groups, Identity, SUBJECT_BYTES};
+pub use provider::Providers;
 
-/// What the page came back with.
+/// What the page sends when it has returned from the provider.
 pub struct Return {
-    /// The provider's code, good for one exchange.
+    /// The authorization code, valid for one exchange.
     pub code: String,
-    /// What the page drew: the challenge that it went with was made of it.
+    /// The PKCE verifier.
     pub verifier: String,
-    /// What the page drew: the ID token must name it.
+    /// The nonce that the ID token must contain.
     pub nonce: String,
-    /// Where the page was sent back to.
+    /// The redirect URI of the authorization request.
     pub redirect: String,
 }

@@ -1,64 +1,77 @@
-//! One provider over HTTP: its description, its keys, and the exchange of a code. Descriptions and keys are kept for an hour, each answer is
-//! bounded, and nobody is followed elsewhere.
+//! The exchange with a provider: discovery, signing keys, the token request and UserInfo. Caches discovery and keys,
+//! never the client secret.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, LazyLock};
-use std::time::Duration;
+use std::sync::Arc;
 
-use jsonwebtoken::jwk::JwkSet;
+use jsonwebtoken::jwk::{Jwk, JwkSet, PublicKeyUse};
 use parking_lot::Mutex;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
+use serde_json::Value;
 use tokio::sync::Semaphore;
 
-use super::claims::{Claims, Unproved, verify};
+use super::claims::{Claims, Groups, InvalidToken, verify};
+use super::http::{Failure, Http, encoded, quoted};
 use super::{Identity, Return};
 use crate::center::SignIn;
 use crate::edge::refusals::{Code, Problem};
-use crate::words::Time;
+use crate::runtime::Runtime;
 
-/// How long a provider may take for one answer.
-const WITHIN: Duration = Duration::from_secs(8);
-/// Codes that are changed at once.
+/// Concurrent code exchanges with one provider. Anonymous clients can send codes.
 const EXCHANGES: usize = 16;
-/// An answer has so many bytes at most.
-const ANSWER_BYTES: usize = 512 * 1024;
-/// How long a description is good, milliseconds.
-const GOOD_FOR: u64 = 3_600_000;
-/// Keys that are not known yet are looked for so often at most, milliseconds.
+/// Milliseconds for which discovery and keys are cached.
+const CACHE_FOR: u64 = 3_600_000;
+/// Least milliseconds between two fetches for a signing key that is not known.
 const KEYS_EVERY: u64 = 10_000;
+/// Milliseconds for which a failed discovery is not repeated.
+const RETRY_AFTER: u64 = 1_000;
 
-/// What a provider says of itself.
-#[derive(Clone, Debug, Deserialize)]
-pub struct Described {
+#[derive(Debug, Deserialize)]
+struct Discovery {
     issuer: String,
-    /// Where the page goes.
-    pub authorization_endpoint: String,
+    authorization_endpoint: String,
     token_endpoint: String,
+    userinfo_endpoint: Option<String>,
     jwks_uri: String,
     #[serde(default)]
     token_endpoint_auth_methods_supported: Vec<String>,
 }
 
+#[derive(Deserialize)]
+struct Keys {
+    keys: Vec<Value>,
+}
+
 #[derive(Debug)]
-struct Known {
-    described: Described,
+struct Metadata {
+    discovery: Discovery,
     keys: JwkSet,
-    at: Time,
 }
 
 #[derive(Deserialize)]
-struct Exchanged {
+struct Tokens {
     id_token: String,
+    access_token: Option<String>,
 }
 
-/// The providers that this node has spoken to, by issuer.
-pub struct Providers {
-    /// Made when the first person signs in by a provider: most centers have none, and edges never do.
-    client: LazyLock<reqwest::Client>,
-    known: Mutex<BTreeMap<String, Arc<Known>>>,
-    /// Anybody can send a code, and each is a request to the provider.
+/// Times are milliseconds of the monotonic clock.
+#[derive(Default)]
+struct Cache {
+    fetched: Option<(u64, Arc<Metadata>)>,
+    failed: Option<(u64, Problem)>,
+}
+
+struct Provider {
+    /// Locked during a fetch, so that concurrent requests share it.
+    cache: tokio::sync::Mutex<Cache>,
     exchanges: Semaphore,
+}
+
+/// The providers that this node has contacted, by issuer.
+#[derive(Default)]
+pub struct Providers {
+    http: Http,
+    known: Mutex<BTreeMap<String, Arc<Provider>>>,
 }
 
 impl std::fmt::Debug for Providers {
@@ -67,130 +80,153 @@ impl std::fmt::Debug for Providers {
     }
 }
 
-impl Default for Providers {
-    fn default() -> Self {
-        let client: LazyLock<reqwest::Client> = LazyLock::new(|| {
-            let client =
-                reqwest::Client::builder().timeout(WITHIN).redirect(reqwest::redirect::Policy::none());
-            client.build().unwrap_or_default()
-        });
-        Self { client, known: Mutex::default(), exchanges: Semaphore::new(EXCHANGES) }
-    }
-}
-
 impl Providers {
-    /// What a provider says of itself.
-    pub async fn described(&self, way: &SignIn, now: Time) -> Result<Described, Problem> {
-        Ok(self.known(way, now, GOOD_FOR).await?.described.clone())
+    /// Where the page sends the user.
+    pub async fn authorization_endpoint(
+        &self,
+        way: &SignIn,
+        runtime: &dyn Runtime,
+    ) -> Result<String, Problem> {
+        Ok(self.metadata(way, runtime, CACHE_FOR).await?.discovery.authorization_endpoint.clone())
     }
 
-    /// Changes a code for what the provider knows of the person.
-    pub async fn exchange(&self, way: &SignIn, back: &Return, now: Time) -> Result<Identity, Problem> {
-        let Ok(_one) = self.exchanges.try_acquire() else { return Err(Problem::later(Code::Busy, 2_000)) };
-        let known = self.known(way, now, GOOD_FOR).await?;
-        let token = self.token(way, &known.described, back).await?;
-        let claims = match verify(&token, way, &known.keys, now) {
-            // The provider has changed its keys since.
-            Err(Unproved::Key) => {
-                let known = self.known(way, now, KEYS_EVERY).await?;
-                verify(&token, way, &known.keys, now)
+    /// Exchanges a code for the user's identity.
+    pub async fn exchange(
+        &self,
+        way: &SignIn,
+        back: &Return,
+        runtime: &dyn Runtime,
+    ) -> Result<Identity, Problem> {
+        let provider = self.provider(way);
+        let Ok(_permit) = provider.exchanges.try_acquire() else {
+            return Err(Problem::later(Code::Busy, 2_000));
+        };
+        let metadata = self.metadata(way, runtime, CACHE_FOR).await?;
+        let tokens = self.tokens(way, &metadata.discovery, back).await;
+        let tokens = tokens.map_err(|failure| failure.report(&way.issuer, "token"))?;
+        let claims = match verify(&tokens.id_token, way, &metadata.keys, runtime.now()) {
+            // The provider may have rotated its keys.
+            Err(InvalidToken::Key) => {
+                let metadata = self.metadata(way, runtime, KEYS_EVERY).await?;
+                verify(&tokens.id_token, way, &metadata.keys, runtime.now())
             }
             verified => verified,
         };
-        let claims: Claims = claims.map_err(|why| refuse(&why.to_string()))?;
+        let mut claims = claims.map_err(|why| reject(way, why.to_string()))?;
         if claims.nonce.as_deref() != Some(&back.nonce) {
-            return Err(refuse("the answer belongs to another sign-in: begin again"));
+            return Err(reject(way, "The ID token belongs to another sign-in. Please sign in again.".into()));
         }
-        claims.identity(way).map_err(refuse)
+        let completed = match (&metadata.discovery.userinfo_endpoint, &tokens.access_token) {
+            (Some(url), Some(token)) if claims.is_incomplete(way) => {
+                self.complete(&mut claims, url, token).await
+            }
+            _ => Ok(()),
+        };
+        // An agent who is in the configuration needs no groups, so UserInfo may fail without locking them out.
+        match (claims.identity(way), completed.map_err(|failure| failure.report(&way.issuer, "UserInfo"))) {
+            (Ok(identity), Err(_)) if identity.groups == Groups::Absent => {
+                Ok(Identity { groups: Groups::Unavailable, ..identity })
+            }
+            (Ok(identity), _) => Ok(identity),
+            (Err(_), Err(problem)) => Err(problem),
+            (Err(why), Ok(())) => Err(reject(way, why)),
+        }
     }
 
-    async fn token(&self, way: &SignIn, described: &Described, back: &Return) -> Result<String, Problem> {
+    async fn tokens(&self, way: &SignIn, discovery: &Discovery, back: &Return) -> Result<Tokens, Failure> {
         let mut form = vec![
             ("grant_type", "authorization_code"),
             ("code", &back.code),
             ("redirect_uri", &back.redirect),
             ("code_verifier", &back.verifier),
-            ("client_id", &way.client),
         ];
-        let methods = &described.token_endpoint_auth_methods_supported;
-        let is_basic = methods.is_empty() || methods.iter().any(|method| method == "client_secret_basic");
-        let mut ask = self.client.post(&described.token_endpoint);
-        match &way.secret {
-            Some(secret) if is_basic => ask = ask.basic_auth(encoded(&way.client), Some(encoded(secret))),
-            Some(secret) => form.push(("client_secret", secret)),
-            None => {}
+        let methods = &discovery.token_endpoint_auth_methods_supported;
+        let has_basic = methods.is_empty() || methods.iter().any(|method| method == "client_secret_basic");
+        let basic = way.secret.as_ref().filter(|_| has_basic);
+        // Okta rejects a request that names the client both in the header and in the body.
+        if basic.is_none() {
+            form.push(("client_id", &way.client));
+            if let Some(secret) = &way.secret {
+                form.push(("client_secret", secret));
+            }
         }
         let body: Vec<String> =
             form.iter().map(|(name, value)| format!("{name}={}", encoded(value))).collect();
-        let ask = ask.header("content-type", "application/x-www-form-urlencoded").body(body.join("&"));
-        let answer = ask.send().await.map_err(|error| away(&error))?;
-        if answer.status().is_client_error() {
-            return Err(refuse("the identity provider did not take the code: begin again"));
-        }
-        Ok(read::<Exchanged>(answer).await?.id_token)
-    }
-
-    /// What is known of a provider, if it is not older than `good_for`; a description that cannot be renewed is better than none.
-    async fn known(&self, way: &SignIn, now: Time, good_for: u64) -> Result<Arc<Known>, Problem> {
-        let before = self.known.lock().get(&way.issuer).cloned();
-        if let Some(known) = before.as_ref().filter(|known| now.since(known.at) < good_for) {
-            return Ok(Arc::clone(known));
-        }
-        match self.ask(way, now).await {
-            Ok(known) => {
-                let known = Arc::new(known);
-                self.known.lock().insert(way.issuer.clone(), Arc::clone(&known));
-                Ok(known)
+        let build = |client: &reqwest::Client| {
+            let request = client.post(&discovery.token_endpoint).body(body.join("&"));
+            let request = request.header("content-type", "application/x-www-form-urlencoded");
+            match basic {
+                Some(secret) => request.basic_auth(encoded(&way.client), Some(encoded(secret))),
+                None => request,
             }
-            Err(problem) => before.ok_or(problem),
+        };
+        self.http.json(build).await
+    }
+
+    async fn complete(&self, claims: &mut Claims, url: &str, token: &str) -> Result<(), Failure> {
+        let info = self.http.json(|client| client.get(url).bearer_auth(token)).await?;
+        if claims.complete(info) {
+            Ok(())
+        } else {
+            Err(Failure::Unavailable("its `sub` differs from that of the ID token".into()))
         }
     }
 
-    async fn ask(&self, way: &SignIn, now: Time) -> Result<Known, Problem> {
+    fn provider(&self, way: &SignIn) -> Arc<Provider> {
+        let new = || {
+            Arc::new(Provider { cache: tokio::sync::Mutex::default(), exchanges: Semaphore::new(EXCHANGES) })
+        };
+        Arc::clone(self.known.lock().entry(way.issuer.clone()).or_insert_with(new))
+    }
+
+    /// Discovery and keys that are at most `max_age` old, or older ones while the provider is unavailable.
+    async fn metadata(
+        &self,
+        way: &SignIn,
+        runtime: &dyn Runtime,
+        max_age: u64,
+    ) -> Result<Arc<Metadata>, Problem> {
+        let provider = self.provider(way);
+        let mut cache = provider.cache.lock().await;
+        let now = || runtime.monotonic() / 1_000_000;
+        let is_fresh = cache.fetched.as_ref().is_some_and(|(at, _)| now() < at + max_age);
+        let has_just_failed = cache.failed.as_ref().is_some_and(|(at, _)| now() < at + RETRY_AFTER);
+        if !is_fresh && !has_just_failed {
+            match self.fetch(way).await {
+                Ok(metadata) => cache.fetched = Some((now(), Arc::new(metadata))),
+                Err(problem) => cache.failed = Some((now(), problem)),
+            }
+        }
+        match (&cache.fetched, &cache.failed) {
+            (Some((_, metadata)), _) => Ok(Arc::clone(metadata)),
+            (None, Some((_, problem))) => Err(problem.clone()),
+            (None, None) => Err(Code::ProviderAway.into()),
+        }
+    }
+
+    async fn fetch(&self, way: &SignIn) -> Result<Metadata, Problem> {
         let issuer = way.issuer.trim_end_matches('/');
-        let described: Described = self.get(&format!("{issuer}/.well-known/openid-configuration")).await?;
-        if described.issuer.trim_end_matches('/') != issuer {
-            let said = format!("what lies at {issuer} describes {}", described.issuer);
-            return Err(Problem { detail: said.into(), ..Code::ProviderAway.into() });
+        let url = format!("{issuer}/.well-known/openid-configuration");
+        let discovery = self.http.json::<Discovery>(|client| client.get(&url)).await;
+        let discovery = discovery.map_err(|failure| failure.report(issuer, "discovery"))?;
+        if discovery.issuer.trim_end_matches('/') != issuer {
+            let why =
+                format!("`issuer` is {issuer}, but the provider calls itself {}", quoted(&discovery.issuer));
+            return Err(Problem {
+                detail: why.clone().into(),
+                ..Failure::Unavailable(why).report(issuer, "discovery")
+            });
         }
-        let keys = self.get(&described.jwks_uri).await?;
-        Ok(Known { described, keys, at: now })
-    }
-
-    async fn get<T: DeserializeOwned>(&self, url: &str) -> Result<T, Problem> {
-        read(self.client.get(url).send().await.map_err(|error| away(&error))?).await
+        let keys = self.http.json::<Keys>(|client| client.get(&discovery.jwks_uri)).await;
+        // Key sets also list encryption keys, and key types that are not supported here.
+        let keys = keys.map_err(|failure| failure.report(issuer, "signing keys"))?.keys.into_iter();
+        let keys = keys.filter_map(|key| serde_json::from_value::<Jwk>(key).ok());
+        let keys = keys.filter(|key| key.common.public_key_use != Some(PublicKeyUse::Encryption)).collect();
+        Ok(Metadata { discovery, keys: JwkSet { keys } })
     }
 }
 
-async fn read<T: DeserializeOwned>(mut answer: reqwest::Response) -> Result<T, Problem> {
-    let wrong = |why: String| Problem { detail: why.into(), ..Code::ProviderAway.into() };
-    if !answer.status().is_success() {
-        return Err(wrong(format!("the identity provider answered {}", answer.status())));
-    }
-    let mut body = Vec::new();
-    while let Some(part) = answer.chunk().await.map_err(|error| away(&error))? {
-        body.extend_from_slice(&part);
-        if body.len() > ANSWER_BYTES {
-            return Err(wrong("the identity provider's answer is too long".into()));
-        }
-    }
-    serde_json::from_slice(&body)
-        .map_err(|_| wrong("the identity provider's answer is not what OpenID Connect says".into()))
-}
-
-fn away(error: &reqwest::Error) -> Problem {
-    tracing::warn!(error = %error.to_string(), "the identity provider does not answer");
-    Code::ProviderAway.into()
-}
-
-fn refuse(why: &str) -> Problem {
-    Problem { detail: why.to_owned().into(), ..Code::SignInFailed.into() }
-}
-
-/// As forms write it.
-fn encoded(text: &str) -> String {
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
-    text.bytes()
-        .map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") })
-        .collect()
+fn reject(way: &SignIn, why: String) -> Problem {
+    tracing::warn!(outside = way.issuer, error = why, "single sign-on rejected");
+    Problem { detail: why.into(), ..Code::SignInFailed.into() }
 }

@@ -3,7 +3,8 @@
 use super::super::life::center;
 use super::{fleet, play};
 use crate::center::Person;
-use crate::words::AgentId;
+use crate::center::sign_in::{Binding, Revocation};
+use crate::words::{AgentId, Time};
 
 #[test]
 fn whoever_is_known_by_their_groups_is_an_agent_on_every_node() {
@@ -33,5 +34,55 @@ fn whoever_is_known_by_their_groups_is_an_agent_on_every_node() {
             assert_eq!((agent.nick.as_str(), agent.capacity, agent.password.as_str()), ("Lea", 4, ""));
             assert!(ship.router.is_person(&lea));
         }
+    });
+}
+
+#[test]
+fn a_revocation_reaches_every_node_and_those_that_start_later() {
+    play(async {
+        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let (ann, cutoff) = (AgentId("ann".into()), Time(u64::MAX / 2));
+        let revoke = |ship: usize, device: &str| {
+            ships[ship].router.revoke(Revocation { agent: ann.clone(), device: Some(device.into()), cutoff })
+        };
+        let remote = ships[1].router.access().expect("a node");
+        let woken = remote.changed();
+        revoke(0, "desk").await.expect("stored");
+        woken.await;
+        assert_eq!(remote.cutoff(&ann, "desk"), Some(cutoff));
+
+        let (first, second) = futures_util::future::join(revoke(0, "laptop"), revoke(1, "tablet")).await;
+        first.and(second).expect("concurrent writes are both stored");
+        let later = fleet.join("c").await;
+        for ship in [&ships[0], &ships[1], &later] {
+            let access = ship.router.access().expect("a node");
+            while ["desk", "laptop", "tablet"].iter().any(|device| access.cutoff(&ann, device).is_none()) {
+                tokio::task::yield_now().await;
+            }
+            assert_eq!(access.cutoff(&ann, "phone"), None);
+        }
+    });
+}
+
+#[test]
+fn only_one_of_two_identities_can_bind_an_account() {
+    play(async {
+        let (_fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let ann = AgentId("ann".into());
+        let identity =
+            |subject: &str| Binding { issuer: "https://example.com".into(), subject: subject.into() };
+        let bind =
+            |ship: usize, subject| ships[ship].router.rebind(ann.clone(), None, Some(identity(subject)));
+        let (first, second) = futures_util::future::join(bind(0, "1"), bind(1, "2")).await;
+        let (first, second) = (first.expect("answered"), second.expect("answered"));
+        assert_ne!(first, second);
+        let (winner, loser) =
+            if first { (identity("1"), identity("2")) } else { (identity("2"), identity("1")) };
+        let router = &ships[1].router;
+        assert_eq!(router.bound_account(winner.clone()).await, Ok(Some(ann.clone())));
+        assert_eq!(router.bound_account(loser).await, Ok(None));
+
+        assert_eq!(router.rebind(ann.clone(), Some(winner.clone()), None).await, Ok(true));
+        assert_eq!(router.bound_account(winner).await, Ok(None), "the index alone binds nothing");
     });
 }

@@ -1,16 +1,20 @@
-//! Sign-in by the company's identity provider: which ways there are, and the end of one of them. The page keeps what belongs to a sign-in, so any
-//! node can finish what another began.
+//! Single sign-on: the list of providers, and the last step of a sign-in. The page keeps the state of a pending
+//! sign-in, so any node can complete it.
+
+mod accounts;
+pub mod identities;
 
 use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
+use futures_util::future::join_all;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::sign_in::signed_in;
-use crate::center::{Center, Passwords, Person, SignIn};
+use super::sign_in::{sign_in_end, signed_in};
+use crate::center::{Center, Passwords, SignIn};
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::auth::callers::Renewal;
@@ -18,9 +22,11 @@ use crate::edge::auth::oidc::Return;
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::answer::SignedIn;
 use crate::edge::wire::bodies;
-use crate::limits::STAFF_TOKEN;
 use crate::shard::api::StaffRouter;
 use crate::words::AgentId;
+
+/// Longest parameter that is passed on to a provider. The codes of Entra ID have about 2 KiB.
+const PARAMETER_BYTES: usize = 16 * 1024;
 
 /// Ways to sign in.
 #[derive(Serialize, ToSchema)]
@@ -38,7 +44,9 @@ pub struct Way<'a> {
     provider: &'a str,
     /// Shown to people.
     title: &'a str,
-    /// Where the page goes; absent while the provider does not answer.
+    /// Its issuer URL, to compare with the `iss` parameter of the authorization response.
+    issuer: &'a str,
+    /// The authorization endpoint; null while the provider is unavailable.
     authorize: Option<String>,
     /// `client_id`.
     client: &'a str,
@@ -49,31 +57,39 @@ pub struct Way<'a> {
 /// Ways to sign in
 #[utoipa::path(get, path = "/v1/sign-in", tag = "agents", responses((status = 200, body = Ways)))]
 pub async fn ways(State(shared): State<Arc<ApiState>>) -> Response {
-    let (center, now) = (shared.router.center(), shared.runtime.now());
-    let mut providers = Vec::new();
+    let (center, shared) = (shared.router.center(), &shared);
+    let mut pending = Vec::new();
     for (name, way) in &center.sign_in {
-        let described = shared.providers.described(way, now).await.ok();
-        providers.push(Way {
-            provider: name,
-            title: way.title.as_deref().unwrap_or(name),
-            authorize: described.map(|described| described.authorization_endpoint),
-            client: &way.client,
-            scope: &way.scope,
+        pending.push(async move {
+            Way {
+                provider: name,
+                title: way.title.as_deref().unwrap_or(name),
+                issuer: &way.issuer,
+                authorize: shared.providers.authorization_endpoint(way, &*shared.runtime).await.ok(),
+                client: &way.client,
+                scope: &way.scope,
+            }
         });
     }
+    let providers = join_all(pending).await;
     let only_admins = center.sign_in.values().any(|way| way.passwords == Passwords::Admins);
     Json(Ways { passwords: if only_admins { "admins" } else { "all" }, providers }).into_response()
 }
 
-/// Whom a provider has sent back, and what their token rests on.
+/// Completes a single sign-on: the account, and the sign-in that its tokens belong to.
 pub async fn returned(
     (shared, router): (&Arc<ApiState>, &Arc<dyn StaffRouter>),
     body: bodies::SignIn,
+    device: &str,
 ) -> Result<(AgentId, Renewal), Problem> {
     let center = shared.router.center();
     let (name, way) = way(&center, body.provider.as_deref())?;
-    let needed = |field: &'static str, value: Option<String>| {
-        value.ok_or_else(|| Problem::malformed(field, "The way back from the company's sign-in is incomplete: `code` comes with `verifier`, `nonce` and `redirect`."))
+    let needed = |field: &'static str, value: Option<String>| match value {
+        Some(value) if value.len() > PARAMETER_BYTES => {
+            Err(Problem::too_large(field, PARAMETER_BYTES as u64))
+        }
+        Some(value) => Ok(value),
+        None => Err(Problem::malformed(field, "`code` requires `verifier`, `nonce` and `redirect`.")),
     };
     let back = Return {
         code: needed("code", body.code)?,
@@ -81,20 +97,10 @@ pub async fn returned(
         nonce: needed("nonce", body.nonce)?,
         redirect: needed("redirect", body.redirect)?,
     };
-    let now = shared.runtime.now();
-    let identity = shared.providers.exchange(way, &back, now).await?;
-    let groups: Vec<String> =
-        identity.groups.into_iter().filter(|group| way.group.contains_key(group)).collect();
-    let is_written_down =
-        center.agents.get(&identity.agent).is_some_and(|_| !router.is_person(&identity.agent));
-    if !is_written_down {
-        if groups.is_empty() {
-            return Err(Code::NoGroup.into());
-        }
-        let person = Person { nick: identity.nick, way: name.to_owned(), groups };
-        router.put_person(identity.agent.clone(), person).await?;
-    }
-    Ok((identity.agent, Renewal::by_way(name, now.plus(STAFF_TOKEN))))
+    let identity = shared.providers.exchange(way, &back, &*shared.runtime).await?;
+    let agent = accounts::resolve(&**router, (name, way), identity).await?;
+    let until = sign_in_end((shared, &**router), &agent, device).await?;
+    Ok((agent, Renewal::by_way(name, until)))
 }
 
 /// The provider that is named; the only one need not be.
@@ -104,10 +110,7 @@ fn way<'a>(center: &'a Center, name: Option<&str>) -> Result<(&'a str, &'a SignI
         None => center.sign_in.first_key_value().filter(|_| center.sign_in.len() == 1),
     };
     let (name, way) = found.ok_or_else(|| {
-        Problem::malformed(
-            "provider",
-            "`provider` wants the name of a way to sign in, as `GET /v1/sign-in` lists them.",
-        )
+        Problem::malformed("provider", "`provider` must be one of the names that `GET /v1/sign-in` lists.")
     })?;
     Ok((name, way))
 }

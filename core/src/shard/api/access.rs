@@ -1,0 +1,96 @@
+//! What a node knows about staff access beyond the configuration: revoked tokens and the identities that accounts
+//! are bound to. Never verifies a token.
+
+use std::collections::BTreeMap;
+
+use super::{RequestError, Wait};
+use crate::center::sign_in::{Binding, Revocation};
+use crate::runtime::watch;
+use crate::words::{AgentId, Time};
+
+/// The stored state of staff accounts, shared by all nodes.
+pub trait Accounts {
+    /// Stores a revocation. It applies on this node on return, and on the others at their next poll.
+    fn revoke(&self, revocation: Revocation) -> Wait<Result<(), RequestError>>;
+
+    /// Reads the revocations that other nodes have stored since the last poll.
+    fn refresh_revocations(&self) -> Wait<Result<(), RequestError>>;
+
+    /// The identity that an account is bound to.
+    fn binding(&self, agent: AgentId) -> Wait<Result<Option<Binding>, RequestError>>;
+
+    /// The account that an identity is bound to.
+    fn bound_account(&self, binding: Binding) -> Wait<Result<Option<AgentId>, RequestError>>;
+
+    /// Replaces the binding `old` by `new`; `false` if the account has neither.
+    fn rebind(
+        &self,
+        agent: AgentId,
+        old: Option<Binding>,
+        new: Option<Binding>,
+    ) -> Wait<Result<bool, RequestError>>;
+
+    /// Whether every node of the cluster runs a release that supports a level, raised or not.
+    fn all_nodes_support(&self, level: u32) -> bool;
+}
+
+/// This node's copy of the stored revocations.
+#[derive(Debug, Default)]
+pub struct Access {
+    state: watch::Sender<State>,
+    /// Concurrent writers on one node would only lose to each other.
+    pub(crate) writer: tokio::sync::Mutex<()>,
+}
+
+#[derive(Debug, Default)]
+struct State {
+    revision: u64,
+    people_revision: u64,
+    revocations: BTreeMap<AgentId, Vec<Revocation>>,
+}
+
+impl Access {
+    /// Sign-ins of this device that end at or before the returned time are revoked.
+    #[must_use]
+    pub fn cutoff(&self, agent: &AgentId, device: &str) -> Option<Time> {
+        let state = self.state.borrow();
+        let all = state.revocations.get(agent)?.iter();
+        all.filter(|one| one.device.as_deref().is_none_or(|own| own == device)).map(|one| one.cutoff).max()
+    }
+
+    /// Completes at the next change of the revocations, or of the groups of single sign-on users.
+    #[must_use]
+    pub fn changed(&self) -> Wait<()> {
+        let mut state = self.state.subscribe();
+        Box::pin(async move {
+            if state.changed().await.is_err() {
+                std::future::pending::<()>().await;
+            }
+        })
+    }
+
+    pub(crate) fn revision(&self) -> u64 {
+        self.state.borrow().revision
+    }
+
+    /// Replaces the revocations, unless a concurrent read has delivered newer ones.
+    pub(crate) fn replace(&self, revision: u64, all: Vec<Revocation>) {
+        let mut revocations: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for one in all {
+            revocations.entry(one.agent.clone()).or_default().push(one);
+        }
+        self.state.send_if_modified(|state| {
+            let is_newer = revision > state.revision;
+            if is_newer {
+                (state.revision, state.revocations) = (revision, revocations);
+            }
+            is_newer
+        });
+    }
+
+    /// Wakes open streams if users' groups have changed, which happens without a new configuration version.
+    pub(crate) fn note_people(&self, revision: u64) {
+        self.state
+            .send_if_modified(|state| std::mem::replace(&mut state.people_revision, revision) != revision);
+    }
+}

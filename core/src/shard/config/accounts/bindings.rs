@@ -1,0 +1,62 @@
+//! Which identity an account is bound to. The account's row decides; the identity's row is only an index, valid
+//! while the account points back to it. Read at sign-in and never cached.
+
+use super::{Cell, unreadable};
+use crate::center::sign_in::Binding;
+use crate::shard::api::RequestError;
+use crate::store::codec::access::{decode_binding, encode_binding};
+use crate::store::rows::Rows;
+use crate::words::AgentId;
+
+fn account_cell(agent: &AgentId) -> Cell {
+    Cell::single(format!("account\0{}", agent.0))
+}
+
+fn index_cell(binding: &Binding) -> Cell {
+    Cell::single(format!("subject\0{}\0{}", binding.issuer, binding.subject))
+}
+
+/// The identity that an account is bound to.
+///
+/// # Errors
+/// The store does not respond.
+pub async fn get(rows: &dyn Rows, agent: &AgentId) -> Result<Option<Binding>, RequestError> {
+    let stored = account_cell(agent).read(rows).await.map_err(unreadable)?;
+    stored.map_or(Ok(None), |bytes| decode_binding(&bytes).map_err(unreadable))
+}
+
+/// The account that an identity was bound to last.
+///
+/// # Errors
+/// The store does not respond.
+pub async fn account(rows: &dyn Rows, binding: &Binding) -> Result<Option<AgentId>, RequestError> {
+    let Some(name) = index_cell(binding).read(rows).await.map_err(unreadable)? else { return Ok(None) };
+    let agent = AgentId(std::str::from_utf8(&name).map_err(unreadable)?.to_owned());
+    Ok((get(rows, &agent).await?.as_ref() == Some(binding)).then_some(agent))
+}
+
+/// Replaces the binding `old` by `new`; `false` if the account has neither.
+///
+/// # Errors
+/// The outcome is unknown or the write was rejected; a retry is safe.
+pub async fn replace(
+    rows: &dyn Rows,
+    agent: &AgentId,
+    old: Option<&Binding>,
+    new: Option<&Binding>,
+) -> Result<bool, RequestError> {
+    let cell = account_cell(agent);
+    let stored = cell.read(rows).await.map_err(unreadable)?;
+    let current = stored.as_deref().map_or(Ok(None), decode_binding).map_err(unreadable)?;
+    if current.as_ref() == old && old != new {
+        cell.swap(rows, stored, encode_binding(new)).await?;
+    }
+    if get(rows, agent).await?.as_ref() != new {
+        return Ok(false);
+    }
+    if let Some(index) = new.map(index_cell) {
+        let stored = index.read(rows).await.map_err(unreadable)?;
+        index.swap(rows, stored, agent.0.clone().into_bytes()).await?;
+    }
+    Ok(true)
+}

@@ -1,0 +1,59 @@
+//! Stored state of staff accounts: partitions of the `config` table that earlier releases never read, so they are
+//! written at every level. Never decides who may sign in.
+
+pub mod bindings;
+pub mod revocations;
+
+use bytes::Bytes;
+
+use crate::shard::api::RequestError;
+use crate::store::rows::{ReadError, Refused, Rows, Slice, Swap, Table, WriteError};
+
+/// Attempts at a compare-and-set that other nodes keep winning.
+const ATTEMPTS: usize = 20;
+/// The result when all attempts are lost.
+const CONTENDED: RequestError = RequestError::Busy { retry_ms: 1_000 };
+
+/// One row of the `config` table.
+struct Cell {
+    partition: Bytes,
+    key: u8,
+}
+
+impl Cell {
+    /// The only row of a partition.
+    fn single(partition: impl Into<Bytes>) -> Self {
+        Self { partition: partition.into(), key: 0 }
+    }
+
+    async fn read(&self, rows: &dyn Rows) -> Result<Option<Bytes>, ReadError> {
+        let slice = Slice {
+            table: Table::Config,
+            partition: self.partition.clone(),
+            from: vec![self.key].into(),
+            to: Some(vec![self.key, 0].into()),
+            limit: 1,
+            bytes: usize::MAX,
+            reverse: false,
+        };
+        Ok(rows.read(slice).await?.rows.pop().map(|row| row.value))
+    }
+
+    /// Compare-and-set; `false` if the row does not hold `old`.
+    async fn swap(&self, rows: &dyn Rows, old: Option<Bytes>, new: Vec<u8>) -> Result<bool, RequestError> {
+        let key = (self.partition.clone(), vec![self.key].into());
+        match rows.compare_and_set(Table::Config, key, old, new.into()).await {
+            Ok(swap) => Ok(swap == Swap::Won),
+            Err(WriteError::Unknown(_)) => Err(RequestError::Unknown),
+            Err(WriteError::Refused(Refused::Full)) => Err(RequestError::Full),
+            Err(WriteError::Refused(Refused::Busy)) => Err(CONTENDED),
+            Err(WriteError::Refused(Refused::Closing)) => Err(RequestError::Closing),
+        }
+    }
+}
+
+/// Logs why a row could not be read; the client is asked to retry.
+fn unreadable(error: impl std::fmt::Display) -> RequestError {
+    tracing::warn!(%error, "cannot read stored sign-in state");
+    RequestError::Unknown
+}

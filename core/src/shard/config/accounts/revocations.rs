@@ -1,0 +1,119 @@
+//! Revoked staff tokens in the store: a fixed number of rows, and a revision row that nodes poll. Every write drops
+//! the expired entries of its row, so the size depends on the sign-outs of one token lifetime. Never holds a token.
+
+use bytes::Bytes;
+
+use super::{ATTEMPTS, CONTENDED, Cell, unreadable};
+use crate::center::sign_in::Revocation;
+use crate::shard::api::RequestError;
+use crate::shard::api::access::Access;
+use crate::store::codec::access::{decode_revocations, encode_revocations};
+use crate::store::journal::keys::number;
+use crate::store::reading;
+use crate::store::rows::{ReadError, Rows, Table};
+use crate::words::Time;
+
+const LIST: Bytes = Bytes::from_static(b"revocations");
+const REVISION: Bytes = Bytes::from_static(b"revocations-revision");
+
+/// Rows that the agents are spread over.
+const BUCKETS: u8 = 64;
+/// Entries of one agent. Beyond that the two oldest become one for all devices, which revokes more, never less.
+const ENTRIES_PER_AGENT: usize = 512;
+/// Milliseconds that an entry outlives its tokens, for nodes whose clocks are behind.
+const GRACE: u64 = 3_600_000;
+
+/// Updates this node's copy; a single read when nothing has changed.
+///
+/// # Errors
+/// The store does not respond, or holds a row that this release cannot read.
+pub async fn load(rows: &dyn Rows, access: &Access) -> Result<(), ReadError> {
+    let revision = Cell::single(REVISION).read(rows).await?.map_or(0, |bytes| number(&bytes));
+    if revision <= access.revision() {
+        return Ok(());
+    }
+    let mut all = Vec::new();
+    for row in reading::partition(rows, Table::Config, LIST, Bytes::new()).await? {
+        all.extend(
+            decode_revocations(&row.value).map_err(|error| ReadError(format!("revocations: {error}")))?,
+        );
+    }
+    access.replace(revision, all);
+    Ok(())
+}
+
+/// Stores a revocation and applies it on this node.
+///
+/// # Errors
+/// The outcome is unknown or the write was rejected; a retry is safe.
+pub async fn put(rows: &dyn Rows, access: &Access, new: &Revocation, now: Time) -> Result<(), RequestError> {
+    let writer = access.writer.lock().await;
+    append(rows, new, now).await?;
+    let revision = Cell::single(REVISION);
+    let old = revision.read(rows).await.map_err(unreadable)?;
+    let next = old.as_ref().map_or(0, |bytes| number(bytes)) + 1;
+    // Losing is as good as winning: the revision has changed after the entry was stored, so every node reloads.
+    revision.swap(rows, old, next.to_be_bytes().to_vec()).await?;
+    drop(writer);
+    load(rows, access).await.map_err(unreadable)
+}
+
+async fn append(rows: &dyn Rows, new: &Revocation, now: Time) -> Result<(), RequestError> {
+    let hash = new.agent.0.bytes().fold(0_u8, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte));
+    let bucket = Cell { partition: LIST, key: hash % BUCKETS };
+    for _ in 0..ATTEMPTS {
+        let old = bucket.read(rows).await.map_err(unreadable)?;
+        let entries = old.as_deref().map(decode_revocations).transpose().map_err(unreadable)?;
+        let entries = merge(entries.unwrap_or_default(), new.clone(), now);
+        if bucket.swap(rows, old, encode_revocations(&entries)).await? {
+            return Ok(());
+        }
+    }
+    Err(CONTENDED)
+}
+
+/// Adds an entry to a bucket, drops expired ones and keeps the agent within the limit.
+fn merge(mut entries: Vec<Revocation>, new: Revocation, now: Time) -> Vec<Revocation> {
+    entries.retain(|entry| entry.cutoff.plus(GRACE) > now);
+    let (mut own, mut others): (Vec<_>, Vec<_>) =
+        entries.into_iter().partition(|entry| entry.agent == new.agent);
+    match own.iter_mut().find(|entry| entry.device == new.device) {
+        Some(entry) => entry.cutoff = entry.cutoff.max(new.cutoff),
+        None => own.push(new),
+    }
+    if own.len() > ENTRIES_PER_AGENT {
+        own.sort_by_key(|entry| entry.cutoff);
+        own.remove(0);
+        own[0].device = None;
+    }
+    others.append(&mut own);
+    others
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::words::AgentId;
+
+    fn entry(agent: &str, device: u64) -> Revocation {
+        Revocation { agent: AgentId(agent.into()), device: Some(format!("d{device}")), cutoff: Time(device) }
+    }
+
+    #[test]
+    fn the_list_stays_bounded_and_forgets_no_live_revocation() {
+        let mut entries = vec![entry("ben", 5)];
+        for device in 1..=2_000 {
+            entries = merge(entries, entry("ann", device), Time(0));
+        }
+        assert_eq!(entries.len(), ENTRIES_PER_AGENT + 1);
+        let access = Access::default();
+        access.replace(1, decode_revocations(&encode_revocations(&entries)).unwrap());
+        for device in 1..=2_000 {
+            assert!(access.cutoff(&AgentId("ann".into()), &format!("d{device}")) >= Some(Time(device)));
+        }
+        assert_eq!(access.cutoff(&AgentId("ben".into()), "d6"), None, "other agents are not affected");
+
+        let later = entry("ann", 2 * GRACE);
+        assert_eq!(merge(entries, later.clone(), Time(GRACE + 2_000)), [later]);
+    }
+}

@@ -1,0 +1,56 @@
+//! [`Accounts`] for every router that has a node's services. Goes to the store, never to an owner.
+
+use std::time::Duration;
+
+use futures_util::future::{Either, select};
+
+use super::staff::NodeRouter;
+use crate::center::sign_in::{Binding, Revocation};
+use crate::limits;
+use crate::shard::api::access::Accounts;
+use crate::shard::api::{RequestError, Wait};
+use crate::shard::config::accounts::{bindings, revocations};
+use crate::words::AgentId;
+
+impl<R: NodeRouter> Accounts for R {
+    fn revoke(&self, revocation: Revocation) -> Wait<Result<(), RequestError>> {
+        let node = self.services().clone();
+        Box::pin(async move {
+            let put =
+                Box::pin(revocations::put(&*node.rows, &node.access, &revocation, node.runtime.patient()));
+            match select(put, node.runtime.sleep(Duration::from_millis(limits::REQUEST_WAIT))).await {
+                Either::Left((result, _)) => result,
+                Either::Right(_) => Err(RequestError::Unknown),
+            }
+        })
+    }
+
+    fn refresh_revocations(&self) -> Wait<Result<(), RequestError>> {
+        let (rows, access) = (self.services().rows.clone(), self.services().access.clone());
+        Box::pin(async move { revocations::load(&*rows, &access).await.map_err(|_| RequestError::Unknown) })
+    }
+
+    fn binding(&self, agent: AgentId) -> Wait<Result<Option<Binding>, RequestError>> {
+        let rows = self.services().rows.clone();
+        Box::pin(async move { bindings::get(&*rows, &agent).await })
+    }
+
+    fn bound_account(&self, binding: Binding) -> Wait<Result<Option<AgentId>, RequestError>> {
+        let rows = self.services().rows.clone();
+        Box::pin(async move { bindings::account(&*rows, &binding).await })
+    }
+
+    fn rebind(
+        &self,
+        agent: AgentId,
+        old: Option<Binding>,
+        new: Option<Binding>,
+    ) -> Wait<Result<bool, RequestError>> {
+        let rows = self.services().rows.clone();
+        Box::pin(async move { bindings::replace(&*rows, &agent, old.as_ref(), new.as_ref()).await })
+    }
+
+    fn all_nodes_support(&self, level: u32) -> bool {
+        self.services().levels.is_supported(level)
+    }
+}

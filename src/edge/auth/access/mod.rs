@@ -1,0 +1,148 @@
+//! The rights that a staff request was admitted with, in a form that can be checked again: by a stream while it is
+//! open, and by a file link when it is used. Never reads the store; the node polls that.
+
+pub mod guard;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::callers::{Renewal, password_mark};
+use crate::center::StaffRole;
+use crate::edge::ApiState;
+use crate::edge::wire::words;
+use crate::session::event::By;
+use crate::shard::api::Who;
+use crate::words::{AgentId, Time};
+
+/// The credential that a staff request presented.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Holder {
+    /// A signed-in agent.
+    Agent {
+        /// Who.
+        agent: AgentId,
+        /// On which device.
+        device: String,
+        /// The sign-in that the token belongs to.
+        renewal: Renewal,
+    },
+    /// An API key.
+    Key {
+        /// Its name in the configuration.
+        name: String,
+        /// Fingerprint of its hash, so that a replaced key does not count.
+        mark: u64,
+    },
+}
+
+impl Holder {
+    /// The holder's current roles and units; `None` once the credential is revoked or removed.
+    #[must_use]
+    pub fn who(&self, shared: &ApiState) -> Option<Who> {
+        let center = shared.router.center();
+        match self {
+            Self::Agent { agent, device, renewal } => {
+                let known = center.agents.get(agent).filter(|known| renewal.counts(&center, known))?;
+                if shared.router.access()?.cutoff(agent, device).is_some_and(|cutoff| renewal.until <= cutoff)
+                {
+                    return None;
+                }
+                Some(Who {
+                    by: By::Staff(agent.clone()),
+                    roles: known.roles.clone(),
+                    units: known.units.clone(),
+                })
+            }
+            Self::Key { name, mark } => {
+                let key = center.keys.get(name).filter(|key| password_mark(&key.hash) == *mark)?;
+                Some(Who {
+                    by: By::Integration(name.clone()),
+                    roles: key.roles.clone(),
+                    units: key.units.clone(),
+                })
+            }
+        }
+    }
+}
+
+/// A credential, and the rights that it had at admission.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grant {
+    /// The credential.
+    pub holder: Holder,
+    /// Fingerprint of the roles and units.
+    pub rights: u64,
+    /// When the token expires; `None` where the user of the grant has its own deadline, and for API keys.
+    pub expires: Option<Time>,
+}
+
+/// Why a grant is no longer valid.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum Lapse {
+    /// The credential has expired, or was revoked or removed.
+    #[error("the credential is no longer valid")]
+    Ended,
+    /// The credential is valid, with other roles or units.
+    #[error("the caller's roles or units have changed")]
+    Changed,
+}
+
+impl Grant {
+    /// The grant of a caller who is being admitted as `who`.
+    #[must_use]
+    pub fn new(holder: Holder, who: &Who, expires: Option<Time>) -> Self {
+        Self { holder, rights: fingerprint(&who.roles, &who.units), expires }
+    }
+
+    /// The same grant for a socket or a link, which outlive the token that they were requested with.
+    #[must_use]
+    pub fn without_expiry(self) -> Self {
+        Self { expires: None, ..self }
+    }
+
+    /// Whether the grant is still valid.
+    pub fn check(&self, shared: &ApiState) -> Result<(), Lapse> {
+        if self.expires.is_some_and(|expires| expires <= shared.runtime.patient()) {
+            return Err(Lapse::Ended);
+        }
+        let who = self.holder.who(shared).ok_or(Lapse::Ended)?;
+        if fingerprint(&who.roles, &who.units) == self.rights { Ok(()) } else { Err(Lapse::Changed) }
+    }
+
+    /// Completes when the grant is no longer valid.
+    pub async fn lapsed(self, shared: Arc<ApiState>) -> Lapse {
+        let Some(access) = shared.router.access() else { return Lapse::Ended };
+        loop {
+            // Subscribe before checking, so that no change is missed in between.
+            let (revoked, reconfigured) =
+                (access.changed(), shared.router.renewed(shared.router.center().version));
+            if let Err(lapse) = self.check(&shared) {
+                return lapse;
+            }
+            tokio::select! {
+                () = revoked => {}
+                () = reconfigured => {}
+                () = expiry(&shared, self.expires) => {}
+            }
+        }
+    }
+}
+
+/// Completes when a token expires; never for `None`.
+pub async fn expiry(shared: &ApiState, expires: Option<Time>) {
+    match expires {
+        Some(expires) => {
+            shared.runtime.sleep(Duration::from_millis(expires.since(shared.runtime.patient()))).await;
+        }
+        None => std::future::pending().await,
+    }
+}
+
+/// Independent of order, and the same on every node.
+fn fingerprint(roles: &[StaffRole], units: &[String]) -> u64 {
+    let mut roles: Vec<&str> = roles.iter().map(|role| words::staff_role(*role)).collect();
+    let mut units: Vec<&str> = units.iter().map(String::as_str).collect();
+    roles.sort_unstable();
+    units.sort_unstable();
+    password_mark(&format!("{}/{}", roles.join(","), units.join(",")))
+}

@@ -1,0 +1,92 @@
+//! Which account a provider's user gets. An account belongs to the issuer and subject that first signed in to it,
+//! because an email address can be changed, reused or forged. Never contacts a provider.
+
+use crate::center::sign_in::Binding;
+use crate::center::{Person, SignIn};
+use crate::edge::auth::oidc::{Groups, Identity};
+use crate::edge::refusals::{Code, Problem};
+use crate::shard::api::StaffRouter;
+use crate::words::AgentId;
+
+/// Groups that an error lists, and characters of each.
+const LISTED: (usize, usize) = (10, 80);
+
+/// The account of a user whom the provider `name` has authenticated; binds it at the first sign-in.
+pub async fn resolve(
+    router: &dyn StaffRouter,
+    (name, way): (&str, &SignIn),
+    identity: Identity,
+) -> Result<AgentId, Problem> {
+    let center = router.center();
+    let binding = identity.subject.as_deref().map(|subject| Binding::new(way, subject));
+    let own = match &binding {
+        Some(binding) => router.bound_account(binding.clone()).await?,
+        None => None,
+    };
+    // A user keeps their account when their address changes, for as long as that account exists.
+    let agent = own.filter(|own| center.agents.contains_key(own)).unwrap_or(identity.agent);
+    let stored = router.binding(agent.clone()).await?;
+    let is_own = stored.is_some() && stored == binding;
+    // A binding to a provider that is no longer configured would lock its user out.
+    if !is_own && stored.as_ref().is_some_and(|old| center.sign_in.values().any(|way| old.is_from(way))) {
+        return Err(taken(way, &agent));
+    }
+    let is_configured = !router.is_person(&agent);
+    let groups: Vec<String> = match &identity.groups {
+        Groups::Listed(all) => all.iter().filter(|group| way.group.contains_key(*group)).cloned().collect(),
+        Groups::Absent | Groups::Overage | Groups::Unavailable => Vec::new(),
+    };
+    let person = Person { nick: identity.nick, way: name.to_owned(), groups };
+    if !is_configured && person.groups.is_empty() {
+        // Their other devices lose access too. Keycloak omits the claim for a user without groups.
+        if is_own && matches!(identity.groups, Groups::Listed(_) | Groups::Absent) {
+            router.put_person(agent.clone(), person).await?;
+        }
+        return Err(no_group(way, &agent, &identity.groups));
+    }
+    if binding.is_none() {
+        tracing::warn!(
+            outside = way.issuer,
+            agent = agent.0,
+            "the ID token has no `sub`; the account stays unbound"
+        );
+    } else if !is_own && !router.rebind(agent.clone(), stored, binding).await? {
+        return Err(taken(way, &agent));
+    }
+    if !is_configured {
+        router.put_person(agent.clone(), person).await?;
+    }
+    Ok(agent)
+}
+
+fn taken(way: &SignIn, agent: &AgentId) -> Problem {
+    let detail = format!(
+        "The account {} is bound to another user of the identity provider. Ask an admin to rebind it.",
+        agent.0
+    );
+    rejected(way, agent, Code::SignInFailed, detail)
+}
+
+fn no_group(way: &SignIn, agent: &AgentId, groups: &Groups) -> Problem {
+    let claim = &way.groups;
+    let cause = match groups {
+        Groups::Unavailable => return Code::ProviderAway.into(),
+        Groups::Absent => format!("The identity provider sent no `{claim}` claim."),
+        Groups::Overage => {
+            "You are in too many groups for the identity provider to send (group overage).".into()
+        }
+        Groups::Listed(all) if all.is_empty() => "The identity provider lists no groups for you.".into(),
+        Groups::Listed(all) => {
+            let short = |group: &String| group.chars().filter(|c| !c.is_control()).take(LISTED.1).collect();
+            let first: Vec<String> = all.iter().take(LISTED.0).map(short).collect();
+            let more = if all.len() > LISTED.0 { ", …" } else { "" };
+            format!("None of your groups has access: {}{more}.", first.join(", "))
+        }
+    };
+    rejected(way, agent, Code::NoGroup, format!("{cause} Ask an admin for access."))
+}
+
+fn rejected(way: &SignIn, agent: &AgentId, code: Code, detail: String) -> Problem {
+    tracing::warn!(outside = way.issuer, agent = agent.0, error = detail, "single sign-on rejected");
+    Problem { detail: detail.into(), ..code.into() }
+}

@@ -1,0 +1,122 @@
+//! Routes for admins to see, set and remove the identity that an account is bound to. Like the configuration, they
+//! are not limited to the admin's units.
+
+use std::sync::Arc;
+
+use axum::extract::{Path, State};
+use axum::http::StatusCode;
+use axum::{Extension, Json};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::center::StaffRole;
+use crate::center::sign_in::{Binding, is_sign_in_name};
+use crate::edge::ApiState;
+use crate::edge::auth::Staff;
+use crate::edge::auth::oidc::SUBJECT_BYTES;
+use crate::edge::http::Body;
+use crate::edge::refusals::{Code, Problem};
+use crate::edge::staff::sign_in::revoke;
+use crate::shard::api::StaffRouter;
+use crate::words::AgentId;
+
+/// The identity that an account is bound to; both fields are null while it is unbound.
+#[derive(Serialize, ToSchema)]
+pub struct BoundIdentity {
+    /// The provider's issuer URL.
+    issuer: Option<String>,
+    /// The `sub` claim.
+    subject: Option<String>,
+}
+
+/// The identity to bind an account to.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewIdentity {
+    /// The provider's name; optional if there is only one.
+    provider: Option<String>,
+    /// The `sub` claim.
+    subject: String,
+}
+
+/// Show the identity that an account is bound to
+#[utoipa::path(get, path = "/v1/identities/{agent}", tag = "agents", security(("bearer" = [])),
+    params(("agent" = String, Path)),
+    responses((status = 200, body = BoundIdentity), (status = 403, description = "not_allowed")))]
+pub async fn show_identity(
+    Extension(router): Extension<Arc<dyn StaffRouter>>,
+    caller: Staff,
+    Path(name): Path<String>,
+) -> Result<Json<BoundIdentity>, Problem> {
+    let binding = router.binding(account(&caller, &name)?).await?;
+    let (issuer, subject) = binding.map(|binding| (binding.issuer, binding.subject)).unzip();
+    Ok(Json(BoundIdentity { issuer, subject }))
+}
+
+/// Bind an account to an identity
+///
+/// The account need not exist yet. Unless it was bound to this identity already, all its devices are signed out.
+#[utoipa::path(put, path = "/v1/identities/{agent}", tag = "agents", security(("bearer" = [])),
+    params(("agent" = String, Path)), request_body = NewIdentity,
+    responses((status = 204), (status = 403, description = "not_allowed")))]
+pub async fn bind_identity(
+    State(shared): State<Arc<ApiState>>,
+    Extension(router): Extension<Arc<dyn StaffRouter>>,
+    caller: Staff,
+    Path(name): Path<String>,
+    Body(body): Body<NewIdentity>,
+) -> Result<StatusCode, Problem> {
+    let agent = account(&caller, &name)?;
+    if !(1..=SUBJECT_BYTES).contains(&body.subject.len()) {
+        return Err(Problem::malformed("subject", "`subject` must have 1 to 255 bytes."));
+    }
+    let binding = Binding::new(super::way(&router.center(), body.provider.as_deref())?.1, &body.subject);
+    replace((&shared, &*router), &caller, agent, Some(binding)).await
+}
+
+/// Unbind an account
+///
+/// All its devices are signed out, and the next single sign-on under its name binds it again.
+#[utoipa::path(delete, path = "/v1/identities/{agent}", tag = "agents", security(("bearer" = [])),
+    params(("agent" = String, Path)), responses((status = 204), (status = 403, description = "not_allowed")))]
+pub async fn unbind_identity(
+    State(shared): State<Arc<ApiState>>,
+    Extension(router): Extension<Arc<dyn StaffRouter>>,
+    caller: Staff,
+    Path(name): Path<String>,
+) -> Result<StatusCode, Problem> {
+    let agent = account(&caller, &name)?;
+    replace((&shared, &*router), &caller, agent, None).await
+}
+
+fn account(caller: &Staff, name: &str) -> Result<AgentId, Problem> {
+    if !caller.is(StaffRole::Admin) {
+        return Err(Code::NotAllowed.into());
+    }
+    let name = name.to_lowercase();
+    if !is_sign_in_name(&name) {
+        return Err(Problem::malformed(
+            "agent",
+            "A sign-in name has 1 to 64 characters: a-z, 0-9 and . _ - @ ' + #",
+        ));
+    }
+    Ok(AgentId(name))
+}
+
+async fn replace(
+    (shared, router): (&ApiState, &dyn StaffRouter),
+    caller: &Staff,
+    agent: AgentId,
+    new: Option<Binding>,
+) -> Result<StatusCode, Problem> {
+    let old = router.binding(agent.clone()).await?;
+    if new.is_none() || old != new {
+        // First, because a retry that finds the new binding skips this.
+        revoke((shared, router), &agent, None).await?;
+    }
+    if !router.rebind(agent.clone(), old, new).await? {
+        return Err(Problem::later(Code::Busy, 100));
+    }
+    shared.audit(caller.name(), "identity_change", format!("agent:{}", agent.0), true);
+    Ok(StatusCode::NO_CONTENT)
+}

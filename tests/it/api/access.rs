@@ -1,0 +1,217 @@
+//! Access ends when the right ends: on every transport, and across restarts.
+
+use serde_json::{Value, json};
+
+use crate::support::http::{Stream, ask};
+use crate::support::node::{self, Plan};
+use crate::support::wait::until;
+use crate::support::{Agent, Customer, Node, Socket};
+
+const WALL_KEY: &str = "hk_fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210";
+const SUPERVISOR: &str = "roles = [\"supervisor\"]\nunits = [\"demo\"]";
+
+/// The usual center with a second unit, and with the supervisor `sam` and the key `wall` if they are given rights.
+fn center(rights: Option<&str>) -> String {
+    let usual = format!("{}\n[unit.other]\ntitle = \"Other\"\n", node::center());
+    let Some(rights) = rights else { return usual };
+    let password = usual.lines().find(|line| line.starts_with("password_hash")).expect("a hash");
+    let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, WALL_KEY.as_bytes());
+    let hash = holdfast::edge::auth::keys::hex(hash.as_ref());
+    format!(
+        "{usual}[agent.sam]\nnick = \"Sam\"\n{password}\n{rights}\n[key.wall]\nkey_sha256 = \"{hash}\"\n{rights}\n"
+    )
+}
+
+async fn apply(node: &Node, text: String) {
+    let version = node.admin("GET", "/v1/config").send().await.tag;
+    node.admin("PUT", "/v1/config").header("if-match", &version).text(text).send().await.good();
+}
+
+async fn status(agent: &Agent) -> u16 {
+    agent.ask("GET", "/v1/records").send().await.status
+}
+
+/// Everything that one reader has open on one conversation.
+struct Reading {
+    sse: Stream,
+    socket: Socket,
+    link: String,
+    poll: tokio::task::JoinHandle<crate::support::http::Answer>,
+}
+
+impl Reading {
+    #[expect(clippy::disallowed_methods, reason = "the poll must be open while the test goes on")]
+    async fn open(node: &Node, reader: &Agent, customer: &Customer, file: &Value) -> Self {
+        let path = format!("/v1/sessions/{}", customer.session);
+        let next = reader.ask("GET", &format!("{path}/events")).send().await.good()["next"].clone();
+        let poll = tokio::spawn(reader.ask("GET", &format!("{path}/events?from={next}&wait=60")).send());
+        let mut sse =
+            reader.ask("GET", &format!("{path}/events")).header("accept", "text/event-stream").open().await;
+        sse.part().await;
+        let mut socket = reader.socket().await.expect("a socket");
+        assert!(socket.send(&json!({"op": "watch", "session": customer.session, "from": 0})).await);
+        socket.find(|frame| (frame["event"]["kind"] == "file").then_some(())).await;
+        let link = reader.ask("GET", &format!("{path}/files/{file}")).send().await.good();
+        let link = format!("{}{}", node.staff(), link["url"].as_str().expect("a path"));
+        assert_eq!(ask("GET", &link).raw().await.0, 200);
+        Self { sse, socket, link, poll }
+    }
+
+    /// Asserts how each transport ends, without any new event to wake it.
+    async fn ends(mut self, (last_event, close_code, poll_status): (&str, u16, u16)) {
+        let mut text = String::new();
+        while !text.contains(last_event) {
+            text.push_str(&String::from_utf8_lossy(&self.sse.part().await));
+        }
+        assert_eq!(self.socket.end().await, close_code);
+        assert_eq!(self.poll.await.expect("answered").status, poll_status);
+        assert_eq!(ask("GET", &self.link).send().await.code(), "link_over");
+    }
+}
+
+async fn conversation(node: &Node) -> (Customer, Value) {
+    let (ann, customer) = (Agent::sign_in(node, "ann").await, Customer::create(node, "support").await);
+    ann.accept(&mut ann.ready().await, &customer.session).await;
+    let photo = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR and so on".to_vec();
+    let sent = customer.ask("POST", "/files?id=p1&name=a.png").text_body(photo).send().await.good();
+    (customer, sent["seq"].clone())
+}
+
+#[tokio::test]
+async fn every_transport_ends_with_a_sign_out_a_removal_or_a_change_of_rights() {
+    let node = Plan::new().center(&center(Some(SUPERVISOR))).start().await;
+    let (customer, file) = conversation(&node).await;
+    let sam = Agent::sign_in(&node, "sam").await;
+    let reading = Reading::open(&node, &sam, &customer, &file).await;
+    assert_eq!(sam.ask("POST", "/v1/sign-out").send().await.status, 204);
+    reading.ends(("token_expired", 4001, 401)).await;
+
+    let (sam, wall) = (Agent::sign_in(&node, "sam").await, Agent::with_token(&node, WALL_KEY));
+    for (rights, end) in [
+        (None, ("token_expired", 4001, 401)),
+        (Some("roles = [\"supervisor\"]\nunits = [\"other\"]"), ("\"resume\":true", 4000, 404)),
+    ] {
+        apply(&node, center(Some(SUPERVISOR))).await;
+        let person = Reading::open(&node, &sam, &customer, &file).await;
+        let program = Reading::open(&node, &wall, &customer, &file).await;
+        apply(&node, center(rights)).await;
+        person.ends(end).await;
+        program.ends(end).await;
+    }
+}
+
+#[tokio::test]
+async fn a_demoted_supervisor_loses_the_conversation_that_they_were_monitoring() {
+    let node = Plan::new().center(&center(Some(SUPERVISOR))).start().await;
+    let (customer, file) = conversation(&node).await;
+    let (sam, sue) = (Agent::sign_in(&node, "sam").await, Agent::sign_in(&node, "sue").await);
+    let path = format!("/v1/sessions/{}", customer.session);
+    let join = json!({"as": "supervisor", "audience": "supervisors"});
+    sam.ask("POST", &format!("{path}/join")).json(&join).send().await.good();
+    let reading = Reading::open(&node, &sam, &customer, &file).await;
+    apply(&node, center(Some("roles = [\"agent\"]\nunits = [\"demo\"]"))).await;
+    reading.ends(("\"resume\":true", 4000, 403)).await;
+    until("the supervisor to leave", || async {
+        let shown = sue.ask("GET", &path).send().await.good();
+        (!shown["parties"].to_string().contains("Sam")).then_some(())
+    })
+    .await;
+    assert_eq!(sam.ask("GET", &format!("{path}/transcript")).send().await.status, 403);
+}
+
+#[tokio::test]
+async fn a_sign_out_revokes_all_tokens_of_the_device_across_restarts() {
+    let mut node = Node::start().await;
+    let (first, second) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "sue").await);
+    let body = json!({"agent": "sue", "password": "holdfast-demo", "device": "laptop"});
+    let laptop = ask("POST", &format!("{}/v1/sign-in", node.staff())).json(&body).send().await.good();
+    let laptop = Agent::with_token(&node, laptop["token"].as_str().expect("a token"));
+    let config = format!("{}/v1/config", node.ops());
+    assert_eq!(ask("GET", &config).bearer(&first.token).send().await.status, 200);
+    assert_eq!(second.ask("POST", "/v1/sign-out").send().await.status, 204);
+    let third = Agent::sign_in(&node, "sue").await;
+    for restart in [false, true] {
+        if restart {
+            node.kill();
+            node.start_again().await;
+        }
+        for revoked in [&first, &second] {
+            assert_eq!(status(revoked).await, 401);
+            assert_eq!(revoked.ask("POST", "/v1/agents/me/token").send().await.status, 401);
+            assert_eq!(ask("GET", &config).bearer(&revoked.token).send().await.status, 401);
+            assert!(revoked.socket().await.is_none());
+        }
+        assert_eq!((status(&third).await, status(&laptop).await), (200, 200));
+    }
+}
+
+#[tokio::test]
+async fn a_write_whose_body_arrives_after_the_sign_out_is_rejected() {
+    use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+    let node = Node::start().await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let body = r#"{"service":"support"}"#;
+    let head = format!(
+        "POST /v1/sessions HTTP/1.1\r\nhost: test\r\nauthorization: Bearer {}\r\nexpect: 100-continue\r\n\
+         content-length: {}\r\n\r\n",
+        ann.token,
+        body.len()
+    );
+    let mut stream =
+        tokio::net::TcpStream::connect(node.staff().replace("http://", "")).await.expect("connected");
+    stream.write_all(head.as_bytes()).await.expect("sent");
+    let mut line = [0; 25];
+    stream.read_exact(&mut line).await.expect("the request is admitted");
+    assert_eq!(&line, b"HTTP/1.1 100 Continue\r\n\r\n");
+    assert_eq!(ann.ask("POST", "/v1/sign-out").send().await.status, 204);
+    // The node may have closed the connection already.
+    let _ = stream.write_all(body.as_bytes()).await;
+    stream.read_exact(&mut line).await.expect("a response");
+    assert!(line.starts_with(b"HTTP/1.1 401"), "{}", String::from_utf8_lossy(&line));
+}
+
+#[tokio::test]
+async fn only_a_routed_conversation_that_the_agent_still_holds_opens_earlier_ones() {
+    let node = Node::start().await;
+    let ann = Agent::sign_in(&node, "ann").await;
+    let body = json!({"service": "support", "nick": "Cora", "contact": {"email": "cora@example.com"}});
+    let earlier = Customer::create_with(&node, &body).await;
+    earlier.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
+    let statuses = async |through: &str| {
+        let mut all = Vec::new();
+        let record = format!("/v1/records/{}", earlier.session);
+        for path in ["/v1/records", &record, &format!("{record}/transcript")] {
+            all.push(ann.ask("GET", &format!("{path}?through={through}")).send().await.status);
+        }
+        all
+    };
+    let transfer = async |session: &str| {
+        let path = format!("/v1/sessions/{session}/transfer");
+        ann.ask("POST", &path).json(&json!({"queue": "sales"})).send().await.good();
+    };
+    let mut desk = ann.ready().await;
+    let own = ann.ask("POST", "/v1/sessions").json(&body).send().await.good();
+    let own = own["session"].as_str().expect("a session");
+    assert_eq!(statuses(own).await, [403; 3], "created by the agent");
+    transfer(own).await;
+    ann.accept(&mut desk, own).await;
+    assert_eq!(statuses(own).await, [403; 3], "created by the agent and routed back to them");
+
+    let routed = Customer::create_with(&node, &body).await;
+    ann.accept(&mut desk, &routed.session).await;
+    assert_eq!(statuses(&routed.session).await, [200; 3]);
+    ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+    transfer(&routed.session).await;
+    assert_eq!(statuses(&routed.session).await, [403; 3], "transferred");
+}
+
+#[tokio::test]
+async fn empty_or_oversized_credentials_are_incorrect_ones() {
+    let node = Node::start().await;
+    let url = format!("{}/v1/sign-in", node.staff());
+    for (agent, password) in [("ann", ""), ("", "holdfast-demo"), ("", ""), ("ann", &"x".repeat(5_000))] {
+        let answer = ask("POST", &url).json(&json!({"agent": agent, "password": password})).send().await;
+        assert_eq!((answer.status, answer.code().as_str()), (401, "sign_in_failed"));
+    }
+    assert_eq!(ask("POST", &url).json(&json!({"agent": "ann"})).send().await.status, 422);
+}
