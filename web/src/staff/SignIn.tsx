@@ -1,16 +1,91 @@
-/** Signing in to the staff pages. */
+/** The sign-in page: a button for each identity provider, and the password form. */
 
 import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { untilAnswered } from "../link/call.ts";
 import { Problem } from "../link/index.ts";
 import { Button, Field, MarkIcon } from "../look/index.tsx";
 import { refusedStaff } from "../words/staff/refused.ts";
 import { sayStaff } from "../words/staff.ts";
-import { signedOutBy, signIn } from "./me.ts";
+import { browserStore, SIGN_OUT_UNCONFIRMED, signedOutBy, signIn } from "./me.ts";
+import { begin, type Failure, fetchMethods, finish, isReturning, type Methods, takeFailure } from "./sso/flow.ts";
+import { saySso } from "./sso/words.ts";
 
 import "./frame.css";
+import "./sso/sso.css";
+
+interface Trouble {
+  text: string;
+  detail?: string | undefined;
+}
+
+const describe = (failure: Failure | null): Trouble | null => failure && { text: saySso(failure.reason), detail: failure.detail };
 
 export function SignIn() {
-  const trouble = useSignal(signedOutBy.value ? refusedStaff({ code: signedOutBy.value }) : "");
+  return (
+    <main class="sign-in">
+      <div class="methods">
+        <MarkIcon class="mark" />
+        <h1>{sayStaff("signIn.title")}</h1>
+        <Step />
+      </div>
+    </main>
+  );
+}
+
+function Step() {
+  const { value: isFinishing } = useSignal(isReturning());
+  useEffect(() => {
+    if (isFinishing) void finish();
+  }, [isFinishing]);
+  return isFinishing ? <p role="status">{saySso("finishing")}</p> : <Choice />;
+}
+
+function Choice() {
+  // The last known methods are shown at once, so that the page does not jump when the response arrives.
+  const methods = useSignal(browserStore.get<Methods>("methods"));
+  const trouble = useSignal<Trouble | null>(null);
+  useEffect(() => {
+    trouble.value = describe(takeFailure());
+    untilAnswered(fetchMethods).then(
+      (current) => {
+        browserStore.set("methods", current);
+        methods.value = current;
+      },
+      // A node that cannot list providers has only passwords.
+      () => (methods.value = null),
+    );
+  }, [methods, trouble]);
+  const providers = methods.value?.providers ?? [];
+  const why = signedOutBy.value;
+  const ended = why && (why === SIGN_OUT_UNCONFIRMED ? saySso("unconfirmed") : refusedStaff({ code: why }));
+  const form = <PasswordForm isMain={providers.length === 0} onTrouble={(text) => (trouble.value = { text })} />;
+  const isForAdmins = methods.value?.passwords === "admins";
+  return (
+    <>
+      <p class="trouble" role="alert">
+        {trouble.value?.text ?? ended}
+        {trouble.value?.detail && <small dir="auto">{trouble.value.detail}</small>}
+      </p>
+      {providers.map(({ provider, title }, at) => (
+        <Button key={provider} main={at === 0} onClick={async () => (trouble.value = describe(await begin(provider)))}>
+          {saySso("continue", { title })}
+        </Button>
+      ))}
+      {providers.length > 0 && !isForAdmins && <p class="or soft">{saySso("or")}</p>}
+      {isForAdmins ? (
+        <details>
+          <summary class="soft">{saySso("admins")}</summary>
+          {form}
+        </details>
+      ) : (
+        form
+      )}
+    </>
+  );
+}
+
+function PasswordForm({ isMain, onTrouble }: { isMain: boolean; onTrouble: (text: string) => void }) {
   const isBusy = useSignal(false);
   const submit = async (form: HTMLFormElement) => {
     const fields = new FormData(form);
@@ -20,46 +95,39 @@ export function SignIn() {
       await signIn(text("agent").trim(), text("password"));
     } catch (problem) {
       const isSilent = !(problem instanceof Problem) || problem.status === 0;
-      trouble.value = isSilent ? sayStaff("signIn.silent") : refusedStaff(problem.refusal);
+      onTrouble(isSilent ? sayStaff("signIn.silent") : refusedStaff(problem.refusal));
       isBusy.value = false;
     }
   };
   return (
-    <main class="sign-in">
-      <form
-        id="sign-in"
-        onSubmit={(sent) => {
-          sent.preventDefault();
-          void submit(sent.currentTarget);
-        }}
-      >
-        <MarkIcon class="mark" />
-        <h1>{sayStaff("signIn.title")}</h1>
-        <Field
-          label={sayStaff("signIn.name")}
-          id="agent"
-          name="agent"
-          autocomplete="username"
-          autocapitalize="none"
-          spellcheck={false}
-          required
-          autofocus
-        />
-        <Field
-          label={sayStaff("signIn.password")}
-          id="password"
-          name="password"
-          type="password"
-          autocomplete="current-password"
-          required
-        />
-        <p class="trouble" role="alert">
-          {trouble.value}
-        </p>
-        <Button type="submit" main disabled={isBusy.value}>
-          {sayStaff("signIn.go")}
-        </Button>
-      </form>
-    </main>
+    <form
+      id="sign-in"
+      onSubmit={(sent) => {
+        sent.preventDefault();
+        void submit(sent.currentTarget);
+      }}
+    >
+      <Field
+        label={sayStaff("signIn.name")}
+        id="agent"
+        name="agent"
+        autocomplete="username"
+        autocapitalize="none"
+        spellcheck={false}
+        required
+        autofocus={isMain}
+      />
+      <Field
+        label={sayStaff("signIn.password")}
+        id="password"
+        name="password"
+        type="password"
+        autocomplete="current-password"
+        required
+      />
+      <Button type="submit" main={isMain} disabled={isBusy.value}>
+        {sayStaff("signIn.go")}
+      </Button>
+    </form>
   );
 }

@@ -1,7 +1,8 @@
 /** Who is signed in on this page. The sign-in lives as long as the tab; only the name of the device outlives it. */
 
 import { computed, signal } from "@preact/signals";
-import { call, Store, uid } from "../link/index.ts";
+import { backoff, wait } from "../link/base.ts";
+import { call, Problem, Store, uid } from "../link/index.ts";
 
 export interface Me {
   token: string;
@@ -12,7 +13,7 @@ export interface Me {
 }
 
 export const staffStore = new Store("sessionStorage", "holdfast.desk.");
-const devices = new Store("localStorage", "holdfast.");
+export const browserStore = new Store("localStorage", "holdfast.");
 
 /** Null: nobody is signed in. */
 export const me = signal<Me | null>(staffStore.get<Me>("me"));
@@ -22,9 +23,9 @@ export const isAdmin = computed(() => me.value?.roles?.includes("admin") ?? fals
 /** Why somebody has to sign in again: the code of a refusal. */
 export const signedOutBy = signal<string | null>(null);
 
-function device(): string {
-  const name = devices.get<string>("device") ?? `desk-${uid().slice(0, 8)}`;
-  devices.set("device", name);
+export function device(): string {
+  const name = browserStore.get<string>("device") ?? `desk-${uid().slice(0, 8)}`;
+  browserStore.set("device", name);
   return name;
 }
 
@@ -32,10 +33,15 @@ export async function signIn(agent: string, password: string): Promise<void> {
   remember(await call<Me>("POST", "v1/sign-in", { body: { agent, password, device: device() } }));
 }
 
-export function remember(next: Me): void {
-  const { token, agent, nick, roles, expires_at } = next;
+/** Stores a sign-in for the next page that this tab loads. */
+export function persist({ token, agent, nick, roles, expires_at }: Me): Me {
   const kept = JSON.parse(JSON.stringify({ token, agent, nick, roles, expires_at })) as Me;
   staffStore.set("me", kept);
+  return kept;
+}
+
+export function remember(next: Me): void {
+  const kept = persist(next);
   signedOutBy.value = null;
   me.value = kept;
 }
@@ -47,8 +53,24 @@ export function signedOut(why: string | null): void {
   me.value = null;
 }
 
+/** The value of `signedOutBy` when the token may still be valid. */
+export const SIGN_OUT_UNCONFIRMED = "sign_out_unconfirmed";
+const SIGN_OUT_ATTEMPTS = 6;
+
 export async function signOut(): Promise<void> {
   const { value } = me;
   signedOut(null);
-  if (value) await call("POST", "v1/sign-out", { token: value.token, body: {} }).catch(() => null);
+  browserStore.set("signedOut", true);
+  if (!value) return;
+  // A retry after the next sign-in would revoke that one too.
+  for (let attempt = 0; attempt < SIGN_OUT_ATTEMPTS && !me.peek(); attempt += 1) {
+    try {
+      await call("POST", "v1/sign-out", { token: value.token, body: {} });
+      return;
+    } catch (problem) {
+      if (problem instanceof Problem && problem.status === 401) return;
+      await wait(backoff(attempt));
+    }
+  }
+  if (!me.peek()) signedOutBy.value = SIGN_OUT_UNCONFIRMED;
 }

@@ -1,0 +1,140 @@
+// The single sign-on test that runs against every provider: errors, sign-in, a chat, sign-out.
+
+import assert from "node:assert/strict";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { look, withBrowser } from "../support/browser.mjs";
+import { SHOP } from "../support/cluster.mjs";
+import { freePorts, Node, until } from "../support/node.mjs";
+import { Agent, Customer } from "../support/pages.mjs";
+
+export const CLIENT = { id: "holdfast", secret: "a secret & more" };
+export const PASSWORD = "provider-password";
+/** The users that a provider must have. */
+export const USERS = {
+  sean: { email: "sean.o'brien@example.com", firstName: "Sean", group: "cc-support" },
+  guest: { email: "guest@example.com", firstName: "Guest", group: "visitors" },
+};
+
+async function center(issuer, unreachable) {
+  const [hash] = /password_hash = ".*"/.exec(await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8"));
+  const agent = (name, role) => `[agent.${name}]\nnick = "${name}"\nunits = ["shop"]\nroles = ["${role}"]\n${hash}\n`;
+  return `${SHOP}${agent("ann", "agent")}${agent("sue", "admin")}
+[sign_in.company]
+title = "Company account"
+issuer = "${issuer}"
+client = "${CLIENT.id}"
+secret = "${CLIENT.secret}"
+passwords = "admins"
+
+[sign_in.company.group.cc-support]
+units = ["shop"]
+roles = ["agent"]
+queues = ["desk"]
+
+[sign_in.partner]
+title = "Partner account"
+issuer = "${unreachable}"
+client = "holdfast"
+`;
+}
+
+const proceed = (page, title = "Company account") => page.getByRole("button", { name: `Continue with ${title}` }).click();
+const alerted = (page, text) => page.getByRole("alert").filter({ hasText: text }).waitFor();
+
+async function errors(node, provider, page) {
+  await page.goto(`${node.staff}/?state=forged&error=Call+this+number`);
+  await alerted(page, /^This sign-in has expired or was started in another tab. Please try again.$/);
+  await proceed(page, "Partner account");
+  await alerted(page, "The identity provider is unavailable");
+
+  await page.goto(`${node.staff}/history`);
+  await proceed(page);
+  await provider.logIn(page, "guest");
+  await alerted(page, /has no access.*visitors/);
+  assert.equal(page.url(), `${node.staff}/history`);
+  await look(page, `${provider.name}-no-access`);
+
+  await page.getByText("Administrator sign-in").click();
+  const withPassword = async (name) => {
+    await page.getByLabel("Name").fill(name);
+    await page.getByLabel("Password").fill("holdfast-demo");
+    await page.getByRole("button", { name: "Sign in" }).click();
+  };
+  await withPassword("ann");
+  await alerted(page, "Incorrect name or password");
+  await look(page, `${provider.name}-password`);
+  await withPassword("sue");
+  await page.locator("#line").waitFor();
+}
+
+async function shift(node, provider, person) {
+  const sean = new Agent(await person(), "Sean");
+  const { page } = sean;
+  const asked = `${node.staff}/history?state=closed`;
+  await page.goto(asked);
+  await page.getByText("Administrator sign-in").waitFor();
+  await look(page, `${provider.name}-sign-in`);
+  await proceed(page);
+  await provider.logIn(page, "sean");
+  await sean.connected();
+  assert.equal(page.url(), asked, "the user returns to the page that they asked for");
+
+  await page.goto(node.staff);
+  await sean.connected();
+  await page.locator("#ready").click();
+  const customer = new Customer(await person(), "Kim");
+  await customer.begin(node.public, "Kim", "Where is my order?");
+  await sean.accept();
+  await sean.sees("Where is my order?");
+  await sean.say("It ships today.");
+  await customer.sees("It ships today.");
+
+  const { token, agent } = await page.evaluate(() => JSON.parse(sessionStorage.getItem("holdfast.desk.me")));
+  assert.equal(agent, USERS.sean.email);
+  const status = async () =>
+    (await fetch(`${node.staff}/v1/agents/me`, { headers: { Authorization: `Bearer ${token}` } })).status;
+  assert.equal(await status(), 200);
+  await page.locator(".self > button").click();
+  await page.getByRole("button", { name: "Sign out", exact: true }).click();
+  await until("the token is revoked", 15_000, async () => (await status()) === 401);
+
+  // The provider still has a session, and must ask for the password anyway.
+  await proceed(page);
+  await provider.logIn(page, "sean");
+  await sean.connected();
+  assert.deepEqual([...sean.errors, ...customer.errors], []);
+}
+
+/**
+ * Runs the test with the binary that the command line names. `start({ port, issuer, redirect, folder })` starts the provider
+ * and returns `{ logIn(page, user), stop() }`.
+ */
+export async function run(name, issuerPath, start) {
+  const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
+  const folder = await mkdtemp(path.join(tmpdir(), "holdfast-sso-"));
+  const [port, unused] = await freePorts(2);
+  const file = path.join(folder, "center.toml");
+  // Another host name than the node's, so that the browser treats the provider as another site.
+  const issuer = `http://localhost:${port}${issuerPath}`;
+  await writeFile(file, await center(issuer, `http://127.0.0.1:${unused}`));
+  const node = await Node.start(binary, path.join(folder, "data"), file);
+  process.on("exit", () => node.process.kill("SIGKILL"));
+  for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
+  let provider;
+  try {
+    provider = { name, ...(await start({ port, issuer, redirect: `${node.staff}/`, folder })) };
+    await withBrowser(name, async (person) => {
+      await errors(node, provider, await person());
+      await shift(node, provider, person);
+    });
+    console.log(`single sign-on with ${name}: ok`);
+  } catch (error) {
+    console.error(node.log.slice(-3000), error);
+    process.exitCode = 1;
+  }
+  await Promise.all([node.kill(), provider?.stop()]);
+  await rm(folder, { recursive: true, force: true, maxRetries: 3 });
+  process.exit();
+}

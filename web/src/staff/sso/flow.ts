@@ -1,0 +1,132 @@
+/** Single sign-on in the browser: the authorization code flow with PKCE. The tab keeps the pending sign-in, no node does. */
+
+import { base, call, Problem, uid } from "../../link/index.ts";
+import { browserStore, device, type Me, persist, staffStore } from "../me.ts";
+
+/** One entry of `GET /v1/sign-in`. */
+export interface Provider {
+  provider: string;
+  title: string;
+  /** Absent on nodes of release 0.2.0. */
+  issuer?: string;
+  /** Null while the provider is unavailable. */
+  authorize?: string | null;
+  client: string;
+  scope: string;
+}
+
+export interface Methods {
+  passwords: "all" | "admins";
+  providers: Provider[];
+}
+
+/** Why a sign-in failed; `detail` is text from the server or the provider. */
+export interface Failure {
+  reason: "insecure" | "unavailable" | "stale" | "denied" | "noGroup" | "rejected" | "silent";
+  detail?: string;
+}
+
+interface Pending {
+  provider: string;
+  issuer: string | undefined;
+  state: string;
+  verifier: string;
+  nonce: string;
+  /** The page that the user asked for. */
+  page: string;
+}
+
+/** Milliseconds; the node may make several requests to the provider. */
+const DEADLINE = 45_000;
+const DETAIL_LENGTH = 1_000;
+
+export const fetchMethods = () => call<Methods>("GET", "v1/sign-in", { limit: DEADLINE });
+
+async function challenge(verifier: string): Promise<string> {
+  const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier)));
+  return btoa(String.fromCharCode(...hash))
+    .replaceAll("+", "-")
+    .replaceAll("/", "_")
+    .replaceAll("=", "");
+}
+
+/** Leaves for the provider, or returns why that is not possible. */
+export async function begin(name: string): Promise<Failure | null> {
+  if (!isSecureContext) return { reason: "insecure" };
+  const methods = await fetchMethods().catch(() => null);
+  if (!methods) return { reason: "silent" };
+  const provider = methods.providers.find((one) => one.provider === name);
+  if (!provider?.authorize || !/^https?:\/\/[^/]/.test(provider.authorize)) return { reason: "unavailable" };
+  const [state, nonce, verifier] = [uid(), uid(), uid() + uid()];
+  staffStore.set("sso", {
+    provider: name,
+    issuer: provider.issuer,
+    state,
+    nonce,
+    verifier,
+    page: location.href,
+  } satisfies Pending);
+  const url = new URL(provider.authorize);
+  const parameters = {
+    response_type: "code",
+    client_id: provider.client,
+    redirect_uri: base.href,
+    scope: provider.scope,
+    state,
+    nonce,
+    code_challenge: await challenge(verifier),
+    code_challenge_method: "S256",
+    // The provider's session outlives a sign-out, and the next user of a shared computer must not inherit it.
+    ...(browserStore.get("signedOut") ? { max_age: "0" } : {}),
+  };
+  for (const [key, value] of Object.entries(parameters)) url.searchParams.set(key, value);
+  location.assign(url);
+  return null;
+}
+
+/** Whether the provider has just redirected to this page. */
+export function isReturning(): boolean {
+  const query = new URLSearchParams(location.search);
+  return query.has("state") && (query.has("code") || query.has("error"));
+}
+
+/** Completes the sign-in and loads the page that the user asked for, which shows the failure if there was one. */
+export async function finish(): Promise<void> {
+  const query = new URLSearchParams(location.search);
+  const pending = staffStore.get<Pending>("sso");
+  staffStore.remove("sso");
+  // The code must not stay in the history.
+  history.replaceState(null, "", pending?.page ?? base.href);
+  const failure = await exchange(query, pending);
+  if (failure) staffStore.set("ssoFailure", failure);
+  location.reload();
+}
+
+async function exchange(query: URLSearchParams, pending: Pending | null): Promise<Failure | null> {
+  // Anyone can craft this URL, so nothing in it is used or shown unless this tab started the sign-in.
+  if (!pending || pending.state !== query.get("state")) return { reason: "stale" };
+  const { provider, issuer, verifier, nonce } = pending;
+  const [from, code] = [query.get("iss"), query.get("code")];
+  if (from && issuer && from.replace(/\/+$/, "") !== issuer.replace(/\/+$/, "")) return { reason: "stale" };
+  if (!code) {
+    const detail = [query.get("error"), query.get("error_description")].filter(Boolean).join(": ");
+    return { reason: "denied", detail: detail.slice(0, DETAIL_LENGTH) };
+  }
+  try {
+    const body = { provider, code, verifier, nonce, redirect: base.href, device: device() };
+    persist(await call<Me>("POST", "v1/sign-in", { body, limit: DEADLINE }));
+    browserStore.remove("signedOut");
+    return null;
+  } catch (problem) {
+    if (!(problem instanceof Problem) || problem.status === 0) return { reason: "silent" };
+    if (problem.code === "provider_away") return { reason: "unavailable" };
+    return { reason: problem.code === "no_group" ? "noGroup" : "rejected", detail: problem.message };
+  }
+}
+
+/** The failure of the sign-in that ended before this page was loaded; returned once. */
+export function takeFailure(): Failure | null {
+  const failure = staffStore.get<Failure>("ssoFailure");
+  staffStore.remove("ssoFailure");
+  return failure;
+}
