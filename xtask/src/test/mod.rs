@@ -114,6 +114,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("browser", "chat.mjs"),
             ("the widget", "widget.mjs"),
             ("the desk", "desk.mjs"),
+            ("single sign-on", "sso/oidc-provider.mjs"),
             ("the page of responses", "responses.mjs"),
             ("four people on a floor", "floor.mjs"),
         ] {

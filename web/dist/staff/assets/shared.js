@@ -39,7 +39,7 @@ function S(t) {
 }
 function C() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), ae(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, D(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), oe(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, E(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
@@ -48,7 +48,7 @@ function C() {
 }
 function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = w(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = ae(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && le(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = T(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = w(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = oe(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && ue(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = T(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
 function w(e, t, n, r, i) {
@@ -61,7 +61,7 @@ function w(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) f[a] && (f[a] == v ? v-- : S[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), ue(s, s));
+	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), de(s, s));
 	return r;
 }
 function T(e, t, n, r) {
@@ -84,18 +84,18 @@ function ne(e, t, n, r) {
 	}
 	return -1;
 }
-function E(e, t, n) {
+function re(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function re(e, t, n, r, i) {
+function ie(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || E(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || E(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || re(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || re(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ie(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ae(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -106,7 +106,7 @@ function re(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function ie(t) {
+function ae(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -116,60 +116,60 @@ function ie(t) {
 		}
 	};
 }
-function ae(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, S, C, w, T, ne, E, re, ie, ae, D, le, O, k, A = n.type;
+function oe(t, n, r, i, a, o, s, c, l, u) {
+	var f, m, h, g, y, S, C, w, T, ne, re, ie, ae, oe, E, ue, D, pe, O = n.type;
 	if (n.constructor !== d) return null;
-	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = oe(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
-	e: if (typeof A == "function") {
+	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = se(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
+	e: if (typeof O == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (f = A.prototype) && f.render, ne = (f = A.contextType) && i[f.__c], E = f ? ne ? ne.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new A(w, E) : (n.__c = g = new x(w, E), g.constructor = A, g.render = de), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), A.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, A.getDerivedStateFromProps(w, g.__s)))), y = g.props, S = g.state, g.__v = n, r.__c) {
-				if (w !== y && T && !A.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
+			if (w = n.props, T = (f = O.prototype) && f.render, ne = (f = O.contextType) && i[f.__c], re = f ? ne ? ne.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new O(w, re) : (n.__c = g = new x(w, re), g.constructor = O, g.render = fe), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), O.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, O.getDerivedStateFromProps(w, g.__s)))), y = g.props, S = g.state, g.__v = n, r.__c) {
+				if (w !== y && T && !O.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, re), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, re)) {
 					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
 					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
+				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, re), T && g.componentDidUpdate && g.__h.push(function() {
 					g.componentDidUpdate(y, S, C);
 				});
-			} else T && !A.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
+			} else T && !O.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = re, g.props = w, g.__P = t, g.__g &= -5, ie = e.__r, ae = T ? 1 : 25;
 			do
-				g.__g &= -9, re && re(n), f = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --ie);
-			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, S)), ae = f && f.type === b && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && ue(e, e);
-			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, ie && ie(n), f = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --ae);
+			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, S)), oe = f && f.type === b && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && de(e, e);
+			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, oe, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(O = o.indexOf(c || void 0)) || (O = o.length); (k = o[O - 1]) && k.nodeType == 8;) O--;
-						for (; O < o.length; O++) if (k = o[O]) {
-							if (o[O] = null, D) {
-								if (k == le) break;
+						for (~(D = o.indexOf(c || void 0)) || (D = o.length); (pe = o[D - 1]) && pe.nodeType == 8;) D--;
+						for (; D < o.length; D++) if (pe = o[D]) {
+							if (o[D] = null, E) {
+								if (pe == ue) break;
 							} else {
-								if (k.nodeType != 8) break;
-								k.data.startsWith("$s") && (le = oe(D = k));
+								if (pe.nodeType != 8) break;
+								pe.data.startsWith("$s") && (ue = se(E = pe));
 							}
 						}
 					}
-					if (!D) {
+					if (!E) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						D = c;
+						E = c;
 					}
-					(f = oe(D = n.__c.__z || (n.__c.__z = D))) ? (n.__e = D, c = f) : n.__e = c, c &&= c.nextSibling;
+					(f = se(E = n.__c.__z || (n.__c.__z = E))) ? (n.__e = E, c = f) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(v);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || se(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
+			}), t && t.then || ce(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = le(r.__e, n, r, i, a, o, s, l, u, t);
 	return (f = e.diffed) && f(n), c;
 }
-function oe(e, t) {
+function se(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -178,11 +178,11 @@ function oe(e, t) {
 		t && t.push(e);
 	}
 }
-function se(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(se));
+function ce(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(ce));
 }
-function D(t, n, r) {
-	for (var i = 0; i < r.length;) le(r[i++], r[i++], r[i++]);
+function E(t, n, r) {
+	for (var i = 0; i < r.length;) ue(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -193,7 +193,7 @@ function D(t, n, r) {
 		}
 	});
 }
-function ce(t, n, r, i, a, o, s, c, l, u) {
+function le(t, n, r, i, a, o, s, c, l, u) {
 	var d, p, h, _, y, b, x, S, C = r.props || f, w = n.props, T = n.type;
 	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
 		for (d = 0; d < o.length; d++) if ((y = o[d]) && (T ? y.localName == T : y.nodeType == 3)) {
@@ -207,22 +207,22 @@ function ce(t, n, r, i, a, o, s, c, l, u) {
 	}
 	if (T) {
 		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(y = t.attributes[d]).name] = y.value;
-		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || re(t, d, null, y, a);
-		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || re(t, d, y, C[d], a);
-		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || re(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && re(t, d, x, C[d], a));
+		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || ie(t, d, null, y, a);
+		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || ie(t, d, y, C[d], a);
+		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || ie(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ie(t, d, x, C[d], a));
 	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function le(t, n, r, i) {
+function ue(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function ue(t, n, r) {
+function de(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || le(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || ue(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -230,15 +230,15 @@ function ue(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ue(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = oe(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && de(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = se(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function de(e, t, n) {
+function fe(e, t, n) {
 	return this.constructor(e, n);
 }
-function O(t, n) {
+function D(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = y(b, { children: [t] }), a = [], o = [], ae(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), D(a, n.__k, o), n.__k.props.children = null;
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = y(b, { children: [t] }), a = [], o = [], oe(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), E(a, n.__k, o), n.__k.props.children = null;
 }
 e = { __e: function(e, t, n, r) {
 	for (var i, o, s; t = t.__;) if ((i = t.__c) && (t = i.__v) && !(1 & i.__g)) {
@@ -261,7 +261,7 @@ e = { __e: function(e, t, n, r) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // src/words/customer/en.ts
-var k = {
+var pe = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -347,96 +347,96 @@ var k = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, A, j, et, tt = Object.is, nt = 0, rt = [], it = [], M = e, at = M.__r, ot = M.diffed, st = M.__c, ct = M.unmount;
-function lt(e) {
-	var t = A++;
-	M.__h && M.__h(j, t, nt || e), nt = 0;
-	var n = j.__H || (j.__H = {
+}, O, k, me, he = Object.is, ge = 0, _e = [], et = [], A = e, tt = A.__r, nt = A.diffed, rt = A.__c, it = A.unmount;
+function at(e) {
+	var t = O++;
+	A.__h && A.__h(k, t, ge || e), ge = 0;
+	var n = k.__H || (k.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function N(e, t) {
-	var n = lt(3);
-	!M.__s && un(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
+function j(e, t) {
+	var n = at(3);
+	!A.__s && _t(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, k.__H.__h.push(n));
 }
-function ut(e, t) {
-	var n = lt(4);
-	!M.__s && un(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+function ot(e, t) {
+	var n = at(4);
+	!A.__s && _t(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, k.__h.push(n));
 }
-function P(e) {
-	return nt = 5, dt(function() {
+function M(e) {
+	return ge = 5, st(function() {
 		return { current: e };
 	}, []);
 }
-function dt(e, t) {
-	var n = lt(7);
-	return un(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function st(e, t) {
+	var n = at(7);
+	return _t(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function en(e, t) {
-	return nt = 8, dt(function() {
+function ct(e, t) {
+	return ge = 8, st(function() {
 		return e;
 	}, t);
 }
-function tn() {
-	for (var e = lt(11), t = j.__v; !e.__;) {
+function lt() {
+	for (var e = at(11), t = k.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function nn(e) {
+function ut(e) {
 	for (var t, n = [], r = function() {
 		try {
-			cn(t);
+			ht(t);
 		} catch (r) {
-			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? A.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = it.shift();) r();
-	it = n;
+	}; t = et.shift();) r();
+	et = n;
 }
-function rn() {
+function dt() {
 	var e;
 	do
-		for (nn(1); e = rt.shift();) {
+		for (ut(1); e = _e.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(cn), t.__h.some(ln), t.__h = [];
+				t.__h.some(ht), t.__h.some(gt), t.__h = [];
 			} catch (n) {
-				t.__h = [], M.__e(n, e.__v);
+				t.__h = [], A.__e(n, e.__v);
 			}
 		}
-	while (it.length);
+	while (et.length);
 }
-M.__k = nn, M.__r = function(e) {
-	at && at(e);
+A.__k = ut, A.__r = function(e) {
+	tt && tt(e);
 	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(cn), n.__h.some(ln)), n.__h = [], n.__.some(function(e) {
+	n && (k == t ? t.__h = [] : (n.__h.some(ht), n.__h.some(gt)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), j = t, A = 0;
-}, M.diffed = function(e) {
-	ot && ot(e);
+	})), k = t, O = 0;
+}, A.diffed = function(e) {
+	nt && nt(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && sn(rt.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && mt(_e.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), j = null;
-}, M.__c = function(e, t) {
+	})), k = null;
+}, A.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(cn), e.__h = e.__h.filter(function(e) {
-				return !e.__ || ln(e);
+			e.__h.some(ht), e.__h = e.__h.filter(function(e) {
+				return !e.__ || gt(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), st && st(e, t);
-}, M.unmount = function(e) {
-	ct && ct(e);
+	}), rt && rt(e, t);
+}, A.unmount = function(e) {
+	it && it(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -445,52 +445,52 @@ M.__k = nn, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, sn(it.push(r));
-			} else cn(r);
+				r.__P = n, mt(et.push(r));
+			} else ht(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && M.__e(t, r.__v));
+	}), r.__H = void 0, t && A.__e(t, r.__v));
 };
-var an = typeof requestAnimationFrame == "function";
-function on(e) {
+var ft = typeof requestAnimationFrame == "function";
+function pt(e) {
 	var t = function() {
-		clearTimeout(n), an && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = an && requestAnimationFrame(t);
+		clearTimeout(n), ft && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = ft && requestAnimationFrame(t);
 }
-function sn(e) {
-	e != 1 && et == M.requestAnimationFrame || ((et = M.requestAnimationFrame) || on)(rn);
+function mt(e) {
+	e != 1 && me == A.requestAnimationFrame || ((me = A.requestAnimationFrame) || pt)(dt);
 }
-function cn(e) {
+function ht(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function ln(e) {
+function gt(e) {
 	e.__c = e.__();
 }
-function un(e, t) {
+function _t(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !tt(t, e[n]);
+		return !he(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var dn = Symbol.for("preact-signals");
-function er() {
-	if (I > 1) I--;
+var en = Symbol.for("preact-signals");
+function tn() {
+	if (P > 1) P--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = cr;
-			for (cr = void 0; e !== void 0;) {
+			var e = un;
+			for (un = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); ir !== void 0;) {
-			var n = ir;
-			for (ir = void 0, ar++; n !== void 0;) {
+		})(); on !== void 0;) {
+			var n = on;
+			for (on = void 0, sn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && dr(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && pn(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -498,118 +498,118 @@ function er() {
 				n = r;
 			}
 		}
-		if (ar = 0, I--, t) throw e;
+		if (sn = 0, P--, t) throw e;
 	}
 }
-function tr(e) {
-	if (I > 0) return e();
-	sr = ++or, I++;
+function nn(e) {
+	if (P > 0) return e();
+	ln = ++cn, P++;
 	try {
 		return e();
 	} finally {
-		er();
+		tn();
 	}
 }
-var nr, F = void 0;
-function rr(e) {
-	var t = F, n = nr;
-	nr = F = void 0;
+var rn, N = void 0;
+function an(e) {
+	var t = N, n = rn;
+	rn = N = void 0;
 	try {
 		return e();
 	} finally {
-		F = t, nr = n;
+		N = t, rn = n;
 	}
 }
-var ir = void 0, I = 0, ar = 0, or = 0, sr = 0, cr = void 0, lr = 0;
-function ur(e) {
-	if (F !== void 0) {
+var on = void 0, P = 0, sn = 0, cn = 0, ln = 0, un = void 0, dn = 0;
+function fn(e) {
+	if (N !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== F) return t = {
+		if (t === void 0 || t.t !== N) return t = {
 			i: 0,
 			S: e,
-			p: F.s,
+			p: N.s,
 			n: void 0,
-			t: F,
+			t: N,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, F.s !== void 0 && (F.s.n = t), F.s = t, e.n = t, 32 & F.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = F.s, t.n = void 0, F.s.n = t, F.s = t), t;
+		}, N.s !== void 0 && (N.s.n = t), N.s = t, e.n = t, 32 & N.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = N.s, t.n = void 0, N.s.n = t, N.s = t), t;
 	}
 }
-function L(e, t) {
+function F(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-L.prototype.brand = dn, L.prototype.h = function() {
+F.prototype.brand = en, F.prototype.h = function() {
 	return !0;
-}, L.prototype.S = function(e) {
+}, F.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? rr(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? an(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, L.prototype.U = function(e) {
+}, F.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && rr(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && an(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, L.prototype.subscribe = function(e) {
+}, F.prototype.subscribe = function(e) {
 	var t = this;
-	return z(function() {
+	return ir(function() {
 		var n = t.value;
-		rr(function() {
+		an(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, L.prototype.valueOf = function() {
+}, F.prototype.valueOf = function() {
 	return this.value;
-}, L.prototype.toString = function() {
+}, F.prototype.toString = function() {
 	return this.value + "";
-}, L.prototype.toJSON = function() {
+}, F.prototype.toJSON = function() {
 	return this.value;
-}, L.prototype.peek = function() {
+}, F.prototype.peek = function() {
 	var e = this;
-	return rr(function() {
+	return an(function() {
 		return e.value;
 	});
-}, Object.defineProperty(L.prototype, "value", {
+}, Object.defineProperty(F.prototype, "value", {
 	get: function() {
-		var e = ur(this);
+		var e = fn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (ar > 100) throw Error("Cycle detected");
+			if (sn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				I !== 0 && ar === 0 && e.l !== sr && (e.l = sr, cr = {
+				P !== 0 && sn === 0 && e.l !== ln && (e.l = ln, un = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: cr
+					o: un
 				});
 			}
-			this.v = e, this.i++, lr++, I++;
+			this.v = e, this.i++, dn++, P++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				er();
+				tn();
 			}
 		}
 	}
 });
-function R(e, t) {
-	return new L(e, t);
+function I(e, t) {
+	return new F(e, t);
 }
-function dr(e) {
+function pn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function ei(e) {
+function mn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -618,86 +618,86 @@ function ei(e) {
 		}
 	}
 }
-function ti(e) {
+function hn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function ni(e, t) {
-	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = lr - 1, this.f = 4;
+function gn(e, t) {
+	F.call(this, void 0, t), this.x = e, this.s = void 0, this.g = dn - 1, this.f = 4;
 }
-ni.prototype = new L(), ni.prototype.h = function() {
+gn.prototype = new F(), gn.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === lr)) return !0;
-	if (this.g = lr, this.f |= 1, this.i > 0 && !dr(this)) return this.f &= -2, !0;
-	var e = F;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === dn)) return !0;
+	if (this.g = dn, this.f |= 1, this.i > 0 && !pn(this)) return this.f &= -2, !0;
+	var e = N;
 	try {
-		ei(this), F = this;
+		mn(this), N = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return F = e, ti(this), this.f &= -2, !0;
-}, ni.prototype.S = function(e) {
+	return N = e, hn(this), this.f &= -2, !0;
+}, gn.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	L.prototype.S.call(this, e);
-}, ni.prototype.U = function(e) {
-	if (this.t !== void 0 && (L.prototype.U.call(this, e), this.t === void 0)) {
+	F.prototype.S.call(this, e);
+}, gn.prototype.U = function(e) {
+	if (this.t !== void 0 && (F.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, ni.prototype.N = function() {
+}, gn.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(ni.prototype, "value", { get: function() {
+}, Object.defineProperty(gn.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = ur(this);
+	var e = fn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function ri(e, t) {
-	return new ni(e, t);
+function _n(e, t) {
+	return new gn(e, t);
 }
-function ii(e) {
+function er(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		I++;
-		var n = F;
-		F = void 0;
+		P++;
+		var n = N;
+		N = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, ai(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, tr(e), t;
 		} finally {
-			F = n, er();
+			N = n, tn();
 		}
 	}
 }
-function ai(e) {
+function tr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, ii(e);
+	e.s = void 0, er(e);
 }
-function oi(e) {
-	if (F !== this) throw Error("Out-of-order effect");
-	ti(this), F = e, this.f &= -2;
+function nr(e) {
+	if (N !== this) throw Error("Out-of-order effect");
+	hn(this), N = e, this.f &= -2;
 	try {
-		8 & this.f && ai(this);
+		8 & this.f && tr(this);
 	} finally {
-		er();
+		tn();
 	}
 }
-function si(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, nr && nr.push(this);
+function rr(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, rn && rn.push(this);
 }
-si.prototype.c = function() {
+rr.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -706,20 +706,20 @@ si.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, si.prototype.S = function() {
+}, rr.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, ii(this), ei(this), I++;
-	var e = F;
-	return F = this, oi.bind(this, e);
-}, si.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = ir, ir = this);
-}, si.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || ai(this);
-}, si.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, er(this), mn(this), P++;
+	var e = N;
+	return N = this, nr.bind(this, e);
+}, rr.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = on, on = this);
+}, rr.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || tr(this);
+}, rr.prototype.dispose = function() {
 	this.d();
 };
-function z(e, t) {
-	var n = new si(e, t);
+function ir(e, t) {
+	var n = new rr(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -729,35 +729,35 @@ function z(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var ci, li, ui, di = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, ea = [], ta = [];
-z(function() {
-	ci = this.N;
+var ar, or, sr, cr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, lr = [], ur = [];
+ir(function() {
+	ar = this.N;
 })();
-function na(t, n) {
+function dr(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function ra(e) {
-	if (ui) {
-		var t = ui;
-		ui = void 0, t();
+function fr(e) {
+	if (sr) {
+		var t = sr;
+		sr = void 0, t();
 	}
-	ui = e && e.S();
+	sr = e && e.S();
 }
-function ia(e) {
-	var t = this, r = e.data, i = B(r);
+function pr(e) {
+	var t = this, r = e.data, i = L(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = dt(function() {
+	var a = st(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = ri(function() {
+		var a = _n(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = ri(function() {
+		}), o = _n(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = z(function() {
-			if (this.N = da, o.value) {
+		}), s = ir(function() {
+			if (this.N = ni, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -768,7 +768,7 @@ function ia(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ia.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
+pr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 	constructor: {
 		configurable: !0,
 		value: function(e, t, n) {
@@ -779,7 +779,7 @@ ia.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 	},
 	type: {
 		configurable: !0,
-		value: ia
+		value: pr
 	},
 	props: {
 		configurable: !0,
@@ -794,35 +794,35 @@ ia.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), na("__b", function(e, t) {
-	if (ra(), li = void 0, typeof t.type == "string") {
+}), dr("__b", function(e, t) {
+	if (fr(), or = void 0, typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof L && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof F && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), na("__r", function(e, t) {
+}), dr("__r", function(e, t) {
 	if (e(t), t.type !== b) {
-		ra();
+		fr();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return z(function() {
+			return ir(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				di && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				cr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), li = r, ra(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), or = r, fr(n);
 	}
-}), na("__e", function(e, t, n, r) {
-	ra(), li = void 0, e(t, n, r);
-}), na("diffed", function(e, t) {
-	ra(), li = void 0;
+}), dr("__e", function(e, t, n, r) {
+	fr(), or = void 0, e(t, n, r);
+}), dr("diffed", function(e, t) {
+	fr(), or = void 0;
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -832,25 +832,25 @@ ia.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = aa(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = mr(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function aa(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = R(n);
+function mr(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = I(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: z(function() {
-			this.N = da;
+		d: ir(function() {
+			this.N = ni;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-na("unmount", function(e, t) {
+dr("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -880,9 +880,9 @@ na("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), na("__k", function(e) {
-	return rr(e);
-}), na("__h", function(e, t, n, r) {
+}), dr("__k", function(e) {
+	return an(e);
+}), dr("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), x.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -896,59 +896,59 @@ na("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function B(e, t) {
-	return dt(function() {
-		return R(e, t);
+function L(e, t) {
+	return st(function() {
+		return I(e, t);
 	}, []);
 }
-var oa = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
+var hr = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
 	var t = function() {
 		clearTimeout(n), cancelAnimationFrame(r), e();
 	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, sa = function(e) {
+}, gr = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function ca() {
-	tr(function() {
-		for (var e; e = ea.shift();) ci.call(e);
+function _r() {
+	nn(function() {
+		for (var e; e = lr.shift();) ar.call(e);
 	});
 }
-function la() {
-	ea.push(this) === 1 && (e.requestAnimationFrame || oa)(ca);
+function ei() {
+	lr.push(this) === 1 && (e.requestAnimationFrame || hr)(_r);
 }
-function ua() {
-	tr(function() {
-		for (var e; e = ta.shift();) ci.call(e);
+function ti() {
+	nn(function() {
+		for (var e; e = ur.shift();) ar.call(e);
 	});
 }
-function da() {
-	ta.push(this) === 1 && (e.requestAnimationFrame || sa)(ua);
+function ni() {
+	ur.push(this) === 1 && (e.requestAnimationFrame || gr)(ti);
 }
-function eo(e, t) {
-	var n = P(e);
+function ri(e, t) {
+	var n = M(e);
 	n.current = e;
-	var r = li;
-	N(function() {
-		return z(function() {
-			if (this.N = la, !(r && 8 & r.__$f)) return n.current();
+	var r = or;
+	j(function() {
+		return ir(function() {
+			if (this.N = ei, !(r && 8 & r.__$f)) return n.current();
 		}, t);
 	}, []);
 }
 // src/words/speak.ts
-var V = R("en"), to = [
+var R = I("en"), ii = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], no = [], H = (e) => `⁨${e}⁩`;
-function ro(e, t = {}) {
-	let n = R({
+], ai = [], z = (e) => `⁨${e}⁩`;
+function oi(e, t = {}) {
+	let n = I({
 		code: "en",
 		texts: e
 	});
-	return no.push(async (r) => {
+	return ai.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -964,37 +964,37 @@ function ro(e, t = {}) {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? io(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? si(o, i, r) : String(o), r, i);
 	};
 }
-function io(e, t, { count: n = 0 }) {
+function si(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function ao(e, t) {
+function ci(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function oo(e, t) {
-	let n = ao(e, t);
+async function li(e, t) {
+	let n = ci(e, t);
 	try {
-		await Promise.all(no.map((e) => e(n)));
+		await Promise.all(ai.map((e) => e(n)));
 	} catch {
-		await Promise.all(no.map((e) => e("en")));
+		await Promise.all(ai.map((e) => e("en")));
 	}
-	V.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = V.value, document.documentElement.dir = to.includes(n) ? "rtl" : "ltr";
+	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = ii.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var so = (function() {
+var ui = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), co = function(e, t) {
+})(), di = function(e, t) {
 	return new URL(e, t).href;
-}, lo = {}, uo = {}, es = function(e) {
+}, fi = {}, pi = {}, mi = function(e) {
 	return e.pathname.endsWith(".css");
-}, ts = function(e, t, n) {
+}, hi = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1007,7 +1007,7 @@ var so = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, U = function(e, t, n) {
+}, B = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1021,9 +1021,9 @@ var so = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = co(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = es(i);
-			return ts(lo, i.href, () => {
+			t = di(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = mi(i);
+			return hi(fi, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1035,12 +1035,12 @@ var so = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? uo[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? pi[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : so, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete uo[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : ui, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete pi[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (uo[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (pi[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1055,37 +1055,37 @@ var so = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, ns = {
-	ar: () => U(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => U(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => U(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => U(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => U(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => U(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => U(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => U(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => U(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => U(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => U(() => import("./customer-zh.js"), [], import.meta.url)
+}, gi = {
+	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
 };
-[...Object.keys(ns)];
-var W = ro(k, ns), rs = [
+[...Object.keys(gi)];
+var V = oi(pe, gi), _i = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function is(e) {
+function ea(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: rs[t] ?? "byte",
+		unit: _i[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(V.value, r).format(n);
+	return new Intl.NumberFormat(R.value, r).format(n);
 }
 // src/words/refused.ts
-var as = {
+var ta = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1110,52 +1110,52 @@ var as = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, os = ({ code: e = "", limit: t = 0 }) => W(as[e] ?? "refused.other", { size: is(t) }), ss = new Map();
-function cs(e, t) {
-	let n = `${V.value} ${e}`, r = ss.get(n);
+}, na = ({ code: e = "", limit: t = 0 }) => V(ta[e] ?? "refused.other", { size: ea(t) }), ra = new Map();
+function ia(e, t) {
+	let n = `${R.value} ${e}`, r = ra.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(V.value, t);
-	return ss.set(n, i), i;
+	let i = new Intl.DateTimeFormat(R.value, t);
+	return ra.set(n, i), i;
 }
-function ls(e) {
+function aa(e) {
 	try {
-		return new Intl.DisplayNames([V.value], { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames([R.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var us = (e) => cs("time", {
+var oa = (e) => ia("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), ds = (e) => cs("clock", {
+}).format(new Date(e)), sa = (e) => ia("clock", {
 	hour: "2-digit",
 	minute: "2-digit",
 	second: "2-digit"
-}).format(new Date(e)), ec = (e) => cs("full", {
+}).format(new Date(e)), ca = (e) => ia("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function tc(e, t) {
+function la(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function nc(e, t = Date.now()) {
-	let n = tc(e, t);
+function ua(e, t = Date.now()) {
+	let n = la(e, t);
 	if (n === 0 || n === 1) {
-		let e = new Intl.RelativeTimeFormat(V.value, { numeric: "auto" }).format(-n, "day");
-		return e.charAt(0).toLocaleUpperCase(V.value) + e.slice(1);
+		let e = new Intl.RelativeTimeFormat(R.value, { numeric: "auto" }).format(-n, "day");
+		return e.charAt(0).toLocaleUpperCase(R.value) + e.slice(1);
 	}
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return cs(r ? "day" : "year", r ? i : {
+	return ia(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function rc(e) {
+function da(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1164,7 +1164,7 @@ function rc(e) {
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
 // src/words/staff/en.ts
-var ic = {
+var fa = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1206,8 +1206,8 @@ var ic = {
 	"refused.target": "This queue or agent no longer exists. Choose another.",
 	"refused.disposition": "This disposition no longer exists. Choose another.",
 	"refused.notAllowed": "You do not have permission to do this."
-}, ac = ["en", "de"], G = ro(ic, { de: () => U(() => import("./staff-de.js"), [], import.meta.url) }), oc = Symbol.for("pv"), sc = 0;
-function K(t, n, r, i, a, o) {
+}, pa = ["en", "de"], H = oi(fa, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) }), ma = Symbol.for("pv"), ha = 0;
+function U(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
 	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
@@ -1221,76 +1221,76 @@ function K(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: oc,
-		__v: --sc,
+		constructor: ma,
+		__v: --ha,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/look/mark.ts
-var cc = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", q = (e) => ({ size: t, turn: n, class: r }) => K("svg", {
+var ga = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", W = (e) => ({ size: t, turn: n, class: r }) => U("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), lc = q(() => K("path", {
-	d: cc,
+}), _a = W(() => U("path", {
+	d: ga,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), uc = q(() => K(b, { children: [K("rect", {
+})), eo = W(() => U(b, { children: [U("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), K("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), dc = q(() => K(b, { children: [K("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), K("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), el = q(() => K(b, { children: [K("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), K("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), tl = q(() => K("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), nl = q(() => K(b, { children: [K("circle", {
+}), U("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), to = W(() => U(b, { children: [U("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), U("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), no = W(() => U(b, { children: [U("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), U("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), ro = W(() => U("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), io = W(() => U(b, { children: [U("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), K("path", { d: "M10.4 10.4 14 14" })] })), rl = q(() => K(b, { children: [K("rect", {
+}), U("path", { d: "M10.4 10.4 14 14" })] })), ao = W(() => U(b, { children: [U("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), K("path", { d: "M2 6.3h12" })] })), il = q(() => K(b, { children: [K("circle", {
+}), U("path", { d: "M2 6.3h12" })] })), oo = W(() => U(b, { children: [U("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), K("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), al = q(() => K("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), ol = q(() => K("path", {
+}), U("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), so = W(() => U("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), co = W(() => U("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), sl = q(() => K(b, { children: [K("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), K("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), cl = q(() => K("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), ll = q(() => K("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), ul = q(() => K(b, { children: [K("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), K("circle", {
+})), lo = W(() => U(b, { children: [U("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), U("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), uo = W(() => U("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), fo = W(() => U("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), po = W(() => U(b, { children: [U("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), U("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), dl = q(() => K("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), eu = q(() => K(b, { children: [K("circle", {
+})] })), mo = W(() => U("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ho = W(() => U(b, { children: [U("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), K("path", { d: "M8 4.8V8l2.2 1.4" })] })), tu = q(() => K("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), nu = q(() => K("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ru = q(() => K(b, { children: [K("rect", {
+}), U("path", { d: "M8 4.8V8l2.2 1.4" })] })), go = W(() => U("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), _o = W(() => U("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), es = W(() => U(b, { children: [U("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), K("path", { d: "M9.3 5.3l-2.6 5.4" })] })), iu = q(() => K("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), au = q(() => K("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), ou = q(() => K("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), su = q(() => K("path", {
+}), U("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ts = W(() => U("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ns = W(() => U("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), rs = W(() => U("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), is = W(() => U("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), cu = q(() => K("path", { d: "M8 3v10M3 8h10" })), lu = q(() => K(b, { children: [K("circle", {
+})), as = W(() => U("path", { d: "M8 3v10M3 8h10" })), os = W(() => U(b, { children: [U("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), K("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), uu = q(() => K("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), du = q(() => K("path", { d: "M4 4l8 8M12 4l-8 8" })), ed = q(() => K("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), td = q(() => K(b, { children: [K("rect", {
+}), U("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ss = W(() => U("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), cs = W(() => U("path", { d: "M4 4l8 8M12 4l-8 8" })), ls = W(() => U("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), us = W(() => U(b, { children: [U("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), K("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), nd = q(() => K("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), rd = q(() => K("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), U("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), ds = W(() => U("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), fs = W(() => U("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/look/index.tsx
-function J({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, ...s }) {
+function G({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, ...s }) {
 	let c = [
 		e && "main",
 		t && "bare",
@@ -1301,57 +1301,57 @@ function J({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, 
 		"aria-label": i,
 		title: i
 	} : {};
-	return K("button", {
+	return U("button", {
 		type: "button",
 		class: `button ${c}`,
 		...l,
 		...s,
-		children: [r && K(r, {}), a]
+		children: [r && U(r, {}), a]
 	});
 }
-function id({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
-	let l = tn(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function ps({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
+	let l = lt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
 		"aria-invalid": n ? !0 : void 0
 	};
-	return K("div", {
+	return U("div", {
 		class: "labelled",
 		children: [
-			K("label", {
+			U("label", {
 				class: "label",
 				for: u,
 				children: [
 					e,
 					" ",
-					t && K("span", {
+					t && U("span", {
 						class: "soft",
 						children: t
 					})
 				]
 			}),
-			i ? K("select", {
+			i ? U("select", {
 				...f,
 				...c,
-				children: [a !== void 0 && K("option", {
+				children: [a !== void 0 && U("option", {
 					value: "",
 					children: a
-				}), i.map((e) => K("option", {
+				}), i.map((e) => U("option", {
 					value: e.value,
 					children: e.label
 				}, e.value))]
-			}) : r ? K("textarea", {
+			}) : r ? U("textarea", {
 				rows: r,
 				dir: "auto",
 				...f,
 				...c
-			}) : K("input", {
+			}) : U("input", {
 				dir: "auto",
 				...f,
 				...c
 			}),
-			n && K("p", {
+			n && U("p", {
 				class: "trouble",
 				id: d,
 				children: n
@@ -1359,57 +1359,57 @@ function id({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: 
 		]
 	});
 }
-function ad({ name: e, ours: t, icon: n, class: r }) {
+function ms({ name: e, ours: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
-	return K("span", {
+	return U("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
 		"aria-hidden": "true",
-		children: n ? K(n, {}) : i
+		children: n ? U(n, {}) : i
 	});
 }
 // src/link/base.ts
-var od = import.meta.url, sd = new URL("..", od);
-function cd() {
+var hs = import.meta.url, K = new URL("..", hs);
+function q() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var ld = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ud = (e) => new Promise((t) => setTimeout(t, e)), Y = {
+var gs = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), _s = (e) => new Promise((t) => setTimeout(t, e)), J = {
 	skew: 0,
 	note(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (Y.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (J.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + Y.skew;
+		return Date.now() + J.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - Y.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - J.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function dd(e) {
+function ec(e) {
 	"@babel/helpers - typeof";
-	return dd = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return ec = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, dd(e);
+	}, ec(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ef(e, t) {
-	if (dd(e) != "object" || !e) return e;
+function tc(e, t) {
+	if (ec(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (dd(r) != "object") return r;
+		if (ec(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function X(e, t, n) {
+function Y(e, t, n) {
 	return (t = function(e) {
-		var t = ef(e, "string");
-		return dd(t) == "symbol" ? t : t + "";
+		var t = tc(e, "string");
+		return ec(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1418,19 +1418,19 @@ function X(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/link/call.ts
-var tf = (e) => e === 0 || e === 429 || e >= 500, nf = class extends Error {
+var nc = (e) => e === 0 || e === 429 || e >= 500, X = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), X(this, "status", void 0), X(this, "code", void 0), X(this, "refusal", void 0), X(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), Y(this, "status", void 0), Y(this, "code", void 0), Y(this, "refusal", void 0), Y(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get again() {
-		return tf(this.status);
+		return nc(this.status);
 	}
 };
 async function Z(e, t, n = {}) {
 	let { token: r, body: i, headers: a = {}, limit: o = 1e4 } = n, s, c;
 	try {
-		s = await fetch(new URL(t, sd), {
+		s = await fetch(new URL(t, K), {
 			method: e,
 			headers: {
 				...i === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1441,9 +1441,9 @@ async function Z(e, t, n = {}) {
 			signal: AbortSignal.timeout(o)
 		}), c = await s.text();
 	} catch {
-		throw new nf(0);
+		throw new X(0);
 	}
-	Y.note(s.headers.get("Date"));
+	J.note(s.headers.get("Date"));
 	let l = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1452,24 +1452,24 @@ async function Z(e, t, n = {}) {
 		}
 	}(c);
 	if (s.ok) return l;
-	throw new nf(s.status, l, s.headers.get("Retry-After"));
+	throw new X(s.status, l, s.headers.get("Retry-After"));
 }
-async function rf(e, t = () => {}) {
+async function rc(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof nf) || !e.again) throw e;
-		t(e), await ud(Math.max(e.retry, ld(n)));
+		if (!(e instanceof X) || !e.again) throw e;
+		t(e), await _s(Math.max(e.retry, gs(n)));
 	}
 }
 // src/link/thread.ts
-var af = 3e3, of = (e) => `${e.seq} ${e.at} ${e.type}`, sf = 0;
-function cf() {
-	return sf = Math.max(sf + 1, Date.now() * 1e3);
+var ic = 3e3, ac = (e) => `${e.seq} ${e.at} ${e.type}`, oc = 0;
+function sc() {
+	return oc = Math.max(oc + 1, Date.now() * 1e3);
 }
-var lf = class {
+var cc = class {
 	constructor(e) {
-		X(this, "seq", 0), X(this, "outbox", void 0), X(this, "live", !1), X(this, "options", void 0), X(this, "known", void 0), X(this, "flying", null), X(this, "marks", new Map()), X(this, "unproved", !1), X(this, "doubts", !1), X(this, "proof", void 0), X(this, "slow", void 0), this.options = e;
+		Y(this, "seq", 0), Y(this, "outbox", void 0), Y(this, "live", !1), Y(this, "options", void 0), Y(this, "known", void 0), Y(this, "flying", null), Y(this, "marks", new Map()), Y(this, "unproved", !1), Y(this, "doubts", !1), Y(this, "proof", void 0), Y(this, "slow", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.known = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1480,22 +1480,22 @@ var lf = class {
 		return this.doubts = !1, this.unproved = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	belongs(e) {
-		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === of(e));
+		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === ac(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.marks.set(e.seq, of(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
+		this.seq = e.seq, this.marks.set(e.seq, ac(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.settle(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? cd()
+			id: e.id ?? q()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.known);
 		let n = {
-			n: cf(),
+			n: sc(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1505,7 +1505,7 @@ var lf = class {
 	up() {
 		this.live = !0, clearTimeout(this.proof), this.proof = setTimeout(() => {
 			this.unproved && (this.doubts = !0, this.options.onDoubt());
-		}, af), this.pump();
+		}, ic), this.pump();
 	}
 	get busy() {
 		return this.live && this.flying !== null;
@@ -1524,7 +1524,7 @@ var lf = class {
 		this.landed(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		tf(n) || r === "unknown" ? setTimeout(() => this.pump(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.keep(a) : this.drop(a), this.changed());
+		nc(n) || r === "unknown" ? setTimeout(() => this.pump(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.keep(a) : this.drop(a), this.changed());
 	}
 	rewind() {
 		this.down(), this.seq = 0, this.known = 0, this.unproved = !1, this.marks.clear(), this.options.store.remove(`${this.options.name}.seq`);
@@ -1557,7 +1557,7 @@ var lf = class {
 		this.options.onOutbox(this.outbox), this.pump();
 	}
 };
-function uf(e, t) {
+function lc(e, t) {
 	if (t.event && !e.belongs(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.answered(t.ack);
@@ -1566,24 +1566,24 @@ function uf(e, t) {
 	return !0;
 }
 // src/link/wire.ts
-var df = {
+var uc = {
 	visible: 1500,
 	hidden: 25e3
-}, ep = {
+}, dc = {
 	first: 2e3,
 	longest: 16e3
-}, tp = {
+}, fc = {
 	after: 15e3,
 	longest: 3e3
-}, np = class {
+}, pc = class {
 	constructor(e) {
-		X(this, "heard", 0), X(this, "options", void 0), X(this, "socket", null), X(this, "greeted", !1), X(this, "ended", !1), X(this, "attempt", 0), X(this, "said", Date.now()), X(this, "asked", 0), X(this, "answer", ep.first), X(this, "beat", void 0), X(this, "limit", void 0), X(this, "again", null), X(this, "wake", () => {
+		Y(this, "heard", 0), Y(this, "options", void 0), Y(this, "socket", null), Y(this, "greeted", !1), Y(this, "ended", !1), Y(this, "attempt", 0), Y(this, "said", Date.now()), Y(this, "asked", 0), Y(this, "answer", dc.first), Y(this, "beat", void 0), Y(this, "limit", void 0), Y(this, "again", null), Y(this, "wake", () => {
 			document.visibilityState === "visible" && this.check();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.beat = setInterval(() => {
-			this.open && !this.asked && Date.now() - this.heard > df[document.visibilityState] && this.check();
+			this.open && !this.asked && Date.now() - this.heard > uc[document.visibilityState] && this.check();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1600,7 +1600,7 @@ var df = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.asked = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(ep.longest, this.answer * 2), this.drop());
+			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(dc.longest, this.answer * 2), this.drop());
 		}, this.answer);
 	}
 	renew() {
@@ -1608,7 +1608,7 @@ var df = {
 	}
 	connect() {
 		this.again && clearTimeout(this.again), this.again = null;
-		let e = new URL(this.options.path(), sd);
+		let e = new URL(this.options.path(), K);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.greeted = !1;
@@ -1616,7 +1616,7 @@ var df = {
 		this.limit = setTimeout(() => void this.drop(), r), n.onopen = () => this.up(), n.onmessage = ({ data: e }) => this.hear(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	hear(e, t) {
-		this.heard = Date.now(), this.asked && this.heard - this.asked < ep.first && (this.answer = ep.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.heard = Date.now(), this.asked && this.heard - this.asked < dc.first && (this.answer = dc.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	move(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.move(e, t), 20) : (this.forget(), this.options.onDown(), this.connect()));
@@ -1633,16 +1633,16 @@ var df = {
 		return this.options.busy?.() ?? !1;
 	}
 	leisure() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > tp.after ? Math.random() * tp.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > fc.after ? Math.random() * fc.longest : 0;
 	}
 	async drop(e) {
 		let t = this.greeted;
 		if (this.forget(), this.greeted = !1, t && this.options.onDown(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.ended || this.socket || this.again || (this.again = setTimeout(() => this.connect(), ld(this.attempt) + this.leisure()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.ended || this.socket || this.again || (this.again = setTimeout(() => this.connect(), gs(this.attempt) + this.leisure()));
 	}
 };
 // src/link/store.ts
-function rp() {
+function mc() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1654,14 +1654,14 @@ function rp() {
 		}
 	};
 }
-var ip = class {
+var hc = class {
 	constructor(e, t) {
-		X(this, "prefix", void 0), X(this, "area", void 0), this.prefix = t;
+		Y(this, "prefix", void 0), Y(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = rp();
+			n = mc();
 		}
 		this.area = n;
 	}
@@ -1683,168 +1683,183 @@ var ip = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, ap = new ip("sessionStorage", "holdfast.desk."), op = new ip("localStorage", "holdfast."), Q = R(ap.get("me")), sp = ri(() => Q.value?.roles?.includes("supervisor") ?? Q.value !== null), cp = ri(() => Q.value?.roles?.includes("admin") ?? !1), lp = R(null);
-async function up(e, t) {
-	dp(await Z("POST", "v1/sign-in", { body: {
+}, Q = new hc("sessionStorage", "holdfast.desk."), gc = new hc("localStorage", "holdfast."), $ = I(Q.get("me")), _c = _n(() => $.value?.roles?.includes("supervisor") ?? $.value !== null), el = _n(() => $.value?.roles?.includes("admin") ?? !1), tl = I(null);
+function nl() {
+	let e = gc.get("device") ?? `desk-${q().slice(0, 8)}`;
+	return gc.set("device", e), e;
+}
+async function rl(e, t) {
+	al(await Z("POST", "v1/sign-in", { body: {
 		agent: e,
 		password: t,
-		device: function() {
-			let e = op.get("device") ?? `desk-${cd().slice(0, 8)}`;
-			return op.set("device", e), e;
-		}()
+		device: nl()
 	} }));
 }
-function dp(e) {
-	let { token: t, agent: n, nick: r, roles: i, expires_at: a } = e, o = JSON.parse(JSON.stringify({
-		token: t,
-		agent: n,
-		nick: r,
-		roles: i,
-		expires_at: a
+function il({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+	let a = JSON.parse(JSON.stringify({
+		token: e,
+		agent: t,
+		nick: n,
+		roles: r,
+		expires_at: i
 	}));
-	ap.set("me", o), lp.value = null, Q.value = o;
+	return Q.set("me", a), a;
 }
-function em(e) {
-	ap.remove("me"), lp.value = e, Q.value = null;
+function al(e) {
+	let t = il(e);
+	tl.value = null, $.value = t;
 }
-async function tm() {
-	let { value: e } = Q;
-	em(null), e && await Z("POST", "v1/sign-out", {
-		token: e.token,
-		body: {}
-	}).catch(() => null);
+function ol(e) {
+	Q.remove("me"), tl.value = e, $.value = null;
+}
+var sl = "sign_out_unconfirmed", cl = 6;
+async function ll() {
+	let { value: e } = $;
+	if (ol(null), gc.set("signedOut", !0), e) {
+		for (let t = 0; t < cl && !$.peek(); t += 1) try {
+			await Z("POST", "v1/sign-out", {
+				token: e.token,
+				body: {}
+			});
+			return;
+		} catch (e) {
+			if (e instanceof X && e.status === 401) return;
+			await _s(gs(t));
+		}
+		$.peek() || (tl.value = sl);
+	}
 }
 // src/staff/time.ts
-var nm = 5e3, rm = R(Y.now()), im = R(!0), am = R(Y.now());
-function om(e) {
+var ul = 5e3, dl = I(J.now()), fl = I(!0), pl = I(J.now());
+function ml(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		im.value = Date.now() - (n || t) < nm, n && (am.value = n + Y.skew), im.value && (rm.value = Y.now());
+		fl.value = Date.now() - (n || t) < ul, n && (pl.value = n + J.skew), fl.value && (dl.value = J.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var sm = (e) => Math.max(0, Math.floor((rm.value - Date.parse(e)) / 1e3)), cm = [
+var hl = (e) => Math.max(0, Math.floor((dl.value - Date.parse(e)) / 1e3)), gl = [
 	{
 		page: "",
-		icon: uc,
+		icon: eo,
 		word: "page.desk"
 	},
 	{
 		page: "watch",
-		icon: dc,
+		icon: to,
 		word: "page.watch",
-		isShown: () => sp.value
+		isShown: () => _c.value
 	},
 	{
 		page: "history",
-		icon: el,
+		icon: no,
 		word: "page.history"
 	},
 	{
 		page: "responses",
-		icon: ru,
+		icon: es,
 		word: "page.responses",
-		isShown: () => sp.value || cp.value
+		isShown: () => _c.value || el.value
 	}
-], lm = (e) => new URL(e || ".", sd).href, um = "holdfast-desk", dm = "holdfast-beside", eh = (e, t) => ({
-	href: `${lm(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? dm : t === "" ? um : void 0
+], _l = (e) => new URL(e || ".", K).href, eu = "holdfast-desk", tu = "holdfast-beside", nu = (e, t) => ({
+	href: `${_l(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? tu : t === "" ? eu : void 0
 });
-function th({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
-	return N(() => om(() => t.heard), [t]), N(() => {
-		e === "" && (window.name = um);
-	}, [e]), K("div", {
+function ru({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
+	return j(() => ml(() => t.heard), [t]), j(() => {
+		e === "" && (window.name = eu);
+	}, [e]), U("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
-			K("nav", {
+			U("nav", {
 				class: "rail",
-				"aria-label": G("page.all"),
+				"aria-label": H("page.all"),
 				children: [
-					K(lc, { class: "mark" }),
-					cm.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => K("a", {
-						...eh(e, t),
+					U(_a, { class: "mark" }),
+					gl.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => U("a", {
+						...nu(e, t),
 						"aria-current": t === e ? "page" : void 0,
-						children: [K(n, { size: "large" }), K("span", { children: G(r) })]
+						children: [U(n, { size: "large" }), U("span", { children: H(r) })]
 					}, t)),
-					K(rh, {})
+					U(au, {})
 				]
 			}),
 			a,
-			K("footer", {
-				class: `status ${im.value ? "" : "lost"}`,
+			U("footer", {
+				class: `status ${fl.value ? "" : "lost"}`,
 				children: [
 					n,
-					K("span", { class: "grow" }),
-					r && K("button", {
+					U("span", { class: "grow" }),
+					r && U("button", {
 						type: "button",
 						class: "keys",
 						onClick: r,
 						children: [
-							G("status.keys"),
+							H("status.keys"),
 							" ",
-							K("kbd", { children: "?" })
+							U("kbd", { children: "?" })
 						]
 					}),
-					K(nh, { state: t.state.value })
+					U(iu, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function nh({ state: e }) {
-	let t = ds(am.value);
-	return K(b, { children: [K("span", {
+function iu({ state: e }) {
+	let t = sa(pl.value);
+	return U(b, { children: [U("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [K("span", { class: `dot ${im.value ? "on" : ""}` }), G(im.value ? "status.current" : "status.lost", { time: t })]
-	}), K("span", {
+		children: [U("span", { class: `dot ${fl.value ? "on" : ""}` }), H(fl.value ? "status.current" : "status.lost", { time: t })]
+	}), U("span", {
 		class: "unseen",
 		role: "status",
-		children: im.value ? "" : G("status.away")
+		children: fl.value ? "" : H("status.away")
 	})] });
 }
-function rh() {
-	let e = Q.value?.nick ?? Q.value?.agent ?? "";
-	return K("div", {
+function au() {
+	let e = $.value?.nick ?? $.value?.agent ?? "";
+	return U("div", {
 		class: "self",
-		children: [K("button", {
+		children: [U("button", {
 			type: "button",
 			popovertarget: "self",
-			"aria-label": G("self.menu", { name: e }),
+			"aria-label": H("self.menu", { name: e }),
 			title: e,
-			children: K(ad, {
+			children: U(ms, {
 				name: e,
 				ours: !0
 			})
-		}), K("div", {
+		}), U("div", {
 			id: "self",
 			popover: "auto",
 			class: "menu",
-			children: [K("p", { children: K("b", {
+			children: [U("p", { children: U("b", {
 				dir: "auto",
 				children: e
-			}) }), K(J, {
+			}) }), U(G, {
 				low: !0,
-				onClick: () => void tm(),
-				children: G("self.signOut")
+				onClick: () => void ll(),
+				children: H("self.signOut")
 			})]
 		})]
 	});
 }
 // src/talk/files/files.ts
-var ih = 4, ah = class {
+var ou = 4, su = class {
 	constructor(e, t) {
-		X(this, "sending", R([])), X(this, "limits", R(null)), X(this, "path", void 0), X(this, "token", void 0), X(this, "links", new Map()), X(this, "now", null), X(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
+		Y(this, "sending", I([])), Y(this, "limits", I(null)), Y(this, "path", void 0), Y(this, "token", void 0), Y(this, "links", new Map()), Y(this, "now", null), Y(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
 	}
 	async ask() {
 		this.limits.value || (this.limits.value = await Z("GET", this.path, { token: this.token() }).catch(() => null));
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: cd(),
+			id: q(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -1858,7 +1873,7 @@ var ih = 4, ah = class {
 	}
 	addOfResponse(e, t) {
 		this.sending.value = [...this.sending.value, {
-			id: cd(),
+			id: q(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -1871,7 +1886,7 @@ var ih = 4, ah = class {
 	again(e) {
 		this.change(e, ({ refusal: e, ...t }) => ({
 			...t,
-			id: cd(),
+			id: q(),
 			sent: 0
 		})), this.run();
 	}
@@ -1880,7 +1895,7 @@ var ih = 4, ah = class {
 		if (n && !t) return n;
 		let r = Z("GET", `${this.path}/${e}`, { token: this.token() }).then((t) => (setTimeout(() => this.links.delete(e), 24e4), {
 			...t,
-			url: new URL(t.url.slice(1), sd).href
+			url: new URL(t.url.slice(1), K).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, r), r;
 	}
@@ -1896,11 +1911,11 @@ var ih = 4, ah = class {
 			for (let e = 0;;) {
 				let t = this.sending.value.find((e) => !e.refusal);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= ih && !!n?.status;
-				n && tf(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= ou && !!n?.status;
+				n && nc(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await ud(Math.max(n.retry_ms ?? 0, ld(e))), e += 1) : (e = 0, n ? this.change(t.id, (e) => ({
+				})), await _s(Math.max(n.retry_ms ?? 0, gs(e))), e += 1) : (e = 0, n ? this.change(t.id, (e) => ({
 					...e,
 					refusal: n
 				})) : this.drop(t.id));
@@ -1911,14 +1926,14 @@ var ih = 4, ah = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`${s}&id=${e}`, new URL(this.path, sd))), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
+			a.open("POST", new URL(`${s}&id=${e}`, new URL(this.path, K))), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.now = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...oh(t),
+					...cu(t),
 					status: e
 				});
 			}, this.now = {
@@ -1928,7 +1943,7 @@ var ih = 4, ah = class {
 		});
 	}
 };
-function oh(e) {
+function cu(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -1936,15 +1951,15 @@ function oh(e) {
 	}
 }
 // src/talk/files/said.ts
-function sh(e) {
+function lu(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name ?? "" : null;
 }
 // src/talk/talk.ts
-var ch = 30, lh = 8e3, uh = 9e5, dh = class {
+var uu = 30, du = 8e3, fu = 9e5, pu = class {
 	constructor(e) {
-		X(this, "session", void 0), X(this, "thread", void 0), X(this, "events", R([])), X(this, "parties", R(new Map())), X(this, "outbox", R([])), X(this, "writing", R(new Map())), X(this, "answers", R(new Map())), X(this, "originals", R(new Map())), X(this, "read", R(0)), X(this, "files", void 0), X(this, "options", void 0), X(this, "mine", new Set()), X(this, "list", []), X(this, "people", new Map()), X(this, "given", new Map()), X(this, "readUpTo", 0), X(this, "drawn", -30), X(this, "later", void 0), X(this, "typingOff", new Map()), X(this, "originalsOff", new Map()), X(this, "marked", 0);
+		Y(this, "session", void 0), Y(this, "thread", void 0), Y(this, "events", I([])), Y(this, "parties", I(new Map())), Y(this, "outbox", I([])), Y(this, "writing", I(new Map())), Y(this, "answers", I(new Map())), Y(this, "originals", I(new Map())), Y(this, "read", I(0)), Y(this, "files", void 0), Y(this, "options", void 0), Y(this, "mine", new Set()), Y(this, "list", []), Y(this, "people", new Map()), Y(this, "given", new Map()), Y(this, "readUpTo", 0), Y(this, "drawn", -30), Y(this, "later", void 0), Y(this, "typingOff", new Map()), Y(this, "originalsOff", new Map()), Y(this, "marked", 0);
 		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new ah(t, e.token) : null, this.thread = new lf({
+		this.options = e, this.session = t, this.files = e.token ? new su(t, e.token) : null, this.thread = new cc({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -1958,7 +1973,7 @@ var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	hear(e) {
-		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || uf(this.thread, e);
+		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || lc(this.thread, e);
 	}
 	say(e, t = {}) {
 		return this.thread.post({
@@ -1982,17 +1997,17 @@ var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingOff.set(e, setTimeout(() => this.typing({
 			party: e,
 			on: !1
-		}), lh))), (r.size || this.writing.value.size) && (this.writing.value = r);
+		}), du))), (r.size || this.writing.value.size) && (this.writing.value = r);
 	}
 	original(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), uh);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), fu);
 		r > 0 && (clearTimeout(this.originalsOff.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalsOff.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.list.findLast((e) => sh(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.list.findLast((e) => lu(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.marked || !this.thread.live || (this.marked = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2012,7 +2027,7 @@ var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 		this.thread.erase();
 	}
 	happened(e) {
-		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), sh(e) !== null && e.by !== void 0 && this.typing({
+		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), lu(e) !== null && e.by !== void 0 && this.typing({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.given = new Map(this.given).set(e.answer.to, e.answer)), this.list.push(e), this.options.onEvent?.(e), this.changed();
@@ -2033,21 +2048,21 @@ var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 	changed() {
 		if (this.later !== void 0) return;
 		let e = performance.now() - this.drawn;
-		e >= ch ? this.show() : this.later = setTimeout(() => this.show(), ch - e);
+		e >= uu ? this.show() : this.later = setTimeout(() => this.show(), uu - e);
 	}
 	show() {
-		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), tr(() => {
+		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), nn(() => {
 			this.parties.value = this.people, this.read.value = this.readUpTo, this.answers.value = this.given, (this.events.value.length !== this.list.length || this.list.length === 0) && (this.events.value = [...this.list]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, eg = {
+}, mu = {
 	before: 18e5,
 	again: 6e4
-}, tg = 2 ** 31 - 1, ng = class {
+}, hu = 2 ** 31 - 1, gu = class {
 	constructor(e, t) {
-		X(this, "state", R("connecting")), X(this, "talks", R(new Map())), X(this, "options", void 0), X(this, "wire", void 0), X(this, "renewal", void 0), X(this, "fed", new Set()), X(this, "strays", new Set()), this.options = t, this.wire = new np({
+		Y(this, "state", I("connecting")), Y(this, "talks", I(new Map())), Y(this, "options", void 0), Y(this, "wire", void 0), Y(this, "renewal", void 0), Y(this, "fed", new Set()), Y(this, "strays", new Set()), this.options = t, this.wire = new pc({
 			path: () => `v1/agents/me/ws?watches=${this.talks.value.size - this.fed.size}`,
-			token: () => Q.value?.token ?? e.token,
+			token: () => $.value?.token ?? e.token,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up(),
 			onDown: () => {
@@ -2079,11 +2094,11 @@ var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 	open(e, { isBegun: t, isFed: n, ...r } = {}) {
 		let i = this.talks.value.get(e);
 		if (i) return i;
-		let a = new dh({
+		let a = new pu({
 			session: e,
 			store: this.options.store,
-			isMe: (e) => e.agent === Q.value?.agent,
-			token: () => Q.peek()?.token ?? "",
+			isMe: (e) => e.agent === $.value?.agent,
+			token: () => $.peek()?.token ?? "",
 			carry: (t) => void this.wire.send({
 				...t,
 				session: e
@@ -2133,8 +2148,8 @@ var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 		this.options.onUp?.();
 	}
 	hear(e) {
-		e.token && Q.value && (dp({
-			...Q.value,
+		e.token && $.value && (al({
+			...$.value,
 			...e.token
 		}), this.keepSignedIn());
 		let t = e.session ?? e.ack?.session ?? e.refused?.session;
@@ -2143,27 +2158,27 @@ var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 	async isStillSignedIn(e) {
 		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
 		try {
-			await Z("GET", "v1/agents/me", { token: Q.value?.token ?? "" });
+			await Z("GET", "v1/agents/me", { token: $.value?.token ?? "" });
 		} catch (e) {
-			return !(e instanceof nf) || e.status !== 401 || (this.end(e.code), !1);
+			return !(e instanceof X) || e.status !== 401 || (this.end(e.code), !1);
 		}
 		return !0;
 	}
 	end(e) {
-		this.stop(), em(e);
+		this.stop(), ol(e);
 	}
 	keepSignedIn() {
 		clearTimeout(this.renewal);
-		let e = Date.parse(Q.value?.expires_at ?? "");
+		let e = Date.parse($.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(tg, Math.max(0, t - Math.min(eg.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(hu, Math.max(0, t - Math.min(mu.before, t / 2)));
 		this.renewal = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
-		let { value: e } = Q;
+		let { value: e } = $;
 		if (e) {
 			try {
-				dp({
+				al({
 					...e,
 					...await Z("POST", "v1/agents/me/token", {
 						token: e.token,
@@ -2171,13 +2186,13 @@ var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 					})
 				});
 			} catch (e) {
-				if (!(e instanceof nf) || !e.again) return;
-				await ud(eg.again);
+				if (!(e instanceof X) || !e.again) return;
+				await _s(mu.again);
 			}
 			this.keepSignedIn();
 		}
 	}
-}, rg = {
+}, _u = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2192,90 +2207,244 @@ var ch = 30, lh = 8e3, uh = 9e5, dh = class {
 	no_disposition: "refused.disposition",
 	not_allowed: "refused.notAllowed"
 };
-function ig(e) {
-	let t = rg[e.code ?? ""];
-	return t ? G(t) : os(e);
+function ed(e) {
+	let t = _u[e.code ?? ""];
+	return t ? H(t) : na(e);
 }
-// src/staff/SignIn.tsx
-function ag() {
-	let e = B(lp.value ? ig({ code: lp.value }) : ""), t = B(!1), n = async (n) => {
-		let r = new FormData(n), i = (e) => String(r.get(e) ?? "");
-		t.value = !0;
-		try {
-			await up(i("agent").trim(), i("password"));
-		} catch (n) {
-			let r = !(n instanceof nf) || n.status === 0;
-			e.value = r ? G("signIn.silent") : ig(n.refusal), t.value = !1;
-		}
+// src/staff/sso/flow.ts
+var td = 45e3, nd = 1e3, rd = () => Z("GET", "v1/sign-in", { limit: td });
+async function id(e) {
+	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
+	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+}
+async function ad(e) {
+	if (!isSecureContext) return { reason: "insecure" };
+	let t = await rd().catch(() => null);
+	if (!t) return { reason: "silent" };
+	let n = t.providers.find((t) => t.provider === e);
+	if (!n?.authorize || !/^https?:\/\/[^/]/.test(n.authorize)) return { reason: "unavailable" };
+	let [r, i, a] = [
+		q(),
+		q(),
+		q() + q()
+	];
+	Q.set("sso", {
+		provider: e,
+		issuer: n.issuer,
+		state: r,
+		nonce: i,
+		verifier: a,
+		page: location.href
+	});
+	let o = new URL(n.authorize), s = {
+		response_type: "code",
+		client_id: n.client,
+		redirect_uri: K.href,
+		scope: n.scope,
+		state: r,
+		nonce: i,
+		code_challenge: await id(a),
+		code_challenge_method: "S256",
+		...gc.get("signedOut") ? { max_age: "0" } : {}
 	};
-	return K("main", {
-		class: "sign-in",
-		children: K("form", {
-			id: "sign-in",
-			onSubmit: (e) => {
-				e.preventDefault(), n(e.currentTarget);
+	for (let [e, t] of Object.entries(s)) o.searchParams.set(e, t);
+	return location.assign(o), null;
+}
+async function od() {
+	let e = new URLSearchParams(location.search), t = Q.get("sso");
+	Q.remove("sso"), history.replaceState(null, "", t?.page ?? K.href);
+	let n = await sd(e, t);
+	n && Q.set("ssoFailure", n), location.reload();
+}
+async function sd(e, t) {
+	if (!t || t.state !== e.get("state")) return { reason: "stale" };
+	let { provider: n, issuer: r, verifier: i, nonce: a } = t, [o, s] = [e.get("iss"), e.get("code")];
+	if (o && r && o.replace(/\/+$/, "") !== r.replace(/\/+$/, "")) return { reason: "stale" };
+	if (!s) return {
+		reason: "denied",
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, nd)
+	};
+	try {
+		return il(await Z("POST", "v1/sign-in", {
+			body: {
+				provider: n,
+				code: s,
+				verifier: i,
+				nonce: a,
+				redirect: K.href,
+				device: nl()
 			},
+			limit: td
+		})), gc.remove("signedOut"), null;
+	} catch (e) {
+		return !(e instanceof X) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
+			reason: e.code === "no_group" ? "noGroup" : "rejected",
+			detail: e.message
+		};
+	}
+}
+// src/staff/sso/words.ts
+var cd = {
+	continue: "Continue with {title}",
+	admins: "Administrator sign-in",
+	or: "or use a password",
+	finishing: "Signing you in…",
+	insecure: "Single sign-on requires HTTPS. Open this page at its https:// address.",
+	unavailable: "The identity provider is unavailable. Try again in a moment.",
+	stale: "This sign-in has expired or was started in another tab. Please try again.",
+	denied: "The identity provider did not sign you in.",
+	noGroup: "Your account has no access to Holdfast.",
+	rejected: "Sign-in failed.",
+	silent: "The server is not responding. Try again in a moment.",
+	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
+}, ld = {
+	continue: "Weiter mit {title}",
+	admins: "Anmeldung für Administratoren",
+	or: "oder mit Passwort",
+	finishing: "Sie werden angemeldet…",
+	insecure: "Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.",
+	unavailable: "Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.",
+	stale: "Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.",
+	denied: "Der Identitätsanbieter hat Sie nicht angemeldet.",
+	noGroup: "Ihr Konto hat keinen Zugriff auf Holdfast.",
+	rejected: "Die Anmeldung ist fehlgeschlagen.",
+	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
+	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
+}, ud = oi(cd, { de: async () => ({ default: ld }) }), dd = (e) => e && {
+	text: ud(e.reason),
+	detail: e.detail
+};
+function fd() {
+	return U("main", {
+		class: "sign-in",
+		children: U("div", {
+			class: "methods",
 			children: [
-				K(lc, { class: "mark" }),
-				K("h1", { children: G("signIn.title") }),
-				K(id, {
-					label: G("signIn.name"),
-					id: "agent",
-					name: "agent",
-					autocomplete: "username",
-					autocapitalize: "none",
-					spellcheck: !1,
-					required: !0,
-					autofocus: !0
-				}),
-				K(id, {
-					label: G("signIn.password"),
-					id: "password",
-					name: "password",
-					type: "password",
-					autocomplete: "current-password",
-					required: !0
-				}),
-				K("p", {
-					class: "trouble",
-					role: "alert",
-					children: e.value
-				}),
-				K(J, {
-					type: "submit",
-					main: !0,
-					disabled: t.value,
-					children: G("signIn.go")
-				})
+				U(_a, { class: "mark" }),
+				U("h1", { children: H("signIn.title") }),
+				U(pd, {})
 			]
 		})
 	});
 }
+function pd() {
+	let { value: e } = L(function() {
+		let e = new URLSearchParams(location.search);
+		return e.has("state") && (e.has("code") || e.has("error"));
+	}());
+	return j(() => {
+		e && od();
+	}, [e]), e ? U("p", {
+		role: "status",
+		children: ud("finishing")
+	}) : U(md, {});
+}
+function md() {
+	let e = L(gc.get("methods")), t = L(null);
+	j(() => {
+		t.value = dd(function() {
+			let e = Q.get("ssoFailure");
+			return Q.remove("ssoFailure"), e;
+		}()), rc(rd).then((t) => {
+			gc.set("methods", t), e.value = t;
+		}, () => e.value = null);
+	}, [e, t]);
+	let n = e.value?.providers ?? [], r = tl.value, i = r && (r === "sign_out_unconfirmed" ? ud("unconfirmed") : ed({ code: r })), a = U(hd, {
+		isMain: n.length === 0,
+		onTrouble: (e) => t.value = { text: e }
+	}), o = e.value?.passwords === "admins";
+	return U(b, { children: [
+		U("p", {
+			class: "trouble",
+			role: "alert",
+			children: [t.value?.text ?? i, t.value?.detail && U("small", {
+				dir: "auto",
+				children: t.value.detail
+			})]
+		}),
+		n.map(({ provider: e, title: n }, r) => U(G, {
+			main: r === 0,
+			onClick: async () => t.value = dd(await ad(e)),
+			children: ud("continue", { title: n })
+		}, e)),
+		n.length > 0 && !o && U("p", {
+			class: "or soft",
+			children: ud("or")
+		}),
+		o ? U("details", { children: [U("summary", {
+			class: "soft",
+			children: ud("admins")
+		}), a] }) : a
+	] });
+}
+function hd({ isMain: e, onTrouble: t }) {
+	let n = L(!1), r = async (e) => {
+		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
+		n.value = !0;
+		try {
+			await rl(i("agent").trim(), i("password"));
+		} catch (e) {
+			t(!(e instanceof X) || e.status === 0 ? H("signIn.silent") : ed(e.refusal)), n.value = !1;
+		}
+	};
+	return U("form", {
+		id: "sign-in",
+		onSubmit: (e) => {
+			e.preventDefault(), r(e.currentTarget);
+		},
+		children: [
+			U(ps, {
+				label: H("signIn.name"),
+				id: "agent",
+				name: "agent",
+				autocomplete: "username",
+				autocapitalize: "none",
+				spellcheck: !1,
+				required: !0,
+				autofocus: e
+			}),
+			U(ps, {
+				label: H("signIn.password"),
+				id: "password",
+				name: "password",
+				type: "password",
+				autocomplete: "current-password",
+				required: !0
+			}),
+			U(G, {
+				type: "submit",
+				main: e,
+				disabled: n.value,
+				children: H("signIn.go")
+			})
+		]
+	});
+}
 // src/staff/parts/Menu.tsx
-var og = 4, sg = 8;
-function cg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
-	let s = tn(), c = i ?? `menu-${s}`, l = P(null), u = (e) => {
+var gd = 4, _d = 8;
+function ef({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+	let s = lt(), c = i ?? `menu-${s}`, l = M(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + og;
-		e.style.left = `${Math.max(sg, Math.min(i, innerWidth - n - sg))}px`, e.style.top = `${a + r > innerHeight - sg ? Math.max(sg, t.top - og - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + gd;
+		e.style.left = `${Math.max(_d, Math.min(i, innerWidth - n - _d))}px`, e.style.top = `${a + r > innerHeight - _d ? Math.max(_d, t.top - gd - r) : a}px`;
 	};
-	return K(b, { children: [K("span", {
+	return U(b, { children: [U("span", {
 		ref: l,
 		class: "opener",
-		children: K(J, {
+		children: U(G, {
 			low: !0,
 			bare: !!n,
 			popovertarget: c,
 			...n ? {} : { only: e },
 			title: e,
 			class: a,
-			children: [K(t, { ...n ? {} : { size: "small" } }), n && K("span", {
+			children: [U(t, { ...n ? {} : { size: "small" } }), n && U("span", {
 				class: "word",
 				children: e
 			})]
 		})
-	}), K("div", {
+	}), U("div", {
 		id: c,
 		popover: "auto",
 		role: "group",
@@ -2283,7 +2452,7 @@ function cg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), lg(t));
+			t.matches(":popover-open") && (u(t), tf(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2296,46 +2465,46 @@ function cg({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function lg(e) {
+function tf(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var ug = (e) => {
+var nf = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && lg(t);
-}, dg = R(null);
-async function e_(e) {
+	t?.togglePopover() && tf(t);
+}, rf = I(null);
+async function af(e) {
 	try {
-		dg.value = await Z("GET", "v1/choices", { token: e });
+		rf.value = await Z("GET", "v1/choices", { token: e });
 	} catch (e) {
-		e instanceof nf && e.status === 404 && (dg.value = null);
+		e instanceof X && e.status === 404 && (rf.value = null);
 	}
-	return dg.value !== null;
+	return rf.value !== null;
 }
-var t_ = (e) => a_(e, dg.value?.queues.find((t) => t.queue === e)?.title), n_ = (e) => a_(e, dg.value?.services.find((t) => t.service === e)?.title), r_ = (e) => dg.value?.agents.find((t) => t.agent === e)?.nick || e, i_ = (e) => a_(e);
-function a_(e, t = e) {
+var of = (e) => uf(e, rf.value?.queues.find((t) => t.queue === e)?.title), sf = (e) => uf(e, rf.value?.services.find((t) => t.service === e)?.title), cf = (e) => rf.value?.agents.find((t) => t.agent === e)?.nick || e, lf = (e) => uf(e);
+function uf(e, t = e) {
 	if (t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/staff/parts/Choose.tsx
-var o_ = 50, s_ = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
-function c_(e, t) {
-	let n = s_(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = s_(`${e} ${t} ${r}`);
+var df = 50, ff = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
+function pf(e, t) {
+	let n = ff(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = ff(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = s_(t), o = ({ label: e }) => s_(e) === a ? 0 : 1, s = ({ label: e }) => +!s_(e).startsWith(i);
+	}), [i = ""] = n, a = ff(t), o = ({ label: e }) => ff(e) === a ? 0 : 1, s = ({ label: e }) => +!ff(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var l_ = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => s_(e) === s_(t)));
-function u_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = tn(), c = P(null), l = P(null), u = B(!1), d = B(0), f = B(!1), p = !f.value && l_(n, r) !== void 0, m = c_(n, p ? "" : r).slice(0, o_), h = (e) => {
+var mf = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => ff(e) === ff(t)));
+function hf({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = lt(), c = M(null), l = M(null), u = L(!1), d = L(0), f = L(!1), p = !f.value && mf(n, r) !== void 0, m = pf(n, p ? "" : r).slice(0, df), h = (e) => {
 		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : c_(n, e)[0], _ = (e) => {
+	}, g = (e) => e === r ? m[d.value] : pf(n, e)[0], _ = (e) => {
 		e && i(e.label), f.value = !1, u.value = !1;
 	};
-	return ut(() => {
+	return ot(() => {
 		c.current && c.current.value !== r && (c.current.value = r);
-	}, [r]), ut(() => {
+	}, [r]), ot(() => {
 		let { current: e } = l, { current: t } = c;
 		if (!e || !t || (e.togglePopover(u.value), !u.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
@@ -2344,15 +2513,15 @@ function u_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 			width: `${n.width}px`,
 			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
 		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), K("div", {
+	}), U("div", {
 		class: "labelled choose",
 		children: [
-			K("label", {
+			U("label", {
 				class: "label",
 				for: s,
 				children: t
 			}),
-			K("input", {
+			U("input", {
 				ref: c,
 				id: s,
 				name: e,
@@ -2386,14 +2555,14 @@ function u_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 					e.preventDefault(), e.stopPropagation();
 				}
 			}),
-			K("div", {
+			U("div", {
 				id: `${s}-list`,
 				ref: l,
 				popover: "manual",
 				role: "listbox",
 				"aria-label": t,
 				class: "menu choices",
-				children: [m.map((e, t) => K("div", {
+				children: [m.map((e, t) => U("div", {
 					id: `${s}-${t}`,
 					role: "option",
 					tabIndex: -1,
@@ -2401,24 +2570,24 @@ function u_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 					"data-value": e.value,
 					onPointerDown: (e) => e.preventDefault(),
 					onClick: () => _(e),
-					children: [K("span", {
+					children: [U("span", {
 						class: "cut",
 						dir: "auto",
 						children: e.label
-					}), K("span", {
+					}), U("span", {
 						class: "soft small-text cut",
 						children: e.hint ?? e.group
 					})]
-				}, e.value + e.group)), m.length === 0 && K("div", {
+				}, e.value + e.group)), m.length === 0 && U("div", {
 					tabIndex: -1,
 					class: "soft",
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: G("choose.none")
+					children: H("choose.none")
 				})]
 			}),
-			o && K("p", {
+			o && U("p", {
 				class: "trouble",
 				id: `${s}-trouble`,
 				role: "alert",
@@ -2428,9 +2597,9 @@ function u_({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 	});
 }
 // src/staff/parts/Dialog.tsx
-function d_({ label: e, class: t, onClose: n, children: r }) {
-	let i = P(null);
-	return N(() => (i.current?.showModal(), () => i.current?.close()), []), K("dialog", {
+function gf({ label: e, class: t, onClose: n, children: r }) {
+	let i = M(null);
+	return j(() => (i.current?.showModal(), () => i.current?.close()), []), U("dialog", {
 		ref: i,
 		class: t,
 		"aria-label": e,
@@ -2442,17 +2611,17 @@ function d_({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/talk/composer/keys.ts
-function e1(e) {
+function _f(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/talk/composer/typing.ts
-var t1 = 1e3, n1 = 5e3, r1 = class {
+var ep = 1e3, tp = 5e3, np = class {
 	constructor(e) {
-		X(this, "tell", void 0), X(this, "last", -1e3), X(this, "isOn", !1), X(this, "off", void 0), X(this, "later", void 0), this.tell = e;
+		Y(this, "tell", void 0), Y(this, "last", -1e3), Y(this, "isOn", !1), Y(this, "off", void 0), Y(this, "later", void 0), this.tell = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), n1), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + t1 - performance.now()));
+		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), tp), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + ep - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
@@ -2460,20 +2629,20 @@ var t1 = 1e3, n1 = 5e3, r1 = class {
 	say(e) {
 		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
 	}
-}, i1 = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function a1(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
+}, rp = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function ip(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = M(null), l = M(r);
 	l.current = r;
-	let u = dt(() => new r1((e, t) => l.current?.(e, t)), []), d = t.value;
-	ut(() => {
+	let u = st(() => new np((e, t) => l.current?.(e, t)), []), d = t.value;
+	ot(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), i1 || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+		e && (e.value !== d && (e.value = d), rp || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), j(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
 	};
-	return K("form", {
+	return U("form", {
 		id: e.formId,
 		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
@@ -2481,14 +2650,14 @@ function a1(e) {
 		},
 		children: [
 			a,
-			K("textarea", {
+			U("textarea", {
 				ref: c,
 				id: e.id,
 				name: e.name ?? "text",
 				rows: 1,
 				dir: "auto",
-				"aria-label": e.label ?? W("write.label"),
-				placeholder: e.hint ?? W("write.hint"),
+				"aria-label": e.label ?? V("write.label"),
+				placeholder: e.hint ?? V("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -2499,49 +2668,49 @@ function a1(e) {
 					t.value = e.value, u.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && e1(e) && (e.preventDefault(), f());
+					!i?.(e) && _f(e) && (e.preventDefault(), f());
 				}
 			}),
-			o ?? K(J, {
+			o ?? U(G, {
 				type: "submit",
 				main: !0,
-				only: W("write.send"),
-				icon: ed,
+				only: V("write.send"),
+				icon: ls,
 				class: "send"
 			})
 		]
 	});
 }
 // src/talk/composer/draft.ts
-var o1 = new Map(), s1 = new ip("sessionStorage", "holdfast.tab.");
-function c1(e, t) {
-	let n = e.prefix + t, r = o1.get(n);
+var ap = new Map(), op = new hc("sessionStorage", "holdfast.tab.");
+function sp(e, t) {
+	let n = e.prefix + t, r = ap.get(n);
 	if (r) return r;
-	let i = R(s1.get(n) ?? e.get(t) ?? "");
-	return z(() => {
-		s1.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), o1.set(n, i), i;
+	let i = I(op.get(n) ?? e.get(t) ?? "");
+	return ir(() => {
+		op.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), ap.set(n, i), i;
 }
 // src/talk/content/answers.ts
-function l1({ type: e, items: t }) {
+function cp({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function u1(e, { picked: t = [], values: n = {} }) {
-	let r = l1(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function lp(e, { picked: t = [], values: n = {} }) {
+	let r = cp(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var d1 = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function e0(e, { items: t }) {
+var up = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function dp(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function t0(e, t) {
+function fp(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -2550,86 +2719,86 @@ function t0(e, t) {
 	return n;
 }
 // src/talk/content/Choices.tsx
-function n0({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = t0(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => K("div", {
+function pp({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = fp(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => U("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && K("b", {
+		children: [t && U("b", {
 			class: "section",
 			children: t
 		}), n.map(e)]
 	}, t));
-	return n ? a ? K("form", {
+	return n ? a ? U("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && a0(() => n({ picked: t }))(e);
+			t.length && gp(() => n({ picked: t }))(e);
 		},
-		children: [c((e) => K("label", {
+		children: [c((e) => U("label", {
 			class: "reply",
-			children: [K("input", {
+			children: [U("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), K(r0, { item: e })]
-		}, e.id)), K(J, {
+			}), U(mp, { item: e })]
+		}, e.id)), U(G, {
 			type: "submit",
 			main: !0,
-			children: o || W("write.send")
+			children: o || V("write.send")
 		})]
-	}) : K("div", {
+	}) : U("div", {
 		class: "rich",
-		children: c((e) => K("button", {
+		children: c((e) => U("button", {
 			type: "button",
 			class: "reply",
-			onClick: a0(() => n({ picked: [e.id ?? ""] })),
-			children: [K(r0, { item: e }), K(nu, { turn: !0 })]
+			onClick: gp(() => n({ picked: [e.id ?? ""] })),
+			children: [U(mp, { item: e }), U(_o, { turn: !0 })]
 		}, e.id))
-	}) : K(b, { children: c((e) => K(i0, {
+	}) : U(b, { children: c((e) => U(hp, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var r0 = ({ item: { title: e, text: t } }) => K("span", {
+var mp = ({ item: { title: e, text: t } }) => U("span", {
 	class: "grow",
 	dir: "auto",
-	children: [K("b", { children: e }), t && K("span", {
+	children: [U("b", { children: e }), t && U("span", {
 		class: "soft",
 		children: t
 	})]
 });
-function i0({ item: e, isPicked: t }) {
-	return K("span", {
+function hp({ item: e, isPicked: t }) {
+	return U("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && K(cl, { size: "small" }), e.title]
+		children: [t && U(uo, { size: "small" }), e.title]
 	});
 }
-var a0 = (e) => ({ currentTarget: t }) => {
+var gp = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/talk/content/Links.tsx
-function o0({ content: e, pictures: t }) {
-	return K("div", {
+function _p({ content: e, pictures: t }) {
+	return U("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => K("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => U("div", {
 			class: "slide",
 			children: [
-				t && K(u0, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? K(l0, {
+				t && U(rm, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? U(nm, {
 					url: a,
-					title: n || c0(a)
-				}) : K(s0, {
+					title: n || tm(a)
+				}) : U(em, {
 					title: n,
 					file: o
 				}),
-				r && K("span", {
+				r && U("span", {
 					class: "soft",
 					dir: "auto",
 					children: r
@@ -2638,37 +2807,37 @@ function o0({ content: e, pictures: t }) {
 		}, s))
 	});
 }
-var s0 = ({ title: e, file: t }) => K("span", {
+var em = ({ title: e, file: t }) => U("span", {
 	class: "row",
 	"data-file": t,
-	children: [K(nd, {}), K("b", {
+	children: [U(ds, {}), U("b", {
 		dir: "auto",
 		children: e
 	})]
-}), c0 = (e) => URL.canParse(e) ? new URL(e).host : e;
-function l0({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? K("a", {
+}), tm = (e) => URL.canParse(e) ? new URL(e).host : e;
+function nm({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? U("a", {
 		class: "reply",
 		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			K(lu, { size: "small" }),
-			K("span", {
+			U(os, { size: "small" }),
+			U("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			K(nu, { turn: !0 })
+			U(_o, { turn: !0 })
 		]
-	}) : K("span", {
+	}) : U("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function u0({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : K("img", {
+function rm({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : U("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -2679,34 +2848,34 @@ function u0({ url: e }) {
 	});
 }
 // src/talk/content/Fields.tsx
-var d0 = {
+var im = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, ev = {
+}, am = {
 	email: "email",
 	phone: "tel"
-}, tv = ({ at: e = "", minutes: t }) => t ? `${us(e)} – ${us(Date.parse(e) + t * 6e4)}` : us(e), nv = {
-	quick_replies: n0,
-	list: n0,
+}, om = ({ at: e = "", minutes: t }) => t ? `${oa(e)} – ${oa(Date.parse(e) + t * 6e4)}` : oa(e), sm = {
+	quick_replies: pp,
+	list: pp,
 	time: function({ content: e, given: t, pick: n }) {
-		return K("div", {
+		return U("div", {
 			class: "rich",
-			children: t0(e.items, ({ at: e = "" }) => nc(e)).map(([e, r]) => K("div", {
+			children: fp(e.items, ({ at: e = "" }) => ua(e)).map(([e, r]) => U("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
-				children: [K("b", {
+				children: [U("b", {
 					class: "section",
 					children: e
-				}), r.map((e) => n ? K("button", {
+				}), r.map((e) => n ? U("button", {
 					type: "button",
 					class: "reply",
-					title: ec(e.at ?? ""),
-					onClick: a0(() => n({ picked: [e.id ?? ""] })),
-					children: tv(e)
-				}, e.id) : K(i0, {
-					item: { title: tv(e) },
+					title: ca(e.at ?? ""),
+					onClick: gp(() => n({ picked: [e.id ?? ""] })),
+					children: om(e)
+				}, e.id) : U(hp, {
+					item: { title: om(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2715,30 +2884,30 @@ var d0 = {
 	cards: 
 	// src/talk/content/Cards.tsx
 	function({ content: e, given: t, pick: n, pictures: r }) {
-		return K("ul", {
+		return U("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => K("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => U("li", {
 				class: "slide",
 				children: [
-					r && K(u0, { url: a }),
-					K("b", {
+					r && U(rm, { url: a }),
+					U("b", {
 						dir: "auto",
 						children: e
 					}),
-					i && K("span", {
+					i && U("span", {
 						class: "soft",
 						dir: "auto",
 						children: i
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? K(l0, {
+					o.map(({ id: e = "", title: r, url: i }) => i ? U(nm, {
 						url: i,
 						title: r
-					}, r) : n ? K("button", {
+					}, r) : n ? U("button", {
 						type: "button",
 						class: "reply",
-						onClick: a0(() => n({ picked: [e] })),
+						onClick: gp(() => n({ picked: [e] })),
 						children: r
-					}, e) : K(i0, {
+					}, e) : U(hp, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2748,59 +2917,59 @@ var d0 = {
 	},
 	form: function({ content: e, given: t, pick: n }) {
 		let { items: r, button: i } = e;
-		return n ? K("form", {
+		return n ? U("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && a0(() => n({ values: r }))(e);
+				Object.keys(r).length && gp(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => K(id, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => U(ps, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : W("form.optional")),
+				hint: n ?? (i ? void 0 : V("form.optional")),
 				required: i,
-				type: d0[r] ?? "text",
+				type: im[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: ev[r] ?? "on",
+				autocomplete: am[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				none: W("form.choose")
-			}, e)), K(J, {
+				none: V("form.choose")
+			}, e)), U(G, {
 				type: "submit",
 				main: !0,
-				children: i || W("write.send")
+				children: i || V("write.send")
 			})]
-		}) : K("dl", {
+		}) : U("dl", {
 			class: "filled",
-			children: r.map(({ id: e = "", title: n }) => K("div", { children: [K("dt", {
+			children: r.map(({ id: e = "", title: n }) => U("div", { children: [U("dt", {
 				dir: "auto",
 				children: n
-			}), K("dd", {
+			}), U("dd", {
 				dir: "auto",
 				children: t?.values?.[e] ?? "…"
 			})] }, e))
 		});
 	},
-	link: o0,
-	media: o0
+	link: _p,
+	media: _p
 };
-function rv({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = nv[e.type];
-	return i ? K(i, {
+function cm({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = sm[e.type];
+	return i ? U(i, {
 		content: e,
 		given: t,
 		pick: n,
 		pictures: r
 	}) : null;
 }
-function iv({ event: e, talk: t, customer: n }) {
+function lm({ event: e, talk: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return K(rv, {
+	if (!n) return U(cm, {
 		content: r,
 		given: o
 	});
@@ -2809,10 +2978,10 @@ function iv({ event: e, talk: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : K(rv, {
+	].includes(r.type) ? null : U(cm, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(u1(r, e), {
+		pick: s ? void 0 : (e) => n(lp(r, e), {
 			to: i,
 			...e
 		}),
@@ -2820,12 +2989,12 @@ function iv({ event: e, talk: t, customer: n }) {
 	});
 }
 // src/talk/files/Attach.tsx
-function av({ talk: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
-	return o.current = t, N(() => void r?.ask(), [r]), N(() => {
+function um({ talk: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = M(null), a = !!r?.limits.value?.allowed, o = M(t);
+	return o.current = t, j(() => void r?.ask(), [r]), j(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return sv(e, (e) => r.add(e, o.current));
-	}, [r, a]), !r || !a ? null : K(b, { children: [K("input", {
+		if (r && e && a) return fm(e, (e) => r.add(e, o.current));
+	}, [r, a]), !r || !a ? null : U(b, { children: [U("input", {
 		ref: i,
 		type: "file",
 		hidden: !0,
@@ -2834,20 +3003,20 @@ function av({ talk: e, audience: t = "all", low: n = !1 }) {
 		onChange: ({ currentTarget: e }) => {
 			r.add(e.files ?? [], t), e.value = "";
 		}
-	}), K(J, {
+	}), U(G, {
 		bare: !0,
 		low: n,
 		class: "attach",
-		only: W("file.send"),
-		icon: iu,
+		only: V("file.send"),
+		icon: ts,
 		onClick: () => i.current?.click()
 	})] });
 }
-var ov = (e) => [...e?.files ?? []];
-function sv(e, t) {
+var dm = (e) => [...e?.files ?? []];
+function fm(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ov(e.clipboardData);
+		let n = dm(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2855,113 +3024,113 @@ function sv(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ov(e.dataTransfer);
+		let n = dm(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/talk/files/Sendings.tsx
-var cv = [
+var pm = [
 	410,
 	413,
 	415,
 	422
 ];
-function lv({ talk: e }) {
+function mm({ talk: e }) {
 	let { files: t } = e;
-	return t?.sending.value.length ? K("div", {
+	return t?.sending.value.length ? U("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": W("file.pending"),
-		children: t.sending.value.map((t) => K(uv, {
+		"aria-label": V("file.pending"),
+		children: t.sending.value.map((t) => U(hm, {
 			one: t,
 			talk: e
 		}, t.id))
 	}) : null;
 }
-function uv({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
-	let o = H(t.name), s = () => a.files?.drop(e);
-	return K("div", {
+function hm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
+	let o = z(t.name), s = () => a.files?.drop(e);
+	return U("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
-		children: [K("div", {
+		children: [U("div", {
 			class: "what file",
 			children: [
-				K(nd, { size: "large" }),
-				K("span", {
+				U(ds, { size: "large" }),
+				U("span", {
 					class: "cut grow",
 					dir: "auto",
 					children: t.name
 				}),
-				!i && K(J, {
+				!i && U(G, {
 					bare: !0,
 					low: !0,
 					class: "drop",
-					only: W("file.cancel", { file: o }),
-					icon: du,
+					only: V("file.cancel", { file: o }),
+					icon: cs,
 					onClick: s
 				}),
-				!i && K("progress", {
+				!i && U("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": W("file.progress", { file: o })
+					"aria-label": V("file.progress", { file: o })
 				})
 			]
-		}), i ? K("div", {
+		}), i ? U("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				K("p", { children: os(i) }),
-				!cv.includes(i.status ?? 0) && K(J, {
+				U("p", { children: na(i) }),
+				!pm.includes(i.status ?? 0) && U(G, {
 					onClick: () => a.files?.again(e),
-					children: W("file.again")
+					children: V("file.again")
 				}),
-				K(J, {
+				U(G, {
 					bare: !0,
 					onClick: s,
-					children: W("talk.throwAway")
+					children: V("talk.throwAway")
 				})
 			]
-		}) : K("span", {
+		}) : U("span", {
 			class: "at",
-			children: t.size > 0 && W("file.sent", {
-				sent: is(n),
-				all: is(t.size)
+			children: t.size > 0 && V("file.sent", {
+				sent: ea(n),
+				all: ea(t.size)
 			})
 		})]
 	});
 }
 // src/talk/Pending.tsx
-function dv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => "", acts: i, id: a }) {
+function gm({ talk: e, onTakeBack: t, explain: n = na, nameOfWrite: r = () => "", acts: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return K("div", {
+	return U("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": W("talk.pending"),
+		"aria-label": V("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return K("div", {
+			return U("div", {
 				class: `message mine last ${a.state}`,
 				"data-id": a.frame.id,
 				children: [
-					K("div", {
+					U("div", {
 						class: "what",
 						...s ? { tabIndex: 0 } : {},
-						children: K("p", {
+						children: U("p", {
 							class: "text",
 							dir: "auto",
-							children: a.frame.content ? e0(o, a.frame.content) : o
+							children: a.frame.content ? dp(o, a.frame.content) : o
 						})
 					}),
-					s ? K(ey, {
+					s ? U(_m, {
 						entry: a,
 						why: n(a.refusal ?? {}),
 						talk: e,
 						onTakeBack: t
-					}) : K("span", {
+					}) : U("span", {
 						class: "at state",
-						children: [K(eu, { size: "small" }), W("talk.sending")]
+						children: [U(ho, { size: "small" }), V("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2969,137 +3138,137 @@ function dv({ talk: e, onTakeBack: t, explain: n = os, nameOfWrite: r = () => ""
 		})
 	});
 }
-function ey({ entry: e, why: t, talk: n, onTakeBack: r }) {
-	return K("div", {
+function _m({ entry: e, why: t, talk: n, onTakeBack: r }) {
+	return U("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			K("p", { children: t }),
-			e.frame.text !== void 0 && K(J, {
+			U("p", { children: t }),
+			e.frame.text !== void 0 && U(G, {
 				class: "take-back",
 				onClick: () => r(n.takeBack(e), e),
-				children: W("talk.takeBack")
+				children: V("talk.takeBack")
 			}),
-			K(J, {
+			U(G, {
 				bare: !0,
 				class: "throw-away",
 				onClick: () => n.takeBack(e),
-				children: W("talk.throwAway")
+				children: V("talk.throwAway")
 			})
 		]
 	});
 }
 // src/talk/timeline/tell.ts
-var ty = {
+var eh = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function $(e) {
-	return H(e?.nick || W("talk.someone"));
+function th(e) {
+	return z(e?.nick || V("talk.someone"));
 }
-var ny = (e, t) => {
+var nh = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : W(e, { name: $(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : V(e, { name: th(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return W(ty[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? W("talk.renamed", { name: H(e.nick ?? "") }) : e.kind === "file" ? W("talk.file", {
-			name: $(t.party(e.by)),
-			file: H(e.name ?? "")
+		case "closed": return V(eh[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? V("talk.renamed", { name: z(e.nick ?? "") }) : e.kind === "file" ? V("talk.file", {
+			name: th(t.party(e.by)),
+			file: z(e.name ?? "")
 		}) : null;
 		default: return null;
 	}
-}, ry = [
+}, rh = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function iy({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
-	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = B(!1), p = d ? W("talk.you") : $(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = ry.includes(s) && !!t.files && !f.value;
-	return K("div", {
+function ih({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
+	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = L(!1), p = d ? V("talk.you") : th(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = rh.includes(s) && !!t.files && !f.value;
+	return U("div", {
 		class: `message shared last ${r ? "whisper" : d ? "mine" : "theirs"}`,
 		"data-seq": c,
 		"data-id": e.id,
 		children: [
-			r && K(ll, {}),
-			!r && !d && K(ad, {
+			r && U(fo, {}),
+			!r && !d && U(ms, {
 				name: t.party(l)?.nick ?? "",
 				ours: !0
 			}),
-			K("div", {
+			U("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? K("b", { children: r }) : K("span", {
+					r ? U("b", { children: r }) : U("span", {
 						class: "unseen",
 						children: [p, ": "]
 					}),
-					n ? K("p", {
+					n ? U("p", {
 						class: "soft",
-						children: W("file.gone", { file: H(a) })
-					}) : h ? K(ay, {
+						children: V("file.gone", { file: z(a) })
+					}) : h ? U(ah, {
 						seq: c,
 						name: a,
 						talk: t,
 						onTrouble: () => f.value = !0
-					}) : K("button", {
+					}) : U("button", {
 						type: "button",
 						class: "open",
 						onClick: m,
 						disabled: !t.files,
 						children: [
-							K(nd, { size: "large" }),
-							K("span", {
+							U(ds, { size: "large" }),
+							U("span", {
 								class: "cut",
 								dir: "auto",
 								children: a
 							}),
-							K("span", {
+							U("span", {
 								class: "soft",
-								children: is(o)
+								children: ea(o)
 							}),
-							t.files && K(uu, {}),
-							t.files && K("span", {
+							t.files && U(ss, {}),
+							t.files && U("span", {
 								class: "unseen",
-								children: W("file.save")
+								children: V("file.save")
 							})
 						]
 					}),
-					f.value && !n && K("p", {
+					f.value && !n && U("p", {
 						class: "trouble",
-						children: W("file.trouble")
+						children: V("file.trouble")
 					})
 				]
 			}),
-			K("span", {
+			U("span", {
 				class: "at",
-				children: [!n && t.files && (d || i) && K(oy, {
+				children: [!n && t.files && (d || i) && U(oh, {
 					seq: c,
 					name: a,
 					talk: t
-				}), K("time", {
+				}), U("time", {
 					dateTime: u,
-					title: ec(u),
-					children: us(u)
+					title: ca(u),
+					children: oa(u)
 				})]
 			})
 		]
 	});
 }
-function ay({ seq: e, name: t, talk: n, onTrouble: r }) {
-	let i = B(""), a = B(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	return N(() => void o(!1), [e]), K("a", {
+function ah({ seq: e, name: t, talk: n, onTrouble: r }) {
+	let i = L(""), a = L(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	return j(() => void o(!1), [e]), U("a", {
 		href: i.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
-		"aria-label": W("file.open", { file: H(t) }),
-		children: K("img", {
+		"aria-label": V("file.open", { file: z(t) }),
+		children: U("img", {
 			src: i.value || void 0,
 			alt: t,
 			onError: () => {
@@ -3108,146 +3277,146 @@ function ay({ seq: e, name: t, talk: n, onTrouble: r }) {
 		})
 	});
 }
-function oy({ seq: e, name: t, talk: n }) {
-	let r = B(!1), i = () => {
+function oh({ seq: e, name: t, talk: n }) {
+	let r = L(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
-	return r.value ? K(J, {
+	return r.value ? U(G, {
 		low: !0,
 		class: "remove",
 		onClick: i,
 		onBlur: () => r.value = !1,
-		children: W("file.sure")
-	}) : K(J, {
+		children: V("file.sure")
+	}) : U(G, {
 		bare: !0,
 		low: !0,
 		class: "remove",
-		only: W("file.remove", { file: H(t) }),
-		icon: du,
+		only: V("file.remove", { file: z(t) }),
+		icon: cs,
 		onClick: i
 	});
 }
 // src/talk/timeline/Day.tsx
-var sy = R(Date.now());
+var sh = I(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(sy.value).getDate() && (sy.value = Date.now());
+	new Date().getDate() !== new Date(sh.value).getDate() && (sh.value = Date.now());
 }, 3e4);
-function cy({ at: e }) {
-	return K("p", {
+function ch({ at: e }) {
+	return U("p", {
 		class: "day",
-		children: nc(e, sy.value)
+		children: ua(e, sh.value)
 	});
 }
 // src/talk/timeline/Message.tsx
-function ly({ event: e, talk: t, original: n, shown: r = e.text }) {
+function lh({ event: e, talk: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq);
-	return K(b, { children: [K("p", {
+	return U(b, { children: [U("p", {
 		class: "text",
 		dir: "auto",
 		children: i ? i.text : r
-	}), i && K("p", {
+	}), i && U("p", {
 		class: "original",
 		children: n(i.until)
 	})] });
 }
-var uy = ({ at: e }) => K("time", {
+var uh = ({ at: e }) => U("time", {
 	dateTime: e,
-	title: ec(e),
-	children: us(e)
+	title: ca(e),
+	children: oa(e)
 });
-function dy({ row: e, talk: t, customer: n, whisper: r, original: i }) {
+function dh({ row: e, talk: t, customer: n, whisper: r, original: i }) {
 	let { event: a, mine: o, last: s } = e;
-	if (r !== null) return K(t2, {
+	if (r !== null) return U(ph, {
 		event: a,
 		to: r,
 		talk: t,
 		original: i
 	});
-	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && K(iv, {
+	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && U(lm, {
 		event: a,
 		talk: t,
 		customer: n
 	}), d = !c || c.role === "bot" || c.role === "flow";
-	return K("div", {
+	return U("div", {
 		class: `message ${o ? "mine" : `theirs ${!c || c.role === "flow" ? "system" : c.role}`} ${s ? "last" : ""}`,
 		"data-seq": a.seq,
 		"data-id": a.id,
 		children: [
-			!o && (s ? K(ad, {
+			!o && (s ? U(ms, {
 				name: c?.nick ?? "",
 				ours: !d,
-				...d ? { icon: td } : {}
-			}) : K("span", { class: "face none" })),
-			K("div", {
+				...d ? { icon: us } : {}
+			}) : U("span", { class: "face none" })),
+			U("div", {
 				class: "what",
 				children: [
-					K("span", {
+					U("span", {
 						class: "unseen",
-						children: [o ? W("talk.you") : $(c), ": "]
+						children: [o ? V("talk.you") : th(c), ": "]
 					}),
-					K(ly, {
+					U(lh, {
 						event: a,
 						talk: t,
 						original: i,
-						shown: l ? e0(a.text, l) : a.text
+						shown: l ? dp(a.text, l) : a.text
 					}),
 					!n && u
 				]
 			}),
 			n && u,
-			K("span", {
+			U("span", {
 				class: "at",
-				children: [o && K(e2, {
+				children: [o && U(fh, {
 					seq: a.seq,
 					talk: t
-				}), K(uy, { at: a.at })]
+				}), U(uh, { at: a.at })]
 			})
 		]
 	});
 }
-function e2({ seq: e, talk: t }) {
+function fh({ seq: e, talk: t }) {
 	let n = t.read.value >= e;
-	return K(b, { children: [K(n ? dl : cl, { size: "small" }), K("span", {
+	return U(b, { children: [U(n ? mo : uo, { size: "small" }), U("span", {
 		class: "mark",
-		children: W(n ? "talk.read" : "talk.sent")
+		children: V(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function t2({ event: e, to: t, ...n }) {
-	return K("div", {
+function ph({ event: e, to: t, ...n }) {
+	return U("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			K(ll, {}),
-			K("div", {
+			U(fo, {}),
+			U("div", {
 				class: "what",
-				children: [K("b", { children: t }), K(ly, {
+				children: [U("b", { children: t }), U(lh, {
 					event: e,
 					...n
 				})]
 			}),
-			K("span", {
+			U("span", {
 				class: "at",
-				children: K(uy, { at: e.at })
+				children: U(uh, { at: e.at })
 			})
 		]
 	});
 }
-function n2({ event: e, talk: t }) {
+function mh({ event: e, talk: t }) {
 	let n = e.url ?? "";
-	return K("p", {
+	return U("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			W("talk.shared", { name: t.isMine(e.by) ? W("talk.you") : $(t.parties.value.get(e.by ?? 0)) }),
+			V("talk.shared", { name: t.isMine(e.by) ? V("talk.you") : th(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(n) ? K("a", {
+			/^https?:\/\//i.test(n) ? U("a", {
 				href: n,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
 				children: n
-			}) : K("span", {
+			}) : U("span", {
 				dir: "auto",
 				children: n
 			})
@@ -3255,58 +3424,58 @@ function n2({ event: e, talk: t }) {
 	});
 }
 // src/talk/timeline/rows.ts
-var r2 = (e) => `e${e.seq}`;
-function i2(e, { talk: t, tell: n, unread: r }) {
+var hh = (e) => `e${e.seq}`;
+function gh(e, { talk: t, tell: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = a2(s, t, n, a);
-		e && (o && tc(o.at, s.at) === 0 || i.push({
+		let e = _h(s, t, n, a);
+		e && (o && la(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), o2(i.at(-1), e), i.push(e), o = s);
+		}), eg(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function a2(e, t, n, r) {
+function _h(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: r2(e),
+		key: hh(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: r2(e),
+		key: hh(e),
 		event: e
 	};
 	if (e.type === "notice" && e.here) return {
 		kind: "file",
-		key: r2(e),
+		key: hh(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: r2(e),
+		key: hh(e),
 		event: e,
 		text: i
 	};
 }
-function o2(e, t) {
+function eg(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/talk/timeline/Timeline.tsx
-var s2 = 120, c2 = 80;
-function l2({ talk: e, tell: t = ny, whisper: n, original: r, customer: i, unread: a, id: o, children: s }) {
-	let c = P(null), l = P(!0), u = P(0), d = P(0), f = B(s2), p = dt(() => ri(() => (e.parties.value, i2(e.events.value, {
+var tg = 120, ng = 80;
+function rg({ talk: e, tell: t = nh, whisper: n, original: r, customer: i, unread: a, id: o, children: s }) {
+	let c = M(null), l = M(!0), u = M(0), d = M(0), f = L(tg), p = st(() => _n(() => (e.parties.value, gh(e.events.value, {
 		talk: e,
 		tell: (n) => t(n, e),
 		unread: a
@@ -3319,18 +3488,18 @@ function l2({ talk: e, tell: t = ny, whisper: n, original: r, customer: i, unrea
 		e && l.current && (e.scrollTop = e.scrollHeight);
 	}, _ = () => {
 		let { current: e } = c;
-		e && h && (d.current = e.scrollHeight - e.scrollTop, f.value += s2);
+		e && h && (d.current = e.scrollHeight - e.scrollTop, f.value += tg);
 	};
-	return ut(() => {
+	return ot(() => {
 		c.current && d.current && (c.current.scrollTop = c.current.scrollHeight - d.current), d.current = 0;
-	}, [f.value]), ut(g), N(() => {
+	}, [f.value]), ot(g), j(() => {
 		let { current: e } = c;
 		if (!e) return;
 		let t = new ResizeObserver(g);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, []), K("section", {
+	}, []), U("section", {
 		class: "roll",
 		ref: c,
 		onScroll: () => {
@@ -3338,28 +3507,28 @@ function l2({ talk: e, tell: t = ny, whisper: n, original: r, customer: i, unrea
 			if (!e) return;
 			let t = e.scrollTop < u.current;
 			u.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < c2;
-			l.current = n || l.current && !t, e.scrollTop < c2 ? _() : l.current && f.value > s2 && (f.value = s2);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < ng;
+			l.current = n || l.current && !t, e.scrollTop < ng ? _() : l.current && f.value > tg && (f.value = tg);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": W("talk.messages"),
-		children: K("div", {
+		"aria-label": V("talk.messages"),
+		children: U("div", {
 			class: "flow",
 			children: [
-				h && K("button", {
+				h && U("button", {
 					type: "button",
 					class: "button bare earlier",
 					onClick: _,
-					children: W("talk.earlier")
+					children: V("talk.earlier")
 				}),
-				K("div", {
+				U("div", {
 					class: "log",
 					id: o,
 					role: "log",
-					"aria-label": W("talk.messages"),
+					"aria-label": V("talk.messages"),
 					"aria-relevant": "additions",
-					children: m.map((t) => K(u2, {
+					children: m.map((t) => U(ig, {
 						row: t,
 						talk: e,
 						whisper: n,
@@ -3372,30 +3541,30 @@ function l2({ talk: e, tell: t = ny, whisper: n, original: r, customer: i, unrea
 		})
 	});
 }
-function u2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
+function ig({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 	switch (e.kind) {
-		case "day": return K(cy, { at: e.at });
-		case "new": return K("p", {
+		case "day": return U(ch, { at: e.at });
+		case "new": return U("p", {
 			class: "fresh",
-			children: W("talk.new")
+			children: V("talk.new")
 		});
-		case "line": return K("p", {
+		case "line": return U("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return K(n2, {
+		case "link": return U(mh, {
 			event: e.event,
 			talk: t
 		});
-		case "file": return K(iy, {
+		case "file": return U(ih, {
 			event: e.event,
 			isGone: e.isGone,
 			talk: t,
 			isStaff: !!n,
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return K(dy, {
+		case "message": return U(dh, {
 			row: e,
 			talk: t,
 			customer: i,
@@ -3405,32 +3574,32 @@ function u2({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 	}
 }
 // src/talk/Writing.tsx
-function d2({ talk: e }) {
-	return K("div", {
+function ag({ talk: e }) {
+	return U("div", {
 		class: "writing",
 		children: [...e.writing.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
-			return K("div", {
+			return U("div", {
 				class: "message theirs last",
-				children: [K(ad, {
+				children: [U(ms, {
 					name: r?.nick ?? "",
 					ours: r?.role !== "customer"
-				}), K("div", {
+				}), U("div", {
 					class: "what",
-					children: [K("span", {
+					children: [U("span", {
 						class: "unseen",
-						children: W("talk.typing", { name: $(r) })
-					}), n ? K("span", {
+						children: V("talk.typing", { name: th(r) })
+					}), n ? U("span", {
 						class: "preview",
 						dir: "auto",
 						children: n
-					}) : K("span", {
+					}) : U("span", {
 						class: "dots",
 						"aria-hidden": "true",
 						children: [
-							K("i", {}),
-							K("i", {}),
-							K("i", {})
+							U("i", {}),
+							U("i", {}),
+							U("i", {})
 						]
 					})]
 				})]
@@ -3439,37 +3608,37 @@ function d2({ talk: e }) {
 	});
 }
 // src/talk/staff.ts
-var e4 = (e, t) => {
+var og = (e, t) => {
 	switch (e.type) {
-		case "queued": return G("event.queued", { queue: e.queue });
-		case "offered": return G("event.offered", { agent: e.agent });
-		case "assigned": return G("event.assigned", { agent: e.agent });
-		case "concluded": return G("event.concluded", { agent: e.agent });
-		case "transferred": return G("event.transferred", { to: e.to?.agent ?? e.to?.queue ?? "" });
-		case "disposition": return G("event.disposition", { code: e.code });
-		case "data": return G("event.data", { data: t4(e.set) });
-		case "idle_alert": return G("event.idle");
-		case "stopped": return G("event.stopped");
-		default: return ny(e, t);
+		case "queued": return H("event.queued", { queue: e.queue });
+		case "offered": return H("event.offered", { agent: e.agent });
+		case "assigned": return H("event.assigned", { agent: e.agent });
+		case "concluded": return H("event.concluded", { agent: e.agent });
+		case "transferred": return H("event.transferred", { to: e.to?.agent ?? e.to?.queue ?? "" });
+		case "disposition": return H("event.disposition", { code: e.code });
+		case "data": return H("event.data", { data: sg(e.set) });
+		case "idle_alert": return H("event.idle");
+		case "stopped": return H("event.stopped");
+		default: return nh(e, t);
 	}
-}, t4 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${H(String(t))}`).join(", "), n4 = (e) => G("talk.original", { time: us(e) });
-function r4(e, t) {
-	let n = $(t.party(e.by));
-	return e.type === "note" ? G("event.note") : typeof e.audience == "object" ? G("event.toOne", {
+}, sg = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${z(String(t))}`).join(", "), cg = (e) => H("talk.original", { time: oa(e) });
+function lg(e, t) {
+	let n = th(t.party(e.by));
+	return e.type === "note" ? H("event.note") : typeof e.audience == "object" ? H("event.toOne", {
 		name: n,
-		only: $(t.party(e.audience.only))
-	}) : e.audience === "staff" ? G("event.toColleagues", { name: n }) : e.audience === "supervisors" ? G("event.toSupervisors", { name: n }) : null;
+		only: th(t.party(e.audience.only))
+	}) : e.audience === "staff" ? H("event.toColleagues", { name: n }) : e.audience === "supervisors" ? H("event.toSupervisors", { name: n }) : null;
 }
 // src/staff/record.ts
-async function i4(e, t = "") {
+async function ug(e, t = "") {
 	let { events: n } = await Z("GET", `v1/records/${e}/transcript${t && `?through=${t}`}`, {
-		token: Q.peek()?.token ?? "",
+		token: $.peek()?.token ?? "",
 		limit: 6e4
-	}), r = new dh({
+	}), r = new pu({
 		session: e,
-		store: new ip("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === Q.peek()?.agent,
-		token: () => Q.peek()?.token ?? "",
+		store: new hc("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === $.peek()?.agent,
+		token: () => $.peek()?.token ?? "",
 		carry: () => {},
 		renew: () => {}
 	});
@@ -3477,45 +3646,45 @@ async function i4(e, t = "") {
 	return r;
 }
 // src/staff/tell.ts
-function a4(e) {
+function dg(e) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: t_(e.queue)
+			queue: of(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: r_(e.agent)
+			agent: cf(e.agent)
 		};
 		case "transferred": {
 			let { agent: t, queue: n } = e.to;
 			return {
 				...e,
-				to: t ? { agent: r_(t) } : { queue: t_(n ?? "") }
+				to: t ? { agent: cf(t) } : { queue: of(n ?? "") }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: i_(e.code)
+			code: lf(e.code)
 		};
 		default: return e;
 	}
 }
-var o4 = ["offered", "assigned"], s4 = (e, t) => o4.includes(e.type) ? null : e4(a4(e), t);
+var fg = ["offered", "assigned"], pg = (e, t) => fg.includes(e.type) ? null : og(dg(e), t);
 // src/staff/address.ts
-function c4() {
+function mg() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var l4 = R(c4());
-addEventListener("popstate", () => l4.value = c4());
-function u4(e, { step: t = !1 } = {}) {
+var hg = I(mg());
+addEventListener("popstate", () => hg.value = mg());
+function gg(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...l4.peek(),
+		...hg.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), l4.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), hg.value = Object.fromEntries(n);
 }
-export { ld as $, z as $t, ig as A, ed as At, rm as B, ls as Bt, e_ as C, sl as Ct, cg as D, ou as Dt, n_ as E, nl as Et, lm as F, ds as Ft, tm as G, V as Gt, cp as H, W as Ht, eh as I, nc as It, nf as J, B as Jt, em as K, oo as Kt, am as L, tc as Lt, sh as M, cc as Mt, nh as N, K as Nt, ug as O, ru as Ot, th as P, ac as Pt, Y as Q, ri as Qt, im as R, rc as Rt, dg as S, cu as St, i_ as T, su as Tt, sp as U, U as Ut, sm as V, us as Vt, Q as W, H as Wt, rf as X, rr as Xt, Z as Y, eo as Yt, X as Z, tr as Zt, e1 as _, dc as _t, n4 as a, b as an, id as at, l_ as b, ol as bt, l2 as c, td as ct, av as d, eu as dt, R as en, sd as et, rv as f, du as ft, a1 as g, nd as gt, c1 as h, ul as ht, i4 as i, N as in, ad as it, ng as j, rl as jt, ag as k, al as kt, dv as l, cl as lt, d1 as m, uu as mt, l4 as n, en as nn, ud as nt, r4 as o, O as on, il as ot, e0 as p, tl as pt, ip as q, ro as qt, s4 as r, P as rn, J as rt, d2 as s, rd as st, u4 as t, dt as tn, cd as tt, lv as u, iu as ut, d_ as v, ll as vt, t_ as w, nu as wt, r_ as x, tu as xt, u_ as y, au as yt, om as z, ec as zt };
+export { gs as $, ir as $t, ed as A, ls as At, dl as B, aa as Bt, af as C, lo as Ct, ef as D, rs as Dt, sf as E, io as Et, _l as F, sa as Ft, ll as G, R as Gt, el as H, V as Ht, nu as I, ua as It, X as J, L as Jt, ol as K, li as Kt, pl as L, la as Lt, lu as M, ga as Mt, iu as N, U as Nt, nf as O, es as Ot, ru as P, pa as Pt, J as Q, _n as Qt, fl as R, da as Rt, rf as S, as as St, lf as T, is as Tt, _c as U, B as Ut, hl as V, oa as Vt, $ as W, z as Wt, rc as X, an as Xt, Z as Y, ri as Yt, Y as Z, nn as Zt, _f as _, to as _t, cg as a, b as an, ps as at, mf as b, co as bt, rg as c, us as ct, um as d, ho as dt, I as en, K as et, cm as f, cs as ft, ip as g, ds as gt, sp as h, po as ht, ug as i, j as in, ms as it, gu as j, ao as jt, fd as k, so as kt, gm as l, uo as lt, up as m, ss as mt, hg as n, ct as nn, _s as nt, lg as o, D as on, oo as ot, dp as p, ro as pt, hc as q, oi as qt, pg as r, M as rn, G as rt, ag as s, fs as st, gg as t, st as tn, q as tt, mm as u, ts as ut, gf as v, fo as vt, of as w, _o as wt, cf as x, go as xt, hf as y, ns as yt, ml as z, ca as zt };
