@@ -12,6 +12,10 @@ const PHASES = {
   acknowledged: "first write acknowledged",
 };
 
+/** Display names of phases whose API name differs. */
+const PHASE_NAMES = { deposed: "evicted" };
+const phaseName = (phase) => PHASE_NAMES[phase] ?? phase;
+
 const at = (id) => document.getElementById(id);
 /** The first epoch of each shard that this page saw. */
 const first = new Map();
@@ -140,7 +144,7 @@ function bar(takeover, longest) {
   const parts = takeover.phases.map(({ phase, ms }) => {
     const part = paint(el("span"), `--phase-${phase}`);
     part.style.width = `${(100 * Math.max(0, ms - before)) / longest}%`;
-    part.title = `${phase} after ${ms} ms`;
+    part.title = `${phaseName(phase)} after ${ms} ms`;
     before = Math.max(before, ms);
     return part;
   });
@@ -155,7 +159,7 @@ function takeoverItem(takeover, report, longest) {
   const when = tagged(el("time", ago(report.at - takeover.at)), "when");
   when.dateTime = new Date(takeover.at).toISOString();
   when.title = new Date(takeover.at).toLocaleString();
-  const times = takeover.phases.map(({ phase, ms }) => `${phase} ${ms} ms`).join(" · ");
+  const times = takeover.phases.map(({ phase, ms }) => `${phaseName(phase)} ${ms} ms`).join(" · ");
   const idle = takeover.gained > 0 && !takeover.phases.some(({ phase }) => phase === "acknowledged");
   const note = idle ? `${times ? `${times} · ` : ""}no writes since` : times;
   const shown = lasted(takeover) > 0 ? [bar(takeover, longest), tagged(el("div", note), "times")] : [];
@@ -175,7 +179,7 @@ function showTakeovers(report) {
   const items = newest.map((takeover) => takeoverItem(takeover, report, scales[takeover.what] ?? 1));
   const none = el("li", "None since this node started.");
   at("takeovers").replaceChildren(...(items.length ? items : [none]));
-  const legend = Object.entries(PHASES).map(([phase, text]) => el("li", "", swatch(`--phase-${phase}`), `${phase}: ${text}`));
+  const legend = Object.entries(PHASES).map(([phase, text]) => el("li", "", swatch(`--phase-${phase}`), `${phaseName(phase)}: ${text}`));
   at("phases").replaceChildren(...(items.length ? legend : []));
 }
 

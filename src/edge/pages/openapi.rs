@@ -53,12 +53,13 @@ fn known(document: &OpenApi) -> Known {
 
 fn head(surface: Surface) -> OpenApi {
     let (title, about) = match surface {
-        Surface::Public => ("Holdfast, public API", "What customers do with their own session."),
-        Surface::Staff => ("Holdfast, staff API", "What agents, supervisors and integrations do."),
+        Surface::Public => ("Holdfast public API", "Endpoints for customers to start and use a chat session."),
+        Surface::Staff => ("Holdfast staff API", "Endpoints for agents, supervisors and integrations."),
     };
     let description = format!(
-        "{about}\n\nEvery change carries an id: repeat an unanswered request under the same id, and it happens once. \
-         Refusals are application/problem+json. 503 `unknown` means that the outcome is unknown: repeat."
+        "{about}\n\nEvery write has an idempotency id: if there is no response, retry with the same id and \
+         the write is applied once. Errors are application/problem+json. 503 `unknown` means that the \
+         outcome is unknown: retry."
     );
     let bearer = SecurityScheme::Http(Http::new(HttpAuthScheme::Bearer));
     OpenApiBuilder::new()

@@ -66,7 +66,7 @@ export function Form({ chat, service, hidden }: FormProps) {
     chat.begin({
       ...(nick ? { nick } : {}),
       text: text.trimEnd(),
-      contact: service?.fields.length ? Object.fromEntries(trimmed.filter(([name]) => CONTACT.includes(name))) : {},
+      contact: Object.fromEntries(trimmed.filter(([name]) => CONTACT.includes(name))),
       data: Object.fromEntries(
         trimmed.filter(([name]) => !CONTACT.includes(name)).map(([name, value]) => [`customer.${name}`, value]),
       ),

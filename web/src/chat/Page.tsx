@@ -3,6 +3,7 @@
 import type { Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { Button, CloseIcon, Face } from "../look/index.tsx";
+import { withoutMarkup } from "../talk/index.ts";
 import { day, daysBetween, say, time } from "../words/index.ts";
 import { asked } from "./asked.ts";
 import { Conversation } from "./Conversation.tsx";
@@ -46,7 +47,7 @@ function Peek({ name, text, onClose }: { name: string; text: string; onClose: ()
       <Face name={name} ours />
       <button type="button" class="said" aria-label={say("peek.open")} onClick={() => tellSite("open")}>
         <b dir="auto">{name}</b>
-        <span dir="auto">{text}</span>
+        <span dir="auto">{withoutMarkup(text)}</span>
       </button>
       <Button bare only={say("menu.close")} icon={CloseIcon} onClick={onClose} />
     </div>

@@ -182,7 +182,8 @@ export class Chat {
     if (!visit.expires_at || Date.parse(visit.expires_at) - Date.now() > RENEW * 86_400_000) return;
     const path = `v1/sessions/${visit.session}/token`;
     const made = await call<Partial<Created>>("POST", path, { token: visit.token, body: {} }).catch(() => ({}));
-    this.visits.keep({ ...visit, ...made });
+    // In place, so that file requests of this page use the new token too.
+    this.visits.keep(Object.assign(visit, made));
   }
 
   private happened(event: Event, visit: Created): void {

@@ -28,6 +28,12 @@ async function get(path: string): Promise<Response> {
   }
 }
 
+/** Nodes of 0.2.0 reject `bom`, and one may answer during a rolling upgrade. */
+const getWithBom = (path: string): Promise<Response> =>
+  get(`${path}&bom=true`).catch((problem) =>
+    problem instanceof Problem && !problem.again ? get(path) : Promise.reject(problem),
+  );
+
 function hand(parts: string[], type: string, name: string): void {
   const address = URL.createObjectURL(new Blob(parts, { type }));
   const link = Object.assign(document.createElement("a"), { href: address, download: name });
@@ -51,12 +57,12 @@ export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<bool
   try {
     for (let cursor: string | null = null, first = true; first || cursor; first = false) {
       if (cursor) question.set("cursor", cursor);
-      const answer = await get(`v1/records?${question}`);
+      const answer = await (first && kind === "csv" ? getWithBom : get)(`v1/records?${question}`);
       if (saving.value === null) return false;
       let rows: number;
       if (kind === "csv") {
         const table = await answer.text();
-        // Spreadsheets know UTF-8 by its mark, and one at the start is enough.
+        // Spreadsheets detect UTF-8 by the byte order mark, which `text()` strips.
         parts.push(first ? `\ufeff${table}` : withoutHead(table));
         rows = rowsOf(table) - 1;
         cursor = answer.headers.get("x-next-cursor");

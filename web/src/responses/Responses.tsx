@@ -6,6 +6,7 @@ import { Store } from "../link/index.ts";
 import { Button, PlusIcon } from "../look/index.tsx";
 import { learnChoices } from "../staff/choices.ts";
 import { Frame, type Me, me, SignIn, StaffLine } from "../staff/index.ts";
+import { fold } from "../words/fold.ts";
 import { Editor, reason } from "./Editor.tsx";
 import { type Entry, Library, NEW } from "./library.ts";
 import { sayResponses as say } from "./words.ts";
@@ -65,13 +66,13 @@ function Page({ who }: { who: Me }) {
 }
 
 const words = ({ name, wording }: Entry) =>
-  [name, `/${wording.shortcut ?? ""}`, wording.category, ...Object.values(wording.text)].join(" ").toLocaleLowerCase();
+  fold([name, `/${wording.shortcut ?? ""}`, wording.category, ...Object.values(wording.text)].join(" "));
 const byCategory = (one: Entry, other: Entry) =>
   (one.wording.category ?? "").localeCompare(other.wording.category ?? "") || one.name.localeCompare(other.name);
 
 function List({ library, open }: { library: Library; open: Signal<string | null> }) {
   const typed = useSignal("");
-  const wanted = typed.value.trim().toLocaleLowerCase();
+  const wanted = fold(typed.value);
   const found = (library.entries.value?.responses ?? []).filter((entry) => words(entry).includes(wanted)).sort(byCategory);
   return (
     <div class="entries">

@@ -1,8 +1,10 @@
 /** What staff are told of events, with people and queues by the names that they go by. */
 
 import type { Event } from "../link/index.ts";
-import type { Tell } from "../talk/index.ts";
+import type { Talk, Tell } from "../talk/index.ts";
 import { tellStaff } from "../talk/staff.ts";
+import { isolate } from "../words/index.ts";
+import { sayStaff } from "../words/staff.ts";
 import { agentName, queueTitle, resultName } from "./choices.ts";
 
 function named(event: Event): Event {
@@ -28,3 +30,11 @@ function named(event: Event): Event {
 const UNTOLD = ["offered", "assigned"];
 
 export const tellByName: Tell = (event, talk) => (UNTOLD.includes(event.type) ? null : tellStaff(named(event), talk));
+
+/** The author of a message, such as "Ann · Agent". */
+export function authorOf({ by, by_staff, by_integration }: Event, talk: Talk): string {
+  const party = talk.parties.value.get(by ?? 0);
+  const role = party?.role ?? (by_staff ? "agent" : by_integration ? "integration" : "flow");
+  const name = party?.nick || (by_staff ? agentName(by_staff) : by_integration);
+  return [role !== "flow" && name && isolate(name), sayStaff(`role.${role}`)].filter(Boolean).join(" · ");
+}

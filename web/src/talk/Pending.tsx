@@ -6,6 +6,7 @@ import { Button, ClockIcon } from "../look/index.tsx";
 import { refused, say } from "../words/index.ts";
 import { lead } from "./content/answers.ts";
 import type { Talk } from "./talk.ts";
+import { Linked } from "./text/Text.tsx";
 
 interface PendingProps {
   talk: Talk;
@@ -33,7 +34,7 @@ export function Pending({ talk, onTakeBack, explain = refused, nameOfWrite = () 
           <div key={entry.frame.id} class={`message mine last ${entry.state}`} data-id={entry.frame.id}>
             <div class="what" {...(isRefused ? { tabIndex: 0 } : {})}>
               <p class="text" dir="auto">
-                {entry.frame.content ? lead(text, entry.frame.content) : text}
+                <Linked text={entry.frame.content ? lead(text, entry.frame.content) : text} />
               </p>
             </div>
             {isRefused ? (

@@ -10,6 +10,7 @@ export { Sendings } from "./files/Sendings.tsx";
 export { said } from "./files/said.ts";
 export { Pending } from "./Pending.tsx";
 export { Talk } from "./talk.ts";
+export { Linked, Text, withoutMarkup } from "./text/Text.tsx";
 export type { Row } from "./timeline/rows.ts";
 export { Timeline } from "./timeline/Timeline.tsx";
 export { nameOf, type Tell, tell } from "./timeline/tell.ts";

@@ -40,8 +40,10 @@ export const originalUntil = (until: string): string => sayStaff("talk.original"
 
 /** Whom a whisper is for: "Kim to colleagues". Null for what the customer sees, too. */
 export function whisperTo(event: Event, talk: Parameters<Tell>[1]): string | null {
-  const name = nameOf(talk.party(event.by));
-  if (event.type === "note") return sayStaff("event.note");
+  const party = talk.party(event.by);
+  const sender = event.by_staff ?? event.by_integration;
+  const name = !party && sender ? isolate(sender) : nameOf(party);
+  if (event.type === "note") return party || sender ? sayStaff("event.noteFrom", { name }) : sayStaff("event.note");
   if (typeof event.audience === "object") return sayStaff("event.toOne", { name, only: nameOf(talk.party(event.audience.only)) });
   if (event.audience === "staff") return sayStaff("event.toColleagues", { name });
   return event.audience === "supervisors" ? sayStaff("event.toSupervisors", { name }) : null;

@@ -3,7 +3,12 @@ var e, t, n, r, i, a, o, s, c, l, u, d = Symbol.for("pv"), f = {}, p = [], m = /
 function v(e) {
 	e && e.parentNode && e.remove();
 }
-function y(n, r, i, a, o) {
+function y(e, t, n) {
+	var r, i, a, o = {}, s = arguments.length;
+	for (a in t) a == "key" ? r = t[a] : a == "ref" && typeof e != "function" ? i = t[a] : o[a] = t[a];
+	return s > 2 && (o.children = s > 3 ? g.call(arguments, 2) : n), b(e, o, r, i, null);
+}
+function b(n, r, i, a, o) {
 	var s = {
 		type: n,
 		props: r,
@@ -21,10 +26,10 @@ function y(n, r, i, a, o) {
 	};
 	return !o && e.vnode && e.vnode(s), s;
 }
-function b(e) {
+function x(e) {
 	return e.children;
 }
-function x(e, t) {
+function S(e, t) {
 	this.props = e, this.context = t, this.__g = 0;
 }
 function ee(e, t) {
@@ -34,48 +39,48 @@ function ee(e, t) {
 	}
 	return e.__ && ee(e.__, e.__i + 1);
 }
-function S(t) {
-	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(C);
+function C(t) {
+	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(w);
 }
-function C() {
+function w() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), ae(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, D(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), O(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, se(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
-		(a = r.length) && (i || queueMicrotask)(C);
+		(a = r.length) && (i || queueMicrotask)(w);
 	}
 }
 function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = w(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = ae(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && le(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = T(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = O(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && k(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
-function w(e, t, n, r, i) {
-	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, x = 0, S = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = y(null, o) : h(o) ? o = S[a] = y(b, { children: o }) : o.constructor === d && o.__b ? o = S[a] = y(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = ne(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, x = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
-	if (x) {
+function T(e, t, n, r, i) {
+	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, y = 0, S = e.__k = Array(i);
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = D(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
+	if (y) {
 		for (u = [], f = [], a = 0; a < i; a++) if ((o = S[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
 			u[v] = o.__i, f[a] = v + 1;
 		}
 		for (v = u.length; a--;) f[a] && (f[a] == v ? v-- : S[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), ue(s, s));
+	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), le(s, s));
 	return r;
 }
-function T(e, t, n, r) {
+function E(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = T(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
 		return t;
 	}
 	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function ne(e, t, n, r) {
+function D(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -84,7 +89,7 @@ function ne(e, t, n, r) {
 	}
 	return -1;
 }
-function E(e, t, n) {
+function ne(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
 function re(e, t, n, r, i) {
@@ -92,8 +97,8 @@ function re(e, t, n, r, i) {
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || E(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || E(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ne(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || ne(e.style, t, n[t]);
 		}
 	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ie(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
@@ -116,60 +121,60 @@ function ie(t) {
 		}
 	};
 }
-function ae(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, S, C, w, T, ne, E, re, ie, ae, D, le, O, k, A = n.type;
+function O(t, n, r, i, a, o, s, c, l, u) {
+	var f, m, h, g, y, b, C, w, T, E, D, ne, re, ie, O, se, k, A, j = n.type;
 	if (n.constructor !== d) return null;
-	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = oe(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
-	e: if (typeof A == "function") {
+	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ae(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
+	e: if (typeof j == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (f = A.prototype) && f.render, ne = (f = A.contextType) && i[f.__c], E = f ? ne ? ne.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new A(w, E) : (n.__c = g = new x(w, E), g.constructor = A, g.render = de), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), A.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, A.getDerivedStateFromProps(w, g.__s)))), y = g.props, S = g.state, g.__v = n, r.__c) {
-				if (w !== y && T && !A.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, E), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, E)) {
+			if (w = n.props, T = (f = j.prototype) && f.render, E = (f = j.contextType) && i[f.__c], D = f ? E ? E.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new j(w, D) : (n.__c = g = new S(w, D), g.constructor = j, g.render = ue), E && E.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, j.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
+				if (w !== y && T && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, D)) {
 					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
 					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, E), T && g.componentDidUpdate && g.__h.push(function() {
-					g.componentDidUpdate(y, S, C);
+				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, D), T && g.componentDidUpdate && g.__h.push(function() {
+					g.componentDidUpdate(y, b, C);
 				});
-			} else T && !A.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = E, g.props = w, g.__P = t, g.__g &= -5, re = e.__r, ie = T ? 1 : 25;
+			} else T && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = D, g.props = w, g.__P = t, g.__g &= -5, ne = e.__r, re = T ? 1 : 25;
 			do
-				g.__g &= -9, re && re(n), f = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --ie);
-			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, S)), ae = f && f.type === b && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && ue(e, e);
-			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ae, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, ne && ne(n), f = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --re);
+			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ie = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && le(e, e);
+			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ie, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(O = o.indexOf(c || void 0)) || (O = o.length); (k = o[O - 1]) && k.nodeType == 8;) O--;
-						for (; O < o.length; O++) if (k = o[O]) {
-							if (o[O] = null, D) {
-								if (k == le) break;
+						for (~(k = o.indexOf(c || void 0)) || (k = o.length); (A = o[k - 1]) && A.nodeType == 8;) k--;
+						for (; k < o.length; k++) if (A = o[k]) {
+							if (o[k] = null, O) {
+								if (A == se) break;
 							} else {
-								if (k.nodeType != 8) break;
-								k.data.startsWith("$s") && (le = oe(D = k));
+								if (A.nodeType != 8) break;
+								A.data.startsWith("$s") && (se = ae(O = A));
 							}
 						}
 					}
-					if (!D) {
+					if (!O) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						D = c;
+						O = c;
 					}
-					(f = oe(D = n.__c.__z || (n.__c.__z = D))) ? (n.__e = D, c = f) : n.__e = c, c &&= c.nextSibling;
+					(f = ae(O = n.__c.__z || (n.__c.__z = O))) ? (n.__e = O, c = f) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(v);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || se(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
+			}), t && t.then || oe(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
 		}
 	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
 	return (f = e.diffed) && f(n), c;
 }
-function oe(e, t) {
+function ae(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -178,11 +183,11 @@ function oe(e, t) {
 		t && t.push(e);
 	}
 }
-function se(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(se));
+function oe(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(oe));
 }
-function D(t, n, r) {
-	for (var i = 0; i < r.length;) le(r[i++], r[i++], r[i++]);
+function se(t, n, r) {
+	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -213,16 +218,16 @@ function ce(t, n, r, i, a, o, s, c, l, u) {
 	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function le(t, n, r, i) {
+function k(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function ue(t, n, r) {
+function le(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || le(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -230,10 +235,10 @@ function ue(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ue(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = oe(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && le(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = ae(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function de(e, t, n) {
+function ue(e, t, n) {
 	return this.constructor(e, n);
 }
 e = { __e: function(e, t, n, r) {
@@ -248,34 +253,34 @@ e = { __e: function(e, t, n, r) {
 	throw a = 0, e;
 } }, t = 0, n = function(e) {
 	return e != null && e.constructor === d;
-}, x.prototype.setState = function(e, t) {
+}, S.prototype.setState = function(e, t) {
 	var n = this.__s;
-	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), S(this)));
-}, x.prototype.forceUpdate = function(e) {
-	this.__v && (this.__g |= 4, e && this.__h.push(e), S(this));
-}, x.prototype.render = b, r = [], a = 0, o = function(e, t) {
+	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), C(this)));
+}, S.prototype.forceUpdate = function(e) {
+	this.__v && (this.__g |= 4, e && this.__h.push(e), C(this));
+}, S.prototype.render = x, r = [], a = 0, o = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var O, k, A, et = Object.is, tt = 0, nt = [], rt = [], j = e, it = j.__r, at = j.diffed, ot = j.__c, st = j.unmount;
+var A, j, de, et = Object.is, tt = 0, nt = [], rt = [], M = e, it = M.__r, at = M.diffed, ot = M.__c, st = M.unmount;
 function ct(e) {
-	var t = O++;
-	j.__h && j.__h(k, t, tt || e), tt = 0;
-	var n = k.__H || (k.__H = {
+	var t = A++;
+	M.__h && M.__h(j, t, tt || e), tt = 0;
+	var n = j.__H || (j.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function M(e, t) {
+function N(e, t) {
 	var n = ct(3);
-	!j.__s && cn(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, k.__H.__h.push(n));
+	!M.__s && cn(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
 }
 function lt(e, t) {
 	var n = ct(4);
-	!j.__s && cn(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, k.__h.push(n));
+	!M.__s && cn(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
 }
-function N(e) {
+function P(e) {
 	return tt = 5, ut(function() {
 		return { current: e };
 	}, []);
@@ -285,7 +290,7 @@ function ut(e, t) {
 	return cn(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
 function dt() {
-	for (var e = ct(11), t = k.__v; !e.__;) {
+	for (var e = ct(11), t = j.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
@@ -296,7 +301,7 @@ function en(e) {
 		try {
 			on(t);
 		} catch (r) {
-			e ? j.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
@@ -311,24 +316,24 @@ function tn() {
 			if (e.__P && t) try {
 				t.__h.some(on), t.__h.some(sn), t.__h = [];
 			} catch (n) {
-				t.__h = [], j.__e(n, e.__v);
+				t.__h = [], M.__e(n, e.__v);
 			}
 		}
 	while (rt.length);
 }
-j.__k = en, j.__r = function(e) {
+M.__k = en, M.__r = function(e) {
 	it && it(e);
 	var t = e.__c, n = t.__H;
-	n && (k == t ? t.__h = [] : (n.__h.some(on), n.__h.some(sn)), n.__h = [], n.__.some(function(e) {
+	n && (j == t ? t.__h = [] : (n.__h.some(on), n.__h.some(sn)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), k = t, O = 0;
-}, j.diffed = function(e) {
+	})), j = t, A = 0;
+}, M.diffed = function(e) {
 	at && at(e);
 	var t = e.__c;
 	t && t.__H && (t.__H.__h.length && an(nt.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), k = null;
-}, j.__c = function(e, t) {
+	})), j = null;
+}, M.__c = function(e, t) {
 	t.some(function(e) {
 		try {
 			e.__h.some(on), e.__h = e.__h.filter(function(e) {
@@ -340,7 +345,7 @@ j.__k = en, j.__r = function(e) {
 			}];
 		}
 	}), ot && ot(e, t);
-}, j.unmount = function(e) {
+}, M.unmount = function(e) {
 	st && st(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
@@ -355,7 +360,7 @@ j.__k = en, j.__r = function(e) {
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && j.__e(t, r.__v));
+	}), r.__H = void 0, t && M.__e(t, r.__v));
 };
 var nn = typeof requestAnimationFrame == "function";
 function rn(e) {
@@ -364,7 +369,7 @@ function rn(e) {
 	}, n = setTimeout(t, 35), r = nn && requestAnimationFrame(t);
 }
 function an(e) {
-	e != 1 && A == j.requestAnimationFrame || ((A = j.requestAnimationFrame) || rn)(tn);
+	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || rn)(tn);
 }
 function on(e) {
 	var t = e.__c;
@@ -381,7 +386,7 @@ function cn(e, t) {
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var ln = Symbol.for("preact-signals");
 function un() {
-	if (F > 1) F--;
+	if (I > 1) I--;
 	else {
 		var e, t = !1;
 		for ((function() {
@@ -403,57 +408,57 @@ function un() {
 				n = r;
 			}
 		}
-		if (rr = 0, F--, t) throw e;
+		if (rr = 0, I--, t) throw e;
 	}
 }
 function dn(e) {
-	if (F > 0) return e();
-	ar = ++ir, F++;
+	if (I > 0) return e();
+	ar = ++ir, I++;
 	try {
 		return e();
 	} finally {
 		un();
 	}
 }
-var er, P = void 0;
+var er, F = void 0;
 function tr(e) {
-	var t = P, n = er;
-	er = P = void 0;
+	var t = F, n = er;
+	er = F = void 0;
 	try {
 		return e();
 	} finally {
-		P = t, er = n;
+		F = t, er = n;
 	}
 }
-var nr = void 0, F = 0, rr = 0, ir = 0, ar = 0, or = void 0, sr = 0;
+var nr = void 0, I = 0, rr = 0, ir = 0, ar = 0, or = void 0, sr = 0;
 function cr(e) {
-	if (P !== void 0) {
+	if (F !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== P) return t = {
+		if (t === void 0 || t.t !== F) return t = {
 			i: 0,
 			S: e,
-			p: P.s,
+			p: F.s,
 			n: void 0,
-			t: P,
+			t: F,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
+		}, F.s !== void 0 && (F.s.n = t), F.s = t, e.n = t, 32 & F.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = F.s, t.n = void 0, F.s.n = t, F.s = t), t;
 	}
 }
-function I(e, t) {
+function L(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-I.prototype.brand = ln, I.prototype.h = function() {
+L.prototype.brand = ln, L.prototype.h = function() {
 	return !0;
-}, I.prototype.S = function(e) {
+}, L.prototype.S = function(e) {
 	var t = this, n = this.t;
 	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? tr(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, I.prototype.U = function(e) {
+}, L.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
@@ -462,26 +467,26 @@ I.prototype.brand = ln, I.prototype.h = function() {
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, I.prototype.subscribe = function(e) {
+}, L.prototype.subscribe = function(e) {
 	var t = this;
-	return z(function() {
+	return B(function() {
 		var n = t.value;
 		tr(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, I.prototype.valueOf = function() {
+}, L.prototype.valueOf = function() {
 	return this.value;
-}, I.prototype.toString = function() {
+}, L.prototype.toString = function() {
 	return this.value + "";
-}, I.prototype.toJSON = function() {
+}, L.prototype.toJSON = function() {
 	return this.value;
-}, I.prototype.peek = function() {
+}, L.prototype.peek = function() {
 	var e = this;
 	return tr(function() {
 		return e.value;
 	});
-}, Object.defineProperty(I.prototype, "value", {
+}, Object.defineProperty(L.prototype, "value", {
 	get: function() {
 		var e = cr(this);
 		return e !== void 0 && (e.i = this.i), this.v;
@@ -491,14 +496,14 @@ I.prototype.brand = ln, I.prototype.h = function() {
 			if (rr > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				F !== 0 && rr === 0 && e.l !== ar && (e.l = ar, or = {
+				I !== 0 && rr === 0 && e.l !== ar && (e.l = ar, or = {
 					S: e,
 					v: e.v,
 					i: e.i,
 					o: or
 				});
 			}
-			this.v = e, this.i++, sr++, F++;
+			this.v = e, this.i++, sr++, I++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
@@ -507,8 +512,8 @@ I.prototype.brand = ln, I.prototype.h = function() {
 		}
 	}
 });
-function L(e, t) {
-	return new I(e, t);
+function R(e, t) {
+	return new L(e, t);
 }
 function lr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
@@ -530,59 +535,59 @@ function dr(e) {
 	}
 	e.s = n;
 }
-function R(e, t) {
-	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sr - 1, this.f = 4;
+function z(e, t) {
+	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sr - 1, this.f = 4;
 }
-R.prototype = new I(), R.prototype.h = function() {
+z.prototype = new L(), z.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
 	if ((36 & this.f) == 32 || (this.f &= -5, this.g === sr)) return !0;
 	if (this.g = sr, this.f |= 1, this.i > 0 && !lr(this)) return this.f &= -2, !0;
-	var e = P;
+	var e = F;
 	try {
-		ur(this), P = this;
+		ur(this), F = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return P = e, dr(this), this.f &= -2, !0;
-}, R.prototype.S = function(e) {
+	return F = e, dr(this), this.f &= -2, !0;
+}, z.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	I.prototype.S.call(this, e);
-}, R.prototype.U = function(e) {
-	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
+	L.prototype.S.call(this, e);
+}, z.prototype.U = function(e) {
+	if (this.t !== void 0 && (L.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, R.prototype.N = function() {
+}, z.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(R.prototype, "value", { get: function() {
+}, Object.defineProperty(z.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
 	var e = cr(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
 function ei(e, t) {
-	return new R(e, t);
+	return new z(e, t);
 }
 function ti(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		F++;
-		var n = P;
-		P = void 0;
+		I++;
+		var n = F;
+		F = void 0;
 		try {
 			t();
 		} catch (t) {
 			throw e.x = void 0, e.f &= -2, e.f |= 8, ni(e), t;
 		} finally {
-			P = n, un();
+			F = n, un();
 		}
 	}
 }
@@ -591,8 +596,8 @@ function ni(e) {
 	e.s = void 0, ti(e);
 }
 function ri(e) {
-	if (P !== this) throw Error("Out-of-order effect");
-	dr(this), P = e, this.f &= -2;
+	if (F !== this) throw Error("Out-of-order effect");
+	dr(this), F = e, this.f &= -2;
 	try {
 		8 & this.f && ni(this);
 	} finally {
@@ -613,9 +618,9 @@ ii.prototype.c = function() {
 	}
 }, ii.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, ti(this), ur(this), F++;
-	var e = P;
-	return P = this, ri.bind(this, e);
+	this.f |= 1, this.f &= -9, ti(this), ur(this), I++;
+	var e = F;
+	return F = this, ri.bind(this, e);
 }, ii.prototype.N = function() {
 	2 & this.f || (this.f |= 2, this.u = nr, nr = this);
 }, ii.prototype.d = function() {
@@ -623,7 +628,7 @@ ii.prototype.c = function() {
 }, ii.prototype.dispose = function() {
 	this.d();
 };
-function z(e, t) {
+function B(e, t) {
 	var n = new ii(e, t);
 	try {
 		n.c();
@@ -635,10 +640,10 @@ function z(e, t) {
 }
 // node_modules/@preact/signals/dist/signals.module.js
 var ai, oi, si = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, ci = [];
-z(function() {
+B(function() {
 	ai = this.N;
 })();
-function B(t, n) {
+function V(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
 function li(e) {
@@ -649,7 +654,7 @@ function li(e) {
 	oi = e && e.S();
 }
 function ui(e) {
-	var t = this, r = e.data, i = V(r);
+	var t = this, r = e.data, i = H(r);
 	i.name = "ReactiveDom", i.value = r;
 	var a = ut(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
@@ -661,7 +666,7 @@ function ui(e) {
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
 		}), o = ei(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = z(function() {
+		}), s = B(function() {
 			if (this.N = na, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
@@ -673,14 +678,10 @@ function ui(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ui.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
+ui.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 	constructor: {
 		configurable: !0,
-		value: function(e, t, n) {
-			var r, i, a, o = {}, s = arguments.length;
-			for (a in t) a == "key" ? r = t[a] : a == "ref" && typeof e != "function" ? i = t[a] : o[a] = t[a];
-			return s > 2 && (o.children = s > 3 ? g.call(arguments, 2) : n), y(e, o, r, i, null);
-		}(b, null).constructor
+		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
@@ -699,22 +700,22 @@ ui.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), B("__b", function(e, t) {
+}), V("__b", function(e, t) {
 	if (li(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof L && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), B("__r", function(e, t) {
-	if (e(t), t.type !== b) {
+}), V("__r", function(e, t) {
+	if (e(t), t.type !== x) {
 		li();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return z(function() {
+			return B(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
@@ -724,9 +725,9 @@ ui.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 			};
 		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), li(n);
 	}
-}), B("__e", function(e, t, n, r) {
+}), V("__e", function(e, t, n, r) {
 	li(), e(t, n, r);
-}), B("diffed", function(e, t) {
+}), V("diffed", function(e, t) {
 	li();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
@@ -743,19 +744,19 @@ ui.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 	e(t);
 });
 function di(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
+	var i = t in e && e.ownerSVGElement === void 0, a = R(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: z(function() {
+		d: B(function() {
 			this.N = na;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-B("unmount", function(e, t) {
+V("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -785,11 +786,11 @@ B("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), B("__k", function(e) {
+}), V("__k", function(e) {
 	return tr(e);
-}), B("__h", function(e, t, n, r) {
+}), V("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
-}), x.prototype.shouldComponentUpdate = function(e, t) {
+}), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
 	var n = this.__$u, r = n && n.s !== void 0;
 	for (var i in t) return !0;
@@ -801,9 +802,9 @@ B("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function V(e, t) {
+function H(e, t) {
 	return ut(function() {
-		return L(e, t);
+		return R(e, t);
 	}, []);
 }
 var ea = function(e) {
@@ -858,7 +859,7 @@ function ua(e, t) {
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function H(e, t, n) {
+function U(e, t, n) {
 	return (t = function(e) {
 		var t = ua(e, "string");
 		return la(t) == "symbol" ? t : t + "";
@@ -870,16 +871,16 @@ function H(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/link/call.ts
-var da = (e) => e === 0 || e === 429 || e >= 500, U = class extends Error {
+var da = (e) => e === 0 || e === 429 || e >= 500, W = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), H(this, "status", void 0), H(this, "code", void 0), H(this, "refusal", void 0), H(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), U(this, "status", void 0), U(this, "code", void 0), U(this, "refusal", void 0), U(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get again() {
 		return da(this.status);
 	}
 };
-async function W(e, t, n = {}) {
+async function G(e, t, n = {}) {
 	let { token: r, body: i, headers: a = {}, limit: o = 1e4 } = n, s, c;
 	try {
 		s = await fetch(new URL(t, ia), {
@@ -893,7 +894,7 @@ async function W(e, t, n = {}) {
 			signal: AbortSignal.timeout(o)
 		}), c = await s.text();
 	} catch {
-		throw new U(0);
+		throw new W(0);
 	}
 	ca.note(s.headers.get("Date"));
 	let l = function(e) {
@@ -904,13 +905,13 @@ async function W(e, t, n = {}) {
 		}
 	}(c);
 	if (s.ok) return l;
-	throw new U(s.status, l, s.headers.get("Retry-After"));
+	throw new W(s.status, l, s.headers.get("Retry-After"));
 }
 async function eo(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof U) || !e.again) throw e;
+		if (!(e instanceof W) || !e.again) throw e;
 		t(e), await sa(Math.max(e.retry, oa(n)));
 	}
 }
@@ -921,7 +922,7 @@ function io() {
 }
 var ao = class {
 	constructor(e) {
-		H(this, "seq", 0), H(this, "outbox", void 0), H(this, "live", !1), H(this, "options", void 0), H(this, "known", void 0), H(this, "flying", null), H(this, "marks", new Map()), H(this, "unproved", !1), H(this, "doubts", !1), H(this, "proof", void 0), H(this, "slow", void 0), this.options = e;
+		U(this, "seq", 0), U(this, "outbox", void 0), U(this, "live", !1), U(this, "options", void 0), U(this, "known", void 0), U(this, "flying", null), U(this, "marks", new Map()), U(this, "unproved", !1), U(this, "doubts", !1), U(this, "proof", void 0), U(this, "slow", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.known = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1029,7 +1030,7 @@ var so = {
 	longest: 3e3
 }, uo = class {
 	constructor(e) {
-		H(this, "heard", 0), H(this, "options", void 0), H(this, "socket", null), H(this, "greeted", !1), H(this, "ended", !1), H(this, "attempt", 0), H(this, "said", Date.now()), H(this, "asked", 0), H(this, "answer", co.first), H(this, "beat", void 0), H(this, "limit", void 0), H(this, "again", null), H(this, "wake", () => {
+		U(this, "heard", 0), U(this, "options", void 0), U(this, "socket", null), U(this, "greeted", !1), U(this, "ended", !1), U(this, "attempt", 0), U(this, "said", Date.now()), U(this, "asked", 0), U(this, "answer", co.first), U(this, "beat", void 0), U(this, "limit", void 0), U(this, "again", null), U(this, "wake", () => {
 			document.visibilityState === "visible" && this.check();
 		}), this.options = e;
 	}
@@ -1101,7 +1102,7 @@ var so = {
 	close: "close"
 }, ts = class {
 	constructor(e) {
-		H(this, "options", void 0), H(this, "path", void 0), H(this, "wire", void 0), H(this, "polling", !1), H(this, "ended", !1);
+		U(this, "options", void 0), U(this, "path", void 0), U(this, "wire", void 0), U(this, "polling", !1), U(this, "ended", !1);
 		let { thread: t, onState: n, onEnd: r } = e;
 		this.options = e, this.path = `v1/sessions/${e.session}`, this.wire = new uo({
 			path: () => `${this.path}/ws?from=${t.resume()}`,
@@ -1147,7 +1148,7 @@ var so = {
 		return this.poll(), !0;
 	}
 	refusedForGood(e) {
-		return !(e instanceof U) || ![
+		return !(e instanceof W) || ![
 			401,
 			403,
 			404,
@@ -1155,7 +1156,7 @@ var so = {
 		].includes(e.status) ? !1 : (this.stop(), this.options.onEnd(e.status === 410 ? "over" : "token"), !0);
 	}
 	async fetch(e) {
-		let { thread: t, token: n } = this.options, r = await W("GET", `${this.path}/events?from=${t.seq}&wait=${e}&limit=500`, {
+		let { thread: t, token: n } = this.options, r = await G("GET", `${this.path}/events?from=${t.seq}&wait=${e}&limit=500`, {
 			token: n,
 			limit: (e + 10) * 1e3
 		}).catch((e) => {
@@ -1183,7 +1184,7 @@ var so = {
 			...a
 		};
 		try {
-			let e = await W("POST", `${this.path}/${es[r]}`, {
+			let e = await G("POST", `${this.path}/${es[r]}`, {
 				token: n,
 				body: o
 			});
@@ -1192,7 +1193,7 @@ var so = {
 				id: i
 			});
 		} catch (e) {
-			if (!i || !(e instanceof U)) return;
+			if (!i || !(e instanceof W)) return;
 			let { status: n, code: r, message: a, retry: o } = e;
 			t.refused({
 				...e.refusal,
@@ -1220,7 +1221,7 @@ function ns() {
 }
 var rs = class {
 	constructor(e, t) {
-		H(this, "prefix", void 0), H(this, "area", void 0), this.prefix = t;
+		U(this, "prefix", void 0), U(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
@@ -1382,16 +1383,16 @@ var ec = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, G = L("en"), tc = [
+}, K = R("en"), tc = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], nc = [], K = (e) => `⁨${e}⁩`;
-function rc(e, t, { count: n = 0 }) {
+], nc = [], rc = (e) => `⁨${e}⁩`;
+function ic(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function ic(e, t) {
+function ac(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -1399,14 +1400,14 @@ function ic(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var ac = (function() {
+var oc = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), oc = function(e, t) {
+})(), sc = function(e, t) {
 	return new URL(e, t).href;
-}, sc = {}, cc = {}, lc = function(e) {
+}, cc = {}, lc = {}, uc = function(e) {
 	return e.pathname.endsWith(".css");
-}, uc = function(e, t, n) {
+}, dc = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1433,9 +1434,9 @@ var ac = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = oc(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = lc(i);
-			return uc(sc, i.href, () => {
+			t = sc(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = uc(i);
+			return dc(cc, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1447,12 +1448,12 @@ var ac = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? cc[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? lc[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : ac, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete cc[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : oc, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete lc[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (cc[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (lc[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1467,7 +1468,7 @@ var ac = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, dc = {
+}, el = {
 	ar: () => q(() => import("./customer-ar.js"), [], import.meta.url),
 	de: () => q(() => import("./customer-de.js"), [], import.meta.url),
 	es: () => q(() => import("./customer-es.js"), [], import.meta.url),
@@ -1479,8 +1480,8 @@ var ac = (function() {
 	pt: () => q(() => import("./customer-pt.js"), [], import.meta.url),
 	tr: () => q(() => import("./customer-tr.js"), [], import.meta.url),
 	zh: () => q(() => import("./customer-zh.js"), [], import.meta.url)
-}, el = ["en", ...Object.keys(dc)], J = function(e, t = {}) {
-	let n = L({
+}, tl = ["en", ...Object.keys(el)], J = function(e, t = {}) {
+	let n = R({
 		code: "en",
 		texts: e
 	});
@@ -1500,25 +1501,25 @@ var ac = (function() {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? rc(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? ic(o, i, r) : String(o), r, i);
 	};
-}(ec, dc), tl = [
+}(ec, el), nl = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function nl(e) {
+function rl(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: tl[t] ?? "byte",
+		unit: nl[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(G.value, r).format(n);
+	return new Intl.NumberFormat(K.value, r).format(n);
 }
 // src/words/refused.ts
-var rl = {
+var il = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1543,52 +1544,52 @@ var rl = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, il = ({ code: e = "", limit: t = 0 }) => J(rl[e] ?? "refused.other", { size: nl(t) }), al = new Map();
-function ol(e, t) {
-	let n = `${G.value} ${e}`, r = al.get(n);
+}, al = ({ code: e = "", limit: t = 0 }) => J(il[e] ?? "refused.other", { size: rl(t) }), ol = new Map();
+function sl(e, t) {
+	let n = `${K.value} ${e}`, r = ol.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(G.value, t);
-	return al.set(n, i), i;
+	let i = new Intl.DateTimeFormat(K.value, t);
+	return ol.set(n, i), i;
 }
-var Y = (e) => ol("time", {
+var Y = (e) => sl("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), sl = (e) => ol("full", {
+}).format(new Date(e)), cl = (e) => sl("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function cl(e, t) {
+function ll(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function ll(e, t = Date.now()) {
-	let n = cl(e, t);
+function ul(e, t = Date.now()) {
+	let n = ll(e, t);
 	if (n === 0 || n === 1) {
-		let e = new Intl.RelativeTimeFormat(G.value, { numeric: "auto" }).format(-n, "day");
-		return e.charAt(0).toLocaleUpperCase(G.value) + e.slice(1);
+		let e = new Intl.RelativeTimeFormat(K.value, { numeric: "auto" }).format(-n, "day");
+		return e.charAt(0).toLocaleUpperCase(K.value) + e.slice(1);
 	}
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return ol(r ? "day" : "year", r ? i : {
+	return sl(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
 // src/chat/asked.ts
-var ul = new URLSearchParams(location.search), dl = new URLSearchParams(location.hash.slice(1)), eu = dl.get("invitation"), tu = dl.get("session"), X = {
-	service: ul.get("service") || "support",
-	title: ul.get("title") ?? "",
-	language: ul.get("language") ?? "",
-	accent: ul.get("accent") ?? "",
-	theme: ul.get("theme") ?? "",
-	invited: eu && tu ? {
-		invitation: eu,
-		session: tu
+var dl = new URLSearchParams(location.search), eu = new URLSearchParams(location.hash.slice(1)), tu = eu.get("invitation"), nu = eu.get("session"), X = {
+	service: dl.get("service") || "support",
+	title: dl.get("title") ?? "",
+	language: dl.get("language") ?? "",
+	accent: dl.get("accent") ?? "",
+	theme: dl.get("theme") ?? "",
+	invited: tu && nu ? {
+		invitation: tu,
+		session: nu
 	} : null
-}, nu = window.parent !== window, ru = Symbol.for("pv"), iu = 0;
+}, ru = window.parent !== window, iu = Symbol.for("pv"), au = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1603,8 +1604,8 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ru,
-		__v: --iu,
+		constructor: iu,
+		__v: --au,
 		__i: -1,
 		__u: 0
 	};
@@ -1616,24 +1617,24 @@ var Q = (e) => ({ size: t, turn: n, class: r }) => Z("svg", {
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), au = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ou = Q(() => Z("path", {
+}), ou = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), su = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), su = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), cu = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), lu = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), uu = Q(() => Z(b, { children: [Z("circle", {
+})), cu = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), lu = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), uu = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), du = Q(() => Z(x, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), du = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ed = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), td = Q(() => Z(b, { children: [Z("circle", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), ed = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), td = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), nd = Q(() => Z(x, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), nd = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), rd = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), id = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), ad = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), od = Q(() => Z(b, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), rd = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), id = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), ad = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), od = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), sd = Q(() => Z(x, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), sd = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), cd = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), cd = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), ld = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/look/index.tsx
 function $({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, ...s }) {
 	let c = [
@@ -1654,7 +1655,7 @@ function $({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function ld({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
+function ud({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
 	let l = dt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -1704,7 +1705,7 @@ function ld({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: 
 		]
 	});
 }
-function ud({ name: e, ours: t, icon: n, class: r }) {
+function dd({ name: e, ours: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1713,13 +1714,13 @@ function ud({ name: e, ours: t, icon: n, class: r }) {
 	});
 }
 // src/talk/composer/typing.ts
-var dd = 1e3, ef = 5e3, tf = class {
+var ef = 1e3, tf = 5e3, nf = class {
 	constructor(e) {
-		H(this, "tell", void 0), H(this, "last", -1e3), H(this, "isOn", !1), H(this, "off", void 0), H(this, "later", void 0), this.tell = e;
+		U(this, "tell", void 0), U(this, "last", -1e3), U(this, "isOn", !1), U(this, "off", void 0), U(this, "later", void 0), this.tell = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), ef), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + dd - performance.now()));
+		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), tf), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + ef - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
@@ -1727,15 +1728,15 @@ var dd = 1e3, ef = 5e3, tf = class {
 	say(e) {
 		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
 	}
-}, nf = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function rf(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = N(null), l = N(r);
+}, rf = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function af(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = ut(() => new tf((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = ut(() => new nf((e, t) => l.current?.(e, t)), []), d = t.value;
 	lt(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), nf || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), M(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+		e && (e.value !== d && (e.value = d), rf || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
@@ -1773,41 +1774,41 @@ function rf(e) {
 				type: "submit",
 				main: !0,
 				only: J("write.send"),
-				icon: ad,
+				icon: od,
 				class: "send"
 			})
 		]
 	});
 }
 // src/talk/composer/draft.ts
-var af = new Map(), of = new rs("sessionStorage", "holdfast.tab.");
-function sf(e, t) {
-	let n = e.prefix + t, r = af.get(n);
+var of = new Map(), sf = new rs("sessionStorage", "holdfast.tab.");
+function cf(e, t) {
+	let n = e.prefix + t, r = of.get(n);
 	if (r) return r;
-	let i = L(of.get(n) ?? e.get(t) ?? "");
-	return z(() => {
-		of.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), af.set(n, i), i;
+	let i = R(sf.get(n) ?? e.get(t) ?? "");
+	return B(() => {
+		sf.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), of.set(n, i), i;
 }
 // src/talk/content/answers.ts
-function cf({ type: e, items: t }) {
+function lf({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function lf(e, { picked: t = [], values: n = {} }) {
-	let r = cf(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function uf(e, { picked: t = [], values: n = {} }) {
+	let r = lf(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function uf(e, { items: t }) {
+function df(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function df(e, t) {
+function ep(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1815,9 +1816,104 @@ function df(e, t) {
 	}
 	return n;
 }
+// src/talk/text/links.ts
+var tp = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, np = String.raw`\p{sc=Latin}\d`, rp = `[${np}-]{1,63}`, ip = String.raw`[${np}][${np}._%+'-]{0,63}@(?:${rp}\.){1,8}\p{sc=Latin}{2,24}`, ap = RegExp(`(${tp})|${ip}`, "giu"), op = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, sp = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${op}`, "iu"), cp = 200, lp = {
+	")": "(",
+	"]": "[",
+	"}": "{"
+};
+function up(e) {
+	let t = sp.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = [];
+	for (let t = 0; t < n; t += 1) {
+		let i = e.charAt(t);
+		"([{".includes(i) ? r.push({
+			bracket: i,
+			at: t
+		}) : lp[i] && r.pop()?.bracket !== lp[i] && (n = t);
+	}
+	for (n = Math.min(n, r[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
+	return e.slice(0, n);
+}
+function dp(e) {
+	try {
+		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
+		return [
+			"http:",
+			"https:",
+			"mailto:"
+		].includes(t.protocol) && !t.username && !t.password ? t.href : null;
+	} catch {
+		return null;
+	}
+}
+function em(e) {
+	let t = [], n = 0;
+	ap.lastIndex = 0;
+	for (let r = 0; r < cp; r += 1) {
+		let r = ap.exec(e);
+		if (!r) break;
+		let i = r[1] ? up(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : dp(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		a && (t.push(e.slice(n, r.index), {
+			text: i,
+			href: a
+		}), n = r.index + i.length, ap.lastIndex = n);
+	}
+	return [...t, e.slice(n)].filter(Boolean);
+}
+// src/talk/text/Text.tsx
+var tm = R(null);
+async function nm() {
+	tm.peek() || (tm.value = await q(() => import("./talk-text-markdown.js"), [], import.meta.url).catch(() => tm.peek()));
+}
+function rm({ href: e, dir: t, children: n }) {
+	return Z("a", {
+		href: e,
+		title: e,
+		dir: t,
+		target: "_blank",
+		rel: "noopener noreferrer nofollow",
+		children: n
+	});
+}
+function im({ text: e }) {
+	return Z(x, { children: ut(() => em(e), [e]).map((e, t) => typeof e == "string" ? e : Z(rm, {
+		href: e.href,
+		dir: "ltr",
+		children: e.text
+	}, t)) });
+}
+var am = (e) => new URL(e).host.replace(/^www\./, ""), om = (e, t) => em(e).some((e) => typeof e != "string" && am(e.href) !== am(t));
+function sm(e, t = !1) {
+	if (typeof e == "string") return t ? e : Z(im, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? dp(e.href ?? "") : null;
+	if (a && om(lm(e), a)) return [
+		lm(e),
+		" (",
+		Z(im, { text: a }, a),
+		")"
+	];
+	let o = r.map((e) => sm(e, t || a !== null));
+	return n === "a" ? a ? Z(rm, {
+		href: a,
+		children: o
+	}) : o : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+}
+function cm({ text: e, markdown: t }) {
+	let n = t ? tm.value?.parse : void 0;
+	return Z("div", {
+		class: "text",
+		dir: "auto",
+		children: ut(() => n?.(e)?.map((e) => sm(e)) ?? Z(im, { text: e }), [e, n])
+	});
+}
+var lm = (e) => typeof e == "string" ? e : e.children.map(lm).join("") + ([
+	"p",
+	"li",
+	"pre"
+].includes(e.tag) ? " " : ""), um = (e) => tm.value?.parse(e)?.map(lm).join("").trim() ?? e;
 // src/talk/content/Choices.tsx
-function ep({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = df(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
+function dm({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = ep(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -1833,7 +1929,7 @@ function ep({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && rp(() => n({ picked: t }))(e);
+			t.length && nh(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => Z("label", {
 			class: "reply",
@@ -1841,7 +1937,7 @@ function ep({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Z(tp, { item: e })]
+			}), Z(eh, { item: e })]
 		}, e.id)), Z($, {
 			type: "submit",
 			main: !0,
@@ -1852,15 +1948,15 @@ function ep({ content: e, given: t, pick: n }) {
 		children: c((e) => Z("button", {
 			type: "button",
 			class: "reply",
-			onClick: rp(() => n({ picked: [e.id ?? ""] })),
-			children: [Z(tp, { item: e }), Z(du, { turn: !0 })]
+			onClick: nh(() => n({ picked: [e.id ?? ""] })),
+			children: [Z(eh, { item: e }), Z(ed, { turn: !0 })]
 		}, e.id))
-	}) : Z(b, { children: c((e) => Z(np, {
+	}) : Z(x, { children: c((e) => Z(th, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var tp = ({ item: { title: e, text: t } }) => Z("span", {
+var eh = ({ item: { title: e, text: t } }) => Z("span", {
 	class: "grow",
 	dir: "auto",
 	children: [Z("b", { children: e }), t && Z("span", {
@@ -1868,51 +1964,54 @@ var tp = ({ item: { title: e, text: t } }) => Z("span", {
 		children: t
 	})]
 });
-function np({ item: e, isPicked: t }) {
+function th({ item: e, isPicked: t }) {
 	return Z("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && Z(su, { size: "small" }), e.title]
+		children: [t && Z(cu, { size: "small" }), e.title]
 	});
 }
-var rp = (e) => ({ currentTarget: t }) => {
+var nh = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/talk/content/Links.tsx
-function ip({ content: e, pictures: t }) {
+function rh({ content: e, pictures: t }) {
 	return Z("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Z("div", {
 			class: "slide",
 			children: [
-				t && Z(cp, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Z(sp, {
+				t && Z(sh, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Z(oh, {
 					url: a,
-					title: n || op(a)
-				}) : Z(ap, {
+					title: n || ah(a)
+				}) : Z(ih, {
 					title: n,
 					file: o
 				}),
 				r && Z("span", {
 					class: "soft",
 					dir: "auto",
-					children: r
+					children: Z(im, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var ap = ({ title: e, file: t }) => Z("span", {
+var ih = ({ title: e, file: t }) => Z("span", {
 	class: "row",
 	"data-file": t,
-	children: [Z(sd, {}), Z("b", {
+	children: [Z(cd, {}), Z("b", {
 		dir: "auto",
 		children: e
 	})]
-}), op = (e) => URL.canParse(e) ? new URL(e).host : e;
-function sp({ url: e, title: t }) {
+}), ah = (e) => {
+	let t = dp(e);
+	return t ? new URL(t).host : e;
+};
+function oh({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? Z("a", {
 		class: "reply",
 		href: e,
@@ -1920,20 +2019,20 @@ function sp({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			Z(td, { size: "small" }),
+			Z(nd, { size: "small" }),
 			Z("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			Z(du, { turn: !0 })
+			Z(ed, { turn: !0 })
 		]
 	}) : Z("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function cp({ url: e }) {
+function sh({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : Z("img", {
 		src: e,
 		alt: "",
@@ -1945,20 +2044,20 @@ function cp({ url: e }) {
 	});
 }
 // src/talk/content/Fields.tsx
-var lp = {
+var ch = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, up = {
+}, lh = {
 	email: "email",
 	phone: "tel"
-}, dp = ({ at: e = "", minutes: t }) => t ? `${Y(e)} – ${Y(Date.parse(e) + t * 6e4)}` : Y(e), em = {
-	quick_replies: ep,
-	list: ep,
+}, uh = ({ at: e = "", minutes: t }) => t ? `${Y(e)} – ${Y(Date.parse(e) + t * 6e4)}` : Y(e), dh = {
+	quick_replies: dm,
+	list: dm,
 	time: function({ content: e, given: t, pick: n }) {
 		return Z("div", {
 			class: "rich",
-			children: df(e.items, ({ at: e = "" }) => ll(e)).map(([e, r]) => Z("div", {
+			children: ep(e.items, ({ at: e = "" }) => ul(e)).map(([e, r]) => Z("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -1968,11 +2067,11 @@ var lp = {
 				}), r.map((e) => n ? Z("button", {
 					type: "button",
 					class: "reply",
-					title: sl(e.at ?? ""),
-					onClick: rp(() => n({ picked: [e.id ?? ""] })),
-					children: dp(e)
-				}, e.id) : Z(np, {
-					item: { title: dp(e) },
+					title: cl(e.at ?? ""),
+					onClick: nh(() => n({ picked: [e.id ?? ""] })),
+					children: uh(e)
+				}, e.id) : Z(th, {
+					item: { title: uh(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -1986,7 +2085,7 @@ var lp = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Z("li", {
 				class: "slide",
 				children: [
-					r && Z(cp, { url: a }),
+					r && Z(sh, { url: a }),
 					Z("b", {
 						dir: "auto",
 						children: e
@@ -1994,17 +2093,17 @@ var lp = {
 					i && Z("span", {
 						class: "soft",
 						dir: "auto",
-						children: i
+						children: Z(im, { text: i })
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? Z(sp, {
+					o.map(({ id: e = "", title: r, url: i }) => i ? Z(oh, {
 						url: i,
 						title: r
 					}, r) : n ? Z("button", {
 						type: "button",
 						class: "reply",
-						onClick: rp(() => n({ picked: [e] })),
+						onClick: nh(() => n({ picked: [e] })),
 						children: r
-					}, e) : Z(np, {
+					}, e) : Z(th, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2019,16 +2118,16 @@ var lp = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && rp(() => n({ values: r }))(e);
+				Object.keys(r).length && nh(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(ld, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(ud, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : J("form.optional")),
 				required: i,
-				type: lp[r] ?? "text",
+				type: ch[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: up[r] ?? "on",
+				autocomplete: lh[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -2050,11 +2149,11 @@ var lp = {
 			})] }, e))
 		});
 	},
-	link: ip,
-	media: ip
+	link: rh,
+	media: rh
 };
-function tm({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = em[e.type];
+function eg({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = dh[e.type];
 	return i ? Z(i, {
 		content: e,
 		given: t,
@@ -2062,11 +2161,11 @@ function tm({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function nm({ event: e, talk: t, customer: n }) {
+function tg({ event: e, talk: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Z(tm, {
+	if (!n) return Z(eg, {
 		content: r,
 		given: o
 	});
@@ -2075,10 +2174,10 @@ function nm({ event: e, talk: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Z(tm, {
+	].includes(r.type) ? null : Z(eg, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(lf(r, e), {
+		pick: s ? void 0 : (e) => n(uf(r, e), {
 			to: i,
 			...e
 		}),
@@ -2086,12 +2185,12 @@ function nm({ event: e, talk: t, customer: n }) {
 	});
 }
 // src/talk/files/Attach.tsx
-function rm({ talk: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = N(null), a = !!r?.limits.value?.allowed, o = N(t);
-	return o.current = t, M(() => void r?.ask(), [r]), M(() => {
+function ng({ talk: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
+	return o.current = t, N(() => void r?.ask(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return am(e, (e) => r.add(e, o.current));
-	}, [r, a]), !r || !a ? null : Z(b, { children: [Z("input", {
+		if (r && e && a) return ig(e, (e) => r.add(e, o.current));
+	}, [r, a]), !r || !a ? null : Z(x, { children: [Z("input", {
 		ref: i,
 		type: "file",
 		hidden: !0,
@@ -2105,15 +2204,15 @@ function rm({ talk: e, audience: t = "all", low: n = !1 }) {
 		low: n,
 		class: "attach",
 		only: J("file.send"),
-		icon: ed,
+		icon: td,
 		onClick: () => i.current?.click()
 	})] });
 }
-var im = (e) => [...e?.files ?? []];
-function am(e, t) {
+var rg = (e) => [...e?.files ?? []];
+function ig(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = im(e.clipboardData);
+		let n = rg(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2121,39 +2220,39 @@ function am(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = im(e.dataTransfer);
+		let n = rg(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/talk/files/Sendings.tsx
-var om = [
+var ag = [
 	410,
 	413,
 	415,
 	422
 ];
-function sm({ talk: e }) {
+function og({ talk: e }) {
 	let { files: t } = e;
 	return t?.sending.value.length ? Z("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": J("file.pending"),
-		children: t.sending.value.map((t) => Z(cm, {
+		children: t.sending.value.map((t) => Z(sg, {
 			one: t,
 			talk: e
 		}, t.id))
 	}) : null;
 }
-function cm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
-	let o = K(t.name), s = () => a.files?.drop(e);
+function sg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
+	let o = rc(t.name), s = () => a.files?.drop(e);
 	return Z("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [Z("div", {
 			class: "what file",
 			children: [
-				Z(sd, { size: "large" }),
+				Z(cd, { size: "large" }),
 				Z("span", {
 					class: "cut grow",
 					dir: "auto",
@@ -2164,7 +2263,7 @@ function cm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 					low: !0,
 					class: "drop",
 					only: J("file.cancel", { file: o }),
-					icon: rd,
+					icon: id,
 					onClick: s
 				}),
 				!i && Z("progress", {
@@ -2177,8 +2276,8 @@ function cm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			class: "why",
 			role: "alert",
 			children: [
-				Z("p", { children: il(i) }),
-				!om.includes(i.status ?? 0) && Z($, {
+				Z("p", { children: al(i) }),
+				!ag.includes(i.status ?? 0) && Z($, {
 					onClick: () => a.files?.again(e),
 					children: J("file.again")
 				}),
@@ -2191,18 +2290,18 @@ function cm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 		}) : Z("span", {
 			class: "at",
 			children: t.size > 0 && J("file.sent", {
-				sent: nl(n),
-				all: nl(t.size)
+				sent: rl(n),
+				all: rl(t.size)
 			})
 		})]
 	});
 }
 // src/talk/files/said.ts
-function lm(e) {
+function cg(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name ?? "" : null;
 }
 // src/talk/Pending.tsx
-function um({ talk: e, onTakeBack: t, explain: n = il, nameOfWrite: r = () => "", acts: i, id: a }) {
+function lg({ talk: e, onTakeBack: t, explain: n = al, nameOfWrite: r = () => "", acts: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Z("div", {
 		class: "pending",
@@ -2221,17 +2320,17 @@ function um({ talk: e, onTakeBack: t, explain: n = il, nameOfWrite: r = () => ""
 						children: Z("p", {
 							class: "text",
 							dir: "auto",
-							children: a.frame.content ? uf(o, a.frame.content) : o
+							children: Z(im, { text: a.frame.content ? df(o, a.frame.content) : o })
 						})
 					}),
-					s ? Z(dm, {
+					s ? Z(ug, {
 						entry: a,
 						why: n(a.refusal ?? {}),
 						talk: e,
 						onTakeBack: t
 					}) : Z("span", {
 						class: "at state",
-						children: [Z(uu, { size: "small" }), J("talk.sending")]
+						children: [Z(du, { size: "small" }), J("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2239,7 +2338,7 @@ function um({ talk: e, onTakeBack: t, explain: n = il, nameOfWrite: r = () => ""
 		})
 	});
 }
-function dm({ entry: e, why: t, talk: n, onTakeBack: r }) {
+function ug({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	return Z("div", {
 		class: "why",
 		role: "alert",
@@ -2260,12 +2359,12 @@ function dm({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	});
 }
 // src/talk/files/files.ts
-var eh = 4, th = class {
+var dg = 4, e_ = 24e4, t_ = class {
 	constructor(e, t) {
-		H(this, "sending", L([])), H(this, "limits", L(null)), H(this, "path", void 0), H(this, "token", void 0), H(this, "links", new Map()), H(this, "now", null), H(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
+		U(this, "sending", R([])), U(this, "limits", R(null)), U(this, "path", void 0), U(this, "token", void 0), U(this, "links", new Map()), U(this, "now", null), U(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
 	}
 	async ask() {
-		this.limits.value || (this.limits.value = await W("GET", this.path, { token: this.token() }).catch(() => null));
+		this.limits.value || (this.limits.value = await G("GET", this.path, { token: this.token() }).catch(() => null));
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2302,15 +2401,18 @@ var eh = 4, th = class {
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
-		if (n && !t) return n;
-		let r = W("GET", `${this.path}/${e}`, { token: this.token() }).then((t) => (setTimeout(() => this.links.delete(e), 24e4), {
-			...t,
-			url: new URL(t.url.slice(1), ia).href
+		if (n && !t && Date.now() < n.until) return n.link;
+		let r = G("GET", `${this.path}/${e}`, { token: this.token() }).then((e) => ({
+			...e,
+			url: new URL(e.url.slice(1), ia).href
 		}));
-		return r.catch(() => this.links.delete(e)), this.links.set(e, r), r;
+		return r.catch(() => this.links.delete(e)), this.links.set(e, {
+			link: r,
+			until: Date.now() + e_
+		}), r;
 	}
 	remove(e) {
-		return W("DELETE", `${this.path}/${e}`, { token: this.token() });
+		return G("DELETE", `${this.path}/${e}`, { token: this.token() });
 	}
 	change(e, t) {
 		this.sending.value = this.sending.value.map((n) => n.id === e ? t(n) : n);
@@ -2321,7 +2423,7 @@ var eh = 4, th = class {
 			for (let e = 0;;) {
 				let t = this.sending.value.find((e) => !e.refusal);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= eh && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= dg && !!n?.status;
 				n && da(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2343,7 +2445,7 @@ var eh = 4, th = class {
 				this.now = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...nh(t),
+					...n_(t),
 					status: e
 				});
 			}, this.now = {
@@ -2353,7 +2455,7 @@ var eh = 4, th = class {
 		});
 	}
 };
-function nh(e) {
+function n_(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2361,11 +2463,11 @@ function nh(e) {
 	}
 }
 // src/talk/talk.ts
-var rh = 30, ih = 8e3, ah = 9e5, oh = class {
+var r_ = 30, i_ = 8e3, a_ = 9e5, o_ = class {
 	constructor(e) {
-		H(this, "session", void 0), H(this, "thread", void 0), H(this, "events", L([])), H(this, "parties", L(new Map())), H(this, "outbox", L([])), H(this, "writing", L(new Map())), H(this, "answers", L(new Map())), H(this, "originals", L(new Map())), H(this, "read", L(0)), H(this, "files", void 0), H(this, "options", void 0), H(this, "mine", new Set()), H(this, "list", []), H(this, "people", new Map()), H(this, "given", new Map()), H(this, "readUpTo", 0), H(this, "drawn", -30), H(this, "later", void 0), H(this, "typingOff", new Map()), H(this, "originalsOff", new Map()), H(this, "marked", 0);
+		U(this, "session", void 0), U(this, "thread", void 0), U(this, "events", R([])), U(this, "parties", R(new Map())), U(this, "outbox", R([])), U(this, "writing", R(new Map())), U(this, "answers", R(new Map())), U(this, "originals", R(new Map())), U(this, "read", R(0)), U(this, "files", void 0), U(this, "options", void 0), U(this, "mine", new Set()), U(this, "list", []), U(this, "people", new Map()), U(this, "given", new Map()), U(this, "readUpTo", 0), U(this, "drawn", -30), U(this, "later", void 0), U(this, "typingOff", new Map()), U(this, "originalsOff", new Map()), U(this, "marked", 0);
 		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new th(t, e.token) : null, this.thread = new ao({
+		this.options = e, this.session = t, this.files = e.token ? new t_(t, e.token) : null, this.thread = new ao({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2403,17 +2505,17 @@ var rh = 30, ih = 8e3, ah = 9e5, oh = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingOff.set(e, setTimeout(() => this.typing({
 			party: e,
 			on: !1
-		}), ih))), (r.size || this.writing.value.size) && (this.writing.value = r);
+		}), i_))), (r.size || this.writing.value.size) && (this.writing.value = r);
 	}
 	original(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), ah);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), a_);
 		r > 0 && (clearTimeout(this.originalsOff.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalsOff.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.list.findLast((e) => lm(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.list.findLast((e) => cg(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.marked || !this.thread.live || (this.marked = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2433,7 +2535,7 @@ var rh = 30, ih = 8e3, ah = 9e5, oh = class {
 		this.thread.erase();
 	}
 	happened(e) {
-		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), lm(e) !== null && e.by !== void 0 && this.typing({
+		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), cg(e) !== null && e.by !== void 0 && this.typing({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.given = new Map(this.given).set(e.answer.to, e.answer)), this.list.push(e), this.options.onEvent?.(e), this.changed();
@@ -2454,95 +2556,110 @@ var rh = 30, ih = 8e3, ah = 9e5, oh = class {
 	changed() {
 		if (this.later !== void 0) return;
 		let e = performance.now() - this.drawn;
-		e >= rh ? this.show() : this.later = setTimeout(() => this.show(), rh - e);
+		e >= r_ ? this.show() : this.later = setTimeout(() => this.show(), r_ - e);
 	}
 	show() {
 		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), dn(() => {
 			this.parties.value = this.people, this.read.value = this.readUpTo, this.answers.value = this.given, (this.events.value.length !== this.list.length || this.list.length === 0) && (this.events.value = [...this.list]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, sh = {
+}, s_ = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function ch(e) {
-	return K(e?.nick || J("talk.someone"));
+function c_(e) {
+	return rc(e?.nick || J("talk.someone"));
 }
-var lh = (e, t) => {
+var l_ = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : J(e, { name: ch(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : J(e, { name: c_(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return J(sh[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? J("talk.renamed", { name: K(e.nick ?? "") }) : e.kind === "file" ? J("talk.file", {
-			name: ch(t.party(e.by)),
-			file: K(e.name ?? "")
+		case "closed": return J(s_[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? J("talk.renamed", { name: rc(e.nick ?? "") }) : e.kind === "file" ? J("talk.file", {
+			name: c_(t.party(e.by)),
+			file: rc(e.name ?? "")
 		}) : null;
 		default: return null;
 	}
-}, uh = [
+};
+// src/talk/timeline/Author.tsx
+function u_({ label: e, by: t, talk: n }) {
+	return e ? Z("p", {
+		class: "author",
+		children: e
+	}) : Z("span", {
+		class: "unseen",
+		children: [n.isMine(t) ? J("talk.you") : c_(n.parties.value.get(t ?? 0)), ": "]
+	});
+}
+// src/talk/files/SharedFile.tsx
+var d_ = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function dh({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
-	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = V(!1), p = d ? J("talk.you") : ch(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = uh.includes(s) && !!t.files && !f.value;
+function e1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+	let { name: o = "", bytes: s = 0, mime: c = "", seq: l, by: u, at: d } = e, f = t.isMine(u), p = H(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
+		p.value = !1, location.assign(`${e}?download=1`);
+	}, () => p.value = !0), h = d_.includes(c) && !!t.files && !p.value;
 	return Z("div", {
-		class: `message shared last ${r ? "whisper" : d ? "mine" : "theirs"}`,
-		"data-seq": c,
+		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
+		"data-seq": l,
 		"data-id": e.id,
 		children: [
-			r && Z(cu, {}),
-			!r && !d && Z(ud, {
-				name: t.party(l)?.nick ?? "",
+			r && Z(lu, {}),
+			!r && !f && Z(dd, {
+				name: t.party(u)?.nick ?? "",
 				ours: !0
 			}),
 			Z("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? Z("b", { children: r }) : Z("span", {
-						class: "unseen",
-						children: [p, ": "]
+					r ? Z("b", { children: r }) : Z(u_, {
+						label: i,
+						by: u,
+						talk: t
 					}),
 					n ? Z("p", {
 						class: "soft",
-						children: J("file.gone", { file: K(a) })
-					}) : h ? Z(eg, {
-						seq: c,
-						name: a,
+						children: J("file.gone", { file: rc(o) })
+					}) : h ? Z(t1, {
+						seq: l,
+						name: o,
 						talk: t,
-						onTrouble: () => f.value = !0
+						onTrouble: () => p.value = !0
 					}) : Z("button", {
 						type: "button",
 						class: "open",
 						onClick: m,
 						disabled: !t.files,
 						children: [
-							Z(sd, { size: "large" }),
+							Z(cd, { size: "large" }),
 							Z("span", {
 								class: "cut",
 								dir: "auto",
-								children: a
+								children: o
 							}),
 							Z("span", {
 								class: "soft",
-								children: nl(o)
+								children: rl(s)
 							}),
-							t.files && Z(nd, {}),
+							t.files && Z(rd, {}),
 							t.files && Z("span", {
 								class: "unseen",
 								children: J("file.save")
 							})
 						]
 					}),
-					f.value && !n && Z("p", {
+					p.value && !n && Z("p", {
 						class: "trouble",
 						children: J("file.trouble")
 					})
@@ -2550,37 +2667,51 @@ function dh({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
 			}),
 			Z("span", {
 				class: "at",
-				children: [!n && t.files && (d || i) && Z(tg, {
-					seq: c,
-					name: a,
+				children: [!n && t.files && (f || a) && Z(n1, {
+					seq: l,
+					name: o,
 					talk: t
 				}), Z("time", {
-					dateTime: u,
-					title: sl(u),
-					children: Y(u)
+					dateTime: d,
+					title: cl(d),
+					children: Y(d)
 				})]
 			})
 		]
 	});
 }
-function eg({ seq: e, name: t, talk: n, onTrouble: r }) {
-	let i = V(""), a = V(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	return M(() => void o(!1), [e]), Z("a", {
+function t1({ seq: e, name: t, talk: n, onTrouble: r }) {
+	let i = H(""), a = H(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	N(() => void o(!1), [e]);
+	let s = (t) => {
+		if (t.button > 1) return;
+		t.preventDefault();
+		let i = window.open("about:blank");
+		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
+			i?.close(), r();
+		});
+	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
+	return Z("a", {
 		href: i.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
-		"aria-label": J("file.open", { file: K(t) }),
+		onClick: s,
+		onAuxClick: s,
+		onPointerEnter: c,
+		onFocus: c,
+		"aria-label": J("file.open", { file: rc(t) }),
 		children: Z("img", {
 			src: i.value || void 0,
 			alt: t,
+			onLoad: () => a.value = 0,
 			onError: () => {
 				i.value && (a.value += 1, a.value > 1 ? r() : o(!0));
 			}
 		})
 	});
 }
-function tg({ seq: e, name: t, talk: n }) {
-	let r = V(!1), i = () => {
+function n1({ seq: e, name: t, talk: n }) {
+	let r = H(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
 	return r.value ? Z($, {
@@ -2593,124 +2724,124 @@ function tg({ seq: e, name: t, talk: n }) {
 		bare: !0,
 		low: !0,
 		class: "remove",
-		only: J("file.remove", { file: K(t) }),
-		icon: rd,
+		only: J("file.remove", { file: rc(t) }),
+		icon: id,
 		onClick: i
 	});
 }
 // src/talk/timeline/Day.tsx
-var ng = L(Date.now());
+var r1 = R(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(ng.value).getDate() && (ng.value = Date.now());
+	new Date().getDate() !== new Date(r1.value).getDate() && (r1.value = Date.now());
 }, 3e4);
-function rg({ at: e }) {
+function i1({ at: e }) {
 	return Z("p", {
 		class: "day",
-		children: ll(e, ng.value)
+		children: ul(e, r1.value)
 	});
 }
 // src/talk/timeline/Message.tsx
-function ig({ event: e, talk: t, original: n, shown: r = e.text }) {
-	let i = n && t.originals.value.get(e.seq);
-	return Z(b, { children: [Z("p", {
-		class: "text",
-		dir: "auto",
-		children: i ? i.text : r
+function a1({ event: e, talk: t, original: n, shown: r = e.text }) {
+	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
+	return Z(x, { children: [Z(cm, {
+		text: i ? i.text : r,
+		markdown: o
 	}), i && Z("p", {
 		class: "original",
 		children: n(i.until)
 	})] });
 }
-var ag = ({ at: e }) => Z("time", {
+var o1 = ({ at: e }) => Z("time", {
 	dateTime: e,
-	title: sl(e),
+	title: cl(e),
 	children: Y(e)
 });
-function og({ row: e, talk: t, customer: n, whisper: r, original: i }) {
-	let { event: a, mine: o, last: s } = e;
-	if (r !== null) return Z(cg, {
-		event: a,
+function s1({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
+	let { event: o, mine: s, last: c } = e;
+	if (r !== null) return Z(l1, {
+		event: o,
 		to: r,
 		talk: t,
-		original: i
+		original: a
 	});
-	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && Z(nm, {
-		event: a,
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(tg, {
+		event: o,
 		talk: t,
 		customer: n
-	}), d = !c || c.role === "bot" || c.role === "flow";
+	}), f = !l || l.role === "bot" || l.role === "flow";
 	return Z("div", {
-		class: `message ${o ? "mine" : `theirs ${!c || c.role === "flow" ? "system" : c.role}`} ${s ? "last" : ""}`,
-		"data-seq": a.seq,
-		"data-id": a.id,
+		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
+		"data-seq": o.seq,
+		"data-id": o.id,
 		children: [
-			!o && (s ? Z(ud, {
-				name: c?.nick ?? "",
-				ours: !d,
-				...d ? { icon: od } : {}
+			!s && (c ? Z(dd, {
+				name: l?.nick ?? "",
+				ours: !f,
+				...f ? { icon: sd } : {}
 			}) : Z("span", { class: "face none" })),
 			Z("div", {
 				class: "what",
 				children: [
-					Z("span", {
-						class: "unseen",
-						children: [o ? J("talk.you") : ch(c), ": "]
+					Z(u_, {
+						label: i,
+						by: o.by,
+						talk: t
 					}),
-					Z(ig, {
-						event: a,
+					Z(a1, {
+						event: o,
 						talk: t,
-						original: i,
-						shown: l ? uf(a.text, l) : a.text
+						original: a,
+						shown: u ? df(o.text, u) : o.text
 					}),
-					!n && u
+					!n && d
 				]
 			}),
-			n && u,
+			n && d,
 			Z("span", {
 				class: "at",
-				children: [o && Z(sg, {
-					seq: a.seq,
+				children: [s && Z(c1, {
+					seq: o.seq,
 					talk: t
-				}), Z(ag, { at: a.at })]
+				}), Z(o1, { at: o.at })]
 			})
 		]
 	});
 }
-function sg({ seq: e, talk: t }) {
+function c1({ seq: e, talk: t }) {
 	let n = t.read.value >= e;
-	return Z(b, { children: [Z(n ? lu : su, { size: "small" }), Z("span", {
+	return Z(x, { children: [Z(n ? uu : cu, { size: "small" }), Z("span", {
 		class: "mark",
 		children: J(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function cg({ event: e, to: t, ...n }) {
+function l1({ event: e, to: t, ...n }) {
 	return Z("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			Z(cu, {}),
+			Z(lu, {}),
 			Z("div", {
 				class: "what",
-				children: [Z("b", { children: t }), Z(ig, {
+				children: [Z("b", { children: t }), Z(a1, {
 					event: e,
 					...n
 				})]
 			}),
 			Z("span", {
 				class: "at",
-				children: Z(ag, { at: e.at })
+				children: Z(o1, { at: e.at })
 			})
 		]
 	});
 }
-function lg({ event: e, talk: t }) {
+function u1({ event: e, talk: t }) {
 	let n = e.url ?? "";
 	return Z("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			J("talk.shared", { name: t.isMine(e.by) ? J("talk.you") : ch(t.parties.value.get(e.by ?? 0)) }),
+			J("talk.shared", { name: t.isMine(e.by) ? J("talk.you") : c_(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? Z("a", {
 				href: n,
@@ -2726,126 +2857,127 @@ function lg({ event: e, talk: t }) {
 	});
 }
 // src/talk/timeline/rows.ts
-var ug = (e) => `e${e.seq}`;
-function dg(e, { talk: t, tell: n, unread: r }) {
+var d1 = (e) => `e${e.seq}`;
+function e0(e, { talk: t, tell: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = e_(s, t, n, a);
-		e && (o && cl(o.at, s.at) === 0 || i.push({
+		let e = t0(s, t, n, a);
+		e && (o && ll(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), t_(i.at(-1), e), i.push(e), o = s);
+		}), n0(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function e_(e, t, n, r) {
+function t0(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: ug(e),
+		key: d1(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: ug(e),
+		key: d1(e),
 		event: e
 	};
 	if (e.type === "notice" && e.here) return {
 		kind: "file",
-		key: ug(e),
+		key: d1(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: ug(e),
+		key: d1(e),
 		event: e,
 		text: i
 	};
 }
-function t_(e, t) {
+function n0(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/talk/timeline/Timeline.tsx
-var n_ = 120, r_ = 80;
-function i_({ talk: e, tell: t = lh, whisper: n, original: r, customer: i, unread: a, id: o, children: s }) {
-	let c = N(null), l = N(!0), u = N(0), d = N(0), f = V(n_), p = ut(() => ei(() => (e.parties.value, dg(e.events.value, {
+var r0 = 120, i0 = 80;
+function a0({ talk: e, tell: t = l_, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = P(null), u = P(!0), d = P(0), f = P(0), p = H(r0), m = ut(() => ei(() => (e.parties.value, e0(e.events.value, {
 		talk: e,
 		tell: (n) => t(n, e),
-		unread: a
+		unread: o
 	}))), [
 		e,
 		t,
-		a
-	]), m = p.value.slice(-f.value), h = m.length < p.value.length, g = () => {
-		let { current: e } = c;
-		e && l.current && (e.scrollTop = e.scrollHeight);
-	}, _ = () => {
-		let { current: e } = c;
-		e && h && (d.current = e.scrollHeight - e.scrollTop, f.value += n_);
+		o
+	]), h = m.value.slice(-p.value), g = h.length < m.value.length, _ = () => {
+		let { current: e } = l;
+		e && u.current && (e.scrollTop = e.scrollHeight);
+	}, v = () => {
+		let { current: e } = l;
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += r0);
 	};
 	return lt(() => {
-		c.current && d.current && (c.current.scrollTop = c.current.scrollHeight - d.current), d.current = 0;
-	}, [f.value]), lt(g), M(() => {
-		let { current: e } = c;
+		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
+	}, [p.value]), lt(_), lt(() => void nm(), []), N(() => {
+		let { current: e } = l;
 		if (!e) return;
-		let t = new ResizeObserver(g);
+		let t = new ResizeObserver(_);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
 	}, []), Z("section", {
 		class: "roll",
-		ref: c,
+		ref: l,
 		onScroll: () => {
-			let { current: e } = c;
+			let { current: e } = l;
 			if (!e) return;
-			let t = e.scrollTop < u.current;
-			u.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < r_;
-			l.current = n || l.current && !t, e.scrollTop < r_ ? _() : l.current && f.value > n_ && (f.value = n_);
+			let t = e.scrollTop < d.current;
+			d.current = e.scrollTop;
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < i0;
+			u.current = n || u.current && !t, e.scrollTop < i0 ? v() : u.current && p.value > r0 && (p.value = r0);
 		},
 		tabIndex: 0,
 		role: "group",
 		"aria-label": J("talk.messages"),
 		children: Z("div", {
-			class: "flow",
+			class: r ? "flow authored" : "flow",
 			children: [
-				h && Z("button", {
+				g && Z("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: _,
+					onClick: v,
 					children: J("talk.earlier")
 				}),
 				Z("div", {
 					class: "log",
-					id: o,
+					id: s,
 					role: "log",
 					"aria-label": J("talk.messages"),
 					"aria-relevant": "additions",
-					children: m.map((t) => Z(a_, {
+					children: h.map((t) => Z(o0, {
 						row: t,
 						talk: e,
 						whisper: n,
-						original: r,
-						customer: i
+						author: r,
+						original: i,
+						customer: a
 					}, t.key))
 				}),
-				s
+				c
 			]
 		})
 	});
 }
-function a_({ row: e, talk: t, whisper: n, original: r, customer: i }) {
+function o0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Z(rg, { at: e.at });
+		case "day": return Z(i1, { at: e.at });
 		case "new": return Z("p", {
 			class: "fresh",
 			children: J("talk.new")
@@ -2855,42 +2987,44 @@ function a_({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Z(lg, {
+		case "link": return Z(u1, {
 			event: e.event,
 			talk: t
 		});
-		case "file": return Z(dh, {
+		case "file": return Z(e1, {
 			event: e.event,
 			isGone: e.isGone,
 			talk: t,
 			isStaff: !!n,
+			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Z(og, {
+		case "message": return Z(s1, {
 			row: e,
 			talk: t,
-			customer: i,
+			customer: a,
 			whisper: n?.(e, t) ?? null,
-			original: r
+			author: r?.(e.event, t),
+			original: i
 		});
 	}
 }
 // src/talk/Writing.tsx
-function o_({ talk: e }) {
+function s0({ talk: e }) {
 	return Z("div", {
 		class: "writing",
 		children: [...e.writing.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
 			return Z("div", {
 				class: "message theirs last",
-				children: [Z(ud, {
+				children: [Z(dd, {
 					name: r?.nick ?? "",
 					ours: r?.role !== "customer"
 				}), Z("div", {
 					class: "what",
 					children: [Z("span", {
 						class: "unseen",
-						children: J("talk.typing", { name: ch(r) })
+						children: J("talk.typing", { name: c_(r) })
 					}), n ? Z("span", {
 						class: "preview",
 						dir: "auto",
@@ -2910,49 +3044,49 @@ function o_({ talk: e }) {
 	});
 }
 // src/chat/host.ts
-var s_ = L(!nu), c_ = L({}), l_ = L({});
-function u_(e, t = {}) {
-	nu && window.parent.postMessage({
+var c0 = R(!ru), l0 = R({}), u0 = R({});
+function d0(e, t = {}) {
+	ru && window.parent.postMessage({
 		holdfast: e,
 		service: X.service,
 		...t
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && nu && (t?.holdfast === "shown" && (s_.value = t.on), t?.holdfast === "identify" && (c_.value = {
-		...c_.value,
-		...d_(t.known)
-	}), t?.holdfast === "set" && (l_.value = {
-		...l_.value,
-		...d_(t.data)
+	e === window.parent && ru && (t?.holdfast === "shown" && (c0.value = t.on), t?.holdfast === "identify" && (l0.value = {
+		...l0.value,
+		...ev(t.known)
+	}), t?.holdfast === "set" && (u0.value = {
+		...u0.value,
+		...ev(t.data)
 	}));
 });
-var d_ = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), e1 = new rs("localStorage", "holdfast."), t1 = L(e1.get("sound") ?? !0);
-z(() => e1.set("sound", t1.value));
-var n1 = null;
-function r1() {
-	if (t1.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		n1 ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) i1(n1, n1.currentTime + e, t);
+var ev = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), tv = new rs("localStorage", "holdfast."), nv = R(tv.get("sound") ?? !0);
+B(() => tv.set("sound", nv.value));
+var rv = null;
+function iv() {
+	if (nv.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		rv ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) av(rv, rv.currentTime + e, t);
 	} catch {}
 }
-function i1(e, t, n) {
+function av(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/visit.ts
-var a1 = (e) => !!e?.session;
-function o1(e, t) {
+var ov = (e) => !!e?.session;
+function sv(e, t) {
 	let { nick: n, text: r, contact: i, data: a, identity: o, invitation: s, invited: c } = e;
 	return s ? {
 		path: `v1/sessions/${c}/join`,
-		body: s1({
+		body: cv({
 			invitation: s,
 			nick: n
 		})
 	} : {
 		path: "v1/sessions",
-		body: s1({
+		body: cv({
 			service: t,
 			nick: n,
 			text: r,
@@ -2962,9 +3096,9 @@ function o1(e, t) {
 		})
 	};
 }
-var s1 = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== void 0 && e !== "")), c1 = class {
+var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== void 0 && e !== "")), lv = class {
 	constructor(e, t) {
-		H(this, "store", void 0), H(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
+		U(this, "store", void 0), U(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
 	}
 	get() {
 		return this.store.get(this.name);
@@ -2988,15 +3122,15 @@ var s1 = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, l1 = class {
+}, uv = class {
 	constructor() {
-		H(this, "number", L(null)), H(this, "timer", void 0), H(this, "turn", 0);
+		U(this, "number", R(null)), U(this, "timer", void 0), U(this, "turn", 0);
 	}
 	async wait(e) {
 		this.turn += 1;
 		let { turn: t } = this;
 		clearTimeout(this.timer), this.number.value ??= 0;
-		let n = await W("GET", `v1/sessions/${e.session}`, { token: e.token }).catch(() => null);
+		let n = await G("GET", `v1/sessions/${e.session}`, { token: e.token }).catch(() => null);
 		if (t === this.turn) {
 			if (n && (this.number.value = n.queue?.state !== "none" && n.queue?.position || 0), n && n.state !== "online") return this.over();
 			this.timer = setTimeout(() => void this.wait(e), 3e3 + Math.random() * 1e3);
@@ -3005,9 +3139,9 @@ var s1 = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	over() {
 		this.turn += 1, clearTimeout(this.timer), this.number.value = null;
 	}
-}, u1 = class {
+}, dv = class {
 	constructor() {
-		H(this, "left", L(null)), H(this, "timer", void 0);
+		U(this, "left", R(null)), U(this, "timer", void 0);
 	}
 	count(e) {
 		this.over();
@@ -3019,32 +3153,32 @@ var s1 = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, d1 = [
+}, ey = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
-], e0 = 3, t0 = new rs("localStorage", "holdfast."), n0 = class {
+], ty = 3, ny = new rs("localStorage", "holdfast."), ry = class {
 	constructor() {
-		H(this, "view", L("form")), H(this, "talk", L(null)), H(this, "line", L("")), H(this, "ended", L("")), H(this, "asks", L(!1)), H(this, "trouble", L("")), H(this, "unread", L(0)), H(this, "peek", L(null)), H(this, "place", new l1()), H(this, "idle", new u1()), H(this, "question", sf(t0, `question.${X.service}`)), H(this, "text", sf(t0, `draft.${X.service}`)), H(this, "partner", ei(() => {
+		U(this, "view", R("form")), U(this, "talk", R(null)), U(this, "line", R("")), U(this, "ended", R("")), U(this, "asks", R(!1)), U(this, "trouble", R("")), U(this, "unread", R(0)), U(this, "peek", R(null)), U(this, "place", new uv()), U(this, "idle", new dv()), U(this, "question", cf(ny, `question.${X.service}`)), U(this, "text", cf(ny, `draft.${X.service}`)), U(this, "partner", ei(() => {
 			let { value: e } = this.talk;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		})), H(this, "visits", void 0), H(this, "visit", void 0), H(this, "link", null), H(this, "isInvited", X.invited !== null), this.visits = new c1(t0, X.invited ? `invited.${X.invited.session}` : X.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), a1(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), z(() => this.looked()), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
+		})), U(this, "visits", void 0), U(this, "visit", void 0), U(this, "link", null), U(this, "isInvited", X.invited !== null), this.visits = new lv(ny, X.invited ? `invited.${X.invited.session}` : X.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), ov(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = c_.value, a = {
-			...o0({
+		let { token: t, name: n, email: r, phone: i } = l0.value, a = {
+			...sy({
 				name: n,
 				email: r,
 				phone: i
 			}),
 			...e.contact
 		}, o = {
-			"customer.language": G.value,
-			...s0(l_.value),
+			"customer.language": K.value,
+			...cy(u0.value),
 			...e.data
 		}, s = {
-			...o0({
+			...sy({
 				nick: e.nick || n,
 				text: e.text,
 				identity: t
@@ -3077,13 +3211,13 @@ var s1 = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new c1(t0, X.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), a1(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new lv(ny, X.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), ov(this.visit) && this.open(this.visit);
 	}
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
-		let { path: t, body: n } = o1(e, X.service), r = { "Idempotency-Key": e.key };
+		let { path: t, body: n } = sv(e, X.service), r = { "Idempotency-Key": e.key };
 		try {
-			let i = await eo(() => W("POST", t, {
+			let i = await eo(() => G("POST", t, {
 				body: n,
 				headers: r
 			}), () => this.line.value = "reconnecting");
@@ -3091,7 +3225,7 @@ var s1 = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			let { key: a, nick: o } = e, s = {
 				...i,
 				key: a,
-				...o0({ nick: o })
+				...sy({ nick: o })
 			};
 			this.visits.keep(s), this.question.value = "", this.open(s), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
@@ -3100,14 +3234,14 @@ var s1 = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	}
 	notCreated(e, t) {
 		this.visits.forget(e), this.visit = null, dn(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = r0(e, t), this.view.value = "form", this.line.value = "";
+			this.question.value ||= e.text ?? "", this.trouble.value = iy(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new oh({
+		let { session: t, party: n } = e, r = new o_({
 			session: t,
-			store: t0,
+			store: ny,
 			isMe: (e) => e.party === n,
 			carry: (e) => this.link?.carry(e),
 			renew: () => this.link?.renew(),
@@ -3134,24 +3268,21 @@ var s1 = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 		}), this.link.start();
 	}
 	async renew(e) {
-		if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > e0 * 864e5) return;
-		let t = await W("POST", `v1/sessions/${e.session}/token`, {
+		if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > ty * 864e5) return;
+		let t = await G("POST", `v1/sessions/${e.session}/token`, {
 			token: e.token,
 			body: {}
 		}).catch(() => ({}));
-		this.visits.keep({
-			...e,
-			...t
-		});
+		this.visits.keep(Object.assign(e, t));
 	}
 	happened(e, t) {
 		let n = this.talk.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && a0(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
-		let r = lm(e);
-		r === null || e.by === t.party || ca.now() - Date.parse(e.at) > 6e4 || (i0() || (this.unread.value += 1, s_.value || (this.peek.value = {
+		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && oy(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
+		let r = cg(e);
+		r === null || e.by === t.party || ca.now() - Date.parse(e.at) > 6e4 || (ay() || (this.unread.value += 1, c0.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), r1()), queueMicrotask(() => this.looked()));
+		}), iv()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.link?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
@@ -3162,64 +3293,64 @@ var s1 = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 		});
 	}
 	elsewhere(e) {
-		a1(e) && this.view.value === "form" && this.open(e);
+		ov(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		s_.value && i0() && (this.unread.value = 0, this.peek.value = null, this.talk.value?.markRead());
+		c0.value && ay() && (this.unread.value = 0, this.peek.value = null, this.talk.value?.markRead());
 	}
 };
-function r0(e, t) {
-	return t instanceof U ? e.invitation && [
+function iy(e, t) {
+	return t instanceof W ? e.invitation && [
 		401,
 		403,
 		404,
 		410
-	].includes(t.status) ? J("refused.invitation") : il(t.refusal) : il({});
+	].includes(t.status) ? J("refused.invitation") : al(t.refusal) : al({});
 }
-var i0 = () => s_.peek() && document.visibilityState === "visible" && (document.hasFocus() || !s_.peek());
-function a0(e, t) {
-	return e.type === "message" ? d1.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? !["nick", "read"].includes(e.kind) : e.type === "closed";
+var ay = () => c0.peek() && document.visibilityState === "visible" && (document.hasFocus() || !c0.peek());
+function oy(e, t) {
+	return e.type === "message" ? ey.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? !["nick", "read"].includes(e.kind) : e.type === "closed";
 }
-var o0 = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), s0 = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t])), c0 = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function l0(e) {
+var sy = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), cy = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t])), ly = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function uy(e) {
 	let t = (t) => e.isMine(t) ? J("talk.you") : e.party(t)?.nick || J("talk.someone");
 	return e.events.value.flatMap((n) => {
 		if (n.type === "message") return [`${Y(n.at)} ${t(n.by)}: ${n.text}`];
 		if (n.type === "notice" && n.kind === "url") return [`${Y(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = lh(n, e);
-		return r ? [`${Y(n.at)} ${c0(r)}`] : [];
+		let r = l_(n, e);
+		return r ? [`${Y(n.at)} ${ly(r)}`] : [];
 	});
 }
-function u0(e, t) {
+function dy(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		sl(n),
+		cl(n),
 		"",
-		...l0(e),
+		...uy(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${J("copy.title", { day: c0(ll(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${J("copy.title", { day: ly(ul(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
-function d0({ chat: e, title: t }) {
+function e2({ chat: e, title: t }) {
 	let n = e.talk.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value;
 	return Z("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && Z(i_, {
+			n && Z(a0, {
 				talk: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.say(e, { answer: t }),
 				children: [
-					Z(o_, { talk: n }),
-					Z(um, {
+					Z(s0, { talk: n }),
+					Z(lg, {
 						talk: n,
 						id: "pending",
-						onTakeBack: (t) => e.text.value = tv(e.text.value, t)
+						onTakeBack: (t) => e.text.value = n2(e.text.value, t)
 					}),
-					Z(sm, { talk: n }),
+					Z(og, { talk: n }),
 					e.ended.value === "token" && Z("p", {
 						class: "event",
 						children: J("refused.gone")
@@ -3236,13 +3367,13 @@ function d0({ chat: e, title: t }) {
 					children: J("wait.more")
 				})]
 			}),
-			Z(ev, { chat: e }),
-			n && !i && Z(rf, {
+			Z(t2, { chat: e }),
+			n && !i && Z(af, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: Z(rm, { talk: n }),
+				before: Z(ng, { talk: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
@@ -3252,21 +3383,21 @@ function d0({ chat: e, title: t }) {
 				children: [Z($, {
 					main: !0,
 					id: "again",
-					icon: id,
+					icon: ad,
 					onClick: () => e.again(),
 					children: J("menu.new")
 				}), Z($, {
-					icon: nd,
-					onClick: () => n && u0(n, t),
+					icon: rd,
+					onClick: () => n && dy(n, t),
 					children: J("menu.save")
 				})]
 			})
 		]
 	});
 }
-function ev({ chat: e }) {
+function t2({ chat: e }) {
 	let t = e.idle.left.value;
-	return Z(b, { children: [Z("p", {
+	return Z(x, { children: [Z("p", {
 		id: "idle",
 		class: "notice",
 		role: "alert",
@@ -3279,29 +3410,29 @@ function ev({ chat: e }) {
 		children: J("line.reconnecting")
 	})] });
 }
-var tv = (e, t) => e.trim() ? `${t}
-${e}` : t, nv = new rs("localStorage", "holdfast."), rv = [
+var n2 = (e, t) => e.trim() ? `${t}
+${e}` : t, r2 = new rs("localStorage", "holdfast."), i2 = [
 	"name",
 	"email",
 	"phone"
-], iv = {
+], a2 = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, av = {
+}, o2 = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, ov = () => [{
+}, s2 = () => [{
 	name: "name",
 	label: J("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
 }];
-function sv(e, t) {
+function c2(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
@@ -3309,29 +3440,29 @@ function sv(e, t) {
 	}
 	return n;
 }
-function cv({ chat: e, service: t, hidden: n }) {
-	let r = V({}), i = t?.fields.length ? t.fields : ov(), a = e.view.value === "starting";
+function l2({ chat: e, service: t, hidden: n }) {
+	let r = H({}), i = t?.fields.length ? t.fields : s2(), a = e.view.value === "starting";
 	return Z("form", {
 		id: "welcome",
 		class: "form",
 		hidden: n,
-		onSubmit: (n) => {
-			if (n.preventDefault(), a) return;
-			let o = n.currentTarget, s = new FormData(o), c = (e) => String(s.get(e) ?? ""), l = Object.fromEntries(i.map(({ name: e }) => [e, c(`field.${e}`)])), u = c("first");
-			e.question.value = u, r.value = sv(i, l);
-			let d = Object.keys(r.value)[0];
-			if (d) return o.querySelector(`[name="field.${d}"]`)?.focus();
-			let f = Object.entries(l).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), p = l.name?.trim();
+		onSubmit: (t) => {
+			if (t.preventDefault(), a) return;
+			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
+			e.question.value = l, r.value = c2(i, c);
+			let u = Object.keys(r.value)[0];
+			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
+			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
-				...p ? { nick: p } : {},
-				text: u.trimEnd(),
-				contact: t?.fields.length ? Object.fromEntries(f.filter(([e]) => rv.includes(e))) : {},
-				data: Object.fromEntries(f.filter(([e]) => !rv.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				...f ? { nick: f } : {},
+				text: l.trimEnd(),
+				contact: Object.fromEntries(d.filter(([e]) => i2.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !i2.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			Z(ld, {
+			Z(ud, {
 				label: J("form.question"),
 				id: "first",
 				name: "first",
@@ -3341,7 +3472,7 @@ function cv({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => Z(lv, {
+			i.map((e) => Z(u2, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3360,15 +3491,15 @@ function cv({ chat: e, service: t, hidden: n }) {
 		]
 	});
 }
-function lv({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = sf(nv, `field.${n}`), c = c_.value[n];
-	return Z(ld, {
+function u2({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = cf(r2, `field.${n}`), c = l0.value[n];
+	return Z(ud, {
 		label: r,
 		hint: a ? "" : J("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: iv[i],
-		autocomplete: av[n] ?? "off",
+		type: a2[i],
+		autocomplete: o2[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		trouble: t,
@@ -3387,10 +3518,10 @@ function lv({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Header.tsx
-function uv({ chat: e, title: t }) {
+function d2({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
 	return Z("header", { children: [
-		n && Z(ud, {
+		n && Z(dd, {
 			name: n.nick ?? "",
 			ours: !0
 		}),
@@ -3409,21 +3540,21 @@ function uv({ chat: e, title: t }) {
 				children: r === "connected" && n ? `${t}, ${J("line.here")}` : r && r !== "reconnecting" ? J(`line.${r}`) : ""
 			})]
 		}),
-		e.talk.value && Z(dv, {
+		e.talk.value && Z(e4, {
 			chat: e,
 			title: t
 		}),
-		nu && Z($, {
+		ru && Z($, {
 			bare: !0,
 			only: J("menu.close"),
-			icon: au,
-			onClick: () => u_("close")
+			icon: ou,
+			onClick: () => d0("close")
 		})
 	] });
 }
-function dv({ chat: e, title: t }) {
-	let n = V(!1), r = N(null), i = e.talk.value;
-	M(() => {
+function e4({ chat: e, title: t }) {
+	let n = H(!1), r = P(null), i = e.talk.value;
+	N(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
 		};
@@ -3443,7 +3574,7 @@ function dv({ chat: e, title: t }) {
 		children: [Z($, {
 			bare: !0,
 			only: J("menu.open"),
-			icon: ou,
+			icon: su,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
@@ -3454,28 +3585,28 @@ function dv({ chat: e, title: t }) {
 			children: [
 				Z($, {
 					bare: !0,
-					icon: nd,
-					onClick: a(() => i && u0(i, t)),
+					icon: rd,
+					onClick: a(() => i && dy(i, t)),
 					children: J("menu.save")
 				}),
 				Z($, {
 					bare: !0,
-					icon: cd,
-					"aria-pressed": t1.value,
+					icon: ld,
+					"aria-pressed": nv.value,
 					onClick: () => {
-						t1.value = !t1.value;
+						nv.value = !nv.value;
 					},
-					children: [J("menu.sound"), t1.value ? Z(su, {}) : null]
+					children: [J("menu.sound"), nv.value ? Z(cu, {}) : null]
 				}),
 				e.ended.value ? Z($, {
 					bare: !0,
-					icon: id,
+					icon: ad,
 					onClick: a(() => e.again()),
 					children: J("menu.new")
 				}) : Z($, {
 					bare: !0,
 					id: "end",
-					icon: rd,
+					icon: id,
 					onClick: a(() => e.end()),
 					children: J("menu.end")
 				})
@@ -3483,11 +3614,11 @@ function dv({ chat: e, title: t }) {
 		})]
 	});
 }
-function ey({ name: e, text: t, onClose: n }) {
+function t4({ name: e, text: t, onClose: n }) {
 	return Z("div", {
 		class: "peek",
 		children: [
-			Z(ud, {
+			Z(dd, {
 				name: e,
 				ours: !0
 			}),
@@ -3495,32 +3626,32 @@ function ey({ name: e, text: t, onClose: n }) {
 				type: "button",
 				class: "said",
 				"aria-label": J("peek.open"),
-				onClick: () => u_("open"),
+				onClick: () => d0("open"),
 				children: [Z("b", {
 					dir: "auto",
 					children: e
 				}), Z("span", {
 					dir: "auto",
-					children: t
+					children: um(t)
 				})]
 			}),
 			Z($, {
 				bare: !0,
 				only: J("menu.close"),
-				icon: rd,
+				icon: id,
 				onClick: n
 			})
 		]
 	});
 }
-function ty({ service: e }) {
+function n4({ service: e }) {
 	var t;
 	let n = e?.open === !1;
 	return Z("div", {
 		class: "hello",
 		children: [
-			Z("h2", { children: n ? (t = e.opens_at) ? cl(Date.now(), t) === 0 ? J("form.opensToday", { time: Y(t) }) : J("form.opens", {
-				day: ll(t),
+			Z("h2", { children: n ? (t = e.opens_at) ? ll(Date.now(), t) === 0 ? J("form.opensToday", { time: Y(t) }) : J("form.opens", {
+				day: ul(t),
 				time: Y(t)
 			}) : J("form.closed") : J("form.hello") }),
 			e?.greeting && !n && Z("p", {
@@ -3537,64 +3668,64 @@ function ty({ service: e }) {
 		]
 	});
 }
-var ny = (e) => e.charAt(0).toUpperCase() + e.slice(1), ry = document.documentElement;
-ry.classList.toggle("framed", nu), ["light", "dark"].includes(X.theme) && ry.classList.add(X.theme);
-function iy() {
-	let e = X.theme ? X.theme === "dark" : ay.matches;
-	for (let [t, n] of Object.entries(ds(X.accent, e) ?? {})) ry.style.setProperty(t, n);
+var r4 = (e) => e.charAt(0).toUpperCase() + e.slice(1), i4 = document.documentElement;
+i4.classList.toggle("framed", ru), ["light", "dark"].includes(X.theme) && i4.classList.add(X.theme);
+function a4() {
+	let e = X.theme ? X.theme === "dark" : o4.matches;
+	for (let [t, n] of Object.entries(ds(X.accent, e) ?? {})) i4.style.setProperty(t, n);
 }
-var ay = matchMedia("(prefers-color-scheme: dark)");
-ay.addEventListener("change", iy), iy();
-var oy = document.getElementById("page"), sy = new n0(), cy = L(null), ly = async function(e, t) {
-	let n = ic(e, t);
+var o4 = matchMedia("(prefers-color-scheme: dark)");
+o4.addEventListener("change", a4), a4();
+var s4 = document.getElementById("page"), c4 = new ry(), l4 = R(null), u4 = async function(e, t) {
+	let n = ac(e, t);
 	try {
 		await Promise.all(nc.map((e) => e(n)));
 	} catch {
 		await Promise.all(nc.map((e) => e("en")));
 	}
-	G.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = G.value, document.documentElement.dir = tc.includes(n) ? "rtl" : "ltr";
-}([X.language, ...navigator.languages].filter(Boolean), el), uy = async function(e) {
+	K.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = K.value, document.documentElement.dir = tc.includes(n) ? "rtl" : "ltr";
+}([X.language, ...navigator.languages].filter(Boolean), tl), d4 = async function(e) {
 	let t = `v1/services/${encodeURIComponent(e)}?language=${encodeURIComponent(X.language || navigator.language)}`;
 	try {
-		return await eo(() => W("GET", t));
+		return await eo(() => G("GET", t));
 	} catch (e) {
-		if (e instanceof U) return null;
+		if (e instanceof W) return null;
 		throw e;
 	}
 }(X.service).then((e) => {
-	cy.value = e;
+	l4.value = e;
 });
-ry.classList.add("early"), Promise.race([Promise.all([ly, uy]), sa(500)]).then(() => ry.classList.remove("early")), oy && function(t, n) {
+i4.classList.add("early"), Promise.race([Promise.all([u4, d4]), sa(500)]).then(() => i4.classList.remove("early")), s4 && function(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = y(b, { children: [t] }), a = [], o = [], ae(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), D(a, n.__k, o), n.__k.props.children = null;
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
 }(Z(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = X.title || t?.title || ny(X.service), r = e.view.value !== "talk", i = e.unread.value;
+		let n = X.title || t?.title || r4(X.service), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = s_.value ? null : e.peek.value;
-		return M(() => u_("unread", { count: i }), [i]), M(() => {
-			document.documentElement.classList.toggle("peeks", !!a), u_("peek", { on: !!a });
-		}, [!!a]), a ? Z(ey, {
+		let a = c0.value ? null : e.peek.value;
+		return N(() => d0("unread", { count: i }), [i]), N(() => {
+			document.documentElement.classList.toggle("peeks", !!a), d0("peek", { on: !!a });
+		}, [!!a]), a ? Z(t4, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : Z("main", {
 			class: r ? "chat greets" : "chat",
 			onKeyDown: (e) => {
-				e.key === "Escape" && u_("close");
+				e.key === "Escape" && d0("close");
 			},
 			children: [
-				Z(uv, {
+				Z(d2, {
 					chat: e,
 					title: n
 				}),
-				r && Z(ty, { service: t }),
-				Z(cv, {
+				r && Z(n4, { service: t }),
+				Z(l2, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				Z(d0, {
+				Z(e2, {
 					chat: e,
 					title: n
 				})
@@ -3602,11 +3733,12 @@ ry.classList.add("early"), Promise.race([Promise.all([ly, uy]), sa(500)]).then((
 		});
 	},
 	{
-		chat: sy,
-		service: cy
+		chat: c4,
+		service: l4
 	}
-), oy), u_("ready");
-var dy = () => {
+), s4), d0("ready");
+var e3 = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", dy), dy(), z(() => u_("talking", { on: !!sy.talk.value && !sy.ended.value }));
+window.addEventListener("focus", e3), e3(), B(() => d0("talking", { on: !!c4.talk.value && !c4.ended.value }));
+export { U as t };

@@ -1,6 +1,6 @@
-import { B as e, Nt as t, Qt as n, Rt as r, S as i, Ut as a, Z as o, en as s, n as c, q as l, qt as u, w as d } from "./shared.js";
+import { D as e, G as t, Jt as n, Q as r, Qt as i, Rt as a, T as o, Ut as s, an as c, k as l, n as u, nt as d, rn as f } from "./shared.js";
 // src/watch/words.ts
-var f = u({
+var p = i({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -133,13 +133,13 @@ var f = u({
 	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are on the desk.",
 	"wall.title": "Wallboard",
 	"wall.everything": "All units"
-}, { de: () => a(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => n(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
-function p(e) {
+function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
 	return [...e].sort((e, t) => r(e, t) || n(e) - n(t) || t.waiting - e.waiting || e.queue.localeCompare(t.queue));
 }
-function m({ waiting: e, open: t }) {
+function h({ waiting: e, open: t }) {
 	let n = t.map(({ state: e, ...t }) => ({
 		...t,
 		state: e === "online" ? "open" : "after"
@@ -150,18 +150,17 @@ function m({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-var h = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase();
-function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: o = "" }, { late: s, unitOf: c, nameOf: l }) {
-	let u = h(o).split(/\s+/).filter(Boolean);
+function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = o(s).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let o = t === "late" ? e.state === "waiting" && Date.parse(e.since) <= s : !t || e.state === t, d = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), f = h([
+		let s = t === "late" ? e.state === "waiting" && Date.parse(e.since) <= c : !t || e.state === t, f = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), p = o([
 			e.nick,
 			e.queue,
 			e.service,
 			e.agent,
-			e.agent && l(e.agent)
+			e.agent && u(e.agent)
 		].filter(Boolean).join(" "));
-		return o && d && (!n || c(e.service) === n) && u.every((e) => f.includes(e));
+		return s && f && (!n || l(e.service) === n) && d.every((e) => p.includes(e));
 	});
 }
 function _(e) {
@@ -189,20 +188,20 @@ var y = [
 	300,
 	600,
 	1800
-], b = new l("localStorage", "holdfast.watch."), x = s(b.get("limit") ?? 120), S = n(() => {
-	let e = Number(c.value.limit);
+], b = new r("localStorage", "holdfast.watch."), x = c(b.get("limit") ?? 120), S = f(() => {
+	let e = Number(u.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
 	x.value = e, b.set("limit", e);
 }
-function w(t) {
-	if (!t) return {
+function w(e) {
+	if (!e) return {
 		seconds: 0,
 		part: 0,
 		heat: ""
 	};
-	let n = Math.max(0, Math.floor((e.value - Date.parse(t)) / 1e3));
+	let n = Math.max(0, Math.floor((t.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: n,
 		part: Math.min(1, n / S.value),
@@ -229,70 +228,70 @@ function D(e, t, n) {
 }
 var O = class {
 	constructor(e) {
-		o(this, "trend", s({})), o(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+		d(this, "trend", c({})), d(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: n, trend: i }) {
-	let { queues: a, agents: o, open: s, more: c } = n, l = a.reduce((e, t) => e + t.waiting, 0), u = a.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], p = w(u?.longest_since), m = o.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = a.map(({ queue: t }) => D(i, t, e.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return t("dl", {
+function k({ board: e, trend: n }) {
+	let { queues: r, agents: i, open: o, more: c } = e, u = r.reduce((e, t) => e + t.waiting, 0), d = r.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = w(d?.longest_since), m = i.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = r.map(({ queue: e }) => D(n, e, t.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return a("dl", {
 		class: "card tiles",
 		children: [
-			t(A, {
-				name: f("tile.line"),
-				value: String(l),
-				more: v === void 0 ? "" : f("tile.hourAgo", { count: v })
+			a(A, {
+				name: p("tile.line"),
+				value: String(u),
+				more: v === void 0 ? "" : p("tile.hourAgo", { count: v })
 			}),
-			t(A, {
-				name: f("tile.longest"),
-				value: u ? r(p.seconds) : "–",
-				more: u ? f("tile.where", {
-					queue: d(u.queue),
-					time: r(S.value)
-				}) : f("tile.nobody"),
-				heat: p.heat
+			a(A, {
+				name: p("tile.longest"),
+				value: d ? s(f.seconds) : "–",
+				more: d ? p("tile.where", {
+					queue: l(d.queue),
+					time: s(S.value)
+				}) : p("tile.nobody"),
+				heat: f.heat
 			}),
-			t(A, {
-				name: f("tile.room"),
+			a(A, {
+				name: p("tile.room"),
 				value: String(h.length),
-				more: f("tile.signedIn", { count: m.length }),
-				heat: l > 0 && h.length === 0 ? "hot" : ""
+				more: p("tile.signedIn", { count: m.length }),
+				heat: u > 0 && h.length === 0 ? "hot" : ""
 			}),
-			t(A, {
-				name: f("tile.open"),
-				value: String(s.length + c.open),
-				more: f("tile.more", { count: g })
+			a(A, {
+				name: p("tile.open"),
+				value: String(o.length + c.open),
+				more: p("tile.more", { count: g })
 			})
 		]
 	});
 }
-function A({ name: e, value: n, more: r, heat: i = "" }) {
-	return t("div", {
-		class: `tile ${i}`,
+function A({ name: e, value: t, more: n, heat: r = "" }) {
+	return a("div", {
+		class: `tile ${r}`,
 		children: [
-			t("dt", { children: e }),
-			t("dd", {
+			a("dt", { children: e }),
+			a("dd", {
 				class: "figure",
-				children: n
+				children: t
 			}),
-			t("dd", { children: r })
+			a("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
-function j(e, t) {
-	let n = i.value;
-	if (!t || !n) return e;
-	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+function j(t, n) {
+	let r = e.value;
+	if (!n || !r) return t;
+	let i = new Set(r.queues.filter((e) => e.unit === n).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === n).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(n)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
-		...e,
-		queues: e.queues.filter(({ queue: e }) => r.has(e)),
-		agents: e.agents.filter(({ agent: e }) => o.has(e)),
-		waiting: e.waiting.filter(s),
-		open: e.open.filter(s)
+		...t,
+		queues: t.queues.filter(({ queue: e }) => i.has(e)),
+		agents: t.agents.filter(({ agent: e }) => o.has(e)),
+		waiting: t.waiting.filter(s),
+		open: t.open.filter(s)
 	};
 }
-export { y as a, w as c, m as d, p as f, D as i, g as l, k as n, S as o, f as p, O as r, C as s, j as t, _ as u };
+export { y as a, w as c, h as d, m as f, D as i, g as l, k as n, S as o, p, O as r, C as s, j as t, _ as u };

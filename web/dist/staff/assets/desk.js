@@ -1,12 +1,12 @@
-import { $t as e, A as t, At as n, B as r, Bt as i, C as a, Ct as o, D as s, Dt as c, E as l, Et as u, Ft as d, G as f, Ht as p, It as m, J as h, Jt as g, Kt as ee, L as te, Lt as _, M as ne, Mt as re, Nt as v, O as ie, Ot as ae, P as oe, Pt as se, Q as y, Qt as b, R as ce, Rt as x, S, St as le, T as C, Tt as w, Ut as ue, V as T, Vt as de, W as E, Wt as D, X as et, Xt as tt, Y as nt, Yt as rt, Z as O, Zt as it, _ as at, a as ot, an as k, at as st, b as ct, bt as lt, c as ut, ct as dt, d as en, dt as tn, en as A, f as nn, ft as j, g as rn, gt as an, h as on, i as sn, in as M, it as cn, j as ln, jt as N, k as un, kt as dn, l as er, lt as tr, m as nr, nn as rr, o as ir, on as ar, ot as or, p as sr, pt as cr, q as P, qt as lr, r as F, rn as I, rt as L, s as ur, st as dr, tn as R, tt as ei, u as ti, v as ni, vt as z, w as B, wt as ri, x as ii, xt as ai, y as oi, yt as si } from "./shared.js";
+import { $ as e, $t as t, A as n, At as r, Bt as i, C as a, Ct as o, D as s, Dt as c, E as l, Et as u, F as d, Ft as f, G as p, Gt as m, H as h, Ht as g, I as _, It as v, Jt as ee, K as y, Kt as b, L as te, Lt as ne, M as re, Mt as ie, N as ae, Nt as oe, O as se, Ot as ce, P as le, Pt as ue, Q as x, Qt as de, Rt as S, S as et, T as tt, Tt as nt, U as rt, Ut as C, Vt as w, X as it, Y as T, Yt as E, Zt as at, _ as ot, _t as D, a as O, an as k, b as st, c as ct, cn as A, ct as j, d as lt, dn as ut, dt, en, et as M, f as tn, ft as nn, g as rn, gt as an, h as on, i as sn, in as N, j as P, jt as cn, k as F, kt as ln, l as un, ln as I, lt as dn, m as er, mt as tr, nn as nr, nt as L, o as rr, on as R, ot as ir, p as ar, pt as or, qt as sr, r as cr, rn as z, rt as lr, s as ur, sn as dr, tn as ei, tt as ti, u as ni, un as B, ut as ri, v as ii, vt as ai, w as oi, wt as si, x as ci, xt as li, y as ui, z as di, zt as ea } from "./shared.js";
 // src/desk/state/focus.ts
-var V = A(document.hasFocus()), ci = () => {
+var V = k(document.hasFocus()), ta = () => {
 	V.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, ci);
-document.addEventListener("visibilitychange", ci);
+for (let e of ["focus", "blur"]) window.addEventListener(e, ta);
+document.addEventListener("visibilitychange", ta);
 // src/desk/words.ts
-var H = lr({
+var H = de({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -180,45 +180,45 @@ var H = lr({
 	"keys.taken": "{key} is already in use.",
 	"keys.bare": "{key} is needed for typing. Combine it with Ctrl or Alt.",
 	"keys.close": "Close"
-}, { de: () => ue(() => import("./desk-de.js"), [], import.meta.url) }), U = (e = "") => e || H("customer.unknown"), li = 3, ui = 120, di = [[659, 0], [880, .16]], ea = A(!1), W = null;
-function ta() {
+}, { de: () => ee(() => import("./desk-de.js"), [], import.meta.url) }), U = (e = "") => e || H("customer.unknown"), na = 3, ra = 120, ia = [[659, 0], [880, .16]], aa = k(!1), W = null;
+function oa() {
 	if (!(W ??= typeof AudioContext > "u" ? null : new AudioContext()) || W.state === "running") return;
 	let { state: e } = W;
 	W.resume().then(() => {
-		ea.value = !1;
-	}), ea.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+		aa.value = !1;
+	}), aa.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function na(e, t, n) {
+function sa(e, t, n) {
 	if (!W) return null;
 	let r = W.createOscillator(), i = W.createGain();
 	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(W.destination), r.start(e), r.stop(e + .5), r;
 }
-function ra(e, t) {
-	ta();
+function ca(e, t) {
+	oa();
 	let n = W?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), ui); i += li) for (let [e, a] of di) r.push(na(n + i + a, e, t));
+	for (let i = 0; i < Math.min(Math.max(e, 1), ra); i += na) for (let [e, a] of ia) r.push(sa(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function ia(e) {
-	ta(), na(W?.currentTime ?? 0, 587, e / 2);
+function la(e) {
+	oa(), sa(W?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var aa = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${re}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, oa = {
-	calm: aa("#0b5f74", "#fff"),
-	unread: aa("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: aa("#d23a2b", "#fff")
+var ua = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${ne}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, da = {
+	calm: ua("#0b5f74", "#fff"),
+	unread: ua("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: ua("#d23a2b", "#fff")
 };
-function sa(e, t) {
+function eo(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== oa[e] && (n.href = oa[e]);
+	n && n.href !== da[e] && (n.href = da[e]);
 }
 // src/desk/alarm/tabs.ts
-var ca = class {
+var to = class {
 	constructor(e) {
-		O(this, "isFirst", !navigator.locks), O(this, "id", ei()), O(this, "looked", new Set()), O(this, "channel", void 0), O(this, "ended", new AbortController());
+		L(this, "isFirst", !navigator.locks), L(this, "id", ir()), L(this, "looked", new Set()), L(this, "channel", void 0), L(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -240,48 +240,48 @@ var ca = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, la = 1e4, ua = new P("localStorage", "holdfast.desk."), G = {
+}, no = 1e4, ro = new x("localStorage", "holdfast.desk."), G = {
 	off: 0,
 	low: .06,
 	full: .25
-}, K = A(ua.get("loudness") ?? "full");
-function da() {
+}, K = k(ro.get("loudness") ?? "full");
+function io() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function eo(t) {
-	let n = new ca(t.agent), r = new Map(), i = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ta, { signal: i.signal });
-	let a = (e) => {
-		let r = (Date.parse(e.deadline) - t.time()) / 1e3, i = n.isFirst ? ra(r, G[K.peek()]) : () => {}, a = n.isFirst && !n.isLookedAt ? to(e) : null;
+function ao(e) {
+	let t = new to(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, oa, { signal: r.signal });
+	let i = (n) => {
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ca(r, G[K.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? oo(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, o = e(() => {
-		let e = t.offers.value;
-		for (let t of e) r.has(t.reservation) || r.set(t.reservation, a(t));
-		for (let [t, n] of r) e.some((e) => e.reservation === t) || (n(), r.delete(t));
-	}), s = b(() => [...t.conversations.value.values()].filter((e) => !V.value || e !== t.current.value).reduce((e, t) => e + t.unread.value, 0)), c = s.peek(), l = 0, u = e(() => {
-		let e = s.value;
-		e > c && t.isSettled && n.isFirst && Date.now() - l > la && (l = Date.now(), ia(G[K.peek()])), c = e;
-	}), d = e(() => {
-		let [e] = t.offers.value;
-		if (e) return sa("rings", H("title.offer", { name: U(e.nick) }));
-		let n = s.value;
-		sa(n ? "unread" : "calm", n ? H("title.unread", { count: n }) : H("title.calm"));
+	}, a = N(() => {
+		let t = e.offers.value;
+		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
+		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
+	}), o = z(() => [...e.conversations.value.values()].filter((t) => !V.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, 0)), s = o.peek(), c = 0, l = N(() => {
+		let n = o.value;
+		n > s && e.isSettled && t.isFirst && Date.now() - c > no && (c = Date.now(), la(G[K.peek()])), s = n;
+	}), u = N(() => {
+		let [t] = e.offers.value;
+		if (t) return eo("rings", H("title.offer", { name: U(t.nick) }));
+		let n = o.value;
+		eo(n ? "unread" : "calm", n ? H("title.unread", { count: n }) : H("title.calm"));
 	});
 	return () => {
 		for (let e of [
-			o,
+			a,
+			l,
 			u,
-			d,
-			...r.values()
+			...n.values()
 		]) e();
-		i.abort(), n.stop();
+		r.abort(), t.stop();
 	};
 }
-function to({ nick: e, queue: t, service: n, reservation: r }) {
+function oo({ nick: e, queue: t, service: n, reservation: r }) {
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = H("notify.offer", { name: D(U(e)) });
+	let i = H("notify.offer", { name: E(U(e)) });
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -308,38 +308,38 @@ var q = {
 	finish: "Ctrl E",
 	part: "F6",
 	write: "Esc"
-}, no = [
+}, so = [
 	"keys",
 	"nth",
 	"part",
 	"write"
-], ro = new P("localStorage", "holdfast.desk."), J = A(ro.get("keys") ?? {}), Y = (e) => J.value[e] ?? q[e];
-function io(e, t) {
+], co = new x("localStorage", "holdfast.desk."), J = k(co.get("keys") ?? {}), Y = (e) => J.value[e] ?? q[e];
+function lo(e, t) {
 	let n = Object.keys(q);
 	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
 	let { [e]: r, ...i } = J.value;
 	return J.value = t && t !== q[e] ? {
 		...i,
 		[e]: t
-	} : i, ro.set("keys", J.value), !0;
+	} : i, co.set("keys", J.value), !0;
 }
-var ao = {
+var uo = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function oo({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function es({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ao[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = uo[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function so(e) {
-	let t = oo(e);
+function ts(e) {
+	let t = es(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
@@ -350,13 +350,13 @@ function so(e) {
 	return r ? { name: r } : null;
 }
 // src/desk/list/Own.tsx
-var co = [
+var ns = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function lo(e) {
+function rs(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -365,107 +365,107 @@ function lo(e) {
 	};
 	return Object.hasOwn(t, e) ? H(t[e]) : e;
 }
-var uo = () => S.value?.reasons.length ? S.value.reasons : co;
-function es({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.line.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? H("own.ready") : H("own.notReady")}${!i && n?.reason && !r ? `: ${lo(n.reason)}` : ""}`;
-	return v("header", { children: [
-		v("span", {
+var is = () => s.value?.reasons.length ? s.value.reasons : ns;
+function as({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.line.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? H("own.ready") : H("own.notReady")}${!i && n?.reason && !r ? `: ${rs(n.reason)}` : ""}`;
+	return S("header", { children: [
+		S("span", {
 			class: "own",
-			children: [v(L, {
+			children: [S(j, {
 				id: "ready",
 				low: !0,
 				"aria-pressed": i,
 				title: H(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					da(), e.go(i ? "not_ready" : "ready");
+					io(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [v("span", { class: `dot ${i && a ? "on" : ""}` }), v("span", {
+				children: [S("span", { class: `dot ${i && a ? "on" : ""}` }), S("span", {
 					class: "cut",
-					children: a || !n ? v("b", { children: o }) : H("own.unsure", { state: o })
+					children: a || !n ? S("b", { children: o }) : H("own.unsure", { state: o })
 				})]
-			}), v(s, {
+			}), S(re, {
 				label: H("own.menu"),
-				icon: cr,
-				children: [v(L, {
+				icon: ai,
+				children: [S(j, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
 					children: H("own.ready")
-				}), uo().map((t) => v(L, {
+				}), is().map((t) => S(j, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
 						H("own.notReady"),
 						": ",
-						lo(t)
+						rs(t)
 					]
 				}, t))]
 			})]
 		}),
-		v("span", { class: "grow" }),
-		v(L, {
+		S("span", { class: "grow" }),
+		S(j, {
 			bare: !0,
 			low: !0,
 			class: "commands",
-			icon: u,
+			icon: cn,
 			onClick: t,
-			children: [v("span", {
+			children: [S("span", {
 				class: "unseen",
 				children: H("commands.title")
-			}), v("kbd", { children: Y("commands") })]
+			}), S("kbd", { children: Y("commands") })]
 		})
 	] });
 }
 // src/desk/sheet/Transfer.tsx
-var ts = "agent ", ns = "queue ";
-function rs() {
-	let { value: e } = S;
+var os = "agent ", ss = "queue ";
+function cs() {
+	let { value: e } = s;
 	if (!e) return [];
 	let t = e.queues.map(({ queue: e }) => ({
-		value: ns + e,
-		label: B(e),
+		value: ss + e,
+		label: F(e),
 		group: H("transfer.queue")
-	})), n = e.agents.filter(({ agent: e }) => e !== E.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: ts + e,
+	})), n = e.agents.filter(({ agent: e }) => e !== T.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+		value: os + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(B).join(", ")].filter(Boolean).join(" · "),
+		hint: [t && t !== e && e, n.map(F).join(", ")].filter(Boolean).join(" · "),
 		group: H("transfer.colleague")
 	}));
 	return [...t, ...n];
 }
-var is = "transfer";
-function as({ one: e }) {
-	let t = g(""), n = g(""), r = e.draft("transfer"), i = rs(), a = (a) => {
-		let o = new FormData(a), s = String(o.get("target") ?? "").trim(), c = ct(i, s) ?? i.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
-		if (i.length && !c) {
-			let e = i.map(({ label: e }) => D(e)).slice(0, 8);
-			n.value = H("transfer.unknown", {
-				name: D(s),
+var ls = "transfer";
+function us({ one: e }) {
+	let n = t(""), r = t(""), i = e.draft("transfer"), o = cs(), c = (t) => {
+		let a = new FormData(t), s = String(a.get("target") ?? "").trim(), c = oi(o, s) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
+		if (o.length && !c) {
+			let e = o.map(({ label: e }) => E(e)).slice(0, 8);
+			r.value = H("transfer.unknown", {
+				name: E(s),
 				names: e.join(", ")
 			});
 			return;
 		}
-		let l = c?.value ?? `${o.get("kind")} ${s}`, u = l.startsWith(ts) ? { agent: l.slice(6) } : { queue: l.slice(6) };
-		e.forget("transfer"), r.value.trim() && e.talk.thread.post({
+		let l = c?.value ?? `${a.get("kind")} ${s}`, u = l.startsWith(os) ? { agent: l.slice(6) } : { queue: l.slice(6) };
+		e.forget("transfer"), i.value.trim() && e.talk.thread.post({
 			op: "note",
-			text: r.value.trim()
+			text: i.value.trim()
 		}), e.talk.thread.post({
 			op: "transfer",
 			...u
-		}), r.value = "", t.value = "", n.value = "", a.closest("[popover]")?.hidePopover();
+		}), i.value = "", n.value = "", r.value = "", t.closest("[popover]")?.hidePopover();
 	};
-	return v(s, {
-		id: is,
+	return S(re, {
+		id: ls,
 		label: H("transfer.go"),
-		icon: dn,
+		icon: ue,
 		worded: !0,
 		form: !0,
-		children: v("form", {
+		children: S("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), a(e.currentTarget);
+				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				!S.value && v(st, {
+				!s.value && S(ri, {
 					label: H("transfer.kind"),
 					name: "kind",
 					choices: [{
@@ -476,24 +476,24 @@ function as({ one: e }) {
 						label: H("transfer.colleague")
 					}]
 				}),
-				v(oi, {
+				S(a, {
 					name: "target",
-					label: H(S.value ? "transfer.to" : "transfer.name"),
-					choices: i,
-					text: t.value,
+					label: H(s.value ? "transfer.to" : "transfer.name"),
+					choices: o,
+					text: n.value,
 					onText: (e) => {
-						t.value = e, n.value = "";
+						n.value = e, r.value = "";
 					},
-					trouble: n.value
+					trouble: r.value
 				}),
-				v(st, {
+				S(ri, {
 					label: H("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: r.value,
-					onInput: ({ currentTarget: e }) => r.value = e.value
+					value: i.value,
+					onInput: ({ currentTarget: e }) => i.value = e.value
 				}),
-				v(L, {
+				S(j, {
 					type: "submit",
 					main: !0,
 					children: H("transfer.go")
@@ -504,65 +504,65 @@ function as({ one: e }) {
 }
 // src/desk/side/Finish.tsx
 var X = "finish";
-function os({ one: e, hidden: t }) {
-	let { service: n, disposition: r } = e.facts.value, i = g(""), a = function(e) {
-		return (S.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
+function ds({ one: e, hidden: r }) {
+	let { service: i, disposition: o } = e.facts.value, c = t(""), l = function(e) {
+		return (s.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
-			label: C(e)
+			label: n(e)
 		}));
-	}(n), o = e.draft("result"), s = e.draft("finish"), c = e.talk.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), l = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ct(a, n);
-		if (n && a.length && !r) {
-			let e = a.map(({ label: e }) => D(e)).slice(0, 8);
-			i.value = H("finish.unknown", {
-				name: D(n),
+	}(i), u = e.draft("result"), d = e.draft("finish"), f = e.talk.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), p = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = oi(l, n);
+		if (n && l.length && !r) {
+			let e = l.map(({ label: e }) => E(e)).slice(0, 8);
+			c.value = H("finish.unknown", {
+				name: E(n),
 				names: e.join(", ")
 			});
 			return;
 		}
 		e.forget("conclude");
-		let o = r?.value ?? n, s = String(new FormData(t).get("note") ?? "").trim();
+		let i = r?.value ?? n, a = String(new FormData(t).get("note") ?? "").trim();
 		e.talk.thread.post({
 			op: "conclude",
-			...o ? { disposition: o } : {},
-			...s ? { note: s } : {}
+			...i ? { disposition: i } : {},
+			...a ? { note: a } : {}
 		});
 	};
-	return v("section", {
-		hidden: t,
-		children: [v("h2", { children: H("finish.title") }), v("form", {
+	return S("section", {
+		hidden: r,
+		children: [S("h2", { children: H("finish.title") }), S("form", {
 			id: X,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), l(e.currentTarget);
+				e.preventDefault(), p(e.currentTarget);
 			},
 			children: [
-				v(oi, {
+				S(a, {
 					name: "disposition",
 					label: H("finish.result"),
-					choices: a,
-					text: o.value,
-					hint: r && C(r),
+					choices: l,
+					text: u.value,
+					hint: o && n(o),
 					onText: (e) => {
-						o.value = e, i.value = "";
+						u.value = e, c.value = "";
 					},
-					trouble: i.value
+					trouble: c.value
 				}),
-				v(st, {
+				S(ri, {
 					label: H("finish.note"),
 					name: "note",
 					lines: 2,
-					value: s.value,
-					onInput: ({ currentTarget: e }) => s.value = e.value
+					value: d.value,
+					onInput: ({ currentTarget: e }) => d.value = e.value
 				}),
-				v(L, {
+				S(j, {
 					type: "submit",
 					icon: tr,
-					disabled: c,
+					disabled: f,
 					children: [
-						c ? p("talk.sending") : H("finish.go"),
+						f ? sr("talk.sending") : H("finish.go"),
 						" ",
-						v("kbd", { children: Y("finish") })
+						S("kbd", { children: Y("finish") })
 					]
 				})
 			]
@@ -570,37 +570,37 @@ function os({ one: e, hidden: t }) {
 	});
 }
 // src/desk/commands/commands.ts
-var ss = () => document.getElementById("write")?.focus();
-function cs(e, t) {
+var ec = () => document.getElementById("write")?.focus();
+function tc(e, t) {
 	return [
-		...ls(e, t),
-		...us(e, t),
-		...ds(e)
+		...nc(e, t),
+		...rc(e, t),
+		...ic(e)
 	];
 }
-function ls(e, t) {
+function nc(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: r, audience: i } = n.facts.value, a = r === "open" && i === "all";
+	let { phase: i, audience: a } = n.facts.value, s = i === "open" && a === "all";
 	return [
-		a && {
+		s && {
 			group: "here",
 			label: H("transfer.long"),
-			icon: dn,
+			icon: ue,
 			key: "transfer",
-			run: () => ie("transfer")
+			run: () => ae("transfer")
 		},
-		a && {
+		s && {
 			group: "here",
 			label: H("write.toColleagues"),
-			icon: z,
+			icon: o,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), ss();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), ec();
 			}(e)
 		},
-		(a || r === "wrap-up") && {
+		(s || i === "wrap-up") && {
 			group: "here",
 			label: H("finish.long"),
 			icon: tr,
@@ -611,34 +611,34 @@ function ls(e, t) {
 				n ? document.querySelector(`#${X}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		a && {
+		s && {
 			group: "here",
 			label: H("more.close"),
-			icon: j,
+			icon: D,
 			run: () => n.talk.thread.post({ op: "close" })
 		},
-		r === "open" && {
+		i === "open" && {
 			group: "here",
-			label: H(a ? "more.leave" : "more.leaveCoaching"),
-			icon: or,
+			label: H(s ? "more.leave" : "more.leaveCoaching"),
+			icon: dt,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
 			label: H("person.long"),
-			icon: w,
+			icon: r,
 			key: "person",
 			run: () => t.showPerson()
 		},
-		r === "done" && {
+		i === "done" && {
 			group: "here",
 			label: H("done.close"),
-			icon: j,
+			icon: D,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function us(e, t) {
+function rc(e, t) {
 	let [n] = e.offers.value, r = U(n?.nick);
 	return [
 		n !== void 0 && {
@@ -651,31 +651,31 @@ function us(e, t) {
 		n !== void 0 && {
 			group: "self",
 			label: H("offer.declineWhom", { name: r }),
-			icon: j,
+			icon: D,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
 			label: H("own.toggle"),
-			icon: tn,
+			icon: an,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...uo().map((t) => ({
+		...is().map((t) => ({
 			group: "self",
-			label: `${H("own.notReady")}: ${lo(t)}`,
-			icon: tn,
+			label: `${H("own.notReady")}: ${rs(t)}`,
+			icon: an,
 			run: () => void e.go("not_ready", t)
 		})),
 		...Object.keys(G).filter((e) => e !== K.value).map((e) => ({
 			group: "self",
 			label: H(`sound.${e}`),
-			icon: dr,
+			icon: nn,
 			run: () => function(e) {
-				K.value = e, ua.set("loudness", e), ia(G[e]);
+				K.value = e, ro.set("loudness", e), la(G[e]);
 			}(e)
 		})),
 		{
@@ -688,21 +688,21 @@ function us(e, t) {
 		{
 			group: "self",
 			label: H("own.signOut"),
-			icon: c,
-			run: () => void f()
+			icon: ie,
+			run: () => void it()
 		}
 	].filter((e) => e !== !1);
 }
-function ds(e) {
+function ic(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
-	}, r = [...e.conversations.value.values()].map((t) => {
+	}, n = [...e.conversations.value.values()].map((t) => {
 		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
 			label: `${U(n)}${i}`,
-			icon: N,
+			icon: v,
 			run: () => e.choose(t.session)
 		};
 	});
@@ -710,35 +710,35 @@ function ds(e) {
 		{
 			group: "others",
 			label: H("keys.next"),
-			icon: cr,
+			icon: ai,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
 			label: H("keys.previous"),
-			icon: n,
+			icon: f,
 			key: "previous",
 			run: t(-1)
 		},
-		...r
+		...n
 	];
 }
-function ec({ name: e, nth: t }, n, r) {
+function ac({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: ss,
-		part: tc
+		write: ec,
+		part: oc
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = cs(n, r).find(({ key: t }) => t === e);
+	let a = tc(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function tc() {
+function oc() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -748,7 +748,7 @@ function tc() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var nc = {
+var sc = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -764,9 +764,9 @@ var nc = {
 	part: "keys.part",
 	write: "keys.write"
 };
-function rc({ onClose: e }) {
-	let t = g(null), n = g(""), r = (e, r) => {
-		if (t.value !== r || [
+function cc({ onClose: e }) {
+	let n = t(null), r = t(""), i = (e, t) => {
+		if (n.value !== t || [
 			"Control",
 			"Alt",
 			"Shift",
@@ -774,37 +774,37 @@ function rc({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : oo(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && io(r, i) ? "" : H(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		let i = e.key === "Escape" ? null : es(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		r.value = a && lo(t, i) ? "" : H(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), n.value = null;
 	};
-	return v(ni, {
+	return S(et, {
 		label: H("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			v("h2", { children: H("keys.title") }),
-			v("dl", { children: Object.keys(q).map((e) => v("div", { children: [v("dt", { children: H(nc[e]) }), v("dd", { children: no.includes(e) ? v("kbd", { children: Y(e) }) : v("button", {
+			S("h2", { children: H("keys.title") }),
+			S("dl", { children: Object.keys(q).map((e) => S("div", { children: [S("dt", { children: H(sc[e]) }), S("dd", { children: so.includes(e) ? S("kbd", { children: Y(e) }) : S("button", {
 				type: "button",
 				"aria-label": H("keys.change", {
-					command: H(nc[e]),
+					command: H(sc[e]),
 					key: Y(e)
 				}),
-				onClick: () => t.value = e,
-				onKeyDown: (t) => r(t, e),
-				onBlur: () => t.value = null,
-				children: v("kbd", { children: t.value === e ? H("keys.press") : Y(e) })
+				onClick: () => n.value = e,
+				onKeyDown: (t) => i(t, e),
+				onBlur: () => n.value = null,
+				children: S("kbd", { children: n.value === e ? H("keys.press") : Y(e) })
 			}) })] }, e)) }),
-			v("p", {
+			S("p", {
 				class: "trouble",
 				role: "alert",
-				children: n.value
+				children: r.value
 			}),
-			v("div", {
+			S("div", {
 				class: "row",
-				children: [v("span", {
+				children: [S("span", {
 					class: "grow small-text soft",
 					children: H("keys.how")
-				}), v(L, {
+				}), S(j, {
 					onClick: e,
 					children: H("keys.close")
 				})]
@@ -813,111 +813,111 @@ function rc({ onClose: e }) {
 	});
 }
 // src/desk/commands/Palette.tsx
-var ic = [
+var lc = [
 	"here",
 	"self",
 	"others"
-], ac = {
+], uc = {
 	all: 8,
 	found: 12
-}, oc = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase();
-function sc(e, t) {
-	let n = oc(t).split(/\s+/).filter(Boolean);
+};
+function dc(e, t) {
+	let n = tt(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = oc(e).split(/[^\p{L}\p{N}]+/u);
+		let t = tt(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function cc({ all: e, customer: t, onClose: n }) {
-	let r = g(""), i = g(0), a = I(null), o = sc(e, r.value), s = ic.map((e) => ({
+function el({ all: e, customer: n, onClose: r }) {
+	let i = t(""), a = t(0), o = A(null), s = dc(e, i.value), c = lc.map((e) => ({
 		group: e,
-		rows: o.filter((t) => t.group === e).slice(0, r.value ? ac.found : ac.all)
-	})).filter(({ rows: e }) => e.length), c = s.flatMap((e) => e.rows), l = (e) => {
-		e && (n(), setTimeout(e.run));
+		rows: s.filter((t) => t.group === e).slice(0, i.value ? uc.found : uc.all)
+	})).filter(({ rows: e }) => e.length), l = c.flatMap((e) => e.rows), u = (e) => {
+		e && (r(), setTimeout(e.run));
 	};
-	return M(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [i.value]), v(ni, {
+	return I(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), S(et, {
 		label: H("commands.title"),
 		class: "palette",
-		onClose: n,
+		onClose: r,
 		children: [
-			v("div", {
+			S("div", {
 				class: "ask",
 				children: [
-					v(u, {}),
-					v("input", {
+					S(cn, {}),
+					S("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": c.length ? `command-${i.value}` : void 0,
+						"aria-activedescendant": l.length ? `command-${a.value}` : void 0,
 						"aria-label": H("commands.find"),
 						placeholder: H("commands.find"),
 						onInput: ({ currentTarget: e }) => {
-							r.value = e.value, i.value = 0;
+							i.value = e.value, a.value = 0;
 						},
 						onKeyDown: (e) => {
 							let t = {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) i.value = (i.value + t + c.length) % Math.max(1, c.length);
-							else if (e.key === "Enter" && !e.isComposing) l(c[i.value]);
+							if (t) a.value = (a.value + t + l.length) % Math.max(1, l.length);
+							else if (e.key === "Enter" && !e.isComposing) u(l[a.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					v("kbd", { children: "Esc" })
+					S("kbd", { children: "Esc" })
 				]
 			}),
-			v("div", {
+			S("div", {
 				id: "commands",
-				ref: a,
+				ref: o,
 				role: "listbox",
 				"aria-label": H("commands.title"),
 				class: "found",
-				children: [s.map(({ group: e, rows: n }) => v("div", {
+				children: [c.map(({ group: e, rows: t }) => S("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [v("p", {
+					children: [S("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? H("commands.here", { name: t }) : H(`commands.${e}`)
-					}), n.map((e) => {
-						let t = c.indexOf(e), { icon: n, key: r, label: a } = e;
-						return v("div", {
+						children: e === "here" ? H("commands.here", { name: n }) : H(`commands.${e}`)
+					}), t.map((e) => {
+						let t = l.indexOf(e), { icon: n, key: r, label: i } = e;
+						return S("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === i.value,
-							onPointerMove: () => i.value = t,
-							onClick: () => l(e),
+							"aria-selected": t === a.value,
+							onPointerMove: () => a.value = t,
+							onClick: () => u(e),
 							children: [
-								v(n, {}),
-								v("span", {
+								S(n, {}),
+								S("span", {
 									class: "grow cut",
 									dir: "auto",
-									children: a
+									children: i
 								}),
-								r && v("kbd", { children: Y(r) })
+								r && S("kbd", { children: Y(r) })
 							]
-						}, a);
+						}, i);
 					})]
-				}, e)), c.length === 0 && v("p", {
+				}, e)), l.length === 0 && S("p", {
 					class: "group",
 					children: H("commands.none")
 				})]
 			}),
-			v("p", {
+			S("p", {
 				class: "how",
-				children: [v("span", { children: [
-					v("kbd", { children: "↑" }),
+				children: [S("span", { children: [
+					S("kbd", { children: "↑" }),
 					" ",
-					v("kbd", { children: "↓" }),
+					S("kbd", { children: "↓" }),
 					" ",
 					H("commands.choose")
-				] }), v("span", { children: [
-					v("kbd", { children: "Enter" }),
+				] }), S("span", { children: [
+					S("kbd", { children: "Enter" }),
 					" ",
 					H("commands.do")
 				] })]
@@ -932,17 +932,17 @@ var Z = [
 	"filing",
 	"finished"
 ];
-function lc({ phase: e, since: t }) {
+function tl({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var uc = {
+var nl = {
 	waiting: (e, t) => Q(e.since ?? "~", t.since ?? "~"),
 	answered: (e, t) => Q(t.last?.at ?? "", e.last?.at ?? ""),
 	filing: (e, t) => Q(e.last?.at ?? "", t.last?.at ?? ""),
 	finished: (e, t) => Q(t.doneAt, e.doneAt)
 }, Q = (e, t) => e < t ? -1 : +(e > t);
-function dc(e) {
-	let t = (t) => e.filter(({ facts: e }) => lc(e) === t).sort((e, n) => uc[t](e.facts, n.facts)).map(({ session: e }) => e);
+function rl(e) {
+	let t = (t) => e.filter(({ facts: e }) => tl(e) === t).sort((e, n) => nl[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -950,14 +950,14 @@ function dc(e) {
 		finished: t("finished")
 	};
 }
-function el(e) {
+function il(e) {
 	let t;
-	return b(() => {
+	return z(() => {
 		let n = e();
 		return t = t && Z.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function tl(e, t) {
+function al(e, t) {
 	let n = new Set(Z.flatMap((e) => t[e])), r = new Set(Z.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
@@ -967,167 +967,194 @@ function tl(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var nl = 300;
-function rl({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: c } = e.facts.value, { value: l } = e.unread, u = U(i), d = e.talk.writing.value.has(c), f = t || s === "done" ? "" : e.unsent, p = f || (d ? H("line.writes") : s === "taking" ? H("line.taking") : a?.text ?? ""), m = v("span", {
+var ol = 300;
+function sl({ one: e, isHere: t, brief: n, onOpen: r }) {
+	let { nick: i, last: a, since: o, phase: s, customer: c } = e.facts.value, { value: l } = e.unread, u = U(i), d = e.talk.writing.value.has(c), f = a?.by === e.facts.value.customer, p = R(() => !a || f ? a?.text ?? "" : rn(a.text), [a, f]), m = t || s === "done" ? "" : e.unsent, h = m || (d ? H("line.writes") : s === "taking" ? H("line.taking") : p), g = S("span", {
 		class: `last cut ${d ? "writes" : ""}`,
 		dir: "auto",
-		children: [f && v("b", {
+		children: [m && S("b", {
 			class: "draft",
 			children: [H("line.draft"), " "]
-		}), p]
-	}), h = o && !n ? T(o) : 0;
-	return v("li", { children: v("button", {
+		}), h]
+	}), _ = o && !n ? y(o) : 0;
+	return S("li", { children: S("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${h >= nl ? "hot" : h >= nl * 2 / 3 ? "warm" : ""}`} ${l ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${_ >= ol ? "hot" : _ >= ol * 2 / 3 ? "warm" : ""}`} ${l ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": h / nl },
+		style: { "--t": _ / ol },
 		onClick: () => r(e.session),
 		children: [
-			v(N, {}),
-			v("span", {
+			S(v, {}),
+			S("span", {
 				class: "name",
 				children: [
-					v("b", {
+					S("b", {
 						class: "cut",
 						dir: "auto",
 						children: u
 					}),
-					l > 0 && v("span", {
+					l > 0 && S("span", {
 						class: "count",
-						children: [l, v("span", {
+						children: [l, S("span", {
 							class: "unseen",
 							children: [" ", H("line.unread", { count: l })]
 						})]
 					}),
-					n && m
+					n && g
 				]
 			}),
-			v("span", {
+			S("span", {
 				class: "time",
-				children: o && !n ? x(h) : a && v(il, { at: a.at })
+				children: o && !n ? C(_) : a && S(cl, { at: a.at })
 			}),
-			!n && m
+			!n && g
 		]
 	}) });
 }
-function il({ at: e }) {
-	let t = Math.floor(T(e) / 60);
-	return t < 1 ? v(k, { children: H("line.now") }) : t < 60 ? v(k, { children: H("line.minutes", { minutes: t }) }) : v(k, { children: _(e, r.value) === 0 ? de(e) : m(e, r.value) });
+function cl({ at: e }) {
+	let t = Math.floor(y(e) / 60);
+	return t < 1 ? S(B, { children: H("line.now") }) : t < 60 ? S(B, { children: H("line.minutes", { minutes: t }) }) : S(B, { children: g(e, p.value) === 0 ? b(e) : w(e, p.value) });
 }
 // src/desk/list/Offer.tsx
-function al({ offer: e, rings: t, onAccept: n, onDecline: i }) {
-	let { nick: a, service: o, queue: s, since: c, afterwards: u, agents: d = [], deadline: f, heard: p } = e, m = e.summary || e.first, h = Date.parse(f), g = Math.max(0, Math.ceil((h - r.value) / 1e3)), ee = U(a), te = [o && l(o), B(s)].filter((e, t, n) => e && n.indexOf(e) === t), _ = d.map(ii).join(", ");
-	return v("li", {
-		class: `offer ${t ? "rings" : ""}`,
+function ll({ offer: e, rings: t, onAccept: n, onDecline: r }) {
+	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: u = [], deadline: d, heard: f } = e, m = e.summary || e.first, h = Date.parse(d), g = Math.max(0, Math.ceil((h - p.value) / 1e3)), _ = U(i), ee = [a && P(a), F(o)].filter((e, t, n) => e && n.indexOf(e) === t), b = u.map(l).join(", "), te = S("span", {
+		class: "left",
+		children: [g, S("span", {
+			class: "unseen",
+			children: [" ", H("offer.left")]
+		})]
+	}), ne = S("div", {
+		class: "tide",
+		style: { "--t": (h - p.value) / Math.max(1, h - f) }
+	});
+	return t ? S("li", {
+		class: "offer rings",
 		"data-reservation": e.reservation,
 		children: [
-			v("div", {
+			S("div", {
 				class: "row",
-				children: [v("div", {
+				children: [S("div", {
 					class: "grow",
-					children: [v("b", {
+					children: [S("b", {
 						dir: "auto",
-						children: ee
-					}), v("p", {
+						children: _
+					}), S("p", {
 						class: "row small-text soft",
-						children: [v(N, { size: "small" }), v("span", {
+						children: [S(v, { size: "small" }), S("span", {
 							class: "cut",
-							children: te.join(", ")
+							children: ee.join(", ")
 						})]
 					})]
-				}), v("span", {
-					class: "left",
-					children: [g, v("span", {
-						class: "unseen",
-						children: [" ", H("offer.left")]
-					})]
-				})]
+				}), te]
 			}),
-			m && v("p", {
+			m && S("p", {
 				class: "first",
 				dir: "auto",
+				title: m,
 				children: m
 			}),
-			u && v("p", {
+			c && S("p", {
 				class: "small-text",
 				children: H("offer.afterwards")
 			}),
-			!u && (c || _) && v("p", {
+			!c && (s || b) && S("p", {
 				class: "small-text soft",
 				children: [
-					c && H("offer.waits", { time: x(T(c)) }),
+					s && H("offer.waits", { time: C(y(s)) }),
 					" ",
-					_ && H("offer.before", { names: D(_) })
+					b && H("offer.before", { names: E(b) })
 				]
 			}),
-			v("div", {
+			S("div", {
 				class: "row",
-				children: [v(L, {
-					main: t,
+				children: [S(j, {
+					main: !0,
 					class: "grow",
 					onClick: n,
 					children: [
 						H("offer.accept"),
 						" ",
-						t && v("kbd", { children: Y("accept") })
+						S("kbd", { children: Y("accept") })
 					]
-				}), v(L, {
-					onClick: i,
+				}), S(j, {
+					onClick: r,
 					children: H("offer.decline")
 				})]
 			}),
-			v("div", {
-				class: "tide",
-				style: { "--t": (h - r.value) / Math.max(1, h - p) }
-			})
+			ne
+		]
+	}) : S("li", {
+		class: "offer brief",
+		"data-reservation": e.reservation,
+		children: [
+			S("b", {
+				class: "cut grow",
+				dir: "auto",
+				title: [ee.join(", "), m].filter(Boolean).join("\n"),
+				children: _
+			}),
+			te,
+			S(j, {
+				low: !0,
+				"aria-label": H("offer.acceptWhom", { name: _ }),
+				onClick: n,
+				children: H("offer.accept")
+			}),
+			S(j, {
+				bare: !0,
+				low: !0,
+				only: H("offer.declineWhom", { name: _ }),
+				icon: D,
+				onClick: r
+			}),
+			ne
 		]
 	});
 }
 // src/desk/list/Lines.tsx
-var ol = 8e3, sl = {
+var ul = 8e3, dl = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function cl({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = ul(e), { value: o } = e.offers;
-	return v("aside", {
+function eu({ desk: e, onCommands: t, onOpen: n }) {
+	let { order: r, onPointer: i, onRest: a } = nu(e), { value: o } = e.offers;
+	return S("aside", {
 		class: "lines",
 		"aria-label": H("list.title"),
 		children: [
-			v("h1", {
+			S("h1", {
 				class: "unseen",
 				children: H("list.title")
 			}),
-			v(es, {
+			S(as, {
 				desk: e,
 				onCommands: t
 			}),
-			v("p", {
+			S("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && H("notify.offer", { name: D(U(o[0].nick)) })
+				children: o[0] && H("notify.offer", { name: E(U(o[0].nick)) })
 			}),
-			v("ul", {
+			S("ul", {
 				class: "offers",
 				"aria-label": H("offer.title"),
-				children: o.map((t, n) => v(al, {
+				children: o.map((t, n) => S(ll, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			v("div", {
+			S("div", {
 				class: "scroll",
 				onPointerMove: i,
 				onPointerLeave: a,
 				onFocusIn: i,
 				onFocusOut: a,
-				children: Z.map((t) => (t === "waiting" || r[t].length > 0) && v(ll, {
+				children: Z.map((t) => (t === "waiting" || r[t].length > 0) && S(tu, {
 					part: t,
 					order: r,
 					desk: e,
@@ -1137,23 +1164,23 @@ function cl({ desk: e, onCommands: t, onOpen: n }) {
 		]
 	});
 }
-function ll({ part: e, order: t, desk: n, onOpen: r }) {
+function tu({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return v("section", {
+	return S("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [v("h2", { children: [
-			v("b", {
+		children: [S("h2", { children: [
+			S("b", {
 				id: i,
 				children: H(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && v("span", { children: H(sl[e]) })
-		] }), v("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && S("span", { children: H(dl[e]) })
+		] }), S("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? v(rl, {
+			return i ? S(sl, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -1162,78 +1189,78 @@ function ll({ part: e, order: t, desk: n, onOpen: r }) {
 		}) })]
 	});
 }
-function ul(e) {
-	let t = g(!1), n = I(e.order.peek()), r = I(void 0), { value: i } = e.order;
-	n.current = t.value ? tl(n.current, i) : i;
-	let a = () => {
-		clearTimeout(r.current), t.value = !1;
+function nu(e) {
+	let n = t(!1), r = A(e.order.peek()), i = A(void 0), { value: a } = e.order;
+	r.current = n.value ? al(r.current, a) : a;
+	let o = () => {
+		clearTimeout(i.current), n.value = !1;
 	};
-	return M(() => a, []), {
-		order: n.current,
+	return I(() => o, []), {
+		order: r.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, ol), t.value = !0;
+			clearTimeout(i.current), i.current = setTimeout(o, ul), n.value = !0;
 		},
-		onRest: a
+		onRest: o
 	};
 }
 // src/desk/Status.tsx
-var dl = 2, eu = ({ frame: e }) => e.op === "send" || e.op === "note";
-function tu({ desk: e }) {
-	let { value: t } = e.own, n = [...e.conversations.value.values()].reduce((e, { talk: t }) => e + t.outbox.value.filter(eu).length, 0), r = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, dl);
-	return v(k, { children: [
-		t && v("span", { children: [
-			v("b", { children: t.busy ?? 0 }),
+var ru = 2, iu = ({ frame: e }) => e.op === "send" || e.op === "note";
+function au({ desk: e }) {
+	let { value: t } = e.own, n = [...e.conversations.value.values()].reduce((e, { talk: t }) => e + t.outbox.value.filter(iu).length, 0), r = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ru);
+	return S(B, { children: [
+		t && S("span", { children: [
+			S("b", { children: t.busy ?? 0 }),
 			" ",
 			H("status.room", { capacity: t.capacity ?? 0 })
 		] }),
-		r.map(({ queue: e, waiting: t, longest_since: n }) => v("span", { children: [
-			B(e),
+		r.map(({ queue: e, waiting: t, longest_since: n }) => S("span", { children: [
+			F(e),
 			":",
 			" ",
 			t ? H("status.line", {
 				count: t,
-				time: n ? x(T(n)) : ""
+				time: n ? C(y(n)) : ""
 			}) : H("status.nobody")
 		] }, e)),
-		!ce.value && v(k, { children: [n > 0 && v("span", { children: H("status.unsent", { count: n }) }), v("button", {
+		!rt.value && S(B, { children: [n > 0 && S("span", { children: H("status.unsent", { count: n }) }), S("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.line.check(),
 			children: H("status.try")
 		})] }),
-		ea.value && K.value !== "off" && v("span", {
+		aa.value && K.value !== "off" && S("span", {
 			class: "mute",
 			children: H("status.mute")
 		})
 	] });
 }
 // src/desk/sheet/Empty.tsx
-function nu({ desk: e }) {
+function ou({ desk: e }) {
 	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0], [r] = e.offers.value;
-	return r ? v("section", {
+	return r ? S("section", {
 		class: "sheet wide",
 		"aria-label": H("empty.title"),
-		children: v("div", {
+		children: S("div", {
 			class: "empty",
 			children: [
-				v(ru, {}),
-				v("h2", { children: H("title.offer", { name: D(U(r.nick)) }) }),
-				v("p", { children: H("empty.offer", { key: Y("accept") }) })
+				S(su, {}),
+				S("h2", { children: H("title.offer", { name: E(U(r.nick)) }) }),
+				S("p", { children: H("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : v("section", {
+	}) : S("section", {
 		class: "sheet wide",
 		"aria-label": H("empty.title"),
-		children: v("div", {
+		children: S("div", {
 			class: "empty",
 			children: [
-				v(ru, {}),
-				v("h2", { children: H(n ? "empty.some" : "empty.nobody") }),
-				v("p", { children: H(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && v(L, {
+				S(su, {}),
+				S("h2", { children: H(n ? "empty.some" : "empty.nobody") }),
+				S("p", { children: H(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && S(j, {
 					main: !0,
 					onClick: () => {
-						da(), e.go("ready");
+						io(), e.go("ready");
 					},
 					children: H("own.go")
 				})
@@ -1241,94 +1268,94 @@ function nu({ desk: e }) {
 		})
 	});
 }
-var ru = () => v("svg", {
+var su = () => S("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		v("path", {
+		S("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		v("path", {
+		S("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		v("path", {
+		S("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		v("path", {
+		S("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		v("path", {
+		S("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
 });
 // src/desk/sheet/Done.tsx
-function iu({ desk: e, one: t, name: n, onFinish: r }) {
+function cu({ desk: e, one: t, name: n, onFinish: r }) {
 	let { phase: i, disposition: a } = t.facts.value;
-	return i === "taking" ? v("p", {
+	return i === "taking" ? S("p", {
 		class: "done",
-		children: H("done.taking", { name: D(n) })
-	}) : i === "wrap-up" ? v("div", {
+		children: H("done.taking", { name: E(n) })
+	}) : i === "wrap-up" ? S("div", {
 		class: "done row",
-		children: [v("span", {
+		children: [S("span", {
 			class: "grow",
 			children: H("done.file")
-		}), v(L, {
+		}), S(j, {
 			main: !0,
 			class: "fold",
 			onClick: r,
 			children: H("finish.go")
 		})]
-	}) : v(au, {
+	}) : S(lu, {
 		desk: e,
 		disposition: a,
 		session: t.session
 	});
 }
-function au({ desk: e, disposition: t, session: n }) {
-	let r = I(null);
-	M(() => {
-		document.activeElement === document.body && r.current?.querySelector("button")?.focus();
+function lu({ desk: e, disposition: t, session: r }) {
+	let i = A(null);
+	I(() => {
+		document.activeElement === document.body && i.current?.querySelector("button")?.focus();
 	}, []);
-	let i = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return v("div", {
-		ref: r,
+	let a = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return S("div", {
+		ref: i,
 		class: "done row",
 		children: [
-			v("span", {
+			S("span", {
 				class: "grow",
-				children: t ? H("done.as", { result: D(C(t)) }) : H("done.done")
+				children: t ? H("done.as", { result: E(n(t)) }) : H("done.done")
 			}),
-			i && v(L, {
+			a && S(j, {
 				main: !0,
-				onClick: () => e.choose(i.session),
-				children: H("done.next", { name: D(U(i.facts.value.nick)) })
+				onClick: () => e.choose(a.session),
+				children: H("done.next", { name: E(U(a.facts.value.nick)) })
 			}),
-			v(L, {
-				onClick: () => e.close(n),
+			S(j, {
+				onClick: () => e.close(r),
 				children: H("done.close")
 			})
 		]
 	});
 }
 // src/desk/sheet/More.tsx
-function ou({ one: e, isServing: t }) {
-	return v(s, {
+function uu({ one: e, isServing: t }) {
+	return S(re, {
 		label: H("more.title"),
-		icon: lt,
-		children: [t && v(L, {
+		icon: nt,
+		children: [t && S(j, {
 			bare: !0,
 			onClick: () => e.talk.thread.post({ op: "close" }),
 			children: H("more.close")
-		}), v(L, {
+		}), S(j, {
 			bare: !0,
 			onClick: () => e.leave(),
 			children: H(t ? "more.leave" : "more.leaveCoaching")
@@ -1336,83 +1363,84 @@ function ou({ one: e, isServing: t }) {
 	});
 }
 // src/desk/sheet/tell.ts
-var su = (e, t) => {
+var du = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : F(e, t);
+		case "joined": return e.party.role === "customer" ? null : O(e, t);
 		case "assigned":
-		case "concluded": return e.agent === E.value?.agent ? null : F(e, t);
-		case "disposition": return F({
+		case "concluded": return e.agent === T.value?.agent ? null : O(e, t);
+		case "disposition": return O({
 			...e,
-			code: C(e.code)
+			code: n(e.code)
 		}, t);
-		default: return F(e, t);
+		default: return O(e, t);
 	}
 };
 // src/desk/sheet/Past.tsx
-function cu({ one: e, past: n }) {
-	let r = g(null), i = g("");
-	return M(() => (sn(n.session, e.session).then((e) => r.value = e, (e) => i.value = e instanceof h ? t(e.refusal) : String(e)), () => r.peek()?.erase()), [n.session]), v(k, { children: [v("p", {
+function ed({ one: n, past: r }) {
+	let i = t(null), a = t("");
+	return I(() => (cr(r.session, n.session).then((e) => i.value = e, (t) => a.value = t instanceof e ? d(t.refusal) : String(t)), () => i.peek()?.erase()), [r.session]), S(B, { children: [S("p", {
 		class: "notice quiet",
-		children: [v("span", {
+		children: [S("span", {
 			class: "grow",
 			children: H("past.title", {
-				service: l(n.service),
-				day: m(n.started)
+				service: P(r.service),
+				day: w(r.started)
 			})
-		}), v(L, {
+		}), S(j, {
 			low: !0,
-			onClick: () => e.past.value = null,
+			onClick: () => n.past.value = null,
 			children: H("past.back")
 		})]
-	}), r.value ? v(ut, {
-		talk: r.value,
-		tell: su,
-		whisper: (e, t) => ir(e.event, t)
-	}) : v("p", {
+	}), i.value ? S(un, {
+		talk: i.value,
+		tell: du,
+		author: sn,
+		whisper: (e, t) => ur(e.event, t)
+	}) : S("p", {
 		class: "roll waits",
 		role: "status",
-		children: i.value || H("past.loads")
+		children: a.value || H("past.loads")
 	})] });
 }
 // src/desk/responses/Attached.tsx
-var lu = (e) => JSON.parse(e);
-function uu({ name: e }) {
-	return v("p", {
+var td = (e) => JSON.parse(e);
+function nd({ name: e }) {
+	return S("p", {
 		class: "row grow",
-		children: [v(an, {}), v("span", {
+		children: [S(li, {}), S("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function du({ file: e }) {
-	return e.value ? v("div", {
+function rd({ file: e }) {
+	return e.value ? S("div", {
 		class: "row attached",
-		children: [v(uu, { name: lu(e.value)[1] }), v(L, {
+		children: [S(nd, { name: td(e.value)[1] }), S(j, {
 			bare: !0,
 			low: !0,
 			only: H("responses.noFile"),
-			icon: j,
+			icon: D,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var ed = {
+var id = {
 	choices: 5,
 	letters: 24
 };
-function td(e, t) {
+function ad(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= ed.choices && n.every((e) => e.length <= ed.letters) ? "quick_replies" : "list",
+		type: n.length <= id.choices && n.every((e) => e.length <= id.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1420,11 +1448,11 @@ function td(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function nd({ shown: e, lines: t, isOpen: n }) {
-	let r = td(e.value, t.value);
-	return !r && !n.value ? null : v("div", {
+function od({ shown: e, lines: t, isOpen: n }) {
+	let r = ad(e.value, t.value);
+	return !r && !n.value ? null : S("div", {
 		class: "beside",
-		children: [e.value && r ? v(nn, { content: r }) : v("textarea", {
+		children: [e.value && r ? S(ar, { content: r }) : S("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
@@ -1438,11 +1466,11 @@ function nd({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), v(L, {
+		}), S(j, {
 			bare: !0,
 			low: !0,
 			only: H("choices.drop"),
-			icon: j,
+			icon: D,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
 			}
@@ -1451,19 +1479,19 @@ function nd({ shown: e, lines: t, isOpen: n }) {
 }
 // src/desk/responses/Responses.tsx
 var $ = "responses";
-function rd({ finder: e, customer: t, onTake: n }) {
-	let r = I(null), i = e.found.value, a = e.at.value;
-	if (M(() => r.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a]), !i) return null;
+function sd({ finder: e, customer: t, onTake: n }) {
+	let r = A(null), i = e.found.value, a = e.at.value;
+	if (I(() => r.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a]), !i) return null;
 	let o = i[a];
-	return v("div", {
+	return S("div", {
 		class: "responses",
-		children: [v("div", {
+		children: [S("div", {
 			id: $,
 			ref: r,
 			role: "listbox",
 			"aria-label": H("responses.title"),
 			class: "found",
-			children: [i.map((t, r) => v("div", {
+			children: [i.map((t, r) => S("div", {
 				id: `${$}-${r}`,
 				class: "response",
 				role: "option",
@@ -1472,58 +1500,57 @@ function rd({ finder: e, customer: t, onTake: n }) {
 				onPointerMove: () => e.at.value = r,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: n,
-				children: [v("b", {
+				children: [S("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), v("span", {
+				}), S("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !i.length && v("p", {
+			}, t.name)), !i.length && S("p", {
 				class: "soft",
 				children: H("responses.none")
 			})]
-		}), o && v(id, {
+		}), o && S(cd, {
 			one: o,
 			customer: t
 		})]
 	});
 }
-function id({ one: { text: e, content: t, file: n }, customer: r }) {
-	return v("div", {
+function cd({ one: { text: e, content: t, file: n }, customer: r }) {
+	return S("div", {
 		class: "preview",
 		children: [
-			v("p", {
+			S("p", {
 				class: "small-text soft",
 				children: H("responses.seen", { name: r })
 			}),
-			v("div", {
+			S("div", {
 				class: "message mine last",
-				children: v("div", {
+				children: S("div", {
 					class: "what",
 					children: [
-						v("p", {
-							class: "text",
-							dir: "auto",
-							children: t ? sr(e, t) : e
+						S(on, {
+							text: t ? ot(e, t) : e,
+							markdown: !0
 						}),
-						t && v(nn, { content: t }),
-						n && v(uu, { name: n })
+						t && S(ar, { content: t }),
+						n && S(nd, { name: n })
 					]
 				})
 			}),
-			v("p", {
+			S("p", {
 				class: "small-text soft how",
 				children: [
-					v("kbd", { children: "↑" }),
+					S("kbd", { children: "↑" }),
 					" ",
-					v("kbd", { children: "↓" }),
+					S("kbd", { children: "↓" }),
 					" ",
 					H("commands.choose"),
 					" ",
-					v("kbd", { children: "Enter" }),
+					S("kbd", { children: "Enter" }),
 					" ",
 					H("responses.take")
 				]
@@ -1532,9 +1559,9 @@ function id({ one: { text: e, content: t, file: n }, customer: r }) {
 	});
 }
 // src/desk/responses/finder.ts
-var ad = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, od = (e, t) => e.replace(/\/[^\n/]*$/, () => t), sd = class {
+var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.replace(/\/[^\n/]*$/, () => t), dd = class {
 	constructor(e) {
-		O(this, "found", A(null)), O(this, "at", A(0)), O(this, "session", void 0), O(this, "typed", null), O(this, "answer", Promise.resolve()), this.session = e;
+		L(this, "found", k(null)), L(this, "at", k(0)), L(this, "session", void 0), L(this, "typed", null), L(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1547,31 +1574,31 @@ var ad = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, od = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let t = `v1/responses?session=${this.session}&q=${encodeURIComponent(e)}`, { responses: n } = await nt("GET", t, { token: E.peek()?.token ?? "" }).catch(() => ({ responses: [] }));
+		let t = `v1/responses?session=${this.session}&q=${encodeURIComponent(e)}`, { responses: n } = await M("GET", t, { token: T.peek()?.token ?? "" }).catch(() => ({ responses: [] }));
 		e === this.typed && (this.found.value = n);
 	}
 };
 // src/desk/responses/search.ts
-function cd(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = R(() => new sd(e), [e]), o = i ? ad(t.value) : null;
-	return M(() => a.look(o), [a, o]), R(() => {
+function ef(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = R(() => new dd(e), [e]), o = i ? ld(t.value) : null;
+	return I(() => a.look(o), [a, o]), R(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(ad(t.peek()));
+			e = !0, a.look(ld(t.peek()));
 			let i = await a.take();
-			i && (t.value = od(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = ud(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || ad(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || ld(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
 				}[n.key];
 				if (c) a.move(c);
-				else if (at(n)) e ? o = !0 : s();
+				else if (ci(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
@@ -1585,106 +1612,106 @@ function cd(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function ld({ desk: e, one: t, name: n }) {
-	let { audience: r } = t.facts.value, i = r !== "all", a = i ? "staff" : t.to.value, o = a === "staff", s = D(n), l = g(!1), u = t.draft(a), [d, f, m] = [
-		t.draft("content"),
-		t.draft("choices"),
-		t.draft("file")
-	], { finder: h, take: ee, onKey: te } = cd(t.session, {
+function tf({ desk: e, one: n, name: r }) {
+	let { audience: i } = n.facts.value, a = i !== "all", o = a ? "staff" : n.to.value, s = o === "staff", c = E(r), l = t(!1), u = n.draft(o), [d, f, p] = [
+		n.draft("content"),
+		n.draft("choices"),
+		n.draft("file")
+	], { finder: m, take: h, onKey: g } = ef(n.session, {
 		text: u,
 		shown: d,
-		file: m,
-		isOn: !o
-	}), _ = h.found.value;
-	return v("div", {
+		file: p,
+		isOn: !s
+	}), _ = m.found.value;
+	return S("div", {
 		class: "writes",
-		children: [_ && v(rd, {
-			finder: h,
-			customer: s,
-			onTake: () => void ee()
-		}), v(rn, {
+		children: [_ && S(sd, {
+			finder: m,
+			customer: c,
+			onTake: () => void h()
+		}), S(st, {
 			id: "write",
-			class: o ? "whispers" : "",
+			class: s ? "whispers" : "",
 			draft: u,
-			onKey: te,
+			onKey: g,
 			list: _?.length ? {
 				id: $,
-				row: `${$}-${h.at.value}`
+				row: `${$}-${m.at.value}`
 			} : void 0,
 			focus: e.wantsToWrite,
-			hint: o ? H("write.whisperHint", { name: s }) : p("write.hint"),
+			hint: s ? H("write.whisperHint", { name: c }) : sr("write.hint"),
 			onSend: (e) => {
-				t.fresh.value = void 0;
-				let n = o ? void 0 : td(d.value, f.value);
-				t.talk.say(function(e, t) {
-					return !t || !["quick_replies", "list"].includes(t.type) || sr(e, t) !== e ? e : `${e}
-${nr(t.items.map(({ title: e = "" }) => e))}`;
-				}(e, n), {
-					audience: a,
-					...n ? { content: n } : {}
-				}), o || (m.value && t.talk.files?.addOfResponse(...lu(m.value)), m.value = "", d.value = "", f.value = "", l.value = !1);
+				n.fresh.value = void 0;
+				let t = s ? void 0 : ad(d.value, f.value);
+				n.talk.say(function(e, t) {
+					return !t || !["quick_replies", "list"].includes(t.type) || ot(e, t) !== e ? e : `${e}
+${ii(t.items.map(({ title: e = "" }) => e))}`;
+				}(e, t), {
+					audience: o,
+					...t ? { content: t } : {}
+				}), s || (p.value && n.talk.files?.addOfResponse(...td(p.value)), p.value = "", d.value = "", f.value = "", l.value = !1);
 			},
-			onTyping: (n) => {
-				o || e.line.send({
+			onTyping: (t) => {
+				s || e.line.send({
 					op: "typing",
-					session: t.session,
-					on: n
+					session: n.session,
+					on: t
 				});
 			},
-			before: v("div", {
+			before: S("div", {
 				class: "row",
 				children: [
-					v("fieldset", {
+					S("fieldset", {
 						class: "switch",
 						children: [
-							v("legend", {
+							S("legend", {
 								class: "unseen",
 								children: H("write.to")
 							}),
-							!i && v(ud, {
-								one: t,
+							!a && S(nf, {
+								one: n,
 								to: "all",
-								label: H("write.toCustomer", { name: s })
+								label: H("write.toCustomer", { name: c })
 							}),
-							v(ud, {
-								one: t,
+							S(nf, {
+								one: n,
 								to: "staff",
 								label: H("write.toColleagues"),
-								isOnly: i
+								isOnly: a
 							})
 						]
 					}),
-					v("span", { class: "grow" }),
-					o && v("span", {
+					S("span", { class: "grow" }),
+					s && S("span", {
 						class: "small-text soft cut",
-						children: H("write.unseen", { name: s })
+						children: H("write.unseen", { name: c })
 					})
 				]
 			}),
-			after: v(k, { children: [
-				!o && v(nd, {
+			after: S(B, { children: [
+				!s && S(od, {
 					shown: d,
 					lines: f,
 					isOpen: l
 				}),
-				!o && v(du, { file: m }),
-				v("div", {
+				!s && S(rd, { file: p }),
+				S("div", {
 					class: "row",
 					children: [
-						v(en, {
-							talk: t.talk,
-							audience: a,
+						S(tn, {
+							talk: n.talk,
+							audience: o,
 							low: !0
 						}),
-						!o && v(k, { children: [v(L, {
+						!s && S(B, { children: [S(j, {
 							bare: !0,
 							low: !0,
-							icon: ae,
+							icon: oe,
 							onClick: () => {
 								_ || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 							},
 							children: H("responses.open")
-						}), v(L, {
+						}), S(j, {
 							bare: !0,
 							low: !0,
 							only: H("choices.open"),
@@ -1692,19 +1719,19 @@ ${nr(t.items.map(({ title: e = "" }) => e))}`;
 							"aria-pressed": l.value,
 							onClick: () => l.value = !l.value
 						})] }),
-						v("span", {
+						S("span", {
 							class: "grow small-text soft cut",
-							children: H(o ? "write.back" : "write.how", { key: Y("whisper") })
+							children: H(s ? "write.back" : "write.how", { key: Y("whisper") })
 						}),
-						v(L, {
+						S(j, {
 							type: "submit",
 							main: !0,
 							low: !0,
 							class: "send",
 							children: [
-								o ? H("write.whisper") : p("write.send"),
+								s ? H("write.whisper") : sr("write.send"),
 								" ",
-								v(c, { turn: !0 })
+								S(ie, { turn: !0 })
 							]
 						})
 					]
@@ -1713,251 +1740,254 @@ ${nr(t.items.map(({ title: e = "" }) => e))}`;
 		})]
 	});
 }
-function ud({ one: e, to: t, label: n, isOnly: r }) {
-	return v("label", { children: [
-		v("input", {
+function nf({ one: e, to: t, label: n, isOnly: r }) {
+	return S("label", { children: [
+		S("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && v(z, { size: "small" }),
-		v("span", {
+		t === "staff" && S(o, { size: "small" }),
+		S("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var dd = {
+var rf = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
 	close: "more.close",
 	note: "notes.title"
 };
-function ef({ desk: e, one: n, onList: r, onPerson: i }) {
-	let { talk: a } = n, { nick: o, service: s, queue: c, phase: u, audience: d } = n.facts.value, f = U(o), p = u === "open" && d === "all", m = e.order.value.waiting.length, h = [s && l(s), c && B(c)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return v("section", {
+function af({ desk: e, one: t, onList: n, onPerson: i }) {
+	let { talk: a } = t, { nick: o, service: s, queue: c, phase: l, audience: u } = t.facts.value, f = U(o), p = l === "open" && u === "all", m = e.order.value.waiting.length, h = [s && P(s), c && F(c)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return S("section", {
 		class: "sheet",
 		"aria-label": H("sheet.title", { name: f }),
 		children: [
-			v("header", { children: [
-				v(L, {
+			S("header", { children: [
+				S(j, {
 					bare: !0,
 					low: !0,
 					class: "back",
 					"aria-label": H("sheet.back", { count: m }),
-					onClick: r,
+					onClick: n,
 					children: [
-						v(ri, { class: "back-arrow" }),
+						S(ln, { class: "back-arrow" }),
 						" ",
 						m || ""
 					]
 				}),
-				v("h2", {
+				S("h2", {
 					class: "cut",
 					dir: "auto",
 					children: f
 				}),
-				v("span", {
+				S("span", {
 					class: "soft cut grow",
 					children: h.join(", ")
 				}),
-				p && v(as, { one: n }),
-				u === "open" && v(ou, {
-					one: n,
+				p && S(us, { one: t }),
+				l === "open" && S(uu, {
+					one: t,
 					isServing: p
 				}),
-				v(L, {
+				S(j, {
 					low: !0,
 					class: "fold",
-					icon: w,
+					icon: r,
 					onClick: i,
 					children: H("person.title")
 				})
 			] }),
-			n.past.value ? v(cu, {
-				one: n,
-				past: n.past.value
-			}) : v(ut, {
+			t.past.value ? S(ed, {
+				one: t,
+				past: t.past.value
+			}) : S(un, {
 				talk: a,
-				tell: su,
-				whisper: (e, t) => ir(e.event, t),
-				original: ot,
-				unread: n.fresh.value,
+				tell: du,
+				author: sn,
+				whisper: (e, t) => ur(e.event, t),
+				original: rr,
+				unread: t.fresh.value,
 				children: [
-					v(ur, { talk: a }),
-					v(er, {
+					S(ct, { talk: a }),
+					S(ni, {
 						talk: a,
-						explain: t,
-						nameOfWrite: ({ frame: e }) => dd[e.op] ? H(dd[e.op]) : e.op,
-						onTakeBack: (e, t) => n.writeAgain(e, t),
-						acts: (e) => v(nf, {
-							one: n,
+						explain: d,
+						nameOfWrite: ({ frame: e }) => rf[e.op] ? H(rf[e.op]) : e.op,
+						onTakeBack: (e, n) => t.writeAgain(e, n),
+						acts: (e) => S(sf, {
+							one: t,
 							entry: e
 						})
 					}),
-					v(ti, { talk: a })
+					S(lt, { talk: a })
 				]
 			}),
-			v(rf, { one: n }),
-			u === "open" ? v(ld, {
+			S(cf, { one: t }),
+			l === "open" ? S(tf, {
 				desk: e,
-				one: n,
+				one: t,
 				name: f
-			}) : v(iu, {
+			}) : S(cu, {
 				desk: e,
-				one: n,
+				one: t,
 				name: f,
 				onFinish: i
 			})
 		]
 	});
 }
-var tf = [
+var of = [
 	410,
 	413,
 	422
 ];
-function nf({ one: e, entry: t }) {
+function sf({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !tf.includes(a?.status ?? 0) ? v(L, {
+	return i.op === "send" ? n === "refused" && !of.includes(a?.status ?? 0) ? S(j, {
 		low: !0,
 		onClick: () => e.talk.sayAgain(t),
 		children: H("pending.again")
-	}) : n !== "sending" || r ? null : v(L, {
+	}) : n !== "sending" || r ? null : S(j, {
 		bare: !0,
 		low: !0,
 		onClick: () => e.writeAgain(e.talk.takeBack(t), t),
 		children: H("pending.back")
 	}) : null;
 }
-function rf({ one: e }) {
-	let { closesAt: t, phase: n, here: i, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - r.value) / 1e3) : 0;
-	return ce.value ? n === "open" ? t ? v("p", {
+function cf({ one: e }) {
+	let { closesAt: t, phase: n, here: r, customer: a, nick: s } = e.facts.value, c = t ? Math.max(0, (Date.parse(t) - p.value) / 1e3) : 0;
+	return rt.value ? n === "open" ? t ? S("p", {
 		class: "notice",
-		children: H("sheet.closes", { time: x(s) })
-	}) : i.get(a)?.away ? v("p", {
+		children: H("sheet.closes", { time: C(c) })
+	}) : r.get(a)?.away ? S("p", {
 		class: "notice quiet",
-		children: [v(z, {}), H("sheet.away", { name: D(U(o)) })]
-	}) : null : null : v("p", {
+		children: [S(o, {}), H("sheet.away", { name: E(U(s)) })]
+	}) : null : null : S("p", {
 		class: "notice",
 		role: "status",
-		children: [v(ai, {}), v("span", { children: [
-			v("b", { children: H("lost.since", { time: d(te.value) }) }),
+		children: [S(u, {}), S("span", { children: [
+			S("b", { children: H("lost.since", { time: i(h.value) }) }),
 			" ",
 			H("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/state/past.ts
-var af = () => E.peek()?.token ?? "", of = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function sf(e, t) {
-	let { records: n } = await nt("GET", `v1/records?through=${e}&limit=50`, { token: af() });
-	return n.filter((n) => n.session !== e && of(t, n));
+var lf = () => T.peek()?.token ?? "", uf = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function df(e, t) {
+	let { records: n } = await M("GET", `v1/records?through=${e}&limit=50`, { token: lf() });
+	return n.filter((n) => n.session !== e && uf(t, n));
 }
 // src/desk/side/Earlier.tsx
-var cf = 5;
-function lf({ one: e }) {
-	let t = g([]), n = g(!1), { session: r } = e;
-	if (rt(() => {
-		let { contact: n, identity: i } = e.facts.value;
-		!S.value || !i && Object.keys(n).length === 0 || t.peek().length || sf(r, {
-			contact: n,
-			identity: i
+var ep = 5;
+function tp({ one: e }) {
+	let r = t([]), i = t(!1), { session: a } = e;
+	if (en(() => {
+		let { contact: t, identity: n } = e.facts.value;
+		!s.value || !n && Object.keys(t).every((e) => e === "name") || r.peek().length || df(a, {
+			contact: t,
+			identity: n
 		}).then((e) => {
-			t.value = e;
+			r.value = e;
 		}).catch(() => {});
-	}), t.value.length === 0) return null;
-	let i = n.value ? t.value : t.value.slice(0, cf);
-	return v("section", { children: [
-		v("h2", { children: [
+	}), r.value.length === 0) return null;
+	let o = i.value ? r.value : r.value.slice(0, ep);
+	return S("section", { children: [
+		S("h2", { children: [
 			H("earlier.title"),
 			" ",
-			v("span", {
+			S("span", {
 				class: "small-text soft",
-				children: t.value.length
+				children: r.value.length
 			})
 		] }),
-		v("ul", {
+		S("ul", {
 			class: "past",
-			children: i.map((t) => v("li", { children: v("button", {
+			children: o.map((t) => S("li", { children: S("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					v(N, { size: "small" }),
-					v("span", {
+					S(v, { size: "small" }),
+					S("span", {
 						class: "cut",
-						children: [l(t.service), t.disposition && C(t.disposition)].filter(Boolean).join(", ")
+						children: [P(t.service), t.disposition && n(t.disposition)].filter(Boolean).join(", ")
 					}),
-					v("time", {
+					S("time", {
 						dateTime: t.started,
-						children: m(t.started)
+						children: w(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		i.length < t.value.length && v(L, {
+		o.length < r.value.length && S(j, {
 			bare: !0,
 			low: !0,
-			onClick: () => n.value = !0,
-			children: H("earlier.all", { count: t.value.length })
+			onClick: () => i.value = !0,
+			children: H("earlier.all", { count: r.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var uf = ({ by: e, by_staff: t }, { talk: n }) => n.isMine(e) ? H("people.you") : n.party(e)?.nick || (t ? ii(t) : "");
-function df({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = g(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : v("section", { children: [
-		v("h2", { children: [H("notes.title"), a && !r.value && v(L, {
+var np = ({ by: e, by_staff: t }, { talk: n }) => n.isMine(e) ? H("people.you") : n.party(e)?.nick || (t ? l(t) : "");
+function rp({ one: e }) {
+	let { notes: n, phase: r } = e.facts.value, i = t(!1), a = e.draft("note"), o = r === "open" || r === "wrap-up";
+	return !o && n.length === 0 ? null : S("section", { children: [
+		S("h2", { children: [H("notes.title"), o && !i.value && S(j, {
 			bare: !0,
 			low: !0,
-			icon: le,
-			onClick: () => r.value = !0,
+			icon: c,
+			onClick: () => i.value = !0,
 			children: H("notes.add")
 		})] }),
-		t.map((t) => v("p", { children: [v("span", {
-			class: "text",
-			dir: "auto",
-			children: t.text
-		}), v("span", {
-			class: "small-text soft",
-			children: [
-				uf(t, e),
-				" ",
-				de(t.at)
-			]
-		})] }, t.seq)),
-		r.value && v("form", {
+		n.map((t) => S("div", {
+			class: "saved-note",
+			children: [S(on, {
+				text: t.text,
+				markdown: !0
+			}), S("span", {
+				class: "small-text soft",
+				children: [
+					np(t, e),
+					" ",
+					b(t.at)
+				]
+			})]
+		}, t.seq)),
+		i.value && S("form", {
 			class: "new-note",
 			onSubmit: (t) => {
-				t.preventDefault(), i.value.trim() && e.talk.thread.post({
+				t.preventDefault(), a.value.trim() && e.talk.thread.post({
 					op: "note",
-					text: i.value.trim()
-				}), i.value = "", r.value = !1;
+					text: a.value.trim()
+				}), a.value = "", i.value = !1;
 			},
-			children: [v("textarea", {
+			children: [S("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
 				"aria-label": H("notes.text"),
-				value: i.value,
+				value: a.value,
 				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), v("div", {
+				onInput: ({ currentTarget: e }) => a.value = e.value
+			}), S("div", {
 				class: "row",
-				children: [v(L, {
+				children: [S(j, {
 					type: "submit",
 					low: !0,
 					children: H("notes.save")
-				}), v(L, {
+				}), S(j, {
 					bare: !0,
 					low: !0,
-					onClick: () => r.value = !1,
+					onClick: () => i.value = !1,
 					children: H("notes.later")
 				})]
 			})]
@@ -1965,102 +1995,102 @@ function df({ one: e }) {
 	] });
 }
 // src/desk/side/People.tsx
-function ep({ one: e }) {
+function ip({ one: e }) {
 	let { here: t, me: n } = e.facts.value, r = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return r.length === 0 ? null : v("section", { children: [v("h2", { children: H("people.title") }), v("ul", {
+	return r.length === 0 ? null : S("section", { children: [S("h2", { children: H("people.title") }), S("ul", {
 		class: "people",
-		children: r.map((t) => v("li", {
-			class: tp(t) ? "unseen-by-customer" : "",
+		children: r.map((t) => S("li", {
+			class: ap(t) ? "unseen-by-customer" : "",
 			children: [
-				v(cn, {
+				S(dn, {
 					name: t.nick ?? "",
 					ours: t.party === n,
-					...t.role === "bot" ? { icon: dt } : {}
+					...t.role === "bot" ? { icon: or } : {}
 				}),
-				v("span", {
+				S("span", {
 					class: "grow cut",
 					dir: "auto",
 					children: t.party === n ? H("people.you") : U(t.nick)
 				}),
-				v("span", {
+				S("span", {
 					class: "small-text soft",
-					children: np(t, e)
+					children: op(t, e)
 				})
 			]
 		}, t.party))
 	})] });
 }
-var tp = ({ audience: e = "all" }) => e !== "all";
-function np(e, t) {
-	return e.away ? H("people.away") : t.talk.writing.value.has(e.party) ? H("people.writes") : e.audience === "supervisors" ? H("people.watches") : tp(e) ? H("people.coaches") : e.role === "customer" ? H("people.customer") : e.party === t.facts.value.me ? H("people.youAnswer") : H(e.role === "bot" ? "people.bot" : "people.answers");
+var ap = ({ audience: e = "all" }) => e !== "all";
+function op(e, t) {
+	return e.away ? H("people.away") : t.talk.writing.value.has(e.party) ? H("people.writes") : e.audience === "supervisors" ? H("people.watches") : ap(e) ? H("people.coaches") : e.role === "customer" ? H("people.customer") : e.party === t.facts.value.me ? H("people.youAnswer") : H(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Person.tsx
-var rp = {
+var sp = {
 	email: "person.email",
 	phone: "person.phone",
 	name: "person.name",
 	page: "person.page",
 	language: "person.language"
 };
-function ip(e) {
+function cp(e) {
 	let t = e.replace(/^(customer|staff|system)\./, "");
-	if (Object.hasOwn(rp, t)) return H(rp[t]);
+	if (Object.hasOwn(sp, t)) return H(sp[t]);
 	let n = t.replace(/[._-]+/g, " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-function ap({ one: e }) {
-	let { nick: t, identity: n, contact: r, data: a } = e.facts.value, s = U(t), c = [...Object.entries(r), ...Object.entries(a)];
-	return v("section", { children: [v("div", {
+function lp({ one: e }) {
+	let { nick: t, identity: n, contact: i, data: a } = e.facts.value, o = U(t), s = [...Object.entries(i).filter(([e, n]) => e !== "name" || n !== t), ...Object.entries(a)];
+	return S("section", { children: [S("div", {
 		class: "row who",
-		children: [v(cn, {
-			name: s,
+		children: [S(dn, {
+			name: o,
 			class: "big"
-		}), v("div", {
+		}), S("div", {
 			class: "grow",
-			children: [v("h2", {
+			children: [S("h2", {
 				dir: "auto",
-				children: s
-			}), v("p", {
+				children: o
+			}), S("p", {
 				class: "small-text soft row",
-				children: [n ? v(o, {
+				children: [n ? S(ce, {
 					size: "small",
 					class: "proved"
-				}) : v(w, { size: "small" }), v("span", {
+				}) : S(r, { size: "small" }), S("span", {
 					class: "cut",
-					children: n ? H("person.proved", { identity: D(n) }) : H("person.said")
+					children: n ? H("person.proved", { identity: E(n) }) : H("person.said")
 				})]
 			})]
 		})]
-	}), c.length > 0 && v("dl", {
+	}), s.length > 0 && S("dl", {
 		class: "facts",
-		children: c.map(([e, t]) => v("div", { children: [v("dt", { children: ip(e) }), v("dd", {
+		children: s.map(([e, t]) => S("div", { children: [S("dt", { children: cp(e) }), S("dd", {
 			class: e === "system.summary" ? "" : "cut",
 			dir: "auto",
 			title: t,
-			children: /(^|\.)language$/.test(e) ? i(t) : t
+			children: /(^|\.)language$/.test(e) ? m(t) : S(er, { text: t })
 		})] }, e))
 	})] });
 }
 // src/desk/side/Side.tsx
-function op({ one: e, isOpen: t, onClose: n }) {
+function up({ one: e, isOpen: t, onClose: n }) {
 	let { phase: r, audience: i } = e.facts.value;
-	return v("aside", {
+	return S("aside", {
 		class: `side ${t ? "open" : ""}`,
 		"aria-label": H("person.title"),
 		children: [
-			v(L, {
+			S(j, {
 				bare: !0,
 				low: !0,
 				class: "fold",
-				icon: j,
+				icon: D,
 				only: H("person.close"),
 				onClick: n
 			}),
-			v(ap, { one: e }),
-			v(lf, { one: e }, e.session),
-			v(df, { one: e }),
-			v(ep, { one: e }),
-			i === "all" && v(os, {
+			S(lp, { one: e }),
+			S(tp, { one: e }, e.session),
+			S(rp, { one: e }),
+			S(ip, { one: e }),
+			i === "all" && S(ds, {
 				one: e,
 				hidden: r === "done" || r === "taking"
 			})
@@ -2068,14 +2098,14 @@ function op({ one: e, isOpen: t, onClose: n }) {
 	});
 }
 // src/desk/state/board.ts
-async function sp(e, t) {
-	await a(t) && e.send({
+async function dp(e, t) {
+	await se(t) && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/facts.ts
-var cp = {
+var em = {
 	phase: "taking",
 	isClosed: !1,
 	service: "",
@@ -2096,12 +2126,12 @@ var cp = {
 	closesAt: null,
 	doneAt: ""
 };
-function lp(e, t, n) {
+function tm(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, contact: n = {}, data: r = {}, identity: i = "" } = t;
 			return {
-				...cp,
+				...em,
 				service: e,
 				contact: n,
 				data: r,
@@ -2109,18 +2139,18 @@ function lp(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return em(e, t.party, n);
-		case "left": return tm(e, t);
+		case "joined": return im(e, t.party, n);
+		case "left": return am(e, t);
 		case "away":
 		case "back": return {
 			...e,
-			here: im(e.here, t.party, { away: t.type === "away" })
+			here: cm(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return nm(e, t);
-		case "notice": return rm(e, t);
+		case "message": return om(e, t);
+		case "notice": return sm(e, t);
 		case "data": return {
 			...e,
-			data: am(e.data, t.set, t.removed)
+			data: lm(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -2130,10 +2160,10 @@ function lp(e, t, n) {
 			...e,
 			closesAt: t.closes_at
 		};
-		default: return up(e, t, n);
+		default: return nm(e, t, n);
 	}
 }
-function up(e, t, n) {
+function nm(e, t, n) {
 	switch (t.type) {
 		case "queued": return {
 			...e,
@@ -2154,19 +2184,19 @@ function up(e, t, n) {
 			since: null,
 			closesAt: null
 		};
-		case "concluded": return t.agent === n ? dp(e, t.at) : e;
-		case "stopped": return dp(e, t.at);
+		case "concluded": return t.agent === n ? rm(e, t.at) : e;
+		case "stopped": return rm(e, t.at);
 		default: return e;
 	}
 }
-var dp = (e, t) => e.phase === "done" ? e : {
+var rm = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
 };
-function em(e, t, n) {
+function im(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -2184,16 +2214,16 @@ function em(e, t, n) {
 		here: r
 	};
 }
-function tm(e, { party: t, reason: n, at: r }) {
+function am(e, { party: t, reason: n, at: r }) {
 	let i = new Map(e.here);
 	i.delete(t);
 	let a = {
 		...e,
 		here: i
 	};
-	return t === e.me && n !== "closed" && e.phase === "open" ? dp(a, r) : a;
+	return t === e.me && n !== "closed" && e.phase === "open" ? rm(a, r) : a;
 }
-function nm(e, { by: t = 0, text: n, at: r, audience: i }) {
+function om(e, { by: t = 0, text: n, at: r, audience: i }) {
 	if (i !== void 0 && i !== "all") return e;
 	let a = e.here.get(t), o = {
 		...e,
@@ -2212,13 +2242,13 @@ function nm(e, { by: t = 0, text: n, at: r, audience: i }) {
 		since: null
 	} : e;
 }
-function rm(e, t) {
+function sm(e, t) {
 	let { by: n = 0, kind: r, nick: i, read: a = 0 } = t;
 	if (r === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, a)
 	} : e;
-	if (r === "file") return nm(e, {
+	if (r === "file") return om(e, {
 		...t,
 		type: "message",
 		text: t.name ?? ""
@@ -2227,21 +2257,21 @@ function rm(e, t) {
 		...e,
 		closesAt: null
 	};
-	let o = im(e.here, n, { nick: i });
+	let o = cm(e.here, n, { nick: i });
 	return {
 		...e,
 		here: o,
 		nick: n === e.customer ? i : e.nick
 	};
 }
-function im(e, t, n) {
+function cm(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function am(e, t = {}, n = []) {
+function lm(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -2250,19 +2280,19 @@ function am(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/conversation.ts
-var om = class {
-	constructor(t, n, r) {
-		O(this, "session", void 0), O(this, "talk", void 0), O(this, "facts", void 0), O(this, "unread", void 0), O(this, "to", A("all")), O(this, "fresh", A(void 0)), O(this, "past", A(null)), O(this, "store", void 0), O(this, "seen", A(0)), O(this, "next", cp), this.session = t, this.store = n.store, this.talk = n.line.open(t, {
-			isBegun: r,
+var um = class {
+	constructor(e, t, n) {
+		L(this, "session", void 0), L(this, "talk", void 0), L(this, "facts", void 0), L(this, "unread", void 0), L(this, "to", k("all")), L(this, "fresh", k(void 0)), L(this, "past", k(null)), L(this, "store", void 0), L(this, "seen", k(0)), L(this, "next", em), this.session = e, this.store = t.store, this.talk = t.line.open(e, {
+			isBegun: n,
 			onEvent: (e) => {
-				this.next = lp(this.next, e, n.agent);
+				this.next = tm(this.next, e, t.agent);
 			}
-		}), this.facts = b(() => this.talk.events.value.length ? this.next : cp), e(() => {
+		}), this.facts = z(() => this.talk.events.value.length ? this.next : em), N(() => {
 			if (this.facts.value.phase === "done") for (let e of ["finish", "result"]) this.draft(e).value = "";
-		}), this.unread = b(() => this.news().length);
+		}), this.unread = z(() => this.news().length);
 	}
 	draft(e) {
-		return on(this.store, `session.${this.session}.draft.${e}`);
+		return ui(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -2294,21 +2324,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		for (let t = r.length - 1; t >= 0; --t) {
 			let a = r[t];
 			if (!a || a.seq <= n) break;
-			ne(a) !== null && a.by === e && i.push(a.seq);
+			te(a) !== null && a.by === e && i.push(a.seq);
 		}
 		return i;
 	}
-}, sm = 2e3, cm = class {
+}, dm = 2e3, eh = class {
 	constructor() {
-		O(this, "all", A([])), O(this, "told", new Set());
+		L(this, "all", k([])), L(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? y.now()
+			heard: t?.heard ?? lr.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - y.now() + sm);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - lr.now() + dm);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -2316,42 +2346,42 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, sm);
+		}, dm);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, lm = 6048e5, um = 3e4;
-function dm(e, t) {
+}, th = 6048e5, nh = 3e4;
+function rh(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > lm && e.remove(t);
+			n[i] ??= r, r - n[i] > th && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, um);
+	}, nh);
 }
 // src/desk/state/desk.ts
-var eh = 10, th = 3e3, nh = 300, rh = class {
-	constructor(t, n) {
-		O(this, "agent", void 0), O(this, "line", void 0), O(this, "store", void 0), O(this, "conversations", A(new Map())), O(this, "own", A(null)), O(this, "wanted", A(null)), O(this, "board", A(null)), O(this, "trouble", A("")), O(this, "tab", void 0), O(this, "chosen", A(null)), O(this, "current", b(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), O(this, "order", void 0), O(this, "offered", new cm()), O(this, "offers", this.offered.all), O(this, "token", void 0), O(this, "since", Date.now()), O(this, "reading", void 0), O(this, "ends", []), O(this, "wantsToWrite", !1), this.agent = t.agent, this.token = n, this.store = new P("localStorage", `holdfast.desk.${t.agent}.`), this.tab = new P("sessionStorage", `holdfast.desk.${t.agent}.`), this.chosen.value = this.tab.get("chosen"), this.line = new ln(t, {
+var ih = 10, ah = 3e3, oh = 300, sh = class {
+	constructor(e, t) {
+		L(this, "agent", void 0), L(this, "line", void 0), L(this, "store", void 0), L(this, "conversations", k(new Map())), L(this, "own", k(null)), L(this, "wanted", k(null)), L(this, "board", k(null)), L(this, "trouble", k("")), L(this, "tab", void 0), L(this, "chosen", k(null)), L(this, "current", z(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), L(this, "order", void 0), L(this, "offered", new eh()), L(this, "offers", this.offered.all), L(this, "token", void 0), L(this, "since", Date.now()), L(this, "reading", void 0), L(this, "ends", []), L(this, "wantsToWrite", !1), this.agent = e.agent, this.token = t, this.store = new x("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new x("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = this.tab.get("chosen"), this.line = new _(e, {
 			store: this.store,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up()
-		}), this.order = el(() => dc([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = il(() => rl([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(e(() => this.tab.set("chosen", this.chosen.value)), e(() => this.keepFinished(this.order.value.finished)), e(() => this.read()), e(() => {
-			V.value && tt(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(N(() => this.tab.set("chosen", this.chosen.value)), N(() => this.keepFinished(this.order.value.finished)), N(() => this.read()), N(() => {
+			V.value && ei(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.line.start(), dm(this.store, () => this.conversations.value.keys());
+		this.line.start(), rh(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -2359,13 +2389,13 @@ var eh = 10, th = 3e3, nh = 300, rh = class {
 		this.line.stop();
 	}
 	time() {
-		return y.now();
+		return lr.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > th;
+		return Date.now() - this.since > ah;
 	}
 	choose(e, t = !0) {
-		this.wantsToWrite = t, it(() => {
+		this.wantsToWrite = t, nr(() => {
 			this.chosen.value = e, this.current.value?.open();
 		});
 	}
@@ -2390,52 +2420,52 @@ var eh = 10, th = 3e3, nh = 300, rh = class {
 			id: `decline-${e}`
 		}) && this.offered.end(e);
 	}
-	async go(e, n = "") {
+	async go(t, n = "") {
 		let r = {
-			id: ei(),
-			state: e,
+			id: ir(),
+			state: t,
 			...n ? { reason: n } : {}
 		};
-		this.wanted.value = e;
+		this.wanted.value = t;
 		try {
-			await et(() => nt("POST", "v1/agents/me/state", {
+			await ti(() => M("POST", "v1/agents/me/state", {
 				token: this.token(),
 				body: r
 			}));
-		} catch (e) {
-			e instanceof h && (this.trouble.value = t(e.refusal));
+		} catch (t) {
+			t instanceof e && (this.trouble.value = d(t.refusal));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), it(() => {
+		t.delete(e), nr(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.line.shut(e);
 	}
 	read() {
 		let { value: e } = this.current;
-		e && V.value && this.line.state.value === "connected" && (e.talk.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), nh));
+		e && V.value && this.line.state.value === "connected" && (e.talk.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), oh));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new om(e, this, t);
+		let r = new um(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
-	watchRefusal({ session: n, talk: r }) {
-		let i = e(() => {
-			let e = r.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
-			(r.events.value.length !== 0 || e) && queueMicrotask(() => {
-				i(), e && (this.trouble.value = t(e.refusal ?? {}), r.takeBack(e), r.events.value.length === 0 && this.close(n));
+	watchRefusal({ session: e, talk: t }) {
+		let n = N(() => {
+			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
+			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
+				n(), r && (this.trouble.value = d(r.refusal ?? {}), t.takeBack(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
 	up() {
-		this.since = Date.now(), this.offered.proveAgain(), sp(this.line, this.token());
+		this.since = Date.now(), this.offered.proveAgain(), dp(this.line, this.token());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), th);
+		setTimeout(() => this.settle(e), ah);
 	}
 	settle(e) {
 		if (this.line.state.value === "connected") {
@@ -2454,92 +2484,92 @@ var eh = 10, th = 3e3, nh = 300, rh = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, eh));
-		for (let t of e.slice(eh)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, ih));
+		for (let t of e.slice(ih)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function ih({ desk: e }) {
-	let t = g(null), n = g(!1), r = g(!1), i = g(!0), { value: a } = e.current, o = R(() => ({
-		showCommands: () => t.value = t.value ? null : cs(e, o),
-		showKeys: () => n.value = !0,
-		showPerson: (e) => r.value = e ?? !r.value
-	}), [e]), s = rr((t) => {
-		e.choose(t), i.value = !1;
+function ch({ desk: e }) {
+	let n = t(null), r = t(!1), i = t(!1), a = t(!0), { value: o } = e.current, s = R(() => ({
+		showCommands: () => n.value = n.value ? null : tc(e, s),
+		showKeys: () => r.value = !0,
+		showPerson: (e) => i.value = e ?? !i.value
+	}), [e]), c = dr((t) => {
+		e.choose(t), a.value = !1;
 	}, [e]);
-	return M(() => {
+	return I(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), i = t.defaultPrevented || t.isComposing ? null : so(t);
-			!i || i.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || i.name === "commands") && (i.name === "write" && (r.value = !1), ec(i, e, o) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ts(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), ac(r, e, s) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), M(() => {
-		r.value = !1, i.value = a === null;
-	}, [a]), v(oe, {
+	}, [e]), I(() => {
+		i.value = !1, a.value = o === null;
+	}, [o]), S(di, {
 		page: "",
 		line: e.line,
-		status: v(tu, { desk: e }),
-		onKeys: o.showKeys,
+		status: S(au, { desk: e }),
+		onKeys: s.showKeys,
 		class: "desk",
 		children: [
-			v("main", {
-				class: i.value ? "shows-list" : "",
+			S("main", {
+				class: a.value ? "shows-list" : "",
 				children: [
-					v(cl, {
+					S(eu, {
 						desk: e,
-						onCommands: o.showCommands,
-						onOpen: s
+						onCommands: s.showCommands,
+						onOpen: c
 					}),
-					a ? v("div", {
+					o ? S("div", {
 						class: "panel",
-						"data-phase": a.facts.value.phase,
-						"data-session": a.session,
-						children: [v(ef, {
+						"data-phase": o.facts.value.phase,
+						"data-session": o.session,
+						children: [S(af, {
 							desk: e,
-							one: a,
-							onList: () => i.value = !0,
-							onPerson: () => o.showPerson()
-						}), v(op, {
-							one: a,
-							isOpen: r.value,
-							onClose: () => r.value = !1
+							one: o,
+							onList: () => a.value = !0,
+							onPerson: () => s.showPerson()
+						}), S(up, {
+							one: o,
+							isOpen: i.value,
+							onClose: () => i.value = !1
 						})]
-					}, a.session) : v(nu, { desk: e }),
-					e.trouble.value && v("p", {
+					}, o.session) : S(ou, { desk: e }),
+					e.trouble.value && S("p", {
 						class: "toast",
 						role: "alert",
-						children: [e.trouble.value, v(L, {
+						children: [e.trouble.value, S(j, {
 							bare: !0,
 							low: !0,
-							icon: j,
+							icon: D,
 							only: H("trouble.close"),
 							onClick: () => e.trouble.value = ""
 						})]
 					})
 				]
 			}),
-			t.value && v(cc, {
-				all: t.value,
-				customer: a?.facts.value.nick ?? "",
-				onClose: () => t.value = null
+			n.value && S(el, {
+				all: n.value,
+				customer: o?.facts.value.nick ?? "",
+				onClose: () => n.value = null
 			}),
-			n.value && v(rc, { onClose: () => n.value = !1 })
+			r.value && S(cc, { onClose: () => r.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var ah = document.getElementById("page");
-await ee(navigator.languages, se), ah && ar(v(
+var lh = document.getElementById("page");
+await at(navigator.languages, ea), lh && ut(S(
 	// src/desk/Page.tsx
 	function() {
-		let e = E.value?.agent, t = R(() => E.value ? new rh(E.value, () => E.peek()?.token ?? "") : null, [e]);
-		return M(() => {
+		let e = T.value?.agent, t = R(() => T.value ? new sh(T.value, () => T.peek()?.token ?? "") : null, [e]);
+		return I(() => {
 			if (!t) return;
 			t.start();
-			let e = eo(t);
+			let e = ao(t);
 			return () => {
 				e(), t.stop();
 			};
-		}, [t]), t ? v(ih, { desk: t }, e) : v(un, {});
+		}, [t]), t ? S(ch, { desk: t }, e) : S(le, {});
 	},
 	{}
-), ah);
+), lh);

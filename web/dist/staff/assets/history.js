@@ -1,6 +1,6 @@
-import { C as e, D as t, E as n, Et as r, Ft as i, Gt as a, It as o, J as s, Jt as c, K as l, Kt as u, Lt as d, Nt as f, P as p, Pt as m, Rt as h, S as g, St as _, T as v, U as ee, Ut as te, Vt as y, W as b, Wt as x, X as ne, Y as S, Yt as re, Z as C, an as w, at as T, b as ie, c as ae, en as E, et as oe, ft as se, i as ce, in as D, j as le, k as ue, mt as O, n as k, nt as de, o as et, on as tt, q as nt, qt as rt, r as it, rn as A, rt as j, t as M, tn as N, w as P, wt as at, x as F, y as ot, zt as st } from "./shared.js";
+import { $ as e, $t as t, A as n, Bt as r, C as i, D as a, Dt as o, E as s, Ht as c, I as l, J as u, Jt as d, Kt as f, L as p, M as m, O as h, P as g, Q as ee, Qt as _, Rt as v, Ut as y, Vt as b, Wt as te, Xt as x, Y as S, Yt as C, Z as ne, Zt as re, _t as ie, a as ae, an as w, at as oe, cn as se, ct as T, dn as ce, en as le, et as E, i as ue, j as D, jt as de, k as O, kt as et, l as tt, ln as k, n as A, nt as j, on as nt, r as rt, s as it, st as at, t as M, tt as N, un as P, ut as F, w as ot, yt as I, z as st, zt as ct } from "./shared.js";
 // src/history/search.ts
-var I = [
+var L = [
 	"from",
 	"to",
 	"contact",
@@ -9,55 +9,55 @@ var I = [
 	"service",
 	"state",
 	"disposition"
-], ct = [
+], lt = [
 	"open",
 	"offline",
 	"closed"
-], L = /^\d{4}-\d{2}-\d{2}$/;
-function lt(e, t = 0) {
-	if (!L.test(e)) return null;
+], R = /^\d{4}-\d{2}-\d{2}$/;
+function ut(e, t = 0) {
+	if (!R.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function R(e) {
+function z(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function ut(e) {
+function dt(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${R(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
-}
-function z(e, t) {
-	let n = lt(t, +(e === "to"));
-	return n ? ut(n) : "";
+	return `${z(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
 function B(e, t) {
-	if (L.test(t)) return t;
-	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : R(e === "to" ? new Date(n.getTime() - 1) : n);
+	let n = ut(t, +(e === "to"));
+	return n ? dt(n) : "";
 }
-function dt(e) {
+function V(e, t) {
+	if (R.test(t)) return t;
+	let n = new Date(t);
+	return Number.isNaN(n.getTime()) ? "" : z(e === "to" ? new Date(n.getTime() - 1) : n);
+}
+function en(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function V(e) {
+function H(e) {
 	let t = new URLSearchParams();
-	for (let n of I) {
+	for (let n of L) {
 		let r = e[n];
 		if (r) {
 			if (n === "contact") {
-				let [e, n] = dt(r);
+				let [e, n] = en(r);
 				t.set(`contact.${e}`, n);
-			} else L.test(r) && (n === "from" || n === "to") ? t.set(n, z(n, r)) : t.set(n, r);
+			} else R.test(r) && (n === "from" || n === "to") ? t.set(n, B(n, r)) : t.set(n, r);
 		}
 	}
 	return t;
 }
-function H({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(L.test(t) && t === e);
+function U({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(R.test(t) && t === e);
 }
 // src/history/words.ts
-var U = rt({
+var W = _({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -129,152 +129,152 @@ var U = rt({
 	"sum.messages": "Messages",
 	"sum.person": "Contact",
 	"status.zone": "Times in {zone}"
-}, { de: () => te(() => import("./history-de.js"), [], import.meta.url) }), W = (e, t) => {
-	let n = B(e, t);
+}, { de: () => d(() => import("./history-de.js"), [], import.meta.url) }), G = (e, t) => {
+	let n = V(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(a.value, i).format(r);
+	return new Intl.DateTimeFormat(x.value, i).format(r);
 };
-function en(e, t) {
+function tn(e, t) {
 	switch (e) {
-		case "from": return U("filter.fromIs", { day: W("from", t) });
-		case "to": return U("filter.toIs", { day: W("to", t) });
-		case "agent": return F(t);
-		case "queue": return P(t);
-		case "service": return n(t);
+		case "from": return W("filter.fromIs", { day: G("from", t) });
+		case "to": return W("filter.toIs", { day: G("to", t) });
+		case "agent": return s(t);
+		case "queue": return O(t);
+		case "service": return D(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? U(`state.${t}`) : t;
-		case "disposition": return v(t);
+		].includes(t) ? W(`state.${t}`) : t;
+		case "disposition": return n(t);
 		default: return t;
 	}
 }
-function tn() {
-	let e = k.value;
-	return f(w, { children: I.filter((t) => t !== "contact" && e[t]).map((t) => {
-		let n = en(t, e[t] ?? ""), r = U("filter.away", { filter: `${U(`filter.${t}`)} ${x(n)}` });
-		return f("button", {
+function nn() {
+	let e = A.value;
+	return v(P, { children: L.filter((t) => t !== "contact" && e[t]).map((t) => {
+		let n = tn(t, e[t] ?? ""), r = W("filter.away", { filter: `${W(`filter.${t}`)} ${C(n)}` });
+		return v("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": r,
 			title: r,
 			onClick: () => M({ [t]: "" }, { step: !0 }),
-			children: [f("span", {
+			children: [v("span", {
 				dir: "auto",
 				children: n
-			}), f(se, { size: "small" })]
+			}), v(ie, { size: "small" })]
 		}, t);
 	}) });
 }
 // src/history/finder/Filters.tsx
-function nn() {
-	return f(t, {
-		label: U("filter.add"),
-		icon: _,
+function rn() {
+	return v(m, {
+		label: W("filter.add"),
+		icon: o,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: f(rn, { held: k.value }, JSON.stringify(k.value))
+		children: v(an, { held: A.value }, JSON.stringify(A.value))
 	});
 }
-function rn({ held: e }) {
-	let t = c(e.agent ? F(e.agent) : ""), r = c(""), i = g.value, a = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function an({ held: e }) {
+	let r = t(e.agent ? s(e.agent) : ""), i = t(""), o = a.value, c = (o?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), o = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), s = U("filter.any"), l = (e) => {
-		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), o = ie(a, i);
-		if (i && a.length && !o) {
-			r.value = U("filter.unknown", { name: x(i) });
+	})), l = [...new Set(o?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), d = W("filter.any"), f = (e) => {
+		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), r = n("agent"), a = ot(c, r);
+		if (r && c.length && !a) {
+			i.value = W("filter.unknown", { name: C(r) });
 			return;
 		}
 		e.closest("[popover]")?.hidePopover();
-		let s = [
+		let o = [
 			"queue",
 			"service",
 			"state",
 			"disposition"
 		].map((e) => [e, n(e)]);
 		M({
-			...Object.fromEntries(s),
-			from: z("from", n("from")),
-			to: z("to", n("to")),
-			agent: o?.value ?? i,
+			...Object.fromEntries(o),
+			from: B("from", n("from")),
+			to: B("to", n("to")),
+			agent: a?.value ?? r,
 			session: ""
 		}, { step: !0 });
 	};
-	return f("form", {
-		"aria-label": U("filter.title"),
+	return v("form", {
+		"aria-label": W("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), l(e.currentTarget);
+			e.preventDefault(), f(e.currentTarget);
 		},
 		children: [
-			f("div", {
+			v("div", {
 				class: "two",
-				children: [f(T, {
-					label: U("filter.from"),
+				children: [v(F, {
+					label: W("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: B("from", e.from ?? "")
-				}), f(T, {
-					label: U("filter.to"),
+					defaultValue: V("from", e.from ?? "")
+				}), v(F, {
+					label: W("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: B("to", e.to ?? "")
+					defaultValue: V("to", e.to ?? "")
 				})]
 			}),
-			ee.value && f(an, {
-				agents: a,
-				text: t,
-				trouble: r
+			u.value && v(on, {
+				agents: c,
+				text: r,
+				trouble: i
 			}),
-			f("div", {
+			v("div", {
 				class: "two",
 				children: [
-					f(G, {
+					v(K, {
 						name: "queue",
 						held: e,
-						any: s,
-						all: i?.queues.map(({ queue: e }) => [e, P(e)])
+						any: d,
+						all: o?.queues.map(({ queue: e }) => [e, O(e)])
 					}),
-					f(G, {
+					v(K, {
 						name: "service",
 						held: e,
-						any: s,
-						all: i?.services.map(({ service: e }) => [e, n(e)])
+						any: d,
+						all: o?.services.map(({ service: e }) => [e, D(e)])
 					}),
-					f(G, {
+					v(K, {
 						name: "state",
 						held: e,
-						any: s,
-						all: ct.map((e) => [e, U(`state.${e}`)])
+						any: d,
+						all: lt.map((e) => [e, W(`state.${e}`)])
 					}),
-					f(G, {
+					v(K, {
 						name: "disposition",
 						held: e,
-						any: s,
-						all: o.length ? o.map((e) => [e, v(e)]) : void 0
+						any: d,
+						all: l.length ? l.map((e) => [e, n(e)]) : void 0
 					})
 				]
 			}),
-			f(j, {
+			v(T, {
 				type: "submit",
 				main: !0,
-				children: U("filter.go")
+				children: W("filter.go")
 			})
 		]
 	});
 }
-function an({ agents: e, text: t, trouble: n }) {
-	return f(ot, {
+function on({ agents: e, text: t, trouble: n }) {
+	return v(i, {
 		name: "agent",
-		label: U("filter.agent"),
+		label: W("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -283,9 +283,9 @@ function an({ agents: e, text: t, trouble: n }) {
 		trouble: n.value
 	});
 }
-function G({ name: e, held: t, any: n, all: r }) {
-	let i = t[e] ?? "", a = U(`filter.${e}`);
-	if (!r) return f(T, {
+function K({ name: e, held: t, any: n, all: r }) {
+	let i = t[e] ?? "", a = W(`filter.${e}`);
+	if (!r) return v(F, {
 		label: a,
 		name: e,
 		defaultValue: i
@@ -297,7 +297,7 @@ function G({ name: e, held: t, any: n, all: r }) {
 	return i && !o.some((e) => e.value === i) && o.push({
 		value: i,
 		label: i
-	}), f(T, {
+	}), v(F, {
 		label: a,
 		name: e,
 		choices: o,
@@ -305,258 +305,293 @@ function G({ name: e, held: t, any: n, all: r }) {
 		value: i
 	}, o.length);
 }
-// src/history/finder/Hit.tsx
-var K = ({ contact: e, identity: t }) => e.name || e.email || e.phone || t || Object.values(e)[0] || "", on = [
+// src/history/opening.ts
+var sn = 20, cn = 5, ln = 3, un = 200;
+function q(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => p(e) && t.some(({ party: t }) => t === e.by));
+	return {
+		nick: t[0]?.nick ?? "",
+		text: ((n && p(n)) ?? "").slice(0, un)
+	};
+}
+async function dn(e, t) {
+	let n = [];
+	for (let r = 0, i = 0; r < cn && t(); r += 1) {
+		let t = `v1/sessions/${e}/events?from=${i}&limit=${sn}&wait=0`, r = await E("GET", t, { token: S.peek()?.token ?? "" });
+		if (n.push(...r.events), !r.more || q(n).text) break;
+		i = r.next;
+	}
+	return q(n);
+}
+var J = [], Y = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", er = [
 	"new",
 	"open",
 	"offline"
 ];
-function sn({ head: e }) {
-	let { session: t, service: r, queue: i, agents: a, disposition: s, started: c, messages: l, state: u } = e, p = k.value.session === t, m = `?${new URLSearchParams({
-		...k.value,
-		session: t
-	})}`, h = i ? P(i) : n(r), g = s && v(s) || (on.includes(u) ? U(`state.${u}`) : ""), _ = d(c, Date.now()) < 2;
-	return f("li", { children: f("a", {
+function tr({ head: e }) {
+	let { session: r, service: i, queue: a, agents: o, disposition: l, started: u, messages: d, state: p } = e, m = t(null);
+	k(() => {
+		let e = !0;
+		return function(e, t) {
+			let n = (J.length < ln ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => N(() => dn(e, t))).catch(() => null);
+			return J.push(n), n;
+		}(r, () => e).then((t) => {
+			e && t && (m.value = t);
+		}), () => {
+			e = !1;
+		};
+	}, [r, d]);
+	let h = A.value.session === r, g = `?${new URLSearchParams({
+		...A.value,
+		session: r
+	})}`, ee = a ? O(a) : D(i), _ = l && n(l) || (er.includes(p) ? W(`state.${p}`) : ""), y = c(u, Date.now()) < 2;
+	return v("li", { children: v("a", {
 		class: "hit",
-		href: m,
-		"aria-current": p ? "true" : void 0,
+		href: g,
+		"aria-current": h ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), M({ session: t }, { step: !k.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), M({ session: r }, { step: !A.value.session }));
 		},
 		children: [
-			f("b", {
+			v("b", {
 				class: "cut",
 				dir: "auto",
-				children: K(e) || U("finds.customer")
+				children: Y(e, m.value?.nick) || W("finds.customer")
 			}),
-			f("time", {
-				dateTime: c,
-				title: st(c),
-				children: _ ? `${o(c)}, ${y(c)}` : o(c)
+			v("time", {
+				dateTime: u,
+				title: te(u),
+				children: y ? `${b(u)}, ${f(u)}` : b(u)
 			}),
-			f("span", {
+			v("span", {
+				class: "opening cut",
+				dir: "auto",
+				children: m.value?.text
+			}),
+			v("span", {
 				class: "cut",
-				children: [h, a.map(F).join(", ")].filter(Boolean).join(", ")
+				children: [ee, o.map(s).join(", ")].filter(Boolean).join(", ")
 			}),
-			f("span", {
+			v("span", {
 				class: "end",
 				dir: "auto",
-				children: g || U("finds.messages", { count: l })
+				children: _ || W("finds.messages", { count: d })
 			})
 		]
 	}) });
 }
 // src/history/save.ts
-var cn = 500, ln = 1e6, q = E(null);
-async function J(e) {
-	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${b.peek()?.token ?? ""}` }, r = await fetch(new URL(e, oe), { headers: n }).catch(() => null);
-		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new s(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new s(r?.status ?? 0);
-		await de(250 * 2 ** t);
+var nr = 500, rr = 1e6, X = w(null);
+async function Z(t) {
+	for (let n = 1;; n += 1) {
+		let r = { Authorization: `Bearer ${S.peek()?.token ?? ""}` }, i = await fetch(new URL(t, oe), { headers: r }).catch(() => null);
+		if (i?.ok) return i;
+		if (i && i.status < 500 && i.status !== 429) throw new e(i.status, await i.json().catch(() => null));
+		if (n === 8) throw new e(i?.status ?? 0);
+		await at(250 * 2 ** n);
 	}
 }
-function Y(e, t, n) {
+var ir = (t) => Z(`${t}&bom=true`).catch((n) => n instanceof e && !n.again ? Z(t) : Promise.reject(n));
+function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
 		href: r,
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var un = (e) => e.slice(e.indexOf("\n") + 1), dn = (e) => e.split("\n").length - 1;
-async function er(e, t) {
-	q.value = { rows: 0 };
-	let n = V(e);
-	n.set("limit", String(cn)), n.set("format", t);
+var ar = (e) => e.slice(e.indexOf("\n") + 1), or = (e) => e.split("\n").length - 1;
+async function sr(e, t) {
+	X.value = { rows: 0 };
+	let n = H(e);
+	n.set("limit", String(nr)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await J(`v1/records?${n}`), o;
-			if (q.value === null) return !1;
+			let a = await (i && t === "csv" ? ir : Z)(`v1/records?${n}`), o;
+			if (X.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : un(t)), o = dn(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : ar(t)), o = or(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (q.value = { rows: q.value.rows + o }, q.value.rows >= ln) break;
+			if (X.value = { rows: X.value.rows + o }, X.value.rows >= rr) break;
 		}
-		return t === "csv" ? Y(r, "text/csv;charset=utf-8", "conversations.csv") : Y([
+		return t === "csv" ? Q(r, "text/csv;charset=utf-8", "conversations.csv") : Q([
 			"[\n",
 			r.join(",\n"),
 			"\n]\n"
 		], "application/json", "conversations.json"), !0;
 	} finally {
-		q.value = null;
+		X.value = null;
 	}
 }
-async function tr(e, t) {
-	let n = await J(`v1/records/${e}/transcript?format=${t}`);
-	Y([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
+async function cr(e, t) {
+	let n = await Z(`v1/records/${e}/transcript?format=${t}`);
+	Q([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function nr() {
-	let e = c(!1), n = (t) => {
-		e.value = !1, er(k.value, t).catch(() => e.value = !0);
+function lr() {
+	let e = t(!1), n = (t) => {
+		e.value = !1, sr(A.value, t).catch(() => e.value = !0);
 	};
-	return q.value ? f("span", {
+	return X.value ? v("span", {
 		class: "row",
 		role: "status",
-		children: [U("save.goes", { count: q.value.rows }), f(j, {
+		children: [W("save.goes", { count: X.value.rows }), v(T, {
 			bare: !0,
 			low: !0,
-			onClick: () => q.value = null,
-			children: U("save.stop")
+			onClick: () => X.value = null,
+			children: W("save.stop")
 		})]
-	}) : f(w, { children: [e.value && f("span", {
+	}) : v(P, { children: [e.value && v("span", {
 		role: "alert",
-		children: U("save.failed")
-	}), f(t, {
-		label: U("save.title"),
-		icon: O,
+		children: W("save.failed")
+	}), v(m, {
+		label: W("save.title"),
+		icon: I,
 		worded: !0,
-		children: [f(j, {
+		children: [v(T, {
 			bare: !0,
 			onClick: () => n("csv"),
-			children: U("save.csv")
-		}), f(j, {
+			children: W("save.csv")
+		}), v(T, {
 			bare: !0,
 			onClick: () => n("json"),
-			children: U("save.json")
+			children: W("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Finder.tsx
-function X({ finds: e }) {
+function ur({ finds: e }) {
 	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
-	return f("section", {
+	return v("section", {
 		class: "finder",
-		"aria-label": U("finds.title"),
+		"aria-label": W("finds.title"),
 		children: [
-			f(rr, {}),
-			f("div", {
+			v(dr, {}),
+			v("div", {
 				class: "chips",
-				children: [f(tn, {}), f(nn, {})]
+				children: [v(nn, {}), v(rn, {})]
 			}),
-			f("div", {
+			v("div", {
 				class: "count-line",
-				children: [f("span", {
+				children: [v("span", {
 					role: "status",
-					children: [r && t.length > 0 && U(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && U(e.isSlow.value ? "finds.slow" : "finds.asks")]
-				}), t.length > 0 && f(nr, {})]
+					children: [r && t.length > 0 && W(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && W(e.isSlow.value ? "finds.slow" : "finds.asks")]
+				}), t.length > 0 && v(lr, {})]
 			}),
-			f("div", {
+			v("div", {
 				class: "roll-list",
 				children: [
-					f(ir, { finds: e }),
-					f("ul", { children: t.map((e) => f(sn, { head: e }, e.session)) }),
-					n === "more" && f(ar, { finds: e })
+					v(ei, { finds: e }),
+					v("ul", { children: t.map((e) => v(tr, { head: e }, e.session)) }),
+					n === "more" && v(ti, { finds: e })
 				]
 			})
 		]
 	});
 }
-function rr() {
-	let e = A(null), t = k.value.contact ?? "";
-	D(() => {
+function dr() {
+	let e = se(null), t = A.value.contact ?? "";
+	k(() => {
 		e.current && e.current.value !== t && (e.current.value = t);
 	}, [t]);
 	let n = () => M({
 		contact: e.current?.value.trim() ?? "",
 		session: ""
 	}, { step: !0 });
-	return f("form", {
+	return v("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
 			e.preventDefault(), n();
 		},
 		children: [
-			f(r, {}),
-			f("input", {
+			v(de, {}),
+			v("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				"aria-label": U("find.label"),
-				placeholder: U("find.hint"),
+				"aria-label": W("find.label"),
+				placeholder: W("find.hint"),
 				onInput: ({ currentTarget: e }) => {
 					!e.value && t && n();
 				}
 			}),
-			f(j, {
+			v(T, {
 				type: "submit",
 				bare: !0,
 				low: !0,
-				children: U("find.go")
+				children: W("find.go")
 			})
 		]
 	});
 }
-function ir({ finds: e }) {
-	let t = I.some((e) => k.value[e]), n = t && f(j, {
-		onClick: () => M(Object.fromEntries(I.map((e) => [e, ""])), { step: !0 }),
-		children: U("filter.allAway")
+function ei({ finds: e }) {
+	let t = L.some((e) => A.value[e]), n = t && v(T, {
+		onClick: () => M(Object.fromEntries(L.map((e) => [e, ""])), { step: !0 }),
+		children: W("filter.allAway")
 	});
-	if (H(k.value)) return f(Z, {
-		title: U("finds.backwards"),
-		how: U("finds.backwardsHow"),
+	if (U(A.value)) return v($, {
+		title: W("finds.backwards"),
+		how: W("finds.backwardsHow"),
 		more: n
 	});
 	if (e.state.value === "refused") {
-		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = U("finds.refusedHow", { detail: x((t || r).replace(/\.$/, "")) });
-		return f(Z, {
-			title: U("finds.refused"),
+		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = W("finds.refusedHow", { detail: C((t || r).replace(/\.$/, "")) });
+		return v($, {
+			title: W("finds.refused"),
 			how: i,
 			more: n
 		});
 	}
 	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
 	let r = t ? "none" : "empty";
-	return f(Z, {
-		title: U(`finds.${r}`),
-		how: U(`finds.${r}How`),
+	return v($, {
+		title: W(`finds.${r}`),
+		how: W(`finds.${r}How`),
 		more: n
 	});
 }
-function Z({ title: e, how: t, more: n }) {
-	return f("div", {
+function $({ title: e, how: t, more: n }) {
+	return v("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			f("p", { children: f("b", { children: e }) }),
-			f("p", { children: t }),
+			v("p", { children: v("b", { children: e }) }),
+			v("p", { children: t }),
 			n
 		]
 	});
 }
-function ar({ finds: e }) {
-	let t = A(null);
-	return D(() => {
+function ti({ finds: e }) {
+	let t = se(null);
+	return k(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
 		return n.observe(t.current), () => n.disconnect();
-	}, []), f("div", {
+	}, []), v("div", {
 		ref: t,
 		class: "more",
-		children: f(j, {
+		children: v(T, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: U("finds.more")
+			children: W("finds.more")
 		})
 	});
 }
 // src/history/finds.ts
-var or = 50, sr = class {
+var ni = 50, ri = class {
 	constructor() {
-		C(this, "heads", E([])), C(this, "state", E("asks")), C(this, "refusal", E(null)), C(this, "isSlow", E(!1)), C(this, "asked", ""), C(this, "cursor", null), C(this, "turn", 0);
+		j(this, "heads", w([])), j(this, "state", w("asks")), j(this, "refusal", w(null)), j(this, "isSlow", w(!1)), j(this, "asked", ""), j(this, "cursor", null), j(this, "turn", 0);
 	}
 	async search(e) {
-		let t = V(e).toString();
+		let t = H(e).toString();
 		t === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (this.asked = t, this.cursor = null, await this.load());
 	}
 	async more() {
@@ -564,30 +599,30 @@ var or = 50, sr = class {
 	}
 	async load() {
 		this.turn += 1;
-		let { turn: e, cursor: t } = this;
+		let { turn: t, cursor: n } = this;
 		this.state.value = "asks";
-		let n = `v1/records?${new URLSearchParams([
+		let r = `v1/records?${new URLSearchParams([
 			...new URLSearchParams(this.asked),
-			["limit", String(or)],
-			...t ? [["cursor", t]] : []
+			["limit", String(ni)],
+			...n ? [["cursor", n]] : []
 		])}`;
 		try {
-			let r = await ne(() => S("GET", n, { token: b.peek()?.token ?? "" }), () => {
-				if (e === this.turn) this.isSlow.value = !0;
-				else throw new s(499);
+			let i = await N(() => E("GET", r, { token: S.peek()?.token ?? "" }), () => {
+				if (t === this.turn) this.isSlow.value = !0;
+				else throw new e(499);
 			});
-			if (e !== this.turn) return;
-			let i = new Set(t ? this.heads.peek().map(({ session: e }) => e) : []);
-			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
-		} catch (t) {
-			if (!(t instanceof s) || e !== this.turn) return;
-			t.status === 401 && l(t.code), this.refusal.value = t.refusal, this.heads.value = [], this.state.value = "refused";
+			if (t !== this.turn) return;
+			let a = new Set(n ? this.heads.peek().map(({ session: e }) => e) : []);
+			this.heads.value = [...n ? this.heads.peek() : [], ...i.records.filter(({ session: e }) => !a.has(e))], this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
+		} catch (n) {
+			if (!(n instanceof e) || t !== this.turn) return;
+			n.status === 401 && ne(n.code), this.refusal.value = n.refusal, this.heads.value = [], this.state.value = "refused";
 		} finally {
-			e === this.turn && (this.isSlow.value = !1);
+			t === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, Q = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function cr(e) {
+}, ii = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function ai(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -607,168 +642,169 @@ function cr(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = Q(n, r || o)), r && (t.talked = Q(r, o)), t;
+	return n && (t.waited = ii(n, r || o)), r && (t.talked = ii(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function lr({ session: e }) {
-	let t = c(null), n = c(null), r = c(0);
-	D(() => {
-		let r = e !== "";
-		n.value = null, t.peek()?.head.session !== e && (t.value = null);
-		let i = b.peek()?.token ?? "";
-		return r && Promise.all([S("GET", `v1/records/${e}`, { token: i }), ce(e)]).then(([e, n]) => {
-			r && (t.value = {
+function oi({ session: n }) {
+	let r = t(null), i = t(null), a = t(0);
+	k(() => {
+		let t = n !== "";
+		i.value = null, r.peek()?.head.session !== n && (r.value = null);
+		let a = S.peek()?.token ?? "";
+		return t && Promise.all([E("GET", `v1/records/${n}`, { token: a }), rt(n)]).then(([e, n]) => {
+			t && (r.value = {
 				head: e,
 				talk: n,
 				at: Date.now()
 			});
-		}, (e) => {
-			let t = !(e instanceof s) || e.again;
-			r && (n.value = t ? "silent" : "gone");
+		}, (n) => {
+			let r = !(n instanceof e) || n.again;
+			t && (i.value = r ? "silent" : "gone");
 		}), () => {
-			r = !1;
+			t = !1;
 		};
-	}, [e, r.value]);
-	let i = () => r.value += 1, { value: a } = t;
-	return f("section", {
+	}, [n, a.value]);
+	let o = () => a.value += 1, { value: s } = r;
+	return v("section", {
 		class: "sheet",
-		"aria-label": U("sheet.title"),
-		children: a ? f(ur, {
-			read: a,
-			onAgain: i
-		}, a.at) : f("div", {
+		"aria-label": W("sheet.title"),
+		children: s ? v(si, {
+			read: s,
+			onAgain: o
+		}, s.at) : v("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && f(j, {
+				n && v(T, {
 					bare: !0,
 					class: "back",
 					onClick: () => M({ session: "" }),
-					children: U("sheet.back")
+					children: W("sheet.back")
 				}),
-				f("p", { children: U(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && f(j, {
-					onClick: i,
-					children: U("sheet.again")
+				v("p", { children: W(i.value ? `sheet.${i.value}` : n ? "sheet.loads" : "sheet.choose") }),
+				i.value === "silent" && v(T, {
+					onClick: o,
+					children: W("sheet.again")
 				})
 			]
 		})
 	});
 }
-function ur({ read: { head: e, talk: r, at: a }, onAgain: s }) {
-	let { session: c, started: l, queue: u, service: d, state: p } = e, m = cr(r.events.value), h = K(e) || m.nick || U("finds.customer"), g = u ? P(u) : n(d);
-	return f(w, { children: [
-		f("header", { children: [
-			f(j, {
+function si({ read: { head: e, talk: t, at: n }, onAgain: i }) {
+	let { session: a, started: o, queue: s, service: c, state: l } = e, u = ai(t.events.value), d = Y(e, u.nick) || W("finds.customer"), p = s ? O(s) : D(c);
+	return v(P, { children: [
+		v("header", { children: [
+			v(T, {
 				bare: !0,
 				low: !0,
 				class: "back",
-				only: U("sheet.back"),
+				only: W("sheet.back"),
 				onClick: () => M({ session: "" }),
-				children: f(at, { class: "back-arrow" })
+				children: v(et, { class: "back-arrow" })
 			}),
-			f("h2", {
+			v("h2", {
 				class: "cut",
 				dir: "auto",
-				children: h
+				children: d
 			}),
-			f("span", {
+			v("span", {
 				class: "soft cut grow",
 				children: [
-					g,
-					o(l),
-					y(l)
+					p,
+					b(o),
+					f(o)
 				].join(", ")
 			}),
-			f(t, {
-				label: U("save.title"),
-				icon: O,
+			v(m, {
+				label: W("save.title"),
+				icon: I,
 				worded: !0,
-				children: ["json", "xml"].map((e) => f(j, {
+				children: ["json", "xml"].map((e) => v(T, {
 					bare: !0,
-					onClick: () => void tr(c, e).catch(s),
-					children: U("save.one", { kind: e.toUpperCase() })
+					onClick: () => void cr(a, e).catch(i),
+					children: W("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		f(dr, {
+		v(ci, {
 			head: e,
-			all: m
+			all: u
 		}),
-		p !== "closed" && f("p", {
+		l !== "closed" && v("p", {
 			class: "notice",
-			children: [f("span", {
+			children: [v("span", {
 				class: "grow",
-				children: U("sheet.open", { time: i(a) })
-			}), f(j, {
+				children: W("sheet.open", { time: r(n) })
+			}), v(T, {
 				low: !0,
-				onClick: s,
-				children: U("sheet.reread")
+				onClick: i,
+				children: W("sheet.reread")
 			})]
 		}),
-		f(ae, {
-			talk: r,
-			tell: it,
-			whisper: (e, t) => et(e.event, t)
+		v(tt, {
+			talk: t,
+			tell: ae,
+			author: ue,
+			whisper: (e, t) => it(e.event, t)
 		})
 	] });
 }
-function dr({ head: e, all: t }) {
-	let n = (e) => e.map((e) => x(F(e))).join(", "), r = t.coaches.length ? U("sum.coached", {
-		agents: n(t.agents),
-		coaches: n(t.coaches)
-	}) : n(t.agents), i = Object.entries(e.contact).filter(([e]) => e !== "name"), a = [
-		["sum.waited", t.waited === null ? "" : h(t.waited)],
-		["sum.talked", t.talked === null ? "" : h(t.talked)],
-		["sum.result", v(e.disposition ?? t.result)],
-		["sum.by", r],
-		["sum.person", i.map(([, e]) => x(e)).join(", ")]
+function ci({ head: e, all: t }) {
+	let r = (e) => e.map((e) => C(s(e))).join(", "), i = t.coaches.length ? W("sum.coached", {
+		agents: r(t.agents),
+		coaches: r(t.coaches)
+	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
+		["sum.waited", t.waited === null ? "" : y(t.waited)],
+		["sum.talked", t.talked === null ? "" : y(t.talked)],
+		["sum.result", n(e.disposition ?? t.result)],
+		["sum.by", i],
+		["sum.person", a.map(([, e]) => C(e)).join(", ")]
 	];
-	return f("dl", {
+	return v("dl", {
 		class: "figures",
-		children: a.filter(([, e]) => e).map(([e, t]) => f("div", { children: [f("dt", { children: U(e) }), f("dd", {
+		children: o.filter(([, e]) => e).map(([e, t]) => v("div", { children: [v("dt", { children: W(e) }), v("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function ei({ who: t }) {
-	let n = N(() => new le(t, {
-		store: new nt("sessionStorage", "holdfast.history."),
+function li({ who: e }) {
+	let t = nt(() => new l(e, {
+		store: new ee("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onUp: () => void e(b.peek()?.token ?? "")
-	}), []), r = N(() => new sr(), []);
-	D(() => (n.start(), () => n.stop()), []), re(() => {
-		H(k.value) || r.search(k.value);
+		onUp: () => void h(S.peek()?.token ?? "")
+	}), []), n = nt(() => new ri(), []);
+	k(() => (t.start(), () => t.stop()), []), le(() => {
+		U(A.value) || n.search(A.value);
 	});
-	let i = k.value.session ?? "";
-	return f(p, {
+	let r = A.value.session ?? "";
+	return v(st, {
 		page: "history",
-		line: n,
-		status: f("span", { children: U("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(a.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
+		line: t,
+		status: v("span", { children: W("status.zone", { zone: function() {
+			let e = new Intl.DateTimeFormat(x.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
 			return n === t ? t : `${n} (${t})`;
 		}() }) }),
-		children: f("main", {
-			class: `past ${i ? "reads" : ""}`,
+		children: v("main", {
+			class: `past ${r ? "reads" : ""}`,
 			children: [
-				f("h1", {
+				v("h1", {
 					class: "unseen",
-					children: U("title")
+					children: W("title")
 				}),
-				f(X, { finds: r }),
-				f(lr, { session: i })
+				v(ur, { finds: n }),
+				v(oi, { session: r })
 			]
 		})
 	});
 }
 // src/history/main.tsx
-var $ = document.getElementById("page");
-await u(navigator.languages, m), $ && tt(f(
+var ui = document.getElementById("page");
+await re(navigator.languages, ct), ui && ce(v(
 	// src/history/History.tsx
 	function() {
-		let e = b.value;
-		return e ? f(ei, { who: e }, e.agent) : f(ue, {});
+		let e = S.value;
+		return e ? v(li, { who: e }, e.agent) : v(g, {});
 	},
 	{}
-), $);
+), ui);

@@ -1,6 +1,7 @@
-import { $ as e, A as t, C as n, Gt as r, H as i, J as a, Jt as o, Kt as s, Nt as c, P as l, Pt as u, S as d, St as f, Ut as p, W as m, Y as h, Z as g, an as _, at as v, en as y, ft as b, in as x, j as S, k as ee, nt as C, on as w, q as T, qt as E, rt as D, tn as O, ut as k, yt as A } from "./shared.js";
+import { $ as e, $t as t, D as n, Dt as r, F as i, I as a, Jt as o, O as s, P as c, Q as l, Qt as u, Rt as d, T as f, Xt as p, Y as m, Zt as h, _t as g, an as _, ct as v, dn as y, et as b, ht as x, it as S, ln as C, nt as w, on as T, q as E, st as D, un as O, ut as k, wt as A, z as j, zt as M } from "./shared.js";
+import { a as ee, i as N, n as P, r as F, t as I } from "./classPrivateFieldGet2.js";
 // src/responses/words.ts
-var j = E({
+var L = u({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +33,7 @@ var j = E({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => p(() => import("./responses-de.js"), [], import.meta.url) }), M = [
+}, { de: () => o(() => import("./responses-de.js"), [], import.meta.url) }), R = [
 	"ar",
 	"de",
 	"en",
@@ -46,112 +47,87 @@ var j = E({
 	"tr",
 	"zh"
 ];
-function N(e) {
+function z(e) {
 	try {
-		return new Intl.DisplayNames(r.value, { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames(p.value, { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-function P({ wording: e, onChange: t }) {
+function B({ wording: e, onChange: t }) {
 	let n = (n, r) => t({ text: {
 		...e.text,
 		[n]: r
 	} });
-	return c(_, { children: [
-		Object.entries(e.text).map(([e, t]) => c(v, {
+	return d(O, { children: [
+		Object.entries(e.text).map(([e, t]) => d(k, {
 			lines: 4,
-			label: e ? j("text.in", { language: N(e) }) : j("text"),
+			label: e ? L("text.in", { language: z(e) }) : L("text"),
 			value: t,
 			onInput: ({ currentTarget: t }) => n(e, t.value)
 		}, e)),
-		c("div", {
+		d("div", {
 			class: "row wraps",
-			children: [c("select", {
+			children: [d("select", {
 				class: "field",
-				"aria-label": j("language.add"),
+				"aria-label": L("language.add"),
 				value: "",
 				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
-				children: [c("option", {
+				children: [d("option", {
 					value: "",
-					children: j("language.add")
-				}), M.filter((t) => !(t in e.text)).map((e) => c("option", {
+					children: L("language.add")
+				}), R.filter((t) => !(t in e.text)).map((e) => d("option", {
 					value: e,
-					children: N(e)
+					children: z(e)
 				}, e))]
-			}), c("p", {
+			}), d("p", {
 				class: "soft small-text grow",
-				children: j("names", {
+				children: L("names", {
 					nick: "{{ nick }}",
 					agent: "{{ agent }}"
 				})
 			})]
 		}),
-		c("div", {
+		d("div", {
 			class: "pair",
-			children: [c(v, {
-				label: j("shortcut"),
-				hint: j("shortcut.hint"),
+			children: [d(k, {
+				label: L("shortcut"),
+				hint: L("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), c(v, {
-				label: j("category"),
-				hint: j("optional"),
+			}), d(k, {
+				label: L("category"),
+				hint: L("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		c(F, {
+		d(V, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function F({ wording: { units: e }, onChange: t }) {
-	let n = new Map(d.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return c("fieldset", { children: [c("legend", { children: [
-		c("b", { children: j("units") }),
+function V({ wording: { units: e }, onChange: t }) {
+	let r = new Map(n.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return d("fieldset", { children: [d("legend", { children: [
+		d("b", { children: L("units") }),
 		" ",
-		i.value && c("span", {
+		E.value && d("span", {
 			class: "soft",
-			children: j("units.all")
+			children: L("units.all")
 		})
-	] }), c("div", {
+	] }), d("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => c("label", {
+		children: [...new Set([...r.keys(), ...e])].map((t) => d("label", {
 			class: "row",
-			children: [c("input", {
+			children: [d("input", {
 				type: "checkbox",
 				checked: e.includes(t),
-				onChange: () => r(t)
-			}), n.get(t) || t]
+				onChange: () => i(t)
+			}), r.get(t) || t]
 		}, t))
 	})] });
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function I(e, t) {
-	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function L(e, t) {
-	I(e, t), t.add(e);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
-function R(e, t, n) {
-	I(e, t), t.set(e, n);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
-function z(e, t, n) {
-	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
-	throw TypeError("Private element is not present on this object");
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
-function B(e, t, n) {
-	return e.set(z(e, t), n), n;
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
-function V(e, t) {
-	return e.get(z(e, t));
 }
 // src/responses/library.ts
 var H = "v1/responses/entries", U = 6, W = (e) => JSON.stringify(e && [
@@ -161,27 +137,27 @@ var H = "v1/responses/entries", U = 6, W = (e) => JSON.stringify(e && [
 	Object.entries(e.text).sort()
 ]), G = () => m.peek()?.token ?? "", K = new WeakMap(), q = new WeakSet(), J = class {
 	constructor(e) {
-		L(this, q), g(this, "entries", y(null)), g(this, "drafts", y(new Map())), R(this, K, void 0), B(K, this, new T("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(V(K, this).get("drafts"));
+		ee(this, q), w(this, "entries", _(null)), w(this, "drafts", _(new Map())), N(this, K, void 0), P(K, this, new l("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(I(K, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
 	}
 	keep(e, t) {
 		let n = new Map(this.drafts.value);
-		t ? n.set(e, t) : n.delete(e), V(K, this).set("drafts", [...n]), this.drafts.value = n;
+		t ? n.set(e, t) : n.delete(e), I(K, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await h("GET", H, { token: G() });
+		let e = await b("GET", H, { token: G() });
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(t, n, r) {
 		for (let i = 0;; i += 1) try {
 			await this.load();
 			let e = W(this.entry(t)?.wording ?? null);
-			return e === W(r) || e === W(n) && (await z(q, this, Y).call(this, t, r), !0);
+			return e === W(r) || e === W(n) && (await F(q, this, Y).call(this, t, r), !0);
 		} catch (t) {
-			if (!(t instanceof a && (t.again || t.code === "version_conflict")) || i + 1 >= U) throw t;
-			await C(e(i));
+			if (!(t instanceof e && (t.again || t.code === "version_conflict")) || i + 1 >= U) throw t;
+			await D(S(i));
 		}
 	}
 };
@@ -193,7 +169,7 @@ async function Y(e, t) {
 		token: G(),
 		headers: { "If-Match": String(n) },
 		body: t ?? void 0
-	}, { version: a } = await h(t ? "PUT" : "DELETE", `${H}?${new URLSearchParams({ name: e })}`, i), o = t ? [{
+	}, { version: a } = await b(t ? "PUT" : "DELETE", `${H}?${new URLSearchParams({ name: e })}`, i), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -207,9 +183,9 @@ async function Y(e, t) {
 	};
 }
 // src/responses/Editor.tsx
-function X(e) {
-	if (!(e instanceof a)) throw e;
-	return e.code === "malformed_field" ? e.message : t(e.refusal);
+function X(t) {
+	if (!(t instanceof e)) throw t;
+	return t.code === "malformed_field" ? t.message : i(t.refusal);
 }
 var Z = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -219,120 +195,120 @@ var Z = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), Q = () => ({
 	shortcut: null,
 	category: null,
-	units: d.value?.units.map(({ unit: e }) => e) ?? [],
+	units: n.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function te({ library: e, name: t, open: n, saved: r }, a, o) {
-	if (o && Object.keys(o.text).length === 0) return j("text.needed");
-	if (o?.units.length === 0 && !i.value) return j("units.needed");
-	let s = t === "" ? a.name.trim() : t;
-	if (await e.change(s, a.from, o)) return e.keep(t, null), r.value = s, n.value === t && (n.value = o && s), "";
-	if (t === "") return j("name.taken", { name: s });
-	let c = e.entry(t)?.wording ?? null;
+async function te({ library: e, name: t, open: n, saved: r }, i, a) {
+	if (a && Object.keys(a.text).length === 0) return L("text.needed");
+	if (a?.units.length === 0 && !E.value) return L("units.needed");
+	let o = t === "" ? i.name.trim() : t;
+	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
+	if (t === "") return L("name.taken", { name: o });
+	let s = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
-		...a,
-		from: c
-	}), c ? j("changed", { text: Object.values(c.text).join(" · ") }) : j("deleted");
+		...i,
+		from: s
+	}), s ? L("changed", { text: Object.values(s.text).join(" · ") }) : L("deleted");
 }
 function ne(e) {
-	let { library: t, name: n, open: r, saved: i } = e, [a, s] = [t.entry(n), t.drafts.value.get(n)], l = s ?? {
-		name: n,
-		wording: a?.wording ?? Q(),
-		from: a?.wording ?? null
-	}, [u, d, f] = [
-		o(""),
-		o(!1),
-		o(!1)
+	let { library: n, name: r, open: i, saved: a } = e, [o, s] = [n.entry(r), n.drafts.value.get(r)], c = s ?? {
+		name: r,
+		wording: o?.wording ?? Q(),
+		from: o?.wording ?? null
+	}, [l, u, f] = [
+		t(""),
+		t(!1),
+		t(!1)
 	], p = (e) => {
-		u.value = "", i.value = null, t.keep(n, e);
+		l.value = "", a.value = null, n.keep(r, e);
 	}, m = async (t) => {
-		d.value ||= (d.value = !0, u.value = await te(e, l, t).catch(X), !1);
+		u.value ||= (u.value = !0, l.value = await te(e, c, t).catch(X), !1);
 	}, h = () => {
 		f.value && m(null), f.value = !f.value;
-	}, g = a?.editable === !1;
-	return c("form", {
-		"aria-busy": d,
+	}, _ = o?.editable === !1;
+	return d("form", {
+		"aria-busy": u,
 		onSubmit: (e) => {
-			e.preventDefault(), m(Z(l.wording));
+			e.preventDefault(), m(Z(c.wording));
 		},
 		children: [
-			c("div", {
+			d("div", {
 				class: "row",
 				children: [
-					c("h2", {
+					d("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: n || j("new")
+						children: r || L("new")
 					}),
-					a?.has_content && c("span", {
+					o?.has_content && d("span", {
 						class: "chip",
-						children: [c(A, {}), j("content")]
+						children: [d(A, {}), L("content")]
 					}),
-					a?.file && c("span", {
+					o?.file && d("span", {
 						class: "chip",
-						children: [c(k, {}), a.file]
+						children: [d(x, {}), o.file]
 					}),
-					c(D, {
+					d(v, {
 						bare: !0,
-						icon: b,
-						only: j("back"),
+						icon: g,
+						only: L("back"),
 						onClick: () => {
-							r.value = null;
+							i.value = null;
 						}
 					})
 				]
 			}),
-			c("fieldset", {
-				disabled: g || d.value,
-				children: [n === "" && c(v, {
-					label: j("name"),
+			d("fieldset", {
+				disabled: _ || u.value,
+				children: [r === "" && d(k, {
+					label: L("name"),
 					required: !0,
-					value: l.name,
+					value: c.name,
 					onInput: ({ currentTarget: e }) => p({
-						...l,
+						...c,
 						name: e.value
 					})
-				}), c(P, {
-					wording: l.wording,
+				}), d(B, {
+					wording: c.wording,
 					onChange: (e) => p({
-						...l,
+						...c,
 						wording: {
-							...l.wording,
+							...c.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			u.value && c("p", {
+			l.value && d("p", {
 				class: "refusal",
 				role: "alert",
-				children: u
+				children: l
 			}),
-			g ? c("p", {
+			_ ? d("p", {
 				class: "soft",
-				children: j("foreign")
-			}) : c("div", {
+				children: L("foreign")
+			}) : d("div", {
 				class: "row wraps",
 				children: [
-					c(D, {
+					d(v, {
 						main: !0,
 						type: "submit",
-						children: j("save")
+						children: L("save")
 					}),
-					s && c(D, {
+					s && d(v, {
 						bare: !0,
 						onClick: () => p(null),
-						children: j("discard")
+						children: L("discard")
 					}),
-					c("span", {
+					d("span", {
 						class: "grow soft",
 						role: "status",
-						children: i.value === n && j("saved")
+						children: a.value === r && L("saved")
 					}),
-					a && c(D, {
+					o && d(v, {
 						bare: !f.value,
 						onClick: h,
-						children: j(f.value ? "delete.sure" : "delete")
+						children: L(f.value ? "delete.sure" : "delete")
 					})
 				]
 			})
@@ -340,41 +316,41 @@ function ne(e) {
 	});
 }
 function re({ who: e }) {
-	let t = O(() => new J(e.agent), []), r = o([...t.drafts.peek().keys()].at(-1) ?? null), i = o(null), a = o(""), s = async () => {
-		await n(m.peek()?.token ?? ""), a.value = await t.load().then(() => "", X);
-	}, u = O(() => new S(e, {
-		store: new T("sessionStorage", "holdfast.responses."),
+	let n = T(() => new J(e.agent), []), r = t([...n.drafts.peek().keys()].at(-1) ?? null), i = t(null), o = t(""), c = async () => {
+		await s(m.peek()?.token ?? ""), o.value = await n.load().then(() => "", X);
+	}, u = T(() => new a(e, {
+		store: new l("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onUp: () => void s()
+		onUp: () => void c()
 	}), []);
-	x(() => (u.start(), () => u.stop()), []);
-	let d = t.entries.value;
-	return c(l, {
+	C(() => (u.start(), () => u.stop()), []);
+	let f = n.entries.value;
+	return d(j, {
 		page: "responses",
 		line: u,
-		status: d && c("span", { children: j("version", { version: d.version }) }),
-		children: c("main", {
+		status: f && d("span", { children: L("version", { version: f.version }) }),
+		children: d("main", {
 			class: `library ${r.value === null ? "" : "edits"}`,
 			children: [
-				c("h1", {
+				d("h1", {
 					class: "unseen",
-					children: j("title")
+					children: L("title")
 				}),
-				d ? c(oe, {
-					library: t,
+				f ? d(oe, {
+					library: n,
 					open: r
-				}) : c("p", {
+				}) : d("p", {
 					class: "empty",
 					role: "alert",
-					children: a
+					children: o
 				}),
-				c("div", {
+				d("div", {
 					class: "leaf",
-					children: d && (r.value === null ? c("p", {
+					children: f && (r.value === null ? d("p", {
 						class: "empty",
-						children: j("choose")
-					}) : c(ne, {
-						library: t,
+						children: L("choose")
+					}) : d(ne, {
+						library: n,
 						name: r.value,
 						open: r,
 						saved: i
@@ -384,76 +360,76 @@ function re({ who: e }) {
 		})
 	});
 }
-var ie = ({ name: e, wording: t }) => [
+var ie = ({ name: e, wording: t }) => f([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
-].join(" ").toLocaleLowerCase(), ae = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function oe({ library: e, open: t }) {
-	let n = o(""), r = n.value.trim().toLocaleLowerCase(), i = (e.entries.value?.responses ?? []).filter((e) => ie(e).includes(r)).sort(ae);
-	return c("div", {
+].join(" ")), ae = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
+function oe({ library: e, open: n }) {
+	let i = t(""), a = f(i.value), o = (e.entries.value?.responses ?? []).filter((e) => ie(e).includes(a)).sort(ae);
+	return d("div", {
 		class: "entries",
 		children: [
-			c("div", {
+			d("div", {
 				class: "row",
-				children: [c("input", {
+				children: [d("input", {
 					type: "search",
 					class: "field",
-					"aria-label": j("find"),
-					placeholder: j("find"),
+					"aria-label": L("find"),
+					placeholder: L("find"),
 					onInput: ({ currentTarget: e }) => {
-						n.value = e.value;
+						i.value = e.value;
 					}
-				}), c(D, {
-					icon: f,
+				}), d(v, {
+					icon: r,
 					onClick: () => {
-						t.value = "";
+						n.value = "";
 					},
-					children: j("new")
+					children: L("new")
 				})]
 			}),
-			i.length === 0 && c("p", {
+			o.length === 0 && d("p", {
 				class: "empty",
-				children: j("none")
+				children: L("none")
 			}),
-			c("ul", { children: i.map(({ name: n, wording: r }) => c("li", { children: c("button", {
+			d("ul", { children: o.map(({ name: t, wording: r }) => d("li", { children: d("button", {
 				type: "button",
-				"aria-current": t.value === n || void 0,
+				"aria-current": n.value === t || void 0,
 				onClick: () => {
-					t.value = n;
+					n.value = t;
 				},
-				children: [c("span", {
+				children: [d("span", {
 					class: "row",
 					children: [
-						c("b", {
+						d("b", {
 							class: "cut",
 							dir: "auto",
-							children: n
+							children: t
 						}),
-						r.shortcut && c("kbd", { children: ["/", r.shortcut] }),
-						c("span", { class: "grow" }),
-						c("span", {
+						r.shortcut && d("kbd", { children: ["/", r.shortcut] }),
+						d("span", { class: "grow" }),
+						d("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(n) ? j("unsaved") : r.category
+							children: e.drafts.value.has(t) ? L("unsaved") : r.category
 						})
 					]
-				}), c("span", {
+				}), d("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
 				})]
-			}) }, n)) })
+			}) }, t)) })
 		]
 	});
 }
 // src/responses/main.tsx
 var $ = document.getElementById("page");
-await s(navigator.languages, u), $ && w(c(
+await h(navigator.languages, M), $ && y(d(
 	// src/responses/Responses.tsx
 	function() {
 		let e = m.value;
-		return e ? c(re, { who: e }, e.agent) : c(ee, {});
+		return e ? d(re, { who: e }, e.agent) : d(c, {});
 	},
 	{}
 ), $);

@@ -1,31 +1,31 @@
-import { C as e, Jt as t, Kt as n, N as r, Nt as i, Pt as a, R as o, Rt as s, S as c, W as l, Y as u, an as d, in as f, j as p, k as m, n as h, on as g, q as _, tn as v, tt as y, w as b, z as x } from "./shared.js";
+import { $t as e, D as t, I as n, O as r, P as i, Q as a, R as o, Rt as s, U as c, Ut as l, W as u, Y as d, Zt as f, dn as p, et as m, k as h, ln as g, n as _, on as v, ot as y, un as b, zt as x } from "./shared.js";
 import { c as S, f as C, n as w, p as T, t as E } from "./board.js";
 // src/watch/wall/nightly.ts
 var D = 4, O = 432e5, k = (e, t) => t.getHours() === D && t.getTime() - e > O, A = 8;
-function j({ who: n }) {
-	let a = t(null), s = v(() => {
-		let t = new p(n, {
-			store: new _("sessionStorage", "holdfast.wall."),
+function j({ who: i }) {
+	let l = e(null), f = v(() => {
+		let e = new n(i, {
+			store: new a("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (a.value = e.board);
+				e.board && (l.value = e.board);
 			},
 			onUp: () => {
-				e(l.peek()?.token ?? ""), t.send({
+				r(d.peek()?.token ?? ""), e.send({
 					op: "follow",
 					id: y(),
 					what: "board"
 				});
 			}
 		});
-		return t;
+		return e;
 	}, []);
-	f(() => {
-		s.start();
+	g(() => {
+		f.start();
 		let e = [
-			x(() => s.heard),
+			u(() => f.heard),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					k(e, new Date()) && await u("GET", "v1/agents/me", { token: l.peek()?.token ?? "" }).then(() => !0, () => !1) && location.reload();
+					k(e, new Date()) && await m("GET", "v1/agents/me", { token: d.peek()?.token ?? "" }).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -37,83 +37,83 @@ function j({ who: n }) {
 			}()
 		];
 		return () => {
-			s.stop();
+			f.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let d = h.value.unit ?? "", m = c.value?.units.find((e) => e.unit === d)?.title || d;
-	return i("main", {
-		class: `wall ${o.value ? "" : "lost"}`,
+	let p = _.value.unit ?? "", h = t.value?.units.find((e) => e.unit === p)?.title || p;
+	return s("main", {
+		class: `wall ${c.value ? "" : "lost"}`,
 		children: [
-			i("h1", {
+			s("h1", {
 				class: "unseen",
 				children: T("wall.title")
 			}),
-			a.value ? i(M, { board: E(a.value, d) }) : i("p", {
+			l.value ? s(M, { board: E(l.value, p) }) : s("p", {
 				role: "status",
 				children: T("board.waits")
 			}),
-			i("footer", { children: [
-				i(r, {}),
-				i("span", { class: "grow" }),
-				i("span", { children: m || T("wall.everything") })
+			s("footer", { children: [
+				s(o, {}),
+				s("span", { class: "grow" }),
+				s("span", { children: h || T("wall.everything") })
 			] })
 		]
 	});
 }
 function M({ board: e }) {
-	return i(d, { children: [i(w, {
+	return s(b, { children: [s(w, {
 		board: e,
 		trend: {}
-	}), i("section", {
+	}), s("section", {
 		class: "card",
-		children: i("table", { children: [i("thead", { children: i("tr", { children: [
-			i("th", {
+		children: s("table", { children: [s("thead", { children: s("tr", { children: [
+			s("th", {
 				scope: "col",
 				children: T("queues.name")
 			}),
-			i("th", {
+			s("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.line")
 			}),
-			i("th", {
+			s("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.longest")
 			}),
-			i("th", {
+			s("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.room")
 			})
-		] }) }), i("tbody", { children: C(e.queues).slice(0, A).map((e) => i(N, { row: e }, e.queue)) })] })
+		] }) }), s("tbody", { children: C(e.queues).slice(0, A).map((e) => s(N, { row: e }, e.queue)) })] })
 	})] });
 }
 function N({ row: { queue: e, waiting: t, longest_since: n, ready: r } }) {
-	let a = S(n);
-	return i("tr", {
-		class: a.heat,
+	let i = S(n);
+	return s("tr", {
+		class: i.heat,
 		children: [
-			i("th", {
+			s("th", {
 				scope: "row",
-				children: [i("span", {
-					class: `tide ${a.heat}`,
-					style: { "--t": a.part }
-				}), i("span", {
+				children: [s("span", {
+					class: `tide ${i.heat}`,
+					style: { "--t": i.part }
+				}), s("span", {
 					dir: "auto",
-					children: b(e)
+					children: h(e)
 				})]
 			}),
-			i("td", {
+			s("td", {
 				class: "n",
 				children: t
 			}),
-			i("td", {
+			s("td", {
 				class: "n time",
-				children: n ? s(a.seconds) : "–"
+				children: n ? l(i.seconds) : "–"
 			}),
-			i("td", {
+			s("td", {
 				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
 				children: r
 			})
@@ -122,7 +122,7 @@ function N({ row: { queue: e, waiting: t, longest_since: n, ready: r } }) {
 }
 // src/watch/wall/main.tsx
 var P = document.getElementById("page");
-await n(navigator.languages, a), P && g(i(function() {
-	let e = l.value;
-	return e ? i(j, { who: e }, e.agent) : i(m, {});
+await f(navigator.languages, x), P && p(s(function() {
+	let e = d.value;
+	return e ? s(j, { who: e }, e.agent) : s(i, {});
 }, {}), P);

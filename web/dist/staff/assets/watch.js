@@ -1,72 +1,72 @@
-import { $t as e, A as t, B as n, C as r, D as i, Dt as a, E as o, Et as s, F as c, Ht as l, I as u, J as d, Jt as f, Kt as ee, Nt as p, P as m, Pt as te, Qt as h, Rt as g, S as _, U as ne, V as re, W as v, Wt as y, X as b, Y as x, Yt as S, Z as C, _t as w, a as T, an as E, at as ie, b as ae, bt as oe, c as se, en as D, ft as O, g as ce, h as le, ht as ue, in as de, j as et, k as tt, l as nt, n as k, o as rt, on as it, q as at, r as ot, rn as A, rt as j, s as M, t as N, tn as P, tt as F, v as I, vt as st, w as L, x as R, y as ct } from "./shared.js";
-import { a as lt, c as z, d as ut, f as dt, i as en, l as tn, n as nn, o as B, p as V, r as rn, s as an, t as on, u as sn } from "./board.js";
+import { $ as e, $t as t, B as n, C as r, Ct as i, D as a, E as o, F as s, G as c, I as l, J as u, K as d, M as f, Mt as ee, O as p, P as te, Q as ne, Rt as m, S as h, St as g, Tt as re, Ut as _, V as v, Y as y, Yt as b, Zt as ie, _t as x, a as ae, an as S, b as oe, bt as se, c as ce, cn as C, ct as w, dn as le, en as T, et as E, i as ue, in as D, j as O, jt as de, k, l as et, ln as tt, n as A, nt as j, o as nt, on as rt, ot as M, qt as N, rn as P, s as it, t as F, tt as I, u as L, un as R, ut as at, w as ot, y as st, z as ct, zt as lt } from "./shared.js";
+import { a as ut, c as z, d as dt, f as en, i as tn, l as nn, n as rn, o as B, p as V, r as an, s as on, t as sn, u as cn } from "./board.js";
 // src/watch/Asks.tsx
-function cn({ floor: e }) {
+function ln({ floor: e }) {
 	let t = e.asks.value;
-	return t ? t.what === "hand" ? p(un, {
+	return t ? t.what === "hand" ? m(dn, {
 		asks: t,
 		floor: e
-	}, t.session) : p(dn, {
+	}, t.session) : m(er, {
 		asks: t,
 		floor: e
 	}) : null;
 }
-function ln() {
-	let e = _.value?.queues ?? [], t = _.value?.agents ?? [];
+function un() {
+	let e = a.value?.queues ?? [], t = a.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: L(e),
+		label: k(e),
 		group: V("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(L).join(", "),
+		hint: n.map(k).join(", "),
 		group: V("hand.colleague")
 	}))];
 }
-function un({ asks: { session: e, name: t }, floor: n }) {
-	let r = f(""), i = f(""), a = ln(), o = () => n.asks.value = null, s = (t) => {
-		let r = new FormData(t), s = String(r.get("target") ?? "").trim(), c = ae(a, s);
-		if (!c) {
-			i.value = V("hand.unknown", { name: y(s) });
+function dn({ asks: { session: e, name: n }, floor: i }) {
+	let a = t(""), o = t(""), s = un(), c = () => i.asks.value = null, l = (t) => {
+		let n = new FormData(t), r = String(n.get("target") ?? "").trim(), a = ot(s, r);
+		if (!a) {
+			o.value = V("hand.unknown", { name: b(r) });
 			return;
 		}
-		let [l = "", u = ""] = c.value.split(/ (.*)/s);
-		o(), n.handOn(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(r.get("word") ?? "").trim());
-	}, c = V("hand.title", { name: y(t) });
-	return p(I, {
-		label: c,
+		let [l = "", u = ""] = a.value.split(/ (.*)/s);
+		c(), i.handOn(e, l === "agent" ? { agent: u } : { queue: u }, a.label, String(n.get("word") ?? "").trim());
+	}, u = V("hand.title", { name: b(n) });
+	return m(h, {
+		label: u,
 		class: "ask",
-		onClose: o,
-		children: p("form", {
+		onClose: c,
+		children: m("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), s(e.currentTarget);
+				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				p("h2", { children: c }),
-				p(ct, {
+				m("h2", { children: u }),
+				m(r, {
 					name: "target",
 					label: V("hand.to"),
-					choices: a,
-					text: r.value,
+					choices: s,
+					text: a.value,
 					onText: (e) => {
-						r.value = e, i.value = "";
+						a.value = e, o.value = "";
 					},
-					trouble: i.value
+					trouble: o.value
 				}),
-				p(ie, {
+				m(at, {
 					label: V("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				p("div", {
+				m("div", {
 					class: "row",
-					children: [p(j, {
+					children: [m(w, {
 						type: "submit",
 						main: !0,
 						children: V("hand.go")
-					}), p(j, {
-						onClick: o,
+					}), m(w, {
+						onClick: c,
 						children: V("dialog.cancel")
 					})]
 				})
@@ -74,26 +74,26 @@ function un({ asks: { session: e, name: t }, floor: n }) {
 		})
 	});
 }
-function dn({ asks: { session: e, name: t }, floor: n }) {
-	let r = () => n.asks.value = null, i = V("close.title", { name: y(t) });
-	return p(I, {
+function er({ asks: { session: e, name: t }, floor: n }) {
+	let r = () => n.asks.value = null, i = V("close.title", { name: b(t) });
+	return m(h, {
 		label: i,
 		class: "ask",
 		onClose: r,
-		children: p("form", {
+		children: m("form", {
 			onSubmit: (t) => {
 				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				p("h2", { children: i }),
-				p("p", { children: V("close.what") }),
-				p("div", {
+				m("h2", { children: i }),
+				m("p", { children: V("close.what") }),
+				m("div", {
 					class: "row",
-					children: [p(j, {
+					children: [m(w, {
 						type: "submit",
 						main: !0,
 						children: V("act.close")
-					}), p(j, {
+					}), m(w, {
 						onClick: r,
 						children: V("dialog.cancel")
 					})]
@@ -104,32 +104,32 @@ function dn({ asks: { session: e, name: t }, floor: n }) {
 }
 // src/watch/board/Agents.tsx
 function H({ agents: e, floor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...sn(e)].filter(([, e]) => e.length > 0);
-	return p("section", {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...cn(e)].filter(([, e]) => e.length > 0);
+	return m("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			p("h2", {
+			m("h2", {
 				id: "agents",
 				children: [
 					V("agents.title"),
 					" ",
-					p("span", { children: V("agents.signedIn", { count: n }) })
+					m("span", { children: V("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && p("p", {
+			r.length === 0 && m("p", {
 				class: "none",
 				children: V("agents.none")
 			}),
-			r.map(([e, n]) => p("div", {
+			r.map(([e, n]) => m("div", {
 				class: "group",
-				children: [p("h3", { children: [
+				children: [m("h3", { children: [
 					V(`agents.${e}`),
 					" ",
-					p("span", { children: n.length })
-				] }), p("ul", {
+					m("span", { children: n.length })
+				] }), m("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => p(er, {
+					children: n.map((n) => m(tr, {
 						row: n,
 						group: e,
 						floor: t
@@ -139,38 +139,38 @@ function H({ agents: e, floor: t }) {
 		]
 	});
 }
-function er({ row: e, group: t, floor: n }) {
-	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = y(i);
-	return p("li", { children: [
-		p("button", {
+function tr({ row: e, group: t, floor: n }) {
+	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = b(i);
+	return m("li", { children: [
+		m("button", {
 			type: "button",
 			class: "link",
 			"aria-pressed": l,
 			title: V(l ? "agents.unfollow" : "agents.follow", { name: u }),
 			onClick: () => l ? n.unfollow(r) : n.follow(r),
-			children: [p("span", {
+			children: [m("span", {
 				class: "cut",
 				dir: "auto",
 				children: i
-			}), p(ue, { size: "small" })]
+			}), m(se, { size: "small" })]
 		}),
-		t === "look" && p("span", {
+		t === "look" && m("span", {
 			class: "soft cut grow",
 			children: V("agents.lost", { count: a })
 		}),
-		t === "away" && p("span", {
+		t === "away" && m("span", {
 			class: "soft cut grow",
 			children: s
 		}),
-		t === "away" && a === 0 ? p("span", {
+		t === "away" && a === 0 ? m("span", {
 			class: "end soft",
-			children: c ? g(re(c)) : ""
-		}) : p("button", {
+			children: c ? _(d(c)) : ""
+		}) : m("button", {
 			type: "button",
 			class: "load end",
 			title: V("agents.listOf", { name: u }),
-			onClick: () => N({ agent: r }),
-			children: [p("span", {
+			onClick: () => F({ agent: r }),
+			children: [m("span", {
 				class: "full",
 				style: { "--t": o ? Math.min(1, a / o) : 1 }
 			}), V("agents.load", {
@@ -181,7 +181,7 @@ function er({ row: e, group: t, floor: n }) {
 	] });
 }
 // src/watch/board/still.ts
-function tr(e, t, n) {
+function nr(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -194,75 +194,75 @@ function tr(e, t, n) {
 		gone: !1
 	}))];
 }
-function U(e, t, n = "") {
-	let r = f(!1), i = A(e), a = A(n), o = a.current === n;
-	a.current = n;
-	let s = r.value && o ? tr(i.current, e, t) : e.map((e) => ({
+function U(e, n, r = "") {
+	let i = t(!1), a = C(e), o = C(r), s = o.current === r;
+	o.current = r;
+	let c = i.value && s ? nr(a.current, e, n) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
-	i.current = s.map(({ row: e }) => e);
-	let c = (e) => () => r.value = e;
+	a.current = c.map(({ row: e }) => e);
+	let l = (e) => () => i.value = e;
 	return {
-		list: s,
+		list: c,
 		hands: {
-			onPointerEnter: c(!0),
-			onPointerLeave: c(!1),
+			onPointerEnter: l(!0),
+			onPointerLeave: l(!1),
 			onFocusIn: ({ target: e }) => {
-				e.matches(":focus-visible") && (r.value = !0);
+				e.matches(":focus-visible") && (i.value = !0);
 			},
 			onFocusOut: ({ currentTarget: e, relatedTarget: t }) => {
 				let n = e;
-				!n.contains(t) && !n.matches(":hover") && (r.value = !1);
+				!n.contains(t) && !n.matches(":hover") && (i.value = !1);
 			}
 		}
 	};
 }
 // src/watch/board/People.tsx
-var W = 50, nr = [
+var W = 50, rr = [
 	"",
 	"late",
 	"waiting",
 	"open",
 	"after"
 ];
-function rr({ floor: e, board: t }) {
-	let r = f(W), i = k.value, a = tn(ut(t), i, {
-		late: n.value - B.value * 1e3,
-		unitOf: (e) => _.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: R
-	}), { list: o, hands: s } = U(a, ({ session: e }) => e, JSON.stringify(i)), c = [
+function ir({ floor: e, board: n }) {
+	let r = t(W), i = A.value, s = nn(dt(n), i, {
+		late: c.value - B.value * 1e3,
+		unitOf: (e) => a.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: o
+	}), { list: l, hands: u } = U(s, ({ session: e }) => e, JSON.stringify(i)), d = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => i[e]), l = t.more.waiting + t.more.open;
-	return p("section", {
+	].some((e) => i[e]), f = n.more.waiting + n.more.open;
+	return m("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			p("h2", {
+			m("h2", {
 				id: "people",
 				children: [
 					V("people.title"),
 					" ",
-					p("span", { children: [
-						V("people.count", { count: a.length }),
+					m("span", { children: [
+						V("people.count", { count: s.length }),
 						" ",
-						l > 0 && V("people.more", { count: l })
+						f > 0 && V("people.more", { count: f })
 					] })
 				]
 			}),
-			p(ir, { board: t }),
-			o.length === 0 ? p("p", {
+			m(ar, { board: n }),
+			l.length === 0 ? m("p", {
 				class: "none",
 				children: [
-					V(c ? "people.noneFound" : "people.none"),
+					V(d ? "people.noneFound" : "people.none"),
 					" ",
-					c && p(j, {
+					d && m(w, {
 						low: !0,
-						onClick: () => N({
+						onClick: () => F({
 							state: "",
 							queue: "",
 							service: "",
@@ -272,71 +272,71 @@ function rr({ floor: e, board: t }) {
 						children: V("people.clear")
 					})
 				]
-			}) : p("table", {
+			}) : m("table", {
 				class: "waits",
-				...s,
-				children: [p("thead", { children: p("tr", { children: [
+				...u,
+				children: [m("thead", { children: m("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => p("th", {
+				].map((e) => m("th", {
 					scope: "col",
 					class: e,
-					children: p("span", {
+					children: m("span", {
 						class: "unseen",
 						children: V(`people.${e}`)
 					})
-				}, e)) }) }), p("tbody", { children: o.slice(0, r.value).map(({ row: t, gone: n }) => p(or, {
+				}, e)) }) }), m("tbody", { children: l.slice(0, r.value).map(({ row: t, gone: n }) => m(sr, {
 					row: t,
 					gone: n,
 					floor: e
 				}, t.session)) })]
 			}),
-			o.length > r.value && p(j, {
+			l.length > r.value && m(w, {
 				bare: !0,
 				low: !0,
 				class: "rest",
 				onClick: () => r.value += W,
-				children: V("people.rest", { count: Math.min(W, o.length - r.value) })
+				children: V("people.rest", { count: Math.min(W, l.length - r.value) })
 			})
 		]
 	});
 }
-function ir({ board: e }) {
-	let t = (e) => e === "late" ? V("people.late", { time: g(B.value) }) : V(e ? `people.${e}` : "people.all"), n = _.value?.services ?? [];
-	return p("div", {
+function ar({ board: e }) {
+	let t = (e) => e === "late" ? V("people.late", { time: _(B.value) }) : V(e ? `people.${e}` : "people.all"), n = a.value?.services ?? [];
+	return m("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": V("people.title"),
 		children: [
-			p("label", {
+			m("label", {
 				class: "find",
-				children: [p(s, {}), p("input", {
+				children: [m(de, {}), m("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: V("people.find"),
 					"aria-label": V("people.find"),
-					value: k.value.text ?? "",
-					onInput: ({ currentTarget: e }) => N({ text: e.value })
+					value: A.value.text ?? "",
+					onInput: ({ currentTarget: e }) => F({ text: e.value })
 				})]
 			}),
-			p(G, {
+			m(G, {
 				name: "state",
 				label: V("people.state"),
-				all: nr.map((e) => [e, t(e)])
+				all: rr.map((e) => [e, t(e)])
 			}),
-			p(G, {
+			m(G, {
 				name: "queue",
 				label: V("people.queue"),
-				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, L(e)])]
+				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, k(e)])]
 			}),
-			n.length > 1 && p(G, {
+			n.length > 1 && m(G, {
 				name: "service",
 				label: V("people.service"),
-				all: [["", V("people.anyService")], ...n.map(({ service: e }) => [e, o(e)])]
+				all: [["", V("people.anyService")], ...n.map(({ service: e }) => [e, O(e)])]
 			}),
-			p(G, {
+			m(G, {
 				name: "agent",
 				label: V("people.agent"),
 				all: [["", V("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -345,73 +345,73 @@ function ir({ board: e }) {
 	});
 }
 function G({ name: e, label: t, all: n }) {
-	let r = k.value[e] ?? "";
-	return p("select", {
+	let r = A.value[e] ?? "";
+	return m("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => N({ [e]: t.value }),
-		children: n.map(([e, t]) => p("option", {
+		onChange: ({ currentTarget: t }) => F({ [e]: t.value }),
+		children: n.map(([e, t]) => m("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function ar({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? V("people.inLine", { queue: y(L(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: y(R(n)) }) : V("people.alone");
+function or({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? V("people.inLine", { queue: b(k(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: b(o(n)) }) : V("people.alone");
 }
-function or({ row: e, gone: t, floor: r }) {
-	let { session: i, nick: a, service: s, state: c, since: l } = e, u = a || V("people.customer"), d = c === "waiting" ? z(l) : null, f = d?.seconds ?? (n.value - Date.parse(l)) / 1e3;
-	return p("tr", {
+function sr({ row: e, gone: t, floor: n }) {
+	let { session: r, nick: i, service: a, state: o, since: s } = e, l = i || V("people.customer"), u = o === "waiting" ? z(s) : null, d = u?.seconds ?? (c.value - Date.parse(s)) / 1e3;
+	return m("tr", {
 		class: t ? "gone" : "",
 		children: [
-			p("th", {
+			m("th", {
 				scope: "row",
-				children: p("button", {
+				children: m("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("act.lookAt", { name: y(u) }),
+					title: V("act.lookAt", { name: b(l) }),
 					disabled: t,
-					onClick: () => r.look(i),
-					children: u
+					onClick: () => n.look(r),
+					children: l
 				})
 			}),
-			p("td", {
+			m("td", {
 				class: "middle",
-				children: [p("span", {
+				children: [m("span", {
 					class: "calm cut soft",
 					dir: "auto",
-					children: o(s)
-				}), !t && p(sr, {
+					children: O(a)
+				}), !t && m(cr, {
 					row: e,
-					name: u,
-					floor: r
+					name: l,
+					floor: n
 				})]
 			}),
-			p("td", {
+			m("td", {
 				class: "cut",
-				children: t ? V("people.gone") : ar(e)
+				children: t ? V("people.gone") : or(e)
 			}),
-			p("td", {
-				class: `n time ${d?.heat ?? ""}`,
-				children: t ? "–" : g(f)
+			m("td", {
+				class: `n time ${u?.heat ?? ""}`,
+				children: t ? "–" : _(d)
 			})
 		]
 	});
 }
-function sr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
+function cr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return p("span", {
+	return m("span", {
 		class: "acts",
 		children: [
-			p(j, {
+			m(w, {
 				low: !0,
 				onClick: () => i.look(e),
 				children: V("act.look")
 			}),
-			t !== "after" && p(j, {
+			t !== "after" && m(w, {
 				low: !0,
 				onClick: () => i.asks.value = {
 					what: "hand",
@@ -420,7 +420,7 @@ function sr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
 				},
 				children: V("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && p(j, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && m(w, {
 				low: !0,
 				disabled: o,
 				onClick: () => void a.go(e),
@@ -430,116 +430,116 @@ function sr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
 	});
 }
 // src/watch/board/Queues.tsx
-function cr({ queues: e, trend: t }) {
-	let { list: n, hands: r } = U(dt(e), ({ queue: e }) => e);
-	return p("section", {
+function lr({ queues: e, trend: t }) {
+	let { list: n, hands: r } = U(en(e), ({ queue: e }) => e);
+	return m("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [p("h2", {
+		children: [m("h2", {
 			id: "queues",
 			children: [
 				V("queues.title"),
 				" ",
-				p("span", { children: V("queues.order") })
+				m("span", { children: V("queues.order") })
 			]
-		}), e.length === 0 ? p("p", {
+		}), e.length === 0 ? m("p", {
 			class: "none",
 			children: V("queues.none")
-		}) : p("table", {
+		}) : m("table", {
 			class: "queues",
 			...r,
-			children: [p("thead", { children: p("tr", { children: [
-				p("th", {
+			children: [m("thead", { children: m("tr", { children: [
+				m("th", {
 					scope: "col",
-					children: p("span", {
+					children: m("span", {
 						class: "unseen",
 						children: V("queues.name")
 					})
 				}),
-				p("th", {
+				m("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.line")
 				}),
-				p("th", {
+				m("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.longest")
 				}),
-				p("th", {
+				m("th", {
 					scope: "col",
 					class: "hour",
 					children: V("queues.hour")
 				}),
-				p("th", {
+				m("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.room")
 				}),
-				p("th", {
+				m("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.staffed")
 				})
-			] }) }), p("tbody", { children: n.map(({ row: e }) => p(lr, {
+			] }) }), m("tbody", { children: n.map(({ row: e }) => m(ur, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function lr({ row: e, trend: t }) {
-	let { queue: r, waiting: i, longest_since: a, ready: o, staffed: s } = e, c = z(a), l = L(r), u = k.value.queue === r;
-	return p("tr", {
-		class: c.heat,
+function ur({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = z(i), l = k(n), u = A.value.queue === n;
+	return m("tr", {
+		class: s.heat,
 		children: [
-			p("th", {
+			m("th", {
 				scope: "row",
-				children: [p("span", {
-					class: `tide ${c.heat}`,
-					style: { "--t": c.part }
-				}), p("button", {
+				children: [m("span", {
+					class: `tide ${s.heat}`,
+					style: { "--t": s.part }
+				}), m("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
 					title: V("queues.show", { queue: l }),
 					"aria-pressed": u,
-					onClick: () => N({ queue: u ? "" : r }),
+					onClick: () => F({ queue: u ? "" : n }),
 					children: l
 				})]
 			}),
-			p("td", {
+			m("td", {
 				class: "n",
-				children: i
+				children: r
 			}),
-			p("td", {
+			m("td", {
 				class: "n time",
-				children: a ? g(c.seconds) : "–"
+				children: i ? _(s.seconds) : "–"
 			}),
-			p("td", {
+			m("td", {
 				class: "hour",
-				children: p(dr, { counts: en(t, r, n.value) })
+				children: m(ei, { counts: tn(t, n, c.value) })
 			}),
-			p("td", {
-				class: `n ${i > 0 && o === 0 ? "bad" : ""}`,
-				children: o
+			m("td", {
+				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
+				children: a
 			}),
-			p("td", {
+			m("td", {
 				class: "n",
-				children: s
+				children: o
 			})
 		]
 	});
 }
-var K = 110, ur = 20;
-function dr({ counts: e }) {
+var K = 110, dr = 20;
+function ei({ counts: e }) {
 	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = K / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return p("svg", {
+	return m("svg", {
 		class: "spark",
-		viewBox: `0 0 ${K} ${ur}`,
+		viewBox: `0 0 ${K} ${dr}`,
 		role: "img",
 		"aria-label": V("queues.hourIs", { most: t }),
-		children: p("path", { d: i })
+		children: m("path", { d: i })
 	});
 }
 // src/watch/seats/about.ts
@@ -554,12 +554,12 @@ var q = {
 	waits: "",
 	isClosed: !1,
 	isOver: !1
-}, ei = {
+}, ti = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function ti(e, t, n) {
+function ni(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -574,7 +574,7 @@ function ti(e, t, n) {
 			} : o === n ? {
 				...e,
 				own: r,
-				part: ei[String(s)] ?? "open"
+				part: ti[String(s)] ?? "open"
 			} : e;
 		}
 		case "left": return t.party === e.own ? {
@@ -625,15 +625,15 @@ function ti(e, t, n) {
 // src/watch/seats/seat.ts
 var J = class {
 	constructor(e, { line: t, store: n, me: r, followed: i = "" }) {
-		C(this, "session", void 0), C(this, "talk", void 0), C(this, "about", void 0), C(this, "followed", void 0), C(this, "store", void 0), C(this, "next", q), this.session = e, this.store = n, this.followed = i, this.talk = t.open(e, {
+		j(this, "session", void 0), j(this, "talk", void 0), j(this, "about", void 0), j(this, "followed", void 0), j(this, "store", void 0), j(this, "next", q), this.session = e, this.store = n, this.followed = i, this.talk = t.open(e, {
 			isFed: i !== "",
 			onEvent: (e) => {
-				this.next = ti(this.next, e, r);
+				this.next = ni(this.next, e, r);
 			}
-		}), this.about = h(() => this.talk.events.value.length ? this.next : q);
+		}), this.about = P(() => this.talk.events.value.length ? this.next : q);
 	}
 	draft(e) {
-		return le(this.store, `session.${this.session}.draft.${e}`);
+		return st(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.talk;
@@ -650,18 +650,18 @@ var J = class {
 			}[e]
 		});
 	}
-}, ni = 3e4, Y = (e, t) => {
+}, ri = 3e4, Y = (e, t) => {
 	let n = {
-		id: F(),
+		id: M(),
 		...t
 	};
-	return b(() => x("POST", e, {
-		token: v.value?.token ?? "",
+	return I(() => E("POST", e, {
+		token: y.value?.token ?? "",
 		body: n
 	}));
-}, ri = class {
+}, ii = class {
 	constructor(e) {
-		C(this, "own", D(null)), C(this, "wanted", D(new Set())), C(this, "floor", void 0), C(this, "before", null), this.floor = e;
+		j(this, "own", S(null)), j(this, "wanted", S(new Set())), j(this, "floor", void 0), j(this, "before", null), this.floor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0 } = this.own.value ?? {};
@@ -670,11 +670,11 @@ var J = class {
 	async go(e) {
 		this.want(e, !0), await this.floor.tell(V("take.comes"), async () => {
 			try {
-				await this.floor.act("transfer", e, { agent: v.value?.agent ?? "" }), await this.ready();
+				await this.floor.act("transfer", e, { agent: y.value?.agent ?? "" }), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(e), ni);
+			setTimeout(() => this.givesUp(e), ri);
 		});
 	}
 	hear({ agent: e, offer: t }) {
@@ -711,18 +711,18 @@ var J = class {
 			state: "not_ready"
 		}).catch(() => null);
 	}
-}, X = 200, Z = new at("sessionStorage", "holdfast.watch."), ii = class {
+}, X = 200, Z = new ne("sessionStorage", "holdfast.watch."), ai = class {
 	constructor(e) {
-		C(this, "line", void 0), C(this, "board", D(null)), C(this, "seats", D([])), C(this, "followed", D(Z.get("followed") ?? [])), C(this, "news", D(null)), C(this, "asks", D(null)), C(this, "trends", new rn(Z)), C(this, "take", void 0), C(this, "me", void 0), C(this, "isOld", D(!1)), C(this, "ends", () => {}), C(this, "question", ""), C(this, "asked", new Map()), this.me = e.agent, this.line = new et(e, {
+		j(this, "line", void 0), j(this, "board", S(null)), j(this, "seats", S([])), j(this, "followed", S(Z.get("followed") ?? [])), j(this, "news", S(null)), j(this, "asks", S(null)), j(this, "trends", new an(Z)), j(this, "take", void 0), j(this, "me", void 0), j(this, "isOld", S(!1)), j(this, "ends", () => {}), j(this, "question", ""), j(this, "asked", new Map()), this.me = e.agent, this.line = new l(e, {
 			store: Z,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up()
-		}), this.take = new ri(this);
+		}), this.take = new ii(this);
 	}
 	start() {
-		let t = h(() => Math.floor(n.value / 6e4));
-		this.ends = e(() => {
-			this.board.value && this.trends.add(this.board.value.queues, t.value * 6e4);
+		let e = P(() => Math.floor(c.value / 6e4));
+		this.ends = D(() => {
+			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Z.get("seats") ?? []) this.look(e);
 		this.line.start();
@@ -730,16 +730,16 @@ var J = class {
 	stop() {
 		this.ends(), this.line.stop();
 	}
-	look(t) {
-		if (this.seats.value.some((e) => e.session === t)) return;
-		let n = new J(t, {
+	look(e) {
+		if (this.seats.value.some((t) => t.session === e)) return;
+		let t = new J(e, {
 			line: this.line,
 			store: Z,
 			me: this.me
 		});
-		this.keep([...this.seats.value, n]);
-		let r = e(() => {
-			n.talk.events.value.length && setTimeout(() => this.enter(n, r), X);
+		this.keep([...this.seats.value, t]);
+		let n = D(() => {
+			t.talk.events.value.length && setTimeout(() => this.enter(t, n), X);
 		});
 	}
 	enter(e, t, n = "none") {
@@ -758,7 +758,7 @@ var J = class {
 		this.followed.value.includes(e) || (this.remember([...this.followed.value, e]), this.ask(e));
 	}
 	ask(e) {
-		let t = F();
+		let t = M();
 		this.asked.set(t, e), this.line.send({
 			op: "follow",
 			id: t,
@@ -768,7 +768,7 @@ var J = class {
 	unfollow(e) {
 		this.remember(this.followed.value.filter((t) => t !== e)), this.line.send({
 			op: "unfollow",
-			id: F(),
+			id: M(),
 			what: `agent:${e}`
 		});
 		for (let t of this.seats.value) t.followed === e && this.drop(t.session);
@@ -777,7 +777,7 @@ var J = class {
 		for (let e of this.seats.value) e.about.value.isOver && this.drop(e.session);
 	}
 	async handOn(e, t, n, r = "") {
-		await this.tell(V("done.handed", { name: y(n) }), async () => {
+		await this.tell(V("done.handed", { name: b(n) }), async () => {
 			r && await this.act("notes", e, { text: r }), await this.act("transfer", e, t);
 		});
 	}
@@ -785,31 +785,31 @@ var J = class {
 		await this.tell(V("done.closed"), () => this.act("close", e));
 	}
 	async act(e, t, n = {}) {
-		let r = F();
-		await b(() => x("POST", `v1/sessions/${t}/${e}`, {
-			token: v.value?.token ?? "",
+		let r = M();
+		await I(() => E("POST", `v1/sessions/${t}/${e}`, {
+			token: y.value?.token ?? "",
 			body: {
 				id: r,
 				...n
 			}
 		}));
 	}
-	async tell(e, n) {
+	async tell(t, n) {
 		try {
 			await n(), this.news.value = {
-				text: e,
+				text: t,
 				isBad: !1
 			};
-		} catch (e) {
-			if (!(e instanceof d)) throw e;
+		} catch (t) {
+			if (!(t instanceof e)) throw t;
 			this.news.value = {
-				text: t(e.refusal),
+				text: s(t.refusal),
 				isBad: !0
 			};
 		}
 	}
 	up() {
-		r(v.value?.token ?? ""), this.question = F(), this.line.send({
+		p(y.value?.token ?? ""), this.question = M(), this.line.send({
 			op: "follow",
 			id: this.question,
 			what: "board"
@@ -826,15 +826,15 @@ var J = class {
 		})]), t ? this.isOld.value = !1 : r && r.id === this.question ? this.isOld.value = !0 : r && this.refused(r), this.take.hear(e);
 	}
 	refused(e) {
-		let n = this.asked.get(e.id ?? "");
-		n && this.remember(this.followed.value.filter((e) => e !== n)), this.news.value = {
-			text: t(e),
+		let t = this.asked.get(e.id ?? "");
+		t && this.remember(this.followed.value.filter((e) => e !== t)), this.news.value = {
+			text: s(e),
 			isBad: !0
 		};
 	}
 	isKnown({ queues: e }) {
-		let t = new Set(_.value?.queues.map(({ queue: e }) => e));
-		_.value && e.some(({ queue: e }) => !t.has(e)) && r(v.value?.token ?? "");
+		let t = new Set(a.value?.queues.map(({ queue: e }) => e));
+		a.value && e.some(({ queue: e }) => !t.has(e)) && p(y.value?.token ?? "");
 	}
 	over(e, t) {
 		let n = this.seats.value.find((t) => t.session === e);
@@ -856,105 +856,106 @@ var J = class {
 	}
 };
 // src/watch/seats/Write.tsx
-function ai({ seat: e, line: t, name: n }) {
-	let r = e.about.value.part === "open", i = f("all"), o = r ? i.value : "staff", s = y(n);
-	return p(ce, {
-		class: o === "staff" ? "whispers" : "",
-		draft: e.draft(o),
-		label: o === "staff" ? V("write.coach", { name: s }) : l("write.label"),
-		hint: o === "staff" ? V("write.coach", { name: s }) : l("write.hint"),
-		onSend: (t) => e.talk.say(t, { audience: o }),
-		onTyping: (n) => {
-			o === "all" && t.send({
+function oi({ seat: e, line: n, name: r }) {
+	let a = e.about.value.part === "open", o = t("all"), s = a ? o.value : "staff", c = b(r);
+	return m(oe, {
+		class: s === "staff" ? "whispers" : "",
+		draft: e.draft(s),
+		label: s === "staff" ? V("write.coach", { name: c }) : N("write.label"),
+		hint: s === "staff" ? V("write.coach", { name: c }) : N("write.hint"),
+		onSend: (t) => e.talk.say(t, { audience: s }),
+		onTyping: (t) => {
+			s === "all" && n.send({
 				op: "typing",
 				session: e.session,
-				on: n
+				on: t
 			});
 		},
-		before: r && p("fieldset", {
+		before: a && m("fieldset", {
 			class: "switch",
-			children: [p("legend", {
+			children: [m("legend", {
 				class: "unseen",
 				children: V("write.to")
-			}), ["all", "staff"].map((t) => p("label", { children: [
-				p("input", {
+			}), ["all", "staff"].map((t) => m("label", { children: [
+				m("input", {
 					type: "radio",
 					name: `to-${e.session}`,
-					checked: o === t,
-					onChange: () => i.value = t
+					checked: s === t,
+					onChange: () => o.value = t
 				}),
-				t === "staff" && p(st, { size: "small" }),
-				p("span", {
+				t === "staff" && m(i, { size: "small" }),
+				m("span", {
 					class: "cut",
-					children: t === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: s })
+					children: t === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: c })
 				})
 			] }, t))]
 		}),
-		after: p(j, {
+		after: m(w, {
 			type: "submit",
 			main: !0,
-			only: l("write.send"),
-			icon: a,
+			only: N("write.send"),
+			icon: ee,
 			class: "send"
 		})
-	}, o);
+	}, s);
 }
 // src/watch/seats/SeatCard.tsx
-var oi = [
+var si = [
 	"unseen",
 	"coach",
 	"open"
-], si = {
+], ci = {
 	join: "seat.part",
 	leave: "seat.part"
 };
-function ci({ seat: e, floor: n }) {
-	let { talk: r } = e, i = e.about.value, a = i.nick || V("people.customer"), s = z(i.waits), c = r.events.value.length === 0, l = i.queue ? L(i.queue) : i.service && o(i.service), d = i.agent === n.me;
-	return p("article", {
+function li({ seat: e, floor: t }) {
+	let { talk: n } = e, r = e.about.value, i = r.nick || V("people.customer"), a = z(r.waits), c = n.events.value.length === 0, l = r.queue ? k(r.queue) : r.service && O(r.service), u = r.agent === t.me;
+	return m("article", {
 		class: "seat",
-		"aria-label": V("seat.title", { name: y(a) }),
+		"aria-label": V("seat.title", { name: b(i) }),
 		children: [
-			p("header", {
-				class: `tide ${s.heat}`,
-				style: { "--t": s.part },
+			m("header", {
+				class: `tide ${a.heat}`,
+				style: { "--t": a.part },
 				children: [
-					p("h3", {
+					m("h3", {
 						class: "cut",
 						dir: "auto",
-						children: c ? V("seat.loads") : a
+						children: c ? V("seat.loads") : i
 					}),
-					p("span", {
+					m("span", {
 						class: "soft cut grow small-text",
-						children: [l, i.agent && V("people.with", { agent: y(R(i.agent)) })].filter(Boolean).join(", ")
+						children: [l, r.agent && V("people.with", { agent: b(o(r.agent)) })].filter(Boolean).join(", ")
 					}),
-					i.waits && p("span", {
+					r.waits && m("span", {
 						class: "time",
-						title: V("seat.waits", { time: g(s.seconds) }),
-						children: g(s.seconds)
+						title: V("seat.waits", { time: _(a.seconds) }),
+						children: _(a.seconds)
 					}),
-					!i.isClosed && !c && p(Q, {
+					!r.isClosed && !c && m(ui, {
 						seat: e,
-						name: a,
-						floor: n
+						name: i,
+						floor: t
 					}),
-					p(j, {
+					m(w, {
 						bare: !0,
 						low: !0,
 						only: V("seat.leave"),
-						icon: O,
-						onClick: () => n.leave(e)
+						icon: x,
+						onClick: () => t.leave(e)
 					})
 				]
 			}),
-			p(se, {
-				talk: r,
-				tell: ot,
-				whisper: (e, t) => rt(e.event, t),
-				original: T,
-				children: [p(M, { talk: r }), p(nt, {
-					talk: r,
-					explain: t,
-					nameOfWrite: ({ frame: e }) => V(si[e.op] ?? "seat.more"),
+			m(et, {
+				talk: n,
+				tell: ae,
+				author: ue,
+				whisper: (e, t) => it(e.event, t),
+				original: nt,
+				children: [m(ce, { talk: n }), m(L, {
+					talk: n,
+					explain: s,
+					nameOfWrite: ({ frame: e }) => V(ci[e.op] ?? "seat.more"),
 					onTakeBack: (t, { frame: n }) => {
 						let r = e.draft(n.audience === "staff" ? "staff" : "all");
 						r.value = r.value ? `${t}
@@ -962,38 +963,38 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			i.isClosed ? p("p", {
+			r.isClosed ? m("p", {
 				class: "under",
 				children: V("seat.over")
-			}) : p("footer", { children: [d ? p("p", {
+			}) : m("footer", { children: [u ? m("p", {
 				class: "under",
 				children: [
 					V("seat.yours"),
 					" ",
-					p("a", {
-						...u("watch", ""),
+					m("a", {
+						...v("watch", ""),
 						children: V("seat.desk")
 					})
 				]
-			}) : p(li, {
+			}) : m(Q, {
 				seat: e,
-				floor: n
-			}), (i.part === "coach" || i.part === "open") && p(ai, {
+				floor: t
+			}), (r.part === "coach" || r.part === "open") && m(oi, {
 				seat: e,
-				line: n.line,
-				name: a
+				line: t.line,
+				name: i
 			})] })
 		]
 	});
 }
-function li({ seat: e, floor: t }) {
+function Q({ seat: e, floor: t }) {
 	let { part: n } = e.about.value;
-	return p("fieldset", {
+	return m("fieldset", {
 		class: "switch",
-		children: [p("legend", {
+		children: [m("legend", {
 			class: "unseen",
 			children: V("seat.part")
-		}), oi.map((r) => p("label", { children: [p("input", {
+		}), si.map((r) => m("label", { children: [m("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
@@ -1001,13 +1002,13 @@ function li({ seat: e, floor: t }) {
 		}), V(`seat.${r}`)] }, r))]
 	});
 }
-function Q({ seat: { session: e, about: t }, name: n, floor: r }) {
-	let { take: a } = r, o = a.wanted.value.has(e);
-	return p(i, {
+function ui({ seat: { session: e, about: t }, name: n, floor: r }) {
+	let { take: i } = r, a = i.wanted.value.has(e);
+	return m(f, {
 		label: V("seat.more"),
-		icon: oe,
+		icon: re,
 		children: [
-			p(j, {
+			m(w, {
 				bare: !0,
 				onClick: () => r.asks.value = {
 					what: "hand",
@@ -1016,13 +1017,13 @@ function Q({ seat: { session: e, about: t }, name: n, floor: r }) {
 				},
 				children: V("act.hand")
 			}),
-			t.value.agent !== r.me && (o || a.isPossible) && p(j, {
+			t.value.agent !== r.me && (a || i.isPossible) && m(w, {
 				bare: !0,
-				disabled: o,
-				onClick: () => void a.go(e),
-				children: V(o ? "act.taking" : "act.take")
+				disabled: a,
+				onClick: () => void i.go(e),
+				children: V(a ? "act.taking" : "act.take")
 			}),
-			p(j, {
+			m(w, {
 				bare: !0,
 				onClick: () => r.asks.value = {
 					what: "close",
@@ -1035,197 +1036,197 @@ function Q({ seat: { session: e, about: t }, name: n, floor: r }) {
 	});
 }
 // src/watch/seats/Seats.tsx
-function ui({ floor: e }) {
+function di({ floor: e }) {
 	let t = e.seats.value, n = t.filter(({ about: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return p("section", {
+	return m("section", {
 		class: "seats",
 		"aria-label": V("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && p("header", { children: [
-			e.followed.value.map((t) => p("span", {
+		children: [(e.followed.value.length > 0 || n > 0) && m("header", { children: [
+			e.followed.value.map((t) => m("span", {
 				class: "chip",
-				children: [V("seats.of", { name: y(R(t)) }), p("button", {
+				children: [V("seats.of", { name: b(o(t)) }), m("button", {
 					type: "button",
 					class: "link",
-					"aria-label": V("agents.unfollow", { name: R(t) }),
+					"aria-label": V("agents.unfollow", { name: o(t) }),
 					onClick: () => e.unfollow(t),
 					children: V("seats.stop")
 				})]
 			}, t)),
-			p("span", { class: "grow" }),
-			n > 0 && p(j, {
+			m("span", { class: "grow" }),
+			n > 0 && m(w, {
 				bare: !0,
 				low: !0,
 				onClick: () => e.clear(),
 				children: V("seats.clear", { count: n })
 			})
-		] }), p("div", {
+		] }), m("div", {
 			class: "grid",
-			children: [t.map((t) => p(ci, {
+			children: [t.map((t) => m(li, {
 				seat: t,
 				floor: e
-			}, t.session)), r.map((e) => p("p", {
+			}, t.session)), r.map((e) => m("p", {
 				class: "seat none",
-				children: V("seats.quiet", { name: y(R(e)) })
+				children: V("seats.quiet", { name: b(o(e)) })
 			}, e))]
 		})]
 	});
 }
-function di({ who: e }) {
-	let t = P(() => new ii(e), []);
-	de(() => (t.start(), () => t.stop()), []);
-	let n = t.board.value, r = t.seats.value.length > 0 || t.followed.value.length > 0;
-	return p(m, {
+function ea({ who: e }) {
+	let t = rt(() => new ai(e), []);
+	tt(() => (t.start(), () => t.stop()), []);
+	let r = t.board.value, i = t.seats.value.length > 0 || t.followed.value.length > 0;
+	return m(ct, {
 		page: "watch",
 		line: t.line,
-		status: p(ia, { floor: t }),
-		children: [p("main", {
-			class: `page ${r ? "watching" : ""}`,
+		status: m(aa, { floor: t }),
+		children: [m("main", {
+			class: `page ${i ? "watching" : ""}`,
 			children: [
-				p("header", { children: [
-					p("h1", { children: V("title") }),
-					p(ta, {}),
-					p(na, {}),
-					p("span", { class: "grow" }),
-					p("a", {
+				m("header", { children: [
+					m("h1", { children: V("title") }),
+					m(na, {}),
+					m(ra, {}),
+					m("span", { class: "grow" }),
+					m("a", {
 						class: "button bare low",
 						href: function() {
-							let e = k.value.unit;
-							return `${c("watch/wall")}?${new URLSearchParams({
+							let e = A.value.unit;
+							return `${n("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [p(w, {}), V("wall.open")]
+						children: [m(g, {}), V("wall.open")]
 					})
 				] }),
-				p(ra, { floor: t }),
-				ne.value ? n ? p(ea, {
+				m(ia, { floor: t }),
+				u.value ? r ? m(ta, {
 					floor: t,
-					board: n
-				}) : p(aa, { isOld: t.isOld.value }) : p(oa, {})
+					board: r
+				}) : m(oa, { isOld: t.isOld.value }) : m(sa, {})
 			]
-		}), p(cn, { floor: t })]
+		}), m(ln, { floor: t })]
 	});
 }
-function ea({ floor: e, board: t }) {
-	let n = e.trends.trend.value, r = on(t, k.value.unit ?? ""), i = e.seats.value.length > 0 || e.followed.value.length > 0;
-	return p(E, { children: [
-		t.partial && p("p", {
+function ta({ floor: e, board: t }) {
+	let n = e.trends.trend.value, r = sn(t, A.value.unit ?? ""), i = e.seats.value.length > 0 || e.followed.value.length > 0;
+	return m(R, { children: [
+		t.partial && m("p", {
 			class: "notice",
 			role: "status",
 			children: V("board.partial")
 		}),
-		p(nn, {
+		m(rn, {
 			board: r,
 			trend: n
 		}),
-		p("div", {
+		m("div", {
 			class: "split",
-			children: [p("div", {
+			children: [m("div", {
 				class: "stack",
 				children: [
-					p(cr, {
+					m(lr, {
 						queues: r.queues,
 						trend: n
 					}),
-					p(rr, {
+					m(ir, {
 						floor: e,
 						board: t
 					}),
-					i && p(H, {
+					i && m(H, {
 						agents: r.agents,
 						floor: e
 					})
 				]
-			}), i ? p(ui, { floor: e }) : p(H, {
+			}), i ? m(di, { floor: e }) : m(H, {
 				agents: r.agents,
 				floor: e
 			})]
 		})
 	] });
 }
-function ta() {
-	let e = _.value?.units ?? [];
+function na() {
+	let e = a.value?.units ?? [];
 	if (e.length < 2) return null;
 	let t = V("filter.unit");
-	return p("select", {
+	return m("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: k.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => N({ unit: e.value }),
-		children: [p("option", {
+		value: A.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => F({ unit: e.value }),
+		children: [m("option", {
 			value: "",
 			children: V("filter.units")
-		}), e.map(({ unit: e, title: t }) => p("option", {
+		}), e.map(({ unit: e, title: t }) => m("option", {
 			value: e,
 			children: t || e
 		}, e))]
 	});
 }
-function na() {
-	let e = V("filter.limit"), t = [...new Set([...lt, B.value])].sort((e, t) => e - t);
-	return p("select", {
+function ra() {
+	let e = V("filter.limit"), t = [...new Set([...ut, B.value])].sort((e, t) => e - t);
+	return m("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			an(Number(e.value)), N({ limit: "" });
+			on(Number(e.value)), F({ limit: "" });
 		},
-		children: t.map((e) => p("option", {
+		children: t.map((e) => m("option", {
 			value: e,
-			children: V("filter.limitIs", { time: g(e) })
+			children: V("filter.limitIs", { time: _(e) })
 		}, e))
 	});
 }
-function ra({ floor: e }) {
-	let t = e.news.value, r = f(0);
-	return S(() => {
-		e.news.value && (r.value = n.peek());
-	}), S(() => {
-		n.value - r.value > 8e3 && e.news.peek()?.isBad === !1 && (e.news.value = null);
-	}), p("div", {
-		role: t?.isBad ? "alert" : "status",
-		class: `news ${t?.isBad ? "bad" : ""}`,
-		children: t && p(E, { children: [p("span", {
+function ia({ floor: e }) {
+	let n = e.news.value, r = t(0);
+	return T(() => {
+		e.news.value && (r.value = c.peek());
+	}), T(() => {
+		c.value - r.value > 8e3 && e.news.peek()?.isBad === !1 && (e.news.value = null);
+	}), m("div", {
+		role: n?.isBad ? "alert" : "status",
+		class: `news ${n?.isBad ? "bad" : ""}`,
+		children: n && m(R, { children: [m("span", {
 			class: "grow",
-			children: t.text
-		}), p(j, {
+			children: n.text
+		}), m(w, {
 			bare: !0,
 			low: !0,
 			only: V("news.away"),
-			icon: O,
+			icon: x,
 			onClick: () => e.news.value = null
 		})] })
 	});
 }
-function ia({ floor: e }) {
+function aa({ floor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return p("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
+	return m("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
 }
-var aa = ({ isOld: e }) => p("p", {
+var oa = ({ isOld: e }) => m("p", {
 	class: "empty",
 	role: "status",
 	children: V(e ? "board.old" : "board.waits")
-}), oa = () => p("div", {
+}), sa = () => m("div", {
 	class: "empty",
 	children: [
-		p("h2", { children: V("need.supervisor") }),
-		p("p", { children: V("need.how") }),
-		p("a", {
-			...u("watch", ""),
+		m("h2", { children: V("need.supervisor") }),
+		m("p", { children: V("need.how") }),
+		m("a", {
+			...v("watch", ""),
 			children: V("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await ee(navigator.languages, te), $ && it(p(
+await ie(navigator.languages, lt), $ && le(m(
 	// src/watch/Watch.tsx
 	function() {
-		let e = v.value;
-		return e ? p(di, { who: e }, e.agent) : p(tt, {});
+		let e = y.value;
+		return e ? m(ea, { who: e }, e.agent) : m(te, {});
 	},
 	{}
 ), $);

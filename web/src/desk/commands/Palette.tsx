@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { SearchIcon } from "../../look/index.tsx";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
+import { fold } from "../../words/fold.ts";
 import { sayDesk } from "../words.ts";
 import type { Command } from "./commands.ts";
 import { keyOf } from "./keys.ts";
@@ -13,8 +14,6 @@ import "./palette.css";
 const GROUPS = ["here", "self", "others"] as const;
 /** Rows of a group while nothing was typed, and when something was. */
 const SHOWN = { all: 8, found: 12 };
-
-const fold = (text: string): string => text.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase();
 
 /** Those in which every word of the text begins a word, best first. Pure. */
 export function findCommands(all: readonly Command[], text: string): Command[] {

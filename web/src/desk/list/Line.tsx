@@ -1,7 +1,9 @@
 /** One conversation in the list: two lines while its customer waits, one when it was answered. */
 
+import { useMemo } from "preact/hooks";
 import { WebIcon } from "../../look/index.tsx";
 import { now, secondsSince } from "../../staff/index.ts";
+import { withoutMarkup } from "../../talk/index.ts";
 import { day, daysBetween, duration, time } from "../../words/index.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { customerName, sayDesk } from "../words.ts";
@@ -22,14 +24,10 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
   const { value: unread } = one.unread;
   const name = customerName(nick);
   const isWriting = one.talk.writing.value.has(customer);
+  const isCustomer = last?.by === one.facts.value.customer;
+  const preview = useMemo(() => (!last || isCustomer ? (last?.text ?? "") : withoutMarkup(last.text)), [last, isCustomer]);
   const draft = isHere || phase === "done" ? "" : one.unsent;
-  const says = draft
-    ? draft
-    : isWriting
-      ? sayDesk("line.writes")
-      : phase === "taking"
-        ? sayDesk("line.taking")
-        : (last?.text ?? "");
+  const says = draft ? draft : isWriting ? sayDesk("line.writes") : phase === "taking" ? sayDesk("line.taking") : preview;
   const text = (
     <span class={`last cut ${isWriting ? "writes" : ""}`} dir="auto">
       {draft && <b class="draft">{sayDesk("line.draft")} </b>}

@@ -1,6 +1,6 @@
-/** Somebody who is offered: who, what, since when, and how long the offer stands. The first one rings; none takes the focus. */
+/** Somebody who is offered: who, what, since when, and how long the offer stands. The first one rings, the others take one line each. */
 
-import { Button, WebIcon } from "../../look/index.tsx";
+import { Button, CloseIcon, WebIcon } from "../../look/index.tsx";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { now, secondsSince } from "../../staff/index.ts";
 import { duration, isolate } from "../../words/index.ts";
@@ -23,8 +23,30 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
   const name = customerName(nick);
   const where = [service && serviceTitle(service), queueTitle(queue)].filter((part, at, all) => part && all.indexOf(part) === at);
   const others = agents.map(agentName).join(", ");
+  const seconds = (
+    <span class="left">
+      {left}
+      <span class="unseen"> {sayDesk("offer.left")}</span>
+    </span>
+  );
+  const tide = <div class="tide" style={{ "--t": (end - now.value) / Math.max(1, end - heard) }} />;
+  if (!rings) {
+    return (
+      <li class="offer brief" data-reservation={offer.reservation}>
+        <b class="cut grow" dir="auto" title={[where.join(", "), first].filter(Boolean).join("\n")}>
+          {name}
+        </b>
+        {seconds}
+        <Button low aria-label={sayDesk("offer.acceptWhom", { name })} onClick={onAccept}>
+          {sayDesk("offer.accept")}
+        </Button>
+        <Button bare low only={sayDesk("offer.declineWhom", { name })} icon={CloseIcon} onClick={onDecline} />
+        {tide}
+      </li>
+    );
+  }
   return (
-    <li class={`offer ${rings ? "rings" : ""}`} data-reservation={offer.reservation}>
+    <li class="offer rings" data-reservation={offer.reservation}>
       <div class="row">
         <div class="grow">
           <b dir="auto">{name}</b>
@@ -33,13 +55,10 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
             <span class="cut">{where.join(", ")}</span>
           </p>
         </div>
-        <span class="left">
-          {left}
-          <span class="unseen"> {sayDesk("offer.left")}</span>
-        </span>
+        {seconds}
       </div>
       {first && (
-        <p class="first" dir="auto">
+        <p class="first" dir="auto" title={first}>
           {first}
         </p>
       )}
@@ -51,12 +70,12 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
         </p>
       )}
       <div class="row">
-        <Button main={rings} class="grow" onClick={onAccept}>
-          {sayDesk("offer.accept")} {rings && <kbd>{keyOf("accept")}</kbd>}
+        <Button main class="grow" onClick={onAccept}>
+          {sayDesk("offer.accept")} <kbd>{keyOf("accept")}</kbd>
         </Button>
         <Button onClick={onDecline}>{sayDesk("offer.decline")}</Button>
       </div>
-      <div class="tide" style={{ "--t": (end - now.value) / Math.max(1, end - heard) }} />
+      {tide}
     </li>
   );
 }

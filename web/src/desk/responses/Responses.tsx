@@ -1,7 +1,7 @@
 /** The list above the composer, and beside it how the customer will see the chosen one. */
 
 import { useEffect, useRef } from "preact/hooks";
-import { lead, Shown } from "../../talk/index.ts";
+import { lead, Shown, Text } from "../../talk/index.ts";
 import { sayDesk } from "../words.ts";
 import { FileName } from "./Attached.tsx";
 import type { Finder, StandardResponse } from "./finder.ts";
@@ -61,9 +61,7 @@ function Preview({ one: { text, content, file }, customer }: { one: StandardResp
       <p class="small-text soft">{sayDesk("responses.seen", { name: customer })}</p>
       <div class="message mine last">
         <div class="what">
-          <p class="text" dir="auto">
-            {content ? lead(text, content) : text}
-          </p>
+          <Text text={content ? lead(text, content) : text} markdown />
           {content && <Shown content={content} />}
           {file && <FileName name={file} />}
         </div>

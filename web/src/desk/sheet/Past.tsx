@@ -6,6 +6,7 @@ import { Problem } from "../../link/index.ts";
 import { Button } from "../../look/index.tsx";
 import { serviceTitle } from "../../staff/choices.ts";
 import { type Head, readRecord } from "../../staff/record.ts";
+import { authorOf } from "../../staff/tell.ts";
 import { type Talk, Timeline } from "../../talk/index.ts";
 import { whisperTo } from "../../talk/staff.ts";
 import { day } from "../../words/index.ts";
@@ -33,7 +34,7 @@ export function Past({ one, past }: { one: Conversation; past: Head }) {
         </Button>
       </p>
       {talk.value ? (
-        <Timeline talk={talk.value} tell={tellDesk} whisper={(row, of) => whisperTo(row.event, of)} />
+        <Timeline talk={talk.value} tell={tellDesk} author={authorOf} whisper={(row, of) => whisperTo(row.event, of)} />
       ) : (
         <p class="roll waits" role="status">
           {trouble.value || sayDesk("past.loads")}

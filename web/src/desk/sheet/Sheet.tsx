@@ -4,6 +4,7 @@ import type { Entry } from "../../link/index.ts";
 import { Button, HushIcon, OfflineIcon, RightIcon, SaidIcon } from "../../look/index.tsx";
 import { queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { asOf, isCurrent, now } from "../../staff/index.ts";
+import { authorOf } from "../../staff/tell.ts";
 import { Pending, Sendings, Timeline, Writing } from "../../talk/index.ts";
 import { originalUntil, whisperTo } from "../../talk/staff.ts";
 import { clockTime, duration, isolate } from "../../words/index.ts";
@@ -67,6 +68,7 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
         <Timeline
           talk={talk}
           tell={tellDesk}
+          author={authorOf}
           whisper={(row, of) => whisperTo(row.event, of)}
           original={originalUntil}
           unread={one.fresh.value}

@@ -17,7 +17,8 @@ export function Earlier({ one }: { one: Conversation }) {
   const { session } = one;
   useSignalEffect(() => {
     const { contact, identity } = one.facts.value;
-    if (!choices.value || (!identity && Object.keys(contact).length === 0) || found.peek().length) return;
+    // A name alone does not identify a customer.
+    if (!choices.value || (!identity && Object.keys(contact).every((key) => key === "name")) || found.peek().length) return;
     findPast(session, { contact, identity })
       .then((records) => {
         found.value = records;

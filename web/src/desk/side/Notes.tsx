@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { EventOf } from "../../link/index.ts";
 import { Button, PlusIcon } from "../../look/index.tsx";
 import { agentName } from "../../staff/choices.ts";
+import { Text } from "../../talk/index.ts";
 import { time } from "../../words/index.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { sayDesk } from "../words.ts";
@@ -30,14 +31,12 @@ export function Notes({ one }: { one: Conversation }) {
         )}
       </h2>
       {notes.map((note) => (
-        <p key={note.seq}>
-          <span class="text" dir="auto">
-            {note.text}
-          </span>
+        <div key={note.seq} class="saved-note">
+          <Text text={note.text} markdown />
           <span class="small-text soft">
             {authorOf(note, one)} {time(note.at)}
           </span>
-        </p>
+        </div>
       ))}
       {isOpen.value && (
         <form

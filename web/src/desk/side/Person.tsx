@@ -1,6 +1,7 @@
 /** Who writes, and whether that is proved or only said; what the site told about them. */
 
 import { Face, ProvedIcon, SaidIcon } from "../../look/index.tsx";
+import { Linked } from "../../talk/index.ts";
 import { isolate, languageName } from "../../words/index.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { customerName, sayDesk } from "../words.ts";
@@ -24,7 +25,8 @@ export function labelOf(key: string): string {
 export function Person({ one }: { one: Conversation }) {
   const { nick, identity, contact, data } = one.facts.value;
   const name = customerName(nick);
-  const facts = [...Object.entries(contact), ...Object.entries(data)];
+  const details = Object.entries(contact).filter(([key, value]) => key !== "name" || value !== nick);
+  const facts = [...details, ...Object.entries(data)];
   return (
     <section>
       <div class="row who">
@@ -45,7 +47,7 @@ export function Person({ one }: { one: Conversation }) {
             <div key={key}>
               <dt>{labelOf(key)}</dt>
               <dd class={key === "system.summary" ? "" : "cut"} dir="auto" title={value}>
-                {/(^|\.)language$/.test(key) ? languageName(value) : value}
+                {/(^|\.)language$/.test(key) ? languageName(value) : <Linked text={value} />}
               </dd>
             </div>
           ))}

@@ -1,19 +1,32 @@
 /** One record in the list: a link, so that it can be opened beside and sent to a colleague. */
 
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
 import type { Head } from "../../staff/record.ts";
 import { day, daysBetween, fullTime, time } from "../../words/index.ts";
+import { loadOpening, type Opening } from "../opening.ts";
 import { sayHistory } from "../words.ts";
 
-/** Who it was, by what they gave. */
-export const nameOf = ({ contact, identity }: Pick<Head, "contact" | "identity">): string =>
-  contact["name"] || contact["email"] || contact["phone"] || identity || Object.values(contact)[0] || "";
+/** The customer's name, or the best other detail that identifies them. */
+export const nameOf = ({ contact, identity }: Pick<Head, "contact" | "identity">, nick = ""): string =>
+  contact["name"] || nick || contact["email"] || contact["phone"] || identity || Object.values(contact)[0] || "";
 
 const STATES = ["new", "open", "offline"];
 
 export function Hit({ head }: { head: Head }) {
   const { session, service, queue, agents, disposition, started, messages, state } = head;
+  const opening = useSignal<Opening | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    void loadOpening(session, () => isWanted).then((loaded) => {
+      if (isWanted && loaded) opening.value = loaded;
+    });
+    return () => {
+      isWanted = false;
+    };
+  }, [session, messages]);
   const isHere = asked.value["session"] === session;
   const address = `?${new URLSearchParams({ ...asked.value, session })}`;
   const place = queue ? queueTitle(queue) : serviceTitle(service);
@@ -33,11 +46,14 @@ export function Hit({ head }: { head: Head }) {
         }}
       >
         <b class="cut" dir="auto">
-          {nameOf(head) || sayHistory("finds.customer")}
+          {nameOf(head, opening.value?.nick) || sayHistory("finds.customer")}
         </b>
         <time dateTime={started} title={fullTime(started)}>
           {isRecent ? `${day(started)}, ${time(started)}` : day(started)}
         </time>
+        <span class="opening cut" dir="auto">
+          {opening.value?.text}
+        </span>
         <span class="cut">{[place, agents.map(agentName).join(", ")].filter(Boolean).join(", ")}</span>
         <span class="end" dir="auto">
           {end || sayHistory("finds.messages", { count: messages })}

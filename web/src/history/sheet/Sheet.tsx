@@ -9,7 +9,7 @@ import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/cho
 import { me } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { type Head, readRecord } from "../../staff/record.ts";
-import { tellByName } from "../../staff/tell.ts";
+import { authorOf, tellByName } from "../../staff/tell.ts";
 import { type Talk, Timeline } from "../../talk/index.ts";
 import { whisperTo } from "../../talk/staff.ts";
 import { clockTime, day, duration, isolate, time } from "../../words/index.ts";
@@ -72,7 +72,7 @@ export function Sheet({ session }: { session: string }) {
 function Transcript({ read: { head, talk, at }, onAgain }: { read: Read; onAgain: () => void }) {
   const { session, started, queue, service, state } = head;
   const all = sum(talk.events.value);
-  const name = nameOf(head) || all.nick || sayHistory("finds.customer");
+  const name = nameOf(head, all.nick) || sayHistory("finds.customer");
   const place = queue ? queueTitle(queue) : serviceTitle(service);
   return (
     <>
@@ -101,7 +101,7 @@ function Transcript({ read: { head, talk, at }, onAgain }: { read: Read; onAgain
           </Button>
         </p>
       )}
-      <Timeline talk={talk} tell={tellByName} whisper={(row, of) => whisperTo(row.event, of)} />
+      <Timeline talk={talk} tell={tellByName} author={authorOf} whisper={(row, of) => whisperTo(row.event, of)} />
     </>
   );
 }

@@ -5,6 +5,7 @@
 
 import { useSignal } from "@preact/signals";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
+import { fold } from "../../words/fold.ts";
 import { sayStaff } from "../../words/staff.ts";
 
 import "./parts.css";
@@ -19,8 +20,6 @@ export interface Choice {
 
 /** Rows that are shown at once; typing finds the others. */
 const SHOWN = 50;
-
-const fold = (text: string): string => text.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
 
 /** Those whose names contain every word, the ones that begin with it first. Pure. */
 export function find(choices: readonly Choice[], text: string): Choice[] {

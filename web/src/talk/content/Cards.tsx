@@ -1,5 +1,6 @@
 /** Cards beside each other, each with a picture and something to do. */
 
+import { Linked } from "../text/Text.tsx";
 import { Choice, leave } from "./Choices.tsx";
 import { Page, Picture } from "./Links.tsx";
 import type { PartProps } from "./Rich.tsx";
@@ -13,7 +14,7 @@ export function Cards({ content, given, pick, pictures }: PartProps) {
           <b dir="auto">{title}</b>
           {text && (
             <span class="soft" dir="auto">
-              {text}
+              <Linked text={text} />
             </span>
           )}
           {actions.map(({ id = "", title, url }) =>

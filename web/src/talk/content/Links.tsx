@@ -1,6 +1,8 @@
 /** A page or a medium that somebody may open. Pictures of other sites are loaded on the customer's page only. */
 
 import { FileIcon, GlobeIcon, RightIcon } from "../../look/index.tsx";
+import { safeHref } from "../text/links.ts";
+import { Linked } from "../text/Text.tsx";
 import type { PartProps } from "./Rich.tsx";
 
 export function Links({ content, pictures }: PartProps) {
@@ -12,7 +14,7 @@ export function Links({ content, pictures }: PartProps) {
           {url ? <Page url={url} title={title || host(url)} /> : <Named title={title} file={file} />}
           {text && (
             <span class="soft" dir="auto">
-              {text}
+              <Linked text={text} />
             </span>
           )}
         </div>
@@ -28,7 +30,10 @@ const Named = ({ title, file }: { title: string | undefined; file: number | unde
   </span>
 );
 
-const host = (url: string): string => (URL.canParse(url) ? new URL(url).host : url);
+const host = (url: string): string => {
+  const href = safeHref(url);
+  return href ? new URL(href).host : url;
+};
 
 /** Anything but https stays plain text. */
 export function Page({ url, title }: { url: string; title: string }) {

@@ -6,7 +6,7 @@ import type { EventOf } from "../../link/index.ts";
 import { Button, CloseIcon, DownloadIcon, Face, FileIcon, HushIcon } from "../../look/index.tsx";
 import { fullTime, isolate, say, size, time } from "../../words/index.ts";
 import type { Talk } from "../talk.ts";
-import { nameOf } from "../timeline/tell.ts";
+import { Author } from "../timeline/Author.tsx";
 
 /** What the server lets a page show in place. */
 const SHOWN = ["image/png", "image/jpeg", "image/gif", "image/webp"];
@@ -18,27 +18,35 @@ interface SharedFileProps {
   isGone: boolean;
   /** "Kim to colleagues", for what not everybody sees. */
   whisper: string | null;
+  /** Name and role of the sender, on staff pages. */
+  author: string | undefined;
   /** Whether the reader may have anybody's file deleted. */
   isStaff: boolean;
 }
 
-export function SharedFile({ event, talk, isGone, whisper, isStaff }: SharedFileProps) {
+export function SharedFile({ event, talk, isGone, whisper, author, isStaff }: SharedFileProps) {
   const { name = "", bytes = 0, mime = "", seq, by, at } = event;
   const isMine = talk.isMine(by);
   const trouble = useSignal(false);
-  const who = isMine ? say("talk.you") : nameOf(talk.party(by));
   const open = () =>
-    talk.files?.link(seq).then(
-      ({ url }) => location.assign(`${url}?download=1`),
+    talk.files?.link(seq, true).then(
+      ({ url }) => {
+        trouble.value = false;
+        location.assign(`${url}?download=1`);
+      },
       () => (trouble.value = true),
     );
   const isPicture = SHOWN.includes(mime) && !!talk.files && !trouble.value;
   return (
-    <div class={`message shared last ${whisper ? "whisper" : isMine ? "mine" : "theirs"}`} data-seq={seq} data-id={event.id}>
+    <div
+      class={`message shared last ${whisper ? "whisper" : isMine ? "mine" : `theirs ${talk.party(by)?.role ?? ""}`}`}
+      data-seq={seq}
+      data-id={event.id}
+    >
       {whisper && <HushIcon />}
       {!whisper && !isMine && <Face name={talk.party(by)?.nick ?? ""} ours />}
       <div class={`what ${isPicture && !isGone ? "picture" : "file"}`}>
-        {whisper ? <b>{whisper}</b> : <span class="unseen">{who}: </span>}
+        {whisper ? <b>{whisper}</b> : <Author label={author} by={by} talk={talk} />}
         {isGone ? (
           <p class="soft">{say("file.gone", { file: isolate(name) })}</p>
         ) : isPicture ? (
@@ -71,16 +79,41 @@ function Picture({ seq, name, talk, onTrouble }: { seq: number; name: string; ta
   const tries = useSignal(0);
   const ask = (isFresh: boolean) => talk.files?.link(seq, isFresh).then((link) => (url.value = link.url), onTrouble);
   useEffect(() => void ask(false), [seq]);
+  // Links expire, so every click fetches a new one. The tab opens first: browsers allow that only during the click.
+  const open = (click: MouseEvent) => {
+    if (click.button > 1) return;
+    click.preventDefault();
+    const tab = window.open("about:blank");
+    if (tab) tab.opener = null;
+    talk.files?.link(seq, true).then(
+      (link) => (tab ? tab.location.replace(link.url) : location.assign(`${link.url}?download=1`)),
+      () => {
+        tab?.close();
+        onTrouble();
+      },
+    );
+  };
+  // The context menu and dragging use the address in the page. If this fails, the picture stays as it is.
+  const refresh = () =>
+    talk.files?.link(seq).then(
+      (link) => (url.value = link.url),
+      () => {},
+    );
   return (
     <a
       href={url.value || undefined}
       target="_blank"
       rel="noopener noreferrer"
+      onClick={open}
+      onAuxClick={open}
+      onPointerEnter={refresh}
+      onFocus={refresh}
       aria-label={say("file.open", { file: isolate(name) })}
     >
       <img
         src={url.value || undefined}
         alt={name}
+        onLoad={() => (tries.value = 0)}
         onError={() => {
           // The link may have ended since it was asked for.
           if (!url.value) return;

@@ -31,6 +31,8 @@ export interface Link {
 
 /** How often a file is sent again by itself to a server that answers. */
 const TRIES = 4;
+/** Milliseconds for which a link is reused. The server accepts it for five minutes. */
+const LINK_REUSE = 240_000;
 
 export class Files {
   readonly sending = signal<readonly Sending[]>([]);
@@ -38,7 +40,7 @@ export class Files {
   readonly limits = signal<Limits | null>(null);
   private readonly path: string;
   private readonly token: () => string;
-  private readonly links = new Map<number, Promise<Link>>();
+  private readonly links = new Map<number, { link: Promise<Link>; until: number }>();
   private now: { id: string; request: XMLHttpRequest } | null = null;
   private isBusy = false;
 
@@ -86,13 +88,14 @@ export class Files {
   /** Where a file is, for a few minutes: asked for once for all who show it. */
   link(seq: number, isFresh = false): Promise<Link> {
     const known = this.links.get(seq);
-    if (known && !isFresh) return known;
-    const asked = call<Link>("GET", `${this.path}/${seq}`, { token: this.token() }).then((link) => {
-      setTimeout(() => this.links.delete(seq), 240_000);
-      return { ...link, url: new URL(link.url.slice(1), base).href };
-    });
+    // The wall clock, because timers stop while the device sleeps.
+    if (known && !isFresh && Date.now() < known.until) return known.link;
+    const asked = call<Link>("GET", `${this.path}/${seq}`, { token: this.token() }).then((link) => ({
+      ...link,
+      url: new URL(link.url.slice(1), base).href,
+    }));
     asked.catch(() => this.links.delete(seq));
-    this.links.set(seq, asked);
+    this.links.set(seq, { link: asked, until: Date.now() + LINK_REUSE });
     return asked;
   }
 

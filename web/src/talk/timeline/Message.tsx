@@ -1,4 +1,4 @@
-/** One message. Text is shown as text only, in its own direction, whatever it holds. */
+/** One message. Bots and staff may use Markdown; a customer's text is shown as typed, with links. */
 
 import type { EventOf } from "../../link/index.ts";
 import { BotIcon, CheckIcon, ChecksIcon, Face, HushIcon } from "../../look/index.tsx";
@@ -6,6 +6,8 @@ import { fullTime, say, time } from "../../words/index.ts";
 import { lead } from "../content/answers.ts";
 import { type Reply, Rich } from "../content/Rich.tsx";
 import type { Talk } from "../talk.ts";
+import { Text } from "../text/Text.tsx";
+import { Author } from "./Author.tsx";
 import type { Row } from "./rows.ts";
 import { nameOf } from "./tell.ts";
 
@@ -16,23 +18,26 @@ interface MessageProps {
   customer: Reply | "over" | undefined;
   /** "Kim to colleagues", for what not everybody sees. */
   whisper: string | null;
+  /** Name and role of the author, on staff pages. */
+  author: string | undefined;
   /** Said of what a mask has hidden and staff see for a while. */
   original: ((until: string) => string) | undefined;
 }
 
 /** The words; for a while those that a mask has hidden. */
-function Text({
+function Body({
   event,
   talk,
   original,
   shown = event.text,
 }: { event: EventOf<"message"> | EventOf<"note">; shown?: string } & Pick<MessageProps, "talk" | "original">) {
   const typed = original && talk.originals.value.get(event.seq);
+  const role = talk.party(event.by)?.role;
+  // An unknown party could be a customer. Without a party, the message is from a flow or an integration.
+  const markdown = event.by === undefined || (role !== undefined && role !== "customer");
   return (
     <>
-      <p class="text" dir="auto">
-        {typed ? typed.text : shown}
-      </p>
+      <Text text={typed ? typed.text : shown} markdown={markdown} />
       {typed && <p class="original">{original(typed.until)}</p>}
     </>
   );
@@ -44,7 +49,7 @@ const When = ({ at }: { at: string }) => (
   </time>
 );
 
-export function Message({ row, talk, customer, whisper, original }: MessageProps) {
+export function Message({ row, talk, customer, whisper, author, original }: MessageProps) {
   const { event, mine, last } = row;
   if (whisper !== null) return <Whisper event={event} to={whisper} talk={talk} original={original} />;
   const party = talk.parties.value.get(event.by ?? 0);
@@ -61,8 +66,8 @@ export function Message({ row, talk, customer, whisper, original }: MessageProps
           <span class="face none" />
         ))}
       <div class="what">
-        <span class="unseen">{mine ? say("talk.you") : nameOf(party)}: </span>
-        <Text event={event} talk={talk} original={original} shown={content ? lead(event.text, content) : event.text} />
+        <Author label={author} by={event.by} talk={talk} />
+        <Body event={event} talk={talk} original={original} shown={content ? lead(event.text, content) : event.text} />
         {!customer && rich}
       </div>
       {customer && rich}
@@ -86,13 +91,13 @@ function Mark({ seq, talk }: { seq: number; talk: Talk }) {
 }
 
 /** Plum, the full width, a bar instead of a bubble, a closed eye: customers never see it. */
-function Whisper({ event, to, ...shown }: Parameters<typeof Text>[0] & { to: string }) {
+function Whisper({ event, to, ...shown }: Parameters<typeof Body>[0] & { to: string }) {
   return (
     <div class={`message whisper ${event.type}`} data-seq={event.seq} data-id={event.id}>
       <HushIcon />
       <div class="what">
         <b>{to}</b>
-        <Text event={event} {...shown} />
+        <Body event={event} {...shown} />
       </div>
       <span class="at">
         <When at={event.at} />

@@ -6,10 +6,12 @@
 import { computed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import type { Event } from "../../link/index.ts";
 import { say } from "../../words/index.ts";
 import type { Reply } from "../content/Rich.tsx";
 import { SharedFile } from "../files/SharedFile.tsx";
 import type { Talk } from "../talk.ts";
+import { loadMarkdown } from "../text/Text.tsx";
 import { Day } from "./Day.tsx";
 import { Message, SharedLink } from "./Message.tsx";
 import { type Row, rows } from "./rows.ts";
@@ -28,6 +30,8 @@ interface TimelineProps {
   tell?: Tell;
   /** For whom a message is, if not for all: `whisperTo` on staff pages. */
   whisper?: (event: Row & { kind: "message" | "file" }, talk: Talk) => string | null;
+  /** The label of a message's author: `authorOf` on staff pages. */
+  author?: (event: Event, talk: Talk) => string;
   /** The reader is the customer, who may answer what is asked; or could until it was over. */
   customer?: Reply | "over";
   /** What is said of a message whose masked words staff see for a while: `originalUntil` on staff pages. */
@@ -40,7 +44,17 @@ interface TimelineProps {
   children?: ComponentChildren;
 }
 
-export function Timeline({ talk, tell = tellCustomer, whisper, original, customer, unread, id, children }: TimelineProps) {
+export function Timeline({
+  talk,
+  tell = tellCustomer,
+  whisper,
+  author,
+  original,
+  customer,
+  unread,
+  id,
+  children,
+}: TimelineProps) {
   const roll = useRef<HTMLDivElement>(null);
   const atEnd = useRef(true);
   const top = useRef(0);
@@ -84,6 +98,7 @@ export function Timeline({ talk, tell = tellCustomer, whisper, original, custome
     fromEnd.current = 0;
   }, [shown.value]);
   useLayoutEffect(toEnd);
+  useLayoutEffect(() => void loadMarkdown(), []);
   useEffect(() => {
     const { current } = roll;
     if (!current) return;
@@ -97,7 +112,7 @@ export function Timeline({ talk, tell = tellCustomer, whisper, original, custome
     // A group and no landmark: a page may show several conversations.
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard.
     <section class="roll" ref={roll} onScroll={scrolled} tabIndex={0} role="group" aria-label={say("talk.messages")}>
-      <div class="flow">
+      <div class={author ? "flow authored" : "flow"}>
         {hasMore && (
           <button type="button" class="button bare earlier" onClick={earlier}>
             {say("talk.earlier")}
@@ -105,7 +120,7 @@ export function Timeline({ talk, tell = tellCustomer, whisper, original, custome
         )}
         <div class="log" id={id} role="log" aria-label={say("talk.messages")} aria-relevant="additions">
           {list.map((row) => (
-            <Line key={row.key} row={row} talk={talk} whisper={whisper} original={original} customer={customer} />
+            <Line key={row.key} row={row} talk={talk} whisper={whisper} author={author} original={original} customer={customer} />
           ))}
         </div>
         {children}
@@ -115,10 +130,10 @@ export function Timeline({ talk, tell = tellCustomer, whisper, original, custome
 }
 
 type LineProps = { row: Row; talk: Talk } & {
-  [Key in "whisper" | "original" | "customer"]: TimelineProps[Key];
+  [Key in "whisper" | "author" | "original" | "customer"]: TimelineProps[Key];
 };
 
-function Line({ row, talk, whisper, original, customer }: LineProps) {
+function Line({ row, talk, whisper, author, original, customer }: LineProps) {
   switch (row.kind) {
     case "day":
       return <Day at={row.at} />;
@@ -139,10 +154,20 @@ function Line({ row, talk, whisper, original, customer }: LineProps) {
           isGone={row.isGone}
           talk={talk}
           isStaff={!!whisper}
+          author={author?.(row.event, talk)}
           whisper={whisper?.(row, talk) ?? null}
         />
       );
     case "message":
-      return <Message row={row} talk={talk} customer={customer} whisper={whisper?.(row, talk) ?? null} original={original} />;
+      return (
+        <Message
+          row={row}
+          talk={talk}
+          customer={customer}
+          whisper={whisper?.(row, talk) ?? null}
+          author={author?.(row.event, talk)}
+          original={original}
+        />
+      );
   }
 }

@@ -1,5 +1,7 @@
 /** The board as the server tells it, and what a supervisor wants to know of it: who waits longest, where nobody is, who has room. Pure. */
 
+import { fold } from "../../words/fold.ts";
+
 export interface QueueRow {
   queue: string;
   waiting: number;
@@ -70,8 +72,6 @@ export function people({ waiting, open }: Board): Person[] {
   const served = open.map(({ state, ...row }): Person => ({ ...row, state: state === "online" ? "open" : "after" }));
   return [...waiting.map((row): Person => ({ ...row, state: "waiting", agent: null })), ...served];
 }
-
-const fold = (text: string): string => text.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase();
 
 /** Those of `all` that were asked for. `late` are people in line since before `limit`; `unitOf` knows a service's unit. */
 export function choose(

@@ -4,7 +4,7 @@ import { Button, CloseIcon, MoreIcon } from "../../look/index.tsx";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { way } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
-import { tellByName } from "../../staff/tell.ts";
+import { authorOf, tellByName } from "../../staff/tell.ts";
 import { Pending, Timeline, Writing } from "../../talk/index.ts";
 import { originalUntil, whisperTo } from "../../talk/staff.ts";
 import { duration, isolate } from "../../words/index.ts";
@@ -46,7 +46,13 @@ export function SeatCard({ seat, floor }: { seat: Seat; floor: Floor }) {
         {!about.isClosed && !isLoading && <More seat={seat} name={name} floor={floor} />}
         <Button bare low only={sayWatch("seat.leave")} icon={CloseIcon} onClick={() => floor.leave(seat)} />
       </header>
-      <Timeline talk={talk} tell={tellByName} whisper={(row, of) => whisperTo(row.event, of)} original={originalUntil}>
+      <Timeline
+        talk={talk}
+        tell={tellByName}
+        author={authorOf}
+        whisper={(row, of) => whisperTo(row.event, of)}
+        original={originalUntil}
+      >
         <Writing talk={talk} />
         <Pending
           talk={talk}

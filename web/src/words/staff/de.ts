@@ -10,6 +10,7 @@ const de: StaffTexts = {
   "event.transferred": "Übergeben an {to}",
   "event.disposition": "Abgelegt als {code}",
   "event.note": "Notiz",
+  "event.noteFrom": "Notiz von {name}",
   "talk.original": "Wird nicht gespeichert. Sie sehen es bis {time}.",
   "event.data": "Daten: {data}",
   "event.idle": "Seit einer Weile schreibt niemand; der Chat wird bald geschlossen",
@@ -17,6 +18,13 @@ const de: StaffTexts = {
   "event.toColleagues": "{name} an Kollegen",
   "event.toSupervisors": "{name} an Supervisoren",
   "event.toOne": "{name} an {only}",
+
+  "role.customer": "Kunde",
+  "role.agent": "Agent",
+  "role.supervisor": "Supervisor",
+  "role.bot": "Bot",
+  "role.flow": "Automatische Nachricht",
+  "role.integration": "Integration",
 
   "page.all": "Seiten",
   "page.desk": "Platz",

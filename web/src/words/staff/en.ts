@@ -8,6 +8,7 @@ const en = {
   "event.transferred": "Transferred to {to}",
   "event.disposition": "Disposition: {code}",
   "event.note": "Note",
+  "event.noteFrom": "Note from {name}",
   "talk.original": "Masked in the transcript. Visible to you until {time}.",
   "event.data": "Data: {data}",
   "event.idle": "The chat is inactive and will close soon",
@@ -15,6 +16,13 @@ const en = {
   "event.toColleagues": "Internal note from {name}",
   "event.toSupervisors": "{name} to supervisors",
   "event.toOne": "{name} to {only}",
+
+  "role.customer": "Customer",
+  "role.agent": "Agent",
+  "role.supervisor": "Supervisor",
+  "role.bot": "Bot",
+  "role.flow": "Automated message",
+  "role.integration": "Integration",
 
   "page.all": "Pages",
   "page.desk": "Desk",

@@ -1,0 +1,49 @@
+/**
+ * The customer's name and first message, for the history list. Record heads hold neither, so they are read
+ * from the first events of each listed conversation. This works for records of every release.
+ */
+
+import { call, type Event, untilAnswered } from "../link/index.ts";
+import { me } from "../staff/index.ts";
+import { said } from "../talk/index.ts";
+
+export interface Opening {
+  nick: string;
+  text: string;
+}
+
+/** Events per request, and requests per conversation: greetings and flow steps can precede the first message. */
+const EVENTS = 20;
+const PAGES = 5;
+/** Requests in flight. Browsers allow six connections per host, and opening a transcript must not wait. */
+const LANES = 3;
+/** More characters than a row can show. */
+const LENGTH = 200;
+
+export function openingOf(events: readonly Event[]): Opening {
+  const customers = events.flatMap((event) => (event.type === "joined" && event.party.role === "customer" ? [event.party] : []));
+  const first = events.find((event) => said(event) && customers.some(({ party }) => party === event.by));
+  return { nick: customers[0]?.nick ?? "", text: ((first && said(first)) ?? "").slice(0, LENGTH) };
+}
+
+async function read(session: string, isWanted: () => boolean): Promise<Opening> {
+  const events: Event[] = [];
+  for (let page = 0, from = 0; page < PAGES && isWanted(); page += 1) {
+    const path = `v1/sessions/${session}/events?from=${from}&limit=${EVENTS}&wait=0`;
+    const got = await call<{ events: Event[]; next: number; more: boolean }>("GET", path, { token: me.peek()?.token ?? "" });
+    events.push(...got.events);
+    if (!got.more || openingOf(events).text) break;
+    from = got.next;
+  }
+  return openingOf(events);
+}
+
+const lanes: Promise<unknown>[] = [];
+
+/** Queues the read. Null if the conversation cannot be read; no request is made once `isWanted` is false. */
+export function loadOpening(session: string, isWanted: () => boolean): Promise<Opening | null> {
+  const previous = lanes.length < LANES ? Promise.resolve() : (lanes.shift() ?? Promise.resolve());
+  const loaded = previous.then(() => untilAnswered(() => read(session, isWanted))).catch(() => null);
+  lanes.push(loaded);
+  return loaded;
+}

@@ -1,0 +1,74 @@
+/** Message text with clickable links and, for bots and staff, Markdown. It builds elements, never HTML. */
+
+import { signal } from "@preact/signals";
+import { type ComponentChildren, h } from "preact";
+import { useMemo } from "preact/hooks";
+import { linkify, safeHref } from "./links.ts";
+import type { Node } from "./markdown.ts";
+
+import "./text.css";
+
+const parser = signal<typeof import("./markdown.ts") | null>(null);
+
+/** Loads the Markdown parser. Until it arrives, or if it cannot be loaded, messages are text with links. */
+export async function loadMarkdown(): Promise<void> {
+  if (!parser.peek()) parser.value = await import("./markdown.ts").catch(() => parser.peek());
+}
+
+function Link({ href, dir, children }: { href: string; dir?: "ltr"; children: ComponentChildren }) {
+  return (
+    <a href={href} title={href} dir={dir} target="_blank" rel="noopener noreferrer nofollow">
+      {children}
+    </a>
+  );
+}
+
+/** Plain text with its addresses as links. */
+export function Linked({ text }: { text: string }) {
+  const spans = useMemo(() => linkify(text), [text]);
+  return (
+    <>
+      {spans.map((span, at) =>
+        typeof span === "string" ? (
+          span
+        ) : (
+          <Link key={at} href={span.href} dir="ltr">
+            {span.text}
+          </Link>
+        ),
+      )}
+    </>
+  );
+}
+
+const host = (href: string): string => new URL(href).host.replace(/^www\./, "");
+
+/** Whether the label of a link names another site than its target. */
+const misleads = (label: string, href: string): boolean =>
+  linkify(label).some((span) => typeof span !== "string" && host(span.href) !== host(href));
+
+function show(node: Node, inLink = false): ComponentChildren {
+  if (typeof node === "string") return inLink ? node : <Linked text={node} />;
+  const { tag, children, value } = node;
+  const href = tag === "a" && !inLink ? safeHref(node.href ?? "") : null;
+  if (href && misleads(flatten(node), href)) return [flatten(node), " (", <Linked key={href} text={href} />, ")"];
+  const inner = children.map((child) => show(child, inLink || href !== null));
+  if (tag === "a") return href ? <Link href={href}>{inner}</Link> : inner;
+  return h(tag as "li", tag === "code" || tag === "pre" ? { dir: "ltr" } : { value }, inner);
+}
+
+export function Text({ text, markdown }: { text: string; markdown: boolean }) {
+  const parse = markdown ? parser.value?.parse : undefined;
+  const content = useMemo(() => parse?.(text)?.map((node) => show(node)) ?? <Linked text={text} />, [text, parse]);
+  return (
+    <div class="text" dir="auto">
+      {content}
+    </div>
+  );
+}
+
+const flatten = (node: Node): string =>
+  typeof node === "string" ? node : node.children.map(flatten).join("") + (["p", "li", "pre"].includes(node.tag) ? " " : "");
+
+/** A Markdown message without its markup, for one-line previews. */
+export const withoutMarkup = (text: string): string => parser.value?.parse(text)?.map(flatten).join("").trim() ?? text;

@@ -1,0 +1,68 @@
+/** Finds web and email addresses in plain text. Only http, https and mailto become links. */
+
+export type Span = string | { text: string; href: string };
+
+// No lookbehind: Safari supports it only from 16.4. An address ends at whitespace, at invisible direction
+// marks, and at any non-ASCII character that is not a letter or digit (。、）،“ and emoji).
+const WEB = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`;
+const LATIN = String.raw`\p{sc=Latin}\d`;
+const LABEL = `[${LATIN}-]{1,63}`;
+const EMAIL = String.raw`[${LATIN}][${LATIN}._%+'-]{0,63}@(?:${LABEL}\.){1,8}\p{sc=Latin}{2,24}`;
+const ADDRESS = new RegExp(`(${WEB})|${EMAIL}`, "giu");
+
+/** Scripts that attach the next word of the sentence without a space. */
+const UNSPACED = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`;
+/** The last character of an address that runs into such text. `/wiki/東京` stays whole. */
+const RUNS_ON = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${UNSPACED}`, "iu");
+
+/** Bounds the work for one message. Further addresses stay text. */
+const MAX_ADDRESSES = 200;
+
+const OPENING: Record<string, string> = { ")": "(", "]": "[", "}": "{" };
+
+/** Cuts off what belongs to the sentence: unmatched closing brackets and trailing punctuation. */
+function trimmed(candidate: string): string {
+  const runsOn = RUNS_ON.exec(candidate);
+  let end = runsOn ? runsOn.index + runsOn[0].replace(/[^!-~]+$/, "").length : candidate.length;
+  const open: { bracket: string; at: number }[] = [];
+  for (let at = 0; at < end; at += 1) {
+    const character = candidate.charAt(at);
+    if ("([{".includes(character)) open.push({ bracket: character, at });
+    else if (OPENING[character] && open.pop()?.bracket !== OPENING[character]) end = at;
+  }
+  end = Math.min(end, open[0]?.at ?? end);
+  while (end > 0 && ".,:;!?'*".includes(candidate.charAt(end - 1))) end -= 1;
+  return candidate.slice(0, end);
+}
+
+/** The absolute URL if it is safe to link to, otherwise null. */
+export function safeHref(address: string): string | null {
+  try {
+    const url = new URL(/^www\./i.test(address) ? `https://${address}` : address);
+    // `https://bank.example@other.example` would show one host and open another.
+    const isSafe = ["http:", "https:", "mailto:"].includes(url.protocol) && !url.username && !url.password;
+    return isSafe ? url.href : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Splits text into plain parts and links. Joined, the parts are exactly the input. */
+export function linkify(text: string): Span[] {
+  const spans: Span[] = [];
+  let done = 0;
+  ADDRESS.lastIndex = 0;
+  for (let count = 0; count < MAX_ADDRESSES; count += 1) {
+    const match = ADDRESS.exec(text);
+    if (!match) break;
+    const shown = match[1] ? trimmed(match[1]) : match[0];
+    // "awww.nice" and "www.nice" are not addresses.
+    const isWord = /^www/i.test(match[1] ?? "") && (/\w/.test(text.charAt(match.index - 1)) || !/\..+\../.test(shown));
+    const href = isWord ? null : safeHref(match[1] ? shown : `mailto:${shown.replaceAll("%", "%25")}`);
+    if (!href) continue;
+    spans.push(text.slice(done, match.index), { text: shown, href });
+    done = match.index + shown.length;
+    ADDRESS.lastIndex = done;
+  }
+  return [...spans, text.slice(done)].filter(Boolean);
+}
