@@ -5,6 +5,7 @@
  *   loader   /chat.js, one classic script for other people's sites → dist/public
  *   staff    desk, watch, history, responses, the wall             → dist/staff
  *   docs     the page of the API, on both listeners                → dist/docs
+ *   markdown the Markdown parser, loaded on demand by both        → dist/docs
  *
  * Names have no hashes, so that a rolling upgrade never misses a file; line breaks stay, so that git stores differences.
  */
@@ -95,8 +96,20 @@ const loader: ViteUserConfig = {
   },
 };
 
+const markdown: ViteUserConfig = {
+  ...shared,
+  plugins: [sizes({ markdown: 25_000 })],
+  build: {
+    ...build,
+    outDir: "dist/docs",
+    emptyOutDir: false,
+    rolldownOptions: { input: { markdown: file("src/talk/text/markdown.ts") }, preserveEntrySignatures: "strict", output },
+  },
+};
+
 export default defineConfig(({ mode }) => {
   if (mode === "loader") return loader;
+  if (mode === "markdown") return markdown;
   const budgets = PARTS[mode] ?? {};
   const names = Object.keys(budgets);
   return {

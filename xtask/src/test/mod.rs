@@ -115,6 +115,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("the widget", "widget.mjs"),
             ("the desk", "desk.mjs"),
             ("single sign-on", "sso/oidc-provider.mjs"),
+            ("links, Markdown and history", "messages.mjs"),
             ("the page of responses", "responses.mjs"),
             ("four people on a floor", "floor.mjs"),
         ] {

@@ -1861,11 +1861,19 @@ function em(e) {
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/talk/text/Text.tsx
-var tm = R(null);
-async function nm() {
-	tm.peek() || (tm.value = await q(() => import("./talk-text-markdown.js"), [], import.meta.url).catch(() => tm.peek()));
+var tm = R(null), nm = 8, rm;
+async function im() {
+	for (let e = 0; e < nm && !tm.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ia).href;
+		try {
+			tm.value = await import(t);
+		} catch {
+			await sa(oa(e));
+		}
+	}
+	rm = void 0;
 }
-function rm({ href: e, dir: t, children: n }) {
+function am({ href: e, dir: t, children: n }) {
 	return Z("a", {
 		href: e,
 		title: e,
@@ -1875,44 +1883,44 @@ function rm({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function im({ text: e }) {
-	return Z(x, { children: ut(() => em(e), [e]).map((e, t) => typeof e == "string" ? e : Z(rm, {
+function om({ text: e }) {
+	return Z(x, { children: ut(() => em(e), [e]).map((e, t) => typeof e == "string" ? e : Z(am, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-var am = (e) => new URL(e).host.replace(/^www\./, ""), om = (e, t) => em(e).some((e) => typeof e != "string" && am(e.href) !== am(t));
-function sm(e, t = !1) {
-	if (typeof e == "string") return t ? e : Z(im, { text: e });
+var sm = (e) => new URL(e).host.replace(/^www\./, ""), cm = (e, t) => em(e).some((e) => typeof e != "string" && sm(e.href) !== sm(t));
+function lm(e, t = !1) {
+	if (typeof e == "string") return t ? e : Z(om, { text: e });
 	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? dp(e.href ?? "") : null;
-	if (a && om(lm(e), a)) return [
-		lm(e),
+	if (a && cm(dm(e), a)) return [
+		dm(e),
 		" (",
-		Z(im, { text: a }, a),
+		Z(om, { text: a }, a),
 		")"
 	];
-	let o = r.map((e) => sm(e, t || a !== null));
-	return n === "a" ? a ? Z(rm, {
+	let o = r.map((e) => lm(e, t || a !== null));
+	return n === "a" ? a ? Z(am, {
 		href: a,
 		children: o
 	}) : o : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function cm({ text: e, markdown: t }) {
+function um({ text: e, markdown: t }) {
 	let n = t ? tm.value?.parse : void 0;
 	return Z("div", {
 		class: "text",
 		dir: "auto",
-		children: ut(() => n?.(e)?.map((e) => sm(e)) ?? Z(im, { text: e }), [e, n])
+		children: ut(() => n?.(e)?.map((e) => lm(e)) ?? Z(om, { text: e }), [e, n])
 	});
 }
-var lm = (e) => typeof e == "string" ? e : e.children.map(lm).join("") + ([
+var dm = (e) => typeof e == "string" ? e : e.children.map(dm).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), um = (e) => tm.value?.parse(e)?.map(lm).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), eh = (e) => tm.value?.parse(e)?.map(dm).join("").trim() ?? e;
 // src/talk/content/Choices.tsx
-function dm({ content: e, given: t, pick: n }) {
+function th({ content: e, given: t, pick: n }) {
 	let { type: r, items: i, multiple: a, button: o } = e, s = ep(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
 		class: `picks ${r}`,
 		...t ? {
@@ -1929,7 +1937,7 @@ function dm({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && nh(() => n({ picked: t }))(e);
+			t.length && ih(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => Z("label", {
 			class: "reply",
@@ -1937,7 +1945,7 @@ function dm({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Z(eh, { item: e })]
+			}), Z(nh, { item: e })]
 		}, e.id)), Z($, {
 			type: "submit",
 			main: !0,
@@ -1948,15 +1956,15 @@ function dm({ content: e, given: t, pick: n }) {
 		children: c((e) => Z("button", {
 			type: "button",
 			class: "reply",
-			onClick: nh(() => n({ picked: [e.id ?? ""] })),
-			children: [Z(eh, { item: e }), Z(ed, { turn: !0 })]
+			onClick: ih(() => n({ picked: [e.id ?? ""] })),
+			children: [Z(nh, { item: e }), Z(ed, { turn: !0 })]
 		}, e.id))
-	}) : Z(x, { children: c((e) => Z(th, {
+	}) : Z(x, { children: c((e) => Z(rh, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var eh = ({ item: { title: e, text: t } }) => Z("span", {
+var nh = ({ item: { title: e, text: t } }) => Z("span", {
 	class: "grow",
 	dir: "auto",
 	children: [Z("b", { children: e }), t && Z("span", {
@@ -1964,7 +1972,7 @@ var eh = ({ item: { title: e, text: t } }) => Z("span", {
 		children: t
 	})]
 });
-function th({ item: e, isPicked: t }) {
+function rh({ item: e, isPicked: t }) {
 	return Z("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
@@ -1972,46 +1980,46 @@ function th({ item: e, isPicked: t }) {
 		children: [t && Z(cu, { size: "small" }), e.title]
 	});
 }
-var nh = (e) => ({ currentTarget: t }) => {
+var ih = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/talk/content/Links.tsx
-function rh({ content: e, pictures: t }) {
+function ah({ content: e, pictures: t }) {
 	return Z("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Z("div", {
 			class: "slide",
 			children: [
-				t && Z(sh, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Z(oh, {
+				t && Z(lh, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Z(ch, {
 					url: a,
-					title: n || ah(a)
-				}) : Z(ih, {
+					title: n || sh(a)
+				}) : Z(oh, {
 					title: n,
 					file: o
 				}),
 				r && Z("span", {
 					class: "soft",
 					dir: "auto",
-					children: Z(im, { text: r })
+					children: Z(om, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var ih = ({ title: e, file: t }) => Z("span", {
+var oh = ({ title: e, file: t }) => Z("span", {
 	class: "row",
 	"data-file": t,
 	children: [Z(cd, {}), Z("b", {
 		dir: "auto",
 		children: e
 	})]
-}), ah = (e) => {
+}), sh = (e) => {
 	let t = dp(e);
 	return t ? new URL(t).host : e;
 };
-function oh({ url: e, title: t }) {
+function ch({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? Z("a", {
 		class: "reply",
 		href: e,
@@ -2032,7 +2040,7 @@ function oh({ url: e, title: t }) {
 		children: t
 	});
 }
-function sh({ url: e }) {
+function lh({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : Z("img", {
 		src: e,
 		alt: "",
@@ -2044,16 +2052,16 @@ function sh({ url: e }) {
 	});
 }
 // src/talk/content/Fields.tsx
-var ch = {
+var uh = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, lh = {
+}, dh = {
 	email: "email",
 	phone: "tel"
-}, uh = ({ at: e = "", minutes: t }) => t ? `${Y(e)} – ${Y(Date.parse(e) + t * 6e4)}` : Y(e), dh = {
-	quick_replies: dm,
-	list: dm,
+}, eg = ({ at: e = "", minutes: t }) => t ? `${Y(e)} – ${Y(Date.parse(e) + t * 6e4)}` : Y(e), tg = {
+	quick_replies: th,
+	list: th,
 	time: function({ content: e, given: t, pick: n }) {
 		return Z("div", {
 			class: "rich",
@@ -2068,10 +2076,10 @@ var ch = {
 					type: "button",
 					class: "reply",
 					title: cl(e.at ?? ""),
-					onClick: nh(() => n({ picked: [e.id ?? ""] })),
-					children: uh(e)
-				}, e.id) : Z(th, {
-					item: { title: uh(e) },
+					onClick: ih(() => n({ picked: [e.id ?? ""] })),
+					children: eg(e)
+				}, e.id) : Z(rh, {
+					item: { title: eg(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2085,7 +2093,7 @@ var ch = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Z("li", {
 				class: "slide",
 				children: [
-					r && Z(sh, { url: a }),
+					r && Z(lh, { url: a }),
 					Z("b", {
 						dir: "auto",
 						children: e
@@ -2093,17 +2101,17 @@ var ch = {
 					i && Z("span", {
 						class: "soft",
 						dir: "auto",
-						children: Z(im, { text: i })
+						children: Z(om, { text: i })
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? Z(oh, {
+					o.map(({ id: e = "", title: r, url: i }) => i ? Z(ch, {
 						url: i,
 						title: r
 					}, r) : n ? Z("button", {
 						type: "button",
 						class: "reply",
-						onClick: nh(() => n({ picked: [e] })),
+						onClick: ih(() => n({ picked: [e] })),
 						children: r
-					}, e) : Z(th, {
+					}, e) : Z(rh, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2118,16 +2126,16 @@ var ch = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && nh(() => n({ values: r }))(e);
+				Object.keys(r).length && ih(() => n({ values: r }))(e);
 			},
 			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(ud, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : J("form.optional")),
 				required: i,
-				type: ch[r] ?? "text",
+				type: uh[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: lh[r] ?? "on",
+				autocomplete: dh[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -2149,11 +2157,11 @@ var ch = {
 			})] }, e))
 		});
 	},
-	link: rh,
-	media: rh
+	link: ah,
+	media: ah
 };
-function eg({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = dh[e.type];
+function ng({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = tg[e.type];
 	return i ? Z(i, {
 		content: e,
 		given: t,
@@ -2161,11 +2169,11 @@ function eg({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function tg({ event: e, talk: t, customer: n }) {
+function rg({ event: e, talk: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Z(eg, {
+	if (!n) return Z(ng, {
 		content: r,
 		given: o
 	});
@@ -2174,7 +2182,7 @@ function tg({ event: e, talk: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Z(eg, {
+	].includes(r.type) ? null : Z(ng, {
 		content: r,
 		given: o,
 		pick: s ? void 0 : (e) => n(uf(r, e), {
@@ -2185,11 +2193,11 @@ function tg({ event: e, talk: t, customer: n }) {
 	});
 }
 // src/talk/files/Attach.tsx
-function ng({ talk: e, audience: t = "all", low: n = !1 }) {
+function ig({ talk: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
 	return o.current = t, N(() => void r?.ask(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return ig(e, (e) => r.add(e, o.current));
+		if (r && e && a) return og(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Z(x, { children: [Z("input", {
 		ref: i,
 		type: "file",
@@ -2208,11 +2216,11 @@ function ng({ talk: e, audience: t = "all", low: n = !1 }) {
 		onClick: () => i.current?.click()
 	})] });
 }
-var rg = (e) => [...e?.files ?? []];
-function ig(e, t) {
+var ag = (e) => [...e?.files ?? []];
+function og(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = rg(e.clipboardData);
+		let n = ag(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2220,32 +2228,32 @@ function ig(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = rg(e.dataTransfer);
+		let n = ag(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/talk/files/Sendings.tsx
-var ag = [
+var sg = [
 	410,
 	413,
 	415,
 	422
 ];
-function og({ talk: e }) {
+function cg({ talk: e }) {
 	let { files: t } = e;
 	return t?.sending.value.length ? Z("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": J("file.pending"),
-		children: t.sending.value.map((t) => Z(sg, {
+		children: t.sending.value.map((t) => Z(lg, {
 			one: t,
 			talk: e
 		}, t.id))
 	}) : null;
 }
-function sg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
+function lg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
 	let o = rc(t.name), s = () => a.files?.drop(e);
 	return Z("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
@@ -2277,7 +2285,7 @@ function sg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			role: "alert",
 			children: [
 				Z("p", { children: al(i) }),
-				!ag.includes(i.status ?? 0) && Z($, {
+				!sg.includes(i.status ?? 0) && Z($, {
 					onClick: () => a.files?.again(e),
 					children: J("file.again")
 				}),
@@ -2297,11 +2305,11 @@ function sg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 	});
 }
 // src/talk/files/said.ts
-function cg(e) {
+function ug(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name ?? "" : null;
 }
 // src/talk/Pending.tsx
-function lg({ talk: e, onTakeBack: t, explain: n = al, nameOfWrite: r = () => "", acts: i, id: a }) {
+function dg({ talk: e, onTakeBack: t, explain: n = al, nameOfWrite: r = () => "", acts: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Z("div", {
 		class: "pending",
@@ -2320,10 +2328,10 @@ function lg({ talk: e, onTakeBack: t, explain: n = al, nameOfWrite: r = () => ""
 						children: Z("p", {
 							class: "text",
 							dir: "auto",
-							children: Z(im, { text: a.frame.content ? df(o, a.frame.content) : o })
+							children: Z(om, { text: a.frame.content ? df(o, a.frame.content) : o })
 						})
 					}),
-					s ? Z(ug, {
+					s ? Z(e_, {
 						entry: a,
 						why: n(a.refusal ?? {}),
 						talk: e,
@@ -2338,7 +2346,7 @@ function lg({ talk: e, onTakeBack: t, explain: n = al, nameOfWrite: r = () => ""
 		})
 	});
 }
-function ug({ entry: e, why: t, talk: n, onTakeBack: r }) {
+function e_({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	return Z("div", {
 		class: "why",
 		role: "alert",
@@ -2359,7 +2367,7 @@ function ug({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	});
 }
 // src/talk/files/files.ts
-var dg = 4, e_ = 24e4, t_ = class {
+var t_ = 4, n_ = 24e4, r_ = class {
 	constructor(e, t) {
 		U(this, "sending", R([])), U(this, "limits", R(null)), U(this, "path", void 0), U(this, "token", void 0), U(this, "links", new Map()), U(this, "now", null), U(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
 	}
@@ -2408,7 +2416,7 @@ var dg = 4, e_ = 24e4, t_ = class {
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + e_
+			until: Date.now() + n_
 		}), r;
 	}
 	remove(e) {
@@ -2423,7 +2431,7 @@ var dg = 4, e_ = 24e4, t_ = class {
 			for (let e = 0;;) {
 				let t = this.sending.value.find((e) => !e.refusal);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= dg && !!n?.status;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= t_ && !!n?.status;
 				n && da(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
 					...e,
 					sent: 0
@@ -2445,7 +2453,7 @@ var dg = 4, e_ = 24e4, t_ = class {
 				this.now = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...n_(t),
+					...i_(t),
 					status: e
 				});
 			}, this.now = {
@@ -2455,7 +2463,7 @@ var dg = 4, e_ = 24e4, t_ = class {
 		});
 	}
 };
-function n_(e) {
+function i_(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2463,11 +2471,11 @@ function n_(e) {
 	}
 }
 // src/talk/talk.ts
-var r_ = 30, i_ = 8e3, a_ = 9e5, o_ = class {
+var a_ = 30, o_ = 8e3, s_ = 9e5, c_ = class {
 	constructor(e) {
 		U(this, "session", void 0), U(this, "thread", void 0), U(this, "events", R([])), U(this, "parties", R(new Map())), U(this, "outbox", R([])), U(this, "writing", R(new Map())), U(this, "answers", R(new Map())), U(this, "originals", R(new Map())), U(this, "read", R(0)), U(this, "files", void 0), U(this, "options", void 0), U(this, "mine", new Set()), U(this, "list", []), U(this, "people", new Map()), U(this, "given", new Map()), U(this, "readUpTo", 0), U(this, "drawn", -30), U(this, "later", void 0), U(this, "typingOff", new Map()), U(this, "originalsOff", new Map()), U(this, "marked", 0);
 		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new t_(t, e.token) : null, this.thread = new ao({
+		this.options = e, this.session = t, this.files = e.token ? new r_(t, e.token) : null, this.thread = new ao({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2505,17 +2513,17 @@ var r_ = 30, i_ = 8e3, a_ = 9e5, o_ = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingOff.set(e, setTimeout(() => this.typing({
 			party: e,
 			on: !1
-		}), i_))), (r.size || this.writing.value.size) && (this.writing.value = r);
+		}), o_))), (r.size || this.writing.value.size) && (this.writing.value = r);
 	}
 	original(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), a_);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), s_);
 		r > 0 && (clearTimeout(this.originalsOff.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalsOff.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.list.findLast((e) => cg(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.list.findLast((e) => ug(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.marked || !this.thread.live || (this.marked = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2535,7 +2543,7 @@ var r_ = 30, i_ = 8e3, a_ = 9e5, o_ = class {
 		this.thread.erase();
 	}
 	happened(e) {
-		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), cg(e) !== null && e.by !== void 0 && this.typing({
+		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), ug(e) !== null && e.by !== void 0 && this.typing({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.given = new Map(this.given).set(e.answer.to, e.answer)), this.list.push(e), this.options.onEvent?.(e), this.changed();
@@ -2556,60 +2564,60 @@ var r_ = 30, i_ = 8e3, a_ = 9e5, o_ = class {
 	changed() {
 		if (this.later !== void 0) return;
 		let e = performance.now() - this.drawn;
-		e >= r_ ? this.show() : this.later = setTimeout(() => this.show(), r_ - e);
+		e >= a_ ? this.show() : this.later = setTimeout(() => this.show(), a_ - e);
 	}
 	show() {
 		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), dn(() => {
 			this.parties.value = this.people, this.read.value = this.readUpTo, this.answers.value = this.given, (this.events.value.length !== this.list.length || this.list.length === 0) && (this.events.value = [...this.list]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, s_ = {
+}, l_ = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function c_(e) {
+function u_(e) {
 	return rc(e?.nick || J("talk.someone"));
 }
-var l_ = (e, t) => {
+var d_ = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : J(e, { name: c_(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : J(e, { name: u_(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return J(s_[e.why] ?? "talk.ended");
+		case "closed": return J(l_[e.why] ?? "talk.ended");
 		case "notice": return e.kind === "nick" ? J("talk.renamed", { name: rc(e.nick ?? "") }) : e.kind === "file" ? J("talk.file", {
-			name: c_(t.party(e.by)),
+			name: u_(t.party(e.by)),
 			file: rc(e.name ?? "")
 		}) : null;
 		default: return null;
 	}
 };
 // src/talk/timeline/Author.tsx
-function u_({ label: e, by: t, talk: n }) {
+function e1({ label: e, by: t, talk: n }) {
 	return e ? Z("p", {
 		class: "author",
 		children: e
 	}) : Z("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? J("talk.you") : c_(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? J("talk.you") : u_(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/talk/files/SharedFile.tsx
-var d_ = [
+var t1 = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function e1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+function n1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
 	let { name: o = "", bytes: s = 0, mime: c = "", seq: l, by: u, at: d } = e, f = t.isMine(u), p = H(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
 		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = d_.includes(c) && !!t.files && !p.value;
+	}, () => p.value = !0), h = t1.includes(c) && !!t.files && !p.value;
 	return Z("div", {
 		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
 		"data-seq": l,
@@ -2623,7 +2631,7 @@ function e1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 			Z("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? Z("b", { children: r }) : Z(u_, {
+					r ? Z("b", { children: r }) : Z(e1, {
 						label: i,
 						by: u,
 						talk: t
@@ -2631,7 +2639,7 @@ function e1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 					n ? Z("p", {
 						class: "soft",
 						children: J("file.gone", { file: rc(o) })
-					}) : h ? Z(t1, {
+					}) : h ? Z(r1, {
 						seq: l,
 						name: o,
 						talk: t,
@@ -2667,7 +2675,7 @@ function e1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 			}),
 			Z("span", {
 				class: "at",
-				children: [!n && t.files && (f || a) && Z(n1, {
+				children: [!n && t.files && (f || a) && Z(i1, {
 					seq: l,
 					name: o,
 					talk: t
@@ -2680,7 +2688,7 @@ function e1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 		]
 	});
 }
-function t1({ seq: e, name: t, talk: n, onTrouble: r }) {
+function r1({ seq: e, name: t, talk: n, onTrouble: r }) {
 	let i = H(""), a = H(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	N(() => void o(!1), [e]);
 	let s = (t) => {
@@ -2710,7 +2718,7 @@ function t1({ seq: e, name: t, talk: n, onTrouble: r }) {
 		})
 	});
 }
-function n1({ seq: e, name: t, talk: n }) {
+function i1({ seq: e, name: t, talk: n }) {
 	let r = H(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
@@ -2730,20 +2738,20 @@ function n1({ seq: e, name: t, talk: n }) {
 	});
 }
 // src/talk/timeline/Day.tsx
-var r1 = R(Date.now());
+var a1 = R(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(r1.value).getDate() && (r1.value = Date.now());
+	new Date().getDate() !== new Date(a1.value).getDate() && (a1.value = Date.now());
 }, 3e4);
-function i1({ at: e }) {
+function o1({ at: e }) {
 	return Z("p", {
 		class: "day",
-		children: ul(e, r1.value)
+		children: ul(e, a1.value)
 	});
 }
 // src/talk/timeline/Message.tsx
-function a1({ event: e, talk: t, original: n, shown: r = e.text }) {
+function s1({ event: e, talk: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Z(x, { children: [Z(cm, {
+	return Z(x, { children: [Z(um, {
 		text: i ? i.text : r,
 		markdown: o
 	}), i && Z("p", {
@@ -2751,20 +2759,20 @@ function a1({ event: e, talk: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var o1 = ({ at: e }) => Z("time", {
+var c1 = ({ at: e }) => Z("time", {
 	dateTime: e,
 	title: cl(e),
 	children: Y(e)
 });
-function s1({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
+function l1({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Z(l1, {
+	if (r !== null) return Z(d1, {
 		event: o,
 		to: r,
 		talk: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(tg, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(rg, {
 		event: o,
 		talk: t,
 		customer: n
@@ -2782,12 +2790,12 @@ function s1({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }
 			Z("div", {
 				class: "what",
 				children: [
-					Z(u_, {
+					Z(e1, {
 						label: i,
 						by: o.by,
 						talk: t
 					}),
-					Z(a1, {
+					Z(s1, {
 						event: o,
 						talk: t,
 						original: a,
@@ -2799,22 +2807,22 @@ function s1({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }
 			n && d,
 			Z("span", {
 				class: "at",
-				children: [s && Z(c1, {
+				children: [s && Z(u1, {
 					seq: o.seq,
 					talk: t
-				}), Z(o1, { at: o.at })]
+				}), Z(c1, { at: o.at })]
 			})
 		]
 	});
 }
-function c1({ seq: e, talk: t }) {
+function u1({ seq: e, talk: t }) {
 	let n = t.read.value >= e;
 	return Z(x, { children: [Z(n ? uu : cu, { size: "small" }), Z("span", {
 		class: "mark",
 		children: J(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function l1({ event: e, to: t, ...n }) {
+function d1({ event: e, to: t, ...n }) {
 	return Z("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
@@ -2823,25 +2831,25 @@ function l1({ event: e, to: t, ...n }) {
 			Z(lu, {}),
 			Z("div", {
 				class: "what",
-				children: [Z("b", { children: t }), Z(a1, {
+				children: [Z("b", { children: t }), Z(s1, {
 					event: e,
 					...n
 				})]
 			}),
 			Z("span", {
 				class: "at",
-				children: Z(o1, { at: e.at })
+				children: Z(c1, { at: e.at })
 			})
 		]
 	});
 }
-function u1({ event: e, talk: t }) {
+function e0({ event: e, talk: t }) {
 	let n = e.url ?? "";
 	return Z("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			J("talk.shared", { name: t.isMine(e.by) ? J("talk.you") : c_(t.parties.value.get(e.by ?? 0)) }),
+			J("talk.shared", { name: t.isMine(e.by) ? J("talk.you") : u_(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? Z("a", {
 				href: n,
@@ -2857,11 +2865,11 @@ function u1({ event: e, talk: t }) {
 	});
 }
 // src/talk/timeline/rows.ts
-var d1 = (e) => `e${e.seq}`;
-function e0(e, { talk: t, tell: n, unread: r }) {
+var t0 = (e) => `e${e.seq}`;
+function n0(e, { talk: t, tell: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = t0(s, t, n, a);
+		let e = r0(s, t, n, a);
 		e && (o && ll(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
@@ -2869,46 +2877,46 @@ function e0(e, { talk: t, tell: n, unread: r }) {
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), n0(i.at(-1), e), i.push(e), o = s);
+		}), i0(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function t0(e, t, n, r) {
+function r0(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: d1(e),
+		key: t0(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: d1(e),
+		key: t0(e),
 		event: e
 	};
 	if (e.type === "notice" && e.here) return {
 		kind: "file",
-		key: d1(e),
+		key: t0(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: d1(e),
+		key: t0(e),
 		event: e,
 		text: i
 	};
 }
-function n0(e, t) {
+function i0(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/talk/timeline/Timeline.tsx
-var r0 = 120, i0 = 80;
-function a0({ talk: e, tell: t = l_, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = P(null), u = P(!0), d = P(0), f = P(0), p = H(r0), m = ut(() => ei(() => (e.parties.value, e0(e.events.value, {
+var a0 = 120, o0 = 80;
+function s0({ talk: e, tell: t = d_, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = P(null), u = P(!0), d = P(0), f = P(0), p = H(a0), m = ut(() => ei(() => (e.parties.value, n0(e.events.value, {
 		talk: e,
 		tell: (n) => t(n, e),
 		unread: o
@@ -2921,11 +2929,11 @@ function a0({ talk: e, tell: t = l_, whisper: n, author: r, original: i, custome
 		e && u.current && (e.scrollTop = e.scrollHeight);
 	}, v = () => {
 		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += r0);
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += a0);
 	};
 	return lt(() => {
 		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), lt(_), lt(() => void nm(), []), N(() => {
+	}, [p.value]), lt(_), lt(() => void (tm.peek() ? Promise.resolve() : rm ??= im()), []), N(() => {
 		let { current: e } = l;
 		if (!e) return;
 		let t = new ResizeObserver(_);
@@ -2940,8 +2948,8 @@ function a0({ talk: e, tell: t = l_, whisper: n, author: r, original: i, custome
 			if (!e) return;
 			let t = e.scrollTop < d.current;
 			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < i0;
-			u.current = n || u.current && !t, e.scrollTop < i0 ? v() : u.current && p.value > r0 && (p.value = r0);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < o0;
+			u.current = n || u.current && !t, e.scrollTop < o0 ? v() : u.current && p.value > a0 && (p.value = a0);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -2961,7 +2969,7 @@ function a0({ talk: e, tell: t = l_, whisper: n, author: r, original: i, custome
 					role: "log",
 					"aria-label": J("talk.messages"),
 					"aria-relevant": "additions",
-					children: h.map((t) => Z(o0, {
+					children: h.map((t) => Z(c0, {
 						row: t,
 						talk: e,
 						whisper: n,
@@ -2975,9 +2983,9 @@ function a0({ talk: e, tell: t = l_, whisper: n, author: r, original: i, custome
 		})
 	});
 }
-function o0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
+function c0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Z(i1, { at: e.at });
+		case "day": return Z(o1, { at: e.at });
 		case "new": return Z("p", {
 			class: "fresh",
 			children: J("talk.new")
@@ -2987,11 +2995,11 @@ function o0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Z(u1, {
+		case "link": return Z(e0, {
 			event: e.event,
 			talk: t
 		});
-		case "file": return Z(e1, {
+		case "file": return Z(n1, {
 			event: e.event,
 			isGone: e.isGone,
 			talk: t,
@@ -2999,7 +3007,7 @@ function o0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Z(s1, {
+		case "message": return Z(l1, {
 			row: e,
 			talk: t,
 			customer: a,
@@ -3010,7 +3018,7 @@ function o0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 	}
 }
 // src/talk/Writing.tsx
-function s0({ talk: e }) {
+function l0({ talk: e }) {
 	return Z("div", {
 		class: "writing",
 		children: [...e.writing.value].map(([t, n]) => {
@@ -3024,7 +3032,7 @@ function s0({ talk: e }) {
 					class: "what",
 					children: [Z("span", {
 						class: "unseen",
-						children: J("talk.typing", { name: c_(r) })
+						children: J("talk.typing", { name: u_(r) })
 					}), n ? Z("span", {
 						class: "preview",
 						dir: "auto",
@@ -3044,8 +3052,8 @@ function s0({ talk: e }) {
 	});
 }
 // src/chat/host.ts
-var c0 = R(!ru), l0 = R({}), u0 = R({});
-function d0(e, t = {}) {
+var u0 = R(!ru), d0 = R({}), ev = R({});
+function tv(e, t = {}) {
 	ru && window.parent.postMessage({
 		holdfast: e,
 		service: X.service,
@@ -3053,40 +3061,40 @@ function d0(e, t = {}) {
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && ru && (t?.holdfast === "shown" && (c0.value = t.on), t?.holdfast === "identify" && (l0.value = {
-		...l0.value,
-		...ev(t.known)
-	}), t?.holdfast === "set" && (u0.value = {
-		...u0.value,
-		...ev(t.data)
+	e === window.parent && ru && (t?.holdfast === "shown" && (u0.value = t.on), t?.holdfast === "identify" && (d0.value = {
+		...d0.value,
+		...nv(t.known)
+	}), t?.holdfast === "set" && (ev.value = {
+		...ev.value,
+		...nv(t.data)
 	}));
 });
-var ev = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), tv = new rs("localStorage", "holdfast."), nv = R(tv.get("sound") ?? !0);
-B(() => tv.set("sound", nv.value));
-var rv = null;
-function iv() {
-	if (nv.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		rv ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) av(rv, rv.currentTime + e, t);
+var nv = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), rv = new rs("localStorage", "holdfast."), iv = R(rv.get("sound") ?? !0);
+B(() => rv.set("sound", iv.value));
+var av = null;
+function ov() {
+	if (iv.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		av ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) sv(av, av.currentTime + e, t);
 	} catch {}
 }
-function av(e, t, n) {
+function sv(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/visit.ts
-var ov = (e) => !!e?.session;
-function sv(e, t) {
+var cv = (e) => !!e?.session;
+function lv(e, t) {
 	let { nick: n, text: r, contact: i, data: a, identity: o, invitation: s, invited: c } = e;
 	return s ? {
 		path: `v1/sessions/${c}/join`,
-		body: cv({
+		body: uv({
 			invitation: s,
 			nick: n
 		})
 	} : {
 		path: "v1/sessions",
-		body: cv({
+		body: uv({
 			service: t,
 			nick: n,
 			text: r,
@@ -3096,7 +3104,7 @@ function sv(e, t) {
 		})
 	};
 }
-var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== void 0 && e !== "")), lv = class {
+var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== void 0 && e !== "")), dv = class {
 	constructor(e, t) {
 		U(this, "store", void 0), U(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
 	}
@@ -3122,7 +3130,7 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, uv = class {
+}, ey = class {
 	constructor() {
 		U(this, "number", R(null)), U(this, "timer", void 0), U(this, "turn", 0);
 	}
@@ -3139,7 +3147,7 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	over() {
 		this.turn += 1, clearTimeout(this.timer), this.number.value = null;
 	}
-}, dv = class {
+}, ty = class {
 	constructor() {
 		U(this, "left", R(null)), U(this, "timer", void 0);
 	}
@@ -3153,21 +3161,21 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, ey = [
+}, ny = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
-], ty = 3, ny = new rs("localStorage", "holdfast."), ry = class {
+], ry = 3, iy = new rs("localStorage", "holdfast."), ay = class {
 	constructor() {
-		U(this, "view", R("form")), U(this, "talk", R(null)), U(this, "line", R("")), U(this, "ended", R("")), U(this, "asks", R(!1)), U(this, "trouble", R("")), U(this, "unread", R(0)), U(this, "peek", R(null)), U(this, "place", new uv()), U(this, "idle", new dv()), U(this, "question", cf(ny, `question.${X.service}`)), U(this, "text", cf(ny, `draft.${X.service}`)), U(this, "partner", ei(() => {
+		U(this, "view", R("form")), U(this, "talk", R(null)), U(this, "line", R("")), U(this, "ended", R("")), U(this, "asks", R(!1)), U(this, "trouble", R("")), U(this, "unread", R(0)), U(this, "peek", R(null)), U(this, "place", new ey()), U(this, "idle", new ty()), U(this, "question", cf(iy, `question.${X.service}`)), U(this, "text", cf(iy, `draft.${X.service}`)), U(this, "partner", ei(() => {
 			let { value: e } = this.talk;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		})), U(this, "visits", void 0), U(this, "visit", void 0), U(this, "link", null), U(this, "isInvited", X.invited !== null), this.visits = new lv(ny, X.invited ? `invited.${X.invited.session}` : X.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), ov(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
+		})), U(this, "visits", void 0), U(this, "visit", void 0), U(this, "link", null), U(this, "isInvited", X.invited !== null), this.visits = new dv(iy, X.invited ? `invited.${X.invited.session}` : X.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), cv(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = l0.value, a = {
-			...sy({
+		let { token: t, name: n, email: r, phone: i } = d0.value, a = {
+			...ly({
 				name: n,
 				email: r,
 				phone: i
@@ -3175,10 +3183,10 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			...e.contact
 		}, o = {
 			"customer.language": K.value,
-			...cy(u0.value),
+			...uy(ev.value),
 			...e.data
 		}, s = {
-			...sy({
+			...ly({
 				nick: e.nick || n,
 				text: e.text,
 				identity: t
@@ -3211,11 +3219,11 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new lv(ny, X.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), ov(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new dv(iy, X.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), cv(this.visit) && this.open(this.visit);
 	}
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
-		let { path: t, body: n } = sv(e, X.service), r = { "Idempotency-Key": e.key };
+		let { path: t, body: n } = lv(e, X.service), r = { "Idempotency-Key": e.key };
 		try {
 			let i = await eo(() => G("POST", t, {
 				body: n,
@@ -3225,7 +3233,7 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			let { key: a, nick: o } = e, s = {
 				...i,
 				key: a,
-				...sy({ nick: o })
+				...ly({ nick: o })
 			};
 			this.visits.keep(s), this.question.value = "", this.open(s), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
@@ -3234,14 +3242,14 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	}
 	notCreated(e, t) {
 		this.visits.forget(e), this.visit = null, dn(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = iy(e, t), this.view.value = "form", this.line.value = "";
+			this.question.value ||= e.text ?? "", this.trouble.value = oy(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new o_({
+		let { session: t, party: n } = e, r = new c_({
 			session: t,
-			store: ny,
+			store: iy,
 			isMe: (e) => e.party === n,
 			carry: (e) => this.link?.carry(e),
 			renew: () => this.link?.renew(),
@@ -3268,7 +3276,7 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 		}), this.link.start();
 	}
 	async renew(e) {
-		if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > ty * 864e5) return;
+		if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > ry * 864e5) return;
 		let t = await G("POST", `v1/sessions/${e.session}/token`, {
 			token: e.token,
 			body: {}
@@ -3277,12 +3285,12 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	}
 	happened(e, t) {
 		let n = this.talk.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && oy(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
-		let r = cg(e);
-		r === null || e.by === t.party || ca.now() - Date.parse(e.at) > 6e4 || (ay() || (this.unread.value += 1, c0.value || (this.peek.value = {
+		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && cy(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
+		let r = ug(e);
+		r === null || e.by === t.party || ca.now() - Date.parse(e.at) > 6e4 || (sy() || (this.unread.value += 1, u0.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), iv()), queueMicrotask(() => this.looked()));
+		}), ov()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.link?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
@@ -3293,13 +3301,13 @@ var cv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 		});
 	}
 	elsewhere(e) {
-		ov(e) && this.view.value === "form" && this.open(e);
+		cv(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		c0.value && ay() && (this.unread.value = 0, this.peek.value = null, this.talk.value?.markRead());
+		u0.value && sy() && (this.unread.value = 0, this.peek.value = null, this.talk.value?.markRead());
 	}
 };
-function iy(e, t) {
+function oy(e, t) {
 	return t instanceof W ? e.invitation && [
 		401,
 		403,
@@ -3307,50 +3315,50 @@ function iy(e, t) {
 		410
 	].includes(t.status) ? J("refused.invitation") : al(t.refusal) : al({});
 }
-var ay = () => c0.peek() && document.visibilityState === "visible" && (document.hasFocus() || !c0.peek());
-function oy(e, t) {
-	return e.type === "message" ? ey.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? !["nick", "read"].includes(e.kind) : e.type === "closed";
+var sy = () => u0.peek() && document.visibilityState === "visible" && (document.hasFocus() || !u0.peek());
+function cy(e, t) {
+	return e.type === "message" ? ny.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? !["nick", "read"].includes(e.kind) : e.type === "closed";
 }
-var sy = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), cy = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t])), ly = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function uy(e) {
+var ly = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), uy = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t])), dy = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function e2(e) {
 	let t = (t) => e.isMine(t) ? J("talk.you") : e.party(t)?.nick || J("talk.someone");
 	return e.events.value.flatMap((n) => {
 		if (n.type === "message") return [`${Y(n.at)} ${t(n.by)}: ${n.text}`];
 		if (n.type === "notice" && n.kind === "url") return [`${Y(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = l_(n, e);
-		return r ? [`${Y(n.at)} ${ly(r)}`] : [];
+		let r = d_(n, e);
+		return r ? [`${Y(n.at)} ${dy(r)}`] : [];
 	});
 }
-function dy(e, t) {
+function t2(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
 		cl(n),
 		"",
-		...uy(e),
+		...e2(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${J("copy.title", { day: ly(ul(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${J("copy.title", { day: dy(ul(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
-function e2({ chat: e, title: t }) {
+function n2({ chat: e, title: t }) {
 	let n = e.talk.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value;
 	return Z("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && Z(a0, {
+			n && Z(s0, {
 				talk: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.say(e, { answer: t }),
 				children: [
-					Z(s0, { talk: n }),
-					Z(lg, {
+					Z(l0, { talk: n }),
+					Z(dg, {
 						talk: n,
 						id: "pending",
-						onTakeBack: (t) => e.text.value = n2(e.text.value, t)
+						onTakeBack: (t) => e.text.value = i2(e.text.value, t)
 					}),
-					Z(og, { talk: n }),
+					Z(cg, { talk: n }),
 					e.ended.value === "token" && Z("p", {
 						class: "event",
 						children: J("refused.gone")
@@ -3367,13 +3375,13 @@ function e2({ chat: e, title: t }) {
 					children: J("wait.more")
 				})]
 			}),
-			Z(t2, { chat: e }),
+			Z(r2, { chat: e }),
 			n && !i && Z(af, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: Z(ng, { talk: n }),
+				before: Z(ig, { talk: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
@@ -3388,14 +3396,14 @@ function e2({ chat: e, title: t }) {
 					children: J("menu.new")
 				}), Z($, {
 					icon: rd,
-					onClick: () => n && dy(n, t),
+					onClick: () => n && t2(n, t),
 					children: J("menu.save")
 				})]
 			})
 		]
 	});
 }
-function t2({ chat: e }) {
+function r2({ chat: e }) {
 	let t = e.idle.left.value;
 	return Z(x, { children: [Z("p", {
 		id: "idle",
@@ -3410,29 +3418,29 @@ function t2({ chat: e }) {
 		children: J("line.reconnecting")
 	})] });
 }
-var n2 = (e, t) => e.trim() ? `${t}
-${e}` : t, r2 = new rs("localStorage", "holdfast."), i2 = [
+var i2 = (e, t) => e.trim() ? `${t}
+${e}` : t, a2 = new rs("localStorage", "holdfast."), o2 = [
 	"name",
 	"email",
 	"phone"
-], a2 = {
+], s2 = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, o2 = {
+}, c2 = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, s2 = () => [{
+}, l2 = () => [{
 	name: "name",
 	label: J("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
 }];
-function c2(e, t) {
+function u2(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
@@ -3440,8 +3448,8 @@ function c2(e, t) {
 	}
 	return n;
 }
-function l2({ chat: e, service: t, hidden: n }) {
-	let r = H({}), i = t?.fields.length ? t.fields : s2(), a = e.view.value === "starting";
+function d2({ chat: e, service: t, hidden: n }) {
+	let r = H({}), i = t?.fields.length ? t.fields : l2(), a = e.view.value === "starting";
 	return Z("form", {
 		id: "welcome",
 		class: "form",
@@ -3449,15 +3457,15 @@ function l2({ chat: e, service: t, hidden: n }) {
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = c2(i, c);
+			e.question.value = l, r.value = u2(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => i2.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !i2.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => o2.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !o2.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
@@ -3472,7 +3480,7 @@ function l2({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => Z(u2, {
+			i.map((e) => Z(e4, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3491,15 +3499,15 @@ function l2({ chat: e, service: t, hidden: n }) {
 		]
 	});
 }
-function u2({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = cf(r2, `field.${n}`), c = l0.value[n];
+function e4({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = cf(a2, `field.${n}`), c = d0.value[n];
 	return Z(ud, {
 		label: r,
 		hint: a ? "" : J("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: a2[i],
-		autocomplete: o2[n] ?? "off",
+		type: s2[i],
+		autocomplete: c2[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		trouble: t,
@@ -3518,7 +3526,7 @@ function u2({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Header.tsx
-function d2({ chat: e, title: t }) {
+function t4({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
 	return Z("header", { children: [
 		n && Z(dd, {
@@ -3540,7 +3548,7 @@ function d2({ chat: e, title: t }) {
 				children: r === "connected" && n ? `${t}, ${J("line.here")}` : r && r !== "reconnecting" ? J(`line.${r}`) : ""
 			})]
 		}),
-		e.talk.value && Z(e4, {
+		e.talk.value && Z(n4, {
 			chat: e,
 			title: t
 		}),
@@ -3548,11 +3556,11 @@ function d2({ chat: e, title: t }) {
 			bare: !0,
 			only: J("menu.close"),
 			icon: ou,
-			onClick: () => d0("close")
+			onClick: () => tv("close")
 		})
 	] });
 }
-function e4({ chat: e, title: t }) {
+function n4({ chat: e, title: t }) {
 	let n = H(!1), r = P(null), i = e.talk.value;
 	N(() => {
 		let e = (e) => {
@@ -3586,17 +3594,17 @@ function e4({ chat: e, title: t }) {
 				Z($, {
 					bare: !0,
 					icon: rd,
-					onClick: a(() => i && dy(i, t)),
+					onClick: a(() => i && t2(i, t)),
 					children: J("menu.save")
 				}),
 				Z($, {
 					bare: !0,
 					icon: ld,
-					"aria-pressed": nv.value,
+					"aria-pressed": iv.value,
 					onClick: () => {
-						nv.value = !nv.value;
+						iv.value = !iv.value;
 					},
-					children: [J("menu.sound"), nv.value ? Z(cu, {}) : null]
+					children: [J("menu.sound"), iv.value ? Z(cu, {}) : null]
 				}),
 				e.ended.value ? Z($, {
 					bare: !0,
@@ -3614,7 +3622,7 @@ function e4({ chat: e, title: t }) {
 		})]
 	});
 }
-function t4({ name: e, text: t, onClose: n }) {
+function r4({ name: e, text: t, onClose: n }) {
 	return Z("div", {
 		class: "peek",
 		children: [
@@ -3626,13 +3634,13 @@ function t4({ name: e, text: t, onClose: n }) {
 				type: "button",
 				class: "said",
 				"aria-label": J("peek.open"),
-				onClick: () => d0("open"),
+				onClick: () => tv("open"),
 				children: [Z("b", {
 					dir: "auto",
 					children: e
 				}), Z("span", {
 					dir: "auto",
-					children: um(t)
+					children: eh(t)
 				})]
 			}),
 			Z($, {
@@ -3644,7 +3652,7 @@ function t4({ name: e, text: t, onClose: n }) {
 		]
 	});
 }
-function n4({ service: e }) {
+function i4({ service: e }) {
 	var t;
 	let n = e?.open === !1;
 	return Z("div", {
@@ -3668,15 +3676,15 @@ function n4({ service: e }) {
 		]
 	});
 }
-var r4 = (e) => e.charAt(0).toUpperCase() + e.slice(1), i4 = document.documentElement;
-i4.classList.toggle("framed", ru), ["light", "dark"].includes(X.theme) && i4.classList.add(X.theme);
-function a4() {
-	let e = X.theme ? X.theme === "dark" : o4.matches;
-	for (let [t, n] of Object.entries(ds(X.accent, e) ?? {})) i4.style.setProperty(t, n);
+var a4 = (e) => e.charAt(0).toUpperCase() + e.slice(1), o4 = document.documentElement;
+o4.classList.toggle("framed", ru), ["light", "dark"].includes(X.theme) && o4.classList.add(X.theme);
+function s4() {
+	let e = X.theme ? X.theme === "dark" : c4.matches;
+	for (let [t, n] of Object.entries(ds(X.accent, e) ?? {})) o4.style.setProperty(t, n);
 }
-var o4 = matchMedia("(prefers-color-scheme: dark)");
-o4.addEventListener("change", a4), a4();
-var s4 = document.getElementById("page"), c4 = new ry(), l4 = R(null), u4 = async function(e, t) {
+var c4 = matchMedia("(prefers-color-scheme: dark)");
+c4.addEventListener("change", s4), s4();
+var l4 = document.getElementById("page"), u4 = new ay(), d4 = R(null), e3 = async function(e, t) {
 	let n = ac(e, t);
 	try {
 		await Promise.all(nc.map((e) => e(n)));
@@ -3684,7 +3692,7 @@ var s4 = document.getElementById("page"), c4 = new ry(), l4 = R(null), u4 = asyn
 		await Promise.all(nc.map((e) => e("en")));
 	}
 	K.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = K.value, document.documentElement.dir = tc.includes(n) ? "rtl" : "ltr";
-}([X.language, ...navigator.languages].filter(Boolean), tl), d4 = async function(e) {
+}([X.language, ...navigator.languages].filter(Boolean), tl), t3 = async function(e) {
 	let t = `v1/services/${encodeURIComponent(e)}?language=${encodeURIComponent(X.language || navigator.language)}`;
 	try {
 		return await eo(() => G("GET", t));
@@ -3693,39 +3701,39 @@ var s4 = document.getElementById("page"), c4 = new ry(), l4 = R(null), u4 = asyn
 		throw e;
 	}
 }(X.service).then((e) => {
-	l4.value = e;
+	d4.value = e;
 });
-i4.classList.add("early"), Promise.race([Promise.all([u4, d4]), sa(500)]).then(() => i4.classList.remove("early")), s4 && function(t, n) {
+o4.classList.add("early"), Promise.race([Promise.all([e3, t3]), sa(500)]).then(() => o4.classList.remove("early")), l4 && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
 }(Z(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = X.title || t?.title || r4(X.service), r = e.view.value !== "talk", i = e.unread.value;
+		let n = X.title || t?.title || a4(X.service), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = c0.value ? null : e.peek.value;
-		return N(() => d0("unread", { count: i }), [i]), N(() => {
-			document.documentElement.classList.toggle("peeks", !!a), d0("peek", { on: !!a });
-		}, [!!a]), a ? Z(t4, {
+		let a = u0.value ? null : e.peek.value;
+		return N(() => tv("unread", { count: i }), [i]), N(() => {
+			document.documentElement.classList.toggle("peeks", !!a), tv("peek", { on: !!a });
+		}, [!!a]), a ? Z(r4, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : Z("main", {
 			class: r ? "chat greets" : "chat",
 			onKeyDown: (e) => {
-				e.key === "Escape" && d0("close");
+				e.key === "Escape" && tv("close");
 			},
 			children: [
-				Z(d2, {
+				Z(t4, {
 					chat: e,
 					title: n
 				}),
-				r && Z(n4, { service: t }),
-				Z(l2, {
+				r && Z(i4, { service: t }),
+				Z(d2, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				Z(e2, {
+				Z(n2, {
 					chat: e,
 					title: n
 				})
@@ -3733,12 +3741,11 @@ i4.classList.add("early"), Promise.race([Promise.all([u4, d4]), sa(500)]).then((
 		});
 	},
 	{
-		chat: c4,
-		service: l4
+		chat: u4,
+		service: d4
 	}
-), s4), d0("ready");
-var e3 = () => {
+), l4), tv("ready");
+var n3 = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", e3), e3(), B(() => d0("talking", { on: !!c4.talk.value && !c4.ended.value }));
-export { U as t };
+window.addEventListener("focus", n3), n3(), B(() => tv("talking", { on: !!u4.talk.value && !u4.ended.value }));

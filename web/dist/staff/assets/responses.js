@@ -1,7 +1,6 @@
-import { $ as e, $t as t, D as n, Dt as r, F as i, I as a, Jt as o, O as s, P as c, Q as l, Qt as u, Rt as d, T as f, Xt as p, Y as m, Zt as h, _t as g, an as _, ct as v, dn as y, et as b, ht as x, it as S, ln as C, nt as w, on as T, q as E, st as D, un as O, ut as k, wt as A, z as j, zt as M } from "./shared.js";
-import { a as ee, i as N, n as P, r as F, t as I } from "./classPrivateFieldGet2.js";
+import { $ as e, $t as t, D as n, Dt as r, F as i, I as a, Jt as o, O as s, P as c, Q as l, Qt as u, Rt as d, T as f, Xt as p, Y as m, Zt as h, _t as g, an as _, ct as v, dn as y, et as b, ht as x, it as S, ln as C, nt as w, on as T, q as E, st as D, un as ee, ut as O, wt as k, z as A, zt as j } from "./shared.js";
 // src/responses/words.ts
-var L = u({
+var M = u({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -33,7 +32,7 @@ var L = u({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => o(() => import("./responses-de.js"), [], import.meta.url) }), R = [
+}, { de: () => o(() => import("./responses-de.js"), [], import.meta.url) }), N = [
 	"ar",
 	"de",
 	"en",
@@ -47,22 +46,22 @@ var L = u({
 	"tr",
 	"zh"
 ];
-function z(e) {
+function P(e) {
 	try {
 		return new Intl.DisplayNames(p.value, { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-function B({ wording: e, onChange: t }) {
+function F({ wording: e, onChange: t }) {
 	let n = (n, r) => t({ text: {
 		...e.text,
 		[n]: r
 	} });
-	return d(O, { children: [
-		Object.entries(e.text).map(([e, t]) => d(k, {
+	return d(ee, { children: [
+		Object.entries(e.text).map(([e, t]) => d(O, {
 			lines: 4,
-			label: e ? L("text.in", { language: z(e) }) : L("text"),
+			label: e ? M("text.in", { language: P(e) }) : M("text"),
 			value: t,
 			onInput: ({ currentTarget: t }) => n(e, t.value)
 		}, e)),
@@ -70,19 +69,19 @@ function B({ wording: e, onChange: t }) {
 			class: "row wraps",
 			children: [d("select", {
 				class: "field",
-				"aria-label": L("language.add"),
+				"aria-label": M("language.add"),
 				value: "",
 				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
 				children: [d("option", {
 					value: "",
-					children: L("language.add")
-				}), R.filter((t) => !(t in e.text)).map((e) => d("option", {
+					children: M("language.add")
+				}), N.filter((t) => !(t in e.text)).map((e) => d("option", {
 					value: e,
-					children: z(e)
+					children: P(e)
 				}, e))]
 			}), d("p", {
 				class: "soft small-text grow",
-				children: L("names", {
+				children: M("names", {
 					nick: "{{ nick }}",
 					agent: "{{ agent }}"
 				})
@@ -90,32 +89,32 @@ function B({ wording: e, onChange: t }) {
 		}),
 		d("div", {
 			class: "pair",
-			children: [d(k, {
-				label: L("shortcut"),
-				hint: L("shortcut.hint"),
+			children: [d(O, {
+				label: M("shortcut"),
+				hint: M("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), d(k, {
-				label: L("category"),
-				hint: L("optional"),
+			}), d(O, {
+				label: M("category"),
+				hint: M("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		d(V, {
+		d(I, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function V({ wording: { units: e }, onChange: t }) {
+function I({ wording: { units: e }, onChange: t }) {
 	let r = new Map(n.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
 	return d("fieldset", { children: [d("legend", { children: [
-		d("b", { children: L("units") }),
+		d("b", { children: M("units") }),
 		" ",
 		E.value && d("span", {
 			class: "soft",
-			children: L("units.all")
+			children: M("units.all")
 		})
 	] }), d("div", {
 		class: "row wraps",
@@ -129,47 +128,72 @@ function V({ wording: { units: e }, onChange: t }) {
 		}, t))
 	})] });
 }
+// \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
+function L(e, t) {
+	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
+}
+// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
+function R(e, t) {
+	L(e, t), t.add(e);
+}
+// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
+function z(e, t, n) {
+	L(e, t), t.set(e, n);
+}
+// \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
+function B(e, t, n) {
+	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
+	throw TypeError("Private element is not present on this object");
+}
+// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
+function V(e, t, n) {
+	return e.set(B(e, t), n), n;
+}
+// \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
+function H(e, t) {
+	return e.get(B(e, t));
+}
 // src/responses/library.ts
-var H = "v1/responses/entries", U = 6, W = (e) => JSON.stringify(e && [
+var U = "v1/responses/entries", W = 6, G = (e) => JSON.stringify(e && [
 	e.shortcut,
 	e.category,
 	e.units,
 	Object.entries(e.text).sort()
-]), G = () => m.peek()?.token ?? "", K = new WeakMap(), q = new WeakSet(), J = class {
+]), K = () => m.peek()?.token ?? "", q = new WeakMap(), J = new WeakSet(), Y = class {
 	constructor(e) {
-		ee(this, q), w(this, "entries", _(null)), w(this, "drafts", _(new Map())), N(this, K, void 0), P(K, this, new l("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(I(K, this).get("drafts"));
+		R(this, J), w(this, "entries", _(null)), w(this, "drafts", _(new Map())), z(this, q, void 0), V(q, this, new l("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(q, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
 	}
 	keep(e, t) {
 		let n = new Map(this.drafts.value);
-		t ? n.set(e, t) : n.delete(e), I(K, this).set("drafts", [...n]), this.drafts.value = n;
+		t ? n.set(e, t) : n.delete(e), H(q, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await b("GET", H, { token: G() });
+		let e = await b("GET", U, { token: K() });
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(t, n, r) {
 		for (let i = 0;; i += 1) try {
 			await this.load();
-			let e = W(this.entry(t)?.wording ?? null);
-			return e === W(r) || e === W(n) && (await F(q, this, Y).call(this, t, r), !0);
+			let e = G(this.entry(t)?.wording ?? null);
+			return e === G(r) || e === G(n) && (await B(J, this, X).call(this, t, r), !0);
 		} catch (t) {
-			if (!(t instanceof e && (t.again || t.code === "version_conflict")) || i + 1 >= U) throw t;
+			if (!(t instanceof e && (t.again || t.code === "version_conflict")) || i + 1 >= W) throw t;
 			await D(S(i));
 		}
 	}
 };
-async function Y(e, t) {
+async function X(e, t) {
 	let { version: n, responses: r } = this.entries.value ?? {
 		version: 0,
 		responses: []
 	}, i = {
-		token: G(),
+		token: K(),
 		headers: { "If-Match": String(n) },
 		body: t ?? void 0
-	}, { version: a } = await b(t ? "PUT" : "DELETE", `${H}?${new URLSearchParams({ name: e })}`, i), o = t ? [{
+	}, { version: a } = await b(t ? "PUT" : "DELETE", `${U}?${new URLSearchParams({ name: e })}`, i), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -183,37 +207,37 @@ async function Y(e, t) {
 	};
 }
 // src/responses/Editor.tsx
-function X(t) {
+function Z(t) {
 	if (!(t instanceof e)) throw t;
 	return t.code === "malformed_field" ? t.message : i(t.refusal);
 }
-var Z = ({ shortcut: e, category: t, units: n, text: r }) => ({
+var Q = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
 	category: t?.trim() || null,
 	units: n,
 	text: Object.fromEntries(Object.entries(r).filter(([, e]) => e.trim()))
-}), Q = () => ({
+}), te = () => ({
 	shortcut: null,
 	category: null,
 	units: n.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function te({ library: e, name: t, open: n, saved: r }, i, a) {
-	if (a && Object.keys(a.text).length === 0) return L("text.needed");
-	if (a?.units.length === 0 && !E.value) return L("units.needed");
+async function ne({ library: e, name: t, open: n, saved: r }, i, a) {
+	if (a && Object.keys(a.text).length === 0) return M("text.needed");
+	if (a?.units.length === 0 && !E.value) return M("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
-	if (t === "") return L("name.taken", { name: o });
+	if (t === "") return M("name.taken", { name: o });
 	let s = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
 		...i,
 		from: s
-	}), s ? L("changed", { text: Object.values(s.text).join(" · ") }) : L("deleted");
+	}), s ? M("changed", { text: Object.values(s.text).join(" · ") }) : M("deleted");
 }
-function ne(e) {
+function re(e) {
 	let { library: n, name: r, open: i, saved: a } = e, [o, s] = [n.entry(r), n.drafts.value.get(r)], c = s ?? {
 		name: r,
-		wording: o?.wording ?? Q(),
+		wording: o?.wording ?? te(),
 		from: o?.wording ?? null
 	}, [l, u, f] = [
 		t(""),
@@ -222,14 +246,14 @@ function ne(e) {
 	], p = (e) => {
 		l.value = "", a.value = null, n.keep(r, e);
 	}, m = async (t) => {
-		u.value ||= (u.value = !0, l.value = await te(e, c, t).catch(X), !1);
+		u.value ||= (u.value = !0, l.value = await ne(e, c, t).catch(Z), !1);
 	}, h = () => {
 		f.value && m(null), f.value = !f.value;
 	}, _ = o?.editable === !1;
 	return d("form", {
 		"aria-busy": u,
 		onSubmit: (e) => {
-			e.preventDefault(), m(Z(c.wording));
+			e.preventDefault(), m(Q(c.wording));
 		},
 		children: [
 			d("div", {
@@ -238,11 +262,11 @@ function ne(e) {
 					d("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: r || L("new")
+						children: r || M("new")
 					}),
 					o?.has_content && d("span", {
 						class: "chip",
-						children: [d(A, {}), L("content")]
+						children: [d(k, {}), M("content")]
 					}),
 					o?.file && d("span", {
 						class: "chip",
@@ -251,7 +275,7 @@ function ne(e) {
 					d(v, {
 						bare: !0,
 						icon: g,
-						only: L("back"),
+						only: M("back"),
 						onClick: () => {
 							i.value = null;
 						}
@@ -260,15 +284,15 @@ function ne(e) {
 			}),
 			d("fieldset", {
 				disabled: _ || u.value,
-				children: [r === "" && d(k, {
-					label: L("name"),
+				children: [r === "" && d(O, {
+					label: M("name"),
 					required: !0,
 					value: c.name,
 					onInput: ({ currentTarget: e }) => p({
 						...c,
 						name: e.value
 					})
-				}), d(B, {
+				}), d(F, {
 					wording: c.wording,
 					onChange: (e) => p({
 						...c,
@@ -286,38 +310,38 @@ function ne(e) {
 			}),
 			_ ? d("p", {
 				class: "soft",
-				children: L("foreign")
+				children: M("foreign")
 			}) : d("div", {
 				class: "row wraps",
 				children: [
 					d(v, {
 						main: !0,
 						type: "submit",
-						children: L("save")
+						children: M("save")
 					}),
 					s && d(v, {
 						bare: !0,
 						onClick: () => p(null),
-						children: L("discard")
+						children: M("discard")
 					}),
 					d("span", {
 						class: "grow soft",
 						role: "status",
-						children: a.value === r && L("saved")
+						children: a.value === r && M("saved")
 					}),
 					o && d(v, {
 						bare: !f.value,
 						onClick: h,
-						children: L(f.value ? "delete.sure" : "delete")
+						children: M(f.value ? "delete.sure" : "delete")
 					})
 				]
 			})
 		]
 	});
 }
-function re({ who: e }) {
-	let n = T(() => new J(e.agent), []), r = t([...n.drafts.peek().keys()].at(-1) ?? null), i = t(null), o = t(""), c = async () => {
-		await s(m.peek()?.token ?? ""), o.value = await n.load().then(() => "", X);
+function ie({ who: e }) {
+	let n = T(() => new Y(e.agent), []), r = t([...n.drafts.peek().keys()].at(-1) ?? null), i = t(null), o = t(""), c = async () => {
+		await s(m.peek()?.token ?? ""), o.value = await n.load().then(() => "", Z);
 	}, u = T(() => new a(e, {
 		store: new l("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
@@ -325,18 +349,18 @@ function re({ who: e }) {
 	}), []);
 	C(() => (u.start(), () => u.stop()), []);
 	let f = n.entries.value;
-	return d(j, {
+	return d(A, {
 		page: "responses",
 		line: u,
-		status: f && d("span", { children: L("version", { version: f.version }) }),
+		status: f && d("span", { children: M("version", { version: f.version }) }),
 		children: d("main", {
 			class: `library ${r.value === null ? "" : "edits"}`,
 			children: [
 				d("h1", {
 					class: "unseen",
-					children: L("title")
+					children: M("title")
 				}),
-				f ? d(oe, {
+				f ? d(se, {
 					library: n,
 					open: r
 				}) : d("p", {
@@ -348,8 +372,8 @@ function re({ who: e }) {
 					class: "leaf",
 					children: f && (r.value === null ? d("p", {
 						class: "empty",
-						children: L("choose")
-					}) : d(ne, {
+						children: M("choose")
+					}) : d(re, {
 						library: n,
 						name: r.value,
 						open: r,
@@ -360,14 +384,14 @@ function re({ who: e }) {
 		})
 	});
 }
-var ie = ({ name: e, wording: t }) => f([
+var ae = ({ name: e, wording: t }) => f([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
-].join(" ")), ae = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function oe({ library: e, open: n }) {
-	let i = t(""), a = f(i.value), o = (e.entries.value?.responses ?? []).filter((e) => ie(e).includes(a)).sort(ae);
+].join(" ")), oe = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
+function se({ library: e, open: n }) {
+	let i = t(""), a = f(i.value), o = (e.entries.value?.responses ?? []).filter((e) => ae(e).includes(a)).sort(oe);
 	return d("div", {
 		class: "entries",
 		children: [
@@ -376,8 +400,8 @@ function oe({ library: e, open: n }) {
 				children: [d("input", {
 					type: "search",
 					class: "field",
-					"aria-label": L("find"),
-					placeholder: L("find"),
+					"aria-label": M("find"),
+					placeholder: M("find"),
 					onInput: ({ currentTarget: e }) => {
 						i.value = e.value;
 					}
@@ -386,12 +410,12 @@ function oe({ library: e, open: n }) {
 					onClick: () => {
 						n.value = "";
 					},
-					children: L("new")
+					children: M("new")
 				})]
 			}),
 			o.length === 0 && d("p", {
 				class: "empty",
-				children: L("none")
+				children: M("none")
 			}),
 			d("ul", { children: o.map(({ name: t, wording: r }) => d("li", { children: d("button", {
 				type: "button",
@@ -411,7 +435,7 @@ function oe({ library: e, open: n }) {
 						d("span", { class: "grow" }),
 						d("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(t) ? L("unsaved") : r.category
+							children: e.drafts.value.has(t) ? M("unsaved") : r.category
 						})
 					]
 				}), d("span", {
@@ -425,11 +449,11 @@ function oe({ library: e, open: n }) {
 }
 // src/responses/main.tsx
 var $ = document.getElementById("page");
-await h(navigator.languages, M), $ && y(d(
+await h(navigator.languages, j), $ && y(d(
 	// src/responses/Responses.tsx
 	function() {
 		let e = m.value;
-		return e ? d(re, { who: e }, e.agent) : d(c, {});
+		return e ? d(ie, { who: e }, e.agent) : d(c, {});
 	},
 	{}
 ), $);

@@ -3,7 +3,12 @@ var e, t, n, r, i, a, o, s, c, l, u, d = Symbol.for("pv"), f = {}, p = [], m = /
 function v(e) {
 	e && e.parentNode && e.remove();
 }
-function y(n, r, i, a, o) {
+function y(e, t, n) {
+	var r, i, a, o = {}, s = arguments.length;
+	for (a in t) a == "key" ? r = t[a] : a == "ref" && typeof e != "function" ? i = t[a] : o[a] = t[a];
+	return s > 2 && (o.children = s > 3 ? g.call(arguments, 2) : n), b(e, o, r, i, null);
+}
+function b(n, r, i, a, o) {
 	var s = {
 		type: n,
 		props: r,
@@ -21,10 +26,10 @@ function y(n, r, i, a, o) {
 	};
 	return !o && e.vnode && e.vnode(s), s;
 }
-function b(e) {
+function x(e) {
 	return e.children;
 }
-function x(e, t) {
+function S(e, t) {
 	this.props = e, this.context = t, this.__g = 0;
 }
 function ee(e, t) {
@@ -34,27 +39,27 @@ function ee(e, t) {
 	}
 	return e.__ && ee(e.__, e.__i + 1);
 }
-function S(t) {
-	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(C);
+function C(t) {
+	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(w);
 }
-function C() {
+function w() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), oe(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, E(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), E(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, le(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
-		(a = r.length) && (i || queueMicrotask)(C);
+		(a = r.length) && (i || queueMicrotask)(w);
 	}
 }
 function te(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = w(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = oe(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && ue(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = T(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = E(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && D(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = ne(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
-function w(e, t, n, r, i) {
-	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, x = 0, S = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = y(null, o) : h(o) ? o = S[a] = y(b, { children: o }) : o.constructor === d && o.__b ? o = S[a] = y(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = ne(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, x = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
-	if (x) {
+function T(e, t, n, r, i) {
+	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, y = 0, S = e.__k = Array(i);
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = re(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
+	if (y) {
 		for (u = [], f = [], a = 0; a < i; a++) if ((o = S[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
 			u[v] = o.__i, f[a] = v + 1;
@@ -64,18 +69,18 @@ function w(e, t, n, r, i) {
 	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), de(s, s));
 	return r;
 }
-function T(e, t, n, r) {
+function ne(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = T(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = ne(o, t, n, !1));
 		return t;
 	}
 	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function ne(e, t, n, r) {
+function re(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -84,18 +89,18 @@ function ne(e, t, n, r) {
 	}
 	return -1;
 }
-function re(e, t, n) {
+function ie(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function ie(e, t, n, r, i) {
+function ae(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || re(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || re(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ie(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || ie(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ae(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = oe(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -106,7 +111,7 @@ function ie(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function ae(t) {
+function oe(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -116,14 +121,14 @@ function ae(t) {
 		}
 	};
 }
-function oe(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, S, C, w, T, ne, re, ie, ae, oe, E, ue, D, pe, O = n.type;
+function E(t, n, r, i, a, o, s, c, l, u) {
+	var f, m, h, g, y, b, C, w, T, ne, re, ie, ae, oe, E, le, D, pe, O = n.type;
 	if (n.constructor !== d) return null;
 	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = se(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
 	e: if (typeof O == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (f = O.prototype) && f.render, ne = (f = O.contextType) && i[f.__c], re = f ? ne ? ne.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new O(w, re) : (n.__c = g = new x(w, re), g.constructor = O, g.render = fe), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), O.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, O.getDerivedStateFromProps(w, g.__s)))), y = g.props, S = g.state, g.__v = n, r.__c) {
+			if (w = n.props, T = (f = O.prototype) && f.render, ne = (f = O.contextType) && i[f.__c], re = f ? ne ? ne.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new O(w, re) : (n.__c = g = new S(w, re), g.constructor = O, g.render = fe), ne && ne.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), O.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, O.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
 				if (w !== y && T && !O.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, re), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, re)) {
 					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
@@ -131,14 +136,14 @@ function oe(t, n, r, i, a, o, s, c, l, u) {
 					break e;
 				}
 				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, re), T && g.componentDidUpdate && g.__h.push(function() {
-					g.componentDidUpdate(y, S, C);
+					g.componentDidUpdate(y, b, C);
 				});
 			} else T && !O.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
 			g.context = re, g.props = w, g.__P = t, g.__g &= -5, ie = e.__r, ae = T ? 1 : 25;
 			do
 				g.__g &= -9, ie && ie(n), f = g.render(g.props, g.state = g.__s, g.context);
 			while (8 & g.__g && --ae);
-			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, S)), oe = f && f.type === b && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), oe = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
 				e && de(e, e);
 			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, oe, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
@@ -148,10 +153,10 @@ function oe(t, n, r, i, a, o, s, c, l, u) {
 						for (~(D = o.indexOf(c || void 0)) || (D = o.length); (pe = o[D - 1]) && pe.nodeType == 8;) D--;
 						for (; D < o.length; D++) if (pe = o[D]) {
 							if (o[D] = null, E) {
-								if (pe == ue) break;
+								if (pe == le) break;
 							} else {
 								if (pe.nodeType != 8) break;
-								pe.data.startsWith("$s") && (ue = se(E = pe));
+								pe.data.startsWith("$s") && (le = se(E = pe));
 							}
 						}
 					}
@@ -166,7 +171,7 @@ function oe(t, n, r, i, a, o, s, c, l, u) {
 				e && (e.__ = n);
 			}), t && t.then || ce(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = le(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = ue(r.__e, n, r, i, a, o, s, l, u, t);
 	return (f = e.diffed) && f(n), c;
 }
 function se(e, t) {
@@ -181,8 +186,8 @@ function se(e, t) {
 function ce(e) {
 	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(ce));
 }
-function E(t, n, r) {
-	for (var i = 0; i < r.length;) ue(r[i++], r[i++], r[i++]);
+function le(t, n, r) {
+	for (var i = 0; i < r.length;) D(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -193,7 +198,7 @@ function E(t, n, r) {
 		}
 	});
 }
-function le(t, n, r, i, a, o, s, c, l, u) {
+function ue(t, n, r, i, a, o, s, c, l, u) {
 	var d, p, h, _, y, b, x, S, C = r.props || f, w = n.props, T = n.type;
 	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
 		for (d = 0; d < o.length; d++) if ((y = o[d]) && (T ? y.localName == T : y.nodeType == 3)) {
@@ -207,13 +212,13 @@ function le(t, n, r, i, a, o, s, c, l, u) {
 	}
 	if (T) {
 		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(y = t.attributes[d]).name] = y.value;
-		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || ie(t, d, null, y, a);
-		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || ie(t, d, y, C[d], a);
-		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || ie(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ie(t, d, x, C[d], a));
+		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || ae(t, d, null, y, a);
+		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || ae(t, d, y, C[d], a);
+		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || ae(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && ae(t, d, x, C[d], a));
 	} else C === w || c && t.data == w || (t.data = w);
 	return t;
 }
-function ue(t, n, r, i) {
+function D(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
@@ -222,7 +227,7 @@ function ue(t, n, r, i) {
 }
 function de(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || ue(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || D(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -236,9 +241,9 @@ function de(t, n, r) {
 function fe(e, t, n) {
 	return this.constructor(e, n);
 }
-function D(t, n) {
+function pe(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = y(b, { children: [t] }), a = [], o = [], oe(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), E(a, n.__k, o), n.__k.props.children = null;
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], E(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), le(a, n.__k, o), n.__k.props.children = null;
 }
 e = { __e: function(e, t, n, r) {
 	for (var i, o, s; t = t.__;) if ((i = t.__c) && (t = i.__v) && !(1 & i.__g)) {
@@ -252,16 +257,16 @@ e = { __e: function(e, t, n, r) {
 	throw a = 0, e;
 } }, t = 0, n = function(e) {
 	return e != null && e.constructor === d;
-}, x.prototype.setState = function(e, t) {
+}, S.prototype.setState = function(e, t) {
 	var n = this.__s;
-	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), S(this)));
-}, x.prototype.forceUpdate = function(e) {
-	this.__v && (this.__g |= 4, e && this.__h.push(e), S(this));
-}, x.prototype.render = b, r = [], a = 0, o = function(e, t) {
+	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), C(this)));
+}, S.prototype.forceUpdate = function(e) {
+	this.__v && (this.__g |= 4, e && this.__h.push(e), C(this));
+}, S.prototype.render = x, r = [], a = 0, o = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // src/words/customer/en.ts
-var pe = {
+var O = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -347,10 +352,10 @@ var pe = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, O, k, me, he = Object.is, ge = 0, _e = [], et = [], A = e, tt = A.__r, nt = A.diffed, rt = A.__c, it = A.unmount;
-function at(e) {
-	var t = O++;
-	A.__h && A.__h(k, t, ge || e), ge = 0;
+}, me, k, he, ge = Object.is, _e = 0, et = [], tt = [], A = e, nt = A.__r, rt = A.diffed, it = A.__c, at = A.unmount;
+function ot(e) {
+	var t = me++;
+	A.__h && A.__h(k, t, _e || e), _e = 0;
 	var n = k.__H || (k.__H = {
 		__: [],
 		__h: []
@@ -358,29 +363,29 @@ function at(e) {
 	return n.__[t] || (n.__[t] = {});
 }
 function j(e, t) {
-	var n = at(3);
+	var n = ot(3);
 	!A.__s && _t(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, k.__H.__h.push(n));
 }
-function ot(e, t) {
-	var n = at(4);
+function st(e, t) {
+	var n = ot(4);
 	!A.__s && _t(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, k.__h.push(n));
 }
 function M(e) {
-	return ge = 5, st(function() {
+	return _e = 5, N(function() {
 		return { current: e };
 	}, []);
 }
-function st(e, t) {
-	var n = at(7);
+function N(e, t) {
+	var n = ot(7);
 	return _t(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
 function ct(e, t) {
-	return ge = 8, st(function() {
+	return _e = 8, N(function() {
 		return e;
 	}, t);
 }
 function lt() {
-	for (var e = at(11), t = k.__v; !e.__;) {
+	for (var e = ot(11), t = k.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
@@ -395,13 +400,13 @@ function ut(e) {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = et.shift();) r();
-	et = n;
+	}; t = tt.shift();) r();
+	tt = n;
 }
 function dt() {
 	var e;
 	do
-		for (ut(1); e = _e.shift();) {
+		for (ut(1); e = et.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
 				t.__h.some(ht), t.__h.some(gt), t.__h = [];
@@ -409,18 +414,18 @@ function dt() {
 				t.__h = [], A.__e(n, e.__v);
 			}
 		}
-	while (et.length);
+	while (tt.length);
 }
 A.__k = ut, A.__r = function(e) {
-	tt && tt(e);
+	nt && nt(e);
 	var t = e.__c, n = t.__H;
 	n && (k == t ? t.__h = [] : (n.__h.some(ht), n.__h.some(gt)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), k = t, O = 0;
+	})), k = t, me = 0;
 }, A.diffed = function(e) {
-	nt && nt(e);
+	rt && rt(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && mt(_e.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && mt(et.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
 	})), k = null;
 }, A.__c = function(e, t) {
@@ -434,9 +439,9 @@ A.__k = ut, A.__r = function(e) {
 				throw t;
 			}];
 		}
-	}), rt && rt(e, t);
+	}), it && it(e, t);
 }, A.unmount = function(e) {
-	it && it(e);
+	at && at(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -445,7 +450,7 @@ A.__k = ut, A.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, mt(et.push(r));
+				r.__P = n, mt(tt.push(r));
 			} else ht(r);
 		} catch (e) {
 			t = e;
@@ -459,7 +464,7 @@ function pt(e) {
 	}, n = setTimeout(t, 35), r = ft && requestAnimationFrame(t);
 }
 function mt(e) {
-	e != 1 && me == A.requestAnimationFrame || ((me = A.requestAnimationFrame) || pt)(dt);
+	e != 1 && he == A.requestAnimationFrame || ((he = A.requestAnimationFrame) || pt)(dt);
 }
 function ht(e) {
 	var t = e.__c;
@@ -470,27 +475,27 @@ function gt(e) {
 }
 function _t(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !he(t, e[n]);
+		return !ge(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var en = Symbol.for("preact-signals");
 function tn() {
-	if (P > 1) P--;
+	if (sn > 1) sn--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = un;
-			for (un = void 0; e !== void 0;) {
+			var e = dn;
+			for (dn = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
 		})(); on !== void 0;) {
 			var n = on;
-			for (on = void 0, sn++; n !== void 0;) {
+			for (on = void 0, cn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && pn(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && mn(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -498,43 +503,43 @@ function tn() {
 				n = r;
 			}
 		}
-		if (sn = 0, P--, t) throw e;
+		if (cn = 0, sn--, t) throw e;
 	}
 }
 function nn(e) {
-	if (P > 0) return e();
-	ln = ++cn, P++;
+	if (sn > 0) return e();
+	un = ++ln, sn++;
 	try {
 		return e();
 	} finally {
 		tn();
 	}
 }
-var rn, N = void 0;
+var rn, P = void 0;
 function an(e) {
-	var t = N, n = rn;
-	rn = N = void 0;
+	var t = P, n = rn;
+	rn = P = void 0;
 	try {
 		return e();
 	} finally {
-		N = t, rn = n;
+		P = t, rn = n;
 	}
 }
-var on = void 0, P = 0, sn = 0, cn = 0, ln = 0, un = void 0, dn = 0;
-function fn(e) {
-	if (N !== void 0) {
+var on = void 0, sn = 0, cn = 0, ln = 0, un = 0, dn = void 0, fn = 0;
+function pn(e) {
+	if (P !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== N) return t = {
+		if (t === void 0 || t.t !== P) return t = {
 			i: 0,
 			S: e,
-			p: N.s,
+			p: P.s,
 			n: void 0,
-			t: N,
+			t: P,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, N.s !== void 0 && (N.s.n = t), N.s = t, e.n = t, 32 & N.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = N.s, t.n = void 0, N.s.n = t, N.s = t), t;
+		}, P.s !== void 0 && (P.s.n = t), P.s = t, e.n = t, 32 & P.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
 	}
 }
 function F(e, t) {
@@ -559,7 +564,7 @@ F.prototype.brand = en, F.prototype.h = function() {
 	}
 }, F.prototype.subscribe = function(e) {
 	var t = this;
-	return ir(function() {
+	return ar(function() {
 		var n = t.value;
 		an(function() {
 			return e(n);
@@ -578,22 +583,22 @@ F.prototype.brand = en, F.prototype.h = function() {
 	});
 }, Object.defineProperty(F.prototype, "value", {
 	get: function() {
-		var e = fn(this);
+		var e = pn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (sn > 100) throw Error("Cycle detected");
+			if (cn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				P !== 0 && sn === 0 && e.l !== ln && (e.l = ln, un = {
+				sn !== 0 && cn === 0 && e.l !== un && (e.l = un, dn = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: un
+					o: dn
 				});
 			}
-			this.v = e, this.i++, dn++, P++;
+			this.v = e, this.i++, fn++, sn++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
@@ -605,11 +610,11 @@ F.prototype.brand = en, F.prototype.h = function() {
 function I(e, t) {
 	return new F(e, t);
 }
-function pn(e) {
+function mn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function mn(e) {
+function hn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -618,86 +623,86 @@ function mn(e) {
 		}
 	}
 }
-function hn(e) {
+function gn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function gn(e, t) {
-	F.call(this, void 0, t), this.x = e, this.s = void 0, this.g = dn - 1, this.f = 4;
+function _n(e, t) {
+	F.call(this, void 0, t), this.x = e, this.s = void 0, this.g = fn - 1, this.f = 4;
 }
-gn.prototype = new F(), gn.prototype.h = function() {
+_n.prototype = new F(), _n.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === dn)) return !0;
-	if (this.g = dn, this.f |= 1, this.i > 0 && !pn(this)) return this.f &= -2, !0;
-	var e = N;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === fn)) return !0;
+	if (this.g = fn, this.f |= 1, this.i > 0 && !mn(this)) return this.f &= -2, !0;
+	var e = P;
 	try {
-		mn(this), N = this;
+		hn(this), P = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return N = e, hn(this), this.f &= -2, !0;
-}, gn.prototype.S = function(e) {
+	return P = e, gn(this), this.f &= -2, !0;
+}, _n.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
 	F.prototype.S.call(this, e);
-}, gn.prototype.U = function(e) {
+}, _n.prototype.U = function(e) {
 	if (this.t !== void 0 && (F.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, gn.prototype.N = function() {
+}, _n.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(gn.prototype, "value", { get: function() {
+}, Object.defineProperty(_n.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = fn(this);
+	var e = pn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function _n(e, t) {
-	return new gn(e, t);
+function er(e, t) {
+	return new _n(e, t);
 }
-function er(e) {
+function tr(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		P++;
-		var n = N;
-		N = void 0;
+		sn++;
+		var n = P;
+		P = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, tr(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, nr(e), t;
 		} finally {
-			N = n, tn();
+			P = n, tn();
 		}
 	}
 }
-function tr(e) {
-	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, er(e);
-}
 function nr(e) {
-	if (N !== this) throw Error("Out-of-order effect");
-	hn(this), N = e, this.f &= -2;
+	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
+	e.s = void 0, tr(e);
+}
+function rr(e) {
+	if (P !== this) throw Error("Out-of-order effect");
+	gn(this), P = e, this.f &= -2;
 	try {
-		8 & this.f && tr(this);
+		8 & this.f && nr(this);
 	} finally {
 		tn();
 	}
 }
-function rr(e, t) {
+function ir(e, t) {
 	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, rn && rn.push(this);
 }
-rr.prototype.c = function() {
+ir.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -706,20 +711,20 @@ rr.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, rr.prototype.S = function() {
+}, ir.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, er(this), mn(this), P++;
-	var e = N;
-	return N = this, nr.bind(this, e);
-}, rr.prototype.N = function() {
+	this.f |= 1, this.f &= -9, tr(this), hn(this), sn++;
+	var e = P;
+	return P = this, rr.bind(this, e);
+}, ir.prototype.N = function() {
 	2 & this.f || (this.f |= 2, this.u = on, on = this);
-}, rr.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || tr(this);
-}, rr.prototype.dispose = function() {
+}, ir.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || nr(this);
+}, ir.prototype.dispose = function() {
 	this.d();
 };
-function ir(e, t) {
-	var n = new rr(e, t);
+function ar(e, t) {
+	var n = new ir(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -729,35 +734,35 @@ function ir(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var ar, or, sr, cr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, lr = [], ur = [];
-ir(function() {
-	ar = this.N;
+var or, sr, cr, lr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, ur = [], dr = [];
+ar(function() {
+	or = this.N;
 })();
-function dr(t, n) {
+function fr(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function fr(e) {
-	if (sr) {
-		var t = sr;
-		sr = void 0, t();
-	}
-	sr = e && e.S();
-}
 function pr(e) {
+	if (cr) {
+		var t = cr;
+		cr = void 0, t();
+	}
+	cr = e && e.S();
+}
+function mr(e) {
 	var t = this, r = e.data, i = L(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = st(function() {
+	var a = N(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = _n(function() {
+		var a = er(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = _n(function() {
+		}), o = er(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = ir(function() {
-			if (this.N = ni, o.value) {
+		}), s = ar(function() {
+			if (this.N = ri, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -768,18 +773,14 @@ function pr(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-pr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
+mr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 	constructor: {
 		configurable: !0,
-		value: function(e, t, n) {
-			var r, i, a, o = {}, s = arguments.length;
-			for (a in t) a == "key" ? r = t[a] : a == "ref" && typeof e != "function" ? i = t[a] : o[a] = t[a];
-			return s > 2 && (o.children = s > 3 ? g.call(arguments, 2) : n), y(e, o, r, i, null);
-		}(b, null).constructor
+		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: pr
+		value: mr
 	},
 	props: {
 		configurable: !0,
@@ -794,8 +795,8 @@ pr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), dr("__b", function(e, t) {
-	if (fr(), or = void 0, typeof t.type == "string") {
+}), fr("__b", function(e, t) {
+	if (pr(), sr = void 0, typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
@@ -803,26 +804,26 @@ pr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 		}
 	}
 	e(t);
-}), dr("__r", function(e, t) {
-	if (e(t), t.type !== b) {
-		fr();
+}), fr("__r", function(e, t) {
+	if (e(t), t.type !== x) {
+		pr();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return ir(function() {
+			return ar(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				cr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				lr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), or = r, fr(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), sr = r, pr(n);
 	}
-}), dr("__e", function(e, t, n, r) {
-	fr(), or = void 0, e(t, n, r);
-}), dr("diffed", function(e, t) {
-	fr(), or = void 0;
+}), fr("__e", function(e, t, n, r) {
+	pr(), sr = void 0, e(t, n, r);
+}), fr("diffed", function(e, t) {
+	pr(), sr = void 0;
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -832,25 +833,25 @@ pr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = mr(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = hr(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function mr(e, t, n, r) {
+function hr(e, t, n, r) {
 	var i = t in e && e.ownerSVGElement === void 0, a = I(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: ir(function() {
-			this.N = ni;
+		d: ar(function() {
+			this.N = ri;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-dr("unmount", function(e, t) {
+fr("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -880,11 +881,11 @@ dr("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), dr("__k", function(e) {
+}), fr("__k", function(e) {
 	return an(e);
-}), dr("__h", function(e, t, n, r) {
+}), fr("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
-}), x.prototype.shouldComponentUpdate = function(e, t) {
+}), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
 	var n = this.__$u, r = n && n.s !== void 0;
 	for (var i in t) return !0;
@@ -897,58 +898,58 @@ dr("unmount", function(e, t) {
 	return !1;
 };
 function L(e, t) {
-	return st(function() {
+	return N(function() {
 		return I(e, t);
 	}, []);
 }
-var hr = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
+var gr = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
 	var t = function() {
 		clearTimeout(n), cancelAnimationFrame(r), e();
 	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, gr = function(e) {
+}, _r = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function _r() {
-	nn(function() {
-		for (var e; e = lr.shift();) ar.call(e);
-	});
-}
 function ei() {
-	lr.push(this) === 1 && (e.requestAnimationFrame || hr)(_r);
+	nn(function() {
+		for (var e; e = ur.shift();) or.call(e);
+	});
 }
 function ti() {
-	nn(function() {
-		for (var e; e = ur.shift();) ar.call(e);
-	});
+	ur.push(this) === 1 && (e.requestAnimationFrame || gr)(ei);
 }
 function ni() {
-	ur.push(this) === 1 && (e.requestAnimationFrame || gr)(ti);
+	nn(function() {
+		for (var e; e = dr.shift();) or.call(e);
+	});
 }
-function ri(e, t) {
+function ri() {
+	dr.push(this) === 1 && (e.requestAnimationFrame || _r)(ni);
+}
+function ii(e, t) {
 	var n = M(e);
 	n.current = e;
-	var r = or;
+	var r = sr;
 	j(function() {
-		return ir(function() {
-			if (this.N = ei, !(r && 8 & r.__$f)) return n.current();
+		return ar(function() {
+			if (this.N = ti, !(r && 8 & r.__$f)) return n.current();
 		}, t);
 	}, []);
 }
 // src/words/speak.ts
-var R = I("en"), ii = [
+var R = I("en"), ai = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], ai = [], z = (e) => `⁨${e}⁩`;
-function oi(e, t = {}) {
+], oi = [], z = (e) => `⁨${e}⁩`;
+function si(e, t = {}) {
 	let n = I({
 		code: "en",
 		texts: e
 	});
-	return ai.push(async (r) => {
+	return oi.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -964,37 +965,37 @@ function oi(e, t = {}) {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? si(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? ci(o, i, r) : String(o), r, i);
 	};
 }
-function si(e, t, { count: n = 0 }) {
+function ci(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function ci(e, t) {
+function li(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function li(e, t) {
-	let n = ci(e, t);
+async function ui(e, t) {
+	let n = li(e, t);
 	try {
-		await Promise.all(ai.map((e) => e(n)));
+		await Promise.all(oi.map((e) => e(n)));
 	} catch {
-		await Promise.all(ai.map((e) => e("en")));
+		await Promise.all(oi.map((e) => e("en")));
 	}
-	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = ii.includes(n) ? "rtl" : "ltr";
+	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = ai.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var ui = (function() {
+var di = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), di = function(e, t) {
+})(), fi = function(e, t) {
 	return new URL(e, t).href;
-}, fi = {}, pi = {}, mi = function(e) {
+}, pi = {}, mi = {}, hi = function(e) {
 	return e.pathname.endsWith(".css");
-}, hi = function(e, t, n) {
+}, gi = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1021,9 +1022,9 @@ var ui = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = di(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = mi(i);
-			return hi(fi, i.href, () => {
+			t = fi(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = hi(i);
+			return gi(pi, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1035,12 +1036,12 @@ var ui = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? pi[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? mi[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : ui, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete pi[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : di, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete mi[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (pi[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (mi[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1055,7 +1056,7 @@ var ui = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, gi = {
+}, _i = {
 	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
 	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
 	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
@@ -1068,24 +1069,24 @@ var ui = (function() {
 	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
 	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
 };
-[...Object.keys(gi)];
-var V = oi(pe, gi), _i = [
+[...Object.keys(_i)];
+var V = si(O, _i), ea = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function ea(e) {
+function ta(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: _i[t] ?? "byte",
+		unit: ea[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
 	return new Intl.NumberFormat(R.value, r).format(n);
 }
 // src/words/refused.ts
-var ta = {
+var na = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1110,37 +1111,37 @@ var ta = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, na = ({ code: e = "", limit: t = 0 }) => V(ta[e] ?? "refused.other", { size: ea(t) }), ra = new Map();
-function ia(e, t) {
-	let n = `${R.value} ${e}`, r = ra.get(n);
+}, ra = ({ code: e = "", limit: t = 0 }) => V(na[e] ?? "refused.other", { size: ta(t) }), ia = new Map();
+function aa(e, t) {
+	let n = `${R.value} ${e}`, r = ia.get(n);
 	if (r) return r;
 	let i = new Intl.DateTimeFormat(R.value, t);
-	return ra.set(n, i), i;
+	return ia.set(n, i), i;
 }
-function aa(e) {
+function oa(e) {
 	try {
 		return new Intl.DisplayNames([R.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var oa = (e) => ia("time", {
+var sa = (e) => aa("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), sa = (e) => ia("clock", {
+}).format(new Date(e)), ca = (e) => aa("clock", {
 	hour: "2-digit",
 	minute: "2-digit",
 	second: "2-digit"
-}).format(new Date(e)), ca = (e) => ia("full", {
+}).format(new Date(e)), la = (e) => aa("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function la(e, t) {
+function ua(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function ua(e, t = Date.now()) {
-	let n = la(e, t);
+function da(e, t = Date.now()) {
+	let n = ua(e, t);
 	if (n === 0 || n === 1) {
 		let e = new Intl.RelativeTimeFormat(R.value, { numeric: "auto" }).format(-n, "day");
 		return e.charAt(0).toLocaleUpperCase(R.value) + e.slice(1);
@@ -1150,12 +1151,12 @@ function ua(e, t = Date.now()) {
 		day: "numeric",
 		month: "long"
 	};
-	return ia(r ? "day" : "year", r ? i : {
+	return aa(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function da(e) {
+function fa(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1164,7 +1165,7 @@ function da(e) {
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
 // src/words/staff/en.ts
-var fa = {
+var pa = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1173,6 +1174,7 @@ var fa = {
 	"event.transferred": "Transferred to {to}",
 	"event.disposition": "Disposition: {code}",
 	"event.note": "Note",
+	"event.noteFrom": "Note from {name}",
 	"talk.original": "Masked in the transcript. Visible to you until {time}.",
 	"event.data": "Data: {data}",
 	"event.idle": "The chat is inactive and will close soon",
@@ -1180,6 +1182,12 @@ var fa = {
 	"event.toColleagues": "Internal note from {name}",
 	"event.toSupervisors": "{name} to supervisors",
 	"event.toOne": "{name} to {only}",
+	"role.customer": "Customer",
+	"role.agent": "Agent",
+	"role.supervisor": "Supervisor",
+	"role.bot": "Bot",
+	"role.flow": "Automated message",
+	"role.integration": "Integration",
 	"page.all": "Pages",
 	"page.desk": "Desk",
 	"page.watch": "Monitor",
@@ -1206,7 +1214,7 @@ var fa = {
 	"refused.target": "This queue or agent no longer exists. Choose another.",
 	"refused.disposition": "This disposition no longer exists. Choose another.",
 	"refused.notAllowed": "You do not have permission to do this."
-}, pa = ["en", "de"], H = oi(fa, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) }), ma = Symbol.for("pv"), ha = 0;
+}, ma = ["en", "de"], H = si(pa, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) }), ha = Symbol.for("pv"), ga = 0;
 function U(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1221,74 +1229,74 @@ function U(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ma,
-		__v: --ha,
+		constructor: ha,
+		__v: --ga,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/look/mark.ts
-var ga = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", W = (e) => ({ size: t, turn: n, class: r }) => U("svg", {
+var _a = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", W = (e) => ({ size: t, turn: n, class: r }) => U("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), _a = W(() => U("path", {
-	d: ga,
+}), eo = W(() => U("path", {
+	d: _a,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), eo = W(() => U(b, { children: [U("rect", {
+})), to = W(() => U(x, { children: [U("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), U("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), to = W(() => U(b, { children: [U("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), U("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), no = W(() => U(b, { children: [U("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), U("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), ro = W(() => U("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), io = W(() => U(b, { children: [U("circle", {
+}), U("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), no = W(() => U(x, { children: [U("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), U("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), ro = W(() => U(x, { children: [U("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), U("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), io = W(() => U("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ao = W(() => U(x, { children: [U("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), U("path", { d: "M10.4 10.4 14 14" })] })), ao = W(() => U(b, { children: [U("rect", {
+}), U("path", { d: "M10.4 10.4 14 14" })] })), oo = W(() => U(x, { children: [U("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), U("path", { d: "M2 6.3h12" })] })), oo = W(() => U(b, { children: [U("circle", {
+}), U("path", { d: "M2 6.3h12" })] })), so = W(() => U(x, { children: [U("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), U("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), so = W(() => U("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), co = W(() => U("path", {
+}), U("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), co = W(() => U("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), lo = W(() => U("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), lo = W(() => U(b, { children: [U("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), U("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), uo = W(() => U("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), fo = W(() => U("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), po = W(() => U(b, { children: [U("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), U("circle", {
+})), uo = W(() => U(x, { children: [U("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), U("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), fo = W(() => U("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), po = W(() => U("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), mo = W(() => U(x, { children: [U("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), U("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), mo = W(() => U("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ho = W(() => U(b, { children: [U("circle", {
+})] })), ho = W(() => U("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), go = W(() => U(x, { children: [U("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), U("path", { d: "M8 4.8V8l2.2 1.4" })] })), go = W(() => U("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), _o = W(() => U("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), es = W(() => U(b, { children: [U("rect", {
+}), U("path", { d: "M8 4.8V8l2.2 1.4" })] })), _o = W(() => U("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), es = W(() => U("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ts = W(() => U(x, { children: [U("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), U("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ts = W(() => U("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ns = W(() => U("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), rs = W(() => U("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), is = W(() => U("path", {
+}), U("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ns = W(() => U("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), rs = W(() => U("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), is = W(() => U("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), as = W(() => U("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), as = W(() => U("path", { d: "M8 3v10M3 8h10" })), os = W(() => U(b, { children: [U("circle", {
+})), os = W(() => U("path", { d: "M8 3v10M3 8h10" })), ss = W(() => U(x, { children: [U("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), U("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ss = W(() => U("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), cs = W(() => U("path", { d: "M4 4l8 8M12 4l-8 8" })), ls = W(() => U("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), us = W(() => U(b, { children: [U("rect", {
+}), U("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), cs = W(() => U("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ls = W(() => U("path", { d: "M4 4l8 8M12 4l-8 8" })), us = W(() => U("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ds = W(() => U(x, { children: [U("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), U("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), ds = W(() => U("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), fs = W(() => U("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), U("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), fs = W(() => U("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), ps = W(() => U("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/look/index.tsx
 function G({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, ...s }) {
 	let c = [
@@ -1309,7 +1317,7 @@ function G({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, 
 		children: [r && U(r, {}), a]
 	});
 }
-function ps({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
+function ms({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
 	let l = lt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
@@ -1359,7 +1367,7 @@ function ps({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: 
 		]
 	});
 }
-function ms({ name: e, ours: t, icon: n, class: r }) {
+function hs({ name: e, ours: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return U("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1368,11 +1376,11 @@ function ms({ name: e, ours: t, icon: n, class: r }) {
 	});
 }
 // src/link/base.ts
-var hs = import.meta.url, K = new URL("..", hs);
+var gs = import.meta.url, K = new URL("..", gs);
 function q() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var gs = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), _s = (e) => new Promise((t) => setTimeout(t, e)), J = {
+var _s = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ec = (e) => new Promise((t) => setTimeout(t, e)), J = {
 	skew: 0,
 	note(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
@@ -1386,21 +1394,21 @@ var gs = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), _s = (e) => ne
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function ec(e) {
+function tc(e) {
 	"@babel/helpers - typeof";
-	return ec = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return tc = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, ec(e);
+	}, tc(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function tc(e, t) {
-	if (ec(e) != "object" || !e) return e;
+function nc(e, t) {
+	if (tc(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (ec(r) != "object") return r;
+		if (tc(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
@@ -1408,8 +1416,8 @@ function tc(e, t) {
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
 function Y(e, t, n) {
 	return (t = function(e) {
-		var t = tc(e, "string");
-		return ec(t) == "symbol" ? t : t + "";
+		var t = nc(e, "string");
+		return tc(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1418,13 +1426,13 @@ function Y(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/link/call.ts
-var nc = (e) => e === 0 || e === 429 || e >= 500, X = class extends Error {
+var rc = (e) => e === 0 || e === 429 || e >= 500, X = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), Y(this, "status", void 0), Y(this, "code", void 0), Y(this, "refusal", void 0), Y(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get again() {
-		return nc(this.status);
+		return rc(this.status);
 	}
 };
 async function Z(e, t, n = {}) {
@@ -1454,20 +1462,20 @@ async function Z(e, t, n = {}) {
 	if (s.ok) return l;
 	throw new X(s.status, l, s.headers.get("Retry-After"));
 }
-async function rc(e, t = () => {}) {
+async function ic(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
 		if (!(e instanceof X) || !e.again) throw e;
-		t(e), await _s(Math.max(e.retry, gs(n)));
+		t(e), await ec(Math.max(e.retry, _s(n)));
 	}
 }
 // src/link/thread.ts
-var ic = 3e3, ac = (e) => `${e.seq} ${e.at} ${e.type}`, oc = 0;
-function sc() {
-	return oc = Math.max(oc + 1, Date.now() * 1e3);
+var ac = 3e3, oc = (e) => `${e.seq} ${e.at} ${e.type}`, sc = 0;
+function cc() {
+	return sc = Math.max(sc + 1, Date.now() * 1e3);
 }
-var cc = class {
+var lc = class {
 	constructor(e) {
 		Y(this, "seq", 0), Y(this, "outbox", void 0), Y(this, "live", !1), Y(this, "options", void 0), Y(this, "known", void 0), Y(this, "flying", null), Y(this, "marks", new Map()), Y(this, "unproved", !1), Y(this, "doubts", !1), Y(this, "proof", void 0), Y(this, "slow", void 0), this.options = e;
 		let { name: t, store: n } = e;
@@ -1480,11 +1488,11 @@ var cc = class {
 		return this.doubts = !1, this.unproved = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	belongs(e) {
-		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === ac(e));
+		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === oc(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.marks.set(e.seq, ac(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
+		this.seq = e.seq, this.marks.set(e.seq, oc(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.settle(t);
 	}
@@ -1495,7 +1503,7 @@ var cc = class {
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.known);
 		let n = {
-			n: sc(),
+			n: cc(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1505,7 +1513,7 @@ var cc = class {
 	up() {
 		this.live = !0, clearTimeout(this.proof), this.proof = setTimeout(() => {
 			this.unproved && (this.doubts = !0, this.options.onDoubt());
-		}, ic), this.pump();
+		}, ac), this.pump();
 	}
 	get busy() {
 		return this.live && this.flying !== null;
@@ -1524,7 +1532,7 @@ var cc = class {
 		this.landed(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		nc(n) || r === "unknown" ? setTimeout(() => this.pump(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.keep(a) : this.drop(a), this.changed());
+		rc(n) || r === "unknown" ? setTimeout(() => this.pump(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.keep(a) : this.drop(a), this.changed());
 	}
 	rewind() {
 		this.down(), this.seq = 0, this.known = 0, this.unproved = !1, this.marks.clear(), this.options.store.remove(`${this.options.name}.seq`);
@@ -1557,7 +1565,7 @@ var cc = class {
 		this.options.onOutbox(this.outbox), this.pump();
 	}
 };
-function lc(e, t) {
+function uc(e, t) {
 	if (t.event && !e.belongs(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.answered(t.ack);
@@ -1566,24 +1574,24 @@ function lc(e, t) {
 	return !0;
 }
 // src/link/wire.ts
-var uc = {
+var dc = {
 	visible: 1500,
 	hidden: 25e3
-}, dc = {
+}, fc = {
 	first: 2e3,
 	longest: 16e3
-}, fc = {
+}, pc = {
 	after: 15e3,
 	longest: 3e3
-}, pc = class {
+}, mc = class {
 	constructor(e) {
-		Y(this, "heard", 0), Y(this, "options", void 0), Y(this, "socket", null), Y(this, "greeted", !1), Y(this, "ended", !1), Y(this, "attempt", 0), Y(this, "said", Date.now()), Y(this, "asked", 0), Y(this, "answer", dc.first), Y(this, "beat", void 0), Y(this, "limit", void 0), Y(this, "again", null), Y(this, "wake", () => {
+		Y(this, "heard", 0), Y(this, "options", void 0), Y(this, "socket", null), Y(this, "greeted", !1), Y(this, "ended", !1), Y(this, "attempt", 0), Y(this, "said", Date.now()), Y(this, "asked", 0), Y(this, "answer", fc.first), Y(this, "beat", void 0), Y(this, "limit", void 0), Y(this, "again", null), Y(this, "wake", () => {
 			document.visibilityState === "visible" && this.check();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.beat = setInterval(() => {
-			this.open && !this.asked && Date.now() - this.heard > uc[document.visibilityState] && this.check();
+			this.open && !this.asked && Date.now() - this.heard > dc[document.visibilityState] && this.check();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1600,7 +1608,7 @@ var uc = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.asked = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(dc.longest, this.answer * 2), this.drop());
+			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(fc.longest, this.answer * 2), this.drop());
 		}, this.answer);
 	}
 	renew() {
@@ -1616,7 +1624,7 @@ var uc = {
 		this.limit = setTimeout(() => void this.drop(), r), n.onopen = () => this.up(), n.onmessage = ({ data: e }) => this.hear(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	hear(e, t) {
-		this.heard = Date.now(), this.asked && this.heard - this.asked < dc.first && (this.answer = dc.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.heard = Date.now(), this.asked && this.heard - this.asked < fc.first && (this.answer = fc.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	move(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.move(e, t), 20) : (this.forget(), this.options.onDown(), this.connect()));
@@ -1633,16 +1641,16 @@ var uc = {
 		return this.options.busy?.() ?? !1;
 	}
 	leisure() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > fc.after ? Math.random() * fc.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > pc.after ? Math.random() * pc.longest : 0;
 	}
 	async drop(e) {
 		let t = this.greeted;
 		if (this.forget(), this.greeted = !1, t && this.options.onDown(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.ended || this.socket || this.again || (this.again = setTimeout(() => this.connect(), gs(this.attempt) + this.leisure()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.ended || this.socket || this.again || (this.again = setTimeout(() => this.connect(), _s(this.attempt) + this.leisure()));
 	}
 };
 // src/link/store.ts
-function mc() {
+function hc() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1654,14 +1662,14 @@ function mc() {
 		}
 	};
 }
-var hc = class {
+var gc = class {
 	constructor(e, t) {
 		Y(this, "prefix", void 0), Y(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = mc();
+			n = hc();
 		}
 		this.area = n;
 	}
@@ -1683,19 +1691,19 @@ var hc = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, Q = new hc("sessionStorage", "holdfast.desk."), gc = new hc("localStorage", "holdfast."), $ = I(Q.get("me")), _c = _n(() => $.value?.roles?.includes("supervisor") ?? $.value !== null), el = _n(() => $.value?.roles?.includes("admin") ?? !1), tl = I(null);
-function nl() {
-	let e = gc.get("device") ?? `desk-${q().slice(0, 8)}`;
-	return gc.set("device", e), e;
+}, Q = new gc("sessionStorage", "holdfast.desk."), _c = new gc("localStorage", "holdfast."), $ = I(Q.get("me")), el = er(() => $.value?.roles?.includes("supervisor") ?? $.value !== null), tl = er(() => $.value?.roles?.includes("admin") ?? !1), nl = I(null);
+function rl() {
+	let e = _c.get("device") ?? `desk-${q().slice(0, 8)}`;
+	return _c.set("device", e), e;
 }
-async function rl(e, t) {
-	al(await Z("POST", "v1/sign-in", { body: {
+async function il(e, t) {
+	ol(await Z("POST", "v1/sign-in", { body: {
 		agent: e,
 		password: t,
-		device: nl()
+		device: rl()
 	} }));
 }
-function il({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+function al({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	let a = JSON.parse(JSON.stringify({
 		token: e,
 		agent: t,
@@ -1705,18 +1713,18 @@ function il({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	}));
 	return Q.set("me", a), a;
 }
-function al(e) {
-	let t = il(e);
-	tl.value = null, $.value = t;
-}
 function ol(e) {
-	Q.remove("me"), tl.value = e, $.value = null;
+	let t = al(e);
+	nl.value = null, $.value = t;
 }
-var sl = "sign_out_unconfirmed", cl = 6;
-async function ll() {
+function sl(e) {
+	Q.remove("me"), nl.value = e, $.value = null;
+}
+var cl = "sign_out_unconfirmed", ll = 6;
+async function ul() {
 	let { value: e } = $;
-	if (ol(null), gc.set("signedOut", !0), e) {
-		for (let t = 0; t < cl && !$.peek(); t += 1) try {
+	if (sl(null), _c.set("signedOut", !0), e) {
+		for (let t = 0; t < ll && !$.peek(); t += 1) try {
 			await Z("POST", "v1/sign-out", {
 				token: e.token,
 				body: {}
@@ -1724,52 +1732,52 @@ async function ll() {
 			return;
 		} catch (e) {
 			if (e instanceof X && e.status === 401) return;
-			await _s(gs(t));
+			await ec(_s(t));
 		}
-		$.peek() || (tl.value = sl);
+		$.peek() || (nl.value = cl);
 	}
 }
 // src/staff/time.ts
-var ul = 5e3, dl = I(J.now()), fl = I(!0), pl = I(J.now());
-function ml(e) {
+var dl = 5e3, fl = I(J.now()), pl = I(!0), ml = I(J.now());
+function hl(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		fl.value = Date.now() - (n || t) < ul, n && (pl.value = n + J.skew), fl.value && (dl.value = J.now());
+		pl.value = Date.now() - (n || t) < dl, n && (ml.value = n + J.skew), pl.value && (fl.value = J.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var hl = (e) => Math.max(0, Math.floor((dl.value - Date.parse(e)) / 1e3)), gl = [
+var gl = (e) => Math.max(0, Math.floor((fl.value - Date.parse(e)) / 1e3)), _l = [
 	{
 		page: "",
-		icon: eo,
+		icon: to,
 		word: "page.desk"
 	},
 	{
 		page: "watch",
-		icon: to,
+		icon: no,
 		word: "page.watch",
-		isShown: () => _c.value
+		isShown: () => el.value
 	},
 	{
 		page: "history",
-		icon: no,
+		icon: ro,
 		word: "page.history"
 	},
 	{
 		page: "responses",
-		icon: es,
+		icon: ts,
 		word: "page.responses",
-		isShown: () => _c.value || el.value
+		isShown: () => el.value || tl.value
 	}
-], _l = (e) => new URL(e || ".", K).href, eu = "holdfast-desk", tu = "holdfast-beside", nu = (e, t) => ({
-	href: `${_l(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? tu : t === "" ? eu : void 0
+], eu = (e) => new URL(e || ".", K).href, tu = "holdfast-desk", nu = "holdfast-beside", ru = (e, t) => ({
+	href: `${eu(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? nu : t === "" ? tu : void 0
 });
-function ru({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
-	return j(() => ml(() => t.heard), [t]), j(() => {
-		e === "" && (window.name = eu);
+function iu({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
+	return j(() => hl(() => t.heard), [t]), j(() => {
+		e === "" && (window.name = tu);
 	}, [e]), U("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
@@ -1777,18 +1785,18 @@ function ru({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
 				class: "rail",
 				"aria-label": H("page.all"),
 				children: [
-					U(_a, { class: "mark" }),
-					gl.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => U("a", {
-						...nu(e, t),
+					U(eo, { class: "mark" }),
+					_l.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => U("a", {
+						...ru(e, t),
 						"aria-current": t === e ? "page" : void 0,
 						children: [U(n, { size: "large" }), U("span", { children: H(r) })]
 					}, t)),
-					U(au, {})
+					U(ou, {})
 				]
 			}),
 			a,
 			U("footer", {
-				class: `status ${fl.value ? "" : "lost"}`,
+				class: `status ${pl.value ? "" : "lost"}`,
 				children: [
 					n,
 					U("span", { class: "grow" }),
@@ -1802,26 +1810,26 @@ function ru({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
 							U("kbd", { children: "?" })
 						]
 					}),
-					U(iu, { state: t.state.value })
+					U(au, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function iu({ state: e }) {
-	let t = sa(pl.value);
-	return U(b, { children: [U("span", {
+function au({ state: e }) {
+	let t = ca(ml.value);
+	return U(x, { children: [U("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [U("span", { class: `dot ${fl.value ? "on" : ""}` }), H(fl.value ? "status.current" : "status.lost", { time: t })]
+		children: [U("span", { class: `dot ${pl.value ? "on" : ""}` }), H(pl.value ? "status.current" : "status.lost", { time: t })]
 	}), U("span", {
 		class: "unseen",
 		role: "status",
-		children: fl.value ? "" : H("status.away")
+		children: pl.value ? "" : H("status.away")
 	})] });
 }
-function au() {
+function ou() {
 	let e = $.value?.nick ?? $.value?.agent ?? "";
 	return U("div", {
 		class: "self",
@@ -1830,7 +1838,7 @@ function au() {
 			popovertarget: "self",
 			"aria-label": H("self.menu", { name: e }),
 			title: e,
-			children: U(ms, {
+			children: U(hs, {
 				name: e,
 				ours: !0
 			})
@@ -1843,14 +1851,14 @@ function au() {
 				children: e
 			}) }), U(G, {
 				low: !0,
-				onClick: () => void ll(),
+				onClick: () => void ul(),
 				children: H("self.signOut")
 			})]
 		})]
 	});
 }
 // src/talk/files/files.ts
-var ou = 4, su = class {
+var su = 4, cu = 24e4, lu = class {
 	constructor(e, t) {
 		Y(this, "sending", I([])), Y(this, "limits", I(null)), Y(this, "path", void 0), Y(this, "token", void 0), Y(this, "links", new Map()), Y(this, "now", null), Y(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
 	}
@@ -1892,12 +1900,15 @@ var ou = 4, su = class {
 	}
 	link(e, t = !1) {
 		let n = this.links.get(e);
-		if (n && !t) return n;
-		let r = Z("GET", `${this.path}/${e}`, { token: this.token() }).then((t) => (setTimeout(() => this.links.delete(e), 24e4), {
-			...t,
-			url: new URL(t.url.slice(1), K).href
+		if (n && !t && Date.now() < n.until) return n.link;
+		let r = Z("GET", `${this.path}/${e}`, { token: this.token() }).then((e) => ({
+			...e,
+			url: new URL(e.url.slice(1), K).href
 		}));
-		return r.catch(() => this.links.delete(e)), this.links.set(e, r), r;
+		return r.catch(() => this.links.delete(e)), this.links.set(e, {
+			link: r,
+			until: Date.now() + cu
+		}), r;
 	}
 	remove(e) {
 		return Z("DELETE", `${this.path}/${e}`, { token: this.token() });
@@ -1911,11 +1922,11 @@ var ou = 4, su = class {
 			for (let e = 0;;) {
 				let t = this.sending.value.find((e) => !e.refusal);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= ou && !!n?.status;
-				n && nc(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= su && !!n?.status;
+				n && rc(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await _s(Math.max(n.retry_ms ?? 0, gs(e))), e += 1) : (e = 0, n ? this.change(t.id, (e) => ({
+				})), await ec(Math.max(n.retry_ms ?? 0, _s(e))), e += 1) : (e = 0, n ? this.change(t.id, (e) => ({
 					...e,
 					refusal: n
 				})) : this.drop(t.id));
@@ -1933,7 +1944,7 @@ var ou = 4, su = class {
 				this.now = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...cu(t),
+					...uu(t),
 					status: e
 				});
 			}, this.now = {
@@ -1943,7 +1954,7 @@ var ou = 4, su = class {
 		});
 	}
 };
-function cu(e) {
+function uu(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -1951,15 +1962,15 @@ function cu(e) {
 	}
 }
 // src/talk/files/said.ts
-function lu(e) {
+function du(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name ?? "" : null;
 }
 // src/talk/talk.ts
-var uu = 30, du = 8e3, fu = 9e5, pu = class {
+var fu = 30, pu = 8e3, mu = 9e5, hu = class {
 	constructor(e) {
 		Y(this, "session", void 0), Y(this, "thread", void 0), Y(this, "events", I([])), Y(this, "parties", I(new Map())), Y(this, "outbox", I([])), Y(this, "writing", I(new Map())), Y(this, "answers", I(new Map())), Y(this, "originals", I(new Map())), Y(this, "read", I(0)), Y(this, "files", void 0), Y(this, "options", void 0), Y(this, "mine", new Set()), Y(this, "list", []), Y(this, "people", new Map()), Y(this, "given", new Map()), Y(this, "readUpTo", 0), Y(this, "drawn", -30), Y(this, "later", void 0), Y(this, "typingOff", new Map()), Y(this, "originalsOff", new Map()), Y(this, "marked", 0);
 		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new su(t, e.token) : null, this.thread = new cc({
+		this.options = e, this.session = t, this.files = e.token ? new lu(t, e.token) : null, this.thread = new lc({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -1973,7 +1984,7 @@ var uu = 30, du = 8e3, fu = 9e5, pu = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	hear(e) {
-		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || lc(this.thread, e);
+		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || uc(this.thread, e);
 	}
 	say(e, t = {}) {
 		return this.thread.post({
@@ -1997,17 +2008,17 @@ var uu = 30, du = 8e3, fu = 9e5, pu = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingOff.set(e, setTimeout(() => this.typing({
 			party: e,
 			on: !1
-		}), du))), (r.size || this.writing.value.size) && (this.writing.value = r);
+		}), pu))), (r.size || this.writing.value.size) && (this.writing.value = r);
 	}
 	original(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), fu);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), mu);
 		r > 0 && (clearTimeout(this.originalsOff.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalsOff.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.list.findLast((e) => lu(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.list.findLast((e) => du(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.marked || !this.thread.live || (this.marked = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2027,7 +2038,7 @@ var uu = 30, du = 8e3, fu = 9e5, pu = class {
 		this.thread.erase();
 	}
 	happened(e) {
-		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), lu(e) !== null && e.by !== void 0 && this.typing({
+		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), du(e) !== null && e.by !== void 0 && this.typing({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.given = new Map(this.given).set(e.answer.to, e.answer)), this.list.push(e), this.options.onEvent?.(e), this.changed();
@@ -2048,19 +2059,19 @@ var uu = 30, du = 8e3, fu = 9e5, pu = class {
 	changed() {
 		if (this.later !== void 0) return;
 		let e = performance.now() - this.drawn;
-		e >= uu ? this.show() : this.later = setTimeout(() => this.show(), uu - e);
+		e >= fu ? this.show() : this.later = setTimeout(() => this.show(), fu - e);
 	}
 	show() {
 		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), nn(() => {
 			this.parties.value = this.people, this.read.value = this.readUpTo, this.answers.value = this.given, (this.events.value.length !== this.list.length || this.list.length === 0) && (this.events.value = [...this.list]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, mu = {
+}, gu = {
 	before: 18e5,
 	again: 6e4
-}, hu = 2 ** 31 - 1, gu = class {
+}, _u = 2 ** 31 - 1, ed = class {
 	constructor(e, t) {
-		Y(this, "state", I("connecting")), Y(this, "talks", I(new Map())), Y(this, "options", void 0), Y(this, "wire", void 0), Y(this, "renewal", void 0), Y(this, "fed", new Set()), Y(this, "strays", new Set()), this.options = t, this.wire = new pc({
+		Y(this, "state", I("connecting")), Y(this, "talks", I(new Map())), Y(this, "options", void 0), Y(this, "wire", void 0), Y(this, "renewal", void 0), Y(this, "fed", new Set()), Y(this, "strays", new Set()), this.options = t, this.wire = new mc({
 			path: () => `v1/agents/me/ws?watches=${this.talks.value.size - this.fed.size}`,
 			token: () => $.value?.token ?? e.token,
 			onFrame: (e) => this.hear(e),
@@ -2094,7 +2105,7 @@ var uu = 30, du = 8e3, fu = 9e5, pu = class {
 	open(e, { isBegun: t, isFed: n, ...r } = {}) {
 		let i = this.talks.value.get(e);
 		if (i) return i;
-		let a = new pu({
+		let a = new hu({
 			session: e,
 			store: this.options.store,
 			isMe: (e) => e.agent === $.value?.agent,
@@ -2148,7 +2159,7 @@ var uu = 30, du = 8e3, fu = 9e5, pu = class {
 		this.options.onUp?.();
 	}
 	hear(e) {
-		e.token && $.value && (al({
+		e.token && $.value && (ol({
 			...$.value,
 			...e.token
 		}), this.keepSignedIn());
@@ -2165,20 +2176,20 @@ var uu = 30, du = 8e3, fu = 9e5, pu = class {
 		return !0;
 	}
 	end(e) {
-		this.stop(), ol(e);
+		this.stop(), sl(e);
 	}
 	keepSignedIn() {
 		clearTimeout(this.renewal);
 		let e = Date.parse($.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(hu, Math.max(0, t - Math.min(mu.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(_u, Math.max(0, t - Math.min(gu.before, t / 2)));
 		this.renewal = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
 		let { value: e } = $;
 		if (e) {
 			try {
-				al({
+				ol({
 					...e,
 					...await Z("POST", "v1/agents/me/token", {
 						token: e.token,
@@ -2187,12 +2198,12 @@ var uu = 30, du = 8e3, fu = 9e5, pu = class {
 				});
 			} catch (e) {
 				if (!(e instanceof X) || !e.again) return;
-				await _s(mu.again);
+				await ec(gu.again);
 			}
 			this.keepSignedIn();
 		}
 	}
-}, _u = {
+}, td = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2207,19 +2218,19 @@ var uu = 30, du = 8e3, fu = 9e5, pu = class {
 	no_disposition: "refused.disposition",
 	not_allowed: "refused.notAllowed"
 };
-function ed(e) {
-	let t = _u[e.code ?? ""];
-	return t ? H(t) : na(e);
+function nd(e) {
+	let t = td[e.code ?? ""];
+	return t ? H(t) : ra(e);
 }
 // src/staff/sso/flow.ts
-var td = 45e3, nd = 1e3, rd = () => Z("GET", "v1/sign-in", { limit: td });
-async function id(e) {
+var rd = 45e3, id = 1e3, ad = () => Z("GET", "v1/sign-in", { limit: rd });
+async function od(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function ad(e) {
+async function sd(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	let t = await rd().catch(() => null);
+	let t = await ad().catch(() => null);
 	if (!t) return { reason: "silent" };
 	let n = t.providers.find((t) => t.provider === e);
 	if (!n?.authorize || !/^https?:\/\/[^/]/.test(n.authorize)) return { reason: "unavailable" };
@@ -2243,39 +2254,39 @@ async function ad(e) {
 		scope: n.scope,
 		state: r,
 		nonce: i,
-		code_challenge: await id(a),
+		code_challenge: await od(a),
 		code_challenge_method: "S256",
-		...gc.get("signedOut") ? { max_age: "0" } : {}
+		..._c.get("signedOut") ? { max_age: "0" } : {}
 	};
 	for (let [e, t] of Object.entries(s)) o.searchParams.set(e, t);
 	return location.assign(o), null;
 }
-async function od() {
+async function cd() {
 	let e = new URLSearchParams(location.search), t = Q.get("sso");
 	Q.remove("sso"), history.replaceState(null, "", t?.page ?? K.href);
-	let n = await sd(e, t);
+	let n = await ld(e, t);
 	n && Q.set("ssoFailure", n), location.reload();
 }
-async function sd(e, t) {
+async function ld(e, t) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: n, issuer: r, verifier: i, nonce: a } = t, [o, s] = [e.get("iss"), e.get("code")];
 	if (o && r && o.replace(/\/+$/, "") !== r.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!s) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, nd)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, id)
 	};
 	try {
-		return il(await Z("POST", "v1/sign-in", {
+		return al(await Z("POST", "v1/sign-in", {
 			body: {
 				provider: n,
 				code: s,
 				verifier: i,
 				nonce: a,
 				redirect: K.href,
-				device: nl()
+				device: rl()
 			},
-			limit: td
-		})), gc.remove("signedOut"), null;
+			limit: rd
+		})), _c.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof X) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
@@ -2284,7 +2295,7 @@ async function sd(e, t) {
 	}
 }
 // src/staff/sso/words.ts
-var cd = {
+var ud = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2297,7 +2308,7 @@ var cd = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, ld = {
+}, dd = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2310,50 +2321,50 @@ var cd = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, ud = oi(cd, { de: async () => ({ default: ld }) }), dd = (e) => e && {
-	text: ud(e.reason),
+}, fd = si(ud, { de: async () => ({ default: dd }) }), pd = (e) => e && {
+	text: fd(e.reason),
 	detail: e.detail
 };
-function fd() {
+function md() {
 	return U("main", {
 		class: "sign-in",
 		children: U("div", {
 			class: "methods",
 			children: [
-				U(_a, { class: "mark" }),
+				U(eo, { class: "mark" }),
 				U("h1", { children: H("signIn.title") }),
-				U(pd, {})
+				U(hd, {})
 			]
 		})
 	});
 }
-function pd() {
+function hd() {
 	let { value: e } = L(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
 	return j(() => {
-		e && od();
+		e && cd();
 	}, [e]), e ? U("p", {
 		role: "status",
-		children: ud("finishing")
-	}) : U(md, {});
+		children: fd("finishing")
+	}) : U(gd, {});
 }
-function md() {
-	let e = L(gc.get("methods")), t = L(null);
+function gd() {
+	let e = L(_c.get("methods")), t = L(null);
 	j(() => {
-		t.value = dd(function() {
+		t.value = pd(function() {
 			let e = Q.get("ssoFailure");
 			return Q.remove("ssoFailure"), e;
-		}()), rc(rd).then((t) => {
-			gc.set("methods", t), e.value = t;
+		}()), ic(ad).then((t) => {
+			_c.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = tl.value, i = r && (r === "sign_out_unconfirmed" ? ud("unconfirmed") : ed({ code: r })), a = U(hd, {
+	let n = e.value?.providers ?? [], r = nl.value, i = r && (r === "sign_out_unconfirmed" ? fd("unconfirmed") : nd({ code: r })), a = U(_d, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
-	return U(b, { children: [
+	return U(x, { children: [
 		U("p", {
 			class: "trouble",
 			role: "alert",
@@ -2364,27 +2375,27 @@ function md() {
 		}),
 		n.map(({ provider: e, title: n }, r) => U(G, {
 			main: r === 0,
-			onClick: async () => t.value = dd(await ad(e)),
-			children: ud("continue", { title: n })
+			onClick: async () => t.value = pd(await sd(e)),
+			children: fd("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && U("p", {
 			class: "or soft",
-			children: ud("or")
+			children: fd("or")
 		}),
 		o ? U("details", { children: [U("summary", {
 			class: "soft",
-			children: ud("admins")
+			children: fd("admins")
 		}), a] }) : a
 	] });
 }
-function hd({ isMain: e, onTrouble: t }) {
+function _d({ isMain: e, onTrouble: t }) {
 	let n = L(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
-			await rl(i("agent").trim(), i("password"));
+			await il(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof X) || e.status === 0 ? H("signIn.silent") : ed(e.refusal)), n.value = !1;
+			t(!(e instanceof X) || e.status === 0 ? H("signIn.silent") : nd(e.refusal)), n.value = !1;
 		}
 	};
 	return U("form", {
@@ -2393,7 +2404,7 @@ function hd({ isMain: e, onTrouble: t }) {
 			e.preventDefault(), r(e.currentTarget);
 		},
 		children: [
-			U(ps, {
+			U(ms, {
 				label: H("signIn.name"),
 				id: "agent",
 				name: "agent",
@@ -2403,7 +2414,7 @@ function hd({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			U(ps, {
+			U(ms, {
 				label: H("signIn.password"),
 				id: "password",
 				name: "password",
@@ -2421,15 +2432,15 @@ function hd({ isMain: e, onTrouble: t }) {
 	});
 }
 // src/staff/parts/Menu.tsx
-var gd = 4, _d = 8;
-function ef({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+var ef = 4, tf = 8;
+function nf({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
 	let s = lt(), c = i ?? `menu-${s}`, l = M(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + gd;
-		e.style.left = `${Math.max(_d, Math.min(i, innerWidth - n - _d))}px`, e.style.top = `${a + r > innerHeight - _d ? Math.max(_d, t.top - gd - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + ef;
+		e.style.left = `${Math.max(tf, Math.min(i, innerWidth - n - tf))}px`, e.style.top = `${a + r > innerHeight - tf ? Math.max(tf, t.top - ef - r) : a}px`;
 	};
-	return U(b, { children: [U("span", {
+	return U(x, { children: [U("span", {
 		ref: l,
 		class: "opener",
 		children: U(G, {
@@ -2452,7 +2463,7 @@ function ef({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), tf(t));
+			t.matches(":popover-open") && (u(t), rf(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2465,46 +2476,55 @@ function ef({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function tf(e) {
+function rf(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var nf = (e) => {
+var af = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && tf(t);
-}, rf = I(null);
-async function af(e) {
+	t?.togglePopover() && rf(t);
+}, of = I(null);
+async function sf(e) {
 	try {
-		rf.value = await Z("GET", "v1/choices", { token: e });
+		of.value = await Z("GET", "v1/choices", { token: e });
 	} catch (e) {
-		e instanceof X && e.status === 404 && (rf.value = null);
+		e instanceof X && e.status === 404 && (of.value = null);
 	}
-	return rf.value !== null;
+	return of.value !== null;
 }
-var of = (e) => uf(e, rf.value?.queues.find((t) => t.queue === e)?.title), sf = (e) => uf(e, rf.value?.services.find((t) => t.service === e)?.title), cf = (e) => rf.value?.agents.find((t) => t.agent === e)?.nick || e, lf = (e) => uf(e);
-function uf(e, t = e) {
+var cf = (e) => ff(e, of.value?.queues.find((t) => t.queue === e)?.title), lf = (e) => ff(e, of.value?.services.find((t) => t.service === e)?.title), uf = (e) => of.value?.agents.find((t) => t.agent === e)?.nick || e, df = (e) => ff(e);
+function ff(e, t = e) {
 	if (t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-// src/staff/parts/Choose.tsx
-var df = 50, ff = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLocaleLowerCase().trim();
-function pf(e, t) {
-	let n = ff(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = ff(`${e} ${t} ${r}`);
+// src/words/fold.ts
+var pf = {
+	ı: "i",
+	ß: "ss",
+	ø: "o",
+	ł: "l",
+	đ: "d",
+	æ: "ae",
+	œ: "oe",
+	ς: "σ"
+}, mf = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => pf[e] ?? e).trim(), hf = 50;
+function gf(e, t) {
+	let n = mf(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = mf(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = ff(t), o = ({ label: e }) => ff(e) === a ? 0 : 1, s = ({ label: e }) => +!ff(e).startsWith(i);
+	}), [i = ""] = n, a = mf(t), o = ({ label: e }) => mf(e) === a ? 0 : 1, s = ({ label: e }) => +!mf(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var mf = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => ff(e) === ff(t)));
-function hf({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = lt(), c = M(null), l = M(null), u = L(!1), d = L(0), f = L(!1), p = !f.value && mf(n, r) !== void 0, m = pf(n, p ? "" : r).slice(0, df), h = (e) => {
+var _f = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => mf(e) === mf(t)));
+function ep({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = lt(), c = M(null), l = M(null), u = L(!1), d = L(0), f = L(!1), p = !f.value && _f(n, r) !== void 0, m = gf(n, p ? "" : r).slice(0, hf), h = (e) => {
 		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : pf(n, e)[0], _ = (e) => {
+	}, g = (e) => e === r ? m[d.value] : gf(n, e)[0], _ = (e) => {
 		e && i(e.label), f.value = !1, u.value = !1;
 	};
-	return ot(() => {
+	return st(() => {
 		c.current && c.current.value !== r && (c.current.value = r);
-	}, [r]), ot(() => {
+	}, [r]), st(() => {
 		let { current: e } = l, { current: t } = c;
 		if (!e || !t || (e.togglePopover(u.value), !u.value)) return;
 		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
@@ -2597,7 +2617,7 @@ function hf({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 	});
 }
 // src/staff/parts/Dialog.tsx
-function gf({ label: e, class: t, onClose: n, children: r }) {
+function tp({ label: e, class: t, onClose: n, children: r }) {
 	let i = M(null);
 	return j(() => (i.current?.showModal(), () => i.current?.close()), []), U("dialog", {
 		ref: i,
@@ -2611,17 +2631,17 @@ function gf({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/talk/composer/keys.ts
-function _f(e) {
+function np(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/talk/composer/typing.ts
-var ep = 1e3, tp = 5e3, np = class {
+var rp = 1e3, ip = 5e3, ap = class {
 	constructor(e) {
 		Y(this, "tell", void 0), Y(this, "last", -1e3), Y(this, "isOn", !1), Y(this, "off", void 0), Y(this, "later", void 0), this.tell = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), tp), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + ep - performance.now()));
+		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), ip), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + rp - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
@@ -2629,14 +2649,14 @@ var ep = 1e3, tp = 5e3, np = class {
 	say(e) {
 		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
 	}
-}, rp = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function ip(e) {
+}, op = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function sp(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = M(null), l = M(r);
 	l.current = r;
-	let u = st(() => new np((e, t) => l.current?.(e, t)), []), d = t.value;
-	ot(() => {
+	let u = N(() => new ap((e, t) => l.current?.(e, t)), []), d = t.value;
+	st(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), rp || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), op || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), j(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
@@ -2668,49 +2688,49 @@ function ip(e) {
 					t.value = e.value, u.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && _f(e) && (e.preventDefault(), f());
+					!i?.(e) && np(e) && (e.preventDefault(), f());
 				}
 			}),
 			o ?? U(G, {
 				type: "submit",
 				main: !0,
 				only: V("write.send"),
-				icon: ls,
+				icon: us,
 				class: "send"
 			})
 		]
 	});
 }
 // src/talk/composer/draft.ts
-var ap = new Map(), op = new hc("sessionStorage", "holdfast.tab.");
-function sp(e, t) {
-	let n = e.prefix + t, r = ap.get(n);
+var cp = new Map(), lp = new gc("sessionStorage", "holdfast.tab.");
+function up(e, t) {
+	let n = e.prefix + t, r = cp.get(n);
 	if (r) return r;
-	let i = I(op.get(n) ?? e.get(t) ?? "");
-	return ir(() => {
-		op.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), ap.set(n, i), i;
+	let i = I(lp.get(n) ?? e.get(t) ?? "");
+	return ar(() => {
+		lp.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), cp.set(n, i), i;
 }
 // src/talk/content/answers.ts
-function cp({ type: e, items: t }) {
+function dp({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function lp(e, { picked: t = [], values: n = {} }) {
-	let r = cp(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function fp(e, { picked: t = [], values: n = {} }) {
+	let r = dp(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var up = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function dp(e, { items: t }) {
+var pp = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function mp(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function fp(e, t) {
+function hp(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -2718,9 +2738,112 @@ function fp(e, t) {
 	}
 	return n;
 }
+// src/talk/text/links.ts
+var gp = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, _p = String.raw`\p{sc=Latin}\d`, em = `[${_p}-]{1,63}`, tm = String.raw`[${_p}][${_p}._%+'-]{0,63}@(?:${em}\.){1,8}\p{sc=Latin}{2,24}`, nm = RegExp(`(${gp})|${tm}`, "giu"), rm = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, im = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${rm}`, "iu"), am = 200, om = {
+	")": "(",
+	"]": "[",
+	"}": "{"
+};
+function sm(e) {
+	let t = im.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = [];
+	for (let t = 0; t < n; t += 1) {
+		let i = e.charAt(t);
+		"([{".includes(i) ? r.push({
+			bracket: i,
+			at: t
+		}) : om[i] && r.pop()?.bracket !== om[i] && (n = t);
+	}
+	for (n = Math.min(n, r[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
+	return e.slice(0, n);
+}
+function cm(e) {
+	try {
+		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
+		return [
+			"http:",
+			"https:",
+			"mailto:"
+		].includes(t.protocol) && !t.username && !t.password ? t.href : null;
+	} catch {
+		return null;
+	}
+}
+function lm(e) {
+	let t = [], n = 0;
+	nm.lastIndex = 0;
+	for (let r = 0; r < am; r += 1) {
+		let r = nm.exec(e);
+		if (!r) break;
+		let i = r[1] ? sm(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : cm(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		a && (t.push(e.slice(n, r.index), {
+			text: i,
+			href: a
+		}), n = r.index + i.length, nm.lastIndex = n);
+	}
+	return [...t, e.slice(n)].filter(Boolean);
+}
+// src/talk/text/Text.tsx
+var um = I(null), dm = 8, fm;
+async function pm() {
+	for (let e = 0; e < dm && !um.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, K).href;
+		try {
+			um.value = await import(t);
+		} catch {
+			await ec(_s(e));
+		}
+	}
+	fm = void 0;
+}
+function mm({ href: e, dir: t, children: n }) {
+	return U("a", {
+		href: e,
+		title: e,
+		dir: t,
+		target: "_blank",
+		rel: "noopener noreferrer nofollow",
+		children: n
+	});
+}
+function hm({ text: e }) {
+	return U(x, { children: N(() => lm(e), [e]).map((e, t) => typeof e == "string" ? e : U(mm, {
+		href: e.href,
+		dir: "ltr",
+		children: e.text
+	}, t)) });
+}
+var gm = (e) => new URL(e).host.replace(/^www\./, ""), _m = (e, t) => lm(e).some((e) => typeof e != "string" && gm(e.href) !== gm(t));
+function eh(e, t = !1) {
+	if (typeof e == "string") return t ? e : U(hm, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? cm(e.href ?? "") : null;
+	if (a && _m(nh(e), a)) return [
+		nh(e),
+		" (",
+		U(hm, { text: a }, a),
+		")"
+	];
+	let o = r.map((e) => eh(e, t || a !== null));
+	return n === "a" ? a ? U(mm, {
+		href: a,
+		children: o
+	}) : o : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+}
+function th({ text: e, markdown: t }) {
+	let n = t ? um.value?.parse : void 0;
+	return U("div", {
+		class: "text",
+		dir: "auto",
+		children: N(() => n?.(e)?.map((e) => eh(e)) ?? U(hm, { text: e }), [e, n])
+	});
+}
+var nh = (e) => typeof e == "string" ? e : e.children.map(nh).join("") + ([
+	"p",
+	"li",
+	"pre"
+].includes(e.tag) ? " " : ""), rh = (e) => um.value?.parse(e)?.map(nh).join("").trim() ?? e;
 // src/talk/content/Choices.tsx
-function pp({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = fp(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => U("div", {
+function ih({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = hp(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => U("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -2736,7 +2859,7 @@ function pp({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && gp(() => n({ picked: t }))(e);
+			t.length && sh(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => U("label", {
 			class: "reply",
@@ -2744,7 +2867,7 @@ function pp({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), U(mp, { item: e })]
+			}), U(ah, { item: e })]
 		}, e.id)), U(G, {
 			type: "submit",
 			main: !0,
@@ -2755,15 +2878,15 @@ function pp({ content: e, given: t, pick: n }) {
 		children: c((e) => U("button", {
 			type: "button",
 			class: "reply",
-			onClick: gp(() => n({ picked: [e.id ?? ""] })),
-			children: [U(mp, { item: e }), U(_o, { turn: !0 })]
+			onClick: sh(() => n({ picked: [e.id ?? ""] })),
+			children: [U(ah, { item: e }), U(es, { turn: !0 })]
 		}, e.id))
-	}) : U(b, { children: c((e) => U(hp, {
+	}) : U(x, { children: c((e) => U(oh, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var mp = ({ item: { title: e, text: t } }) => U("span", {
+var ah = ({ item: { title: e, text: t } }) => U("span", {
 	class: "grow",
 	dir: "auto",
 	children: [U("b", { children: e }), t && U("span", {
@@ -2771,51 +2894,54 @@ var mp = ({ item: { title: e, text: t } }) => U("span", {
 		children: t
 	})]
 });
-function hp({ item: e, isPicked: t }) {
+function oh({ item: e, isPicked: t }) {
 	return U("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && U(uo, { size: "small" }), e.title]
+		children: [t && U(fo, { size: "small" }), e.title]
 	});
 }
-var gp = (e) => ({ currentTarget: t }) => {
+var sh = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/talk/content/Links.tsx
-function _p({ content: e, pictures: t }) {
+function ch({ content: e, pictures: t }) {
 	return U("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => U("div", {
 			class: "slide",
 			children: [
-				t && U(rm, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? U(nm, {
+				t && U(fh, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? U(dh, {
 					url: a,
-					title: n || tm(a)
-				}) : U(em, {
+					title: n || uh(a)
+				}) : U(lh, {
 					title: n,
 					file: o
 				}),
 				r && U("span", {
 					class: "soft",
 					dir: "auto",
-					children: r
+					children: U(hm, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var em = ({ title: e, file: t }) => U("span", {
+var lh = ({ title: e, file: t }) => U("span", {
 	class: "row",
 	"data-file": t,
-	children: [U(ds, {}), U("b", {
+	children: [U(fs, {}), U("b", {
 		dir: "auto",
 		children: e
 	})]
-}), tm = (e) => URL.canParse(e) ? new URL(e).host : e;
-function nm({ url: e, title: t }) {
+}), uh = (e) => {
+	let t = cm(e);
+	return t ? new URL(t).host : e;
+};
+function dh({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? U("a", {
 		class: "reply",
 		href: e,
@@ -2823,20 +2949,20 @@ function nm({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			U(os, { size: "small" }),
+			U(ss, { size: "small" }),
 			U("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			U(_o, { turn: !0 })
+			U(es, { turn: !0 })
 		]
 	}) : U("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function rm({ url: e }) {
+function fh({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : U("img", {
 		src: e,
 		alt: "",
@@ -2848,20 +2974,20 @@ function rm({ url: e }) {
 	});
 }
 // src/talk/content/Fields.tsx
-var im = {
+var ph = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, am = {
+}, mh = {
 	email: "email",
 	phone: "tel"
-}, om = ({ at: e = "", minutes: t }) => t ? `${oa(e)} – ${oa(Date.parse(e) + t * 6e4)}` : oa(e), sm = {
-	quick_replies: pp,
-	list: pp,
+}, hh = ({ at: e = "", minutes: t }) => t ? `${sa(e)} – ${sa(Date.parse(e) + t * 6e4)}` : sa(e), gh = {
+	quick_replies: ih,
+	list: ih,
 	time: function({ content: e, given: t, pick: n }) {
 		return U("div", {
 			class: "rich",
-			children: fp(e.items, ({ at: e = "" }) => ua(e)).map(([e, r]) => U("div", {
+			children: hp(e.items, ({ at: e = "" }) => da(e)).map(([e, r]) => U("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2871,11 +2997,11 @@ var im = {
 				}), r.map((e) => n ? U("button", {
 					type: "button",
 					class: "reply",
-					title: ca(e.at ?? ""),
-					onClick: gp(() => n({ picked: [e.id ?? ""] })),
-					children: om(e)
-				}, e.id) : U(hp, {
-					item: { title: om(e) },
+					title: la(e.at ?? ""),
+					onClick: sh(() => n({ picked: [e.id ?? ""] })),
+					children: hh(e)
+				}, e.id) : U(oh, {
+					item: { title: hh(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2889,7 +3015,7 @@ var im = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => U("li", {
 				class: "slide",
 				children: [
-					r && U(rm, { url: a }),
+					r && U(fh, { url: a }),
 					U("b", {
 						dir: "auto",
 						children: e
@@ -2897,17 +3023,17 @@ var im = {
 					i && U("span", {
 						class: "soft",
 						dir: "auto",
-						children: i
+						children: U(hm, { text: i })
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? U(nm, {
+					o.map(({ id: e = "", title: r, url: i }) => i ? U(dh, {
 						url: i,
 						title: r
 					}, r) : n ? U("button", {
 						type: "button",
 						class: "reply",
-						onClick: gp(() => n({ picked: [e] })),
+						onClick: sh(() => n({ picked: [e] })),
 						children: r
-					}, e) : U(hp, {
+					}, e) : U(oh, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2922,16 +3048,16 @@ var im = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && gp(() => n({ values: r }))(e);
+				Object.keys(r).length && sh(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => U(ps, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => U(ms, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : V("form.optional")),
 				required: i,
-				type: im[r] ?? "text",
+				type: ph[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: am[r] ?? "on",
+				autocomplete: mh[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -2953,11 +3079,11 @@ var im = {
 			})] }, e))
 		});
 	},
-	link: _p,
-	media: _p
+	link: ch,
+	media: ch
 };
-function cm({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = sm[e.type];
+function _h({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = gh[e.type];
 	return i ? U(i, {
 		content: e,
 		given: t,
@@ -2965,11 +3091,11 @@ function cm({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function lm({ event: e, talk: t, customer: n }) {
+function eg({ event: e, talk: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return U(cm, {
+	if (!n) return U(_h, {
 		content: r,
 		given: o
 	});
@@ -2978,10 +3104,10 @@ function lm({ event: e, talk: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : U(cm, {
+	].includes(r.type) ? null : U(_h, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(lp(r, e), {
+		pick: s ? void 0 : (e) => n(fp(r, e), {
 			to: i,
 			...e
 		}),
@@ -2989,12 +3115,12 @@ function lm({ event: e, talk: t, customer: n }) {
 	});
 }
 // src/talk/files/Attach.tsx
-function um({ talk: e, audience: t = "all", low: n = !1 }) {
+function tg({ talk: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = M(null), a = !!r?.limits.value?.allowed, o = M(t);
 	return o.current = t, j(() => void r?.ask(), [r]), j(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return fm(e, (e) => r.add(e, o.current));
-	}, [r, a]), !r || !a ? null : U(b, { children: [U("input", {
+		if (r && e && a) return rg(e, (e) => r.add(e, o.current));
+	}, [r, a]), !r || !a ? null : U(x, { children: [U("input", {
 		ref: i,
 		type: "file",
 		hidden: !0,
@@ -3008,15 +3134,15 @@ function um({ talk: e, audience: t = "all", low: n = !1 }) {
 		low: n,
 		class: "attach",
 		only: V("file.send"),
-		icon: ts,
+		icon: ns,
 		onClick: () => i.current?.click()
 	})] });
 }
-var dm = (e) => [...e?.files ?? []];
-function fm(e, t) {
+var ng = (e) => [...e?.files ?? []];
+function rg(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = dm(e.clipboardData);
+		let n = ng(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -3024,39 +3150,39 @@ function fm(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = dm(e.dataTransfer);
+		let n = ng(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/talk/files/Sendings.tsx
-var pm = [
+var ig = [
 	410,
 	413,
 	415,
 	422
 ];
-function mm({ talk: e }) {
+function ag({ talk: e }) {
 	let { files: t } = e;
 	return t?.sending.value.length ? U("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": V("file.pending"),
-		children: t.sending.value.map((t) => U(hm, {
+		children: t.sending.value.map((t) => U(og, {
 			one: t,
 			talk: e
 		}, t.id))
 	}) : null;
 }
-function hm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
+function og({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
 	let o = z(t.name), s = () => a.files?.drop(e);
 	return U("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [U("div", {
 			class: "what file",
 			children: [
-				U(ds, { size: "large" }),
+				U(fs, { size: "large" }),
 				U("span", {
 					class: "cut grow",
 					dir: "auto",
@@ -3067,7 +3193,7 @@ function hm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 					low: !0,
 					class: "drop",
 					only: V("file.cancel", { file: o }),
-					icon: cs,
+					icon: ls,
 					onClick: s
 				}),
 				!i && U("progress", {
@@ -3080,8 +3206,8 @@ function hm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			class: "why",
 			role: "alert",
 			children: [
-				U("p", { children: na(i) }),
-				!pm.includes(i.status ?? 0) && U(G, {
+				U("p", { children: ra(i) }),
+				!ig.includes(i.status ?? 0) && U(G, {
 					onClick: () => a.files?.again(e),
 					children: V("file.again")
 				}),
@@ -3094,14 +3220,14 @@ function hm({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 		}) : U("span", {
 			class: "at",
 			children: t.size > 0 && V("file.sent", {
-				sent: ea(n),
-				all: ea(t.size)
+				sent: ta(n),
+				all: ta(t.size)
 			})
 		})]
 	});
 }
 // src/talk/Pending.tsx
-function gm({ talk: e, onTakeBack: t, explain: n = na, nameOfWrite: r = () => "", acts: i, id: a }) {
+function sg({ talk: e, onTakeBack: t, explain: n = ra, nameOfWrite: r = () => "", acts: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return U("div", {
 		class: "pending",
@@ -3120,17 +3246,17 @@ function gm({ talk: e, onTakeBack: t, explain: n = na, nameOfWrite: r = () => ""
 						children: U("p", {
 							class: "text",
 							dir: "auto",
-							children: a.frame.content ? dp(o, a.frame.content) : o
+							children: U(hm, { text: a.frame.content ? mp(o, a.frame.content) : o })
 						})
 					}),
-					s ? U(_m, {
+					s ? U(cg, {
 						entry: a,
 						why: n(a.refusal ?? {}),
 						talk: e,
 						onTakeBack: t
 					}) : U("span", {
 						class: "at state",
-						children: [U(ho, { size: "small" }), V("talk.sending")]
+						children: [U(go, { size: "small" }), V("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -3138,7 +3264,7 @@ function gm({ talk: e, onTakeBack: t, explain: n = na, nameOfWrite: r = () => ""
 		})
 	});
 }
-function _m({ entry: e, why: t, talk: n, onTakeBack: r }) {
+function cg({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	return U("div", {
 		class: "why",
 		role: "alert",
@@ -3159,88 +3285,103 @@ function _m({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	});
 }
 // src/talk/timeline/tell.ts
-var eh = {
+var lg = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function th(e) {
+function ug(e) {
 	return z(e?.nick || V("talk.someone"));
 }
-var nh = (e, t) => {
+var dg = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : V(e, { name: th(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : V(e, { name: ug(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return V(eh[e.why] ?? "talk.ended");
+		case "closed": return V(lg[e.why] ?? "talk.ended");
 		case "notice": return e.kind === "nick" ? V("talk.renamed", { name: z(e.nick ?? "") }) : e.kind === "file" ? V("talk.file", {
-			name: th(t.party(e.by)),
+			name: ug(t.party(e.by)),
 			file: z(e.name ?? "")
 		}) : null;
 		default: return null;
 	}
-}, rh = [
+};
+// src/talk/timeline/Author.tsx
+function fg({ label: e, by: t, talk: n }) {
+	return e ? U("p", {
+		class: "author",
+		children: e
+	}) : U("span", {
+		class: "unseen",
+		children: [n.isMine(t) ? V("talk.you") : ug(n.parties.value.get(t ?? 0)), ": "]
+	});
+}
+// src/talk/files/SharedFile.tsx
+var pg = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function ih({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
-	let { name: a = "", bytes: o = 0, mime: s = "", seq: c, by: l, at: u } = e, d = t.isMine(l), f = L(!1), p = d ? V("talk.you") : th(t.party(l)), m = () => t.files?.link(c).then(({ url: e }) => location.assign(`${e}?download=1`), () => f.value = !0), h = rh.includes(s) && !!t.files && !f.value;
+function mg({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+	let { name: o = "", bytes: s = 0, mime: c = "", seq: l, by: u, at: d } = e, f = t.isMine(u), p = L(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
+		p.value = !1, location.assign(`${e}?download=1`);
+	}, () => p.value = !0), h = pg.includes(c) && !!t.files && !p.value;
 	return U("div", {
-		class: `message shared last ${r ? "whisper" : d ? "mine" : "theirs"}`,
-		"data-seq": c,
+		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
+		"data-seq": l,
 		"data-id": e.id,
 		children: [
-			r && U(fo, {}),
-			!r && !d && U(ms, {
-				name: t.party(l)?.nick ?? "",
+			r && U(po, {}),
+			!r && !f && U(hs, {
+				name: t.party(u)?.nick ?? "",
 				ours: !0
 			}),
 			U("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? U("b", { children: r }) : U("span", {
-						class: "unseen",
-						children: [p, ": "]
+					r ? U("b", { children: r }) : U(fg, {
+						label: i,
+						by: u,
+						talk: t
 					}),
 					n ? U("p", {
 						class: "soft",
-						children: V("file.gone", { file: z(a) })
-					}) : h ? U(ah, {
-						seq: c,
-						name: a,
+						children: V("file.gone", { file: z(o) })
+					}) : h ? U(hg, {
+						seq: l,
+						name: o,
 						talk: t,
-						onTrouble: () => f.value = !0
+						onTrouble: () => p.value = !0
 					}) : U("button", {
 						type: "button",
 						class: "open",
 						onClick: m,
 						disabled: !t.files,
 						children: [
-							U(ds, { size: "large" }),
+							U(fs, { size: "large" }),
 							U("span", {
 								class: "cut",
 								dir: "auto",
-								children: a
+								children: o
 							}),
 							U("span", {
 								class: "soft",
-								children: ea(o)
+								children: ta(s)
 							}),
-							t.files && U(ss, {}),
+							t.files && U(cs, {}),
 							t.files && U("span", {
 								class: "unseen",
 								children: V("file.save")
 							})
 						]
 					}),
-					f.value && !n && U("p", {
+					p.value && !n && U("p", {
 						class: "trouble",
 						children: V("file.trouble")
 					})
@@ -3248,36 +3389,50 @@ function ih({ event: e, talk: t, isGone: n, whisper: r, isStaff: i }) {
 			}),
 			U("span", {
 				class: "at",
-				children: [!n && t.files && (d || i) && U(oh, {
-					seq: c,
-					name: a,
+				children: [!n && t.files && (f || a) && U(gg, {
+					seq: l,
+					name: o,
 					talk: t
 				}), U("time", {
-					dateTime: u,
-					title: ca(u),
-					children: oa(u)
+					dateTime: d,
+					title: la(d),
+					children: sa(d)
 				})]
 			})
 		]
 	});
 }
-function ah({ seq: e, name: t, talk: n, onTrouble: r }) {
+function hg({ seq: e, name: t, talk: n, onTrouble: r }) {
 	let i = L(""), a = L(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	return j(() => void o(!1), [e]), U("a", {
+	j(() => void o(!1), [e]);
+	let s = (t) => {
+		if (t.button > 1) return;
+		t.preventDefault();
+		let i = window.open("about:blank");
+		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
+			i?.close(), r();
+		});
+	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
+	return U("a", {
 		href: i.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
+		onClick: s,
+		onAuxClick: s,
+		onPointerEnter: c,
+		onFocus: c,
 		"aria-label": V("file.open", { file: z(t) }),
 		children: U("img", {
 			src: i.value || void 0,
 			alt: t,
+			onLoad: () => a.value = 0,
 			onError: () => {
 				i.value && (a.value += 1, a.value > 1 ? r() : o(!0));
 			}
 		})
 	});
 }
-function oh({ seq: e, name: t, talk: n }) {
+function gg({ seq: e, name: t, talk: n }) {
 	let r = L(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
@@ -3292,123 +3447,123 @@ function oh({ seq: e, name: t, talk: n }) {
 		low: !0,
 		class: "remove",
 		only: V("file.remove", { file: z(t) }),
-		icon: cs,
+		icon: ls,
 		onClick: i
 	});
 }
 // src/talk/timeline/Day.tsx
-var sh = I(Date.now());
+var _g = I(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(sh.value).getDate() && (sh.value = Date.now());
+	new Date().getDate() !== new Date(_g.value).getDate() && (_g.value = Date.now());
 }, 3e4);
-function ch({ at: e }) {
+function e_({ at: e }) {
 	return U("p", {
 		class: "day",
-		children: ua(e, sh.value)
+		children: da(e, _g.value)
 	});
 }
 // src/talk/timeline/Message.tsx
-function lh({ event: e, talk: t, original: n, shown: r = e.text }) {
-	let i = n && t.originals.value.get(e.seq);
-	return U(b, { children: [U("p", {
-		class: "text",
-		dir: "auto",
-		children: i ? i.text : r
+function t_({ event: e, talk: t, original: n, shown: r = e.text }) {
+	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
+	return U(x, { children: [U(th, {
+		text: i ? i.text : r,
+		markdown: o
 	}), i && U("p", {
 		class: "original",
 		children: n(i.until)
 	})] });
 }
-var uh = ({ at: e }) => U("time", {
+var n_ = ({ at: e }) => U("time", {
 	dateTime: e,
-	title: ca(e),
-	children: oa(e)
+	title: la(e),
+	children: sa(e)
 });
-function dh({ row: e, talk: t, customer: n, whisper: r, original: i }) {
-	let { event: a, mine: o, last: s } = e;
-	if (r !== null) return U(ph, {
-		event: a,
+function r_({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
+	let { event: o, mine: s, last: c } = e;
+	if (r !== null) return U(a_, {
+		event: o,
 		to: r,
 		talk: t,
-		original: i
+		original: a
 	});
-	let c = t.parties.value.get(a.by ?? 0), l = a.type === "message" ? a.content : void 0, u = a.type === "message" && U(lm, {
-		event: a,
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && U(eg, {
+		event: o,
 		talk: t,
 		customer: n
-	}), d = !c || c.role === "bot" || c.role === "flow";
+	}), f = !l || l.role === "bot" || l.role === "flow";
 	return U("div", {
-		class: `message ${o ? "mine" : `theirs ${!c || c.role === "flow" ? "system" : c.role}`} ${s ? "last" : ""}`,
-		"data-seq": a.seq,
-		"data-id": a.id,
+		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
+		"data-seq": o.seq,
+		"data-id": o.id,
 		children: [
-			!o && (s ? U(ms, {
-				name: c?.nick ?? "",
-				ours: !d,
-				...d ? { icon: us } : {}
+			!s && (c ? U(hs, {
+				name: l?.nick ?? "",
+				ours: !f,
+				...f ? { icon: ds } : {}
 			}) : U("span", { class: "face none" })),
 			U("div", {
 				class: "what",
 				children: [
-					U("span", {
-						class: "unseen",
-						children: [o ? V("talk.you") : th(c), ": "]
+					U(fg, {
+						label: i,
+						by: o.by,
+						talk: t
 					}),
-					U(lh, {
-						event: a,
+					U(t_, {
+						event: o,
 						talk: t,
-						original: i,
-						shown: l ? dp(a.text, l) : a.text
+						original: a,
+						shown: u ? mp(o.text, u) : o.text
 					}),
-					!n && u
+					!n && d
 				]
 			}),
-			n && u,
+			n && d,
 			U("span", {
 				class: "at",
-				children: [o && U(fh, {
-					seq: a.seq,
+				children: [s && U(i_, {
+					seq: o.seq,
 					talk: t
-				}), U(uh, { at: a.at })]
+				}), U(n_, { at: o.at })]
 			})
 		]
 	});
 }
-function fh({ seq: e, talk: t }) {
+function i_({ seq: e, talk: t }) {
 	let n = t.read.value >= e;
-	return U(b, { children: [U(n ? mo : uo, { size: "small" }), U("span", {
+	return U(x, { children: [U(n ? ho : fo, { size: "small" }), U("span", {
 		class: "mark",
 		children: V(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function ph({ event: e, to: t, ...n }) {
+function a_({ event: e, to: t, ...n }) {
 	return U("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			U(fo, {}),
+			U(po, {}),
 			U("div", {
 				class: "what",
-				children: [U("b", { children: t }), U(lh, {
+				children: [U("b", { children: t }), U(t_, {
 					event: e,
 					...n
 				})]
 			}),
 			U("span", {
 				class: "at",
-				children: U(uh, { at: e.at })
+				children: U(n_, { at: e.at })
 			})
 		]
 	});
 }
-function mh({ event: e, talk: t }) {
+function o_({ event: e, talk: t }) {
 	let n = e.url ?? "";
 	return U("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			V("talk.shared", { name: t.isMine(e.by) ? V("talk.you") : th(t.parties.value.get(e.by ?? 0)) }),
+			V("talk.shared", { name: t.isMine(e.by) ? V("talk.you") : ug(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? U("a", {
 				href: n,
@@ -3424,126 +3579,127 @@ function mh({ event: e, talk: t }) {
 	});
 }
 // src/talk/timeline/rows.ts
-var hh = (e) => `e${e.seq}`;
-function gh(e, { talk: t, tell: n, unread: r }) {
+var s_ = (e) => `e${e.seq}`;
+function c_(e, { talk: t, tell: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = _h(s, t, n, a);
-		e && (o && la(o.at, s.at) === 0 || i.push({
+		let e = l_(s, t, n, a);
+		e && (o && ua(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), eg(i.at(-1), e), i.push(e), o = s);
+		}), u_(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function _h(e, t, n, r) {
+function l_(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: hh(e),
+		key: s_(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: hh(e),
+		key: s_(e),
 		event: e
 	};
 	if (e.type === "notice" && e.here) return {
 		kind: "file",
-		key: hh(e),
+		key: s_(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: hh(e),
+		key: s_(e),
 		event: e,
 		text: i
 	};
 }
-function eg(e, t) {
+function u_(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/talk/timeline/Timeline.tsx
-var tg = 120, ng = 80;
-function rg({ talk: e, tell: t = nh, whisper: n, original: r, customer: i, unread: a, id: o, children: s }) {
-	let c = M(null), l = M(!0), u = M(0), d = M(0), f = L(tg), p = st(() => _n(() => (e.parties.value, gh(e.events.value, {
+var d_ = 120, f_ = 80;
+function p_({ talk: e, tell: t = dg, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = M(null), u = M(!0), d = M(0), f = M(0), p = L(d_), m = N(() => er(() => (e.parties.value, c_(e.events.value, {
 		talk: e,
 		tell: (n) => t(n, e),
-		unread: a
+		unread: o
 	}))), [
 		e,
 		t,
-		a
-	]), m = p.value.slice(-f.value), h = m.length < p.value.length, g = () => {
-		let { current: e } = c;
-		e && l.current && (e.scrollTop = e.scrollHeight);
-	}, _ = () => {
-		let { current: e } = c;
-		e && h && (d.current = e.scrollHeight - e.scrollTop, f.value += tg);
+		o
+	]), h = m.value.slice(-p.value), g = h.length < m.value.length, _ = () => {
+		let { current: e } = l;
+		e && u.current && (e.scrollTop = e.scrollHeight);
+	}, v = () => {
+		let { current: e } = l;
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += d_);
 	};
-	return ot(() => {
-		c.current && d.current && (c.current.scrollTop = c.current.scrollHeight - d.current), d.current = 0;
-	}, [f.value]), ot(g), j(() => {
-		let { current: e } = c;
+	return st(() => {
+		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
+	}, [p.value]), st(_), st(() => void (um.peek() ? Promise.resolve() : fm ??= pm()), []), j(() => {
+		let { current: e } = l;
 		if (!e) return;
-		let t = new ResizeObserver(g);
+		let t = new ResizeObserver(_);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
 	}, []), U("section", {
 		class: "roll",
-		ref: c,
+		ref: l,
 		onScroll: () => {
-			let { current: e } = c;
+			let { current: e } = l;
 			if (!e) return;
-			let t = e.scrollTop < u.current;
-			u.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < ng;
-			l.current = n || l.current && !t, e.scrollTop < ng ? _() : l.current && f.value > tg && (f.value = tg);
+			let t = e.scrollTop < d.current;
+			d.current = e.scrollTop;
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < f_;
+			u.current = n || u.current && !t, e.scrollTop < f_ ? v() : u.current && p.value > d_ && (p.value = d_);
 		},
 		tabIndex: 0,
 		role: "group",
 		"aria-label": V("talk.messages"),
 		children: U("div", {
-			class: "flow",
+			class: r ? "flow authored" : "flow",
 			children: [
-				h && U("button", {
+				g && U("button", {
 					type: "button",
 					class: "button bare earlier",
-					onClick: _,
+					onClick: v,
 					children: V("talk.earlier")
 				}),
 				U("div", {
 					class: "log",
-					id: o,
+					id: s,
 					role: "log",
 					"aria-label": V("talk.messages"),
 					"aria-relevant": "additions",
-					children: m.map((t) => U(ig, {
+					children: h.map((t) => U(m_, {
 						row: t,
 						talk: e,
 						whisper: n,
-						original: r,
-						customer: i
+						author: r,
+						original: i,
+						customer: a
 					}, t.key))
 				}),
-				s
+				c
 			]
 		})
 	});
 }
-function ig({ row: e, talk: t, whisper: n, original: r, customer: i }) {
+function m_({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return U(ch, { at: e.at });
+		case "day": return U(e_, { at: e.at });
 		case "new": return U("p", {
 			class: "fresh",
 			children: V("talk.new")
@@ -3553,42 +3709,44 @@ function ig({ row: e, talk: t, whisper: n, original: r, customer: i }) {
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return U(mh, {
+		case "link": return U(o_, {
 			event: e.event,
 			talk: t
 		});
-		case "file": return U(ih, {
+		case "file": return U(mg, {
 			event: e.event,
 			isGone: e.isGone,
 			talk: t,
 			isStaff: !!n,
+			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return U(dh, {
+		case "message": return U(r_, {
 			row: e,
 			talk: t,
-			customer: i,
+			customer: a,
 			whisper: n?.(e, t) ?? null,
-			original: r
+			author: r?.(e.event, t),
+			original: i
 		});
 	}
 }
 // src/talk/Writing.tsx
-function ag({ talk: e }) {
+function h_({ talk: e }) {
 	return U("div", {
 		class: "writing",
 		children: [...e.writing.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
 			return U("div", {
 				class: "message theirs last",
-				children: [U(ms, {
+				children: [U(hs, {
 					name: r?.nick ?? "",
 					ours: r?.role !== "customer"
 				}), U("div", {
 					class: "what",
 					children: [U("span", {
 						class: "unseen",
-						children: V("talk.typing", { name: th(r) })
+						children: V("talk.typing", { name: ug(r) })
 					}), n ? U("span", {
 						class: "preview",
 						dir: "auto",
@@ -3608,7 +3766,7 @@ function ag({ talk: e }) {
 	});
 }
 // src/talk/staff.ts
-var og = (e, t) => {
+var g_ = (e, t) => {
 	switch (e.type) {
 		case "queued": return H("event.queued", { queue: e.queue });
 		case "offered": return H("event.offered", { agent: e.agent });
@@ -3616,27 +3774,59 @@ var og = (e, t) => {
 		case "concluded": return H("event.concluded", { agent: e.agent });
 		case "transferred": return H("event.transferred", { to: e.to?.agent ?? e.to?.queue ?? "" });
 		case "disposition": return H("event.disposition", { code: e.code });
-		case "data": return H("event.data", { data: sg(e.set) });
+		case "data": return H("event.data", { data: __(e.set) });
 		case "idle_alert": return H("event.idle");
 		case "stopped": return H("event.stopped");
-		default: return nh(e, t);
+		default: return dg(e, t);
 	}
-}, sg = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${z(String(t))}`).join(", "), cg = (e) => H("talk.original", { time: oa(e) });
-function lg(e, t) {
-	let n = th(t.party(e.by));
-	return e.type === "note" ? H("event.note") : typeof e.audience == "object" ? H("event.toOne", {
-		name: n,
-		only: th(t.party(e.audience.only))
-	}) : e.audience === "staff" ? H("event.toColleagues", { name: n }) : e.audience === "supervisors" ? H("event.toSupervisors", { name: n }) : null;
+}, __ = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${z(String(t))}`).join(", "), e1 = (e) => H("talk.original", { time: sa(e) });
+function t1(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? z(r) : ug(n);
+	return e.type === "note" ? n || r ? H("event.noteFrom", { name: i }) : H("event.note") : typeof e.audience == "object" ? H("event.toOne", {
+		name: i,
+		only: ug(t.party(e.audience.only))
+	}) : e.audience === "staff" ? H("event.toColleagues", { name: i }) : e.audience === "supervisors" ? H("event.toSupervisors", { name: i }) : null;
+}
+// src/staff/tell.ts
+function n1(e) {
+	switch (e.type) {
+		case "queued": return {
+			...e,
+			queue: cf(e.queue)
+		};
+		case "offered":
+		case "assigned":
+		case "concluded": return {
+			...e,
+			agent: uf(e.agent)
+		};
+		case "transferred": {
+			let { agent: t, queue: n } = e.to;
+			return {
+				...e,
+				to: t ? { agent: uf(t) } : { queue: cf(n ?? "") }
+			};
+		}
+		case "disposition": return {
+			...e,
+			code: df(e.code)
+		};
+		default: return e;
+	}
+}
+var r1 = ["offered", "assigned"], i1 = (e, t) => r1.includes(e.type) ? null : g_(n1(e), t);
+function a1({ by: e, by_staff: t, by_integration: n }, r) {
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? uf(t) : n);
+	return [a !== "flow" && o && z(o), H(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/record.ts
-async function ug(e, t = "") {
+async function o1(e, t = "") {
 	let { events: n } = await Z("GET", `v1/records/${e}/transcript${t && `?through=${t}`}`, {
 		token: $.peek()?.token ?? "",
 		limit: 6e4
-	}), r = new pu({
+	}), r = new hu({
 		session: e,
-		store: new hc("sessionStorage", "holdfast.past."),
+		store: new gc("sessionStorage", "holdfast.past."),
 		isMe: (e) => e.agent === $.peek()?.agent,
 		token: () => $.peek()?.token ?? "",
 		carry: () => {},
@@ -3645,46 +3835,18 @@ async function ug(e, t = "") {
 	for (let e of n) r.hear({ event: e });
 	return r;
 }
-// src/staff/tell.ts
-function dg(e) {
-	switch (e.type) {
-		case "queued": return {
-			...e,
-			queue: of(e.queue)
-		};
-		case "offered":
-		case "assigned":
-		case "concluded": return {
-			...e,
-			agent: cf(e.agent)
-		};
-		case "transferred": {
-			let { agent: t, queue: n } = e.to;
-			return {
-				...e,
-				to: t ? { agent: cf(t) } : { queue: of(n ?? "") }
-			};
-		}
-		case "disposition": return {
-			...e,
-			code: lf(e.code)
-		};
-		default: return e;
-	}
-}
-var fg = ["offered", "assigned"], pg = (e, t) => fg.includes(e.type) ? null : og(dg(e), t);
 // src/staff/address.ts
-function mg() {
+function s1() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var hg = I(mg());
-addEventListener("popstate", () => hg.value = mg());
-function gg(e, { step: t = !1 } = {}) {
+var c1 = I(s1());
+addEventListener("popstate", () => c1.value = s1());
+function l1(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...hg.peek(),
+		...c1.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), hg.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), c1.value = Object.fromEntries(n);
 }
-export { gs as $, ir as $t, ed as A, ls as At, dl as B, aa as Bt, af as C, lo as Ct, ef as D, rs as Dt, sf as E, io as Et, _l as F, sa as Ft, ll as G, R as Gt, el as H, V as Ht, nu as I, ua as It, X as J, L as Jt, ol as K, li as Kt, pl as L, la as Lt, lu as M, ga as Mt, iu as N, U as Nt, nf as O, es as Ot, ru as P, pa as Pt, J as Q, _n as Qt, fl as R, da as Rt, rf as S, as as St, lf as T, is as Tt, _c as U, B as Ut, hl as V, oa as Vt, $ as W, z as Wt, rc as X, an as Xt, Z as Y, ri as Yt, Y as Z, nn as Zt, _f as _, to as _t, cg as a, b as an, ps as at, mf as b, co as bt, rg as c, us as ct, um as d, ho as dt, I as en, K as et, cm as f, cs as ft, ip as g, ds as gt, sp as h, po as ht, ug as i, j as in, ms as it, gu as j, ao as jt, fd as k, so as kt, gm as l, uo as lt, up as m, ss as mt, hg as n, ct as nn, _s as nt, lg as o, D as on, oo as ot, dp as p, ro as pt, hc as q, oi as qt, pg as r, M as rn, G as rt, ag as s, fs as st, gg as t, st as tn, q as tt, mm as u, ts as ut, gf as v, fo as vt, of as w, _o as wt, cf as x, go as xt, hf as y, ns as yt, ml as z, ca as zt };
+export { X as $, L as $t, df as A, as as At, eu as B, ca as Bt, ep as C, po as Ct, of as D, os as Dt, uf as E, _o as Et, nd as F, us as Ft, fl as G, oa as Gt, ml as H, ua as Ht, ed as I, oo as It, el as J, B as Jt, gl as K, sa as Kt, du as L, _a as Lt, nf as M, is as Mt, af as N, ts as Nt, sf as O, uo as Ot, md as P, co as Pt, gc as Q, si as Qt, au as R, U as Rt, tp as S, no as St, mf as T, lo as Tt, pl as U, fa as Ut, ru as V, da as Vt, hl as W, la as Wt, ul as X, R as Xt, $ as Y, z as Yt, sl as Z, ui as Zt, mp as _, ls as _t, i1 as a, I as an, K as at, sp as b, mo as bt, h_ as c, M as cn, G as ct, ag as d, pe as dn, so as dt, ii as en, Z as et, tg as f, ps as ft, rh as g, go as gt, th as h, ns as ht, a1 as i, ar as in, _s as it, lf as j, ao as jt, cf as k, es as kt, p_ as l, j as ln, hs as lt, hm as m, fo as mt, c1 as n, nn, Y as nt, e1 as o, N as on, q as ot, _h as p, ds as pt, tl as q, V as qt, o1 as r, er as rn, J as rt, t1 as s, ct as sn, ec as st, l1 as t, an as tn, ic as tt, sg as u, x as un, ms as ut, pp as v, io as vt, _f as w, rs as wt, np as x, fs as xt, up as y, cs as yt, iu as z, ma as zt };

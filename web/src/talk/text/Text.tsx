@@ -3,16 +3,36 @@
 import { signal } from "@preact/signals";
 import { type ComponentChildren, h } from "preact";
 import { useMemo } from "preact/hooks";
+import { backoff, base, wait } from "../../link/index.ts";
 import { linkify, safeHref } from "./links.ts";
 import type { Node } from "./markdown.ts";
 
 import "./text.css";
 
-const parser = signal<typeof import("./markdown.ts") | null>(null);
+type Parser = typeof import("./markdown.ts");
 
-/** Loads the Markdown parser. Until it arrives, or if it cannot be loaded, messages are text with links. */
-export async function loadMarkdown(): Promise<void> {
-  if (!parser.peek()) parser.value = await import("./markdown.ts").catch(() => parser.peek());
+const parser = signal<Parser | null>(null);
+const LOAD_ATTEMPTS = 8;
+let loading: Promise<void> | undefined;
+
+async function load(): Promise<void> {
+  for (let attempt = 0; attempt < LOAD_ATTEMPTS && !parser.peek(); attempt += 1) {
+    // Browsers remember a failed import, so each retry needs another URL.
+    const url = new URL(`assets/markdown.js${attempt ? `?retry=${Date.now()}` : ""}`, base).href;
+    try {
+      parser.value = await (import.meta.env.PROD ? (import(/* @vite-ignore */ url) as Promise<Parser>) : import("./markdown.ts"));
+    } catch {
+      await wait(backoff(attempt));
+    }
+  }
+  loading = undefined;
+}
+
+/** Loads the Markdown parser. Until it arrives, messages are shown as text with links. */
+export function loadMarkdown(): Promise<void> {
+  if (parser.peek()) return Promise.resolve();
+  loading ??= load();
+  return loading;
 }
 
 function Link({ href, dir, children }: { href: string; dir?: "ltr"; children: ComponentChildren }) {

@@ -2,8 +2,8 @@
  * Parses the Markdown subset of chat messages into a tree. It uses only the lexer of `marked` and never
  * produces HTML. Syntax outside the subset stays literal text.
  *
- * This module is loaded on demand. It imports nothing from the pages, so a page of one release can load it
- * from a node of the next.
+ * This module is built separately and loaded on demand. It must import nothing from the pages, because a page
+ * that stays open during an upgrade loads it from a node of the next release.
  */
 
 import { Lexer, type MarkedToken, type Token, Tokenizer, type Tokens } from "marked";

@@ -1,32 +1,63 @@
-import { t as e } from "./chat.js";
+// \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
+function e(t) {
+	"@babel/helpers - typeof";
+	return e = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+		return typeof e;
+	} : function(e) {
+		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
+	}, e(t);
+}
+// \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
+function t(t, n) {
+	if (e(t) != "object" || !t) return t;
+	var r;
+	if (typeof Symbol < "u" && (r = t[Symbol.toPrimitive]) !== void 0) {
+		var i = r.call(t, n || "default");
+		if (e(i) != "object") return i;
+		throw TypeError("@@toPrimitive must return a primitive value.");
+	}
+	return (n === "string" ? String : Number)(t);
+}
+// \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
+function n(n, r, i) {
+	return (r = function(n) {
+		var r = t(n, "string");
+		return e(r) == "symbol" ? r : r + "";
+	}(r)) in n ? Object.defineProperty(n, r, {
+		value: i,
+		enumerable: !0,
+		configurable: !0,
+		writable: !0
+	}) : n[r] = i, n;
+}
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function t(e, t) {
+function r(e, t) {
 	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function n(e, n) {
-	t(e, n), n.add(e);
+function i(e, t) {
+	r(e, t), t.add(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
-function r(e, t, n) {
+function a(e, t, n) {
 	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
 	throw TypeError("Private element is not present on this object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
-function i(e, n, r) {
-	t(e, n), n.set(e, r);
+function o(e, t, n) {
+	r(e, t), t.set(e, n);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
-function a(e, t) {
-	return e.get(r(e, t));
+function s(e, t) {
+	return e.get(a(e, t));
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
-function o(e, t, n) {
-	return e.set(r(e, t), n), n;
+function c(e, t, n) {
+	return e.set(a(e, t), n), n;
 }
 // node_modules/marked/lib/marked.esm.js
-var s, c, l, u;
-function d() {
+var l, u, d, f;
+function p() {
 	return {
 		async: !1,
 		breaks: !1,
@@ -40,35 +71,35 @@ function d() {
 		walkTokens: null
 	};
 }
-var f = d();
-function p(e) {
-	f = e;
-}
-var m = { exec: () => null };
+var m = p();
 function h(e) {
+	m = e;
+}
+var g = { exec: () => null };
+function _(e) {
 	let t = [];
 	return (n) => {
 		let r = Math.max(0, Math.min(3, n - 1)), i = t[r];
 		return i || (i = e(r), t[r] = i), i;
 	};
 }
-function g(e, t = "") {
+function v(e, t = "") {
 	let n = typeof e == "string" ? e : e.source, r = {
 		replace: (e, t) => {
 			let i = typeof t == "string" ? t : t.source;
-			return i = i.replace(y.caret, "$1"), n = n.replace(e, i), r;
+			return i = i.replace(x.caret, "$1"), n = n.replace(e, i), r;
 		},
 		getRegex: () => new RegExp(n, t)
 	};
 	return r;
 }
-var _ = ((e = "") => {
+var y = ((e = "") => {
 	try {
 		return !!RegExp("(?<=1)(?<!1)" + e);
 	} catch {
 		return !1;
 	}
-})(), v = "^ *([^\\n ].*)\\n {0,3}((?:\\| *)?:?-+:? *(?:\\| *:?-+:? *)*(?:\\| *)?)", y = {
+})(), b = "^ *([^\\n ].*)\\n {0,3}((?:\\| *)?:?-+:? *(?:\\| *:?-+:? *)*(?:\\| *)?)", x = {
 	codeRemoveIndent: /^(?: {0,3}\t| {1,4})/gm,
 	listInterruptsParagraph: /^ {0,3}(?:[*+-]|0{0,8}1[.)])[ \t]+[^ \t\n]/,
 	indentCodeCompensation: /^( {1,3})(?:`{3}|~{3})/,
@@ -103,7 +134,7 @@ var _ = ((e = "") => {
 	listTaskCheckbox: /\[[ xX]\]/,
 	anyLine: /\n.*\n/,
 	hrefBrackets: /^<(.*)>$/,
-	tableHeader: RegExp(v + "(?:\\n|$)"),
+	tableHeader: RegExp(b + "(?:\\n|$)"),
 	tableDelimiter: /[:|]/,
 	tableContent: /[^ \t\r\n]/,
 	tableAlignChars: /^\||\| *$/g,
@@ -135,56 +166,56 @@ var _ = ((e = "") => {
 	notSpaceStart: /^\S*/,
 	endingNewline: /\n$/,
 	listItemRegex: (e) => RegExp(`^( {0,3}${e})((?:[	 ][^\\n]*)?(?:\\n|$))`),
-	nextBulletRegex: h((e) => RegExp(`^ {0,${e}}(?:[*+-]|\\d{1,9}[.)])((?:[ 	][^\\n]*)?(?:\\n|$))`)),
-	hrRegex: h((e) => RegExp(`^ {0,${e}}((?:-[ 	]*){3,}|(?:_[ 	]*){3,}|(?:\\*[ 	]*){3,})(?:\\n+|$)`)),
-	fencesBeginRegex: h((e) => RegExp(`^ {0,${e}}(?:\`{3,}(?=[^\`\\n]*(?:\\n|$))|~~~)`)),
-	headingBeginRegex: h((e) => RegExp(`^ {0,${e}}#{1,6}(?:[ \\t\\n]|$)`)),
-	pedanticHeadingBeginRegex: h((e) => RegExp(`^ {0,${e}}#`)),
-	htmlBeginRegex: h((e) => RegExp(`^ {0,${e}}(?:</?(?:${C})(?:[ \\t]+|\\n|$|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)`, "i")),
-	blockquoteBeginRegex: h((e) => RegExp(`^ {0,${e}}>`)),
+	nextBulletRegex: _((e) => RegExp(`^ {0,${e}}(?:[*+-]|\\d{1,9}[.)])((?:[ 	][^\\n]*)?(?:\\n|$))`)),
+	hrRegex: _((e) => RegExp(`^ {0,${e}}((?:-[ 	]*){3,}|(?:_[ 	]*){3,}|(?:\\*[ 	]*){3,})(?:\\n+|$)`)),
+	fencesBeginRegex: _((e) => RegExp(`^ {0,${e}}(?:\`{3,}(?=[^\`\\n]*(?:\\n|$))|~~~)`)),
+	headingBeginRegex: _((e) => RegExp(`^ {0,${e}}#{1,6}(?:[ \\t\\n]|$)`)),
+	pedanticHeadingBeginRegex: _((e) => RegExp(`^ {0,${e}}#`)),
+	htmlBeginRegex: _((e) => RegExp(`^ {0,${e}}(?:</?(?:${re})(?:[ \\t]+|\\n|$|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)`, "i")),
+	blockquoteBeginRegex: _((e) => RegExp(`^ {0,${e}}>`)),
 	nestedContainerMarkers: /^(?: {0,3}(?:(?:[*+-]|\d{1,9}[.)])[ \t]+|>[ \t]?))+/,
 	listTextInterrupt: /^(?:[><]|#{1,6}(?:[ \t]|$)|```|~~~|(?:[*+-]|\d{1,9}[.)])(?:[ \t]|$)|(?:=+|-+)[ \t]*$|(?:[-*_][ \t]*){3,}$)|\|/
-}, ee = /^(?:[ \t]*(?:\n|$))+/, te = /^((?: {4}| {0,3}\t)[^\n]+(?:\n(?:[ \t]*(?:\n|$))*)?)+/, ne = /^ {0,3}(`{3,}(?=[^`\n]*(?:\n|$))|~{3,})([^\n]*)(?:\n|$)(?:|([\s\S]*?)(?:\n|$))(?: {0,3}(?:(?=`)\1`*|(?=~)\1~*)[ \t]*(?=\n|$)|$)/, b = /^ {0,3}((?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/, re = /^ {0,3}(#{1,6})(?=[ \t\n]|$)(.*)(?:\n+|$)/, x = / {0,3}#{1,6}(?:[ \t\n]|$)/, S = / {0,3}(?:[*+-]|\d{1,9}[.)])/, C = "address|article|aside|base|basefont|blockquote|body|caption|center|col|colgroup|dd|details|dialog|dir|div|dl|dt|fieldset|figcaption|figure|footer|form|frame|frameset|h[1-6]|head|header|hr|html|iframe|legend|li|link|main|menu|menuitem|meta|nav|noframes|ol|optgroup|option|p|param|search|section|summary|table|tbody|td|tfoot|th|thead|title|tr|track|ul", w = g(" {0,3}(?:</?(?:tag)(?:[ \\t]+|\\n|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)").replace("tag", C).getRegex(), ie = /^(?!bull |blockCode|fences|blockquote|heading|html|table)((?:.|\n(?![ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html|table))+?)\n {0,3}(=+|-+)[ \t]*(?:\n+|$)/, ae = (e, t = y.listInterruptsParagraph) => g(ie).replace("listInterrupt", t).replace(/bull/g, S).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, e).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/\|table/g, "").replace(/html/g, w).getRegex(), oe = ae(x), se = g(ie).replace("listInterrupt", y.listInterruptsParagraph).replace(/bull/g, S).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, x).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/table/g, / {0,3}\|?(?:[:\- ]*\|)+[\:\- ]*\n/).replace(/html/g, w).getRegex(), ce = /^([^\n]+(?:\n(?!hr|heading|lheading|blockquote|fences|list|html|table|[ \t]+\n)[^\n]+)*)/, le = /^[^\n]+/, ue = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\\n]|\n(?![ \t]*\n))+/, de = g(/^ {0,3}\[(label)\]: *(?:\n[ \t]*)?([^<\s][^\s]*|<(?:\\.|[^\n<>\\])*>)(?:(?: +(?:\n[ \t]*)?| *\n[ \t]*)(title))? *(?:\n+|$)/).replace("label", ue).replace("title", /(?:"(?:\\[^\n]|\\(?=\n)|[^"\\\n]|\n(?![ \t]*\n))*"|'(?:\\[^\n]|\\(?=\n)|[^'\\\n]|\n(?![ \t]*\n))*'|\((?:\\[^\n]|\\(?=\n)|[^()\\\n]|\n(?![ \t]*\n))*\))/).getRegex(), et = g(/^(bull)([ \t][^\n]*?)?(?:\n|$)/).replace(/bull/g, S).getRegex(), T = /<!--(?:-?>|[\s\S]*?(?:-->|$))/, tt = g("^ {0,3}(?:<(script|pre|style|textarea)(?:[\\s>]|$)[\\s\\S]*?(?:</(?:script|pre|style|textarea)>[^\\n]*\\n*|$)|comment[^\\n]*(\\n+|$)|<(?=\\?)[\\s\\S]*?(?:\\?>[^\\n]*\\n*|$)|<![A-Z][\\s\\S]*?(?:>[^\\n]*\\n*|$)|<!\\[CDATA\\[[\\s\\S]*?(?:\\]\\]>[^\\n]*\\n*|$)|</?(tag)(?:[ \\t]+|\\n|/?>|$)[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|<(?!(?:script|pre|style|textarea)(?![a-z0-9-]))([a-z][a-z0-9-]*)(?:attribute)*?[ \\t]*/?>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|</[a-z][a-z0-9-]*[ \\t]*>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$))", "i").replace("comment", T).replace("tag", C).replace("attribute", /[ \t]+[a-zA-Z:_][\w.:-]*(?:[ \t]*=[ \t]*"[^"\n]*"|[ \t]*=[ \t]*'[^'\n]*'|[ \t]*=[ \t]*[^\s"'=<>`]+)?/).getRegex(), nt = (e, t = x) => g(ce).replace("hr", b).replace("heading", t).replace("|lheading", "").replace("|table", "").replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", e).replace("html", w).getRegex(), rt = nt(y.listInterruptsParagraph), it = / {0,3}(?:[*+-]|\d{1,9}[.)])(?:[ \t]|\n|$)/, at = nt(it), ot = / {0,3}> ?(?:(?!blank)(paragraph)|[^\n]*)(?:\n|$)/, st = (e) => g(/^(first)(?:next)*/).replace("first", g(ot).replace("blank", /[ \t]*(?:\n|$)| {4}/).getRegex()).replace("next", g(ot).replace("blank", /[ \t]*(?:\n|$)/).getRegex()).replace(/paragraph/g, e).getRegex(), ct = {
+}, S = /^(?:[ \t]*(?:\n|$))+/, ee = /^((?: {4}| {0,3}\t)[^\n]+(?:\n(?:[ \t]*(?:\n|$))*)?)+/, te = /^ {0,3}(`{3,}(?=[^`\n]*(?:\n|$))|~{3,})([^\n]*)(?:\n|$)(?:|([\s\S]*?)(?:\n|$))(?: {0,3}(?:(?=`)\1`*|(?=~)\1~*)[ \t]*(?=\n|$)|$)/, C = /^ {0,3}((?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/, ne = /^ {0,3}(#{1,6})(?=[ \t\n]|$)(.*)(?:\n+|$)/, w = / {0,3}#{1,6}(?:[ \t\n]|$)/, T = / {0,3}(?:[*+-]|\d{1,9}[.)])/, re = "address|article|aside|base|basefont|blockquote|body|caption|center|col|colgroup|dd|details|dialog|dir|div|dl|dt|fieldset|figcaption|figure|footer|form|frame|frameset|h[1-6]|head|header|hr|html|iframe|legend|li|link|main|menu|menuitem|meta|nav|noframes|ol|optgroup|option|p|param|search|section|summary|table|tbody|td|tfoot|th|thead|title|tr|track|ul", E = v(" {0,3}(?:</?(?:tag)(?:[ \\t]+|\\n|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)").replace("tag", re).getRegex(), ie = /^(?!bull |blockCode|fences|blockquote|heading|html|table)((?:.|\n(?![ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html|table))+?)\n {0,3}(=+|-+)[ \t]*(?:\n+|$)/, ae = (e, t = x.listInterruptsParagraph) => v(ie).replace("listInterrupt", t).replace(/bull/g, T).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, e).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/\|table/g, "").replace(/html/g, E).getRegex(), oe = ae(w), se = v(ie).replace("listInterrupt", x.listInterruptsParagraph).replace(/bull/g, T).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, w).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/table/g, / {0,3}\|?(?:[:\- ]*\|)+[\:\- ]*\n/).replace(/html/g, E).getRegex(), ce = /^([^\n]+(?:\n(?!hr|heading|lheading|blockquote|fences|list|html|table|[ \t]+\n)[^\n]+)*)/, le = /^[^\n]+/, ue = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\\n]|\n(?![ \t]*\n))+/, de = v(/^ {0,3}\[(label)\]: *(?:\n[ \t]*)?([^<\s][^\s]*|<(?:\\.|[^\n<>\\])*>)(?:(?: +(?:\n[ \t]*)?| *\n[ \t]*)(title))? *(?:\n+|$)/).replace("label", ue).replace("title", /(?:"(?:\\[^\n]|\\(?=\n)|[^"\\\n]|\n(?![ \t]*\n))*"|'(?:\\[^\n]|\\(?=\n)|[^'\\\n]|\n(?![ \t]*\n))*'|\((?:\\[^\n]|\\(?=\n)|[^()\\\n]|\n(?![ \t]*\n))*\))/).getRegex(), et = v(/^(bull)([ \t][^\n]*?)?(?:\n|$)/).replace(/bull/g, T).getRegex(), tt = /<!--(?:-?>|[\s\S]*?(?:-->|$))/, nt = v("^ {0,3}(?:<(script|pre|style|textarea)(?:[\\s>]|$)[\\s\\S]*?(?:</(?:script|pre|style|textarea)>[^\\n]*\\n*|$)|comment[^\\n]*(\\n+|$)|<(?=\\?)[\\s\\S]*?(?:\\?>[^\\n]*\\n*|$)|<![A-Z][\\s\\S]*?(?:>[^\\n]*\\n*|$)|<!\\[CDATA\\[[\\s\\S]*?(?:\\]\\]>[^\\n]*\\n*|$)|</?(tag)(?:[ \\t]+|\\n|/?>|$)[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|<(?!(?:script|pre|style|textarea)(?![a-z0-9-]))([a-z][a-z0-9-]*)(?:attribute)*?[ \\t]*/?>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|</[a-z][a-z0-9-]*[ \\t]*>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$))", "i").replace("comment", tt).replace("tag", re).replace("attribute", /[ \t]+[a-zA-Z:_][\w.:-]*(?:[ \t]*=[ \t]*"[^"\n]*"|[ \t]*=[ \t]*'[^'\n]*'|[ \t]*=[ \t]*[^\s"'=<>`]+)?/).getRegex(), rt = (e, t = w) => v(ce).replace("hr", C).replace("heading", t).replace("|lheading", "").replace("|table", "").replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", e).replace("html", E).getRegex(), it = rt(x.listInterruptsParagraph), D = / {0,3}(?:[*+-]|\d{1,9}[.)])(?:[ \t]|\n|$)/, at = rt(D), ot = / {0,3}> ?(?:(?!blank)(paragraph)|[^\n]*)(?:\n|$)/, st = (e) => v(/^(first)(?:next)*/).replace("first", v(ot).replace("blank", /[ \t]*(?:\n|$)| {4}/).getRegex()).replace("next", v(ot).replace("blank", /[ \t]*(?:\n|$)/).getRegex()).replace(/paragraph/g, e).getRegex(), ct = {
 	blockquote: st(at),
-	code: te,
+	code: ee,
 	def: de,
-	fences: ne,
-	heading: re,
-	hr: b,
-	html: tt,
+	fences: te,
+	heading: ne,
+	hr: C,
+	html: nt,
 	lheading: oe,
-	lheadingAfterDef: g(oe).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
+	lheadingAfterDef: v(oe).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
 	list: et,
-	newline: ee,
-	paragraph: rt,
-	table: m,
+	newline: S,
+	paragraph: it,
+	table: g,
 	text: le
-}, lt = g(v + "(?:\\n((?:(?! *\\n|hr|heading|blockquote|code|fences|list|html).*(?:\\n|$))*)\\n*|$)").replace("hr", b).replace("heading", x).replace("blockquote", " {0,3}>").replace("code", "(?: {4}| {0,3}	)[^\\n]").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", it).replace("html", w).getRegex(), ut = {
+}, lt = v(b + "(?:\\n((?:(?! *\\n|hr|heading|blockquote|code|fences|list|html).*(?:\\n|$))*)\\n*|$)").replace("hr", C).replace("heading", w).replace("blockquote", " {0,3}>").replace("code", "(?: {4}| {0,3}	)[^\\n]").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", D).replace("html", E).getRegex(), ut = {
 	...ct,
 	lheading: se,
-	lheadingAfterDef: g(se).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
+	lheadingAfterDef: v(se).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
 	table: lt,
-	paragraph: g(ce).replace("hr", b).replace("heading", x).replace("|lheading", "").replace("table", y.tableHeader).replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", y.listInterruptsParagraph).replace("html", w).getRegex()
+	paragraph: v(ce).replace("hr", C).replace("heading", w).replace("|lheading", "").replace("table", x.tableHeader).replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", x.listInterruptsParagraph).replace("html", E).getRegex()
 }, dt = / {0,3}#{1,6}(?:\s|$)/, en = ae(dt, /bull /), tn = {
 	...ct,
-	blockquote: st(nt(it, dt)),
-	html: g("^ *(?:comment(?: *\\n|\\s*$)|<(tag)[\\s\\S]+?</\\1>(?: *\\n{2,}|\\s*$)|<tag(?:\"[^\"]*\"|'[^']*'|\\s[^'\"/>\\s]*)*?/?>(?: *\\n{2,}|\\s*$))").replace("comment", T).replace(/tag/g, "(?!(?:a|em|strong|small|s|cite|q|dfn|abbr|data|time|code|var|samp|kbd|sub|sup|i|b|u|mark|ruby|rt|rp|bdi|bdo|span|br|wbr|ins|del|img)\\b)\\w+(?!:|[^\\w\\s@]*@)\\b").getRegex(),
+	blockquote: st(rt(D, dt)),
+	html: v("^ *(?:comment(?: *\\n|\\s*$)|<(tag)[\\s\\S]+?</\\1>(?: *\\n{2,}|\\s*$)|<tag(?:\"[^\"]*\"|'[^']*'|\\s[^'\"/>\\s]*)*?/?>(?: *\\n{2,}|\\s*$))").replace("comment", tt).replace(/tag/g, "(?!(?:a|em|strong|small|s|cite|q|dfn|abbr|data|time|code|var|samp|kbd|sub|sup|i|b|u|mark|ruby|rt|rp|bdi|bdo|span|br|wbr|ins|del|img)\\b)\\w+(?!:|[^\\w\\s@]*@)\\b").getRegex(),
 	def: /^ *\[([^\]]+)\]: *<?([^\s>]+)>?(?: +(["(][^\n]+[")]))? *(?:\n+|$)/,
 	heading: /^(#{1,6})(.*)(?:\n+|$)/,
-	fences: m,
+	fences: g,
 	lheading: /^(.+?)\n {0,3}(=+|-+) *(?:\n+|$)/,
-	paragraph: g(ce).replace("hr", b).replace("heading", " *#{1,6} *[^\n]").replace("|table", "").replace("blockquote", " {0,3}>").replace("|fences", "").replace("|list", "").replace("|html", "").replace("lheading", en).getRegex()
-}, nn = /^\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/, rn = /^(`+)([^`]|[^`][\s\S]*?[^`])\1(?!`)/, an = /^( {2,}|\\)\n(?!\s*$)[ \t]*/, on = /^(`+|[^`])(?:(?= {2,}\n)|[\s\S]*?(?:(?=[\\<!\[`*_]|\b_|$)|[^ ](?= {2,}\n)))/, E = /[\p{P}\p{S}]/u, D = /[\s\p{P}\p{S}]/u, O = /[^\s\p{P}\p{S}]/u, sn = g(/^((?![*_])punctSpace)/, "u").replace(/punctSpace/g, D).getRegex(), cn = /[\p{Pi}\p{Ps}"']/u, ln = /(?!~)[\p{P}\p{S}]/u, un = /(?!~)[\s\p{P}\p{S}]/u, dn = /(?:[^\s\p{P}\p{S}]|~)/u, er = g(/link|precode-code|html/, "g").replace("link", /\[(?:[^\[\]`]|(?<a>`+)[^`]+\k<a>(?!`))*?\]\((?:\\[\s\S]|[^\\\(\)]|\((?:\\[\s\S]|[^\\\(\)])*\))*\)/).replace("precode-", _ ? "(?<!`)()" : "(^^|[^`])").replace("code", /(?<b>`+)[^`]+\k<b>(?!`)/).replace("html", /<(?! )(?:[^<>]*?>|(?=[^<>]*<))/).getRegex(), tr = /^(?:\*+(?:((?!\*)punct)|([^\s*]))?)|^_+(?:((?!_)punct)|([^\s_]))?/, nr = g(tr, "u").replace(/punct/g, E).getRegex(), rr = g(tr, "u").replace(/punct/g, ln).getRegex(), ir = g(/^(?:\*+(?:((?!\*)(?!openQuote)punct)|([^\s*]))?)|^_+(?:((?!_)(?!openQuote)punct)|([^\s_]))?/, "u").replace(/openQuote/g, cn).replace(/punct/g, E).getRegex(), ar = "^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)punctSpace(\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|notPunctSpace(\\*+)(?=notPunctSpace)", or = g(ar, "gu").replace(/notPunctSpace/g, O).replace(/punctSpace/g, D).replace(/punct/g, E).getRegex(), sr = g(ar, "gu").replace(/\(\?=\[\\s\]\|\$\)/g, "(?=~*(?:[\\s]|$))").replace(/\(\?=punctSpace\|\$\)/g, "(?=~*(?:punctSpace|$))").replace(/\(\?=notPunctSpace\)/g, `(?=~*${O.source})`).replace(/\(\?=punct\)/g, "(?=~*punct)").replace(/notPunctSpace/g, dn).replace(/punctSpace/g, un).replace(/punct/g, ln).getRegex(), cr = g("^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)[\\s](\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|(?:(?!\\*)punct|notPunctSpace)(\\*+)(?!\\*)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, O).replace(/punctSpace/g, D).replace(/punct/g, E).getRegex(), lr = g("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)punctSpace(_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)", "gu").replace(/notPunctSpace/g, O).replace(/punctSpace/g, D).replace(/punct/g, E).getRegex(), ur = g("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)[\\s](_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)|(?:(?!_)punct|notPunctSpace)(_+)(?!_)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, O).replace(/punctSpace/g, D).replace(/punct/g, E).getRegex(), dr = g(/^~~?(?:((?!~)punct)|[^\s~])/, "u").replace(/punct/g, E).getRegex(), ei = g("^[^~]+(?=[^~])|(?!~)punct(~~?)(?=[\\s]|$)|notPunctSpace(~~?)(?!~)(?=punctSpace|$)|(?!~)punctSpace(~~?)(?=notPunctSpace)|[\\s](~~?)(?!~)(?=punct)|(?!~)punct(~~?)(?!~)(?=punct)|notPunctSpace(~~?)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, O).replace(/punctSpace/g, D).replace(/punct/g, E).getRegex(), ti = /\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/g, ni = g(/(`+)(?:[^`]|[^`][\s\S]*?[^`])\1(?!`)|`+|\\(punct)/, "gu").replace(/punct/g, E).getRegex(), ri = g(/^<(scheme:[^ \x00-\x1f<>]*|email)>/).replace("scheme", /[a-zA-Z][a-zA-Z0-9+.-]{1,31}/).replace("email", /[a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+(@)[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)+(?![-_])/).getRegex(), ii = g(T).replace("(?:-->|$)", "-->").getRegex(), ai = g("^comment|^</[a-zA-Z][a-zA-Z0-9-]*\\s*>|^<[a-zA-Z][a-zA-Z0-9-]*(?:attribute)*?\\s*/?>|^<\\?[\\s\\S]*?\\?>|^<![a-zA-Z]+\\s[\\s\\S]*?>|^<!\\[CDATA\\[[\\s\\S]*?\\]\\]>").replace("comment", ii).replace("attribute", /\s+[a-zA-Z:_][\w.:-]*(?:\s*=\s*"[^"]*"|\s*=\s*'[^']*'|\s*=\s*[^\s"'=<>`]+)?/).getRegex(), oi = /\[(?:\\[\s\S]|[^\[\]\\])*\]/, k = g(/(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\])|[^\[\]\\`])*?/).replace("brackets", oi).getRegex(), A = /\\[^ \t\n\x00-\x1f]|\\(?=[ \t\n])|[^ \t\n\x00-\x1f\\()]/, si = g(/\((?:char)*\)/).replace("char", A).getRegex(), ci = g(/\((?:char|p1)*\)/).replace("char", A).replace("p1", si).getRegex(), li = g(/\((?:char|p2)*\)/).replace("char", A).replace("p2", ci).getRegex(), ui = g(/(?!<)(?:char|p3)+/).replace("char", A).replace("p3", li).getRegex(), di = g(/^!?\[(label)\]\([ \t\n]*(href)(?:(?:[ \t]+(?:\n[ \t]*)?|\n[ \t]*)(title))?[ \t\n]*\)/).replace("label", k).replace("href", g(/<(?:\\.|[^\n<>\\])*>|bareHref|(?=\))/).replace("bareHref", ui).getRegex()).replace("title", /"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\((?:\\[\s\S]|[^()\\])*\)/).getRegex(), ea = g(/^!?\[(label)\]\[(ref)\]/).replace("label", k).replace("ref", ue).getRegex(), ta = g(/^!?\[(ref)\](?:\[\])?/).replace("ref", ue).getRegex(), na = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\]){1,999}/, ra = g(/(?:[^\[\]\\`]*(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\]))){0,999}?[^\[\]\\`]*?/).replace("brackets", oi).getRegex(), ia = g("reflink|nolink(?!\\()", "g").replace("reflink", g(/^!?\[(label)\]\[(ref)\]/).replace("label", ra).replace("ref", na).getRegex()).replace("nolink", g(/^!?\[(ref)\](?:\[\])?/).replace("ref", na).getRegex()).getRegex(), aa = /[hH][tT][tT][pP][sS]?|[fF][tT][pP]/, oa = /[a-zA-Z0-9-_]+(?:\.[a-zA-Z0-9-_]*[a-zA-Z0-9])+(?![\w-])/, sa = g(/[A-Za-z0-9._+-]+@domain/).replace("domain", oa).getRegex(), ca = g(/(?:mailto:email|xmpp:email(?:\/[A-Za-z0-9@.]+)?)/).replace(/email/g, sa).getRegex(), j = {
-	_backpedal: m,
+	paragraph: v(ce).replace("hr", C).replace("heading", " *#{1,6} *[^\n]").replace("|table", "").replace("blockquote", " {0,3}>").replace("|fences", "").replace("|list", "").replace("|html", "").replace("lheading", en).getRegex()
+}, nn = /^\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/, rn = /^(`+)([^`]|[^`][\s\S]*?[^`])\1(?!`)/, an = /^( {2,}|\\)\n(?!\s*$)[ \t]*/, on = /^(`+|[^`])(?:(?= {2,}\n)|[\s\S]*?(?:(?=[\\<!\[`*_]|\b_|$)|[^ ](?= {2,}\n)))/, O = /[\p{P}\p{S}]/u, k = /[\s\p{P}\p{S}]/u, A = /[^\s\p{P}\p{S}]/u, sn = v(/^((?![*_])punctSpace)/, "u").replace(/punctSpace/g, k).getRegex(), cn = /[\p{Pi}\p{Ps}"']/u, ln = /(?!~)[\p{P}\p{S}]/u, un = /(?!~)[\s\p{P}\p{S}]/u, dn = /(?:[^\s\p{P}\p{S}]|~)/u, er = v(/link|precode-code|html/, "g").replace("link", /\[(?:[^\[\]`]|(?<a>`+)[^`]+\k<a>(?!`))*?\]\((?:\\[\s\S]|[^\\\(\)]|\((?:\\[\s\S]|[^\\\(\)])*\))*\)/).replace("precode-", y ? "(?<!`)()" : "(^^|[^`])").replace("code", /(?<b>`+)[^`]+\k<b>(?!`)/).replace("html", /<(?! )(?:[^<>]*?>|(?=[^<>]*<))/).getRegex(), tr = /^(?:\*+(?:((?!\*)punct)|([^\s*]))?)|^_+(?:((?!_)punct)|([^\s_]))?/, nr = v(tr, "u").replace(/punct/g, O).getRegex(), rr = v(tr, "u").replace(/punct/g, ln).getRegex(), ir = v(/^(?:\*+(?:((?!\*)(?!openQuote)punct)|([^\s*]))?)|^_+(?:((?!_)(?!openQuote)punct)|([^\s_]))?/, "u").replace(/openQuote/g, cn).replace(/punct/g, O).getRegex(), ar = "^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)punctSpace(\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|notPunctSpace(\\*+)(?=notPunctSpace)", or = v(ar, "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), sr = v(ar, "gu").replace(/\(\?=\[\\s\]\|\$\)/g, "(?=~*(?:[\\s]|$))").replace(/\(\?=punctSpace\|\$\)/g, "(?=~*(?:punctSpace|$))").replace(/\(\?=notPunctSpace\)/g, `(?=~*${A.source})`).replace(/\(\?=punct\)/g, "(?=~*punct)").replace(/notPunctSpace/g, dn).replace(/punctSpace/g, un).replace(/punct/g, ln).getRegex(), cr = v("^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)[\\s](\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|(?:(?!\\*)punct|notPunctSpace)(\\*+)(?!\\*)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), lr = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)punctSpace(_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), ur = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)[\\s](_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)|(?:(?!_)punct|notPunctSpace)(_+)(?!_)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), dr = v(/^~~?(?:((?!~)punct)|[^\s~])/, "u").replace(/punct/g, O).getRegex(), ei = v("^[^~]+(?=[^~])|(?!~)punct(~~?)(?=[\\s]|$)|notPunctSpace(~~?)(?!~)(?=punctSpace|$)|(?!~)punctSpace(~~?)(?=notPunctSpace)|[\\s](~~?)(?!~)(?=punct)|(?!~)punct(~~?)(?!~)(?=punct)|notPunctSpace(~~?)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), ti = /\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/g, ni = v(/(`+)(?:[^`]|[^`][\s\S]*?[^`])\1(?!`)|`+|\\(punct)/, "gu").replace(/punct/g, O).getRegex(), ri = v(/^<(scheme:[^ \x00-\x1f<>]*|email)>/).replace("scheme", /[a-zA-Z][a-zA-Z0-9+.-]{1,31}/).replace("email", /[a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+(@)[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)+(?![-_])/).getRegex(), ii = v(tt).replace("(?:-->|$)", "-->").getRegex(), ai = v("^comment|^</[a-zA-Z][a-zA-Z0-9-]*\\s*>|^<[a-zA-Z][a-zA-Z0-9-]*(?:attribute)*?\\s*/?>|^<\\?[\\s\\S]*?\\?>|^<![a-zA-Z]+\\s[\\s\\S]*?>|^<!\\[CDATA\\[[\\s\\S]*?\\]\\]>").replace("comment", ii).replace("attribute", /\s+[a-zA-Z:_][\w.:-]*(?:\s*=\s*"[^"]*"|\s*=\s*'[^']*'|\s*=\s*[^\s"'=<>`]+)?/).getRegex(), oi = /\[(?:\\[\s\S]|[^\[\]\\])*\]/, j = v(/(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\])|[^\[\]\\`])*?/).replace("brackets", oi).getRegex(), M = /\\[^ \t\n\x00-\x1f]|\\(?=[ \t\n])|[^ \t\n\x00-\x1f\\()]/, si = v(/\((?:char)*\)/).replace("char", M).getRegex(), ci = v(/\((?:char|p1)*\)/).replace("char", M).replace("p1", si).getRegex(), li = v(/\((?:char|p2)*\)/).replace("char", M).replace("p2", ci).getRegex(), ui = v(/(?!<)(?:char|p3)+/).replace("char", M).replace("p3", li).getRegex(), di = v(/^!?\[(label)\]\([ \t\n]*(href)(?:(?:[ \t]+(?:\n[ \t]*)?|\n[ \t]*)(title))?[ \t\n]*\)/).replace("label", j).replace("href", v(/<(?:\\.|[^\n<>\\])*>|bareHref|(?=\))/).replace("bareHref", ui).getRegex()).replace("title", /"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\((?:\\[\s\S]|[^()\\])*\)/).getRegex(), ea = v(/^!?\[(label)\]\[(ref)\]/).replace("label", j).replace("ref", ue).getRegex(), ta = v(/^!?\[(ref)\](?:\[\])?/).replace("ref", ue).getRegex(), na = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\]){1,999}/, ra = v(/(?:[^\[\]\\`]*(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\]))){0,999}?[^\[\]\\`]*?/).replace("brackets", oi).getRegex(), ia = v("reflink|nolink(?!\\()", "g").replace("reflink", v(/^!?\[(label)\]\[(ref)\]/).replace("label", ra).replace("ref", na).getRegex()).replace("nolink", v(/^!?\[(ref)\](?:\[\])?/).replace("ref", na).getRegex()).getRegex(), N = /[hH][tT][tT][pP][sS]?|[fF][tT][pP]/, aa = /[a-zA-Z0-9-_]+(?:\.[a-zA-Z0-9-_]*[a-zA-Z0-9])+(?![\w-])/, oa = v(/[A-Za-z0-9._+-]+@domain/).replace("domain", aa).getRegex(), sa = v(/(?:mailto:email|xmpp:email(?:\/[A-Za-z0-9@.]+)?)/).replace(/email/g, oa).getRegex(), ca = {
+	_backpedal: g,
 	anyPunctuation: ti,
 	anyPunctuationOutsideCode: ni,
 	autolink: ri,
 	blockSkip: er,
 	br: an,
 	code: rn,
-	del: m,
-	delLDelim: m,
-	delRDelim: m,
+	del: g,
+	delLDelim: g,
+	delRDelim: g,
 	emStrongLDelim: nr,
 	emStrongRDelimAst: or,
 	emStrongRDelimUnd: lr,
@@ -196,105 +227,105 @@ var _ = ((e = "") => {
 	reflinkSearch: ia,
 	tag: ai,
 	text: on,
-	url: m
+	url: g
 }, la = {
-	...j,
+	...ca,
 	emStrongLDelim: ir,
 	emStrongRDelimAst: cr,
 	emStrongRDelimUnd: ur,
-	link: g(/^!?\[(label)\]\((.*?)\)/).replace("label", k).getRegex(),
-	reflink: g(/^!?\[(label)\]\s*\[([^\]]*)\]/).replace("label", k).getRegex()
+	link: v(/^!?\[(label)\]\((.*?)\)/).replace("label", j).getRegex(),
+	reflink: v(/^!?\[(label)\]\s*\[([^\]]*)\]/).replace("label", j).getRegex()
 };
 function ua(e) {
-	return g(/^(?:emailHead[^a-zA-Z0-9](?=emailProtocol)|(`+|~+|[^`~])(?:(?=[`~])|(?= {2,}\n)|emailAhead[\s\S]*?(?:(?=[\\<!\[`*~_]|\b_|protocolStart(?:protocol):\/\/|wwwStart|$)|[^ ](?= {2,}\n)|[^a-zA-Z0-9](?=emailProtocol)emailTail)))/).replace("emailHead", e ? /[A-Za-z0-9.+-]+(?=@)|/ : "").replace("emailAhead", e ? /(?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)|/ : "").replace("emailTail", e ? /|[^a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-](?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)/ : "").replace("protocolStart", _ ? "(?<![a-zA-Z])" : "").replace("protocol", aa).replace(/emailProtocol/g, /(?:mailto|xmpp):/).replace("wwwStart", _ ? "(?<![^\\s*_~(])www\\." : "www\\.").getRegex();
+	return v(/^(?:emailHead[^a-zA-Z0-9](?=emailProtocol)|(`+|~+|[^`~])(?:(?=[`~])|(?= {2,}\n)|emailAhead[\s\S]*?(?:(?=[\\<!\[`*~_]|\b_|protocolStart(?:protocol):\/\/|wwwStart|$)|[^ ](?= {2,}\n)|[^a-zA-Z0-9](?=emailProtocol)emailTail)))/).replace("emailHead", e ? /[A-Za-z0-9.+-]+(?=@)|/ : "").replace("emailAhead", e ? /(?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)|/ : "").replace("emailTail", e ? /|[^a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-](?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)/ : "").replace("protocolStart", y ? "(?<![a-zA-Z])" : "").replace("protocol", N).replace(/emailProtocol/g, /(?:mailto|xmpp):/).replace("wwwStart", y ? "(?<![^\\s*_~(])www\\." : "www\\.").getRegex();
 }
 function da(e) {
-	return g(e).replace("\\b_", "\\b_| {2,}\\n").replace(/\{2,\}/g, "*").getRegex();
+	return v(e).replace("\\b_", "\\b_| {2,}\\n").replace(/\{2,\}/g, "*").getRegex();
 }
-var M = {
-	...j,
+var P = {
+	...ca,
 	emStrongRDelimAst: sr,
 	emStrongLDelim: rr,
 	delLDelim: dr,
 	delRDelim: ei,
-	url: g(/^emailProtocol|^((?:protocol):\/\/|www\.)(?:[a-zA-Z0-9\-]+\.?)+[^\s<]*|^email/).replace("emailProtocol", ca).replace("protocol", aa).replace("email", g(sa).replace("@", "(@)").getRegex()).getRegex(),
+	url: v(/^emailProtocol|^((?:protocol):\/\/|www\.)(?:[a-zA-Z0-9\-]+\.?)+[^\s<]*|^email/).replace("emailProtocol", sa).replace("protocol", N).replace("email", v(oa).replace("@", "(@)").getRegex()).getRegex(),
 	_backpedal: /(?:[^?!.,:;*_'"~()&]+|\([^)]*\)|&(?![a-zA-Z0-9]+;$)|[?!.,:;*_'"~)]+(?!$))+/,
 	del: /^(~~?)(?=[^\s~])((?:\\[\s\S]|[^\\])*?(?:\\[\s\S]|[^\s~\\]))\1(?=[^~]|$)/,
 	text: ua(!0)
 }, eo = {
-	...M,
-	br: g(an).replace("{2,}", "*").getRegex(),
-	text: da(M.text)
-}, N = {
-	bare: g(/(^|[^A-Za-z0-9._+-])[A-Za-z0-9._+-]+(?=@domain)/, "g").replace("domain", oa).getRegex(),
-	urlStart: g(/^(?:(?:protocol):\/\/|www\.[a-zA-Z0-9-]|(?:mailto|xmpp):)/).replace("protocol", aa).getRegex(),
-	text: ua(!1)
+	...P,
+	br: v(an).replace("{2,}", "*").getRegex(),
+	text: da(P.text)
 }, to = {
-	...N,
-	text: da(N.text)
+	bare: v(/(^|[^A-Za-z0-9._+-])[A-Za-z0-9._+-]+(?=@domain)/, "g").replace("domain", aa).getRegex(),
+	urlStart: v(/^(?:(?:protocol):\/\/|www\.[a-zA-Z0-9-]|(?:mailto|xmpp):)/).replace("protocol", N).getRegex(),
+	text: ua(!1)
+}, no = {
+	...to,
+	text: da(to.text)
 };
-function no(e) {
-	if (e.url === M.url) {
-		if (e.text === M.text) return N;
-		if (e.text === eo.text) return to;
+function ro(e) {
+	if (e.url === P.url) {
+		if (e.text === P.text) return to;
+		if (e.text === eo.text) return no;
 	}
 }
-var P = {
+var F = {
 	normal: ct,
 	gfm: ut,
 	pedantic: tn
-}, F = {
-	normal: j,
-	gfm: M,
+}, I = {
+	normal: ca,
+	gfm: P,
 	breaks: eo,
 	pedantic: la
-}, ro = {
+}, io = {
 	"&": "&amp;",
 	"<": "&lt;",
 	">": "&gt;",
 	"\"": "&quot;",
 	"'": "&#39;"
-}, io = (e) => ro[e];
-function I(e, t) {
+}, ao = (e) => io[e];
+function L(e, t) {
 	if (t) {
-		if (y.escapeTest.test(e)) return e.replace(y.escapeReplace, io);
-	} else if (y.escapeTestNoEncode.test(e)) return e.replace(y.escapeReplaceNoEncode, io);
+		if (x.escapeTest.test(e)) return e.replace(x.escapeReplace, ao);
+	} else if (x.escapeTestNoEncode.test(e)) return e.replace(x.escapeReplaceNoEncode, ao);
 	return e;
 }
-function ao(e) {
-	return y.numericCharacterReference.test(e) ? e.replace(y.numericCharacterReferenceOrAmpersand, (e, t, n) => {
+function oo(e) {
+	return x.numericCharacterReference.test(e) ? e.replace(x.numericCharacterReferenceOrAmpersand, (e, t, n) => {
 		if (t === void 0 && n === void 0) return "&amp;";
 		let r = t === void 0 ? Number.parseInt(n, 16) : Number.parseInt(t, 10);
 		return r === 0 || r > 1114111 || r >= 55296 && r <= 57343 ? "�" : r === 38 ? "&amp;" : String.fromCodePoint(r);
 	}) : e;
 }
-function oo(e) {
+function so(e) {
 	try {
-		e = encodeURI(e).replace(y.percentDecode, "%");
+		e = encodeURI(e).replace(x.percentDecode, "%");
 	} catch {
 		return null;
 	}
 	return e;
 }
-function L(e, t) {
-	let n = e.replace(y.findPipe, (e, t, n) => {
+function co(e, t) {
+	let n = e.replace(x.findPipe, (e, t, n) => {
 		let r = !1, i = t;
 		for (; --i >= 0 && n[i] === "\\";) r = !r;
 		return r ? "|" : " |";
-	}).split(y.splitPipe);
-	if (y.tableContent.test(n[0]) || n.shift(), n.length > 0 && !y.tableContent.test(n[n.length - 1]) && n.pop(), t) {
+	}).split(x.splitPipe);
+	if (x.tableContent.test(n[0]) || n.shift(), n.length > 0 && !x.tableContent.test(n[n.length - 1]) && n.pop(), t) {
 		if (n.length > t) n.splice(t);
 		else for (; n.length < t;) n.push("");
 	}
 	for (let e = 0; e < n.length; e++) {
-		let t = n[e], r = t.search(y.tableContent);
+		let t = n[e], r = t.search(x.tableContent);
 		if (r === -1) {
 			n[e] = "";
 			continue;
 		}
 		let i = t.length;
-		for (; !y.tableContent.test(t[i - 1]);) i--;
-		n[e] = t.slice(r, i).replace(y.slashPipe, "|");
+		for (; !x.tableContent.test(t[i - 1]);) i--;
+		n[e] = t.slice(r, i).replace(x.slashPipe, "|");
 	}
 	return n;
 }
@@ -310,7 +341,7 @@ function R(e, t, n) {
 	}
 	return e.slice(0, r - i);
 }
-function z(e) {
+function lo(e) {
 	let t = e.length;
 	for (; t > 0;) {
 		let n = e.charCodeAt(t - 1);
@@ -319,16 +350,16 @@ function z(e) {
 	}
 	return e.slice(0, t);
 }
-function so(e) {
+function uo(e) {
 	let t = e.split("\n"), n = t.length - 1;
-	for (; n >= 0 && y.blankLine.test(t[n]);) n--;
+	for (; n >= 0 && x.blankLine.test(t[n]);) n--;
 	return t.length - n <= 2 ? e : t.slice(0, n + 1).join("\n");
 }
-function B(e, t = !1) {
-	let n = t ? y.multipleSpaceGlobal : y.multipleSpaceTabGlobal;
+function z(e, t = !1) {
+	let n = t ? x.multipleSpaceGlobal : x.multipleSpaceTabGlobal;
 	return e.trim().replace(n, " ").toLowerCase().toUpperCase().toLowerCase();
 }
-function co(e, t) {
+function es(e, t) {
 	if (e.indexOf(t[0]) === -1 && e.indexOf(t[1]) === -1) return -1;
 	let n = 0;
 	for (let r = 0; r < e.length; r++) if (e[r] === "\\") r++;
@@ -336,8 +367,8 @@ function co(e, t) {
 	else if (e[r] === t[1] && --n < 0) return r;
 	return n > 0 ? -2 : -1;
 }
-var V = new WeakMap();
-function lo(e) {
+var B = new WeakMap();
+function ts(e) {
 	let t = {
 		"*": -1,
 		_: -1
@@ -355,19 +386,19 @@ function lo(e) {
 		lastPossibleDelCloserIndex: n
 	};
 }
-function uo(e) {
-	let t = V.get(e);
-	t && (t.pop(), t.length === 0 && V.delete(e));
+function ns(e) {
+	let t = B.get(e);
+	t && (t.pop(), t.length === 0 && B.delete(e));
 }
-function es(e, t, n) {
-	let r = V.get(e)?.at(-1);
-	return r && r.maskedSrc === t ? r.lastPossibleEmStrongCloserIndex[n] : lo(t).lastPossibleEmStrongCloserIndex[n];
+function rs(e, t, n) {
+	let r = B.get(e)?.at(-1);
+	return r && r.maskedSrc === t ? r.lastPossibleEmStrongCloserIndex[n] : ts(t).lastPossibleEmStrongCloserIndex[n];
 }
-function ts(e, t) {
-	let n = V.get(e)?.at(-1);
-	return n && n.maskedSrc === t ? n.lastPossibleDelCloserIndex : lo(t).lastPossibleDelCloserIndex;
+function is(e, t) {
+	let n = B.get(e)?.at(-1);
+	return n && n.maskedSrc === t ? n.lastPossibleDelCloserIndex : ts(t).lastPossibleDelCloserIndex;
 }
-function H(e, t = 0) {
+function V(e, t = 0) {
 	let n = t, r = "";
 	for (let t of e) if (t === "	") {
 		let e = 4 - n % 4;
@@ -375,28 +406,28 @@ function H(e, t = 0) {
 	} else r += t, n++;
 	return r;
 }
-function ns(e) {
+function as(e) {
 	let t, n = !1;
 	return e.map((e) => {
 		if (n) return e;
-		let { depth: r, expanded: i, keptIndent: a, content: o } = rs(e, t?.depth ?? 1 / 0);
+		let { depth: r, expanded: i, keptIndent: a, content: o } = os(e, t?.depth ?? 1 / 0);
 		if (t?.depth !== r && (t = void 0), t) {
-			let e = y.blockquoteFenceClose.exec(o)?.[1];
+			let e = x.blockquoteFenceClose.exec(o)?.[1];
 			return !e || e[0] !== t.marker[0] || e.length < t.marker.length ? a : (t = void 0, i);
 		}
-		if (n = y.blockquoteListItemStart.test(o)) return e;
-		let s = y.blockquoteFenceOpen.exec(o)?.[1];
+		if (n = x.blockquoteListItemStart.test(o)) return e;
+		let s = x.blockquoteFenceOpen.exec(o)?.[1];
 		return s && (t = {
 			marker: s,
 			depth: r
 		}), i;
 	}).join("\n");
 }
-function rs(e, t) {
+function os(e, t) {
 	let n = 0, r = 0, i = 0, a = 0, o = "";
 	for (; i < t;) {
 		let t = n, s = r;
-		for (; e[t] === " " || e[t] === "	";) s += is(e[t], s), t++;
+		for (; e[t] === " " || e[t] === "	";) s += ss(e[t], s), t++;
 		if (e[t] !== ">" || s - a > 3) break;
 		o += " ".repeat(s - r) + ">", i++, n = t + 1, r = s + 1, a = e[n] === " " || e[n] === "	" ? r + 1 : r;
 	}
@@ -408,7 +439,7 @@ function rs(e, t) {
 	};
 	let s = "", c = "";
 	for (; (e[n] === " " || e[n] === "	") && r < a + 4;) {
-		let t = is(e[n], r);
+		let t = ss(e[n], r);
 		s += " ".repeat(t), c += r < a && t > 1 ? " ".repeat(t) : e[n], r += t, n++;
 	}
 	let l = e.slice(n);
@@ -419,10 +450,10 @@ function rs(e, t) {
 		content: " ".repeat(Math.max(0, r - a)) + l
 	};
 }
-function is(e, t) {
+function ss(e, t) {
 	return e === "	" ? 4 - t % 4 : 1;
 }
-function as(e, t) {
+function cs(e, t) {
 	let n = "";
 	for (let r = 0; r < e.length; r++) {
 		if (e[r] === "`") {
@@ -436,8 +467,8 @@ function as(e, t) {
 	}
 	return n;
 }
-function os(e, t, n, r, i) {
-	let a = t.href, o = t.title || null, s = as(e[1], i), c = e[0].charAt(0) === "!", l = r.state.inLink, u = r.state.linkEmitted, d = r.state.inRawBlock;
+function ls(e, t, n, r, i) {
+	let a = t.href, o = t.title || null, s = cs(e[1], i), c = e[0].charAt(0) === "!", l = r.state.inLink, u = r.state.linkEmitted, d = r.state.inRawBlock;
 	r.state.inLink = !0, r.state.linkEmitted = !1;
 	let f = r.inlineTokens(e[1]), p = r.state.linkEmitted;
 	if (r.state.linkEmitted = u, r.state.inLink = l, !c) {
@@ -456,7 +487,7 @@ function os(e, t, n, r, i) {
 		tokens: f
 	};
 }
-function ss(e, t, n, r) {
+function us(e, t, n, r) {
 	let i = n.other.indentCodeCompensation.exec(e);
 	if (i === null) return t;
 	let a = i[1].length;
@@ -471,7 +502,7 @@ function ss(e, t, n, r) {
 		return t.slice(Math.min(o.length, a));
 	}).join("\n");
 }
-function cs(e, t, n) {
+function ds(e, t, n) {
 	if (e === "?") return e;
 	if (e) {
 		let r = n.other.blockquoteFenceClose.exec(t);
@@ -481,12 +512,12 @@ function cs(e, t, n) {
 	for (; r < 3 && t[r] === " ";) r++;
 	return t[r] === "<" || n.other.blockquoteStart.test(t) || n.other.blockquoteListItemStart.test(t) ? "?" : t[r] !== "`" && t[r] !== "~" ? "" : n.other.blockquoteFenceOpen.exec(t)?.[1] ?? "";
 }
-function ls(e, t, n) {
+function ec(e, t, n) {
 	let r = e, i;
 	for (; !t.test(r) && (i = n.other.nestedBlockMarker.exec(r));) r = r.slice(i[0].length);
 	return r;
 }
-function us(e, t, n, r) {
+function tc(e, t, n, r) {
 	if (!t.includes("<")) return !1;
 	for (let i = 0; i < t.length; i++) {
 		if (t[i] === "\\") {
@@ -509,9 +540,9 @@ function us(e, t, n, r) {
 	}
 	return !1;
 }
-var U = class {
-	constructor(t) {
-		e(this, "options", void 0), e(this, "rules", void 0), e(this, "lexer", void 0), this.options = t || f;
+var H = class {
+	constructor(e) {
+		n(this, "options", void 0), n(this, "rules", void 0), n(this, "lexer", void 0), this.options = e || m;
 	}
 	space(e) {
 		let t = this.rules.block.newline.exec(e);
@@ -524,7 +555,7 @@ var U = class {
 		if (!this.options.pedantic && this.lexer?.state.lastToken?.type === "def") return;
 		let t = this.rules.block.code.exec(e);
 		if (t) {
-			let e = this.options.pedantic ? t[0] : so(t[0]);
+			let e = this.options.pedantic ? t[0] : uo(t[0]);
 			return {
 				type: "code",
 				raw: e,
@@ -536,7 +567,7 @@ var U = class {
 	fences(e) {
 		let t = this.rules.block.fences.exec(e);
 		if (t) {
-			let e = t[0], n = ss(e, t[3] || "", this.rules, this.lexer.state.top && !this.lexer.state.inBlockquote);
+			let e = t[0], n = us(e, t[3] || "", this.rules, this.lexer.state.top && !this.lexer.state.inBlockquote);
 			t[3] !== void 0 && (n === "" || n.endsWith("\n")) && (n += "\n");
 			let r = t[2];
 			if (r) {
@@ -587,7 +618,7 @@ var U = class {
 				else if (!t) a.push(e[o]);
 				else break;
 				e = e.slice(o);
-				let s = a.join("\n"), c = (this.lexer.state.top && !this.lexer.state.inBlockquote && s.includes("	") ? ns(a) : s).replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + H(n, t.length)).replace(this.rules.other.blockquoteSetextReplace, "\n    $1").replace(this.rules.other.blockquoteSetextReplace2, "");
+				let s = a.join("\n"), c = (this.lexer.state.top && !this.lexer.state.inBlockquote && s.includes("	") ? as(a) : s).replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + V(n, t.length)).replace(this.rules.other.blockquoteSetextReplace, "\n    $1").replace(this.rules.other.blockquoteSetextReplace2, "");
 				n = n ? `${n}
 ${s}` : s, r = r ? `${r}
 ${c}` : c;
@@ -608,7 +639,7 @@ ${g.join("\n")}`), r = r.substring(0, r.length - m.length - t.text.length) + s.t
 					break;
 				}
 				if (p?.type === "list") {
-					let t = p, a = (e) => (e.includes("	") ? e.replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + H(n, t.length)) : e).replace(this.rules.other.blockquoteSetextReplace2, ""), o = t.raw + m + "\n" + a(e.join("\n"));
+					let t = p, a = (e) => (e.includes("	") ? e.replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + V(n, t.length)) : e).replace(this.rules.other.blockquoteSetextReplace2, ""), o = t.raw + m + "\n" + a(e.join("\n"));
 					this.lexer.state.inBlockquote = !0, this.lexer.state.lastToken = i[f - 1];
 					let s = this.list(o);
 					this.lexer.state.top = l, this.lexer.state.inBlockquote = u, this.lexer.state.lastToken = d, i.splice(f, i.length - f, s);
@@ -649,7 +680,7 @@ ${a(t)}`;
 				if (!(t = s.exec(e)) || this.rules.block.hr.test(e)) break;
 				let l = r();
 				e = e.substring(t[0].length);
-				let u = t[2].split("\n", 1)[0], d = t[1].length, f = this.options.pedantic ? H(u, d) : u.replace(this.rules.other.leadingSpaceTab, (e) => H(e, d)), p = e.split("\n", 1)[0], m = this.rules.other.blankLine.test(f), h = 0;
+				let u = t[2].split("\n", 1)[0], d = t[1].length, f = this.options.pedantic ? V(u, d) : u.replace(this.rules.other.leadingSpaceTab, (e) => V(e, d)), p = e.split("\n", 1)[0], m = this.rules.other.blankLine.test(f), h = 0;
 				if (this.options.pedantic ? (h = 2, a = f.replace(this.rules.other.leadingSpaceTab, "")) : m ? h = d + 1 : (h = f.search(this.rules.other.nonSpaceChar), h = h > 4 ? 1 : h, a = f.slice(h), f = a, h += d), m && this.rules.other.blankLine.test(p)) {
 					do
 						e = e.substring(p.length + 1), p = e.split("\n", 1)[0];
@@ -660,12 +691,12 @@ ${a(t)}`;
 					let t = this.rules.other.nextBulletRegex(h), n = this.rules.other.hrRegex(h), r = this.rules.other.fencesBeginRegex(h), i = this.options.pedantic ? this.rules.other.pedanticHeadingBeginRegex(h) : this.rules.other.headingBeginRegex(h), o = this.rules.other.htmlBeginRegex(h), s = this.rules.other.blockquoteBeginRegex(h), c = !1, l = this.options.pedantic ? -2 : -1, u = 0, d = 0, g = "", _ = 0;
 					for (; e;) {
 						let v = e.split("\n", 1)[0], y;
-						if (p = v, this.options.pedantic ? (p = p.replace(this.rules.other.listReplaceNesting, "  "), y = p) : y = p.replace(this.rules.other.leadingSpaceTab, (e) => H(e)), r.test(p) || i.test(p) || o.test(p) || s.test(p) || t.test(p) || n.test(p)) break;
+						if (p = v, this.options.pedantic ? (p = p.replace(this.rules.other.listReplaceNesting, "  "), y = p) : y = p.replace(this.rules.other.leadingSpaceTab, (e) => V(e)), r.test(p) || i.test(p) || o.test(p) || s.test(p) || t.test(p) || n.test(p)) break;
 						if (y.search(this.rules.other.nonSpaceChar) >= h || this.rules.other.blankLine.test(p)) a += "\n" + y.slice(h), c = !1;
 						else {
 							if (m) break;
 							if (!this.options.pedantic && !c && g !== "?") {
-								for (let e of a.slice(_).split("\n")) g = cs(g, e, this.rules);
+								for (let e of a.slice(_).split("\n")) g = ds(g, e, this.rules);
 								if (_ = a.length + 1, g && g !== "?") break;
 							}
 							if (l > -2 && d <= a.length) {
@@ -673,7 +704,7 @@ ${a(t)}`;
 									let t = e.search(this.rules.other.nonSpaceChar);
 									if (l >= 0 && t >= 0 && (t >= l + 4 || !this.rules.other.listTextInterrupt.test(e.slice(t)))) continue;
 									l = -1;
-									let r = e.includes("	") ? e : ls(e, n, this.rules), i = r.search(this.rules.other.nonSpaceChar);
+									let r = e.includes("	") ? e : ec(e, n, this.rules), i = r.search(this.rules.other.nonSpaceChar);
 									if (i < 0 || i > 3) continue;
 									let a = r.slice(i);
 									if (!this.rules.other.listTextInterrupt.test(a)) l = e.length - a.length, u = r === e ? l + 4 : 0;
@@ -685,7 +716,7 @@ ${a(t)}`;
 								d = a.length + 1;
 							}
 							let e = f;
-							if (!this.options.pedantic && !a.includes("\n") && !f.includes("	") && (e = ls(f, n, this.rules), this.rules.other.blankLine.test(e))) break;
+							if (!this.options.pedantic && !a.includes("\n") && !f.includes("	") && (e = ec(f, n, this.rules), this.rules.other.blankLine.test(e))) break;
 							let t = !c && e.replace(this.rules.other.tabCharGlobal, "    ").search(this.rules.other.nonSpaceChar) >= 4;
 							if (!c) {
 								if (t && l < 0 || r.test(e) || i.test(e) || o.test(e) || n.test(e)) break;
@@ -697,7 +728,7 @@ ${a(t)}`;
 							let s = !this.options.pedantic && this.rules.other.listSetextUnderline.test(p) && (t || c || !p.includes("	") && this.rules.block.lheading.test(`${f}
 ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !this.options.pedantic && !c && y.startsWith("    ") ? this.rules.block.list.exec(f) : null;
 							if (h?.[2]) {
-								let e = h[1].length, t = h[2].replace(this.rules.other.leadingSpaceTab, (t) => H(t, e)), n = t.search(this.rules.other.nonSpaceChar);
+								let e = h[1].length, t = h[2].replace(this.rules.other.leadingSpaceTab, (t) => V(t, e)), n = t.search(this.rules.other.nonSpaceChar);
 								n > 0 && n <= 4 && !this.rules.other.nestedBlockMarker.test(t.slice(n)) && y.search(this.rules.other.nonSpaceChar) >= e + n && this.rules.other.listInterruptsParagraph.test(y.slice(e + n)) && (s = `    ${y}`);
 							}
 							a += "\n" + s, d = a.length + 1, _ = d, c = !0;
@@ -716,9 +747,9 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 				});
 			}
 			let l = o.items.at(-1);
-			if (l) l.raw = z(l.raw), l.text = z(l.text);
+			if (l) l.raw = lo(l.raw), l.text = lo(l.text);
 			else return;
-			o.raw = z(n.slice(0, r()));
+			o.raw = lo(n.slice(0, r()));
 			let u = [], d = this.lexer.state.top;
 			for (let e of o.items) if (this.lexer.state.top = !1, u.push(this.lexer.inlineQueue.length), e.tokens = this.lexer.blockTokens(e.text, []), !o.loose) {
 				let t = e.tokens.filter((e) => e.type === "space");
@@ -762,7 +793,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		if (t) {
 			let n = this.lexer.state.lastToken?.type;
 			if (!this.options.pedantic && (n === "paragraph" || n === "text") && !this.rules.other.htmlBeginRegex(4).test(e)) return;
-			let r = so(t[0]);
+			let r = uo(t[0]);
 			return {
 				type: "html",
 				block: !0,
@@ -775,8 +806,8 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 	def(e) {
 		let t = this.rules.block.def.exec(e);
 		if (t) {
-			if (!this.rules.other.startAngleBracket.test(t[2]) && co(t[2], "()") !== -1) return;
-			let e = B(t[1], this.options.pedantic), n = t[2] ? t[2].replace(this.rules.other.hrefBrackets, "$1").replace(this.rules.inline.anyPunctuation, "$1") : "", r = t[3] ? t[3].substring(1, t[3].length - 1).replace(this.rules.inline.anyPunctuation, "$1") : t[3];
+			if (!this.rules.other.startAngleBracket.test(t[2]) && es(t[2], "()") !== -1) return;
+			let e = z(t[1], this.options.pedantic), n = t[2] ? t[2].replace(this.rules.other.hrefBrackets, "$1").replace(this.rules.inline.anyPunctuation, "$1") : "", r = t[3] ? t[3].substring(1, t[3].length - 1).replace(this.rules.inline.anyPunctuation, "$1") : t[3];
 			return {
 				type: "def",
 				tag: e,
@@ -790,11 +821,11 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		let t, n;
 		if (this.options.gfm && !this.options.pedantic) {
 			let r = this.rules.other.tableHeader.exec(e);
-			if (!r || !this.rules.other.tableDelimiter.test(r[2]) || (t = L(r[1]), n = r[2].replace(this.rules.other.tableAlignChars, "").split("|"), t.length !== n.length)) return;
+			if (!r || !this.rules.other.tableDelimiter.test(r[2]) || (t = co(r[1]), n = r[2].replace(this.rules.other.tableAlignChars, "").split("|"), t.length !== n.length)) return;
 		}
 		let r = this.rules.block.table.exec(e);
 		if (!r || !this.rules.other.tableDelimiter.test(r[2])) return;
-		t ??= L(r[1]), n ??= r[2].replace(this.rules.other.tableAlignChars, "").split("|");
+		t ??= co(r[1]), n ??= r[2].replace(this.rules.other.tableAlignChars, "").split("|");
 		let i = this.rules.other.tableContent.test(r[3] ?? "") ? r[3].replace(this.rules.other.tableRowBlankLine, "").split("\n") : [], a = {
 			type: "table",
 			raw: R(r[0], "\n"),
@@ -810,7 +841,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 				header: !0,
 				align: a.align[e]
 			});
-			for (let e of i) a.rows.push(L(e, a.header.length).map((e, t) => ({
+			for (let e of i) a.rows.push(co(e, a.header.length).map((e, t) => ({
 				text: e,
 				tokens: this.lexer.inline(e),
 				header: !1,
@@ -884,14 +915,14 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		let n = this.rules.inline.link.exec(e);
 		if (n) {
 			let t = n[0].charAt(0) === "!" ? 2 : 1;
-			if (!this.options.pedantic && us(e, n[1], t, this.rules)) return;
+			if (!this.options.pedantic && tc(e, n[1], t, this.rules)) return;
 			let r = n[2].trim();
 			if (!this.options.pedantic && this.rules.other.startAngleBracket.test(r)) {
 				if (!this.rules.other.endAngleBracket.test(r)) return;
 				let e = R(r.slice(0, -1), "\\");
 				if ((r.length - e.length) % 2 == 0) return;
 			} else {
-				let e = co(n[2], "()");
+				let e = es(n[2], "()");
 				if (e === -2) return;
 				if (e > -1) {
 					let t = (n[0].charAt(0) === "!" ? 5 : 4) + n[1].length + e;
@@ -905,7 +936,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 				let e = this.rules.other.pedanticHrefTitle.exec(a);
 				e && (a = e[1], o = e[3]);
 			} else o = n[3] ? n[3].slice(1, -1) : "";
-			return this.options.pedantic && (a = a.trim()), this.rules.other.startAngleBracket.test(a) && (a = this.options.pedantic && !this.rules.other.endAngleBracket.test(r) ? a.slice(1) : a.slice(1, -1)), os(n, {
+			return this.options.pedantic && (a = a.trim()), this.rules.other.startAngleBracket.test(a) && (a = this.options.pedantic && !this.rules.other.endAngleBracket.test(r) ? a.slice(1) : a.slice(1, -1)), ls(n, {
 				href: a && a.replace(this.rules.inline.anyPunctuation, "$1"),
 				title: o && o.replace(this.rules.inline.anyPunctuation, "$1")
 			}, n[0], this.lexer, this.rules);
@@ -915,8 +946,8 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		let n = e.charCodeAt(0), r;
 		if ((n === 91 || n === 33) && ((r = this.rules.inline.reflink.exec(e)) || (r = this.rules.inline.nolink.exec(e)))) {
 			let n = r[0].charAt(0) === "!" ? 2 : 1;
-			if (!this.options.pedantic && us(e, r[1], n, this.rules)) return;
-			let i = t[B(r[2] || r[1], this.options.pedantic)];
+			if (!this.options.pedantic && tc(e, r[1], n, this.rules)) return;
+			let i = t[z(r[2] || r[1], this.options.pedantic)];
 			if (!i) {
 				let e = r[0].charAt(0);
 				return {
@@ -925,7 +956,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 					text: e
 				};
 			}
-			return os(r, i, r[0], this.lexer, this.rules);
+			return ls(r, i, r[0], this.lexer, this.rules);
 		}
 	}
 	emStrong(e, t, n = "") {
@@ -939,13 +970,13 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		if (r[4] && this.rules.other.unicodeAlphaNumeric.test(n)) return;
 		let d = r[1] || r[3] || "";
 		if (!d || !n || u) {
-			let n = [...r[0]].length - 1, u, f, p = n, m = 0, h = 0, g = 0, _ = 0, v = i === "*" ? "_" : "*", y = o - s + n, ee = !this.options.pedantic && !!c.trim() && (!!d || i === "*" && !l);
+			let n = [...r[0]].length - 1, u, f, p = n, m = 0, h = 0, g = 0, _ = 0, v = i === "*" ? "_" : "*", y = o - s + n, b = !this.options.pedantic && !!c.trim() && (!!d || i === "*" && !l);
 			if (i !== "*" && i !== "_") return;
-			let te = i === "*" ? this.rules.inline.emStrongRDelimAst : this.rules.inline.emStrongRDelimUnd, ne = es(this, t, i), b = t.length - e.length + n;
-			if (ne < b) return;
+			let x = i === "*" ? this.rules.inline.emStrongRDelimAst : this.rules.inline.emStrongRDelimUnd, S = rs(this, t, i), ee = t.length - e.length + n;
+			if (S < ee) return;
 			t = t.slice(-1 * e.length + n);
-			let re = ne - b;
-			for (te.lastIndex = 0; (r = te.exec(t)) !== null && !(r.index > re);) {
+			let te = S - ee;
+			for (x.lastIndex = 0; (r = x.exec(t)) !== null && !(r.index > te);) {
 				if (!(u = r[1] || r[2] || r[3] || r[4] || r[5] || r[6])) continue;
 				f = [...u].length;
 				let i = f > p - n, o = f <= h && !!((g + f) % 3 || !(g % 3 || f % 3));
@@ -957,7 +988,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 					p += f;
 					continue;
 				}
-				if ((r[5] || r[6] || ee && i) && y % 3 && !((y + f) % 3)) {
+				if ((r[5] || r[6] || b && i) && y % 3 && !((y + f) % 3)) {
 					if (a && (r[5] || r[6])) break;
 					o ? (m -= f, h -= f) : (m += f, !this.options.pedantic && (r[5] || r[6]) && (h += f, g = f));
 					continue;
@@ -1010,7 +1041,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		if (e.charCodeAt(0) !== 126) return;
 		let r = this.rules.inline.delLDelim.exec(e);
 		if (r && (!r[1] || !n || this.rules.inline.punctuation.test(n))) {
-			let n = [...r[0]].length - 1, i, a, o = n, s = this.rules.inline.delRDelim, c = ts(this, t), l = t.length - e.length + n;
+			let n = [...r[0]].length - 1, i, a, o = n, s = this.rules.inline.delRDelim, c = is(this, t), l = t.length - e.length + n;
 			if (c < l) return;
 			t = t.slice(-1 * e.length + n);
 			let u = c - l;
@@ -1078,21 +1109,21 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		}
 	}
 	inlineText(e) {
-		return ds(e, this.rules.inline.text, this.lexer.state.inRawBlock);
+		return nc(e, this.rules.inline.text, this.lexer.state.inRawBlock);
 	}
 };
-function ds(e, t, n) {
+function nc(e, t, n) {
 	let r = t.exec(e);
 	if (r) return {
 		type: "text",
 		raw: r[0],
-		text: n ? r[0] : ao(r[0]),
+		text: n ? r[0] : oo(r[0]),
 		escaped: n
 	};
 }
-var W = (s = new WeakSet(), class t {
-	constructor(t) {
-		n(this, s), e(this, "tokens", void 0), e(this, "options", void 0), e(this, "state", void 0), e(this, "inlineQueue", void 0), e(this, "tokenizer", void 0), this.tokens = [], this.tokens.links = Object.create(null), this.options = t || f, this.options.tokenizer = this.options.tokenizer || new U(), this.tokenizer = this.options.tokenizer, this.tokenizer.options = this.options, this.tokenizer.lexer = this, this.inlineQueue = [], this.state = {
+var U = (l = new WeakSet(), class e {
+	constructor(e) {
+		i(this, l), n(this, "tokens", void 0), n(this, "options", void 0), n(this, "state", void 0), n(this, "inlineQueue", void 0), n(this, "tokenizer", void 0), this.tokens = [], this.tokens.links = Object.create(null), this.options = e || m, this.options.tokenizer = this.options.tokenizer || new H(), this.tokenizer = this.options.tokenizer, this.tokenizer.options = this.options, this.tokenizer.lexer = this, this.inlineQueue = [], this.state = {
 			inLink: !1,
 			inRawBlock: !1,
 			linkEmitted: !1,
@@ -1100,28 +1131,28 @@ var W = (s = new WeakSet(), class t {
 			top: !0,
 			inBlockquote: !1
 		};
-		let r = {
-			other: y,
-			block: P.normal,
-			inline: F.normal
+		let t = {
+			other: x,
+			block: F.normal,
+			inline: I.normal
 		};
-		this.options.pedantic ? (r.block = P.pedantic, r.inline = F.pedantic) : this.options.gfm && (r.block = P.gfm, r.inline = this.options.breaks ? F.breaks : F.gfm), this.tokenizer.rules = r;
+		this.options.pedantic ? (t.block = F.pedantic, t.inline = I.pedantic) : this.options.gfm && (t.block = F.gfm, t.inline = this.options.breaks ? I.breaks : I.gfm), this.tokenizer.rules = t;
 	}
 	static get rules() {
 		return {
-			block: P,
-			inline: F
+			block: F,
+			inline: I
 		};
 	}
-	static lex(e, n) {
-		return new t(n).lex(e);
+	static lex(t, n) {
+		return new e(n).lex(t);
 	}
-	static lexInline(e, n) {
-		let r = new t(n);
-		return e.includes("\r") && (e = e.replace(y.carriageReturn, "\n")), r.inlineTokens(e);
+	static lexInline(t, n) {
+		let r = new e(n);
+		return t.includes("\r") && (t = t.replace(x.carriageReturn, "\n")), r.inlineTokens(t);
 	}
 	lex(e) {
-		e = e.replace(y.carriageReturn, "\n"), this.blockTokens(e, this.tokens);
+		e = e.replace(x.carriageReturn, "\n"), this.blockTokens(e, this.tokens);
 		for (let e = 0; e < this.inlineQueue.length; e++) {
 			let t = this.inlineQueue[e];
 			this.state.inRawBlock = !1, this.inlineTokens(t.src, t.tokens);
@@ -1130,67 +1161,67 @@ var W = (s = new WeakSet(), class t {
 	}
 	blockTokens(e, t = [], n = !1) {
 		this.tokenizer.lexer = this;
-		let i = this.state.lastToken;
-		this.options.pedantic && (e = e.replace(y.tabCharGlobal, "    ").replace(y.spaceLine, ""));
-		let a = 1 / 0, o, c = this.options.gfm && !this.options.pedantic && this.tokenizer.paragraph === U.prototype.paragraph;
+		let r = this.state.lastToken;
+		this.options.pedantic && (e = e.replace(x.tabCharGlobal, "    ").replace(x.spaceLine, ""));
+		let i = 1 / 0, o, s = this.options.gfm && !this.options.pedantic && this.tokenizer.paragraph === H.prototype.paragraph;
 		for (; e;) {
-			if (e.length < a) a = e.length;
+			if (e.length < i) i = e.length;
 			else {
-				r(s, this, G).call(this, e.charCodeAt(0));
+				a(l, this, W).call(this, e.charCodeAt(0));
 				break;
 			}
 			this.state.lastToken = t.at(-1);
-			let i;
-			if (this.options.extensions?.block?.some((n) => (i = n.call({ lexer: this }, e, t)) ? (e = e.substring(i.raw.length), t.push(i), !0) : !1)) continue;
-			if (i = this.tokenizer.space(e)) {
-				e = e.substring(i.raw.length);
+			let r;
+			if (this.options.extensions?.block?.some((n) => (r = n.call({ lexer: this }, e, t)) ? (e = e.substring(r.raw.length), t.push(r), !0) : !1)) continue;
+			if (r = this.tokenizer.space(e)) {
+				e = e.substring(r.raw.length);
 				let n = t.at(-1);
-				i.raw.length === 1 && n !== void 0 ? n.raw += "\n" : t.push(i);
+				r.raw.length === 1 && n !== void 0 ? n.raw += "\n" : t.push(r);
 				continue;
 			}
-			if (i = this.tokenizer.code(e)) {
-				e = e.substring(i.raw.length);
+			if (r = this.tokenizer.code(e)) {
+				e = e.substring(r.raw.length);
 				let n = t.at(-1);
-				n?.type === "paragraph" || n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + i.raw, n.text += "\n" + i.text, this.inlineQueue.at(-1).src = n.text) : t.push(i);
+				n?.type === "paragraph" || n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + r.raw, n.text += "\n" + r.text, this.inlineQueue.at(-1).src = n.text) : t.push(r);
 				continue;
 			}
-			if ((i = this.tokenizer.fences(e)) || (i = this.tokenizer.heading(e)) || (i = this.tokenizer.hr(e)) || (i = this.tokenizer.blockquote(e)) || (i = this.tokenizer.list(e)) || (i = this.tokenizer.html(e))) {
-				e = e.substring(i.raw.length), t.push(i);
+			if ((r = this.tokenizer.fences(e)) || (r = this.tokenizer.heading(e)) || (r = this.tokenizer.hr(e)) || (r = this.tokenizer.blockquote(e)) || (r = this.tokenizer.list(e)) || (r = this.tokenizer.html(e))) {
+				e = e.substring(r.raw.length), t.push(r);
 				continue;
 			}
-			if (i = this.tokenizer.def(e)) {
-				e = e.substring(i.raw.length);
+			if (r = this.tokenizer.def(e)) {
+				e = e.substring(r.raw.length);
 				let n = t.at(-1);
-				n?.type === "paragraph" || n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + i.raw, n.text += "\n" + i.raw, this.inlineQueue.at(-1).src = n.text) : (this.tokens.links[i.tag] || (this.tokens.links[i.tag] = {
-					href: i.href,
-					title: i.title
-				}), t.push(i));
+				n?.type === "paragraph" || n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + r.raw, n.text += "\n" + r.raw, this.inlineQueue.at(-1).src = n.text) : (this.tokens.links[r.tag] || (this.tokens.links[r.tag] = {
+					href: r.href,
+					title: r.title
+				}), t.push(r));
 				continue;
 			}
-			if ((i = this.tokenizer.table(e)) || (i = this.tokenizer.lheading(e))) {
-				e = e.substring(i.raw.length), t.push(i);
+			if ((r = this.tokenizer.table(e)) || (r = this.tokenizer.lheading(e))) {
+				e = e.substring(r.raw.length), t.push(r);
 				continue;
 			}
-			let l = e;
+			let c = e;
 			if (this.options.extensions?.startBlock) {
 				let t = 1 / 0, n = e.slice(1), r;
 				this.options.extensions.startBlock.forEach((e) => {
 					typeof (r = e.call({ lexer: this }, n)) == "number" && r >= 0 && (t = Math.min(t, r));
-				}), t < 1 / 0 && t >= 0 && (l = e.substring(0, t + 1));
+				}), t < 1 / 0 && t >= 0 && (c = e.substring(0, t + 1));
 			}
-			if (this.state.top && (i = this.tokenizer.paragraph(l))) {
-				let r = t.at(-1);
-				(n || r === o && c) && r?.type === "paragraph" ? (r.raw += (r.raw.endsWith("\n") ? "" : "\n") + i.raw, r.text += "\n" + i.text, this.inlineQueue.pop(), this.inlineQueue.at(-1).src = r.text, o = r) : (t.push(i), o = i), n = l.length !== e.length, e = e.substring(i.raw.length);
-			} else if (i = this.tokenizer.text(e)) {
-				e = e.substring(i.raw.length);
+			if (this.state.top && (r = this.tokenizer.paragraph(c))) {
+				let i = t.at(-1);
+				(n || i === o && s) && i?.type === "paragraph" ? (i.raw += (i.raw.endsWith("\n") ? "" : "\n") + r.raw, i.text += "\n" + r.text, this.inlineQueue.pop(), this.inlineQueue.at(-1).src = i.text, o = i) : (t.push(r), o = r), n = c.length !== e.length, e = e.substring(r.raw.length);
+			} else if (r = this.tokenizer.text(e)) {
+				e = e.substring(r.raw.length);
 				let n = t.at(-1);
-				n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + i.raw, n.text += "\n" + i.text, this.inlineQueue.pop(), this.inlineQueue.at(-1).src = n.text) : t.push(i);
+				n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + r.raw, n.text += "\n" + r.text, this.inlineQueue.pop(), this.inlineQueue.at(-1).src = n.text) : t.push(r);
 			} else if (e) {
-				r(s, this, G).call(this, e.charCodeAt(0));
+				a(l, this, W).call(this, e.charCodeAt(0));
 				break;
 			}
 		}
-		return this.state.top = !0, this.state.lastToken = i, t;
+		return this.state.top = !0, this.state.lastToken = r, t;
 	}
 	inline(e, t = []) {
 		return this.inlineQueue.push({
@@ -1203,44 +1234,44 @@ var W = (s = new WeakSet(), class t {
 		let n = this.state.linkParenPossible;
 		this.state.linkParenPossible = e.includes(")");
 		try {
-			return r(s, this, tc).call(this, e, t);
+			return a(l, this, ic).call(this, e, t);
 		} finally {
 			this.state.linkParenPossible = n;
 		}
 	}
 });
-function ec(e) {
+function rc(e) {
 	if (!e.includes("[")) return !1;
 	let t = this.tokenizer.rules.inline.link;
 	for (let n of e.matchAll(this.tokenizer.rules.inline.blockSkip)) if (t.test(n[0]) && e.charAt(n.index - 1) !== "!") return !0;
 	for (let t of e.matchAll(this.tokenizer.rules.inline.reflinkSearch)) {
 		let e = t[0], n = e.lastIndexOf("[");
-		if (e.charAt(0) !== "!" && Object.hasOwn(this.tokens.links, B(e.slice(n + 1, -1), this.options.pedantic)) && !(n > 1 && r(s, this, ec).call(this, e.slice(1, n - 1)))) return !0;
+		if (e.charAt(0) !== "!" && Object.hasOwn(this.tokens.links, z(e.slice(n + 1, -1), this.options.pedantic)) && !(n > 1 && a(l, this, rc).call(this, e.slice(1, n - 1)))) return !0;
 	}
 	return !1;
 }
-function tc(e, t) {
-	let n = e.includes("*") || e.includes("_") || e.includes("~"), i = n || this.options.hooks?.emStrongMask || this.tokenizer.emStrong !== U.prototype.emStrong || this.tokenizer.del !== U.prototype.del ? r(s, this, ic).call(this, e) : e;
-	if (!n) return r(s, this, nc).call(this, e, i, t);
+function ic(e, t) {
+	let n = e.includes("*") || e.includes("_") || e.includes("~"), r = n || this.options.hooks?.emStrongMask || this.tokenizer.emStrong !== H.prototype.emStrong || this.tokenizer.del !== H.prototype.del ? a(l, this, sc).call(this, e) : e;
+	if (!n) return a(l, this, ac).call(this, e, r, t);
 	{
-		let e = this.tokenizer, t = lo(i), n = V.get(e);
-		n ? n.push(t) : V.set(e, [t]);
+		let e = this.tokenizer, t = ts(r), n = B.get(e);
+		n ? n.push(t) : B.set(e, [t]);
 	}
 	try {
-		return r(s, this, nc).call(this, e, i, t);
+		return a(l, this, ac).call(this, e, r, t);
 	} finally {
-		uo(this.tokenizer);
+		ns(this.tokenizer);
 	}
 }
-function nc(e, t, n) {
-	let i = this.tokenizer.url === U.prototype.url && this.tokenizer.inlineText === U.prototype.inlineText && no(this.tokenizer.rules.inline), a = e.length, o = i && e.includes("@") ? e.matchAll(i.bare) : void 0, c = o?.next().value, l = !1, u = "", d = 1 / 0;
+function ac(e, t, n) {
+	let r = this.tokenizer.url === H.prototype.url && this.tokenizer.inlineText === H.prototype.inlineText && ro(this.tokenizer.rules.inline), i = e.length, o = r && e.includes("@") ? e.matchAll(r.bare) : void 0, s = o?.next().value, c = !1, u = "", d = 1 / 0;
 	for (; e;) {
 		if (e.length < d) d = e.length;
 		else {
-			r(s, this, G).call(this, e.charCodeAt(0));
+			a(l, this, W).call(this, e.charCodeAt(0));
 			break;
 		}
-		l || (u = ""), l = !1;
+		c || (u = ""), c = !1;
 		let f;
 		if (this.options.extensions?.inline?.some((t) => (f = t.call({ lexer: this }, e, n)) ? (e = e.substring(f.raw.length), n.push(f), !0) : !1)) continue;
 		if ((f = this.tokenizer.escape(e)) || (f = this.tokenizer.tag(e)) || (f = this.tokenizer.link(e))) {
@@ -1256,7 +1287,7 @@ function nc(e, t, n) {
 		let p = e[0];
 		if (p === "*" || p === "_") {
 			let r = t.length - e.length;
-			if (es(this.tokenizer, t, p) <= r) {
+			if (rs(this.tokenizer, t, p) <= r) {
 				let t = 1;
 				for (; t < e.length && e.charCodeAt(t) === p.charCodeAt(0);) t++;
 				let r = e.substring(0, t), i = n.at(-1);
@@ -1265,12 +1296,12 @@ function nc(e, t, n) {
 					raw: r,
 					text: r,
 					escaped: this.state.inRawBlock
-				}), e = e.substring(t), u = p, l = !0;
+				}), e = e.substring(t), u = p, c = !0;
 				continue;
 			}
 		} else if (p === "~") {
 			let r = t.length - e.length;
-			if (ts(this.tokenizer, t) <= r) {
+			if (is(this.tokenizer, t) <= r) {
 				let t = 1;
 				for (; t < e.length && e.charCodeAt(t) === 126;) t++;
 				let r = e.substring(0, t), i = n.at(-1);
@@ -1279,7 +1310,7 @@ function nc(e, t, n) {
 					raw: r,
 					text: r,
 					escaped: this.state.inRawBlock
-				}), e = e.substring(t), u = p, l = !0;
+				}), e = e.substring(t), u = p, c = !0;
 				continue;
 			}
 		}
@@ -1289,11 +1320,11 @@ function nc(e, t, n) {
 		}
 		let m = 1 / 0, h = 1 / 0;
 		if (o && !this.state.inLink) {
-			let t = a - e.length;
-			for (; c && c.index + c[0].length <= t;) c = o.next().value;
-			c && (m = c.index + c[1].length - t, h = c.index + c[0].length - t);
+			let t = i - e.length;
+			for (; s && s.index + s[0].length <= t;) s = o.next().value;
+			s && (m = s.index + s[1].length - t, h = s.index + s[0].length - t);
 		}
-		if (!this.state.inLink && (!i || m <= 0 || i.urlStart.test(e)) && (f = this.tokenizer.url(e))) {
+		if (!this.state.inLink && (!r || m <= 0 || r.urlStart.test(e)) && (f = this.tokenizer.url(e))) {
 			e = e.substring(f.raw.length), n.push(f);
 			continue;
 		}
@@ -1304,22 +1335,22 @@ function nc(e, t, n) {
 				typeof (r = e.call({ lexer: this }, n)) == "number" && r >= 0 && (t = Math.min(t, r));
 			}), t < 1 / 0 && t >= 0 && (g = e.substring(0, t + 1));
 		}
-		if (m > 0 && h < g.length && (g = g.slice(0, m)), f = i ? ds(g, i.text, this.state.inRawBlock) : this.tokenizer.inlineText(g)) {
+		if (m > 0 && h < g.length && (g = g.slice(0, m)), f = r ? nc(g, r.text, this.state.inRawBlock) : this.tokenizer.inlineText(g)) {
 			if (e = e.substring(f.raw.length), f.raw.slice(-1) !== "_") {
 				let e = f.raw, t = e.charCodeAt(e.length - 1);
 				u = t >= 56320 && t <= 57343 && e.length >= 2 && e.charCodeAt(e.length - 2) >= 55296 && e.charCodeAt(e.length - 2) <= 56319 ? e.slice(-2) : e.slice(-1);
 			}
-			l = !0;
+			c = !0;
 			let t = n.at(-1);
 			t?.type === "text" ? (t.raw += f.raw, t.text += f.text) : n.push(f);
 		} else if (e) {
-			r(s, this, G).call(this, e.charCodeAt(0));
+			a(l, this, W).call(this, e.charCodeAt(0));
 			break;
 		}
 	}
 	return n;
 }
-function rc(e, t) {
+function oc(e, t) {
 	let { blockSkip: n, tag: r, autolink: i } = this.tokenizer.rules.inline, a = "", o = 0, s, c = t.lastIndexOf(">"), l;
 	for (n.lastIndex = 0; s = n.exec(e);) {
 		let u = s.index + (s[2] ? s[2].length : 0), d = s.index + s[0].length;
@@ -1343,42 +1374,42 @@ function rc(e, t) {
 	}
 	return a + e.slice(o);
 }
-function ic(e) {
+function sc(e) {
 	let t = e;
 	if (this.tokens.links && e.includes("[")) {
 		let e = this.tokenizer.rules.inline.reflinkSearch, n = (t) => {
-			let i = t.lastIndexOf("[");
-			if (!Object.hasOwn(this.tokens.links, B(t.slice(i + 1, -1), this.options.pedantic))) return t;
-			if (i > 1 && t.charAt(0) !== "!") {
-				let a = t.slice(1, i - 1);
-				if (r(s, this, ec).call(this, a)) return "[" + a.replace(e, n) + "][" + "a".repeat(t.length - i - 2) + "]";
+			let r = t.lastIndexOf("[");
+			if (!Object.hasOwn(this.tokens.links, z(t.slice(r + 1, -1), this.options.pedantic))) return t;
+			if (r > 1 && t.charAt(0) !== "!") {
+				let i = t.slice(1, r - 1);
+				if (a(l, this, rc).call(this, i)) return "[" + i.replace(e, n) + "][" + "a".repeat(t.length - r - 2) + "]";
 			}
 			return "[" + "a".repeat(t.length - 2) + "]";
 		};
 		t = t.replace(e, n);
 	}
-	return t = t.replace(this.tokenizer.rules.inline.anyPunctuationOutsideCode, (e, t, n) => n ? "+".repeat(e.length) : t ? t + e.slice(t.length, -t.length).replaceAll("`", "+") + t : e), t = r(s, this, rc).call(this, t, e), t = this.options.hooks?.emStrongMask?.call({ lexer: this }, t) ?? t;
+	return t = t.replace(this.tokenizer.rules.inline.anyPunctuationOutsideCode, (e, t, n) => n ? "+".repeat(e.length) : t ? t + e.slice(t.length, -t.length).replaceAll("`", "+") + t : e), t = a(l, this, oc).call(this, t, e), t = this.options.hooks?.emStrongMask?.call({ lexer: this }, t) ?? t;
 }
-function G(e) {
+function W(e) {
 	let t = "Infinite loop on byte: " + e;
 	if (this.options.silent) console.error(t);
 	else throw Error(t);
 }
-function ac(e, t = !1) {
+function G(e, t = !1) {
 	let n;
 	for (let r = 0; r < e.length; r++) {
 		let i = e[r], a = i;
 		if (i.type === "codespan" || i.type === "escape" || t && i.type === "text") {
-			let e = I(i.text, !0);
+			let e = L(i.text, !0);
 			e !== i.text && (a = {
 				...i,
 				text: e
 			});
 		} else if (i.type === "link" && i.autolink) {
-			let e = I(i.text, !0), t = i.tokens, n = t && (t.length === 1 && t[0].type === "text" && t[0].text === i.text ? e === i.text ? t : [{
+			let e = L(i.text, !0), t = i.tokens, n = t && (t.length === 1 && t[0].type === "text" && t[0].text === i.text ? e === i.text ? t : [{
 				...t[0],
 				text: e
-			}] : ac(t, !0));
+			}] : G(t, !0));
 			(e !== i.text || n !== t) && (a = n === t ? {
 				...i,
 				text: e
@@ -1388,7 +1419,7 @@ function ac(e, t = !1) {
 				tokens: n
 			});
 		} else if ("tokens" in i && i.tokens) {
-			let e = ac(i.tokens, t);
+			let e = G(i.tokens, t);
 			e !== i.tokens && (a = {
 				...i,
 				tokens: e
@@ -1399,15 +1430,15 @@ function ac(e, t = !1) {
 	return n || e;
 }
 var K = class {
-	constructor(t) {
-		e(this, "options", void 0), e(this, "parser", void 0), this.options = t || f;
+	constructor(e) {
+		n(this, "options", void 0), n(this, "parser", void 0), this.options = e || m;
 	}
 	space(e) {
 		return "";
 	}
 	code({ text: e, lang: t, escaped: n }) {
-		let r = (t || "").trim().match(y.notSpaceStart)?.[0], i = e ? e.replace(y.endingNewline, "") + "\n" : "";
-		return r ? "<pre><code class=\"language-" + I(r) + "\">" + (n ? i : I(i, !0)) + "</code></pre>\n" : "<pre><code>" + (n ? i : I(i, !0)) + "</code></pre>\n";
+		let r = (t || "").trim().match(x.notSpaceStart)?.[0], i = e ? e.replace(x.endingNewline, "") + "\n" : "";
+		return r ? "<pre><code class=\"language-" + L(r) + "\">" + (n ? i : L(i, !0)) + "</code></pre>\n" : "<pre><code>" + (n ? i : L(i, !0)) + "</code></pre>\n";
 	}
 	blockquote({ tokens: e }) {
 		return `<blockquote>
@@ -1477,7 +1508,7 @@ ${e}</tr>
 		return `<em>${this.parser.parseInline(e)}</em>`;
 	}
 	codespan({ text: e }) {
-		return `<code>${I(e, !0)}</code>`;
+		return `<code>${L(e, !0)}</code>`;
 	}
 	br(e) {
 		return "<br>";
@@ -1486,26 +1517,26 @@ ${e}</tr>
 		return `<del>${this.parser.parseInline(e)}</del>`;
 	}
 	link({ href: e, title: t, text: n, tokens: r, autolink: i }) {
-		let a = i ? I(n, !0) : this.parser.parseInline(r), o = oo(e);
+		let a = i ? L(n, !0) : this.parser.parseInline(r), o = so(e);
 		if (o === null) return a;
-		e = I(o, i);
+		e = L(o, i);
 		let s = "<a href=\"" + e + "\"";
-		return t && (s += " title=\"" + I(t) + "\""), s += ">" + a + "</a>";
+		return t && (s += " title=\"" + L(t) + "\""), s += ">" + a + "</a>";
 	}
 	image({ href: e, title: t, text: n, tokens: r }) {
-		r && (n = this.parser.parseInline(ac(r), this.parser.textRenderer));
-		let i = oo(e);
-		if (i === null) return I(n);
+		r && (n = this.parser.parseInline(G(r), this.parser.textRenderer));
+		let i = so(e);
+		if (i === null) return L(n);
 		e = i;
-		let a = `<img src="${I(e)}" alt="${I(n)}"`;
-		return t && (a += ` title="${I(t)}"`), a += ">";
+		let a = `<img src="${L(e)}" alt="${L(n)}"`;
+		return t && (a += ` title="${L(t)}"`), a += ">";
 	}
 	text(e) {
-		return "tokens" in e && e.tokens ? this.parser.parseInline(e.tokens) : "escaped" in e && e.escaped ? e.text : I(e.text);
+		return "tokens" in e && e.tokens ? this.parser.parseInline(e.tokens) : "escaped" in e && e.escaped ? e.text : L(e.text);
 	}
-}, oc = class {
+}, cc = class {
 	constructor() {
-		e(this, "parser", void 0);
+		n(this, "parser", void 0);
 	}
 	strong({ text: e, tokens: t }) {
 		return t ? this.parser.parseInline(t, this) : e;
@@ -1537,15 +1568,15 @@ ${e}</tr>
 	checkbox({ raw: e }) {
 		return e;
 	}
-}, q = class t {
-	constructor(t) {
-		e(this, "options", void 0), e(this, "renderer", void 0), e(this, "textRenderer", void 0), this.options = t || f, this.options.renderer = this.options.renderer || new K(), this.renderer = this.options.renderer, this.renderer.options = this.options, this.renderer.parser = this, this.textRenderer = new oc(), this.textRenderer.parser = this;
+}, q = class e {
+	constructor(e) {
+		n(this, "options", void 0), n(this, "renderer", void 0), n(this, "textRenderer", void 0), this.options = e || m, this.options.renderer = this.options.renderer || new K(), this.renderer = this.options.renderer, this.renderer.options = this.options, this.renderer.parser = this, this.textRenderer = new cc(), this.textRenderer.parser = this;
 	}
-	static parse(e, n) {
-		return new t(n).parse(e);
+	static parse(t, n) {
+		return new e(n).parse(t);
 	}
-	static parseInline(e, n) {
-		return new t(n).parseInline(e);
+	static parseInline(t, n) {
+		return new e(n).parseInline(t);
 	}
 	parse(e) {
 		this.renderer.parser = this;
@@ -1687,9 +1718,9 @@ ${e}</tr>
 		}
 		return n;
 	}
-}, J = (c = class {
-	constructor(t) {
-		e(this, "options", void 0), e(this, "block", void 0), this.options = t || f;
+}, J = (u = class {
+	constructor(e) {
+		n(this, "options", void 0), n(this, "block", void 0), this.options = e || m;
 	}
 	preprocess(e) {
 		return e;
@@ -1704,65 +1735,65 @@ ${e}</tr>
 		return e;
 	}
 	provideLexer(e = this.block) {
-		return e ? W.lex : W.lexInline;
+		return e ? U.lex : U.lexInline;
 	}
 	provideParser(e = this.block) {
 		return e ? q.parse : q.parseInline;
 	}
-}, e(c, "passThroughHooks", new Set([
+}, n(u, "passThroughHooks", new Set([
 	"preprocess",
 	"postprocess",
 	"processAllTokens",
 	"emStrongMask"
-])), e(c, "passThroughHooksRespectAsync", new Set([
+])), n(u, "passThroughHooksRespectAsync", new Set([
 	"preprocess",
 	"postprocess",
 	"processAllTokens"
-])), c), sc = new Set(["options", "parser"]), cc = new Set([
+])), u), lc = new Set(["options", "parser"]), uc = new Set([
 	"options",
 	"rules",
 	"lexer"
-]), lc = new Set(["options", "block"]);
+]), dc = new Set(["options", "block"]);
 function Y(e, t) {
 	if (Array.isArray(t)) for (let n = 0; n < t.length; n++) e.push(t[n]);
 	else e.push(t);
 }
-function uc(e) {
+function el(e) {
 	return (t, n) => {
-		let i = { ...n }, s = {
+		let r = { ...n }, i = {
 			...this.defaults,
-			...i
-		}, c = r(u, this, dc).call(this, !!s.silent, !!s.async);
-		if (this.defaults.async === !0 && i.async === !1) return c(Error("marked(): The async option was set to true by an extension. Remove async: false from the parse options object to return a Promise."));
-		if (typeof t > "u" || t === null) return c(Error("marked(): input parameter is undefined or null"));
-		if (typeof t != "string") return c(Error("marked(): input parameter is of type " + Object.prototype.toString.call(t) + ", string expected"));
-		if (s.hooks && ((s.async || a(l, this) || s.hooks !== this.defaults.hooks) && Object.getPrototypeOf(s.hooks) === J.prototype && (s.hooks = Object.assign(Object.create(J.prototype), s.hooks)), s.hooks.options = s, s.hooks.block = e), s.async) return (async () => {
-			let n = s.hooks ? await s.hooks.preprocess(t) : t, r = await (s.hooks ? await s.hooks.provideLexer(e) : e ? W.lex : W.lexInline)(n, s), i = s.hooks ? await s.hooks.processAllTokens(r) : r;
-			s.walkTokens && await Promise.all(this.walkTokensWithExtensions(i, s.walkTokens, s.extensions));
-			let a = await (s.hooks ? await s.hooks.provideParser(e) : e ? q.parse : q.parseInline)(i, s);
-			return s.hooks ? await s.hooks.postprocess(a) : a;
-		})().catch(c);
-		let d = s.hooks;
+			...r
+		}, o = a(f, this, tl).call(this, !!i.silent, !!i.async);
+		if (this.defaults.async === !0 && r.async === !1) return o(Error("marked(): The async option was set to true by an extension. Remove async: false from the parse options object to return a Promise."));
+		if (typeof t > "u" || t === null) return o(Error("marked(): input parameter is undefined or null"));
+		if (typeof t != "string") return o(Error("marked(): input parameter is of type " + Object.prototype.toString.call(t) + ", string expected"));
+		if (i.hooks && ((i.async || s(d, this) || i.hooks !== this.defaults.hooks) && Object.getPrototypeOf(i.hooks) === J.prototype && (i.hooks = Object.assign(Object.create(J.prototype), i.hooks)), i.hooks.options = i, i.hooks.block = e), i.async) return (async () => {
+			let n = i.hooks ? await i.hooks.preprocess(t) : t, r = await (i.hooks ? await i.hooks.provideLexer(e) : e ? U.lex : U.lexInline)(n, i), a = i.hooks ? await i.hooks.processAllTokens(r) : r;
+			i.walkTokens && await Promise.all(this.walkTokensWithExtensions(a, i.walkTokens, i.extensions));
+			let o = await (i.hooks ? await i.hooks.provideParser(e) : e ? q.parse : q.parseInline)(a, i);
+			return i.hooks ? await i.hooks.postprocess(o) : o;
+		})().catch(o);
+		let l = i.hooks;
 		try {
-			var f;
-			d && (o(l, this, (f = a(l, this), ++f)), t = d.preprocess(t));
-			let n = (s.hooks ? s.hooks.provideLexer(e) : e ? W.lex : W.lexInline)(t, s);
-			s.hooks && (n = s.hooks.processAllTokens(n)), s.walkTokens && this.walkTokensWithExtensions(n, s.walkTokens, s.extensions);
-			let r = (s.hooks ? s.hooks.provideParser(e) : e ? q.parse : q.parseInline)(n, s);
-			return s.hooks && (r = s.hooks.postprocess(r)), r;
+			var u;
+			l && (c(d, this, (u = s(d, this), ++u)), t = l.preprocess(t));
+			let n = (i.hooks ? i.hooks.provideLexer(e) : e ? U.lex : U.lexInline)(t, i);
+			i.hooks && (n = i.hooks.processAllTokens(n)), i.walkTokens && this.walkTokensWithExtensions(n, i.walkTokens, i.extensions);
+			let r = (i.hooks ? i.hooks.provideParser(e) : e ? q.parse : q.parseInline)(n, i);
+			return i.hooks && (r = i.hooks.postprocess(r)), r;
 		} catch (e) {
-			return c(e);
+			return o(e);
 		} finally {
 			var p;
-			d && o(l, this, (p = a(l, this), --p));
+			l && c(d, this, (p = s(d, this), --p));
 		}
 	};
 }
-function dc(e, t) {
+function tl(e, t) {
 	return (n) => {
 		let r = n instanceof Error ? n : Error(String(n)), i = r.message + "\nPlease report this to https://github.com/markedjs/marked.";
 		if (e) {
-			let e = "<p>An error occurred:</p><pre>" + I(i, !0) + "</pre>";
+			let e = "<p>An error occurred:</p><pre>" + L(i, !0) + "</pre>";
 			return t ? Promise.resolve(e) : e;
 		}
 		try {
@@ -1772,9 +1803,9 @@ function dc(e, t) {
 		throw r;
 	};
 }
-var X = new (l = new WeakMap(), u = new WeakSet(), class {
-	constructor(...t) {
-		n(this, u), i(this, l, 0), e(this, "defaults", d()), e(this, "options", this.setOptions), e(this, "parse", r(u, this, uc).call(this, !0)), e(this, "parseInline", r(u, this, uc).call(this, !1)), e(this, "Parser", q), e(this, "Renderer", K), e(this, "TextRenderer", oc), e(this, "Lexer", W), e(this, "Tokenizer", U), e(this, "Hooks", J), this.use(...t);
+var X = new (d = new WeakMap(), f = new WeakSet(), class {
+	constructor(...e) {
+		i(this, f), o(this, d, 0), n(this, "defaults", p()), n(this, "options", this.setOptions), n(this, "parse", a(f, this, el).call(this, !0)), n(this, "parseInline", a(f, this, el).call(this, !1)), n(this, "Parser", q), n(this, "Renderer", K), n(this, "TextRenderer", cc), n(this, "Lexer", U), n(this, "Tokenizer", H), n(this, "Hooks", J), this.use(...e);
 	}
 	walkTokens(e, t) {
 		return this.walkTokensWithExtensions(e, t, this.defaults.extensions);
@@ -1831,7 +1862,7 @@ var X = new (l = new WeakMap(), u = new WeakSet(), class {
 				let t = this.defaults.renderer || new K(this.defaults);
 				for (let n in e.renderer) {
 					if (!(n in t) || n in Object.prototype) throw Error(`renderer '${n}' does not exist`);
-					if (sc.has(n)) continue;
+					if (lc.has(n)) continue;
 					let r = n, i = e.renderer[r];
 					if (i === void 0) continue;
 					let a = t[r];
@@ -1843,10 +1874,10 @@ var X = new (l = new WeakMap(), u = new WeakSet(), class {
 				n.renderer = t;
 			}
 			if (e.tokenizer) {
-				let t = this.defaults.tokenizer || new U(this.defaults);
+				let t = this.defaults.tokenizer || new H(this.defaults);
 				for (let n in e.tokenizer) {
 					if (!(n in t) || n in Object.prototype) throw Error(`tokenizer '${n}' does not exist`);
-					if (cc.has(n)) continue;
+					if (uc.has(n)) continue;
 					let r = n, i = e.tokenizer[r];
 					if (i === void 0) continue;
 					let a = t[r];
@@ -1861,7 +1892,7 @@ var X = new (l = new WeakMap(), u = new WeakSet(), class {
 				let t = this.defaults.hooks || new J();
 				for (let n in e.hooks) {
 					if (!(n in t) || n in Object.prototype) throw Error(`hook '${n}' does not exist`);
-					if (lc.has(n)) continue;
+					if (dc.has(n)) continue;
 					let r = n, i = e.hooks[r];
 					if (i === void 0) continue;
 					let a = t[r];
@@ -1908,7 +1939,7 @@ var X = new (l = new WeakMap(), u = new WeakSet(), class {
 		}, this;
 	}
 	lexer(e, t) {
-		return W.lex(e, t ?? this.defaults);
+		return U.lex(e, t ?? this.defaults);
 	}
 	parser(e, t) {
 		return q.parse(e, t ?? this.defaults);
@@ -1918,18 +1949,18 @@ function Z(e, t) {
 	return X.parse(e, t);
 }
 Z.options = Z.setOptions = function(e) {
-	return X.setOptions(e), Z.defaults = X.defaults, p(Z.defaults), Z;
-}, Z.getDefaults = d, Z.defaults = f, Z.use = function(...e) {
-	return X.use(...e), Z.defaults = X.defaults, p(Z.defaults), Z;
+	return X.setOptions(e), Z.defaults = X.defaults, h(Z.defaults), Z;
+}, Z.getDefaults = p, Z.defaults = m, Z.use = function(...e) {
+	return X.use(...e), Z.defaults = X.defaults, h(Z.defaults), Z;
 }, Z.walkTokens = function(e, t) {
 	return X.walkTokens(e, t);
 }, Z.parseInline = function(e, t) {
 	return X.parseInline(e, t);
-}, Z.Parser = q, Z.parser = q.parse, Z.Renderer = K, Z.TextRenderer = oc, Z.Lexer = W, Z.lexer = W.lex, Z.Tokenizer = U, Z.Hooks = J, Z.parse = Z, Z.options, Z.setOptions, Z.walkTokens, Z.parseInline, q.parse, W.lex;
+}, Z.Parser = q, Z.parser = q.parse, Z.Renderer = K, Z.TextRenderer = cc, Z.Lexer = U, Z.lexer = U.lex, Z.Tokenizer = H, Z.Hooks = J, Z.parse = Z, Z.options, Z.setOptions, Z.walkTokens, Z.parseInline, q.parse, U.lex;
 // src/talk/text/markdown.ts
-var el = 1e3, tl = 16, Q = () => void 0, nl = class extends U {
-	constructor(...t) {
-		super(...t), e(this, "code", Q), e(this, "hr", Q), e(this, "blockquote", Q), e(this, "html", Q), e(this, "def", Q), e(this, "table", Q), e(this, "lheading", Q), e(this, "tag", Q), e(this, "reflink", Q), e(this, "del", Q);
+var nl = 1e3, rl = 16, Q = () => void 0, il = class extends H {
+	constructor(...e) {
+		super(...e), n(this, "code", Q), n(this, "hr", Q), n(this, "blockquote", Q), n(this, "html", Q), n(this, "def", Q), n(this, "table", Q), n(this, "lheading", Q), n(this, "tag", Q), n(this, "reflink", Q), n(this, "del", Q);
 	}
 	url(e) {
 		let t = /^(?:https?:\/\/|www\.)[!#-)+-;=?-_a-~]+/i.exec(e)?.[0];
@@ -1953,15 +1984,15 @@ var el = 1e3, tl = 16, Q = () => void 0, nl = class extends U {
 	}
 };
 function $(e, t) {
-	if (t > tl) throw RangeError("Markdown is nested too deeply");
+	if (t > rl) throw RangeError("Markdown is nested too deeply");
 	let n = [];
-	for (let r of e.flatMap((e) => rl(e, t + 1))) {
+	for (let r of e.flatMap((e) => al(e, t + 1))) {
 		let e = n.at(-1);
 		typeof r == "string" && typeof e == "string" ? n[n.length - 1] = e + r : n.push(r);
 	}
 	return n;
 }
-function rl(e, t) {
+function al(e, t) {
 	switch (e.type) {
 		case "space": return [];
 		case "paragraph": return [{
@@ -1988,7 +2019,7 @@ function rl(e, t) {
 			tag: "pre",
 			children: [e.text]
 		}];
-		case "list": return [il(e, t)];
+		case "list": return [ol(e, t)];
 		case "link": return e.href && e.text ? [{
 			tag: "a",
 			href: e.href,
@@ -2005,7 +2036,7 @@ function rl(e, t) {
 		default: return [e.raw];
 	}
 }
-function il({ ordered: e, items: t, raw: n }, r) {
+function ol({ ordered: e, items: t, raw: n }, r) {
 	if (t.length === 1 && (!t[0]?.text || n.trimStart().startsWith("+"))) return {
 		tag: "p",
 		children: [n]
@@ -2021,17 +2052,17 @@ function il({ ordered: e, items: t, raw: n }, r) {
 		children: i
 	};
 }
-var al = (e) => typeof e == "string" || e.tag === "p" && e.children.every((e) => typeof e == "string");
-function ol(e) {
-	if ((e.match(/[*_`[]|(?:[-+]|\d[.)])\s/g)?.length ?? 0) > el) return null;
+var sl = (e) => typeof e == "string" || e.tag === "p" && e.children.every((e) => typeof e == "string");
+function cl(e) {
+	if ((e.match(/[*_`[]|(?:[-+]|\d[.)])\s/g)?.length ?? 0) > nl) return null;
 	try {
-		let t = $(new W({
+		let t = $(new U({
 			gfm: !0,
-			tokenizer: new nl()
+			tokenizer: new il()
 		}).lex(e), 0);
-		return t.every(al) && !/\\[*_`[]/.test(e) ? null : t;
+		return t.every(sl) && !/\\[*_`[]/.test(e) ? null : t;
 	} catch {
 		return null;
 	}
 }
-export { ol as parse };
+export { cl as parse };
