@@ -102,7 +102,7 @@ async function killInMidSentence(node, customer, agent) {
   await agent.say("said to a dead node");
   await agent.write("Let me");
   await until("the agent's page shows the message as on its way", 5000, async () => (await agent.pending()).join().includes("said to a dead node"));
-  assert.ok((await agent.pending()).join().includes("On its way"));
+  assert.ok((await agent.pending()).join().includes("Sending"));
   await node.start();
   await customer.connected();
   await agent.connected();

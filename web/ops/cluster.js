@@ -46,7 +46,8 @@ function colourOf(owner) {
 }
 
 const swatch = (colour) => paint(tagged(el("span"), "swatch"), colour);
-const spaced = (word) => word.replaceAll("_", " ");
+const REASONS = { port_refuses: "connection refused", silent: "missed heartbeats" };
+const spaced = (word) => REASONS[word] ?? word.replaceAll("_", " ");
 const many = (count, word) => `${count} ${word}${count === 1 ? "" : "s"}`;
 
 function ago(ms) {

@@ -13,6 +13,7 @@ import { Caller } from "../support/caller.mjs";
 import { Node } from "../support/node.mjs";
 import { Agent } from "../support/pages.mjs";
 import { Supervisor, Visitor } from "../support/people.mjs";
+import { sampleReport } from "./cluster.mjs";
 import { ANNS_CHATS, BENS_CHATS, center, PASSWORD, RESPONSES, SITE, Staff } from "./shop.mjs";
 
 const [binary, review] = process.argv.slice(2);
@@ -23,6 +24,7 @@ const PHONE = { width: 390, height: 760 };
 
 async function shoot(page, name, size = DESKTOP) {
   const save = async (suffix, viewport, colorScheme) => {
+    await page.mouse.move(0, 0);
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
@@ -98,6 +100,7 @@ async function supervisorPages(sue, node, ann) {
 }
 
 async function referencePages(page, node, token) {
+  const { version } = (await (await fetch(`${node.public}/openapi.json`)).json()).info;
   await page.goto(node.staff);
   await page.getByLabel("Password").waitFor();
   await shoot(page, "sign-in", { width: 720, height: 480 });
@@ -105,11 +108,13 @@ async function referencePages(page, node, token) {
   await page.locator("summary", { hasText: /POST \/v1\/sessions / }).click();
   await page.locator("details[open]").evaluate((card) => card.closest("section").scrollIntoView());
   await shoot(page, "api-docs", { width: 1024, height: 720 });
+  // A real cluster needs Cassandra, so this page is given a sample report.
+  await page.route("**/cluster.json", (route) => route.fulfill({ json: sampleReport(version) }));
   await page.goto(`${node.ops}/cluster`);
   await page.getByLabel("Admin API key or token").fill(token);
   await page.keyboard.press("Enter");
   await page.locator(".shard").first().waitFor();
-  await shoot(page, "cluster", { width: 1024, height: 640 });
+  await shoot(page, "cluster", { width: 1200, height: 900 });
 }
 
 await mkdir(folder, { recursive: true });

@@ -11,6 +11,11 @@ import "../look/tokens.css";
 import "../look/base.css";
 import "./docs.css";
 
+/** Text with its `code spans` marked. */
+const Prose = ({ text = "" }: { text: string | undefined }) => (
+  <>{text.split("`").map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}</>
+);
+
 function Table({ heads, rows }: { heads: string[]; rows: string[][] }) {
   return (
     <table>
@@ -25,7 +30,9 @@ function Table({ heads, rows }: { heads: string[]; rows: string[][] }) {
         {rows.map((cells) => (
           <tr key={cells[0]}>
             {cells.map((cell, at) => (
-              <td key={at}>{cell}</td>
+              <td key={at}>
+                <Prose text={cell} />
+              </td>
             ))}
           </tr>
         ))}
@@ -51,9 +58,13 @@ function Card({ name, operation, schemas }: { name: string; operation: Operation
   return (
     <details>
       <summary>
-        <code>{name}</code> {operation.summary}
+        <code>{name}</code> <Prose text={operation.summary} />
       </summary>
-      {operation.description && <p>{operation.description}</p>}
+      {operation.description && (
+        <p>
+          <Prose text={operation.description} />
+        </p>
+      )}
       {!!operation.security?.length && (
         <p>
           Requires the header <code>Authorization: Bearer TOKEN</code>.
@@ -69,7 +80,7 @@ function Card({ name, operation, schemas }: { name: string; operation: Operation
         return (
           <div key={status}>
             <p>
-              {status} {answer.description}
+              <b>{status}</b> {answer.description}
             </p>
             {schema && <Fields schema={schema} schemas={schemas} />}
           </div>
@@ -86,7 +97,9 @@ function Page({ api }: { api: Api }) {
       <h1>
         {api.info.title} {api.info.version}
       </h1>
-      <p class="about">{api.info.description}</p>
+      <p class="about">
+        <Prose text={api.info.description} />
+      </p>
       {[...byTag(api)].map(([tag, operations]) => (
         <section key={tag}>
           <h2>{tag}</h2>

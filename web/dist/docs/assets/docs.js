@@ -313,7 +313,7 @@ var G = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 function J(e) {
 	return e ? e.$ref ? q(e) : e.oneOf ? e.oneOf.map(J).join(" or ") : e.type === "array" ? `list of ${J(e.items)}` : [e.type].flat().filter((e) => e && e !== "null").join(" or ") || "any" : "";
 }
-function Y(e) {
+function ee(e) {
 	let t = new Map();
 	for (let [n, r] of Object.entries(e.paths)) for (let [e, i] of Object.entries(r)) {
 		let r = i.tags?.[0] ?? "other";
@@ -325,8 +325,8 @@ function Y(e) {
 	return t;
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var ee = Symbol.for("pv"), te = 0;
-function X(t, n, r, i, a, o) {
+var te = Symbol.for("pv"), ne = 0;
+function Y(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
 	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
@@ -340,16 +340,17 @@ function X(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: ee,
-		__v: --te,
+		constructor: te,
+		__v: --ne,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/docs/main.tsx
+var X = ({ text: e = "" }) => Y(y, { children: e.split("`").map((e, t) => t % 2 ? Y("code", { children: e }, t) : e) });
 function Z({ heads: e, rows: t }) {
-	return X("table", { children: [X("thead", { children: X("tr", { children: e.map((e) => X("th", { children: e }, e)) }) }), X("tbody", { children: t.map((e) => X("tr", { children: e.map((e, t) => X("td", { children: e }, t)) }, e[0])) })] });
+	return Y("table", { children: [Y("thead", { children: Y("tr", { children: e.map((e) => Y("th", { children: e }, e)) }) }), Y("tbody", { children: t.map((e) => Y("tr", { children: e.map((e, t) => Y("td", { children: Y(X, { text: e }) }, t)) }, e[0])) })] });
 }
 function Q({ schema: e, schemas: t }) {
 	let n = t[q(e)] ?? e, r = Object.entries(n.properties ?? {}).map(([e, t]) => [
@@ -358,7 +359,7 @@ function Q({ schema: e, schemas: t }) {
 		n.required?.includes(e) ? "yes" : "no",
 		t.description ?? ""
 	]);
-	return r.length ? X(Z, {
+	return r.length ? Y(Z, {
 		heads: [
 			"Field",
 			"Type",
@@ -366,29 +367,29 @@ function Q({ schema: e, schemas: t }) {
 			"Description"
 		],
 		rows: r
-	}) : X("p", { children: J(e) });
+	}) : Y("p", { children: J(e) });
 }
-function ne({ name: e, operation: t, schemas: n }) {
+function re({ name: e, operation: t, schemas: n }) {
 	let r = (t.parameters ?? []).map((e) => [
 		e.name,
 		e.in,
 		J(e.schema),
 		e.description ?? ""
 	]), i = t.requestBody?.content?.["application/json"]?.schema;
-	return X("details", { children: [
-		X("summary", { children: [
-			X("code", { children: e }),
+	return Y("details", { children: [
+		Y("summary", { children: [
+			Y("code", { children: e }),
 			" ",
-			t.summary
+			Y(X, { text: t.summary })
 		] }),
-		t.description && X("p", { children: t.description }),
-		!!t.security?.length && X("p", { children: [
+		t.description && Y("p", { children: Y(X, { text: t.description }) }),
+		!!t.security?.length && Y("p", { children: [
 			"Requires the header ",
-			X("code", { children: "Authorization: Bearer TOKEN" }),
+			Y("code", { children: "Authorization: Bearer TOKEN" }),
 			"."
 		] }),
-		r.length > 0 && X("h3", { children: "Parameters" }),
-		r.length > 0 && X(Z, {
+		r.length > 0 && Y("h3", { children: "Parameters" }),
+		r.length > 0 && Y(Z, {
 			heads: [
 				"Name",
 				"In",
@@ -397,26 +398,26 @@ function ne({ name: e, operation: t, schemas: n }) {
 			],
 			rows: r
 		}),
-		i && X("h3", { children: "Request body" }),
-		i && X(Q, {
+		i && Y("h3", { children: "Request body" }),
+		i && Y(Q, {
 			schema: i,
 			schemas: n
 		}),
-		X("h3", { children: "Responses" }),
+		Y("h3", { children: "Responses" }),
 		Object.entries(t.responses ?? {}).map(([e, t]) => {
 			let r = t.content?.["application/json"]?.schema;
-			return X("div", { children: [X("p", { children: [
-				e,
+			return Y("div", { children: [Y("p", { children: [
+				Y("b", { children: e }),
 				" ",
 				t.description
-			] }), r && X(Q, {
+			] }), r && Y(Q, {
 				schema: r,
 				schemas: n
 			})] }, e);
 		})
 	] });
 }
-var $ = document.getElementById("page"), re = await async function(e, t, n = {}) {
+var $ = document.getElementById("page"), ie = await async function(e, t, n = {}) {
 	let { token: r, body: i, headers: a = {}, limit: o = 1e4 } = n, s, c;
 	try {
 		s = await fetch(new URL(t, B), {
@@ -446,21 +447,21 @@ var $ = document.getElementById("page"), re = await async function(e, t, n = {})
 $ && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = v(y, { children: [t] }), a = [], o = [], j(n, n.__k, i || d, d, n.namespaceURI, i ? null : n.firstChild ? h.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), P(a, n.__k, o), n.__k.props.children = null;
-}(X(function({ api: e }) {
+}(Y(function({ api: e }) {
 	let t = e.components?.schemas ?? {};
-	return X("main", { children: [
-		X("h1", { children: [
+	return Y("main", { children: [
+		Y("h1", { children: [
 			e.info.title,
 			" ",
 			e.info.version
 		] }),
-		X("p", {
+		Y("p", {
 			class: "about",
-			children: e.info.description
+			children: Y(X, { text: e.info.description })
 		}),
-		[...Y(e)].map(([e, n]) => X("section", { children: [X("h2", { children: e }), n.map((e) => X(ne, {
+		[...ee(e)].map(([e, n]) => Y("section", { children: [Y("h2", { children: e }), n.map((e) => Y(re, {
 			...e,
 			schemas: t
 		}, e.name))] }, e))
 	] });
-}, { api: re }), $);
+}, { api: ie }), $);

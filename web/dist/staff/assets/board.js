@@ -24,7 +24,7 @@ var p = i({
 	"queues.none": "There are no queues in your units.",
 	"queues.name": "Queue",
 	"queues.line": "In queue",
-	"queues.longest": "Longest wait",
+	"queues.longest": "Longest",
 	"queues.hour": "Last hour",
 	"queues.hourIs": "Peak queue length in the last hour: {most}",
 	"queues.room": "Available",
@@ -36,12 +36,12 @@ var p = i({
 		other: "{count} customers"
 	},
 	"people.more": "and {count} more not shown",
-	"people.find": "Search customers, agents, queues",
+	"people.find": "Search conversations",
 	"people.state": "Status",
 	"people.queue": "Queue",
 	"people.service": "Service",
 	"people.agent": "Agent",
-	"people.all": "All",
+	"people.all": "All statuses",
 	"people.late": "Waiting over {time}",
 	"people.waiting": "In queue",
 	"people.open": "With agent",
@@ -124,10 +124,10 @@ var p = i({
 	"take.done": "Assigned to you. Reply here or on the desk.",
 	"take.late": "The assignment timed out. The conversation keeps its queue position.",
 	"news.away": "Dismiss",
-	"status.watch": "Monitoring only, no conversations assigned to you",
+	"status.watch": "Monitoring only",
 	"status.own": {
-		one: "{count} conversation assigned to you",
-		other: "{count} conversations assigned to you"
+		one: "{count} assigned to you",
+		other: "{count} assigned to you"
 	},
 	"need.supervisor": "This page requires the supervisor role.",
 	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are on the desk.",

@@ -32,7 +32,7 @@ var H = de({
 	"sound.full": "Sound: on",
 	"offer.title": "Offers",
 	"offer.left": "seconds left",
-	"offer.waits": "Waiting for {time}.",
+	"offer.waits": "Wait time {time}.",
 	"offer.before": "Previously offered to {names}.",
 	"offer.afterwards": "The chat has ended and needs follow-up.",
 	"offer.accept": "Accept",
@@ -1720,7 +1720,7 @@ ${ii(t.items.map(({ title: e = "" }) => e))}`;
 							onClick: () => l.value = !l.value
 						})] }),
 						S("span", {
-							class: "grow small-text soft cut",
+							class: "grow small-text soft cut key-hint",
 							children: H(s ? "write.back" : "write.how", { key: Y("whisper") })
 						}),
 						S(j, {

@@ -925,7 +925,7 @@ function li({ seat: e, floor: t }) {
 					}),
 					m("span", {
 						class: "soft cut grow small-text",
-						children: [l, r.agent && V("people.with", { agent: b(o(r.agent)) })].filter(Boolean).join(", ")
+						children: [l, r.agent && V("people.with", { agent: b(o(r.agent)) })].filter(Boolean).join(" · ")
 					}),
 					r.waits && m("span", {
 						class: "time",

@@ -96,7 +96,7 @@ export function Write({ desk, one, name }: WriteProps) {
                   />
                 </>
               )}
-              <span class="grow small-text soft cut">
+              <span class="grow small-text soft cut key-hint">
                 {sayDesk(isWhisper ? "write.back" : "write.how", { key: keyOf("whisper") })}
               </span>
               <Button type="submit" main low class="send">

@@ -24,7 +24,7 @@ const en = {
 
   "offer.title": "Offers",
   "offer.left": "seconds left",
-  "offer.waits": "Waiting for {time}.",
+  "offer.waits": "Wait time {time}.",
   "offer.before": "Previously offered to {names}.",
   "offer.afterwards": "The chat has ended and needs follow-up.",
   "offer.accept": "Accept",

@@ -36,7 +36,9 @@ export function SeatCard({ seat, floor }: { seat: Seat; floor: Floor }) {
           {isLoading ? sayWatch("seat.loads") : name}
         </h3>
         <span class="soft cut grow small-text">
-          {[place, about.agent && sayWatch("people.with", { agent: isolate(agentName(about.agent)) })].filter(Boolean).join(", ")}
+          {[place, about.agent && sayWatch("people.with", { agent: isolate(agentName(about.agent)) })]
+            .filter(Boolean)
+            .join(" · ")}
         </span>
         {about.waits && (
           <span class="time" title={sayWatch("seat.waits", { time: duration(wait.seconds) })}>
