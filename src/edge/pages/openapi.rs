@@ -53,7 +53,9 @@ fn known(document: &OpenApi) -> Known {
 
 fn head(surface: Surface) -> OpenApi {
     let (title, about) = match surface {
-        Surface::Public => ("Holdfast public API", "Endpoints for customers to start and use a chat session."),
+        Surface::Public => {
+            ("Holdfast public API", "Endpoints for customers to start and use a chat session.")
+        }
         Surface::Staff => ("Holdfast staff API", "Endpoints for agents, supervisors and integrations."),
     };
     let description = format!(
