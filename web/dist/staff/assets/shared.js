@@ -320,7 +320,7 @@ var O = {
 	"line.connected": "Connected",
 	"line.reconnecting": "Connection lost. Your messages will be sent when it is restored.",
 	"line.ended": "Ended",
-	"line.here": "Online",
+	"line.here": "online",
 	"wait.place": "You are number {count} in the queue",
 	"wait.moment": "One moment, please",
 	"wait.more": "You keep your position if you close this page. You can add details while you wait.",
