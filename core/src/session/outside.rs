@@ -1,5 +1,5 @@
-//! What a conversation asks of systems outside, whole: whoever sends it needs nothing else. Made from the state, so that the next owner asks
-//! the same. Never sends anything.
+//! A session's requests to external systems. A request is self-contained and derived from the state, so the next
+//! owner sends the same one. Never sends anything.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -7,123 +7,176 @@ use std::collections::BTreeMap;
 use crate::center::flow::outside::{Bot, Mail, Webhook};
 use crate::center::flow::steps::{Step, Verb};
 use crate::masking::Masks;
-use crate::session::content::Answer;
+use crate::session::content::{Answer, Rich};
 use crate::session::{Asked, Rules, Session};
 use crate::words::{PartyId, Role, Seq, Time};
 
-/// Turns that a bot may leave open; past it, it has failed.
+/// Unanswered turns beyond which a bot has failed.
 pub(crate) const BOT_TURNS: usize = 64;
-/// Things that a bot does in one turn.
+/// Maximum acts in one turn.
 pub(crate) const BOT_ACTS: usize = 16;
-/// The key of a stored request that says which webhook is called; its data stand under [`DATA`].
+/// The key of a stored request that names the webhook.
 pub(crate) const CALL: &str = "call";
-/// Before each key of the data of a call.
+/// The prefix of the keys that hold a call's data.
 pub(crate) const DATA: &str = "data.";
-/// The key of a stored request that says to whom a letter goes.
+/// The key of a stored request that holds an email's recipient.
 pub(crate) const MAIL: &str = "mail";
 
-/// What is asked for.
+/// A request to an external system.
 #[derive(Clone, Debug)]
-pub enum Wish {
-    /// A call of a flow.
+pub enum OutboundRequest {
+    /// A flow's webhook call.
     Call {
-        /// What the configuration calls it.
+        /// The webhook's configured name.
         name: String,
-        /// Where to.
+        /// The webhook.
         to: Webhook,
-        /// What is sent.
+        /// The data to send.
         data: BTreeMap<String, String>,
-        /// Userdata, each with the place in the answer that it is taken from, such as `customer.tier`.
+        /// Userdata keys, each with the path of its value in the response, such as `customer.tier`.
         keep: BTreeMap<String, String>,
     },
-    /// A bot's answer.
+    /// A bot's turn.
     Turn(Box<Turn>),
-    /// A letter.
-    Letter(Box<Letter>),
+    /// A transcript email.
+    Email(Box<Email>),
 }
 
-/// What a bot is told.
+/// What a bot receives for one turn.
 #[derive(Clone, Debug)]
 pub struct Turn {
-    /// What the configuration calls it.
+    /// The bot's configured name.
     pub name: String,
     /// The bot.
     pub bot: Bot,
-    /// Its party in the conversation.
+    /// Its party in the session.
     pub party: PartyId,
-    /// The event that it answers: somebody's words, or that it was invited.
+    /// The event to respond to: a message, or the bot's own invitation.
     pub seq: Seq,
-    /// What the customer is called.
+    /// The customer's nickname.
     pub nick: String,
-    /// How many turns wait behind this one.
+    /// Number of turns queued behind this one.
     pub waiting: usize,
-    /// Userdata as it is now, without that of staff.
+    /// The current userdata, without `staff.*`.
     pub data: BTreeMap<String, String>,
-    /// What was said, up to what it answers.
-    pub transcript: Vec<Said>,
+    /// The conversation up to and including `seq`.
+    pub transcript: Vec<TranscriptEntry>,
 }
 
-/// A letter with what was said.
+/// A transcript email.
 #[derive(Clone, Debug)]
-pub struct Letter {
-    /// How letters are sent.
+pub struct Email {
+    /// The SMTP settings.
     pub by: Mail,
-    /// To whom.
+    /// The recipient.
     pub to: String,
-    /// Its subject.
+    /// The subject.
     pub subject: String,
-    /// What stands above the transcript.
+    /// The text above the transcript.
     pub text: String,
-    /// What was said, as the customer may see it.
-    pub transcript: Vec<Said>,
+    /// The conversation as the customer saw it.
+    pub transcript: Vec<TranscriptEntry>,
 }
 
-/// One thing that was said.
+/// A message, file or URL in a conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Said {
-    /// Where.
+pub struct TranscriptEntry {
+    /// Its event.
     pub seq: Seq,
-    /// When.
+    /// Its time.
     pub at: Time,
-    /// By whom.
-    pub party: PartyId,
-    /// What they are.
+    /// The author; `None` for an API key or another author who did not join.
+    pub party: Option<PartyId>,
+    /// The author's role.
     pub role: Role,
-    /// What they are called, where that is known.
+    /// The author's nickname; empty if unknown.
     pub nick: String,
-    /// The words.
+    /// The message's text, the file's name or the URL.
     pub text: String,
-    /// What they choose or fill in.
-    pub answer: Option<Answer>,
+    /// What it is.
+    pub kind: EntryKind,
 }
 
-impl Turn {
-    /// What there is to answer. When the bot is invited, that is what the customer said last, unless somebody has answered it.
+/// The kinds of transcript entry.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EntryKind {
+    /// A message, with its structured part if it has one.
+    Message(Option<Box<Rich>>),
+    /// A shared file.
+    File {
+        /// Its size.
+        bytes: u64,
+        /// Its media type.
+        mime: String,
+    },
+    /// A shared page.
+    Url,
+}
+
+impl TranscriptEntry {
+    /// Whether it is a message, not a file or URL.
     #[must_use]
-    pub fn said(&self) -> Option<&Said> {
-        let last = self.transcript.iter().rfind(|said| said.role != Role::Flow);
-        last.filter(|said| said.seq == self.seq || said.role == Role::Customer)
+    pub const fn is_message(&self) -> bool {
+        matches!(self.kind, EntryKind::Message(_))
     }
 
-    /// Hides what people may read and bots may not.
-    pub fn hide(&mut self, masks: &Masks) {
-        let said = self.transcript.iter_mut().flat_map(|said| {
-            let values = said.answer.iter_mut().flat_map(|answer| &mut answer.values).map(|(_, value)| value);
-            values.chain([&mut said.text, &mut said.nick])
-        });
-        for text in said.chain(self.data.values_mut()).chain([&mut self.nick]) {
-            if let Cow::Owned(shown) = masks.hide(text).text {
-                *text = shown;
-            }
+    /// What the author picked or filled in.
+    #[must_use]
+    pub fn answer(&self) -> Option<&Answer> {
+        match &self.kind {
+            EntryKind::Message(rich) => rich.as_deref()?.answer(),
+            EntryKind::File { .. } | EntryKind::Url => None,
         }
     }
 }
 
-impl Session {
-    /// What is to be sent, without what was said, and for how many milliseconds it is tried; `None` when the configuration has lost whom to
-    /// ask.
+impl Turn {
+    /// The message to respond to. At the invitation, that is the customer's last message unless it has a reply.
     #[must_use]
-    pub fn wish(&self, asked: Asked, rules: &Rules<'_>, now: Time) -> Option<(Wish, u64)> {
+    pub fn message(&self) -> Option<&TranscriptEntry> {
+        let is_automatic = |entry: &TranscriptEntry| matches!(entry.role, Role::Flow | Role::System);
+        let last = self.transcript.iter().rfind(|entry| entry.is_message() && !is_automatic(entry));
+        last.filter(|entry| entry.seq == self.seq || entry.role == Role::Customer)
+    }
+
+    /// Masks what staff may read but bots may not.
+    pub fn hide(&mut self, masks: &Masks) {
+        let hide = |text: &mut String| {
+            if let Cow::Owned(shown) = masks.hide(text).text {
+                *text = shown;
+            }
+        };
+        for entry in &mut self.transcript {
+            hide(&mut entry.text);
+            hide(&mut entry.nick);
+            let EntryKind::Message(Some(rich)) = &mut entry.kind else { continue };
+            match &mut **rich {
+                // The ids are the bot's own, and it must recognize them.
+                Rich::Answer(answer) => answer.values.iter_mut().for_each(|(_, value)| hide(value)),
+                other @ (Rich::Content(_) | Rich::Attributes(_)) => other.texts(hide),
+            }
+        }
+        self.data.values_mut().chain([&mut self.nick]).for_each(hide);
+    }
+}
+
+impl Session {
+    /// The configured name of the destination of the current request.
+    pub(crate) fn outbound_name(&self) -> Option<&str> {
+        let own = self.flow.as_ref()?.own.as_ref()?;
+        let name = own.bot.as_ref().map(|bot| &bot.name).or_else(|| own.request.get(CALL));
+        name.map(String::as_str).or_else(|| own.request.contains_key(MAIL).then_some("mail"))
+    }
+
+    /// The request without its transcript, and the milliseconds until its deadline; `None` if the destination is no
+    /// longer configured.
+    #[must_use]
+    pub fn outbound_request(
+        &self,
+        asked: Asked,
+        rules: &Rules<'_>,
+        now: Time,
+    ) -> Option<(OutboundRequest, u64)> {
         let own = self.flow.as_ref()?.own.as_ref()?;
         if let Asked::Turn(party, seq) = asked {
             let at = own.bot.as_ref()?;
@@ -141,15 +194,15 @@ impl Session {
                 data,
                 transcript: Vec::new(),
             };
-            return Some((Wish::Turn(Box::new(turn)), within));
+            return Some((OutboundRequest::Turn(Box::new(turn)), within));
         }
         let within = self.own_due(rules)?.0.since(now);
         let part = |key: &str| own.request.get(key).cloned().unwrap_or_default();
         if own.request.contains_key(MAIL) {
             let by = rules.center.mail.clone()?;
             let (to, subject, text) = (part(MAIL), part("subject"), part("text"));
-            let letter = Letter { by, to, subject, text, transcript: Vec::new() };
-            return Some((Wish::Letter(Box::new(letter)), within));
+            let email = Email { by, to, subject, text, transcript: Vec::new() };
+            return Some((OutboundRequest::Email(Box::new(email)), within));
         }
         let name = part(CALL);
         let to = rules.center.webhooks.get(&name)?.clone();
@@ -161,6 +214,6 @@ impl Session {
             Some(Step { verb: Verb::Call(call), .. }) => call.keep.clone(),
             _ => BTreeMap::new(),
         };
-        Some((Wish::Call { name, to, data: data.collect(), keep }, within))
+        Some((OutboundRequest::Call { name, to, data: data.collect(), keep }, within))
     }
 }

@@ -24,7 +24,8 @@ const KINDS = {
     assert.equal(url, "/bot/webhooks/rest/webhook");
     return message === "/red" ? [{ custom: { done: "agent" } }] : [{ text: "Which one?", buttons: [{ title: "Red", payload: "/red" }] }];
   }],
-  dialogflow: [`languages = ["en", "de"]\nclient_email = "bot@example.com"\nprivate_key_id = "k1"\nprivate_key = ${JSON.stringify(GOOGLE.privateKey)}`, ({ queryInput }, { url, headers }) => {
+  dialogflow: [`languages = ["en", "de"]\nclient_email = "bot@example.com"\nprivate_key_id = "k1"\nprivate_key = ${JSON.stringify(GOOGLE.privateKey)}`, ({ queryInput, queryParams, responseView }, { url, headers }) => {
+    assert.deepEqual([queryParams.sessionTtl, responseView], ["86400s", "DETECT_INTENT_RESPONSE_VIEW_BASIC"]);
     assert.match(url, /^\/bot\/sessions\/[\w-]{36}:detectIntent$/);
     const parts = headers.authorization.replace("Bearer ", "").split(".");
     const [header, claims, signature] = parts.map((part) => Buffer.from(part, "base64url"));
@@ -51,7 +52,7 @@ const KINDS = {
 
 /** Each with the result of its step. */
 const HOOKS = {
-  gigabyte: ["refused", (response) => Readable.from(Array(1024).fill(Buffer.alloc(1 << 20, " "))).pipe(response)],
+  gigabyte: ["ok", (response) => Readable.from(Array(1024).fill(Buffer.alloc(1 << 20, " "))).pipe(response)],
   drip: ["timeout", (response) => response.write(" ") && setInterval(() => response.write(" "), 1000)],
   impatient: ["timeout", (response) => response.writeHead(429, { "Retry-After": "0" }).end()],
 };

@@ -6,6 +6,7 @@ mod content;
 mod decisions;
 mod live;
 mod meant;
+mod outbound;
 mod pages;
 mod provider;
 mod responses;

@@ -206,7 +206,8 @@ impl Drop for Node {
 /// The binary, without settings of whoever runs the tests.
 pub fn holdfast() -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_holdfast"));
-    let ours = std::env::vars().map(|(name, _)| name).filter(|name| name.starts_with("HOLDFAST_"));
+    let is_setting = |name: &String| name.starts_with("HOLDFAST_") || name.starts_with("AWS_");
+    let ours = std::env::vars().map(|(name, _)| name).filter(is_setting);
     ours.for_each(|name| {
         command.env_remove(name);
     });

@@ -9,7 +9,7 @@ use crate::limits;
 use crate::session::event::{AfterLeave, By, LeaveReason, Notice, OfferEnd, What};
 use crate::session::input::BotAct;
 use crate::session::outside::{BOT_ACTS, BOT_TURNS};
-use crate::session::{Refusal, Rules, Session};
+use crate::session::{Asked, Refusal, Rules, Session};
 use crate::words::{Audience, PartyId, Seq, Time};
 
 /// The result of a step whose bot gave no answer.
@@ -24,6 +24,44 @@ impl Session {
             Some(known) => (!bot.turns.is_empty()).then(|| bot.since.plus(known.answer_within)),
             None => Some(self.last_at),
         }
+    }
+
+    /// Whether a bot's response is acceptable.
+    pub(crate) fn check_turn(&self, acts: &[BotAct], done: Option<&str>) -> Result<(), Refusal> {
+        if acts.len() > BOT_ACTS {
+            return Err(Refusal::TooLarge { field: "acts", limit: BOT_ACTS as u64 });
+        }
+        for act in acts {
+            match act {
+                BotAct::Say(text) => check::text("say", text)?,
+                BotAct::Show(text, rich) => check::text("say", text).and_then(|()| rich.check())?,
+                BotAct::Set(set) if set.keys().all(|key| super::talk::may_write(Rank::Program, key)) => {
+                    check::data(&self.data, set, &[])?;
+                }
+                BotAct::Set(_) => return Err(Refusal::WrongNamespace),
+            }
+        }
+        done.map_or(Ok(()), |done| check::name("done", done, limits::NICK_CHARS))
+    }
+
+    /// Why the clock is about to fail the bot, unless the failure of the request itself reports that. `deferred`
+    /// is the turn that the bot accepted with status 202.
+    pub(crate) fn bot_overdue(
+        &self,
+        deferred: Option<Asked>,
+        rules: &Rules<'_>,
+        now: Time,
+    ) -> Option<&'static str> {
+        self.bot_due(rules).filter(|due| *due <= now)?;
+        let bot = self.flow.as_ref()?.own.as_ref()?.bot.as_ref()?;
+        if !rules.center.bots.contains_key(&bot.name) {
+            return Some("the bot is no longer configured");
+        }
+        if bot.turns.len() > BOT_TURNS {
+            return Some("too many messages are waiting for the bot");
+        }
+        let is_deferred = deferred == Some(Asked::Turn(bot.party, *bot.turns.front()?));
+        is_deferred.then_some("the bot accepted the turn with 202 but did not respond in time")
     }
 
     /// The bot that talks in this step.
@@ -68,7 +106,7 @@ impl Case<'_> {
         if !bot.is_some_and(|bot| bot.party == party && bot.turns.front() == Some(&seq)) {
             return Ok(());
         }
-        let checked = self.check_turn(acts, done);
+        let checked = self.state.check_turn(acts, done);
         // A refusal of what came as the answer to our request would reach nobody, and the customer would wait for nothing.
         if done == Some(FAILED) || (checked.is_err() && caller.by == By::System) {
             self.bot_fails();
@@ -91,23 +129,6 @@ impl Case<'_> {
             self.end_bot(done);
         }
         Ok(())
-    }
-
-    fn check_turn(&self, acts: &[BotAct], done: Option<&str>) -> Result<(), Refusal> {
-        if acts.len() > BOT_ACTS {
-            return Err(Refusal::TooLarge { field: "acts", limit: BOT_ACTS as u64 });
-        }
-        for act in acts {
-            match act {
-                BotAct::Say(text) => check::text("say", text)?,
-                BotAct::Show(text, rich) => check::text("say", text).and_then(|()| rich.check())?,
-                BotAct::Set(set) if set.keys().all(|key| super::talk::may_write(Rank::Program, key)) => {
-                    check::data(&self.state.data, set, &[])?;
-                }
-                BotAct::Set(_) => return Err(Refusal::WrongNamespace),
-            }
-        }
-        done.map_or(Ok(()), |done| check::name("done", done, limits::NICK_CHARS))
     }
 
     /// A bot gives no answer.

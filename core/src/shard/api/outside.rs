@@ -1,11 +1,11 @@
-//! The port to systems outside. Whoever implements it repeats a request under its id, with the same content, until it is answered or its time
-//! has passed; it never decides what follows.
+//! The port to external systems. An implementation retries a request with the same id and content until it gets a
+//! response or the deadline passes, and logs a failure. It never decides what follows.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::session::input::BotAct;
-use crate::session::outside::Wish;
+use crate::session::outside::OutboundRequest;
 use crate::store::rows::Pending;
 use crate::words::SessionId;
 
@@ -37,7 +37,7 @@ pub struct Request {
     /// How long to try.
     pub within: Duration,
     /// What.
-    pub what: Wish,
+    pub what: OutboundRequest,
 }
 
 /// What came of it.

@@ -217,6 +217,8 @@ pub struct OpenJournal {
     pub announced: bool,
     /// What is being asked of a system outside.
     pub outside: Option<Asked>,
+    /// The last turn that a bot accepted with status 202.
+    pub deferred: Option<Asked>,
 }
 
 impl OpenJournal {

@@ -1,5 +1,5 @@
-//! What conversations ask of systems outside: sent once the event that it rests on is published, and again by the next owner, under the same id.
-//! The answer is an input like any other. Never repeats anything by itself: the port does.
+//! Sends a session's outbound request once the event that caused it is published; the next owner sends it again
+//! under the same id. The response is an ordinary input. Retries belong to the port.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -7,10 +7,9 @@ use std::time::Duration;
 use super::journal::{Machine, OpenJournal, PendingInput};
 use super::{Done, Key, Worker, open};
 use crate::limits;
-use crate::session::content::Rich;
-use crate::session::event::{By, What};
+use crate::session::event::{By, Event, Notice, What};
 use crate::session::input::{Act, Ask};
-use crate::session::outside::{Said, Wish};
+use crate::session::outside::{EntryKind, OutboundRequest, TranscriptEntry};
 use crate::session::{Asked, Session};
 use crate::shard::api::Who;
 use crate::shard::api::messages::{Reply, ToSession};
@@ -19,18 +18,15 @@ use crate::shard::config::centers::Place;
 use crate::shard::history::reading;
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
-use crate::words::{Audience, JournalId, MessageId, PartyId, Role, Seq};
+use crate::words::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
 
-/// Events before a bot's turn among which what was said is looked for.
-const LOOK_BACK: u64 = 200;
-/// Events of which a letter tells.
-const LETTER_EVENTS: usize = 20_000;
-
-/// Who is who in what was said.
-type People = BTreeMap<PartyId, (Role, String)>;
+/// Events before a bot's turn that are searched for its transcript.
+const TURN_EVENTS: u64 = 200;
+/// Events that a transcript email covers.
+const EMAIL_EVENTS: usize = 20_000;
 
 impl Worker {
-    /// Asks, unless that is under way.
+    /// Sends the request unless it is already in flight.
     pub(super) fn ask_outside(&mut self, journal: &mut OpenJournal, asked: Asked) {
         if journal.outside == Some(asked) {
             return;
@@ -38,23 +34,28 @@ impl Worker {
         journal.outside = Some(asked);
         let key = open::key_of(&journal.id);
         let Some((request, place)) = self.request(journal, asked) else {
-            // Whom to ask is not in the configuration any more.
-            self.wait(async move { Done::Outside(key, asked, Answer::Refused) });
+            // A bot that is no longer configured fails by the clock, at once.
+            if let (Asked::Step(_), Some(session)) = (asked, journal.session()) {
+                log_failure(session, "the destination is no longer configured");
+                self.wait(async move { Done::Outside(key, asked, Answer::Refused) });
+            }
             return;
         };
         let Machine::Session(session, _) = &journal.machine else { return };
         let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
-        let (runtime, outside, people) =
-            (self.shared.runtime.clone(), self.shared.outside.clone(), people(session));
+        let (runtime, outside) = (self.shared.runtime.clone(), self.shared.outside.clone());
+        let builder = TranscriptBuilder::new(session, &request.what);
         self.wait(async move {
             let mut request = request;
             let (Asked::Step(upto) | Asked::Turn(_, upto)) = asked;
             let rows = &*rows;
-            while read_transcript(rows, (&id, &chain, upto), people.clone(), &mut request.what).await.is_err()
+            while read_transcript(rows, (&id, &chain, upto), builder.clone(), &mut request.what)
+                .await
+                .is_err()
             {
                 runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER)).await;
             }
-            if let Wish::Turn(turn) = &mut request.what {
+            if let OutboundRequest::Turn(turn) = &mut request.what {
                 turn.hide(place.bot_masks());
             }
             Done::Outside(key, asked, outside.ask(request).await)
@@ -65,7 +66,7 @@ impl Worker {
         let Machine::Session(session, _) = &journal.machine else { return None };
         let place = self.shared.centers.place(session.service(), false, self.today())?;
         let rules = self.rules(&place, journal.ahead);
-        let (what, within) = session.wish(asked, &rules, self.time_of(journal))?;
+        let (what, within) = session.outbound_request(asked, &rules, self.time_of(journal))?;
         let (party, seq) = match asked {
             Asked::Step(seq) => (0, seq),
             Asked::Turn(party, seq) => (party.0, seq),
@@ -80,13 +81,27 @@ impl Worker {
         Some((request, place))
     }
 
-    /// There is an answer, for the conversation to judge.
-    pub(super) fn answered_outside(&mut self, key: Key, asked: Asked, answer: Answer) {
-        if self.journal(&key).is_none_or(|journal| journal.outside != Some(asked)) {
+    /// Logs why the next clock input will fail the session's bot, if it will.
+    pub(super) fn report_overdue_bot(&self, journal: &OpenJournal, now: Time) {
+        let Some(session) = journal.session().filter(|session| session.outbound_name().is_some()) else {
             return;
+        };
+        let Some(place) = self.shared.centers.place(session.service(), false, self.today()) else { return };
+        if let Some(cause) = session.bot_overdue(journal.deferred, &self.rules(&place, journal.ahead), now) {
+            log_failure(session, cause);
         }
+    }
+
+    /// Passes a response to the session, unless the request is obsolete.
+    pub(super) fn answered_outside(&mut self, key: Key, asked: Asked, answer: Answer) {
+        let Some(journal) = self.journal(&key).filter(|journal| journal.outside == Some(asked)) else {
+            return;
+        };
         let act = match (asked, answer) {
-            (_, Answer::Later) => return,
+            (_, Answer::Later) => {
+                journal.deferred = Some(asked);
+                return;
+            }
             (Asked::Step(seq), answer) => {
                 let (result, keep) = match answer {
                     Answer::Done(keep) => ("ok", keep),
@@ -100,6 +115,12 @@ impl Worker {
                 Act::Turn { party, seq, acts: Vec::new(), done: Some("failed".to_owned()) }
             }
         };
+        let act = act.plain();
+        if let (Act::Turn { acts, done, .. }, Some(session)) = (&act, journal.session())
+            && let Err(refusal) = session.check_turn(acts, done.as_deref())
+        {
+            log_failure(session, &format!("invalid response: {refusal}"));
+        }
         let id = MessageId(format!("outside-{:032x}", self.shared.runtime.random()));
         let ask = Ask { by: By::System, id, after: None, act };
         let who = Who { by: By::System, roles: Vec::new(), units: Vec::new() };
@@ -107,50 +128,81 @@ impl Worker {
     }
 }
 
-fn people(session: &Session) -> People {
-    let gone = session.past.iter().map(|gone| (gone.id, (gone.role, String::new())));
-    let here = session.parties().map(|(party, _)| (party.id, (party.role, party.nick.clone())));
-    gone.chain(here).collect()
+fn log_failure(session: &Session, error: &str) {
+    tracing::warn!(outside = session.outbound_name(), session = %session.id(), error, "outbound request failed");
 }
 
-/// Puts into a wish what was said, as far as it needs that: what everybody could read.
+/// Turns events into transcript entries, and tracks who is who on the way.
+#[derive(Clone)]
+struct TranscriptBuilder {
+    authors: BTreeMap<PartyId, (Role, String)>,
+    /// The party whose direct messages are included.
+    reader: Option<PartyId>,
+}
+
+impl TranscriptBuilder {
+    fn new(session: &Session, request: &OutboundRequest) -> Self {
+        let past = session.past.iter().map(|past| (past.id, (past.role, String::new())));
+        let present = session.parties().map(|(party, _)| (party.id, (party.role, party.nick.clone())));
+        let authors: BTreeMap<_, _> = past.chain(present).collect();
+        // An email is for the customer whose chat this is, who must not get an invited guest's direct messages.
+        let customer = authors.iter().find(|(_, (role, _))| *role == Role::Customer).map(|(id, _)| *id);
+        Self { authors, reader: customer.filter(|_| matches!(request, OutboundRequest::Email(_))) }
+    }
+
+    fn entry(&mut self, event: &Event) -> Option<TranscriptEntry> {
+        let party = if let By::Party(party) = event.by { Some(party) } else { None };
+        let (text, kind) = match &event.what {
+            What::Message { text, rich } => (text, EntryKind::Message(rich.clone())),
+            What::Notice(Notice::Url(url)) => (url, EntryKind::Url),
+            What::Notice(Notice::File { name, bytes, mime, .. }) => {
+                (name, EntryKind::File { bytes: *bytes, mime: mime.clone() })
+            }
+            What::Notice(Notice::Nick(nick)) => {
+                self.authors.get_mut(&party?)?.1.clone_from(nick);
+                return None;
+            }
+            What::Joined(joined) => {
+                self.authors.insert(joined.id, (joined.role, joined.nick.clone()));
+                return None;
+            }
+            _ => return None,
+        };
+        let is_visible = match event.audience {
+            Audience::All => true,
+            Audience::Only(to) => self.reader.is_some_and(|reader| to == reader || party == Some(reader)),
+            Audience::Staff | Audience::Supervisors | Audience::Nobody => false,
+        };
+        let author = party.and_then(|party| self.authors.get(&party));
+        let (role, nick) = author.cloned().unwrap_or((Role::System, String::new()));
+        let (seq, at) = (event.seq, event.at);
+        is_visible.then(|| TranscriptEntry { seq, at, party, role, nick, text: text.clone(), kind })
+    }
+}
+
+/// Fills in the request's transcript, up to event `to`.
 async fn read_transcript(
     rows: &dyn Rows,
     (id, chain, to): (&JournalId, &Chain, Seq),
-    mut people: People,
-    wish: &mut Wish,
+    mut builder: TranscriptBuilder,
+    request: &mut OutboundRequest,
 ) -> Result<(), ReadError> {
-    let (from, most, kept) = match wish {
-        Wish::Call { .. } => return Ok(()),
-        Wish::Turn(turn) => {
-            let from = Seq(turn.seq.0.saturating_sub(LOOK_BACK));
-            (from, usize::MAX, 1 + turn.bot.context as usize)
+    let (transcript, mut at, max_events, max_entries) = match request {
+        OutboundRequest::Call { .. } => return Ok(()),
+        OutboundRequest::Turn(turn) => {
+            let (from, max_entries) = (Seq(to.0.saturating_sub(TURN_EVENTS)), 1 + turn.bot.context as usize);
+            (&mut turn.transcript, from, usize::MAX, max_entries)
         }
-        Wish::Letter(_) => (Seq(0), LETTER_EVENTS, usize::MAX),
+        OutboundRequest::Email(email) => (&mut email.transcript, Seq(0), EMAIL_EVENTS, usize::MAX),
     };
-    let (mut said, mut at, mut seen) = (Vec::new(), from, 0);
-    while at < to && seen < most {
+    let (mut entries, mut events) = (Vec::new(), 0);
+    while at < to && events < max_events {
         let page = reading::events(rows, id, chain, (at, to), limits::PAGE_EVENTS).await?;
         let Some(last) = page.last() else { break };
-        (at, seen) = (last.seq, seen + page.len());
-        for event in page {
-            match (&event.what, &event.by) {
-                (What::Joined(party), _) => drop(people.insert(party.id, (party.role, party.nick.clone()))),
-                (What::Message { text, rich }, By::Party(party)) if event.audience == Audience::All => {
-                    let (role, nick) = people.get(party).cloned().unwrap_or((Role::System, String::new()));
-                    let (seq, at, party, text) = (event.seq, event.at, *party, text.clone());
-                    let answer = rich.as_deref().and_then(Rich::answer).cloned();
-                    said.push(Said { seq, at, party, role, nick, text, answer });
-                }
-                _ => {}
-            }
-        }
+        (at, events) = (last.seq, events + page.len());
+        entries.extend(page.iter().filter_map(|event| builder.entry(event)));
     }
-    said.drain(..said.len().saturating_sub(kept));
-    match wish {
-        Wish::Call { .. } => {}
-        Wish::Turn(turn) => turn.transcript = said,
-        Wish::Letter(letter) => letter.transcript = said,
-    }
+    entries.drain(..entries.len().saturating_sub(max_entries));
+    *transcript = entries;
     Ok(())
 }

@@ -362,6 +362,7 @@ impl Worker {
         }
         match &mut journal.machine {
             Machine::Session(..) => {
+                self.report_overdue_bot(journal, now);
                 if let Ok(decision) = self.decide(journal, &Input::Clock, now) {
                     if !decision.drafts.is_empty() {
                         crate::metrics::shard().timers_fired_total.inc();

@@ -11,7 +11,7 @@ use crate::center::Center;
 use crate::masking::Masks;
 use crate::session::event::{Birth, By, CloseWhy, Event, LeaveReason, Notice, StepState, Target, What};
 use crate::session::input::{Act, Ask, BotAct, FromAgent, Input};
-use crate::session::outside::Wish;
+use crate::session::outside::OutboundRequest;
 use crate::session::{Asked, Phase, Presence, Queues, Rules, Session, Want};
 use crate::words::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, SessionId, Time};
 
@@ -222,13 +222,15 @@ impl<'a> Play<'a> {
 
     /// What a system outside is sent.
     fn show_asked(&mut self, asked: Asked) {
-        let line = match self.session.wish(asked, &self.rules(), self.now) {
-            Some((Wish::Call { name, data, .. }, _)) => {
+        let line = match self.session.outbound_request(asked, &self.rules(), self.now) {
+            Some((OutboundRequest::Call { name, data, .. }, _)) => {
                 let data: Vec<_> = data.iter().map(|(key, value)| format!("{key}={}", flat(value))).collect();
                 format!("{name} <- {}", data.join(" "))
             }
-            Some((Wish::Letter(letter), _)) => format!("mail <- {}: {}", letter.to, flat(&letter.subject)),
-            Some((Wish::Turn(_), _)) | None => return,
+            Some((OutboundRequest::Email(email), _)) => {
+                format!("mail <- {}: {}", email.to, flat(&email.subject))
+            }
+            Some((OutboundRequest::Turn(_), _)) | None => return,
         };
         self.seen.push((self.now.since(self.began), line));
     }

@@ -12,7 +12,7 @@ use super::super::life::{accepted, auditor, center, customer, session};
 use super::{Fleet, Node, Ship, fleet_with, node, play};
 use crate::session::event::{By, Event, StepState, What};
 use crate::session::input::{Act, BotAct};
-use crate::session::outside::{Turn, Wish};
+use crate::session::outside::{OutboundRequest, Turn};
 use crate::shard::api::outside::{Answer, Outside, Request};
 use crate::store::rows::Pending;
 use crate::words::{Audience, PartyId, SessionId};
@@ -95,16 +95,16 @@ impl Outside for Arc<Station> {
                 u64::try_from(request.id.len() + request.id.bytes().map(usize::from).sum::<usize>()).unwrap();
             tokio::time::sleep(Duration::from_millis(slow % 40)).await;
             let answer = match &request.what {
-                Wish::Call { data, .. } => {
+                OutboundRequest::Call { data, .. } => {
                     let times = station.hear(&request.id, format!("{data:?}"));
                     let ticket = format!("{}-{times}", request.id);
                     Answer::Done([("system.ticket".to_owned(), ticket)].into())
                 }
-                Wish::Turn(turn) => {
+                OutboundRequest::Turn(turn) => {
                     station.hear(&request.id, format!("{:?}", turn.transcript.last()));
                     station.turn(request.session, turn)
                 }
-                Wish::Letter(_) => Answer::Refused,
+                OutboundRequest::Email(_) => Answer::Refused,
             };
             tokio::time::sleep(Duration::from_millis(slow % 30)).await;
             answer

@@ -314,6 +314,7 @@ impl OpenJournal {
             sent: BTreeMap::new(),
             announced: false,
             outside: None,
+            deferred: None,
         }
     }
 

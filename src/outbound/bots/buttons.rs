@@ -1,0 +1,28 @@
+//! Converts other vendors' buttons to quick replies. The text always lists them too, for clients that cannot
+//! show them.
+
+use serde_json::Value;
+
+use crate::session::content::{Content, Rich};
+use crate::session::input::BotAct;
+
+/// The items of an array; none for any other value.
+pub(super) fn items(array: &Value) -> impl Iterator<Item = &Value> {
+    array.as_array().into_iter().flatten()
+}
+
+/// A message from those `lines` that are strings, and from `buttons`, whose fields have the given names.
+pub(super) fn message(lines: &[&Value], buttons: &Value, title: &str, value: &str) -> Option<BotAct> {
+    let button = |button: &Value| {
+        let title = button[title].as_str()?;
+        Some((button[value].as_str().unwrap_or(title).to_owned(), title.to_owned()))
+    };
+    let buttons: Vec<_> = items(buttons).filter_map(button).collect();
+    let lines = lines.iter().filter_map(|line| line.as_str());
+    let text = lines.chain(buttons.iter().map(|(_, title)| title.as_str())).collect::<Vec<_>>().join("\n");
+    if text.trim().is_empty() {
+        return None;
+    }
+    let rich = Rich::Content(Content::quick_replies(buttons));
+    Some(if rich.check().is_ok() { BotAct::Show(text, Box::new(rich)) } else { BotAct::Say(text) })
+}

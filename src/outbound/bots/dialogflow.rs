@@ -1,0 +1,93 @@
+//! Dialogflow CX `detectIntent`. The service account signs its own token, so no token endpoint is called.
+
+use jsonwebtoken::{Algorithm, EncodingKey, Header};
+use serde_json::{Value, json};
+
+use super::buttons::{self, items};
+use super::{BotAdapter, attachments, non_empty, utterance};
+use crate::center::flow::outside::Dialogflow;
+use crate::outbound::http::{self, Post, Response};
+use crate::outbound::{Context, Failure};
+use crate::session::input::BotAct;
+use crate::session::outside::{TranscriptEntry, Turn};
+use crate::shard::api::outside::Answer;
+use crate::words::Time;
+
+/// The longest input that every agent accepts, in characters.
+const TEXT_CHARS: usize = 256;
+/// The token lifetime that Google requires.
+const TOKEN_SECONDS: u64 = 3_600;
+/// The maximum. By default Dialogflow forgets a conversation after 30 minutes of silence.
+const SESSION_TTL: &str = "86400s";
+/// Messages that end the step, with the result; the first match wins.
+const ENDS: [(&str, &str); 2] = [("liveAgentHandoff", "agent"), ("endInteraction", "solved")];
+
+pub(super) struct Adapter<'a> {
+    pub(super) agent: &'a Dialogflow,
+    pub(super) turn: &'a Turn,
+    pub(super) message: &'a TranscriptEntry,
+}
+
+impl BotAdapter for Adapter<'_> {
+    async fn request(&self, context: &Context<'_>) -> Result<Post, Failure> {
+        let token = token(self.agent, context.shared.runtime.now())
+            .map_err(|_| Failure::invalid_request("`private_key` is not a valid RSA key in PEM"))?;
+        let mut body = json!({
+            "queryInput": {
+                "text": { "text": utterance(self.message, TEXT_CHARS) },
+                "languageCode": language(self.agent, self.turn),
+            },
+            "queryParams": { "sessionTtl": SESSION_TTL },
+            // Omits the diagnostics, which can be far larger than the messages.
+            "responseView": "DETECT_INTENT_RESPONSE_VIEW_BASIC",
+        });
+        if let Some(attachments) = attachments(self.turn, self.message) {
+            body["queryParams"]["payload"] = json!({ "attachments": attachments });
+        }
+        let path = format!("/sessions/{}:detectIntent", context.request.session);
+        Post::json(http::endpoint(&self.turn.bot.url, &path)?, &body)
+            .header("authorization", &format!("Bearer {token}"))
+    }
+
+    fn answer(&self, response: &Response) -> Result<Answer, Failure> {
+        parse(response.body()?)
+    }
+}
+
+/// Parses a response.
+///
+/// # Errors
+/// The body is invalid or has no message.
+pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
+    let json = http::parse_json(body)?;
+    let result =
+        json.get("queryResult").ok_or_else(|| Failure::invalid_response("`queryResult` is missing"))?;
+    let messages = &result["responseMessages"];
+    let end = ENDS.iter().find(|(key, _)| items(messages).any(|one| one.get(key).is_some()));
+    non_empty(items(messages).filter_map(act).collect(), end.map(|(_, result)| *result))
+}
+
+fn token(agent: &Dialogflow, now: Time) -> jsonwebtoken::errors::Result<String> {
+    let mut header = Header::new(Algorithm::RS256);
+    header.kid = Some(agent.private_key_id.clone());
+    let (account, now) = (&agent.client_email, now.0 / 1_000);
+    let claims = json!({
+        "iss": account, "sub": account, "aud": "https://dialogflow.googleapis.com/",
+        "iat": now, "exp": now + TOKEN_SECONDS,
+    });
+    jsonwebtoken::encode(&header, &claims, &EncodingKey::from_rsa_pem(agent.private_key.as_bytes())?)
+}
+
+/// The customer's language if the agent has it, or else the agent's first.
+fn language<'a>(agent: &'a Dialogflow, turn: &Turn) -> Option<&'a String> {
+    let wanted = turn.data.get("customer.language").map_or("", String::as_str);
+    let find = |code: &str| agent.languages.iter().find(|known| known.eq_ignore_ascii_case(code));
+    find(wanted).or_else(|| find(wanted.split('-').next()?)).or(agent.languages.first())
+}
+
+/// A text, or the chips of a Dialogflow Messenger payload.
+fn act(one: &Value) -> Option<BotAct> {
+    let chips = items(&one["payload"]["richContent"]).flat_map(items).find(|part| part["type"] == "chips");
+    let lines: Vec<_> = items(&one["text"]["text"]).collect();
+    buttons::message(&lines, chips.map_or(&Value::Null, |chips| &chips["options"]), "text", "text")
+}

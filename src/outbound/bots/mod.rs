@@ -1,0 +1,114 @@
+//! Bots. An adapter translates between a turn and one API; retries and the circuit breaker are common to all.
+//! Each adapter's `parse` is a pure function of the response body.
+
+mod buttons;
+pub mod dialogflow;
+pub mod lex;
+pub mod llm;
+pub mod rasa;
+mod reasoning;
+pub mod webhook;
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use super::circuit_breaker::COOLDOWN;
+use super::http::{self, Post, Response};
+use super::{Context, Failure, transcript};
+use crate::center::flow::outside::BotProtocol;
+use crate::session::input::BotAct;
+use crate::session::outside::{EntryKind, TranscriptEntry, Turn};
+use crate::shard::api::outside::Answer;
+use crate::words::Role;
+
+/// One turn in the terms of one bot API.
+trait BotAdapter: Sync {
+    /// Builds the request. Called for each attempt, because signatures and tokens expire.
+    fn request(&self, context: &Context<'_>) -> impl Future<Output = Result<Post, Failure>> + Send;
+
+    /// Interprets a 2xx response.
+    fn answer(&self, response: &Response) -> Result<Answer, Failure>;
+}
+
+pub(super) async fn take_turn(context: &Context<'_>, turn: &Turn) -> Result<Answer, Failure> {
+    match (&turn.bot.protocol, turn.message()) {
+        (BotProtocol::Webhook, _) => exchange(context, &webhook::Adapter { turn }).await,
+        // The other APIs have no invitation: they only respond to a message.
+        (_, None) => Ok(Answer::Turn(Vec::new(), None)),
+        (BotProtocol::Llm(llm), Some(message)) => match llm::answer_without_model(llm, turn, message) {
+            Some(answer) => Ok(answer),
+            None => exchange(context, &llm::Adapter { llm, turn }).await,
+        },
+        (BotProtocol::Rasa, Some(message)) => exchange(context, &rasa::Adapter { turn, message }).await,
+        (BotProtocol::Dialogflow(agent), Some(message)) => {
+            exchange(context, &dialogflow::Adapter { agent, turn, message }).await
+        }
+        (BotProtocol::Lex(lex), Some(message)) => {
+            exchange(context, &lex::Adapter { lex, turn, message }).await
+        }
+    }
+}
+
+async fn exchange(context: &Context<'_>, adapter: &impl BotAdapter) -> Result<Answer, Failure> {
+    let Context { shared, destination, .. } = *context;
+    if destination.breaker.is_open(shared.clock()) {
+        return Err(Failure::CircuitOpen);
+    }
+    let attempt = || async { adapter.answer(&http::send(shared, adapter.request(context).await?).await?) };
+    // A slow attempt is never abandoned for another: most of these APIs are not idempotent.
+    let outcome = context.retry(Duration::MAX, attempt).await;
+    // An empty response depends on what one customer wrote, and must not shut the bot off for everyone.
+    if matches!(outcome, Ok(_) | Err(Failure::EmptyResponse(_))) {
+        destination.breaker.record_success();
+    } else if destination.breaker.record_failure(shared.clock()) {
+        tracing::warn!(outside = destination.name, seconds = COOLDOWN.as_secs(), "circuit breaker opened");
+    }
+    outcome
+}
+
+/// A response that neither says anything nor ends the step would leave the customer waiting.
+fn non_empty(acts: Vec<BotAct>, done: Option<&str>) -> Result<Answer, Failure> {
+    if acts.is_empty() && done.is_none() {
+        return Err(Failure::EmptyResponse("no message that the customer can be shown"));
+    }
+    Ok(Answer::Turn(acts, done.map(str::to_owned)))
+}
+
+/// The input for an intent-based bot: the value of the pressed button, or else the text.
+fn utterance(message: &TranscriptEntry, max_chars: usize) -> String {
+    let pressed = message.answer().and_then(|answer| answer.picked.first()).cloned();
+    pressed.unwrap_or_else(|| transcript::plain_text(message)).chars().take(max_chars).collect()
+}
+
+/// The files and URLs that customers shared since their previous message, for bots that receive no transcript.
+fn attachments(turn: &Turn, message: &TranscriptEntry) -> Option<Value> {
+    let of_customers = turn.transcript.iter().rev().filter(|entry| entry.role == Role::Customer);
+    let recent = of_customers.filter(|entry| entry.seq != message.seq);
+    let mut found: Vec<_> = recent.take_while(|entry| !entry.is_message()).map(entry_json).collect();
+    found.reverse();
+    (!found.is_empty()).then_some(Value::Array(found))
+}
+
+fn entry_json(entry: &TranscriptEntry) -> Value {
+    let mut json = json!({ "seq": entry.seq.0, "role": role_name(entry.role), "text": entry.text });
+    match &entry.kind {
+        EntryKind::Message(rich) => webhook::add_structure(&mut json, rich.as_deref()),
+        EntryKind::File { bytes, mime } => {
+            json["file"] = json!({ "name": entry.text, "bytes": bytes, "mime": mime });
+        }
+        EntryKind::Url => json["url"] = json!(entry.text),
+    }
+    json
+}
+
+const fn role_name(role: Role) -> &'static str {
+    match role {
+        Role::Customer => "customer",
+        Role::Agent => "agent",
+        Role::Supervisor => "supervisor",
+        Role::Bot => "bot",
+        Role::Flow => "flow",
+        Role::System => "system",
+    }
+}

@@ -1,0 +1,80 @@
+//! Holdfast's own bot protocol: a signed POST per turn.
+
+use serde_json::{Value, json};
+
+use super::{BotAdapter, entry_json};
+use crate::json::bot_turn::BotTurn;
+use crate::json::content::{AnswerJson, ContentJson};
+use crate::json::time::Moment;
+use crate::outbound::http::{self, Post, Response};
+use crate::outbound::{Context, Failure, signature};
+use crate::session::content::Rich;
+use crate::session::outside::{EntryKind, Turn};
+use crate::shard::api::outside::{Answer, Request};
+
+pub(super) struct Adapter<'a> {
+    pub(super) turn: &'a Turn,
+}
+
+impl BotAdapter for Adapter<'_> {
+    async fn request(&self, context: &Context<'_>) -> Result<Post, Failure> {
+        let post = Post::json(http::parse_url(&self.turn.bot.url)?, &body(context.request, self.turn));
+        signature::sign(context, post, &self.turn.bot.secrets)
+    }
+
+    fn answer(&self, response: &Response) -> Result<Answer, Failure> {
+        match response.status {
+            202 => Ok(Answer::Later),
+            204 => Ok(Answer::Turn(Vec::new(), None)),
+            _ => parse(response.body()?),
+        }
+    }
+}
+
+/// Parses a response. In this protocol, one without acts is a deliberate silence.
+///
+/// # Errors
+/// The body is not a turn.
+pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
+    let turn: BotTurn = serde_json::from_slice(body).map_err(|error| Failure::invalid_json(&error))?;
+    let (acts, done) = turn.acts().map_err(|error| Failure::invalid_response(error.detail))?;
+    Ok(Answer::Turn(acts, done))
+}
+
+fn body(request: &Request, turn: &Turn) -> Value {
+    let (earlier, message) = match turn.transcript.split_last() {
+        Some((last, earlier)) if last.seq == turn.seq => (earlier, Some(last)),
+        _ => (turn.transcript.as_slice(), None),
+    };
+    let mut event = json!({ "seq": turn.seq.0, "type": "joined" });
+    if let Some(message) = message {
+        event = json!({
+            "seq": message.seq.0, "at": Moment(message.at), "by": message.party.map(|party| party.0),
+            "type": "message", "text": message.text,
+        });
+        if let EntryKind::Message(rich) = &message.kind {
+            add_structure(&mut event, rich.as_deref());
+        }
+    }
+    json!({
+        "type": if message.is_some() { "bot.message" } else { "bot.invited" },
+        "bot": turn.name,
+        "session": request.session.to_string(),
+        "party": turn.party.0,
+        "service": request.service,
+        "nick": turn.nick,
+        "waiting": turn.waiting,
+        "event": event,
+        "data": turn.data,
+        "transcript": earlier.iter().map(entry_json).collect::<Vec<_>>(),
+    })
+}
+
+/// Adds `content` or `answer` to the JSON object of a message.
+pub(super) fn add_structure(message: &mut Value, rich: Option<&Rich>) {
+    match rich {
+        Some(Rich::Content(content)) => message["content"] = json!(ContentJson::from(content)),
+        Some(Rich::Answer(answer)) => message["answer"] = json!(AnswerJson::from(answer)),
+        Some(Rich::Attributes(_)) | None => {}
+    }
+}

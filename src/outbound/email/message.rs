@@ -1,0 +1,60 @@
+//! Formats a transcript email. It has no words other than the flow's and the conversation's, so it is in the
+//! customer's language.
+
+use std::fmt::Write as _;
+
+use jiff::Timestamp;
+use lettre::Address;
+use lettre::message::header::{ContentType, HeaderName, HeaderValue, MIME_VERSION_1_0};
+use lettre::message::{Mailbox, Message};
+
+use super::server::ascii_domain;
+use crate::outbound::{Failure, transcript};
+use crate::session::outside::Email;
+use crate::words::Role;
+
+/// `id` becomes the `Message-ID`, by which most mailboxes recognize a duplicate.
+pub(super) fn build(id: &str, from: Mailbox, email: &Email) -> Result<Message, Failure> {
+    let to = email.to.trim();
+    let to = to
+        .parse::<Mailbox>()
+        .or_else(|_| to.parse::<Address>().map(Mailbox::from))
+        .map_err(|_| Failure::invalid_request("the recipient is not a valid email address"))?;
+    // The subject can contain customer input, and a header must be one line.
+    let subject = email.subject.split_whitespace().collect::<Vec<_>>().join(" ");
+    // Suppresses out-of-office replies (RFC 3834).
+    let automatic =
+        HeaderValue::new(HeaderName::new_from_ascii_str("Auto-Submitted"), "auto-generated".into());
+    Message::builder()
+        .message_id(Some(format!("<{id}@{}>", ascii_domain(from.email.domain()))))
+        .from(from)
+        .to(to)
+        .subject(subject)
+        .header(MIME_VERSION_1_0)
+        .header(ContentType::TEXT_PLAIN)
+        .raw_header(automatic)
+        .body(body(email))
+        .map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))
+}
+
+/// The flow's text, then the transcript under a heading for each day.
+fn body(email: &Email) -> String {
+    let mut text = String::new();
+    if !email.text.trim().is_empty() {
+        let _ = write!(text, "{}\n\n", email.text.trim());
+    }
+    let mut current_day = String::new();
+    for entry in &email.transcript {
+        let at = Timestamp::from_millisecond(entry.at.0.cast_signed()).unwrap_or_default();
+        let day = at.strftime("%Y-%m-%d").to_string();
+        if day != current_day {
+            let _ = writeln!(text, "{day} (UTC)");
+            current_day = day;
+        }
+        let is_named = !entry.nick.is_empty() && entry.role != Role::Flow;
+        let author = if is_named { format!("{}: ", entry.nick) } else { String::new() };
+        let lines = transcript::plain_text(entry).replace('\n', "\n       ");
+        let _ = writeln!(text, "{}  {author}{lines}", at.strftime("%H:%M"));
+    }
+    text
+}

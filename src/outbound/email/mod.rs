@@ -1,0 +1,62 @@
+//! Sends a transcript by email.
+
+mod message;
+pub(super) mod oauth;
+mod server;
+mod smtp;
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use lettre::message::{Mailbox, Message};
+use lettre::transport::smtp::authentication::{Credentials, Mechanism};
+
+use self::server::{Auth, Server};
+use self::smtp::Login;
+use super::{Context, Failure};
+use crate::session::outside::Email;
+use crate::shard::api::outside::Answer;
+
+/// Time for one whole SMTP exchange.
+const ATTEMPT_MAX: Duration = Duration::from_secs(120);
+
+pub(super) async fn send(context: &Context<'_>, email: &Email) -> Result<Answer, Failure> {
+    let from: Mailbox =
+        email.by.from.parse().map_err(|_| Failure::invalid_request("`from` is not a valid email address"))?;
+    let server = Server::new(&email.by, &from.email)?;
+    let message = message::build(&context.request.id, from, email)?;
+    context.retry(ATTEMPT_MAX, || attempt(context, &server, &message)).await?;
+    Ok(Answer::Done(BTreeMap::new()))
+}
+
+async fn attempt(context: &Context<'_>, server: &Server, message: &Message) -> Result<(), Failure> {
+    let shared = context.shared;
+    let login = |mechanisms: &'static [Mechanism], user: &str, secret: &str| {
+        Some(Login { mechanisms, credentials: Credentials::new(user.to_owned(), secret.to_owned()) })
+    };
+    match &server.auth {
+        Auth::None => smtp::deliver(shared, server, None, message).await,
+        Auth::Password { user, password } => {
+            smtp::deliver(
+                shared,
+                server,
+                login(&[Mechanism::Plain, Mechanism::Login], user, password),
+                message,
+            )
+            .await
+        }
+        Auth::OAuth { user, client } => {
+            let token = shared.smtp_token.get(shared, client).await?;
+            let login = login(&[Mechanism::Xoauth2], user, &token.value);
+            let outcome = smtp::deliver(shared, server, login, message).await;
+            if let Err(failure @ Failure::Smtp { stage: smtp::AUTH, .. }) = &outcome {
+                shared.smtp_token.clear().await;
+                if token.was_cached {
+                    // It may have been revoked, and a new one may work.
+                    return Err(Failure::Unavailable(failure.to_string()));
+                }
+            }
+            outcome
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! One SMTP exchange on a connection of its own. The retry loop bounds its duration, and cancelling it closes the
+//! connection.
+
+use std::error::Error as _;
+use std::time::Duration;
+
+use lettre::Message;
+use lettre::transport::smtp::Error;
+use lettre::transport::smtp::authentication::{Credentials, Mechanism};
+use lettre::transport::smtp::client::{AsyncSmtpConnection, TlsParameters};
+
+use super::server::{Server, Tls};
+use crate::outbound::{CONNECT_TIMEOUT, Failure, Shared};
+
+/// The stage of a failure to authenticate.
+pub(super) const AUTH: &str = "AUTH";
+/// Time for the reply to `QUIT`, which does not affect the result.
+const QUIT_TIMEOUT: Duration = Duration::from_secs(1);
+
+pub(super) struct Login {
+    pub(super) mechanisms: &'static [Mechanism],
+    pub(super) credentials: Credentials,
+}
+
+pub(super) async fn deliver(
+    shared: &Shared,
+    server: &Server,
+    login: Option<Login>,
+    message: &Message,
+) -> Result<(), Failure> {
+    let mut connection = connect(server).await?;
+    let offers_tls = connection.can_starttls();
+    match server.tls {
+        Tls::Required if !offers_tls => {
+            return Err(Failure::invalid_request(
+                "the SMTP server does not offer STARTTLS, which is required",
+            ));
+        }
+        Tls::Required | Tls::Opportunistic if offers_tls => start_tls(&mut connection, server).await?,
+        Tls::BestEffort if offers_tls && start_tls(&mut connection, server).await.is_err() => {
+            connection = connect(server).await?;
+        }
+        Tls::Implicit | Tls::Required | Tls::Opportunistic | Tls::BestEffort | Tls::Off => {}
+    }
+    if let Some(Login { mechanisms, credentials }) = login {
+        connection.auth(mechanisms, &credentials).await.map_err(|error| failure(AUTH, &error))?;
+    }
+    let content = message.formatted();
+    connection.send(message.envelope(), &content).await.map_err(|error| failure("the message", &error))?;
+    shared.timeout(QUIT_TIMEOUT, connection.quit()).await;
+    Ok(())
+}
+
+async fn connect(server: &Server) -> Result<AsyncSmtpConnection, Failure> {
+    let tls = (server.tls == Tls::Implicit).then(|| tls_parameters(server)).transpose()?;
+    let address = (server.host.as_str(), server.port);
+    AsyncSmtpConnection::connect_tokio1(address, Some(CONNECT_TIMEOUT), &server.client_name, tls, None)
+        .await
+        .map_err(|error| failure("the connection", &error))
+}
+
+async fn start_tls(connection: &mut AsyncSmtpConnection, server: &Server) -> Result<(), Failure> {
+    let parameters = tls_parameters(server)?;
+    connection.starttls(parameters, &server.client_name).await.map_err(|error| failure("STARTTLS", &error))
+}
+
+fn tls_parameters(server: &Server) -> Result<TlsParameters, Failure> {
+    TlsParameters::new(server.host.clone()).map_err(|error| failure("TLS", &error))
+}
+
+/// A reply's text can quote the recipient, so only its codes are kept.
+fn failure(stage: &'static str, error: &Error) -> Failure {
+    let detail = error.source().map(ToString::to_string).unwrap_or_default();
+    if let Some(status) = error.status() {
+        let is_code = |word: &&str| {
+            word.len() <= 9 && word.split('.').map(|part| part.parse::<u16>().is_ok()).eq([true; 3])
+        };
+        let code = detail.split_whitespace().next().filter(is_code).map(str::to_owned);
+        Failure::Smtp { status: status.into(), code, stage }
+    } else if error.is_client() {
+        Failure::InvalidRequest(format!("SMTP, {stage}: {detail}"))
+    } else if error.is_response() {
+        Failure::Unavailable(format!("SMTP, {stage}: the reply is incomplete or invalid"))
+    } else {
+        Failure::Unavailable(format!("SMTP, {stage}: {detail}"))
+    }
+}

@@ -1,0 +1,123 @@
+//! The retry loop for HTTP and SMTP. The request's deadline covers everything: waiting for a permit, each
+//! attempt, and the backoff between attempts.
+
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use tokio::sync::Semaphore;
+
+use super::circuit_breaker::CircuitBreaker;
+use super::{Context, Failure};
+
+const BACKOFF_MIN: Duration = Duration::from_millis(500);
+const BACKOFF_MAX: Duration = Duration::from_secs(600);
+/// A request may be retried for hours before its failure is logged. If more than this time remains, the
+/// destination is reported as failing right away, at most once per this interval.
+const WARNING_INTERVAL: Duration = Duration::from_secs(300);
+
+/// The state of one configured bot, webhook or SMTP server on this node.
+pub(super) struct Destination {
+    pub(super) name: String,
+    /// Only bots use it: a customer is waiting for them, and an agent can take over.
+    pub(super) breaker: CircuitBreaker,
+    permits: Semaphore,
+    next_warning: Mutex<Duration>,
+}
+
+impl Destination {
+    pub(super) fn new(name: &str, concurrency: usize) -> Self {
+        Self {
+            name: name.to_owned(),
+            breaker: CircuitBreaker::default(),
+            permits: Semaphore::new(concurrency),
+            next_warning: Mutex::default(),
+        }
+    }
+
+    fn warn_of_retries(&self, failure: &Failure, now: Duration) {
+        let mut next = self.next_warning.lock();
+        if now >= *next {
+            *next = now + WARNING_INTERVAL;
+            tracing::warn!(
+                outside = self.name,
+                status = failure.status(),
+                error = %failure,
+                "outbound destination is failing; requests are being retried"
+            );
+        }
+    }
+}
+
+impl Context<'_> {
+    /// Runs `attempt` until it succeeds, fails permanently, or the deadline passes. An attempt gets the remaining
+    /// time, up to `attempt_max`.
+    pub(super) async fn retry<T, F>(
+        &self,
+        attempt_max: Duration,
+        attempt: impl Fn() -> F,
+    ) -> Result<T, Failure>
+    where
+        F: Future<Output = Result<T, Failure>>,
+    {
+        let Self { shared, destination, request } = *self;
+        let started = shared.clock();
+        let elapsed = || shared.clock().saturating_sub(started);
+        let remaining = || request.within.saturating_sub(elapsed());
+        let mut last_failure = None;
+        while !remaining().is_zero() {
+            let Some(Ok(permit)) = shared.timeout(remaining(), destination.permits.acquire()).await else {
+                return Err(last_failure.unwrap_or(Failure::Saturated));
+            };
+            if remaining().is_zero() {
+                return Err(last_failure.unwrap_or(Failure::Saturated));
+            }
+            let outcome = shared.timeout(remaining().min(attempt_max), attempt()).await;
+            drop(permit);
+            let failure = match outcome {
+                Some(Ok(output)) => return Ok(output),
+                Some(Err(failure)) => failure,
+                // The previous attempt's failure says more than one that the deadline cut short.
+                None if remaining().is_zero() => break,
+                None => Failure::NoResponse,
+            };
+            let retry_after = failure.retry_after();
+            if !failure.is_transient() || retry_after.is_some_and(|wait| wait >= remaining()) {
+                return Err(failure);
+            }
+            if remaining() > WARNING_INTERVAL {
+                destination.warn_of_retries(&failure, shared.clock());
+            }
+            last_failure = Some(failure);
+            let pause = backoff(elapsed(), retry_after, remaining(), shared.runtime.random());
+            shared.runtime.sleep(pause).await;
+        }
+        Err(last_failure.unwrap_or(Failure::NoResponse))
+    }
+}
+
+/// Waits as long as the destination asks, or else as long as the request has taken so far. Jitter adds up to half
+/// of that, but never uses up the time for the next attempt.
+fn backoff(elapsed: Duration, retry_after: Option<Duration>, remaining: Duration, random: u128) -> Duration {
+    let base = retry_after.unwrap_or(elapsed.min(BACKOFF_MAX)).max(BACKOFF_MIN).min(remaining);
+    let jitter_max = base.min(remaining - base) / 2;
+    base + jitter_max * u32::from(random.to_le_bytes()[0]) / u32::from(u8::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn backoff_grows_has_jitter_and_honors_retry_after() {
+        let seconds = Duration::from_secs;
+        let range = |elapsed, retry_after, remaining| {
+            [0, u128::MAX].map(|random| backoff(seconds(elapsed), retry_after, seconds(remaining), random))
+        };
+        assert_eq!(range(0, None, 60), [500, 750].map(Duration::from_millis));
+        assert_eq!(range(8, None, 60), [8, 12].map(seconds));
+        assert_eq!(range(7_200, None, 7_200), [600, 900].map(seconds));
+        assert_eq!(range(8, None, 2), [2, 2].map(seconds));
+        assert_eq!(range(0, Some(seconds(8)), 10), [8, 9].map(seconds));
+        assert_eq!(range(9, Some(Duration::ZERO), 60)[0], BACKOFF_MIN);
+    }
+}

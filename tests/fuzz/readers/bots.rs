@@ -1,0 +1,24 @@
+//! Responses of bots. Whatever a vendor's adapter accepts must say something or end the step.
+
+use std::collections::BTreeMap;
+
+use holdfast::outbound::Failure;
+use holdfast::outbound::bots::{dialogflow, lex, llm, rasa, webhook};
+use holdfast::shard::api::outside::Answer;
+
+use super::Reader;
+
+pub const READERS: [(&str, Reader); 1] = [("bot-responses", |bytes| {
+    let _ = webhook::parse(bytes).is_ok();
+    let ends = BTreeMap::from([("Goodbye".to_owned(), "solved".to_owned())]);
+    // As the model's text, the input reaches the reasoning filter without having to be JSON.
+    let completion = serde_json::json!({ "choices": [{ "message": { "content": String::from_utf8_lossy(bytes) } }] });
+    let outcomes: [Result<Answer, Failure>; 5] = [
+        llm::parse(bytes),
+        llm::parse(completion.to_string().as_bytes()),
+        rasa::parse(bytes),
+        dialogflow::parse(bytes),
+        lex::parse(bytes, &ends),
+    ];
+    assert!(!outcomes.contains(&Ok(Answer::Turn(Vec::new(), None))), "an empty response was accepted");
+})];

@@ -1,0 +1,165 @@
+//! What each kind of bot is sent, and what happens when it fails.
+
+use axum::response::{IntoResponse as _, Response};
+use serde_json::{Value, json};
+
+use super::{
+    Mock, SECRET, assert_logged_once, chat, message, plan, post_as_key, reply, result, service, upload,
+};
+use crate::support::Customer;
+
+const LLM: &str = "kind = \"llm\"\nmodel = \"m\"\nprompt = \"Help.\"\n";
+const LEX: &str = "kind = \"lex\"\nregion = \"eu-central-1\"\n";
+
+/// A bot, and a service of the same name that greets the customer and then runs it.
+fn bot(name: &str, url: &str, keys: &str) -> String {
+    let flow = service(name, &["say = \"Welcome!\"", &format!("bot = \"{name}\"")]);
+    format!("{flow}[service.{name}.files]\nwith_agent = false\n[bot.{name}]\nurl = \"{url}\"\n{keys}\n")
+}
+
+fn completion(text: &str) -> Response {
+    reply(200, &json!({ "choices": [{ "message": { "content": text } }] }))
+}
+
+#[tokio::test]
+async fn a_model_gets_alternating_roles_within_its_size_limit() {
+    let mock = Mock::start(|_| completion("Let me see.")).await;
+    let node = plan(&[bot("llm", &mock.url, &format!("{LLM}context_chars = 200"))]).start().await;
+    let customer = Customer::create(&node, "llm").await;
+    message(&customer, "Welcome!").await;
+    upload(&customer, "lid.png").await;
+    for (id, text) in [("1", "hi"), ("2", "where is my parcel"), ("3", &"ü".repeat(500))] {
+        customer.send(id, text).await.good();
+    }
+    mock.request("/", 2).await;
+    let requests: Vec<Value> =
+        mock.requests("/").iter().map(|request| request.json()["messages"].clone()).collect();
+    for messages in &requests {
+        let roles: Vec<_> =
+            messages.as_array().unwrap().iter().map(|one| one["role"].as_str().unwrap()).collect();
+        assert!(
+            ["system user", "system user assistant user"].contains(&roles.join(" ").as_str()),
+            "{messages}"
+        );
+    }
+    assert!(requests[0][0]["content"].as_str().unwrap().ends_with("Welcome!"));
+    assert_eq!(requests[0][1]["content"], "📎 lid.png\n\nhi");
+    assert_eq!(requests[2][1]["content"], "ü".repeat(200));
+}
+
+#[tokio::test]
+async fn the_url_keeps_its_query_and_the_key_goes_into_the_right_header() {
+    let mock = Mock::start(|_| completion("Hello.")).await;
+    let (key, azure) = (format!("sk-proj-{}", "k".repeat(156)), "/azure/chat/completions?api-version=1");
+    let bearer = format!("Bearer {key}");
+    let cases = [
+        ("openai", "/v1/", "", "/v1/chat/completions", "authorization", &bearer),
+        ("azure", "/azure?api-version=1", "", azure, "api-key", &key),
+        ("pasted", azure, "", azure, "api-key", &key),
+        ("gateway", "/g", "key_header = \"X-Key\"", "/g/chat/completions", "x-key", &key),
+    ];
+    let tables = cases.map(|(name, path, more, ..)| {
+        bot(name, &format!("{}{path}", mock.url), &format!("{LLM}key = \"{key}\"\n{more}"))
+    });
+    let node = plan(&tables).start().await;
+    for (index, (name, _, _, uri, header, value)) in cases.into_iter().enumerate() {
+        message(&chat(&node, name, "Hi").await, "Hello.").await;
+        let request = mock.request("/", index).await;
+        assert_eq!((request.uri.as_str(), request.header(header)), (uri, value.as_str()));
+    }
+}
+
+#[tokio::test]
+async fn an_empty_or_failed_response_hands_over_and_is_logged_once() {
+    let mock = Mock::start(|request| match request.uri.split('/').nth(1).unwrap() {
+        "empty" => reply(200, &json!([])),
+        "denied" => reply(401, &json!({ "error": { "code": "invalid_api_key", "message": "Bad key k3y" } })),
+        "garbled" => reply(200, &json!({ "acts": "my parcel" })),
+        "illegal" => reply(200, &json!({ "acts": [{ "say": "" }] })),
+        _ => reply(202, &json!({})),
+    })
+    .await;
+    let signed = format!("secret = \"{SECRET}\"\n");
+    let cases = [
+        ("empty", "kind = \"rasa\"".to_owned(), "empty response"),
+        ("denied", format!("{LLM}key = \"k3y\""), "HTTP 401 invalid_api_key"),
+        ("garbled", signed.clone(), "unexpected JSON"),
+        ("illegal", signed.clone(), "invalid response: say"),
+        ("forgetful", format!("{signed}answer_within = \"2s\""), "in time"),
+    ];
+    let tables = cases.each_ref().map(|(name, keys, _)| bot(name, &format!("{}/{name}", mock.url), keys));
+    let node = plan(&tables).start().await;
+    for (name, _, cause) in cases {
+        let customer = chat(&node, name, "Where is my parcel?").await;
+        assert_eq!(result(&customer).await, "failed", "{name}");
+        assert_logged_once(&node, &customer, &[name, cause]).await;
+    }
+    assert!(!node.log().contains("parcel") && !node.log().contains("k3y"));
+}
+
+#[tokio::test]
+async fn bots_receive_files_urls_and_structured_messages_masked() {
+    let mock = Mock::start(|request| match request.uri.as_str() {
+        "/own" => reply(200, &json!({})),
+        _ => reply(200, &json!([{ "text": "OK" }])),
+    })
+    .await;
+    let own = bot("own", &format!("{}/own", mock.url), &format!("secret = \"{SECRET}\""));
+    let node =
+        plan(&[own, bot("rasa", &format!("{}/rasa?token=t", mock.url), "kind = \"rasa\"")]).start().await;
+    for name in ["own", "rasa"] {
+        let customer = Customer::create(&node, name).await;
+        message(&customer, "Welcome!").await;
+        upload(&customer, "lid.png").await;
+        let url = json!({ "id": "u", "kind": "url", "url": "https://example.com/label" });
+        post_as_key(&node, &customer, "notices", &url).await;
+        let content =
+            json!({ "type": "quick_replies", "items": [{ "id": "a", "title": "cleo@example.com" }] });
+        post_as_key(
+            &node,
+            &customer,
+            "messages",
+            &json!({ "id": "q", "text": "Which?", "content": content }),
+        )
+        .await;
+        post_as_key(&node, &customer, "messages", &json!({ "id": "s", "text": "Hush", "audience": "staff" }))
+            .await;
+        customer.send("m", "It is broken").await.good();
+    }
+    let turn = mock.request("/own", 1).await;
+    let transcript = &turn.json()["transcript"];
+    assert_eq!(transcript[1]["file"], json!({ "name": "lid.png", "bytes": 16, "mime": "image/png" }));
+    assert_eq!(transcript[2]["url"], "https://example.com/label");
+    assert_eq!(transcript[3]["content"]["items"][0]["id"], "a");
+    assert!(!turn.body.contains("cleo@") && !turn.body.contains("Hush"), "{}", turn.body);
+    let rasa = mock.request("/rasa/webhooks/rest/webhook?token=t", 0).await.json();
+    assert_eq!(rasa["metadata"]["attachments"][0]["file"]["name"], "lid.png");
+}
+
+#[tokio::test]
+async fn lex_signs_with_a_session_token_or_with_a_role_from_the_environment() {
+    let mock = Mock::start(|request| match request.uri.as_str() {
+        "/latest/api/token" => "metadata-token".into_response(),
+        "/latest/meta-data/iam/security-credentials/" => "role".into_response(),
+        "/latest/meta-data/iam/security-credentials/role" => {
+            let expiration = "2100-01-01T00:00:00Z";
+            reply(200, &json!({ "AccessKeyId": "ROLE", "SecretAccessKey": "s", "Token": "t-ROLE", "Expiration": expiration }))
+        }
+        _ => reply(200, &json!({ "sessionState": {}, "messages": [{ "contentType": "PlainText", "content": "OK" }] })),
+    })
+    .await;
+    let keys =
+        format!("{LEX}access_key_id = \"TEMP\"\nsecret_access_key = \"s\"\nsession_token = \"t-TEMP\"");
+    let tables =
+        [bot("temp", &format!("{}/temp", mock.url), &keys), bot("role", &format!("{}/role", mock.url), LEX)];
+    // The node inherits no other AWS variable, so the mock is its only source of credentials.
+    let node = plan(&tables).set("AWS_METADATA_ENDPOINT", &mock.url).start().await;
+    for (name, key_id) in [("temp", "TEMP"), ("role", "ROLE")] {
+        message(&chat(&node, name, "Hi").await, "OK").await;
+        let request = mock.request(&format!("/{name}"), 0).await;
+        let authorization = request.header("authorization");
+        assert!(authorization.contains(&format!("Credential={key_id}/")), "{authorization}");
+        assert!(authorization.contains("x-amz-security-token"), "{authorization}");
+        assert_eq!(request.header("x-amz-security-token"), format!("t-{key_id}"));
+    }
+}

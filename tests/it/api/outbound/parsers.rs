@@ -1,0 +1,85 @@
+//! The response parsers of the bot adapters.
+
+use std::collections::BTreeMap;
+
+use holdfast::outbound::Failure;
+use holdfast::outbound::bots::{dialogflow, lex, llm, rasa};
+use holdfast::session::input::BotAct;
+use holdfast::shard::api::outside::Answer;
+use serde_json::{Value, json};
+
+fn says(text: &str, done: Option<&str>) -> Result<Answer, Failure> {
+    Ok(Answer::Turn(vec![BotAct::Say(text.to_owned())], done.map(str::to_owned)))
+}
+
+fn completion(content: &Value, finish_reason: &str) -> Result<Answer, Failure> {
+    let body = json!({ "choices": [{ "finish_reason": finish_reason, "message": { "content": content } }] });
+    llm::parse(body.to_string().as_bytes())
+}
+
+#[test]
+fn reasoning_is_not_shown_and_its_markers_end_nothing() {
+    let contents = [
+        json!("<think>\nMaybe [agent]?\n</think>\n\nTomorrow."),
+        json!("The template opened the block. [solved]</think>Tomorrow."),
+        json!("<THINK>é [agent]</THINK>Tomor<think>again</think>row."),
+        json!("Tomorrow.<think>never closed [agent]"),
+        json!("[THINK]Maybe [agent][/THINK]Tomorrow."),
+        json!("<|channel|>analysis<|message|>[agent]<|end|><|channel|>final<|message|>Tomorrow."),
+        json!([
+            { "type": "thinking", "thinking": [{ "type": "text", "text": "[agent]" }] },
+            { "type": "text", "text": "Tomor" }, { "type": "text", "text": "row." },
+        ]),
+    ];
+    for content in contents {
+        assert_eq!(completion(&content, "stop"), says("Tomorrow.", None), "{content}");
+    }
+}
+
+#[test]
+fn a_marker_ends_the_step_and_is_not_shown() {
+    assert_eq!(completion(&json!("Goodbye! [Solved]"), "stop"), says("Goodbye!", Some("solved")));
+    assert_eq!(
+        completion(&json!("[solved] [agent]"), "stop"),
+        Ok(Answer::Turn(vec![], Some("agent".into())))
+    );
+}
+
+#[test]
+fn a_response_with_nothing_to_show_is_a_failure() {
+    let lex_payload =
+        br#"{"sessionState": {}, "messages": [{"contentType": "CustomPayload", "content": "{}"}]}"#;
+    let outcomes = [
+        completion(&json!(" \n"), "stop"),
+        completion(&Value::Null, "tool_calls"),
+        completion(&json!("<think>only thoughts"), "stop"),
+        completion(&json!("Thoughts without a delimiter, cut o"), "length"),
+        completion(&json!("You could"), "content_filter"),
+        rasa::parse(b"[]"),
+        rasa::parse(br#"[{"custom": {"chart": 1}}]"#),
+        dialogflow::parse(br#"{"queryResult": {}}"#),
+        lex::parse(lex_payload, &BTreeMap::new()),
+    ];
+    for (index, outcome) in outcomes.iter().enumerate() {
+        assert!(matches!(outcome, Err(Failure::EmptyResponse(_))), "{index}: {outcome:?}");
+    }
+}
+
+#[test]
+fn only_the_configured_lex_intents_end_the_step() {
+    let ends =
+        BTreeMap::from([("Goodbye", "solved"), ("Person", "agent")].map(|(k, v)| (k.into(), v.into())));
+    let closes = |name: &str, state: &str, ends: &BTreeMap<String, String>| {
+        let body = json!({
+            "sessionState": { "dialogAction": { "type": "Close" }, "intent": { "name": name, "state": state } },
+            "messages": [{ "contentType": "PlainText", "content": "OK" }],
+        });
+        lex::parse(body.to_string().as_bytes(), ends)
+    };
+    assert_eq!(closes("Greeting", "Fulfilled", &ends), says("OK", None));
+    assert_eq!(closes("Goodbye", "Fulfilled", &ends), says("OK", Some("solved")));
+    assert_eq!(closes("Person", "Fulfilled", &ends), says("OK", Some("agent")));
+    assert_eq!(closes("Goodbye", "Failed", &ends), says("OK", Some("agent")));
+    assert_eq!(closes("FallbackIntent", "Fulfilled", &ends), says("OK", Some("agent")));
+    assert_eq!(closes("Order", "Fulfilled", &BTreeMap::new()), says("OK", Some("solved")));
+}
