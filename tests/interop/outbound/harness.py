@@ -1,0 +1,89 @@
+"""A Holdfast node with one custom flow, and a customer who talks to it."""
+
+import contextlib
+import json
+import os
+import socket
+import subprocess
+import tempfile
+import time
+import urllib.request
+import uuid
+from pathlib import Path
+
+CENTER = """
+[unit.shop]
+[queue.desk]
+unit = "shop"
+[service.help]
+unit = "shop"
+queue = "desk"
+flow = "help"
+"""
+
+
+def free_port():
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        return listener.getsockname()[1]
+
+
+def until(what, condition, seconds=120):
+    deadline = time.monotonic() + seconds
+    while time.monotonic() < deadline:
+        with contextlib.suppress(OSError):
+            if found := condition():
+                return found
+        time.sleep(0.1)
+    raise TimeoutError(what)
+
+
+def request(url, body=None, token=None):
+    headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {})
+    data = None if body is None else json.dumps(body).encode()
+    with urllib.request.urlopen(urllib.request.Request(url, data, headers), timeout=30) as response:
+        return json.load(response)
+
+
+@contextlib.contextmanager
+def process(command, **options):
+    child = subprocess.Popen(command, **options)
+    try:
+        yield child
+    finally:
+        child.kill()
+        child.wait()
+
+
+@contextlib.contextmanager
+def node(tables, steps, **environment):
+    """Yields the public URL. After `steps`, the flow says "result: RESULT" and queues the customer."""
+    steps = [*steps, 'say = "result: {{ result }}"', 'queue = "desk"']
+    flow = "".join(f'[[flow.help]]\nstep = "s{index}"\n{step}\n' for index, step in enumerate(steps))
+    with tempfile.TemporaryDirectory() as directory:
+        Path(directory, "center.toml").write_text(f"{CENTER}{flow}{tables}\n")
+        public = f"127.0.0.1:{free_port()}"
+        command = [os.environ["HOLDFAST_BIN"], "serve", "--data", "data", "--center", "center.toml"]
+        command += ["--public", public]
+        for listener in ("--staff", "--ops", "--peer"):
+            command += [listener, "127.0.0.1:0"]
+        variables = os.environ | {"HOLDFAST_LOG__LEVEL": "warn"} | environment
+        with process(command, cwd=directory, env=variables, stdout=subprocess.DEVNULL):
+            until("the node", lambda: request(f"http://{public}/v1/services/help"))
+            yield f"http://{public}"
+
+
+class Customer:
+    def __init__(self, url, **fields):
+        created = request(f"{url}/v1/sessions", {"service": "help", "nick": "Cora"} | fields)
+        self.url, self.token = f"{url}/v1/sessions/{created['session']}", created["token"]
+
+    def say(self, text):
+        request(f"{self.url}/messages", {"id": uuid.uuid4().hex, "text": text}, self.token)
+
+    def texts(self):
+        events = request(f"{self.url}/transcript", token=self.token)["events"]
+        return [event["text"] for event in events if event["type"] == "message"]
+
+    def result(self):
+        found = until("the result", lambda: [text for text in self.texts() if text.startswith("result: ")])
+        return found[0].removeprefix("result: ")
