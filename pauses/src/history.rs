@@ -106,7 +106,7 @@ impl Reading {
             return Ok(());
         }
         let value: Value = serde_json::from_str(line)?;
-        let kinds = value.as_object().context("no object")?;
+        let kinds = value.as_object().context("not an object")?;
         let (kind, line) = kinds.iter().next().context("an empty object")?;
         match kind.as_str() {
             "header" => self.header(line),
@@ -124,7 +124,7 @@ impl Reading {
     }
 
     fn header(&mut self, line: &Value) -> anyhow::Result<()> {
-        ensure!(whole(line, "version")? <= VERSION, "a later version wrote it");
+        ensure!(whole(line, "version")? <= VERSION, "written by a newer version");
         self.began = whole(line, "began_unix_ms")? * 1_000;
         Ok(())
     }
@@ -156,7 +156,7 @@ impl Reading {
     fn answer(&mut self, line: &Value) -> anyhow::Result<()> {
         self.seen(line, "e")?;
         let (session, at) = (small(line, "s")?, self.began + whole(line, "e")?);
-        let open = self.open.get_mut(&key(line)?).context("an answer to nothing")?;
+        let open = self.open.get_mut(&key(line)?).context("a response without a request")?;
         open.unanswered.remove(&whole(line, "n")?);
         let outcome = line["r"].as_object().and_then(|outcomes| outcomes.iter().next());
         let (outcome, code) = outcome.context("no outcome")?;

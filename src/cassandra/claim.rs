@@ -51,8 +51,8 @@ fn read(answer: Result<QueryResult, ExecutionError>) -> Result<Swap, String> {
         Some(Some(CqlValue::Boolean(false))) => match body.and_then(|at| row.columns.into_iter().nth(at)) {
             None | Some(None) => Ok(Swap::Lost(None)),
             Some(Some(CqlValue::Blob(bytes))) => Ok(Swap::Lost(Some(bytes.into()))),
-            Some(Some(_)) => Err("the body of a lost claim is no blob".into()),
+            Some(Some(_)) => Err("the body of a lost claim is not a blob".into()),
         },
-        _ => Err("the answer to a claim does not say whether it was applied".into()),
+        _ => Err("the response to a claim has no [applied] column".into()),
     }
 }

@@ -125,7 +125,7 @@ impl Cassandra {
     #[must_use]
     pub fn trouble(&self) -> Option<String> {
         (!self.shared.open())
-            .then(|| self.shared.trouble.lock().clone().unwrap_or_else(|| "it is connecting".into()))
+            .then(|| self.shared.trouble.lock().clone().unwrap_or_else(|| "still connecting".into()))
     }
 
     /// Ends when requests may be sent, or when the store was closed.
@@ -202,7 +202,7 @@ impl Shared {
             Unavailable::Closing => ReadError("the store is closing".into()),
             Unavailable::Silent => {
                 let trouble = self.trouble.lock().clone();
-                ReadError(trouble.unwrap_or_else(|| "no session with Cassandra yet".into()))
+                ReadError(trouble.unwrap_or_else(|| "not connected to Cassandra yet".into()))
             }
         }
     }
@@ -229,11 +229,8 @@ impl Shared {
         if holds {
             self.stats.circuit_opened.fetch_add(1, Relaxed);
             let why = fault.map_or("unknown", Fault::name);
-            *self.trouble.lock() = Some(format!("no request succeeded for a while, the last one for: {why}"));
-            tracing::error!(
-                why,
-                "Cassandra does not answer at a local quorum; requests are held back until it does"
-            );
+            *self.trouble.lock() = Some(format!("no recent request has succeeded; last error: {why}"));
+            tracing::error!(why, "no local quorum of Cassandra responds; the circuit breaker is open");
         } else {
             *self.trouble.lock() = None;
             tracing::info!("Cassandra answers again");

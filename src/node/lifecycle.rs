@@ -73,7 +73,7 @@ impl Lifecycle {
     pub fn enter(&self, phase: Phase) {
         self.0.phase.fetch_max(phase as u8, Ordering::AcqRel);
         metrics::process().ready.set(i64::from(self.phase() == Phase::Ready));
-        tracing::info!(phase = %self.phase(), "the node changed its phase");
+        tracing::info!(phase = %self.phase(), "lifecycle phase changed");
     }
 }
 
@@ -119,9 +119,9 @@ impl Signals {
 pub fn reload(certificates: &[Arc<dyn Renew>]) {
     for tls in certificates {
         match tls.reload() {
-            Ok(true) => tracing::info!("a new certificate is in force"),
+            Ok(true) => tracing::info!("loaded a new TLS certificate"),
             Ok(false) => {}
-            Err(error) => tracing::error!(%error, "the new certificate cannot be used; the old one stays"),
+            Err(error) => tracing::error!(%error, "cannot use the new TLS certificate; keeping the old one"),
         }
     }
 }

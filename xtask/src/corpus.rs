@@ -14,12 +14,11 @@ const PACKAGE: &str = "chitchat-dataset==0.9.0";
 /// Fetch 7,168 conversations of people (chitchat-dataset, MIT) and convert them for `holdfast load`.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "The package comes through pip, from the index that pip is set up for. The corpus is \
-                        corpus/chitchat.jsonl in the build folder;\nyour own conversations can be played too: \
-                        `holdfast corpus --help` and src/tools/corpus/mod.rs show the format."
+    after_help = "Downloads the package with pip and writes corpus/chitchat.jsonl in the build directory. To replay your own
+conversations, see `holdfast corpus --help` and the format in src/tools/corpus/mod.rs."
 )]
 pub struct Args {
-    /// Fetch and convert again although it is there
+    /// Download and convert again even if the corpus exists
     #[arg(long)]
     again: bool,
 }
@@ -66,5 +65,5 @@ fn wheel(folder: &std::path::Path) -> anyhow::Result<PathBuf> {
     let files = std::fs::read_dir(folder).with_context(|| format!("cannot read {}", folder.display()))?;
     let mut paths = files.filter_map(Result::ok).map(|entry| entry.path());
     let found = paths.find(|path| path.extension().is_some_and(|end| end == "whl"));
-    found.context("pip brought no wheel")
+    found.context("pip downloaded no wheel")
 }

@@ -11,34 +11,38 @@ use crate::step;
 
 /// Where the example flows are tried.
 const FLOWS: &str = "
-  A bot, agents, a survey, a letter   http://127.0.0.1:7080/?service=support
-  The CRM says who it is              http://127.0.0.1:7080/?service=vip
-  Messages that live for weeks        http://127.0.0.1:7080/?service=messages
+  Bot, agents, survey and email       http://127.0.0.1:7080/?service=support
+  Customer lookup in CRM              http://127.0.0.1:7080/?service=vip
+  Asynchronous messaging              http://127.0.0.1:7080/?service=messages
   Answer as an agent                  http://127.0.0.1:7081/   ann, password holdfast-demo
 
-Letters, and what the CRM is told, are printed here.
+Emails and CRM requests are printed here.
 ";
 
 /// Build Holdfast, start one node with demo agents, and print where to chat.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Conversations stay in the directory from one start to the next; --fresh begins anew.\n\
-                        What stands after -- goes to `holdfast serve`:  cargo xtask demo -- --public 0.0.0.0:7080"
+    after_help = "Conversations are kept across runs; --fresh starts with an empty store. Arguments after -- are passed to
+`holdfast serve`.
+
+Examples:
+  cargo xtask demo
+  cargo xtask demo -- --public 0.0.0.0:7080"
 )]
 pub struct Args {
-    /// Directory of the store [default: demo in the build folder]
+    /// Data directory [default: demo in the build directory]
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
-    /// The example flows in place of the demo's services, with a bot, a CRM and a mail server; needs Python
+    /// Run the example flows, with a bot, a CRM and a mail server, instead of the demo services; needs Python
     #[arg(long)]
     flows: bool,
-    /// Begin with an empty store
+    /// Start with an empty store
     #[arg(long)]
     fresh: bool,
     /// Build with optimizations: slower to build, faster to run
     #[arg(long)]
     release: bool,
-    /// More for `holdfast serve`
+    /// Extra arguments for `holdfast serve`
     #[arg(last = true)]
     serve: Vec<String>,
 }
@@ -49,7 +53,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if args.release {
         build.arg("--release");
     }
-    step::run("build (a first build takes some minutes)", &mut build)?;
+    step::run("build (the first build takes several minutes)", &mut build)?;
     let data = args
         .data
         .clone()

@@ -14,43 +14,51 @@ mod test;
 
 use clap::Parser;
 
-/// The one door for people who work on Holdfast.
+const EXAMPLES: &str = "\
+Examples:
+  cargo xtask demo                         # run a demo contact center
+  cargo xtask test                         # run all tests
+  cargo xtask cluster up                   # start three nodes on Cassandra
+  cargo xtask drill takeover --rounds 3    # measure failover pauses
+  cargo xtask bench sends                  # measure throughput and p99 latency";
+
+/// Development tasks for Holdfast.
 #[derive(Debug, Parser)]
-#[command(name = "cargo xtask", arg_required_else_help = true)]
+#[command(name = "cargo xtask", arg_required_else_help = true, after_help = EXAMPLES)]
 enum Task {
-    /// Build Holdfast, start one node with demo agents, and print where to chat.
+    /// Build Holdfast, start one node with demo agents, and print its URLs.
     Demo(demo::Args),
-    /// Run every test: units and properties, shape of the repository, front door, browser.
+    /// Run all tests: unit, property, repository checks, end-to-end and browser.
     Test(test::Args),
-    /// Build the pages: types, lint, tests, sizes. Writes web/dist, which is committed.
+    /// Build the web pages (type check, lint, tests, size limits) into web/dist, which is committed.
     Web(test::web::Args),
-    /// Fetch and convert the conversations of people that load runs play.
+    /// Download and convert the conversation corpus for load tests.
     Corpus(corpus::Args),
-    /// Play conversations against a node as real customers and agents, and judge what they saw.
+    /// Run a load test with simulated customers and agents, and verify what they received.
     Load(load::Args),
-    /// Measure what the node takes of this machine: sends, sockets, sleeping and long sessions, the recorded pace.
+    /// Run a benchmark: throughput, latency or memory.
     Bench(bench::Args),
-    /// Judge the history of a load run again.
+    /// Check the history of a load test again.
     Check(load::check::Args),
-    /// Render the Helm chart in every shape, by Helm 3 and 4, and look at what comes out.
+    /// Render the Helm chart in every configuration with Helm 3 and 4, and validate the output.
     Chart(test::chart::Args),
-    /// Start, stop and break real servers of Apache Cassandra on loopback addresses.
+    /// Manage local Apache Cassandra servers and inject faults.
     Cassandra(cassandra::Args),
-    /// Start, stop and break a cluster of nodes on this machine.
+    /// Manage a local Holdfast cluster and inject faults.
     Cluster(cluster::Args),
-    /// Break a cluster while people chat, and measure what they notice.
+    /// Run failover drills under load and measure the pauses.
     Drill(drill::Args),
-    /// Break a cluster by chance for as long as you like, and see whether any conversation suffers.
+    /// Inject random faults into a cluster under load and verify every conversation.
     Nemesis(drill::nemesis::Args),
-    /// Play whole clusters, each from one seed, with everything that can go wrong.
+    /// Run deterministic cluster simulations with fault injection.
     Sim(test::sim::Args),
-    /// Let a fuzzer try to break everything that reads bytes: rows, frames, bodies, configuration.
+    /// Fuzz the parsers of stored rows, frames, request bodies and configuration.
     Fuzz(test::fuzz::Args),
-    /// Try to break every promise with everything that there is, for hours.
+    /// Run all long-running verification suites; takes hours.
     Prove(test::prove::Args),
-    /// Write dashboards and rules for Grafana and Prometheus, and try them.
+    /// Generate and test the Grafana dashboards and Prometheus rules.
     Dashboards(dashboards::Args),
-    /// Build, start and break a real Kubernetes on this machine.
+    /// Manage a local Kubernetes cluster and inject faults.
     K8s(k8s::Args),
 }
 

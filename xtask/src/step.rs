@@ -54,7 +54,7 @@ pub fn run_within(name: &str, command: &mut Command, limit: Duration) -> anyhow:
         if began.elapsed() > limit {
             child.kill()?;
             child.wait()?;
-            bail!("{name} was not done after {limit:?}: {command:?}");
+            bail!("{name} timed out after {limit:?}: {command:?}");
         }
         std::thread::sleep(Duration::from_millis(50));
     }

@@ -1,6 +1,6 @@
-# What operators are told: what people notice first, then what will be noticed soon. Each alert is a heading of
-# docs/runbook/alerts.md. `critical` is worth waking somebody, `warning` is for the next working hour.
-# A cluster is what has one namespace and one job: scrape its nodes and its edges as one job.
+# Alerts for current user impact come first, then early warnings. Each alert has a heading in
+# docs/runbook/alerts.md. `critical` should page; `warning` can wait for working hours.
+# A cluster is one namespace and one job: scrape its nodes and edges as a single job.
 groups:
   - name: holdfast-now
     rules:
@@ -9,8 +9,8 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: No process of Holdfast is scraped.
-          description: Either none runs, or Prometheus does not find them.
+          summary: No Holdfast process is being scraped.
+          description: Either none is running, or Prometheus cannot find them.
           runbook_url: docs/runbook/alerts.md#holdfastabsent
       - alert: HoldfastNobodyLeads
         expr: |-
@@ -19,8 +19,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: No node leads the agreement on who owns what.
-          description: Owners of {{ $labels.job }} go on serving, but nobody takes over from a node that is lost.
+          summary: The cluster has no Raft leader (no quorum).
+          description: Nodes of {{ $labels.job }} keep serving their shards, but failover is not possible.
           runbook_url: docs/runbook/alerts.md#holdfastnobodyleads
       - alert: HoldfastShardsWithoutOwner
         expr: |-
@@ -33,7 +33,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Some conversations have no owner, or their owner is not scraped.
-          description: '{{ $value }} of 256 shards are at work in {{ $labels.job }}.'
+          description: '{{ $value }} of 256 shards are served in {{ $labels.job }}.'
           runbook_url: docs/runbook/alerts.md#holdfastshardswithoutowner
       - alert: HoldfastStoreAway
         expr: |-
@@ -44,8 +44,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: No quorum of Cassandra answers.
-          description: New messages are refused by nodes of {{ $labels.job }}; open conversations can be read.
+          summary: No Cassandra quorum responds.
+          description: Nodes of {{ $labels.job }} reject new messages; open conversations remain readable.
           runbook_url: docs/runbook/alerts.md#holdfaststoreaway
       - alert: HoldfastStoreFull
         expr: holdfast_store_full == 1
@@ -53,7 +53,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The disk of the embedded store is full.
-          description: '{{ $labels.instance }} refuses new messages until there is space.'
+          description: '{{ $labels.instance }} rejects new messages until space is freed.'
           runbook_url: docs/runbook/alerts.md#holdfaststorefull
       - alert: HoldfastQueueStuck
         expr: |-
@@ -62,8 +62,8 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: Customers wait in a queue from which nobody takes them.
-          description: '{{ $value }} wait in {{ $labels.queue }}, and no agent has taken one for a quarter of an hour.'
+          summary: Customers are waiting in a queue that no agent is serving.
+          description: '{{ $value }} waiting in {{ $labels.queue }}; none was accepted for 15 minutes.'
           runbook_url: docs/runbook/alerts.md#holdfastqueuestuck
   - name: holdfast-soon
     rules:
@@ -72,31 +72,31 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: A process runs and takes no traffic.
-          description: '{{ $labels.instance }} has not been ready for ten minutes; its /readyz says why.'
+          summary: A process is running but not ready.
+          description: '{{ $labels.instance }} has not been ready for ten minutes; its /readyz gives the reason.'
           runbook_url: docs/runbook/alerts.md#holdfastnotready
       - alert: HoldfastVoterDown
         expr: max by (namespace, job) (holdfast_raft_voters{state="down"}) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: A node that votes is gone and nobody has taken its place.
-          description: '{{ $value }} voters of {{ $labels.job }} are down. More than half must be up for takeovers.'
+          summary: A Raft voter is down and has not been replaced.
+          description: '{{ $value }} voters of {{ $labels.job }} are down. Failover needs a quorum.'
           runbook_url: docs/runbook/alerts.md#holdfastvoterdown
       - alert: HoldfastElectionsRepeat
         expr: max by (namespace, job) (changes(holdfast_raft_term[15m])) >= 4
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Nodes elect a leader again and again.
-          description: '{{ $value }} elections in {{ $labels.job }} within a quarter of an hour.'
+          summary: Raft leader elections are happening repeatedly.
+          description: '{{ $value }} elections in {{ $labels.job }} within 15 minutes.'
           runbook_url: docs/runbook/alerts.md#holdfastelectionsrepeat
       - alert: HoldfastNodeLostRepeatedly
         expr: sum by (namespace, job, instance) (increase(holdfast_lives_ended_total{why!="stopped"}[1h])) >= 3
         labels: {severity: warning}
         annotations:
-          summary: A node loses its shards again and again.
-          description: '{{ $labels.instance }} was taken for lost {{ $value | humanize }} times within an hour.'
+          summary: A node is failing over repeatedly.
+          description: '{{ $labels.instance }} lost its shards {{ $value | humanize }} times within an hour.'
           runbook_url: docs/runbook/alerts.md#holdfastnodelostrepeatedly
       - alert: HoldfastNodeBehind
         expr: |-
@@ -107,7 +107,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A node does not follow the map of who owns what.
+          summary: A node is lagging behind the Raft log.
           description: '{{ $labels.instance }} is {{ $value }} entries behind.'
           runbook_url: docs/runbook/alerts.md#holdfastnodebehind
       - alert: HoldfastNodeStalls
@@ -115,45 +115,45 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: A node stands still for moments that others may take for its end.
-          description: '{{ $labels.instance }} stood still for {{ $value }} microseconds; half a second without a beat deposes it.'
+          summary: A node stalls long enough to risk missing its heartbeat timeout.
+          description: '{{ $labels.instance }} stalled for {{ $value }} microseconds; 500 ms can trigger a failover.'
           runbook_url: docs/runbook/alerts.md#holdfastnodestalls
       - alert: HoldfastPeersTurnedAway
         expr: max by (namespace, job) (holdfast_links{state="turned_away"}) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: Nodes refuse each other.
-          description: Nodes of {{ $labels.job }} have different secrets, or their TLS fails.
+          summary: Nodes reject each other's handshakes.
+          description: Nodes of {{ $labels.job }} have different secrets, or TLS between them fails.
           runbook_url: docs/runbook/alerts.md#holdfastpeersturnedaway
       - alert: HoldfastEdgeAsksTooMuch
         expr: sum by (namespace, job, what) (increase(holdfast_edge_denied_total{what!~"act|service"}[15m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: Something with the secret of the edges asks for what no edge asks for.
-          description: Nodes of {{ $labels.job }} refused it ({{ $labels.what }}).
+          summary: A process with the edge secret made requests that edges never make.
+          description: Nodes of {{ $labels.job }} denied the requests ({{ $labels.what }}).
           runbook_url: docs/runbook/alerts.md#holdfastedgeaskstoomuch
       - alert: HoldfastSessionsQuarantined
         expr: sum by (namespace, job) (holdfast_sessions_quarantined) > 0
         labels: {severity: warning}
         annotations:
-          summary: A conversation cannot go on after a fault of the server.
-          description: '{{ $value }} sessions of {{ $labels.job }} can be read and not written.'
+          summary: A conversation is quarantined after a server fault.
+          description: '{{ $value }} sessions of {{ $labels.job }} are read-only.'
           runbook_url: docs/runbook/alerts.md#holdfastsessionsquarantined
       - alert: HoldfastRequestsFail
         expr: sum by (namespace, job, surface) (increase(holdfast_requests_total{outcome="failed"}[15m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: The server failed at a request.
-          description: Requests to {{ $labels.surface }} of {{ $labels.job }} were answered with an error of the server.
+          summary: Requests are failing with internal server errors.
+          description: Requests to {{ $labels.surface }} of {{ $labels.job }} returned a server error.
           runbook_url: docs/runbook/alerts.md#holdfastrequestsfail
       - alert: HoldfastTurnsAway
         expr: sum by (namespace, job, reason) (rate(holdfast_shed_total[5m])) > 1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: Clients are turned away because a bound is reached.
-          description: '{{ $value | humanize }} a second in {{ $labels.job }}, because of {{ $labels.reason }}.'
+          summary: Clients are being rejected by a rate limit or load shedding.
+          description: '{{ $value | humanize }} per second in {{ $labels.job }}; reason: {{ $labels.reason }}.'
           runbook_url: docs/runbook/alerts.md#holdfastturnsaway
       - alert: HoldfastStoreErrors
         expr: |-
@@ -162,16 +162,16 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: Cassandra answers many requests with an error.
-          description: '{{ $value | humanizePercentage }} of the requests of {{ $labels.job }}.'
+          summary: The Cassandra error rate is high.
+          description: '{{ $value | humanizePercentage }} of the requests of {{ $labels.job }} fail.'
           runbook_url: docs/runbook/alerts.md#holdfaststoreerrors
       - alert: HoldfastStoreAssumption
         expr: max by (namespace, job, code) (holdfast_store_assumption) == 2
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: The store is set up so that no node would start on it.
-          description: Nodes of {{ $labels.job }} that run go on. The finding is {{ $labels.code }}.
+          summary: A store check failed; no node would start with this configuration.
+          description: Running nodes of {{ $labels.job }} continue. The failed check is {{ $labels.code }}.
           runbook_url: docs/runbook/alerts.md#holdfaststoreassumption
       - alert: HoldfastDiskFilling
         expr: holdfast_store_free_bytes > 0 and predict_linear(holdfast_store_free_bytes[1h], 4 * 3600) < 0
@@ -186,40 +186,40 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: People cannot send files.
-          description: 'The file store or the scanner does not answer nodes of {{ $labels.job }}: {{ $labels.result }}.'
+          summary: File uploads are failing.
+          description: 'The file store or virus scanner of {{ $labels.job }} is unavailable: {{ $labels.result }}.'
           runbook_url: docs/runbook/alerts.md#holdfastfilesaway
       - alert: HoldfastFilesRunOut
         expr: process_open_fds / process_max_fds > 0.8 and on (namespace, job, instance) holdfast_build_info
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: A process has nearly as many files open as it may.
-          description: '{{ $labels.instance }} uses {{ $value | humanizePercentage }}; each connection is one.'
+          summary: A process is close to its file descriptor limit.
+          description: '{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its limit.'
           runbook_url: docs/runbook/alerts.md#holdfastfilesrunout
       - alert: HoldfastCertificateEnds
         expr: holdfast_certificate_ends_timestamp_seconds - time() < 7 * 86400
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: A certificate ends within a week.
-          description: That of the {{ $labels.listener }} listener of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.
+          summary: A TLS certificate expires within a week.
+          description: The {{ $labels.listener }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}.
           runbook_url: docs/runbook/alerts.md#holdfastcertificateends
       - alert: HoldfastCertificateEnds
         expr: holdfast_certificate_ends_timestamp_seconds - time() < 86400
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: A certificate ends within a day.
-          description: That of the {{ $labels.listener }} listener of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.
+          summary: A TLS certificate expires within a day.
+          description: The {{ $labels.listener }} certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}.
           runbook_url: docs/runbook/alerts.md#holdfastcertificateends
       - alert: HoldfastReleasesMixed
         expr: count by (namespace, job) (count by (namespace, job, version) (holdfast_build_info)) > 1
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: Two releases run side by side for an hour.
-          description: An upgrade of {{ $labels.job }} got stuck.
+          summary: Two releases have been running side by side for an hour.
+          description: An upgrade of {{ $labels.job }} may be stuck.
           runbook_url: docs/runbook/alerts.md#holdfastreleasesmixed
       - alert: HoldfastConfigurationsDiffer
         expr: |-
@@ -228,7 +228,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: Nodes serve different versions of the contact center.
+          summary: Nodes are serving different configuration versions.
           description: Some processes of {{ $labels.job }} are {{ $value }} versions behind.
           runbook_url: docs/runbook/alerts.md#holdfastconfigurationsdiffer
   - name: holdfast-watchdog
@@ -237,6 +237,6 @@ groups:
         expr: vector(1)
         labels: {severity: none}
         annotations:
-          summary: Always fires, so that its silence tells that alerts do not arrive.
-          description: Let something outside of this cluster notice when it stops.
+          summary: Always fires, to prove that alert delivery works.
+          description: Route it to an external dead man's switch that notifies you when it stops.
           runbook_url: docs/runbook/alerts.md#holdfastwatchdog

@@ -34,8 +34,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, slo: sends, job: bad}
             exp_annotations:
-              summary: Clients have to repeat what they send.
-              description: 2% lately in bad; over 30 days 0.1% are promised at most.
+              summary: Sends are failing and clients have to retry them.
+              description: bad recently missed the objective for 2% of events; the 30-day error budget is 0.1%.
               runbook_url: docs/runbook/alerts.md#holdfastsendsnotacknowledged
   - name: the trouble has ended, and so has the call
     interval: 1m

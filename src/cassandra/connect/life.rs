@@ -43,7 +43,7 @@ async fn connected(shared: &Arc<Shared>) -> bool {
     match establish(shared).await {
         Ok(link) => {
             shared.install(link);
-            tracing::info!(keyspace = shared.options.keyspace, "connected with Cassandra");
+            tracing::info!(keyspace = shared.options.keyspace, "connected to Cassandra");
             true
         }
         Err(error) => {
@@ -52,9 +52,9 @@ async fn connected(shared: &Arc<Shared>) -> bool {
             let told = shared.trouble.lock().replace(error.clone());
             // The same words once more would only fill the log.
             if told.as_deref() == Some(&error) {
-                tracing::debug!(error, "no session with Cassandra; tried again until there is one");
+                tracing::debug!(error, "cannot connect to Cassandra; retrying with backoff");
             } else {
-                tracing::warn!(error, "no session with Cassandra; tried again until there is one");
+                tracing::warn!(error, "cannot connect to Cassandra; retrying with backoff");
             }
             false
         }

@@ -40,7 +40,7 @@ pub enum ConnectError {
         detail: String,
     },
     /// Nobody answered, or the cluster refused us.
-    #[error("no session with Cassandra at {points}: {source}")]
+    #[error("cannot connect to Cassandra at {points}: {source}")]
     Driver {
         /// The contact points.
         points: String,
@@ -48,7 +48,7 @@ pub enum ConnectError {
         source: Box<NewSessionError>,
     },
     /// The cluster has no node in the data centre of the options.
-    #[error("no node of the cluster is in data centre `{wanted}`; it has {found:?}")]
+    #[error("no Cassandra server is in datacenter `{wanted}`; the cluster has {found:?}")]
     Datacenter {
         /// What the options say.
         wanted: String,
@@ -59,7 +59,7 @@ pub enum ConnectError {
     #[error("{0}")]
     Schema(String),
     /// A session, but no quorum.
-    #[error("connected, but no quorum answers: {0}")]
+    #[error("connected, but no quorum responds: {0}")]
     Silent(String),
 }
 
@@ -87,7 +87,8 @@ async fn session(options: &Options, profile: ExecutionProfile) -> Result<Session
     if !options.keyspace_is_plain() {
         let name = &options.keyspace;
         return Err(ConnectError::Options(format!(
-            "`{name}` is no keyspace for Holdfast: lower-case letters, digits and _, a letter first, at most 48"
+            "invalid keyspace name `{name}`: use at most 48 lowercase letters, digits and _, starting with \
+             a letter"
         )));
     }
     let session = builder(options, profile)?.build().await;

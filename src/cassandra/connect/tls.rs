@@ -21,7 +21,7 @@ pub(in super::super) fn config(tls: &Tls) -> Result<Arc<ClientConfig>, ConnectEr
         roots.add(certificate).map_err(|e| bad(&tls.ca, &e))?;
     }
     if roots.is_empty() {
-        return Err(bad(&tls.ca, &"it holds no certificate"));
+        return Err(bad(&tls.ca, &"the file contains no certificate"));
     }
     let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider.clone()).build();
     let verifier = verifier.map_err(|e| bad(&tls.ca, &e))?;

@@ -22,7 +22,7 @@ pub(super) mod smaller;
 /// Reads a slice, in company or alone.
 pub(super) async fn slice(shared: &Arc<Shared>, link: &Link, slice: Slice) -> Result<Page, ReadError> {
     let ahead = shared.reading.try_acquire();
-    let _place = ahead.map_err(|_| ReadError("too many reads are under way".into()))?;
+    let _place = ahead.map_err(|_| ReadError("too many reads in flight".into()))?;
     match combined::way(shared, &slice) {
         Way::Alone(None) => alone(shared, link, slice).await,
         Way::Alone(Some(turn)) => combined::in_turn(turn, alone(shared, link, slice)).await,

@@ -22,7 +22,7 @@ pub use standing::Standing;
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum SchemaError {
     /// The server did not do what it was asked.
-    #[error("Cassandra did not {what}: {why}")]
+    #[error("Cassandra failed to {what}: {why}")]
     Server {
         /// What it was asked for.
         what: &'static str,
@@ -31,12 +31,14 @@ pub enum SchemaError {
     },
     /// Nobody said how the keyspace is to be replicated.
     #[error(
-        "there is no keyspace {0}: make it with --replication \"DATACENTRE:3\", with the name of the data centre as nodetool status shows it"
+        "keyspace {0} does not exist: create it with --replication \"DATACENTER:3\", using the datacenter \
+         name from nodetool status"
     )]
     NoKeyspace(String),
     /// Quorums of such a keyspace are not those of one data centre.
     #[error(
-        "keyspace {keyspace} has {class}: it must have NetworkTopologyStrategy. Make another keyspace, or alter this one while no node runs, then repair it"
+        "keyspace {keyspace} uses {class}, but must use NetworkTopologyStrategy. Create another keyspace, \
+         or stop all nodes, alter this one and repair it"
     )]
     Strategy {
         /// Which.
@@ -46,7 +48,8 @@ pub enum SchemaError {
     },
     /// It is not what was asked for, and a change needs more than a statement.
     #[error(
-        "keyspace {keyspace} is replicated {found}, not {wanted}, and this command changes no replication: see docs/runbook/cassandra.md#replication"
+        "keyspace {keyspace} has replication {found}, not {wanted}, and this command never changes it: see \
+         docs/runbook/cassandra.md#replication"
     )]
     Replication {
         /// Which.
@@ -58,17 +61,18 @@ pub enum SchemaError {
     },
     /// Its writes go past the commit log.
     #[error(
-        "keyspace {0} has durable_writes = false: what is acknowledged would not survive a restart. Alter it"
+        "keyspace {0} has durable_writes = false, so acknowledged writes would not survive a restart: set \
+         it to true"
     )]
     NotDurable(String),
     /// The binary and the keyspace do not go together.
     #[error("{0}")]
     Standing(Standing),
     /// Somebody else took the lease while this run was at work.
-    #[error("another runner took over ({0}); it goes on with what is missing")]
+    #[error("another schema run took over ({0}) and will apply the remaining steps")]
     Lost(String),
     /// Somebody else is at work for longer than this run wanted to wait.
-    #[error("another runner is at work ({0}); try again when it has ended")]
+    #[error("another schema run is in progress ({0}); retry when it has finished")]
     Busy(String),
     /// Only in tests: the run ends here as a killed one would.
     #[error("stopped after {0} statements")]

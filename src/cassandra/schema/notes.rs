@@ -75,7 +75,7 @@ impl<'a> Book<'a> {
     pub async fn make(&self) -> Result<(), SchemaError> {
         for statement in steps::statements(steps::NOTES) {
             let named = steps::named(&statement, &self.keyspace);
-            asked("make the notes", self.session.query_unpaged(named, ()).await)?;
+            asked("create the schema_steps table", self.session.query_unpaged(named, ()).await)?;
         }
         asked("agree on the schema", self.session.await_schema_agreement().await)?;
         Ok(())
@@ -98,11 +98,11 @@ impl<'a> Book<'a> {
         query.set_consistency(Consistency::LocalSerial);
         query.set_is_idempotent(true);
         let found = self.ask(query, ()).await;
-        let found = asked("read the notes", found)?;
-        let found = asked("read the notes", found.into_rows_result())?;
+        let found = asked("read the schema_steps table", found)?;
+        let found = asked("read the schema_steps table", found.into_rows_result())?;
         let mut state = State::default();
-        for row in asked("read the notes", found.rows::<Read>())? {
-            state.add(asked("read the notes", row)?);
+        for row in asked("read the schema_steps table", found.rows::<Read>())? {
+            state.add(asked("read the schema_steps table", row)?);
         }
         Ok(state)
     }
@@ -159,10 +159,10 @@ impl<'a> Book<'a> {
         statement.set_consistency(Consistency::LocalQuorum);
         statement.set_serial_consistency(Some(SerialConsistency::LocalSerial));
         let found = self.ask(statement, values).await;
-        let found = asked("write the notes", found)?;
-        let found = asked("write the notes", found.into_rows_result())?;
+        let found = asked("write the schema_steps table", found)?;
+        let found = asked("write the schema_steps table", found.into_rows_result())?;
         // Applied or not, the first column says so; what else is there depends on it.
-        let row = asked("write the notes", found.first_row::<Row>())?;
+        let row = asked("write the schema_steps table", found.first_row::<Row>())?;
         Ok(matches!(row.columns.first(), Some(Some(CqlValue::Boolean(true)))))
     }
 

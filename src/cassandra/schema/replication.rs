@@ -77,10 +77,10 @@ impl FromStr for Replication {
             let factor = factor.parse::<u32>().ok().filter(|factor| known && (1..=15).contains(factor));
             let factor = factor.ok_or_else(|| format!("{part:?} is not {SHAPE}"))?;
             if name.eq_ignore_ascii_case("SimpleStrategy") {
-                return Err(format!("SimpleStrategy knows no data centres; write {SHAPE}"));
+                return Err(format!("SimpleStrategy does not support datacenters; use {SHAPE}"));
             }
             if factors.insert(name.to_owned(), factor).is_some() {
-                return Err(format!("{name} is named twice"));
+                return Err(format!("{name} is listed twice"));
             }
         }
         Ok(Self::Network(factors))
@@ -88,4 +88,4 @@ impl FromStr for Replication {
 }
 
 /// How a replication is written.
-const SHAPE: &str = "\"data centre:replicas\", for example \"dc1:3\"";
+const SHAPE: &str = "\"datacenter:replicas\", for example \"dc1:3\"";

@@ -205,7 +205,7 @@ impl<'a> Runner<'a> {
             return Ok(());
         }
         let other = self.book.read().await?.lease;
-        Err(SchemaError::Lost(other.map_or_else(|| "it has ended since".to_owned(), |lease| lease.owner)))
+        Err(SchemaError::Lost(other.map_or_else(|| "it has since finished".to_owned(), |lease| lease.owner)))
     }
 
     /// One statement that changes the schema, until all reachable servers agree on it.

@@ -83,17 +83,17 @@ impl std::fmt::Display for Standing {
                 write!(f, "the schema lacks step {}: run holdfast schema apply", list.join(", "))
             }
             Self::Newer { step, known } => {
-                write!(f, "the schema is newer (step {step}, this release knows {known}), and compatible")
+                write!(f, "the schema is newer (step {step}, this release supports {known}) but compatible")
             }
             Self::TooNew { step, needs, known } => write!(
                 f,
-                "the schema is too new (step {step} needs a release that knows step {needs}, this one knows {known}): \
-                 run a newer release"
+                "the schema is too new (step {step} needs a release that supports step {needs}, this one \
+                 supports {known}): run a newer release"
             ),
             Self::Different { step, release } => write!(
                 f,
-                "step {step} was applied by release {release} with another text than this release has: these are not \
-                 of one line of releases; use another keyspace"
+                "release {release} applied step {step} with different statements than this release has, so \
+                 the two are incompatible; use another keyspace"
             ),
         }
     }

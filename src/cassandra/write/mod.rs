@@ -121,7 +121,7 @@ pub(super) async fn ended(handed: Handed) -> Result<(), WriteError> {
         Handed::Alone(travel) => travel.with_its_caller().await,
         Handed::Beside(answer) => {
             let answer = answer.await;
-            answer.unwrap_or_else(|_| Err(WriteError::Unknown("the request was given up".into())))
+            answer.unwrap_or_else(|_| Err(WriteError::Unknown("the request was canceled".into())))
         }
     }
 }

@@ -59,7 +59,7 @@ impl Travel {
     async fn go(&self) -> Result<(), WriteError> {
         let request = self.request.as_ref().expect("a parcel is under way once");
         let Some(link) = self.shared.link.load_full() else {
-            return Err(WriteError::Unknown("no session with Cassandra".into()));
+            return Err(WriteError::Unknown("not connected to Cassandra".into()));
         };
         let mut sent = std::pin::pin!(send(&self.shared, &link, request));
         tokio::select! {
@@ -85,7 +85,7 @@ impl Travel {
 impl Drop for Travel {
     /// Given up half-way: whether it arrives is unknown, and the queue goes on.
     fn drop(&mut self) {
-        let next = self.home(&Err(WriteError::Unknown("the request was given up".into())));
+        let next = self.home(&Err(WriteError::Unknown("the request was canceled".into())));
         // Without a runtime the process is ending, and nobody is left who waits.
         if tokio::runtime::Handle::try_current().is_ok() {
             beside(&self.shared, next);

@@ -81,7 +81,7 @@ pub(super) async fn start(
             Ok(facts) => break facts,
             Err(Trouble::Refused(error)) => return Err(error),
             Err(Trouble::Again(error)) => {
-                tracing::warn!(%error, "the node cannot start on the store yet; it tries again");
+                tracing::warn!(%error, "the store is not ready; retrying");
                 life.wait_for(Some(error));
             }
         }
@@ -130,14 +130,14 @@ impl Starting<'_> {
             if let Some(why) = refusal.why() {
                 bail!(why);
             }
-            life.wait_for(self.store.trouble().map(|trouble| format!("waits for Cassandra: {trouble}")));
+            life.wait_for(self.store.trouble().map(|trouble| format!("waiting for Cassandra: {trouble}")));
         }
     }
 
     /// Looks whether the store can be trusted.
     async fn checked(&self) -> Result<Facts, Trouble> {
         let session =
-            self.store.session().ok_or_else(|| Trouble::Again("no session with Cassandra".into()))?;
+            self.store.session().ok_or_else(|| Trouble::Again("not connected to Cassandra".into()))?;
         let checked = assumed::check(&session, self.runtime, wanted(self.settings)).await;
         let (facts, findings) = checked.map_err(|error| Trouble::Again(error.to_string()))?;
         watch::tell(&self.told, &findings);
@@ -146,7 +146,7 @@ impl Starting<'_> {
         let refused: Vec<String> =
             refused.filter(|finding| finding.code != QUORUM).map(ToString::to_string).collect();
         if !refused.is_empty() {
-            let text = format!("the store is not as it must be\n{}", refused.join("\n"));
+            let text = format!("the store failed its startup checks\n{}", refused.join("\n"));
             return Err(Trouble::Refused(anyhow::anyhow!(text)));
         }
         if let Some(unread) = facts.unread.first() {

@@ -25,11 +25,11 @@ pub(super) fn open(
         FilesAt::Nowhere => return Ok(None),
         FilesAt::Store => Place::store(rows.clone()),
         FilesAt::Directory(path) => Place::directory(&path)
-            .with_context(|| format!("files cannot lie in {} (files.url)", path.display()))?,
+            .with_context(|| format!("cannot store files in {} (files.url)", path.display()))?,
         FilesAt::Bucket(name) => {
             let (endpoint, region) = (settings.files.endpoint.clone(), settings.files.region.clone());
             let bucket = Bucket { name, endpoint, region, key: settings.bucket_key() };
-            Place::bucket(&bucket).context("the bucket for files cannot be used (files.url)")?
+            Place::bucket(&bucket).context("cannot use the file bucket (files.url)")?
         }
     };
     let scanner = settings.files.scanner.as_deref();

@@ -142,10 +142,10 @@ async fn begin_with(
             // Another node, which was started at the same time, was faster; or this one, when it heard no answer.
             Err(ApplyError::Conflict { .. }) => break,
             Err(ApplyError::Request(error @ RequestError::Unknown)) => {
-                tracing::warn!(%error, "the first contact center may not be stored yet; it is asked for again");
+                tracing::warn!(%error, "the initial configuration may not be stored yet; retrying");
                 runtime.sleep(Duration::from_millis(limits::START_AGAIN_MS.0)).await;
             }
-            Err(error) => return Err(error).context("the contact center to begin with"),
+            Err(error) => return Err(error).context("the initial contact center configuration"),
         }
     }
     Ok(())
@@ -156,7 +156,7 @@ async fn begin_with(
 async fn begin_responses(router: &dyn StaffRouter) -> anyhow::Result<()> {
     match router.apply_responses(0, demo::RESPONSES.to_owned()).await {
         Ok(_) | Err(ApplyError::Conflict { .. } | ApplyError::Request(_)) => Ok(()),
-        Err(error) => Err(error).context("the standard responses of the demo"),
+        Err(error) => Err(error).context("the demo's standard responses"),
     }
 }
 
@@ -179,7 +179,8 @@ fn drain(edges: Arc<edge::ApiState>, stop: Stop, deadline: Duration) -> Pending<
 fn ready(isolated: Option<&Isolated>) -> Result<(), String> {
     if isolated.is_some_and(|isolated| *isolated.borrow()) {
         return Err(
-            "cut off from the other nodes, which have its shards: it joins again when they can be reached"
+            "partitioned from the other nodes, which took over its shards; it rejoins when they are \
+             reachable"
                 .into(),
         );
     }

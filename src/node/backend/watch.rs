@@ -45,18 +45,13 @@ pub(super) fn tell(told: &Told, findings: &[Finding]) {
         let (code, runbook) = (finding.code, finding.runbook());
         match finding.severity {
             Severity::Ok => {
-                tracing::info!(code, "an assumption about the store holds again: {}", finding.sentence)
+                tracing::info!(code, "store check passes again: {}", finding.sentence)
             }
             Severity::Warn => {
-                tracing::warn!(code, runbook, "an assumption about the store: {}", finding.sentence)
+                tracing::warn!(code, runbook, "store check: {}", finding.sentence)
             }
             Severity::Refuse => {
-                tracing::error!(
-                    code,
-                    runbook,
-                    "an assumption about the store does not hold: {}",
-                    finding.sentence
-                );
+                tracing::error!(code, runbook, "store check failed: {}", finding.sentence);
             }
         }
     }
@@ -80,7 +75,7 @@ pub(super) async fn keep(
                     note(store.as_ref(), &facts).await;
                 }
             }
-            Err(error) => tracing::warn!(%error, "what is assumed of the store could not be checked"),
+            Err(error) => tracing::warn!(%error, "could not run the store checks"),
         }
     }
 }
@@ -89,7 +84,7 @@ pub(super) async fn keep(
 pub(super) async fn note(rows: &dyn Rows, facts: &assumed::Facts) {
     let replication = format!("{}:{}", facts.wanted.datacenter, facts.factor());
     if let Err(error) = generation::note_replication(rows, &replication, Change::First).await {
-        tracing::warn!(%error, "the replication could not be noted; the next check tries again");
+        tracing::warn!(%error, "could not record the replication settings; the next check will retry");
     }
 }
 

@@ -13,13 +13,11 @@ pub const RESPONSES: &str = include_str!("../../../config/demo-responses.toml");
 #[must_use]
 pub fn greeting(addresses: &Addresses) -> String {
     format!(
-        "\nHoldfast is ready. This is a demo: its passwords are known to everybody.\n\n\
-         \x20 Chat as a customer   {public}/?service=support\n\
-         \x20 With questions       {public}/?service=webshop\n\
-         \x20 Answer as an agent   {staff}/   ann, ben or sue, password holdfast-demo\n\
-         \x20 Metrics and probes   {ops}/metrics  {ops}/readyz\n\
-         \x20 API documentation    {public}/docs  {staff}/docs\n\n\
-         Stop it with Ctrl-C; conversations are still there after the next start.\n",
+        "\nHoldfast is ready. This is a demo: its passwords are public.\n\n\x20 Chat as a customer   \
+         {public}/?service=support\n\x20 Chat with a flow     {public}/?service=webshop\n\x20 Answer as \
+         an agent   {staff}/   ann, ben or sue, password holdfast-demo\n\x20 Metrics and probes   \
+         {ops}/metrics  {ops}/readyz\n\x20 API documentation    {public}/docs  {staff}/docs\n\nPress \
+         Ctrl-C to stop. Conversations are kept across restarts.\n",
         public = addresses.public,
         staff = addresses.staff,
         ops = addresses.ops,

@@ -42,13 +42,13 @@ impl Node {
     pub fn of(options: &Remote) -> anyhow::Result<Self> {
         let key = match &options.key_file {
             Some(file) => {
-                let cannot = || format!("{} cannot be read", file.display());
+                let cannot = || format!("cannot read {}", file.display());
                 let bytes = std::fs::read(file).with_context(cannot)?;
                 crate::words::saved::text(&bytes).with_context(cannot)?
             }
-            None => std::env::var("HOLDFAST_KEY").ok().context(
-                "no key: set HOLDFAST_KEY to an API key or admin token, or name its file with --key-file",
-            )?,
+            None => std::env::var("HOLDFAST_KEY")
+                .ok()
+                .context("no key: set HOLDFAST_KEY to an API key or admin token, or use --key-file")?,
         };
         let client = reqwest::Client::builder().timeout(std::time::Duration::from_secs(30)).build()?;
         let url = options.ops.trim_end_matches('/').to_owned();
@@ -61,7 +61,7 @@ impl Node {
         let response = self.send(self.client.get(format!("{}{path}", self.url))).await?;
         let tag =
             response.headers().get("etag").and_then(|tag| tag.to_str().ok()).map(|tag| tag.trim_matches('"'));
-        let number = tag.and_then(|tag| tag.parse().ok()).context("the node's answer has no version")?;
+        let number = tag.and_then(|tag| tag.parse().ok()).context("the node's response has no version")?;
         Ok((number, response.text().await?))
     }
 
@@ -90,7 +90,7 @@ impl Node {
 
     async fn send(&self, request: reqwest::RequestBuilder) -> anyhow::Result<reqwest::Response> {
         let request = request.bearer_auth(self.key.expose_secret());
-        let response = request.send().await.with_context(|| format!("{} does not answer", self.url))?;
+        let response = request.send().await.with_context(|| format!("no response from {}", self.url))?;
         let status = response.status();
         if status.is_success() {
             return Ok(response);

@@ -28,24 +28,24 @@ pub use crate::cassandra::schema::Replication;
 /// Subcommands of `schema`.
 #[derive(Debug, Subcommand)]
 pub enum Schema {
-    /// Apply every step that is missing; make the keyspace if there is none.
+    /// Apply all missing schema steps, creating the keyspace if necessary.
     #[command(after_help = APPLY)]
     Apply {
-        /// Replicas of the keyspace if it has to be made, for example dc1:3. A keyspace that is there is never altered
+        /// Replication for a new keyspace, for example dc1:3. An existing keyspace is never altered
         #[arg(long, value_name = "DATACENTRE:N,...")]
         replication: Option<Replication>,
         /// The cluster.
         #[command(flatten)]
         at: At,
     },
-    /// Show each step: done or missing, by which release, by whom, when.
+    /// List each schema step: whether it is applied, by which release, by whom and when.
     Status(At),
-    /// Say whether a node of this release can run. Exit code 1 when it cannot, with what to do.
+    /// Check that the schema supports this release. Exits with 1 and says what to do if it does not.
     Check(At),
-    /// Note that quorums are made of this replication from now on.
+    /// Record a change of the keyspace's replication.
     #[command(after_help = ACCEPT)]
     Accept {
-        /// The replication as the keyspace has it now, for example dc1:5
+        /// The keyspace's current replication, for example dc1:5
         #[arg(long, value_name = "DATACENTRE:N,...")]
         replication: Replication,
         /// The cluster.
@@ -55,30 +55,32 @@ pub enum Schema {
 }
 
 const APPLY: &str = "\
-Safe to run again, and safe to kill: each statement is noted, and the next run goes on behind the last note. One runner
-works at a time, others wait. Nodes of the previous release may run meanwhile: apply first, then upgrade the nodes.
+Safe to interrupt and rerun: each statement is recorded, and the next run continues after the last one. Only
+one run proceeds at a time; others wait. Nodes of the previous release can keep running, so apply the schema
+first, then upgrade the nodes.
 
-First time:   holdfast schema apply --replication \"dc1:3\"
-Afterwards:   holdfast schema apply";
+Examples:
+  holdfast schema apply --replication \"dc1:3\"    # First installation
+  holdfast schema apply                          # Upgrade";
 
 const ACCEPT: &str = "\
-For use after the number of replicas, or the data centre, was changed: with all nodes stopped, the keyspace altered, and
-a full repair run to its end on every server. Without that repair acknowledged messages can be missed: see
+Use this after changing the replication factor or the datacenter. First stop all nodes, alter the keyspace and
+complete a full repair on every server. Without the repair, reads can miss acknowledged messages. See
 docs/runbook/cassandra.md#replication";
 
 /// Which cluster, and who this is.
 #[derive(Clone, Debug, Default, Args)]
 pub struct At {
-    /// Process configuration [default: holdfast.toml, if it is there]
+    /// Process configuration [default: holdfast.toml, if it exists]
     #[arg(long, value_name = "FILE", env = "HOLDFAST_CONFIG")]
     pub config: Option<PathBuf>,
-    /// Servers to ask first [store.cassandra.contact_points]
+    /// Cassandra contact points [store.cassandra.contact_points]
     #[arg(long, value_name = "HOST:PORT,...")]
     pub contact_points: Option<String>,
     /// Keyspace [store.cassandra.keyspace]
     #[arg(long, value_name = "NAME")]
     pub keyspace: Option<String>,
-    /// Data centre [store.cassandra.datacenter]
+    /// Datacenter [store.cassandra.datacenter]
     #[arg(long, value_name = "NAME")]
     pub datacenter: Option<String>,
 }
@@ -100,7 +102,7 @@ impl At {
         let mut flags = self.flags();
         flags.insert("store.kind", "cassandra".to_owned());
         let settings = load(&Sources::of_process(self.config.clone(), flags));
-        Ok(settings.map_err(|findings| Wrong(format!("the configuration is wrong\n{findings}")))?)
+        Ok(settings.map_err(|findings| Wrong(format!("invalid configuration\n{findings}")))?)
     }
 }
 
@@ -139,17 +141,15 @@ async fn apply(settings: Settings, replication: Option<Replication>) -> anyhow::
     let runner = Runner::new(&session, Real::start(), wish);
     let did = runner.run(&mut |progress| eprintln!("{}", shown(&progress))).await?;
     let state = Book::of(&session, &settings.store.cassandra.keyspace).read().await?;
-    println!("{}; {did} statements were applied", standing(&state.notes, STEPS));
+    println!("{}; statements applied: {did}", standing(&state.notes, STEPS));
     Ok(Exit::Stopped)
 }
 
 fn shown(progress: &Progress) -> String {
     match progress {
-        Progress::Made(keyspace) => format!("made keyspace {keyspace}"),
+        Progress::Made(keyspace) => format!("created keyspace {keyspace}"),
         Progress::Waits { owner, seconds } => {
-            format!(
-                "another runner is at work ({owner}); its lease ends in {seconds} s at the latest: waiting"
-            )
+            format!("waiting for another schema run ({owner}); its lease expires within {seconds} s")
         }
         Progress::Did { step: (number, name), place: (place, of), statement } => {
             format!("step {number} {name}, {place} of {of}: {statement}")
@@ -161,7 +161,7 @@ async fn status(settings: Settings) -> anyhow::Result<Exit> {
     let session = session(&settings).await?;
     let name = &settings.store.cassandra.keyspace;
     let Some(found) = keyspace::read(&session, name).await? else {
-        println!("there is no keyspace {name}");
+        println!("keyspace {name} does not exist");
         return Ok(Exit::Failed);
     };
     println!("keyspace {name}: {}", found.replication);
@@ -191,7 +191,10 @@ fn lines(state: &State) -> Vec<String> {
     };
     let mut lines: Vec<String> = names.iter().map(line).collect();
     if let Some(lease) = &state.lease {
-        lines.push(format!("a runner is at work: {}, for {} s at the most", lease.owner, lease.seconds));
+        lines.push(format!(
+            "a schema run is in progress: {}, lease expires within {} s",
+            lease.owner, lease.seconds
+        ));
     }
     lines
 }
@@ -219,10 +222,10 @@ async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<
     let noted = format!("{}:{}", options.datacenter, replication.factor(&options.datacenter));
     let store = store(options).await;
     if generation::stored(store.as_ref()).await?.is_none() {
-        bail!("no node was here yet: the first one notes the replication by itself");
+        bail!("no node has started yet; the first one records the replication automatically");
     }
     generation::note_replication(store.as_ref(), &noted, Change::OnPurpose).await?;
-    println!("{noted} is noted");
+    println!("recorded replication {noted}");
     Ok(Exit::Stopped)
 }
 
@@ -232,16 +235,17 @@ pub(super) async fn refound(settings: Settings, lost: u32) -> anyhow::Result<Exi
     session(&settings).await?;
     let store = store(options(&settings)).await;
     let Some(row) = generation::abandon(store.as_ref(), lost).await? else {
-        bail!("no cluster was founded here yet: the nodes found one by themselves");
+        bail!("no cluster has been bootstrapped here yet; the nodes do that automatically");
     };
     if row.generation <= lost || !row.is_begun_only() {
         bail!(
-            "generation {lost} is not the newest founded one, which is {}: nothing was changed",
+            "generation {lost} is not the latest bootstrapped generation, which is {}: nothing was changed",
             row.fenced_below
         );
     }
     println!(
-        "generation {lost} is given up: a node with cluster.found = \"once\" founds the next one within half a minute"
+        "generation {lost} is abandoned: a node with cluster.found = \"once\" bootstraps the next one \
+         within 30 seconds"
     );
     Ok(Exit::Stopped)
 }

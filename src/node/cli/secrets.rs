@@ -18,7 +18,7 @@ const SHORTEST: usize = 8;
 pub fn hash_password() -> anyhow::Result<Exit> {
     let password = read_password()?;
     if password.chars().count() < SHORTEST {
-        bail!(Wrong(format!("a password has at least {SHORTEST} characters")));
+        bail!(Wrong(format!("a password must have at least {SHORTEST} characters")));
     }
     println!("{}", hash(&password)?);
     Ok(Exit::Stopped)
@@ -27,19 +27,18 @@ pub fn hash_password() -> anyhow::Result<Exit> {
 /// The hash of a password as the contact center's configuration holds it: argon2id in PHC form.
 pub fn hash(password: &str) -> anyhow::Result<String> {
     let hash = argon2::Argon2::default().hash_password(composed(password).as_bytes());
-    hash.map(|hash| hash.to_string())
-        .map_err(|error| anyhow::anyhow!("the password cannot be hashed: {error}"))
+    hash.map(|hash| hash.to_string()).map_err(|error| anyhow::anyhow!("cannot hash the password: {error}"))
 }
 
 /// Makes a key, prints it and its hash.
 pub fn hash_key() -> anyhow::Result<Exit> {
     let mut random = [0; 32];
     aws_lc_rs::rand::fill(&mut random)
-        .map_err(|_| anyhow::anyhow!("the system's random source does not answer"))?;
+        .map_err(|_| anyhow::anyhow!("the system's random number generator is unavailable"))?;
     let key = format!("hk_{}", hex(&random));
-    eprintln!("The key, shown this once; give it to the program that will use it:");
+    eprintln!("API key (shown only once; give it to the client program):");
     println!("{key}");
-    eprintln!("Its hash, for the contact center's configuration:");
+    eprintln!("Hash for the contact center configuration:");
     println!("{}", hex(digest(&SHA256, key.as_bytes()).as_ref()));
     Ok(Exit::Stopped)
 }

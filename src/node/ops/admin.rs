@@ -18,12 +18,12 @@ pub(super) fn admin<'a>(
         Problem::new(
             StatusCode::UNAUTHORIZED,
             "unauthorized",
-            "give an API key or an agent's token: Authorization: Bearer ...",
+            "an API key or agent token is required: Authorization: Bearer ...",
         )
     })?;
     if !person.admin {
         audit(&person.name, what, "", "refused");
-        return Err(Problem::new(StatusCode::FORBIDDEN, "forbidden", "this needs the role admin"));
+        return Err(Problem::new(StatusCode::FORBIDDEN, "forbidden", "the role admin is required"));
     }
     Ok((inside, person))
 }

@@ -109,12 +109,12 @@ impl Ops {
             Role::Edge => probes,
         };
         routes
-            .fallback(|| async { Problem::new(StatusCode::NOT_FOUND, "not_found", "nothing answers here") })
+            .fallback(|| async { Problem::new(StatusCode::NOT_FOUND, "not_found", "path not found") })
             .method_not_allowed_fallback(|| async {
                 Problem::new(
                     StatusCode::METHOD_NOT_ALLOWED,
                     "method_not_allowed",
-                    "this route has other methods",
+                    "method not allowed for this path",
                 )
             })
             .layer(DefaultBodyLimit::max(limits::CENTER_BYTES))
@@ -124,7 +124,7 @@ impl Ops {
 
     fn inside(&self) -> Result<&Inside, Problem> {
         self.inside.get().ok_or_else(|| {
-            Problem::new(StatusCode::SERVICE_UNAVAILABLE, "closing", "this node is starting; ask again")
+            Problem::new(StatusCode::SERVICE_UNAVAILABLE, "closing", "this node is starting; retry shortly")
                 .retry(1)
         })
     }

@@ -19,13 +19,12 @@ use super::{Expect, Report};
   holdfast check target/load/history.jsonl --expect 1000
   holdfast check history.jsonl --search /var/lib/holdfast --search holdfast.log")]
 pub struct CheckArgs {
-    /// The history to judge
+    /// The history file to check
     pub history: PathBuf,
-    /// For the first finding of each kind, show the few lines that prove it, without texts
+    /// For the first finding of each kind, show the minimal history lines that prove it, without message text
     #[arg(long)]
     pub explain: bool,
-    /// After `holdfast load --strew`: a file, or a folder with all below it, in which nothing may stand that was strewn; repeat it
-    /// for each
+    /// After `holdfast load --strew`: a file or directory to search for unmasked test values (repeatable)
     #[arg(long, value_name = "PATH")]
     pub search: Vec<PathBuf>,
     /// What the run must have reached
@@ -66,7 +65,7 @@ impl CheckArgs {
             told.push(finding.kind);
             match super::shrink(&self.history, self.expect, finding)? {
                 Some(lines) => lines.iter().for_each(|line| println!("    {line}")),
-                None => println!("    too many lines are about it to tell which matter"),
+                None => println!("    too many related lines to find a minimal example"),
             }
         }
         Ok(())

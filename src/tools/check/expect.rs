@@ -3,17 +3,16 @@
 /// Bounds of a run.
 #[derive(clap::Args, Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Expect {
-    /// BROKEN unless at least this many messages were acknowledged, so that a run that did nothing is not ok
+    /// Fail unless at least this many messages were acknowledged
     #[arg(long = "expect", default_value_t = 1, value_name = "N")]
     pub acknowledged: u64,
-    /// BROKEN if so many milliseconds passed without an acknowledgement while somebody waited for one
+    /// Fail if clients waited this many milliseconds without any acknowledgement
     #[arg(long, value_name = "MS")]
     pub longest_gap: Option<u64>,
-    /// BROKEN if what a transcript says was due, such as the end of an offer, came so many milliseconds late; the clocks of
-    /// all nodes must agree
+    /// Fail if a timer, such as an offer timeout, fired this many milliseconds late; node clocks must agree
     #[arg(long, value_name = "MS")]
     pub latest: Option<u64>,
-    /// BROKEN if any send was refused, even for now
+    /// Fail if any send was rejected, even temporarily
     #[arg(long)]
     pub no_refusals: bool,
 }

@@ -73,9 +73,9 @@ impl fmt::Display for Figures {
         )?;
         line(f, "send to acknowledgement", &self.ack)?;
         writeln!(f)?;
-        line(f, "send to the other side's screen", &self.screen)?;
+        line(f, "send to delivery", &self.screen)?;
         let (ms, began) = (self.silence.ms(), self.silence.began as f64 / 1e6);
-        write!(f, "\nlongest time without an acknowledgement, ms: {ms}, from second {began:.1}")?;
+        write!(f, "\nlongest gap between acknowledgements, ms: {ms}, starting at second {began:.1}")?;
         write!(f, "\nrefusals:{}", if self.refusals.is_empty() { " none" } else { "" })?;
         self.refusals.iter().try_for_each(|(code, count)| write!(f, " {code} {count}"))
     }

@@ -110,7 +110,7 @@ impl Gather {
 
     fn send(&mut self, send: &Send<'_>) -> Result<(), String> {
         if send.x.as_ref().is_some_and(|text| digest(text) != send.h) {
-            return Err(format!("the digest of message {} is not that of its text", send.m));
+            return Err(format!("the digest of message {} does not match its text", send.m));
         }
         let known = self.ids.get(&send.s).and_then(|ids| ids.get(send.m.as_ref())).copied();
         let message = known.unwrap_or_else(|| self.new_message(send));
@@ -156,7 +156,8 @@ impl Gather {
     fn answer(&mut self, answer: &Answer<'_>) -> Result<(), String> {
         let message = self.ids.get(&answer.s).and_then(|ids| ids.get(answer.m.as_ref())).copied();
         let open = message.and_then(|m| self.open.remove(&(m, answer.n)));
-        let attempt = open.ok_or_else(|| format!("an answer to an attempt at {} not begun", answer.m))?;
+        let attempt =
+            open.ok_or_else(|| format!("a response to an attempt at {} that never started", answer.m))?;
         let entry = &mut self.run.attempts[attempt as usize];
         entry.replied_at = answer.e;
         self.run.ended = self.run.ended.max(answer.e);
@@ -177,7 +178,7 @@ impl Gather {
 
     fn seen(&mut self, event: &Event<'_>) -> Result<Seen, String> {
         if event.x.as_ref().is_some_and(|text| digest(text) != event.h) {
-            return Err(format!("the digest of event {} is not that of its text", event.q));
+            return Err(format!("the digest of event {} does not match its text", event.q));
         }
         if event.x.as_ref().is_some_and(|text| CANARIES.iter().any(|canary| text.contains(canary.as_str()))) {
             self.run.unhidden.push((event.s, event.q));

@@ -60,7 +60,7 @@ impl Searched {
     /// Prints it.
     pub fn print(&self) {
         for file in &self.found {
-            println!("stored: {} has what may not be stored", file.display());
+            println!("stored: {} contains a value that should have been masked", file.display());
         }
         let mebibytes = self.bytes >> 20;
         println!("searched {} files, {mebibytes} MiB: {} with a canary", self.files, self.found.len());

@@ -103,10 +103,10 @@ impl Verdict {
             missed.push(format!("only {some} messages were acknowledged, {all} were expected"));
         }
         if let Some(most) = expect.longest_gap.filter(|most| self.gap_ms > *most) {
-            missed.push(format!("nothing was acknowledged for {} ms, {most} at most", self.gap_ms));
+            missed.push(format!("nothing was acknowledged for {} ms; the limit is {most}", self.gap_ms));
         }
         if expect.no_refusals && self.refusals > 0 {
-            missed.push(format!("{} sends were refused, none may be", self.refusals));
+            missed.push(format!("{} sends were rejected; none are allowed", self.refusals));
         }
         missed
     }

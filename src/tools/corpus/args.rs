@@ -17,11 +17,11 @@ pub struct CorpusArgs {
 /// What to do with a corpus.
 #[derive(Subcommand, Clone, Debug)]
 pub enum CorpusCommand {
-    /// Converts the dataset.json of the Python package chitchat-dataset into a corpus
+    /// Convert dataset.json from the Python package chitchat-dataset into a corpus
     Convert {
         /// The dataset.json inside the package's wheel
         input: PathBuf,
-        /// The corpus to write, JSON lines
+        /// The corpus file to write (JSON Lines)
         output: PathBuf,
     },
 }

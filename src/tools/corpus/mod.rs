@@ -62,12 +62,12 @@ impl Conversation {
 /// If the file cannot be read, a line is no conversation, or there is none.
 pub fn read(path: &Path, most: usize) -> Result<Vec<Conversation>> {
     let bytes = std::fs::read(path).with_context(|| {
-        format!("cannot open the corpus {}; `cargo xtask corpus` makes the standard one", path.display())
+        format!("cannot open the corpus {}; `cargo xtask corpus` generates the standard one", path.display())
     })?;
     let text = saved::text(&bytes).with_context(|| path.display().to_string())?;
     let conversations = reading::conversations(&text, most.min(CORPUS_CONVERSATIONS_MAX));
     let conversations = conversations.map_err(|error| anyhow!("{} {error:#}", path.display()))?;
-    ensure!(!conversations.is_empty(), "the corpus {} has no conversation", path.display());
+    ensure!(!conversations.is_empty(), "the corpus {} contains no conversations", path.display());
     Ok(conversations)
 }
 

@@ -17,7 +17,8 @@ use crate::words::typed::{fold, hint};
 pub(super) fn conversations(text: &str, most: usize) -> Result<Vec<Conversation>> {
     match text.trim_start().chars().next() {
         Some('[') => {
-            let all: Vec<Conversation> = serde_json::from_str(text).context("is no list of conversations")?;
+            let all: Vec<Conversation> =
+                serde_json::from_str(text).context("is not a list of conversations")?;
             Ok(all.into_iter().take(most).collect())
         }
         Some('{' | '#' | '/' | '`') => lines(text, most),
@@ -38,9 +39,9 @@ fn lines(text: &str, most: usize) -> Result<Vec<Conversation>> {
             // One conversation stands on several lines.
             Err(error) if error.is_eof() && conversations.is_empty() => {
                 let all = serde_json::Deserializer::from_str(text).into_iter().take(most);
-                return all.collect::<Result<_, _>>().context("is no conversation");
+                return all.collect::<Result<_, _>>().context("is not a conversation");
             }
-            Err(error) => return Err(error).with_context(|| format!("line {number} is no conversation")),
+            Err(error) => return Err(error).with_context(|| format!("line {number} is not a conversation")),
         }
     }
     Ok(conversations)
@@ -101,7 +102,7 @@ fn side_of(word: &str) -> Result<Side> {
         "agent" => Ok(Side::Agent),
         other => {
             let hint = hint(other, ["customer", "agent"].into_iter());
-            bail!("`{word}` is no side: it is customer or agent{}", hint.trim_end_matches('?'))
+            bail!("invalid side `{word}`: expected customer or agent{}", hint.trim_end_matches('?'))
         }
     }
 }
@@ -109,7 +110,7 @@ fn side_of(word: &str) -> Result<Side> {
 fn millis(text: &str) -> Result<u64> {
     let text = text.trim();
     let number: f64 = if text.is_empty() { 0.0 } else { text.parse().ok().unwrap_or(f64::NAN) };
-    ensure!((0.0..1e15).contains(&number), "`{text}` is no number of milliseconds");
+    ensure!((0.0..1e15).contains(&number), "`{text}` is not a number of milliseconds");
     Ok(number as u64)
 }
 

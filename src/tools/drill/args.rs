@@ -18,76 +18,81 @@ use super::scenario::Scenario;
 #[derive(Args, Clone, Debug)]
 #[command(
     arg_required_else_help = true,
-    after_help = "Before the first drill: a service and agents for its conversations, which no customer ever meets.
-  export HOLDFAST_KEY=...                            # an API key or token of an admin
+    after_help = "Before the first drill, add a service and agents for its canary conversations. Customers never see them.
+  export HOLDFAST_KEY=...                            # an admin's API key or token
   export HOLDFAST_DRILL_PASSWORD=$(openssl rand -hex 16)
   holdfast export > center.toml
   holdfast drill --canaries > canaries.toml
   holdfast apply center.toml canaries.toml
 
 Examples:
-  holdfast drill --plan kill                         # what would be done, to whom, and what speaks against it
+  holdfast drill --plan kill                         # dry run: show the target and the safety checks
   holdfast drill kill --rounds 3
   holdfast drill freeze cut-store rolling --yes --report /tmp/drill
-  holdfast drill custom --break 'ssh cass-2 systemctl stop cassandra' --mend 'ssh cass-2 systemctl start cassandra'
+  holdfast drill custom --break 'ssh cass-2 systemctl stop cassandra' \\
+      --mend 'ssh cass-2 systemctl start cassandra'
 
 Exit codes:
-   0  everything was as promised
-   1  something was not: a bound was missed, or a message is not there
-   2  the command line is wrong
-   3  nothing was begun: something speaks against it
-   4  broken off, and healed"
+   0  passed
+   1  failed: a limit was exceeded, or a message was lost, duplicated or reordered
+   2  invalid command line
+   3  not started: a safety check failed
+   4  aborted; all faults were repaired"
 )]
 pub struct DrillArgs {
-    /// What is to be done, in this order
+    /// Scenarios to run, in order
     #[arg(value_enum, value_name = "SCENARIO", required_unless_present = "canaries")]
     pub scenarios: Vec<Scenario>,
-    /// Say what would be done and what speaks against it, and do nothing
+    /// Dry run: show the targets and the results of the safety checks
     #[arg(long)]
     pub plan: bool,
-    /// Print what the contact center's configuration needs for the drill's conversations, and do nothing
+    /// Print the contact center configuration for the canary conversations and exit
     #[arg(long, conflicts_with_all = ["scenarios", "plan"])]
     pub canaries: bool,
-    /// Do not ask before anything is broken
+    /// Do not ask for confirmation
     #[arg(long)]
     pub yes: bool,
-    /// How often each
+    /// Print a table of all rounds before the summary
+    #[arg(long)]
+    pub verbose: bool,
+    /// Rounds per scenario
     #[arg(long, default_value_t = 1, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=100))]
     pub rounds: u32,
-    /// Seconds that are looked at before and after
+    /// Length in seconds of the measurement windows before and after a fault
     #[arg(long, default_value_t = 10, value_name = "SECONDS", value_parser = clap::value_parser!(u32).range(3..=300))]
     pub window: u32,
-    /// Seconds that the cluster may take to be whole again; Kubernetes waits longer with each restart of a pod
+    /// Seconds allowed for full recovery; Kubernetes backs off longer with each pod restart
     #[arg(long, default_value_t = 180, value_name = "SECONDS")]
     pub patience: u32,
-    /// Promise this pause, in milliseconds beyond a quiet window [default: what each scenario promises]
+    /// Pause limit in milliseconds above the baseline [default: depends on the scenario]
     #[arg(long, value_name = "MS")]
     pub most: Option<f64>,
-    /// Heal and give up when more than so many percent of what people sent in ten seconds have failed
+    /// Abort and repair when more than this percentage of sends fail within ten seconds
     #[arg(long, default_value_t = 20.0, value_name = "PERCENT")]
     pub abort_above: f64,
-    /// Folder for report.html, report.json and the history
+    /// Directory for report.html, report.json and the history
     #[arg(long, default_value = "drill-report", value_name = "FOLDER")]
     pub report: PathBuf,
-    /// URL of any node's ops listener; the others are learned from it
+    /// URL of any node's ops listener; the other nodes are discovered from it
     #[arg(long, value_name = "URL", env = "HOLDFAST_OPS_URL", default_value = "http://127.0.0.1:7082")]
     pub ops: String,
-    /// File that holds an admin's API key or token [default: the variable HOLDFAST_KEY]
+    /// File containing an admin's API key or token [default: the HOLDFAST_KEY environment variable]
     #[arg(long, value_name = "FILE")]
     pub key_file: Option<PathBuf>,
-    /// File that holds the password of the drill's agents [default: the variable HOLDFAST_DRILL_PASSWORD]
+    /// File containing the canary agents' password [default: the HOLDFAST_DRILL_PASSWORD environment
+    /// variable]
     #[arg(long, value_name = "FILE")]
     pub password_file: Option<PathBuf>,
-    /// Where its customers connect, instead of to the nodes themselves: an address in front of them
+    /// Public URL for canary customers, such as a load balancer [default: the nodes' own addresses]
     #[arg(long = "url", value_name = "URL", requires = "staff_urls")]
     pub urls: Vec<String>,
-    /// The same for its agents
+    /// Staff URL for canary agents, such as a load balancer
     #[arg(long = "staff-url", value_name = "URL", requires = "urls")]
     pub staff_urls: Vec<String>,
-    /// For the scenario custom: a shell command that breaks something
+    /// For the custom scenario: the shell command that injects the fault
     #[arg(long = "break", value_name = "COMMAND", requires = "mends")]
     pub breaks: Option<String>,
-    /// The one that mends it, ten seconds later, or as soon as the drill is gone
+    /// The shell command that repairs it; runs after ten seconds, or as soon as the drill exits
     #[arg(long = "mend", value_name = "COMMAND", requires = "breaks")]
     pub mends: Option<String>,
 }
@@ -95,7 +100,7 @@ pub struct DrillArgs {
 fn secret(file: Option<&Path>, variable: &str, what: &str) -> Result<String> {
     let text = match file {
         Some(file) => {
-            std::fs::read_to_string(file).with_context(|| format!("{} cannot be read", file.display()))?
+            std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?
         }
         None => std::env::var(variable).ok().with_context(|| format!("{variable} is not set: {what}"))?,
     };
@@ -104,7 +109,7 @@ fn secret(file: Option<&Path>, variable: &str, what: &str) -> Result<String> {
 
 impl DrillArgs {
     pub(super) fn key(&self) -> Result<SecretString> {
-        secret(self.key_file.as_deref(), "HOLDFAST_KEY", "an API key or token of an admin").map(Into::into)
+        secret(self.key_file.as_deref(), "HOLDFAST_KEY", "an admin's API key or token").map(Into::into)
     }
 
     /// The password of the canaries' agents.
@@ -112,7 +117,7 @@ impl DrillArgs {
     /// # Errors
     /// If nobody says it.
     pub fn password(&self) -> Result<String> {
-        let what = "the password of the drill's agents, see holdfast drill --help";
+        let what = "the canary agents' password; see holdfast drill --help";
         secret(self.password_file.as_deref(), "HOLDFAST_DRILL_PASSWORD", what)
     }
 

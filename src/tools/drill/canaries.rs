@@ -32,10 +32,10 @@ pub fn center(hash: &str) -> String {
     // A seat is free only when its last conversation is concluded, so each agent has a few more than their share.
     let capacity = SESSIONS / AGENTS + 5;
     let mut text = format!(
-        "# For `holdfast drill`: conversations of its own, which no customer ever meets.\n\
-         [unit.{NAME}]\ntitle = \"Drills\"\n\n[queue.{NAME}]\nunit = \"{NAME}\"\noffer_timeout = \"30s\"\n\n\
-         [service.{NAME}]\nunit = \"{NAME}\"\nqueue = \"{NAME}\"\nanonymous = true\n\
-         [service.{NAME}.limits]\nevents_per_second = 1000\nburst = 1000\n"
+        "# For `holdfast drill`: canary conversations, which customers never see.\n[unit.{NAME}]\ntitle = \
+         \"Drills\"\n\n[queue.{NAME}]\nunit = \"{NAME}\"\noffer_timeout = \
+         \"30s\"\n\n[service.{NAME}]\nunit = \"{NAME}\"\nqueue = \"{NAME}\"\nanonymous = \
+         true\n[service.{NAME}.limits]\nevents_per_second = 1000\nburst = 1000\n"
     );
     for number in 1..=AGENTS {
         let _ = write!(
@@ -81,14 +81,16 @@ pub async fn start(
     let clock = Clock::start();
     while playing.acknowledged().is_some_and(|count| count < 2 * SESSIONS as u64) {
         if Duration::from_micros(clock.micros()) > DRILL_WARM_UP {
-            bail!("the canaries do not talk after {DRILL_WARM_UP:?}: are their agents offered anything?");
+            bail!("no canary messages after {DRILL_WARM_UP:?}: do the canary agents receive offers?");
         }
         Clock::sleep(LOAD_GLANCE).await;
     }
     if playing.acknowledged().is_none() {
-        let ended = playing.report().await.and_then(|report| bail!("they have ended: {}", report.verdict));
+        let ended =
+            playing.report().await.and_then(|report| bail!("the canaries stopped: {}", report.verdict));
         return ended.context(
-            "the canaries cannot talk; what the contact center needs for them: holdfast drill --canaries",
+            "cannot start the canary conversations; holdfast drill --canaries prints the configuration \
+             they need",
         );
     }
     Ok(playing)

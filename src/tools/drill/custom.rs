@@ -27,14 +27,14 @@ pub fn play(commands: &Commands, lasts: Duration) -> Result<()> {
         .process_group(0)
         .stdin(Stdio::piped())
         .spawn()
-        .context("nobody would mend it: a second process cannot be started")?;
+        .context("cannot start the watchdog process that would run --mend")?;
     let line = mender.stdin.take();
     let broken = Command::new("sh").args(["-c", &commands.breaks]).status();
     let broken = broken.context("--break needs a shell")?;
     if !broken.success() {
         drop(line);
         mender.wait()?;
-        bail!("--break has failed ({broken}); --mend was run all the same");
+        bail!("--break failed ({broken}); --mend was run anyway");
     }
     Clock::spawn(async move {
         Clock::sleep(lasts).await;
@@ -57,6 +57,6 @@ pub fn mend(within: Duration, command: &str) -> Result<()> {
     // Either the time is over, or nobody is at the other end any more.
     let _ = told.recv_timeout(within);
     let mended = Command::new("sh").args(["-c", command]).status()?;
-    ensure!(mended.success(), "--mend has failed ({mended}): mend it yourself: {command}");
+    ensure!(mended.success(), "--mend failed ({mended}); repair the fault manually: {command}");
     Ok(())
 }

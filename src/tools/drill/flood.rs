@@ -14,7 +14,7 @@ use crate::tools::clock::Clock;
 pub async fn open(door: &str, lasts: Duration) -> Result<()> {
     let all = (0..DRILL_FLOOD).map(|_| timeout(DRILL_ANSWER_WAIT, TcpStream::connect(door)));
     let open: Vec<TcpStream> = join_all(all).await.into_iter().flatten().flatten().collect();
-    ensure!(!open.is_empty(), "no connection to {door} can be made");
+    ensure!(!open.is_empty(), "cannot connect to {door}");
     eprintln!("    {} connections are open", open.len());
     Clock::spawn(async move {
         Clock::sleep(lasts).await;

@@ -91,7 +91,7 @@ impl DrillArgs {
             if self.urls.is_empty() { nodes.doors()? } else { (self.urls.clone(), self.staff_urls.clone()) };
         nodes.hold().await?;
         std::fs::create_dir_all(&self.report).context("--report")?;
-        eprintln!("--- conversations of the drill's own begin");
+        eprintln!("--- starting canary conversations");
         let canaries = canaries::start(self, doors, &self.history()).await?;
         Ok(Begun::Yes(nodes, canaries))
     }
@@ -103,7 +103,7 @@ impl DrillArgs {
     async fn play(&self, nodes: &Nodes, canaries: Playing) -> Result<ExitCode> {
         let began = jiff::Timestamp::from_microsecond(i64::try_from(now())?)?.to_string();
         let (rounds, broken) = self.drill(nodes, &canaries).await;
-        eprintln!("--- what was said is read back");
+        eprintln!("--- verifying transcripts");
         canaries.end();
         let judged = canaries.report().await?;
         let report =
@@ -122,16 +122,16 @@ impl DrillArgs {
                 "{:<12} {}{}",
                 scenario.name(),
                 scenario.words(),
-                if victims.is_empty() { String::new() } else { format!(": {victims} as things stand") }
+                if victims.is_empty() { String::new() } else { format!(": currently {victims}") }
             );
             for why in margin::refusals(*scenario, status, standings) {
                 is_clear = false;
-                println!("{:<12} REFUSED: {why}", "");
+                println!("{:<12} BLOCKED: {why}", "");
             }
             let alone = margin::left_alone(*scenario, standings);
             if !alone.is_empty() {
                 println!(
-                    "{:<12} nothing is known to start them again: be ready to ({})",
+                    "{:<12} no supervisor detected; be ready to restart manually: {}",
                     "",
                     alone.join(", ")
                 );
@@ -145,8 +145,8 @@ impl DrillArgs {
         if self.yes {
             return Ok(true);
         }
-        ensure!(std::io::stdin().is_terminal(), "nobody can be asked: --yes says that this is wanted");
-        eprint!("People who chat now will notice some of this. Go on? Type yes: ");
+        ensure!(std::io::stdin().is_terminal(), "cannot ask for confirmation without a terminal: pass --yes");
+        eprint!("This drill will affect live conversations. Type yes to continue: ");
         let mut answer = String::new();
         std::io::stdin().lock().read_line(&mut answer)?;
         Ok(answer.trim() == "yes")
@@ -164,7 +164,7 @@ impl DrillArgs {
         };
         let broken = tokio::select! {
             done = all => done.err().map(|error| format!("{error:#}")),
-            _ = tokio::signal::ctrl_c() => Some("by Ctrl-C".to_owned()),
+            _ = tokio::signal::ctrl_c() => Some("interrupted by Ctrl-C".to_owned()),
             // It never ends before the others.
             () = keep(nodes) => None,
         };
@@ -195,8 +195,8 @@ impl DrillArgs {
         let verdict = Some((judged.verdict.is_ok(), judged.verdict.to_string()));
         let report = Report { began, rounds, findings, verdict, broken };
         report.write(&self.report, history)?;
-        report.print();
-        eprintln!("with a picture: {}", self.report.join("report.html").display());
+        report.print(self.verbose);
+        eprintln!("full report: {}", self.report.join("report.html").display());
         Ok(report)
     }
 }
@@ -212,7 +212,7 @@ async fn keep(nodes: &Nodes) {
 
 impl Drill<'_> {
     async fn scenario(&self, scenario: Scenario, rounds: &mut Vec<Round>) -> Result<()> {
-        eprintln!("--- {}: a quiet window first", scenario.name());
+        eprintln!("--- {}: measuring the baseline", scenario.name());
         let from = now();
         self.watch(self.args.window()).await?;
         let quiet = Span { from, to: now() };

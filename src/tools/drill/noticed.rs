@@ -79,16 +79,15 @@ pub fn judge(scenario: Scenario, rounds: &[Noticed], most: Option<f64>) -> Vec<F
     let mut findings = Vec::new();
     let mut pause = |whose: &str, spread: Spread, most: Option<f64>| {
         if let Some(most) = most.filter(|_| spread.count > 0) {
-            let what =
-                format!("{}: pause of the {} conversations {whose}, p99", scenario.name(), spread.count);
+            let what = format!("{}: p99 pause of {} {whose} conversations", scenario.name(), spread.count);
             findings.push(Finding { what, found: spread.p99, most: (beyond + most).ceil(), unit: "ms" });
         }
     };
-    pause("that were hit", hit, promised(bounds.hit));
-    pause("that were not", others, promised(bounds.others));
+    pause("affected", hit, promised(bounds.hit));
+    pause("unaffected", others, promised(bounds.others));
     if bounds.no_failure && !rounds.is_empty() {
         let found = rounds.iter().map(|one| one.failed).sum::<usize>() as f64;
-        let what = format!("{}: requests that failed", scenario.name());
+        let what = format!("{}: failed requests", scenario.name());
         findings.push(Finding { what, found, most: 0.0, unit: "" });
     }
     findings

@@ -47,7 +47,7 @@ pub fn now() -> Moment {
 
 /// What went wrong beyond what a drill may cost.
 #[derive(Debug, thiserror::Error)]
-#[error("broken off: {0:.0} % of what people sent lately has failed; everything is healed")]
+#[error("aborted: {0:.0} % of recent sends failed; all faults were repaired")]
 pub struct Suffering(f64);
 
 impl Drill<'_> {
@@ -69,13 +69,13 @@ impl Drill<'_> {
         if let Some(share) = guard.suffering().filter(|share| *share > most) {
             bail!(Suffering(share * 100.0));
         }
-        ensure!(self.canaries.acknowledged().is_some(), "the canaries have given up");
+        ensure!(self.canaries.acknowledged().is_some(), "the canaries stopped");
         Ok(())
     }
 
     /// Does it once.
     pub async fn round(&self, (scenario, number): (Scenario, u32), quiet: Span) -> Result<Round> {
-        let status = self.whole().await.context("the cluster is not whole")?;
+        let status = self.whole().await.context("the cluster has not fully recovered")?;
         let victims = margin::victims(scenario, &status);
         let suspected = suspected(&self.nodes.metrics().await);
         let from = now();
@@ -104,7 +104,7 @@ impl Drill<'_> {
             }
             (Scenario::Flood, None) => {
                 let at = self.nodes.places.iter().find(|place| victims.contains(&place.name));
-                flood::open(&at.context("nobody to flood")?.public, DRILL_LASTS).await
+                flood::open(&at.context("no listener to flood")?.public, DRILL_LASTS).await
             }
             (Scenario::Custom, None) => custom::play(&self.args.custom()?, DRILL_LASTS),
             _ => Ok(()),
@@ -133,7 +133,7 @@ impl Drill<'_> {
             }
             Clock::sleep(Duration::from_millis(100)).await;
         }
-        bail!("{victim} does not stop");
+        bail!("{victim} did not stop");
     }
 
     /// How the cluster stands, if every node is up and says so of all others.
@@ -141,7 +141,7 @@ impl Drill<'_> {
         let mut statuses = self.nodes.statuses().await;
         let missing = missing(self.nodes, &statuses);
         ensure!(missing.is_empty(), missing.join(", "));
-        statuses.pop().context("nobody answers")
+        statuses.pop().context("no node responds")
     }
 
     /// Lets a window pass and waits for a whole cluster; the last moment at which something was missing.
@@ -155,7 +155,7 @@ impl Drill<'_> {
                 Ok(_) if passed >= window => return Ok(missed),
                 Ok(_) => {}
                 Err(why) if passed >= window + self.args.patience() => {
-                    return Err(why.context(format!("not whole again after {} s", passed.as_secs())));
+                    return Err(why.context(format!("not recovered after {} s", passed.as_secs())));
                 }
                 Err(_) => missed = now(),
             }
@@ -170,13 +170,13 @@ impl Drill<'_> {
 
 /// Victims for people.
 fn said(victims: &[String]) -> String {
-    if victims.is_empty() { "nobody is hit".to_owned() } else { victims.join(", ") }
+    if victims.is_empty() { "no target node".to_owned() } else { victims.join(", ") }
 }
 
 /// What anybody misses.
 fn missing(nodes: &Nodes, statuses: &[Status]) -> Vec<String> {
     let silent = nodes.places.iter().filter(|place| statuses.iter().all(|status| status.node != place.name));
-    let silent = silent.map(|place| format!("{} does not answer", place.name));
+    let silent = silent.map(|place| format!("no response from {}", place.name));
     let mut all: Vec<String> = silent.chain(statuses.iter().flat_map(Status::missing)).collect();
     all.sort_unstable();
     all.dedup();

@@ -10,33 +10,33 @@ use crate::limits::DRILL_LASTS;
 /// A kind of trouble, or of work that an operator does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Scenario {
-    /// Nothing is done: what people notice on a quiet day
+    /// Inject no fault: measure the baseline
     Noop,
-    /// A node that owns conversations is killed
+    /// Kill a node that owns conversations
     Kill,
-    /// The node that leads the agreement on who owns what is killed
+    /// Kill the Raft leader
     KillLeader,
-    /// Two nodes that own conversations are killed at once, of at least five
+    /// Kill two nodes at once; needs at least five
     KillTwo,
-    /// A node stands still for ten seconds and goes on
+    /// Freeze a node for ten seconds
     Freeze,
-    /// A node and the others do not hear each other for ten seconds
+    /// Partition a node from its peers for ten seconds
     CutPeers,
-    /// The store does not answer one node for ten seconds
+    /// Partition a node from the store for ten seconds
     CutStore,
-    /// Every node waits 50 ms longer for the store, for ten seconds
+    /// Add 50 ms of store latency on every node for ten seconds
     SlowStore,
-    /// The store has no room for new messages for ten seconds
+    /// Simulate a full store for ten seconds
     FullStore,
-    /// A node's clock is 30 seconds ahead for ten seconds
+    /// Set a node's clock 30 seconds ahead for ten seconds
     Clock,
-    /// A node gives its conversations away, and takes its share again
+    /// Drain a node, then undrain it
     Drain,
-    /// Each node in turn stops in order and is started again
+    /// Restart each node gracefully in turn
     Rolling,
-    /// A thousand connections that say nothing, for ten seconds
+    /// Hold 1,000 idle connections for ten seconds
     Flood,
-    /// A command of yours breaks something (--break) and another one mends it (--mend)
+    /// Inject a fault with your own command (--break) and repair it with another (--mend)
     Custom,
 }
 

@@ -13,7 +13,7 @@ pub enum ReadError {
     #[error("cannot read the history: {0}")]
     Io(#[from] std::io::Error),
     /// The first line is no header.
-    #[error("line 1 is not the header of a history; was this file written by `holdfast load`?")]
+    #[error("line 1 is not a history header; was this file written by `holdfast load`?")]
     NoHeader,
     /// A later release wrote it.
     #[error("the history has version {0}, this build reads up to {VERSION}: use the release that wrote it")]
@@ -65,7 +65,7 @@ fn next_line(input: &mut impl BufRead, buffer: &mut Vec<u8>, number: u64) -> Res
         return Ok(false);
     }
     if buffer.last() != Some(&b'\n') {
-        let why = "the line does not end: the history was cut off while it was written".into();
+        let why = "incomplete line: the history was truncated while being written".into();
         return Err(ReadError::Line { line: number, why });
     }
     Ok(true)

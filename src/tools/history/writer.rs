@@ -65,7 +65,7 @@ impl HistoryWriter {
         self.chunks = None;
         match self.thread.take().map(JoinHandle::join) {
             Some(Ok(written)) => written.context("cannot write the history"),
-            Some(Err(_)) => anyhow::bail!("the history's thread ended in a panic"),
+            Some(Err(_)) => anyhow::bail!("the history writer panicked"),
             None => Ok(()),
         }
     }

@@ -25,89 +25,90 @@ use crate::words::saved;
   holdfast load --corpus corpus.jsonl --agents agents.txt --pace recorded --sessions 2000 --duration 600
   holdfast load --synthetic --size 100 --agents-count 10 --password secret --sessions 100 --duration 30")]
 pub struct LoadArgs {
-    /// Public listener; repeat it for each node of a cluster
+    /// Public listener URL; repeat for each node of a cluster
     #[arg(long = "url", default_values = ["http://127.0.0.1:7080"], value_name = "URL")]
     pub urls: Vec<String>,
-    /// Staff listener; repeat it for each node of a cluster
+    /// Staff listener URL; repeat for each node of a cluster
     #[arg(long = "staff-url", default_values = ["http://127.0.0.1:7081"], value_name = "URL")]
     pub staff_urls: Vec<String>,
-    /// Operations listener of a node that is asked who owns what, so that a shard with two owners is found; repeat it for each
+    /// Ops listener URL, polled to detect shards with two owners; repeat for each node
     #[arg(long = "ops-url", value_name = "URL", requires = "ops_key")]
     pub ops_urls: Vec<String>,
-    /// An admin's key for --ops-url
+    /// Admin API key for --ops-url
     #[arg(long, env = "HOLDFAST_ADMIN_KEY", hide_env_values = true, value_name = "KEY")]
     pub ops_key: Option<String>,
-    /// File with the agents that sign in, a name and a password on each line
+    /// File of agent credentials, one name and password per line
     #[arg(long, value_name = "FILE", conflicts_with = "agents_count")]
     pub agents: Option<PathBuf>,
-    /// Agents are named by this and a number from 1 to --agents-count
+    /// Prefix of agent names, followed by a number from 1 to --agents-count
     #[arg(long, default_value = "load-", value_name = "PREFIX")]
     pub agents_prefix: String,
-    /// How many agents sign in; together their capacity should be at least --sessions
+    /// Number of agents; their total capacity should be at least --sessions
     #[arg(long, default_value_t = 20, value_name = "N")]
     pub agents_count: usize,
     /// Password of the numbered agents
     #[arg(long, env = "HOLDFAST_LOAD_PASSWORD", hide_env_values = true, value_name = "PASSWORD")]
     pub password: Option<String>,
-    /// Service that customers ask for
+    /// Service that customers request
     #[arg(long, default_value = "default", value_name = "NAME")]
     pub service: String,
-    /// Disposition that agents conclude with
+    /// Disposition that agents set at wrap-up
     #[arg(long, default_value = "resolved", value_name = "CODE")]
     pub disposition: String,
-    /// Every Nth conversation is handed to a colleague in the middle; 0 for none
+    /// Transfer every Nth conversation to another agent; 0 for none
     #[arg(long, default_value_t = 0, value_name = "N")]
     pub transfer_every: usize,
-    /// Seconds that agents take at most to answer an offer, and to conclude
+    /// Maximum seconds that agents take to accept an offer and to wrap up
     #[arg(long, default_value_t = 0.0, value_name = "SECONDS")]
     pub hesitation: f64,
-    /// Strew numbers of cards and accounts and e-mail addresses among what is said, at every door; the service must have
-    /// masks = ["card", "iban", "email"]. Then look for them with `holdfast check --search`
+    /// Insert test card numbers, IBANs and email addresses through every API; the service must have masks =
+    /// ["card", "iban", "email"]. Then search for leaks with `holdfast check --search`
     #[arg(long, conflicts_with = "synthetic")]
     pub strew: bool,
-    /// How customers reach the server
+    /// Transport that customers use
     #[arg(long, value_enum, default_value_t = Transport::Ws)]
     pub transport: Transport,
-    /// Conversations to play, a file made by `cargo xtask corpus` or `holdfast corpus`, or a CSV with conversation, side, at_ms, text
+    /// Conversations to replay: a file from `cargo xtask corpus` or `holdfast corpus`, or a CSV with the
+    /// columns conversation, side, at_ms, text
     #[arg(long, value_name = "FILE", required_unless_present = "synthetic")]
     pub corpus: Option<PathBuf>,
-    /// Instead of a corpus: customers send texts of --size bytes as fast as acknowledged, agents only read
+    /// Use no corpus: customers send --size bytes as fast as they are acknowledged, and agents only read
     #[arg(long, conflicts_with = "corpus")]
     pub synthetic: bool,
-    /// Bytes of a synthetic text, at least 16
+    /// Size of a synthetic message in bytes, at least 16
     #[arg(long, default_value_t = 100, value_name = "BYTES")]
     pub size: usize,
-    /// Sends that a synthetic customer has under way at once
+    /// Sends in flight per synthetic customer
     #[arg(long, default_value_t = 1, value_name = "N")]
     pub outstanding: usize,
-    /// Of how many conversations the synthetic customers say anything; the others listen [default: of all]
+    /// Number of conversations in which synthetic customers send; the rest are idle [default: all]
     #[arg(long, value_name = "N")]
     pub talkers: Option<usize>,
-    /// How fast a corpus is played
+    /// Replay pace of a corpus
     #[arg(long, value_enum, default_value_t = PaceName::Fast)]
     pub pace: PaceName,
-    /// How many times faster than recorded, for --pace recorded
+    /// Speed-up factor for --pace recorded
     #[arg(long, default_value_t = 1.0, value_name = "X")]
     pub speed: f64,
-    /// Open loop: so many sends per second over all sessions, latencies counted from the intended starts
+    /// Open-loop rate in sends per second over all sessions; latency is measured from the intended send time
     #[arg(long, value_name = "N", conflicts_with = "pace")]
     pub rate: Option<f64>,
-    /// Sessions at once
+    /// Concurrent sessions
     #[arg(long, default_value_t = 50, value_name = "N")]
     pub sessions: usize,
-    /// Sessions in all [default: the corpus once; as many as at once if synthetic]
+    /// Total sessions [default: one pass over the corpus, or --sessions with --synthetic]
     #[arg(long, value_name = "N")]
     pub conversations: Option<usize>,
-    /// Seconds after which no session is begun and nothing is typed any more
+    /// Stop starting sessions and sending messages after this many seconds
     #[arg(long, value_name = "SECONDS")]
     pub duration: Option<f64>,
-    /// Seconds over which the first sessions are begun
+    /// Ramp-up time in seconds
     #[arg(long, default_value_t = 0.0, value_name = "SECONDS")]
     pub ramp: f64,
-    /// Seconds without any progress after which a conversation is given up
+    /// Abandon a conversation after this many seconds without progress
     #[arg(long, default_value_t = 300.0, value_name = "SECONDS")]
     pub patience: f64,
-    /// Where the history is written, for `holdfast check`
+    /// History file to write, for `holdfast check`
     #[arg(long, default_value = "history.jsonl", value_name = "FILE")]
     pub history: PathBuf,
     /// What the run must reach
@@ -155,7 +156,7 @@ impl LoadArgs {
         let all_plain = self.urls.iter().chain(&self.staff_urls).chain(&self.ops_urls).all(plain);
         ensure!(
             all_plain,
-            "--url, --staff-url and --ops-url must begin with http://: the load tool speaks no TLS"
+            "--url, --staff-url and --ops-url must begin with http://: the load tool does not support TLS"
         );
         let duration = self.duration.map(Duration::try_from_secs_f64).transpose().context("--duration")?;
         Ok(Options {
@@ -190,7 +191,7 @@ impl LoadArgs {
             let count = conversations.len();
             return Ok((Content::Corpus(conversations), count));
         }
-        ensure!(self.duration.is_some(), "--synthetic needs --duration: its senders stop then");
+        ensure!(self.duration.is_some(), "--synthetic requires --duration");
         ensure!((16..=32 * 1024).contains(&self.size), "--size must be 16 to 32768 bytes");
         ensure!((1..=64).contains(&self.outstanding), "--outstanding must be 1 to 64");
         let talkers = self.talkers.unwrap_or(usize::MAX);
@@ -218,7 +219,7 @@ impl LoadArgs {
             return Ok(agents);
         }
         ensure!(self.agents_count > 0, "--agents-count must be at least 1");
-        let password = self.password.clone().context("the agents' password is missing: --password")?;
+        let password = self.password.clone().context("--password is required for the numbered agents")?;
         let agent =
             |n| Credential { agent: format!("{}{n}", self.agents_prefix), password: password.clone() };
         Ok((1..=self.agents_count).map(agent).collect())

@@ -168,7 +168,7 @@ impl Customer {
                 }
                 Ok(Got::Lost) => return End::Lost,
                 Ok(Got::Over) => {
-                    self.broken("it was over before all was said");
+                    self.broken("it ended before all messages were sent");
                     return End::Over;
                 }
                 Ok(Got::Denied) => {
@@ -225,7 +225,7 @@ impl Customer {
     fn hear(&mut self, text: &str, connection: u32) -> bool {
         self.heard = self.run.now();
         let Ok(frame) = serde_json::from_str::<Frame<'_>>(text) else {
-            self.run.counts.refused("a frame", "not understood");
+            self.run.counts.refused("a frame", "cannot be parsed");
             return true;
         };
         if let Some(event) = frame.event.as_ref().filter(|event| event.seq > 0) {
@@ -275,7 +275,7 @@ impl Customer {
         let planned = self.part.talk().planned.load(Ordering::Relaxed);
         let stuck = now > self.part.moved.max(planned) + micros(self.run.options.patience);
         if stuck && self.closing.is_none() {
-            self.broken("nothing happened for too long");
+            self.broken("timed out without progress");
             self.closing = Some(now);
         }
         false

@@ -97,7 +97,7 @@ impl Playing {
     /// # Errors
     /// As [`run()`].
     pub async fn report(mut self) -> Result<Report> {
-        self.played.join_next().await.context("nothing was played")?.context("the run ended in a panic")?
+        self.played.join_next().await.context("no conversations were run")?.context("the run panicked")?
     }
 }
 
@@ -109,7 +109,7 @@ async fn finish(mut run: Arc<Run>) -> Result<()> {
             Ok(run) => return run.into_history().finish(),
             Err(run) => run,
         };
-        ensure!(run.now() < deadline, "a client of the run is still at work");
+        ensure!(run.now() < deadline, "a client is still running");
         Clock::sleep(LOAD_GLANCE).await;
     }
 }
@@ -135,7 +135,7 @@ async fn interrupted(run: Arc<Run>) {
         if run.is_late() {
             std::process::exit(INTERRUPTED);
         }
-        eprintln!("nothing more is typed; what was said is judged");
+        eprintln!("stopping; checking the messages sent so far");
         run.end();
     }
 }
@@ -197,7 +197,7 @@ async fn customers(run: &Arc<Run>) -> Result<()> {
     }
     let mut played = Ok(());
     while let (Ok(()), Some(done)) = (&played, seats.join_next().await) {
-        played = done.context("a customer ended in a panic").flatten();
+        played = done.context("a customer task panicked").flatten();
     }
     seats.shutdown().await;
     played
@@ -228,6 +228,6 @@ async fn conclusions(run: &Arc<Run>) {
     }
     let open = run.talks.iter().filter(|t| played(t) && !t.concluded.load(Ordering::Acquire)).count();
     if open > 0 {
-        eprintln!("{open} conversations could not be concluded within {LOAD_END_WAIT:?}");
+        eprintln!("{open} conversations did not finish within {LOAD_END_WAIT:?}");
     }
 }

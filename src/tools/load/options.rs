@@ -11,11 +11,11 @@ use crate::tools::corpus::Conversation;
 pub enum Transport {
     /// One WebSocket for both directions
     Ws,
-    /// Requests to send, server-sent events to listen
+    /// HTTP requests to send, server-sent events to receive
     Sse,
-    /// Requests to send, long polling to listen
+    /// HTTP requests to send, long polling to receive
     Poll,
-    /// Each of them for a third of the customers
+    /// Each transport for a third of the customers
     Mixed,
 }
 

@@ -38,6 +38,6 @@ fn line(run: &Run, acked: u64, rate: f64) -> String {
     let counts = &run.counts;
     let (repeated, again) =
         (counts.repeated.load(Ordering::Relaxed), counts.reconnected.load(Ordering::Relaxed));
-    let refusal = counts.refusal.lock().clone().map(|r| format!(", last refusal: {r}")).unwrap_or_default();
-    format!("{acked} acknowledged, {rate:.0}/s, {repeated} repeated, {again} reconnections{refusal}")
+    let refusal = counts.refusal.lock().clone().map(|r| format!(", last error: {r}")).unwrap_or_default();
+    format!("{acked} acknowledged, {rate:.0}/s, {repeated} retried, {again} reconnects{refusal}")
 }

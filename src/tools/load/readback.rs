@@ -42,7 +42,7 @@ pub(super) async fn agent(run: &Arc<Run>, index: usize, log: &mut ActorLog, toke
 fn keep(run: &Run, log: &mut ActorLog, opened: &Opened, text: Option<String>) {
     let Some(text) = text else { return };
     let Ok(transcript) = serde_json::from_str::<wire::Transcript<'_>>(&text) else {
-        return run.counts.refused("a transcript", "not understood");
+        return run.counts.refused("a transcript", "cannot be parsed");
     };
     let (a, s) = (log.number(), opened.number);
     for event in &transcript.events {

@@ -147,7 +147,7 @@ impl Run {
             .timeout(crate::limits::LOAD_ANSWER_WAIT)
             .tcp_nodelay(true)
             .build()
-            .context("cannot make an HTTP client")?;
+            .context("cannot create an HTTP client")?;
         // Together: all that is prepared below takes a tenth of a second for many conversations.
         let (clock, began_unix_ms) = (Clock::start(), Clock::unix_millis());
         Ok(Self {

@@ -41,13 +41,13 @@ async fn a_cluster_is_looked_at_before_and_after_the_first_node() {
     let Some(fresh) = Fresh::of("looked").await else { return };
     let (_, findings) = look(&fresh, |_| {}).await;
     is(&findings, "schema", Severity::Refuse, "run holdfast schema apply");
-    is(&findings, "strategy", Severity::Refuse, "there is no keyspace");
+    is(&findings, "strategy", Severity::Refuse, "does not exist");
 
     fresh.tables().await;
     let (facts, findings) = look(&fresh, |_| {}).await;
     is(&findings, "schema", Severity::Ok, "complete");
     is(&findings, "redundancy", Severity::Warn, "no redundancy");
-    is(&findings, "shards", Severity::Ok, "no node was here yet");
+    is(&findings, "shards", Severity::Ok, "no node has started yet");
     for code in
         ["ttl", "read_repair", "gc_grace", "compaction", "fences", "durable_writes", "datacenter", "servers"]
     {
@@ -74,7 +74,7 @@ async fn a_cluster_is_looked_at_before_and_after_the_first_node() {
     is(&findings, "fences", Severity::Ok, "of generation 1");
     assert_eq!(facts.cluster.as_ref().map(|cluster| cluster.generation), Some(2));
     let (_, findings) = look(&fresh, |wanted| wanted.shards = 64).await;
-    is(&findings, "shards", Severity::Refuse, "born with 256 shards");
+    is(&findings, "shards", Severity::Refuse, "created with 256 shards");
     let refused = generation::generation(&*store, 64, [9; 32]).await;
     assert!(matches!(refused, Err(GenerationError::Shards { stored: 256, wanted: 64 })), "{refused:?}");
     store.close();
@@ -108,7 +108,7 @@ async fn what_an_operator_altered_is_found() {
     generation::generation(&*store, 256, [9; 32]).await.expect("born");
     fresh.run("DELETE FROM @.fences WHERE bucket = 0x0000000305").await;
     let (_, findings) = look(&fresh, |_| {}).await;
-    is(&findings, "fences", Severity::Refuse, "1 fences of generation 3 are gone");
+    is(&findings, "fences", Severity::Refuse, "1 fences of generation 3 are missing");
     // As the runbook says.
     fresh
         .run("INSERT INTO @.fences (bucket, incarnation, body) VALUES (0x0000000305, 0x0000000000000000, 0x)")
@@ -147,7 +147,7 @@ async fn a_replication_that_was_changed_is_refused_until_it_is_accepted() {
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(3).cql())).await;
     let (facts, findings) = look(&fresh, |_| {}).await;
     if facts.local().count() < 3 {
-        is(&findings, "quorum", Severity::Refuse, "could not be read");
+        is(&findings, "quorum", Severity::Refuse, "could not read at quorum");
         is(&findings, "redundancy", Severity::Refuse, "a quorum is 2");
     } else {
         let what = format!("schema accept --replication \"{later}\"");
@@ -159,9 +159,9 @@ async fn a_replication_that_was_changed_is_refused_until_it_is_accepted() {
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
     accept(&fresh, &store, &later).await;
     let (_, findings) = look(&fresh, |_| {}).await;
-    is(&findings, "replication_changed", Severity::Refuse, &format!("but {later} was noted"));
+    is(&findings, "replication_changed", Severity::Refuse, &format!("but {later} was recorded"));
     let (_, findings) = look(&fresh, |wanted| wanted.datacenter = "elsewhere".into()).await;
-    is(&findings, "datacenter", Severity::Refuse, "no server is in data centre elsewhere");
+    is(&findings, "datacenter", Severity::Refuse, "no server is in datacenter elsewhere");
     fresh.run("ALTER KEYSPACE @ WITH durable_writes = false").await;
     let (_, findings) = look(&fresh, |_| {}).await;
     is(&findings, "durable_writes", Severity::Refuse, "commit log");

@@ -144,7 +144,7 @@ async fn a_node_waits_for_a_cluster_that_is_away_and_outlives_its_loss() {
     };
     fresh.tables().await;
     let node = Node::start(&fresh, &door.to_string());
-    let starting = || node.get("/readyz").filter(|(_, body)| body.contains("waits for Cassandra"));
+    let starting = || node.get("/readyz").filter(|(_, body)| body.contains("waiting for Cassandra"));
     let (status, body) = until("the node to say what it waits for", starting).await;
     assert!(status == 503 && body.contains("\"phase\":\"starting\""), "{status} {body}");
     assert_eq!(node.get("/livez").map(|(status, _)| status), Some(200));

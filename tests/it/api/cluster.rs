@@ -17,10 +17,10 @@ async fn a_node_on_the_embedded_store_has_no_cluster_and_says_so() {
     }
     let said = node.command_line(&["cluster", "status"]).await;
     assert_eq!(said.status.code(), Some(1));
-    assert!(String::from_utf8_lossy(&said.stderr).contains("no member of a cluster"), "{said:?}");
+    assert!(String::from_utf8_lossy(&said.stderr).contains("not a cluster member"), "{said:?}");
     let drain = node.command_line(&["cluster", "drain", "n1"]).await;
     assert_eq!(drain.status.code(), Some(1));
-    assert!(String::from_utf8_lossy(&drain.stderr).contains("no member of a cluster"), "{drain:?}");
+    assert!(String::from_utf8_lossy(&drain.stderr).contains("not a cluster member"), "{drain:?}");
 }
 
 #[tokio::test]

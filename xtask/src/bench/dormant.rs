@@ -12,10 +12,10 @@ use super::{fill, folder, ids, machine};
 /// Sleeping sessions.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Sleeping sessions
+    /// Number of dormant sessions
     #[arg(long, default_value_t = 1_000_000)]
     count: u64,
-    /// Use the store of the run before
+    /// Reuse the store of the previous run
     #[arg(long)]
     again: bool,
 }
@@ -32,7 +32,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let center = if args.again { Center::again("dormant")? } else { Center::write("dormant", 1, 10)? };
     let data = folder().join("dormant");
     let known = if args.again {
-        ids(&std::fs::read_to_string(data.with_extension("ids")).context("there is no run before")?)
+        ids(&std::fs::read_to_string(data.with_extension("ids")).context("there is no previous run")?)
     } else {
         fill(&["dormant", &args.count.to_string()], &data, &center.file)?
     };
@@ -45,12 +45,16 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     for id in &known {
         look(&server, &center, id)?;
     }
-    report.figure("sleeping sessions", args.count as f64, "");
-    report.figure("of these looked at through the API", known.len() as f64, "");
+    report.figure("dormant sessions", args.count as f64, "");
+    report.figure("sessions verified through the API", known.len() as f64, "");
     report.figure("start after SIGKILL, empty store", without.start, "s");
-    report.bounded("start after SIGKILL, with them", with.start, ("s", Bound::Most(1.0)));
+    report.bounded("start after SIGKILL, with dormant sessions", with.start, ("s", Bound::Most(1.0)));
     report.figure("memory, empty store", without.memory / 1e6, "MB");
-    report.bounded("memory that they add", (with.memory - without.memory) / 1e6, ("MB", Bound::Most(50.0)));
+    report.bounded(
+        "memory added by dormant sessions",
+        (with.memory - without.memory) / 1e6,
+        ("MB", Bound::Most(50.0)),
+    );
     report.figure("store on disk", size(&data)? / 1e6, "MB");
     Ok(report)
 }

@@ -23,16 +23,16 @@ const SHARE: (f64, u64) = (0.75, 100);
 /// Sends on Cassandra beside a floor.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Rounds of each; medians are judged
+    /// Rounds per configuration; the medians are checked
     #[arg(long, default_value_t = 5)]
     rounds: usize,
-    /// Seconds of each round
+    /// Seconds per round
     #[arg(long, default_value_t = 8)]
     seconds: u64,
-    /// Sessions at once, each with one send under way
+    /// Concurrent sessions, each with one send in flight
     #[arg(long, value_delimiter = ',', default_value = "1,10,100,400")]
     sessions: Vec<u64>,
-    /// Bytes of each text
+    /// Message size in bytes
     #[arg(long, default_value_t = 100)]
     size: u64,
     /// Cassandra servers
@@ -89,17 +89,31 @@ fn level(args: &Args, sessions: u64, (ground, report): (&Ground, &mut Report)) -
         bare.push(ground.bare((sessions, args.seconds.min(4), args.size))?);
         let (one, other) = (&ours[number - 1], &floors[number - 1]);
         report.note(format!(
-            "{sessions} sessions, round {number}: node {:.0}/s p50 {:.2} p99 {:.2} ms {:.0} us CPU (Cassandra {:.0}, all {:.0}), {:.0} looks/s; floor {:.0}/s p50 {:.2} p99 {:.2} ms {:.0} us CPU (Cassandra {:.0}, all {:.0})",
-            one.rate, one.p50, one.p99, one.micros, one.stores, one.whole, one.looks, other.rate, other.p50, other.p99, other.micros, other.stores, other.whole
+            "{sessions} sessions, round {number}: node {:.0}/s p50 {:.2} p99 {:.2} ms {:.0} us CPU \
+             (Cassandra {:.0}, all {:.0}), {:.0} fence checks/s; baseline {:.0}/s p50 {:.2} p99 {:.2} ms \
+             {:.0} us CPU (Cassandra {:.0}, all {:.0})",
+            one.rate,
+            one.p50,
+            one.p99,
+            one.micros,
+            one.stores,
+            one.whole,
+            one.looks,
+            other.rate,
+            other.p50,
+            other.p99,
+            other.micros,
+            other.stores,
+            other.whole
         ));
     }
     let middle = |rounds: &[Round], of: fn(&Round) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
     let named = |what: &str| format!("{sessions} sessions: {what}");
     let share = middle(&ours, |round| round.rate) / middle(&floors, |round| round.rate);
-    report.figure(named("acknowledged sends"), middle(&ours, |round| round.rate), "1/s");
-    report.figure(named("the floor"), middle(&floors, |round| round.rate), "1/s");
+    report.headline(named("acknowledged sends"), middle(&ours, |round| round.rate), "1/s");
+    report.figure(named("baseline sends"), middle(&floors, |round| round.rate), "1/s");
     let bound = if sessions >= SHARE.1 { Bound::Least(SHARE.0) } else { Bound::None };
-    report.bounded(named("share of the floor"), share, ("ratio", bound));
+    report.bounded(named("throughput relative to the baseline"), share, ("ratio", bound));
     let p50 = middle(&ours, |round| round.p50);
     let [write, look] =
         [0, 1].map(|at| median(&bare.iter().map(|pair: &[f64; 2]| pair[at]).collect::<Vec<_>>()));
@@ -107,18 +121,14 @@ fn level(args: &Args, sessions: u64, (ground, report): (&Ground, &mut Report)) -
     let bound = if sessions < SHARE.1 { Bound::Most(most) } else { Bound::None };
     report.bounded(named("acknowledgement, p50"), p50, ("ms", bound));
     report.figure(named("acknowledgement, p99"), middle(&ours, |round| round.p99), "ms");
-    report.figure(named("the floor's p50"), middle(&floors, |round| round.p50), "ms");
+    report.figure(named("baseline acknowledgement, p50"), middle(&floors, |round| round.p50), "ms");
     report.figure(named("bare write, p50"), write, "ms");
-    report.figure(named("bare look, p50"), look, "ms");
+    report.figure(named("bare fence check, p50"), look, "ms");
     report.figure(named("server CPU per send"), middle(&ours, |round| round.micros), "us");
-    report.figure(named("the floor's CPU per send"), middle(&floors, |round| round.micros), "us");
-    report.figure(named("Cassandra's CPU per send"), middle(&ours, |round| round.stores), "us");
-    report.figure(
-        named("Cassandra's CPU per send of the floor"),
-        middle(&floors, |round| round.stores),
-        "us",
-    );
-    report.figure(named("looks"), middle(&ours, |round| round.looks), "1/s");
+    report.figure(named("baseline CPU per send"), middle(&floors, |round| round.micros), "us");
+    report.figure(named("Cassandra CPU per send"), middle(&ours, |round| round.stores), "us");
+    report.figure(named("Cassandra CPU per baseline send"), middle(&floors, |round| round.stores), "us");
+    report.figure(named("fence checks"), middle(&ours, |round| round.looks), "1/s");
     report.figure(named("stored per byte of text"), middle(&ours, |round| round.bytes), "ratio");
     Ok(())
 }
@@ -143,7 +153,7 @@ impl Ground {
 
     fn program(&self, words: &[&str]) -> anyhow::Result<Value> {
         let output = Command::new(&self.program).args(words).stderr(Stdio::inherit()).output()?;
-        ensure!(output.status.success(), "the floor's program failed: {words:?}");
+        ensure!(output.status.success(), "the baseline server failed: {words:?}");
         Ok(serde_json::from_slice(&output.stdout)?)
     }
 
@@ -214,12 +224,15 @@ impl Floor {
         let mut command = Command::new(program);
         command.arg("serve").arg(data).args([points, &public.to_string(), &ops.to_string()]);
         let log = std::fs::File::create(folder().join("floor-data.log"))?;
-        let process =
-            command.stdout(log.try_clone()?).stderr(log).spawn().context("the floor cannot be started")?;
+        let process = command
+            .stdout(log.try_clone()?)
+            .stderr(log)
+            .spawn()
+            .context("cannot start the baseline server")?;
         let floor = Self { process, url: format!("http://{public}") };
         let began = now();
         while !node::is_ready(ops) {
-            ensure!(began.elapsed() < PATIENCE, "the floor does not serve after {PATIENCE:?}");
+            ensure!(began.elapsed() < PATIENCE, "the baseline server is not ready after {PATIENCE:?}");
             pause(Duration::from_millis(50));
         }
         Ok(floor)

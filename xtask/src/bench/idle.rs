@@ -44,14 +44,14 @@ impl Idle {
                 Ok(0) => bail!("the node closed an idle socket"),
                 Ok(count) => self.rest.extend_from_slice(&buffer[..count]),
                 Err(error) if error.kind() == ErrorKind::WouldBlock => break,
-                Err(error) => return Err(error).context("an idle socket broke"),
+                Err(error) => return Err(error).context("an idle socket failed"),
             }
         }
         while let Some((kind, length)) = frame(&self.rest) {
             self.rest.drain(..length);
             match kind {
                 9 => self.stream.write_all(&PONG)?,
-                8 => bail!("the node said goodbye to an idle socket"),
+                8 => bail!("the node sent a close frame to an idle socket"),
                 _ => {}
             }
         }
@@ -75,8 +75,10 @@ fn frame(bytes: &[u8]) -> Option<(u8, usize)> {
 pub fn need_files(count: usize) -> anyhow::Result<()> {
     const AGAIN: &str = "HOLDFAST_BENCH_AGAIN";
     let limits = std::fs::read_to_string("/proc/self/limits")?;
-    let line =
-        limits.lines().find_map(|line| line.strip_prefix("Max open files")).context("no limit of files")?;
+    let line = limits
+        .lines()
+        .find_map(|line| line.strip_prefix("Max open files"))
+        .context("cannot read the open file limit")?;
     let soft: usize = line.split_whitespace().next().and_then(|soft| soft.parse().ok()).unwrap_or(usize::MAX);
     if soft > count + 100 {
         return Ok(());
@@ -92,5 +94,5 @@ pub fn need_files(count: usize) -> anyhow::Result<()> {
         .arg(std::env::current_exe()?)
         .args(std::env::args_os().skip(1))
         .env(AGAIN, "1");
-    Err(again.exec()).context("cannot begin again")
+    Err(again.exec()).context("cannot restart with a higher limit")
 }

@@ -15,7 +15,7 @@ pub struct Args {
     /// Sessions
     #[arg(long, default_value_t = 48)]
     count: u64,
-    /// Events of each
+    /// Events per session
     #[arg(long, default_value_t = 100_000)]
     events: u64,
 }
@@ -49,25 +49,24 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         opened.push(time);
     }
     let held = (settled_memory(server.pid())? - before) / known.len().max(1) as f64 / 1024.0;
-    ensure!(held > 0.0, "memory fell while sessions were opened: something else moved, measure again");
+    ensure!(
+        held > 0.0,
+        "memory fell while sessions were being opened; the measurement is invalid, so run it again"
+    );
     let mut page = |from: u64| -> anyhow::Result<f64> {
         let times = known.iter().map(|id| Ok(ask(format!("/v1/sessions/{id}/events?from={from}"))?.0));
         Ok(median(&times.collect::<anyhow::Result<Vec<_>>>()?))
     };
     let (latest, old) = (page(args.events - 50)?, page(args.events / 2)?);
-    report.figure("events of each session", args.events as f64, "");
+    report.figure("events per session", args.events as f64, "");
     report.figure("sessions opened", known.len() as f64, "");
-    report.figure("opening and summary, median", median(&opened), "ms");
+    report.figure("open and summarize, median", median(&opened), "ms");
     report.bounded(
-        "opening and summary, longest",
+        "open and summarize, max",
         opened.iter().copied().fold(0.0, f64::max),
         ("ms", Bound::Most(20.0)),
     );
-    report.bounded(
-        "memory that an open one adds, pages of the store included",
-        held,
-        ("KiB", Bound::Most(256.0)),
-    );
+    report.bounded("memory per open session, including store pages", held, ("KiB", Bound::Most(256.0)));
     report.figure("page of the latest events", latest, "ms");
     report.figure("page from the middle", old, "ms");
     Ok(report)

@@ -15,7 +15,7 @@ pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
     let load = std::fs::read_to_string("/proc/loadavg").context("/proc/loadavg")?;
     let load = load.split_whitespace().take(3).collect::<Vec<_>>().join(" ");
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    report.note(format!("{cores} cores, load before the start: {load}"));
+    report.note(format!("{cores} cores, load average before the start: {load}"));
     let before = all_ticks();
     pause(Duration::from_secs(1));
     let mut busy: Vec<_> = all_ticks()
@@ -27,7 +27,7 @@ pub fn note_load(report: &mut Report) -> anyhow::Result<()> {
     if !busy.is_empty() {
         let names: Vec<_> = busy.iter().take(4).map(|(ticks, name)| format!("{name} {ticks} %")).collect();
         report.note(format!(
-            "WARNING: others use the processor, the figures are too low: {}",
+            "WARNING: other processes are using the CPU, so the results are too low: {}",
             names.join(", ")
         ));
     }
@@ -65,7 +65,7 @@ pub fn busy() -> anyhow::Result<f64> {
 
 /// Resident memory of a process, bytes.
 pub fn memory(pid: u32) -> anyhow::Result<f64> {
-    let status = std::fs::read_to_string(format!("/proc/{pid}/status")).context("the node is gone")?;
+    let status = std::fs::read_to_string(format!("/proc/{pid}/status")).context("the node has exited")?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).context("no VmRSS")?;
     let kilobytes: f64 = line.trim().trim_end_matches(" kB").parse()?;
     Ok(kilobytes * 1024.0)

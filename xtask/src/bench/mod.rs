@@ -24,18 +24,25 @@ use crate::step;
 /// Measure what the node takes of this machine.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Every bench builds the release binary, says how busy the machine is before it begins, prints a table and \
-                  writes target/bench/NAME.json.\nMeasure on a machine that does nothing else: a compiler beside it \
-                  halves every figure.\n\nExamples:\n  cargo xtask bench sends\n  cargo xtask bench sends --rounds 5 \
-                  --seconds 20 --outstanding 4\n  cargo xtask bench sockets --count 9000\n  cargo xtask bench dormant \
-                  --count 1000000         # once some minutes to fill a store of some GB; --again keeps it\n  cargo xtask \
-                  bench long --count 50 --events 100000\n  cargo xtask bench floor --rounds 5\n  cargo xtask bench pace --minutes 10 --sessions 2000\n\nExit code 1: \
-                  a bound was missed."
+    after_help = "Each benchmark builds the release binary, prints a summary and writes all figures to target/bench/NAME.json.
+Use an idle machine: a compiler running alongside halves the results. Exits with 1 if a limit is missed.
+
+Examples:
+  cargo xtask bench sends
+  cargo xtask bench sends --rounds 5 --seconds 20 --outstanding 4 --verbose
+  cargo xtask bench sockets --count 9000
+  cargo xtask bench dormant --count 1000000    # fills several GB in a few minutes; --again reuses them
+  cargo xtask bench long --count 50 --events 100000
+  cargo xtask bench floor --rounds 5
+  cargo xtask bench pace --minutes 10 --sessions 2000"
 )]
 pub struct Args {
-    /// Measure the release binary that is there
+    /// Use the existing release binary
     #[arg(long)]
     no_build: bool,
+    /// Print every figure, not only the summary
+    #[arg(long, global = true)]
+    verbose: bool,
     /// What to measure
     #[command(subcommand)]
     what: What,
@@ -43,17 +50,17 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum What {
-    /// Durable sends per second at 100 sessions, beside the disk's own rate and PostgreSQL
+    /// Durable sends per second at 100 sessions, compared with raw fsync and PostgreSQL
     Sends(sends::Args),
-    /// Memory of idle WebSockets, and whether 10,000 idle connections harm anybody
+    /// Memory per idle WebSocket, and send latency with 10,000 idle connections
     Sockets(sockets::Args),
-    /// Memory and start time that a million sleeping sessions add
+    /// Memory and startup time with a million dormant sessions
     Dormant(dormant::Args),
-    /// Opening time and memory of sessions with a hundred thousand events
+    /// Open time and memory of sessions with 100,000 events
     Long(long::Args),
-    /// Sends on Cassandra beside a floor: the same edge and client with one prepared insert behind them
+    /// Sends on Cassandra, compared with a baseline server that does one prepared insert per send
     Floor(floor::Args),
-    /// Two thousand conversations at once at their recorded pace
+    /// Latency with 2,000 concurrent conversations at their recorded pace
     Pace(pace::Args),
 }
 
@@ -62,7 +69,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if !args.no_build {
         step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
     }
-    std::fs::create_dir_all(folder()).context("the build folder cannot be written")?;
+    std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
     let report = match &args.what {
         What::Sends(args) => sends::run(args),
         What::Sockets(args) => sockets::run(args),
@@ -71,8 +78,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Floor(args) => floor::run(args),
         What::Pace(args) => pace::run(args),
     }?;
-    print!("{report}");
-    report.write(&folder())?;
+    report.finish(&folder(), args.verbose)?;
     if report.is_missed() {
         std::process::exit(1);
     }
@@ -95,7 +101,7 @@ fn fill(what: &[&str], data: &std::path::Path, center: &std::path::Path) -> anyh
         std::fs::remove_dir_all(data).with_context(|| format!("cannot remove {}", data.display()))?;
     }
     let filler = built("fill")?;
-    eprintln!("--- fill a store ({}); that takes minutes", what.join(" "));
+    eprintln!("--- filling a store ({}); this takes several minutes", what.join(" "));
     let mut command = Command::new(filler);
     command.arg(what[0]).arg(data).arg(center).args(&what[1..]);
     let output =

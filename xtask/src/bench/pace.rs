@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::Context as _;
 
 use super::machine::{cpu, memory, now, pause};
-use super::report::{Bound, Report};
+use super::report::Report;
 use super::sends::{after, outcome};
 use super::server::{Center, Server};
 use super::{folder, machine};
@@ -18,13 +18,13 @@ const AGENTS: u32 = 50;
 /// Two thousand conversations at once.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Minutes in which conversations are begun
+    /// Minutes during which conversations are started
     #[arg(long, default_value_t = 10.0)]
     minutes: f64,
-    /// Conversations at once
+    /// Concurrent conversations
     #[arg(long, default_value_t = 2_000)]
     sessions: u32,
-    /// How many times faster than recorded
+    /// Speed-up factor relative to the recording
     #[arg(long, default_value_t = 1.0)]
     speed: f64,
 }
@@ -53,16 +53,16 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let time = began.elapsed().as_secs_f64();
     let (used, in_client) = ((cpu(server.pid())? - used) / time, (cpu(client.id())? - in_client) / time);
     let said = outcome(client)?;
-    let screen = said.lines().find(|line| line.starts_with("send to the other")).context("no latencies")?;
+    let screen = said.lines().find(|line| line.starts_with("send to delivery")).context("no latencies")?;
     report.note(said.lines().last().unwrap_or_default());
     report.figure("conversations at once", f64::from(args.sessions), "");
-    report.figure("acknowledged sends", after(&said, "acknowledged sends per second ")?, "1/s");
-    report.figure("send to the other side's screen, p50", after(screen, "p50 ")?, "ms");
-    report.bounded("send to the other side's screen, p99", after(screen, "p99 ")?, ("ms", Bound::None));
-    report.figure("send to the other side's screen, p99.9", after(screen, "p99.9 ")?, "ms");
+    report.headline("acknowledged sends", after(&said, "acknowledged sends per second ")?, "1/s");
+    report.headline("send to delivery, p50", after(screen, "p50 ")?, "ms");
+    report.headline("send to delivery, p99", after(screen, "p99 ")?, "ms");
+    report.figure("send to delivery, p99.9", after(screen, "p99.9 ")?, "ms");
     report.figure("server CPU", used * 100.0, "%");
     report.figure("client CPU", in_client * 100.0, "%");
-    report.figure("server memory, most", most / 1e6, "MB");
+    report.figure("server memory, peak", most / 1e6, "MB");
     report.figure("server memory per conversation", (most - empty) / 1e3 / f64::from(args.sessions), "kB");
     Ok(report)
 }

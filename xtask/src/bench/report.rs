@@ -1,6 +1,6 @@
 //! What a bench found: lines with a value, a unit and, where one was promised, a bound. Never measures.
 
-use std::fmt;
+use std::fmt::{self, Write as _};
 use std::path::Path;
 
 use anyhow::Context as _;
@@ -24,6 +24,8 @@ struct Line {
     value: f64,
     unit: &'static str,
     bound: Bound,
+    /// Whether the summary shows it even when it meets its bound.
+    is_headline: bool,
 }
 
 /// What a bench found.
@@ -49,12 +51,17 @@ impl Report {
 
     /// A figure.
     pub fn figure(&mut self, name: impl Into<String>, value: f64, unit: &'static str) {
+        self.lines.push(Line { name: name.into(), value, unit, bound: Bound::None, is_headline: false });
+    }
+
+    /// A figure without a bound that the summary shows.
+    pub fn headline(&mut self, name: impl Into<String>, value: f64, unit: &'static str) {
         self.bounded(name, value, (unit, Bound::None));
     }
 
-    /// A figure with a bound.
+    /// A figure with a bound. The summary shows a count, which has no unit, only if it misses the bound.
     pub fn bounded(&mut self, name: impl Into<String>, value: f64, (unit, bound): (&'static str, Bound)) {
-        self.lines.push(Line { name: name.into(), value, unit, bound });
+        self.lines.push(Line { name: name.into(), value, unit, bound, is_headline: !unit.is_empty() });
     }
 
     /// Whether any bound was missed.
@@ -62,13 +69,33 @@ impl Report {
         self.lines.iter().any(|line| !line.holds())
     }
 
-    /// `NAME.json` in a folder.
-    pub fn write(&self, folder: &Path) -> anyhow::Result<()> {
+    /// Writes every figure to `NAME.json` in a folder, and prints the summary.
+    pub fn finish(&self, folder: &Path, verbose: bool) -> anyhow::Result<()> {
+        print!("{}", self.text(verbose));
         let figures: Vec<_> = self.lines.iter().map(Line::json).collect();
         let report = json!({ "bench": self.name, "notes": self.notes, "figures": figures });
         let path = folder.join(format!("{}.json", self.name));
         std::fs::write(&path, format!("{report:#}\n"))
-            .with_context(|| format!("cannot write {}", path.display()))
+            .with_context(|| format!("cannot write {}", path.display()))?;
+        eprintln!("all figures: {}", path.display());
+        Ok(())
+    }
+
+    /// The notes, the headline figures and every missed bound (all figures if `verbose`), then the result.
+    fn text(&self, verbose: bool) -> String {
+        let mut text = format!("\n{} summary\n", self.name);
+        // Writing to a String does not fail.
+        for note in &self.notes {
+            let _ = writeln!(text, "  {note}");
+        }
+        for line in self.lines.iter().filter(|line| verbose || line.is_headline || !line.holds()) {
+            let _ = writeln!(text, "  {line}");
+        }
+        let limits = self.lines.iter().filter(|line| !matches!(line.bound, Bound::None));
+        let (met, all) = (limits.clone().filter(|line| line.holds()).count(), limits.count());
+        let result = if met == all { "passed" } else { "FAILED" };
+        let _ = writeln!(text, "{}: {result}, {met} of {all} limits met", self.name);
+        text
     }
 }
 
@@ -92,23 +119,16 @@ impl Line {
     }
 }
 
-impl fmt::Display for Report {
+impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(f, "\nbench {}", self.name)?;
-        for note in &self.notes {
-            writeln!(f, "  {note}")?;
+        let digits = if self.value.abs() >= 100.0 { 0 } else { 2 };
+        write!(f, "{:<60} {:>10.digits$} {:<6}", self.name, self.value, self.unit)?;
+        let verdict = if self.holds() { "ok" } else { "MISSED" };
+        match self.bound {
+            Bound::None => Ok(()),
+            Bound::Least(least) => write!(f, " at least {}: {verdict}", short(least)),
+            Bound::Most(most) => write!(f, " at most {}: {verdict}", short(most)),
         }
-        for line in &self.lines {
-            let digits = if line.value.abs() >= 100.0 { 0 } else { 2 };
-            write!(f, "  {:<56} {:>12.digits$} {:<8}", line.name, line.value, line.unit)?;
-            let verdict = if line.holds() { "ok" } else { "MISSED" };
-            match line.bound {
-                Bound::None => writeln!(f)?,
-                Bound::Least(least) => writeln!(f, " at least {}: {verdict}", short(least))?,
-                Bound::Most(most) => writeln!(f, " at most {}: {verdict}", short(most))?,
-            }
-        }
-        Ok(())
     }
 }
 
@@ -134,8 +154,22 @@ mod tests {
         report.bounded("rate", 0.8, ("", Bound::Least(0.75)));
         report.bounded("time", 3.5, ("ms", Bound::Most(3.0 * 1.1)));
         assert!(report.is_missed());
-        let lines: Vec<_> = report.to_string().lines().map(str::to_owned).collect();
+        let lines: Vec<_> = report.text(true).lines().map(str::to_owned).collect();
         assert!(lines[2].ends_with(" at least 0.75: ok"), "{lines:?}");
         assert!(lines[3].ends_with(" at most 3.3: MISSED"), "{lines:?}");
+    }
+
+    #[test]
+    fn the_summary_shows_headlines_and_misses_and_ends_with_the_result() {
+        let mut report = Report::new("test");
+        report.headline("throughput", 9.0, "1/s");
+        report.figure("detail", 1.0, "ms");
+        report.bounded("errors", 0.0, ("", Bound::Most(0.0)));
+        assert!(report.text(false).ends_with("test: passed, 1 of 1 limits met\n"));
+        report.bounded("lost", 1.0, ("", Bound::Most(0.0)));
+        let names = ["throughput", "detail", "errors", "lost"];
+        assert_eq!(names.map(|name| report.text(false).contains(name)), [true, false, false, true]);
+        assert_eq!(names.map(|name| report.text(true).contains(name)), [true; 4]);
+        assert!(report.text(false).ends_with("test: FAILED, 1 of 2 limits met\n"));
     }
 }

@@ -20,22 +20,22 @@ const SENDS: &str = "holdfast_sends_acknowledged_total";
 /// Durable sends per second.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Rounds of node, disk and PostgreSQL, one after the other; the figures are medians
+    /// Rounds of Holdfast, raw disk and PostgreSQL; the figures are medians
     #[arg(long, default_value_t = 3)]
     rounds: u32,
-    /// Seconds that the customers send in each round
+    /// Seconds of sending per round
     #[arg(long, default_value_t = 15)]
     seconds: u64,
-    /// Sessions at once
+    /// Concurrent sessions
     #[arg(long, default_value_t = 100)]
     sessions: u32,
-    /// Sends that each customer has under way
+    /// Sends in flight per customer
     #[arg(long, default_value_t = 1)]
     outstanding: u32,
-    /// Bytes of each text
+    /// Message size in bytes
     #[arg(long, default_value_t = 100)]
     size: u32,
-    /// Leave PostgreSQL out
+    /// Skip PostgreSQL
     #[arg(long)]
     no_postgres: bool,
 }
@@ -58,7 +58,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let center = Center::write("sends", AGENTS, args.sessions.div_ceil(AGENTS) + 5)?;
     let postgres = if args.no_postgres { None } else { Postgres::start(&folder())? };
     if postgres.is_none() {
-        report.note("PostgreSQL is left out (apt package postgresql)");
+        report.note("skipping PostgreSQL (apt package postgresql)");
     }
     let (mut rounds, mut disk, mut inserts) = (Vec::new(), Vec::new(), Vec::new());
     for number in 1..=args.rounds {
@@ -76,19 +76,19 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let middle = |of: fn(&Round) -> f64| median(&rounds.iter().map(of).collect::<Vec<_>>());
     let rate = middle(|round| round.rate);
     report.bounded("acknowledged sends", rate, ("1/s", Bound::Least(10_000.0)));
-    report.figure("send to acknowledgement, p50", middle(|round| round.latency[0]), "ms");
+    report.headline("send to acknowledgement, p50", middle(|round| round.latency[0]), "ms");
     report.bounded(
         "send to acknowledgement, p99",
         middle(|round| round.latency[1]),
         ("ms", Bound::Most(20.0)),
     );
     report.figure("send to acknowledgement, p99.9", middle(|round| round.latency[2]), "ms");
-    report.figure("send to acknowledgement, longest", middle(|round| round.latency[3]), "ms");
+    report.figure("send to acknowledgement, max", middle(|round| round.latency[3]), "ms");
     report.figure("server CPU per send", middle(|round| round.micros), "us");
     report.figure("server CPU", middle(|round| round.busy) * 100.0, "%");
     report.figure("client CPU", middle(|round| round.client) * 100.0, "%");
     report.figure("server memory at the end", middle(|round| round.memory) / 1e6, "MB");
-    report.figure("the disk: grouped appends with fdatasync", median(&disk), "1/s");
+    report.figure("raw disk: grouped appends with fdatasync", median(&disk), "1/s");
     report.figure("sends per grouped append", rate / median(&disk), "ratio");
     if !inserts.is_empty() {
         let (rates, waits): (Vec<_>, Vec<_>) = inserts.into_iter().unzip();
@@ -138,14 +138,14 @@ pub fn outcome(client: Child) -> anyhow::Result<String> {
     let output = client.wait_with_output()?;
     let said = String::from_utf8(output.stdout)?;
     let verdict = said.lines().last().unwrap_or_default().to_owned();
-    ensure!(output.status.success(), "the load run is not ok: {verdict}");
+    ensure!(output.status.success(), "the load run failed: {verdict}");
     Ok(said)
 }
 
 /// The number behind a label.
 pub fn after(text: &str, label: &str) -> anyhow::Result<f64> {
     let (_, rest) =
-        text.split_once(label).with_context(|| format!("no {label:?} in what the load run said"))?;
+        text.split_once(label).with_context(|| format!("no {label:?} in the output of the load run"))?;
     let end = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
     Ok(rest[..end].parse()?)
 }

@@ -16,13 +16,13 @@ use super::{folder, machine};
 /// Idle WebSockets.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// WebSockets, each of a session of its own
+    /// Number of WebSockets, each with its own session
     #[arg(long, default_value_t = 9_000)]
     count: usize,
-    /// Connections that never say anything, on top
+    /// Additional connections that send nothing
     #[arg(long, default_value_t = 10_000)]
     silent: usize,
-    /// Seconds that the sockets are watched
+    /// Seconds to observe the sockets
     #[arg(long, default_value_t = 30)]
     seconds: u64,
 }
@@ -43,7 +43,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let mut sockets = Vec::with_capacity(args.count);
     for (session, token) in &sessions {
         let path = format!("/v1/sessions/{session}/ws?from=0");
-        sockets.push(Idle::open(server.public, &path, token).context("after so many sockets")?);
+        sockets.push(Idle::open(server.public, &path, token).context("while opening sockets")?);
         if sockets.len() % 1_000 == 0 {
             attend(&mut sockets)?;
         }
@@ -52,7 +52,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let with_sockets = settled_memory(server.pid())?;
     let count = args.count as f64;
     report.figure("idle WebSockets", count, "");
-    report.figure("node with nothing to do", empty / 1e6, "MB");
+    report.figure("idle node", empty / 1e6, "MB");
     report.figure("memory per session without a socket", (with_sessions - empty) / count / 1024.0, "KiB");
     report.bounded(
         "memory per idle WebSocket",
@@ -60,20 +60,20 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
         ("KiB", Bound::Most(12.0)),
     );
     report.figure("memory per session with its socket", (with_sockets - empty) / count / 1024.0, "KiB");
-    report.figure("processor while idle", server_share(&server)? * 100.0, "%");
+    report.figure("CPU while idle", server_share(&server)? * 100.0, "%");
     let alone = probe(&server)?;
     let silent =
         (0..args.silent).map(|_| TcpStream::connect(server.public)).collect::<Result<Vec<_>, _>>()?;
     let among = probe(&server)?;
     attend(&mut sockets)?;
-    report.figure("silent connections on top", silent.len() as f64, "");
+    report.figure("additional silent connections", silent.len() as f64, "");
     report.figure(
         "memory per silent connection",
         (settled_memory(server.pid())? - with_sockets) / 1024.0 / args.silent.max(1) as f64,
         "KiB",
     );
-    report.figure("a send beside the idle sockets, p99", alone, "ms");
-    report.bounded("a send beside all of them, p99", among, ("ms", Bound::Most(100.0)));
+    report.figure("send latency with idle sockets, p99", alone, "ms");
+    report.bounded("send latency with idle and silent connections, p99", among, ("ms", Bound::Most(100.0)));
     Ok(report)
 }
 

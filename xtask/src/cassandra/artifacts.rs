@@ -12,8 +12,8 @@ use crate::step;
 const POM: &str = include_str!("templates/pom.xml");
 
 /// What a person has to do where we may not.
-const ADVICE: &str = "install Java 17 and Maven (Debian: apt-get install openjdk-17-jdk-headless maven), or set \
-                      JAVA_HOME, or let HOLDFAST_CASSANDRA=host:port,... name a cluster";
+const ADVICE: &str = "install Java 17 and Maven (Debian: apt-get install openjdk-17-jdk-headless maven), set \
+     JAVA_HOME, or point HOLDFAST_CASSANDRA=host:port,... at an existing cluster";
 
 /// Whether this process is root.
 pub fn is_root() -> bool {
@@ -76,7 +76,7 @@ pub fn missing(version: Version) -> Option<&'static str> {
 /// Java 17 and the folder of jars, fetched and installed as needed.
 pub fn ensure(version: Version) -> anyhow::Result<(PathBuf, PathBuf)> {
     if let Some(missing) = missing(version) {
-        eprintln!("--- {missing} is missing: it is installed");
+        eprintln!("--- installing {missing}");
         apt(&["openjdk-17-jdk-headless", "maven"]).context(ADVICE)?;
     }
     let java = java().context(ADVICE)?;

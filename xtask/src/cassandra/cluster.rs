@@ -93,7 +93,7 @@ impl Cluster {
         if runs {
             ensure!(
                 left.settings == self.settings && !fresh,
-                "a cluster runs here with {}: `cargo xtask cassandra down` first",
+                "a cluster is already running with {}: run `cargo xtask cassandra down` first",
                 left.settings.flags()
             );
             return Ok(());
@@ -140,7 +140,7 @@ impl Cluster {
     /// Fails unless each of these is one of its nodes.
     pub fn check(&self, nodes: &[u8]) -> anyhow::Result<()> {
         match nodes.iter().find(|node| !self.nodes().contains(node)) {
-            Some(node) => bail!("there is no node {node}: they are 1 to {}", self.settings.nodes),
+            Some(node) => bail!("there is no node {node}: expected 1 to {}", self.settings.nodes),
             None => Ok(()),
         }
     }
@@ -172,7 +172,7 @@ impl Cluster {
     pub fn alive(&self, nodes: &[u8]) -> anyhow::Result<()> {
         match nodes.iter().map(|node| self.server(*node)).find(|server| server.state() == State::Gone) {
             Some(gone) => {
-                bail!("node {} has ended; {}:\n{}", gone.node, gone.log().display(), gone.last_words())
+                bail!("node {} exited; {}:\n{}", gone.node, gone.log().display(), gone.last_words())
             }
             None => Ok(()),
         }

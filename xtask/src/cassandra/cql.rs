@@ -78,11 +78,11 @@ impl Client {
                 let mut response = i32::try_from(token.len())?.to_be_bytes().to_vec();
                 response.extend(token.as_bytes());
                 let (opcode, _) = client.ask(0x0f, &response)?;
-                ensure!(opcode == 0x10, "{address} answered a sign-in with {opcode:#x}");
+                ensure!(opcode == 0x10, "{address} responded to authentication with {opcode:#x}");
                 Ok(client)
             }
-            (0x03, None) => bail!("{address} asks for a password"),
-            (opcode, _) => bail!("{address} answered a start with {opcode:#x}"),
+            (0x03, None) => bail!("{address} requires a password"),
+            (opcode, _) => bail!("{address} responded to STARTUP with {opcode:#x}"),
         }
     }
 
@@ -93,7 +93,7 @@ impl Client {
         body.extend((consistency as u16).to_be_bytes());
         body.push(0);
         let (opcode, body) = self.ask(0x07, &body).with_context(|| statement.to_owned())?;
-        ensure!(opcode == 0x08, "{statement} was answered with {opcode:#x}");
+        ensure!(opcode == 0x08, "{statement} returned opcode {opcode:#x}");
         let mut bytes = Bytes(&body);
         if bytes.int()? == 2 { rows(&mut bytes) } else { Ok(Vec::new()) }
     }
@@ -107,7 +107,7 @@ impl Client {
         self.read(&mut header)?;
         let [_, _, _, _, opcode, length @ ..] = header;
         let length = usize::try_from(i32::from_be_bytes(length))?;
-        ensure!(length <= LONGEST, "an answer of {length} bytes");
+        ensure!(length <= LONGEST, "unexpected response length: {length} bytes");
         let mut body = vec![0; length];
         self.read(&mut body)?;
         if opcode == 0 {
@@ -122,7 +122,7 @@ impl Client {
         match &mut self.stream {
             Stream::Plain(stream) => stream.write_all(bytes)?,
             Stream::Tls(child) => {
-                let input = child.stdin.as_mut().context("openssl has ended")?;
+                let input = child.stdin.as_mut().context("openssl exited")?;
                 input.write_all(bytes)?;
                 input.flush()?;
             }
@@ -133,10 +133,10 @@ impl Client {
     fn read(&mut self, bytes: &mut [u8]) -> anyhow::Result<()> {
         let read = match &mut self.stream {
             Stream::Plain(stream) => stream.read_exact(bytes),
-            Stream::Tls(child) => child.stdout.as_mut().context("openssl has ended")?.read_exact(bytes),
+            Stream::Tls(child) => child.stdout.as_mut().context("openssl exited")?.read_exact(bytes),
         };
         read.map_err(|error| match error.kind() {
-            ErrorKind::WouldBlock | ErrorKind::TimedOut => anyhow::anyhow!("no answer within {PATIENCE:?}"),
+            ErrorKind::WouldBlock | ErrorKind::TimedOut => anyhow::anyhow!("no response within {PATIENCE:?}"),
             _ => error.into(),
         })
     }
@@ -160,7 +160,7 @@ fn tls(address: SocketAddr, certificate: &Path) -> anyhow::Result<Stream> {
     openssl.args(["-verify_ip", &address.ip().to_string(), "-CAfile"]).arg(certificate);
     openssl.args(["-connect", &address.to_string()]);
     let child = openssl.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-    Ok(Stream::Tls(child.context("openssl (package openssl) speaks TLS")?))
+    Ok(Stream::Tls(child.context("cannot run openssl (package openssl), which is needed for TLS")?))
 }
 
 /// What is left of an answer.
@@ -168,7 +168,7 @@ struct Bytes<'a>(&'a [u8]);
 
 impl<'a> Bytes<'a> {
     fn take(&mut self, length: usize) -> anyhow::Result<&'a [u8]> {
-        let (taken, rest) = self.0.split_at_checked(length).context("an answer is too short")?;
+        let (taken, rest) = self.0.split_at_checked(length).context("truncated response")?;
         self.0 = rest;
         Ok(taken)
     }
@@ -196,7 +196,7 @@ impl<'a> Bytes<'a> {
 
 fn rows(bytes: &mut Bytes<'_>) -> anyhow::Result<Vec<Vec<String>>> {
     let (flags, columns) = (bytes.int()?, bytes.int()?);
-    ensure!(flags & 0b110 == 0, "an answer in pages");
+    ensure!(flags & 0b110 == 0, "paged responses are not supported");
     let global = flags & 1 != 0;
     if global {
         bytes.skip_table()?;

@@ -11,9 +11,9 @@ use super::settings::{CQL, LINK, Place};
 /// One direction of the links of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Way {
-    /// What others send to the node is lost.
+    /// Drop inbound traffic.
     In,
-    /// What the node sends is lost: it still stores what it is told, and nobody hears of it.
+    /// Drop outbound traffic: the node still stores writes, but its responses are lost.
     Out,
 }
 
@@ -24,16 +24,16 @@ pub struct Cut {
     /// Only the links with these nodes [default: all others]
     #[arg(long, value_name = "N", value_delimiter = ',')]
     pub from: Vec<u8>,
-    /// Only one direction of the links
+    /// Cut only one direction
     #[arg(long, value_enum, value_name = "WAY")]
     pub one_way: Option<Way>,
-    /// Refuse what is sent rather than lose it: links come back sooner after the heal
+    /// Reset connections instead of dropping packets, so that links recover sooner after `heal`
     #[arg(long)]
     pub refuse: bool,
-    /// Clients, too
+    /// Also cut client connections
     #[arg(long)]
     pub clients: bool,
-    /// Clients, and no link
+    /// Cut only client connections
     #[arg(long, conflicts_with_all = ["from", "one_way", "clients"])]
     pub only_clients: bool,
 }

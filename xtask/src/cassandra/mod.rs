@@ -27,16 +27,20 @@ pub use there::{VARIABLE, named};
 /// Start, stop and break real servers of Apache Cassandra on loopback addresses.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Servers listen on 127.0.0.1, .2 and .3, port 9042; nodes are numbered from 1. Java 17, Maven and (for \
-                  cut) nftables are installed where that may be done.\nHOLDFAST_CASSANDRA=host:port,... names a cluster \
-                  that is already there: up looks at it and starts nothing.\n\nExamples:\n  cargo xtask cassandra up \
-                  --nodes 1\n  cargo xtask cassandra kill 2 && cargo xtask cassandra restart 2\n  cargo xtask cassandra \
-                  cut 3 --one-way out && cargo xtask cassandra heal 3\n  cargo xtask cassandra nodetool 1 -- status"
+    after_help = "Servers listen on 127.0.0.1, .2 and .3, port 9042, and are numbered from 1. Java 17, Maven and (for `cut`)
+nftables are installed if permissions allow. If HOLDFAST_CASSANDRA=host:port,... names an existing cluster,
+`up` checks it and starts nothing.
+
+Examples:
+  cargo xtask cassandra up --nodes 1
+  cargo xtask cassandra kill 2 && cargo xtask cassandra restart 2
+  cargo xtask cassandra cut 3 --one-way out && cargo xtask cassandra heal 3
+  cargo xtask cassandra nodetool 1 -- status"
 )]
 pub struct Args {
     #[command(subcommand)]
     what: What,
-    /// The first node's address is 127.0.0.K, so that two clusters can live side by side
+    /// Give the first node the address 127.0.0.K, so that two clusters can run side by side
     #[arg(long, global = true, default_value_t = 1, value_name = "K", env = "HOLDFAST_CASSANDRA_FIRST")]
     #[arg(value_parser = clap::value_parser!(u8).range(1..=250))]
     first: u8,
@@ -44,46 +48,46 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum What {
-    /// Start what does not run, wait until writes at quorum succeed, and print the contact points
+    /// Start any stopped servers, wait until quorum writes succeed, and print the contact points
     Up {
         #[command(flatten)]
         settings: Settings,
-        /// Begin without the data of the last start
+        /// Discard the data of the previous run
         #[arg(long)]
         fresh: bool,
     },
-    /// Stop all nodes; their data stay
+    /// Stop all nodes and keep their data
     Down {
-        /// Remove the data, too
+        /// Also delete the data
         #[arg(long)]
         erase: bool,
     },
-    /// Say what each node does
+    /// Show the status of each node
     Status,
-    /// SIGKILL; returns when the process is gone
+    /// Send SIGKILL and wait until the process has exited
     Kill(Nodes),
-    /// SIGSTOP
+    /// Send SIGSTOP
     Pause(Nodes),
-    /// SIGCONT
+    /// Send SIGCONT
     Resume(Nodes),
-    /// Start nodes that do not run, and wait until they serve
+    /// Start stopped nodes and wait until they are ready
     Restart(Nodes),
-    /// Cut the links of a node with nftables
+    /// Partition a node with nftables
     Cut {
-        /// Number of the node
+        /// Node number
         node: u8,
         #[command(flatten)]
         cut: Cut,
     },
-    /// Heal all that is cut of nodes
+    /// Heal the partitions of the given nodes
     Heal(Nodes),
-    /// Undo every fault: heal, resume, start what does not run, and wait until each node reaches each
+    /// Undo all faults (heal, resume, restart) and wait until all nodes reach each other
     Mend,
     /// Run Cassandra's own nodetool for a node
     Nodetool {
-        /// Number of the node
+        /// Node number
         node: u8,
-        /// What nodetool is asked
+        /// Arguments for nodetool
         #[arg(last = true)]
         arguments: Vec<String>,
     },
@@ -91,7 +95,7 @@ enum What {
 
 #[derive(Debug, clap::Args)]
 struct Nodes {
-    /// Numbers of nodes
+    /// Node numbers
     #[arg(required = true, value_name = "N")]
     nodes: Vec<u8>,
 }
@@ -118,7 +122,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Heal(nodes) => each(nodes, Cluster::heal),
         What::Restart(nodes) => {
             let took = found(&nodes.nodes)?.restart(&nodes.nodes)?;
-            eprintln!("    served after {:.1} s", took.as_secs_f64());
+            eprintln!("    ready after {:.1} s", took.as_secs_f64());
             Ok(())
         }
         What::Mend => Cluster::found(place)?.mend(),
@@ -131,7 +135,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 
 fn up(place: Place, settings: &Settings, fresh: bool) -> anyhow::Result<()> {
     if let Some(points) = there::named() {
-        eprintln!("--- {} names a cluster that is already there", there::VARIABLE);
+        eprintln!("--- using the existing cluster in {}", there::VARIABLE);
         there::check(&points)?;
         println!("{}={points}", there::VARIABLE);
         return Ok(());
@@ -144,7 +148,7 @@ fn up(place: Place, settings: &Settings, fresh: bool) -> anyhow::Result<()> {
         place.folder().display()
     );
     let cluster = Cluster::up(place, settings.clone(), fresh)?;
-    eprintln!("    ready after {:.1} s: each node reaches each", began.elapsed().as_secs_f64());
+    eprintln!("    ready after {:.1} s: all nodes reach each other", began.elapsed().as_secs_f64());
     // The contact points are the last line, for scripts.
     for (name, value) in cluster.variables()? {
         println!("{name}={value}");
@@ -154,7 +158,7 @@ fn up(place: Place, settings: &Settings, fresh: bool) -> anyhow::Result<()> {
 
 fn down(place: Place, erase: bool) -> anyhow::Result<()> {
     let Ok(cluster) = Cluster::found(place) else {
-        eprintln!("--- nothing runs at {}", place.ip(1));
+        eprintln!("--- nothing is running at {}", place.ip(1));
         return Ok(());
     };
     let began = now();
@@ -169,12 +173,12 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
         let server = cluster.server(node);
         let state = match server.state() {
             State::Running => {
-                serves(cluster, node).unwrap_or_else(|error| format!("does not serve: {error:#}"))
+                serves(cluster, node).unwrap_or_else(|error| format!("is not serving: {error:#}"))
             }
             State::Paused => "is paused".to_owned(),
-            State::Gone => "does not run".to_owned(),
+            State::Gone => "is not running".to_owned(),
         };
-        let cut = if cluster.is_cut(node) { ", links are cut" } else { "" };
+        let cut = if cluster.is_cut(node) { ", partitioned" } else { "" };
         let about = server.about().filter(|_| server.state() != State::Gone);
         let about = about.map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
         println!("node {node} {} {state}{cut}{about}, {}", cluster.place.cql(node), server.log().display());
@@ -187,5 +191,5 @@ fn serves(cluster: &Cluster, node: u8) -> anyhow::Result<String> {
     let own = client.run("SELECT release_version FROM system.local", Consistency::One)?;
     let peers = client.run("SELECT peer FROM system.peers", Consistency::One)?;
     let version = own.first().and_then(|row| row.first()).context("no version")?;
-    Ok(format!("serves {version}, knows {} others", peers.len()))
+    Ok(format!("is serving, version {version}, {} peers", peers.len()))
 }

@@ -63,7 +63,7 @@ pub fn caught_up(cluster: &Cluster) -> anyhow::Result<Duration> {
     let began = now();
     pause(KEPT);
     while let Some(node) = cluster.nodes().find(|node| cluster.server(*node).keeps_hints()) {
-        ensure!(began.elapsed() < PATIENCE, "node {node} still keeps writes for others after {PATIENCE:?}");
+        ensure!(began.elapsed() < PATIENCE, "node {node} still has undelivered hints after {PATIENCE:?}");
         pause(LOOK);
     }
     Ok(began.elapsed())
@@ -103,7 +103,7 @@ fn peers(client: &mut Client, nodes: u8) -> anyhow::Result<()> {
     let own = client.run("SELECT schema_version FROM system.local", Consistency::One)?;
     let others = client.run("SELECT schema_version FROM system.peers", Consistency::One)?;
     ensure!(others.len() + 1 == usize::from(nodes), "sees {} of {} others", others.len(), nodes - 1);
-    ensure!(others.iter().all(|other| Some(other) == own.first()), "has another schema than others yet");
+    ensure!(others.iter().all(|other| Some(other) == own.first()), "has not reached schema agreement");
     Ok(())
 }
 

@@ -20,10 +20,10 @@ const GROUP: u32 = 9000;
 /// A release line that Holdfast is tested on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Version {
-    /// The newest line.
+    /// The latest release series.
     #[value(name = "5.0")]
     V5_0,
-    /// The line before.
+    /// The previous release series.
     #[value(name = "4.1")]
     V4_1,
 }
@@ -50,18 +50,18 @@ pub enum Switch {
 /// What an acknowledgement of a server waits for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum CommitLog {
-    /// The write into the mapped file; a killed process loses nothing, a lost power supply up to ten seconds.
+    /// Sync periodically: a process crash loses nothing, a power failure up to ten seconds.
     Periodic,
-    /// The next sync of the file, at most 10 ms later.
+    /// Wait for the next sync, at most 10 ms later.
     Group,
 }
 
 /// Which of Java's two compilers work in a server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Compilers {
-    /// The one that makes a start quick.
+    /// Only the first-tier JIT compiler: starts quickly.
     First,
-    /// The one that makes a server quick as well, as at an operator's; it takes two to three minutes to get there.
+    /// All JIT compilers, as in production: full speed after two to three minutes.
     Both,
 }
 
@@ -78,28 +78,28 @@ impl Compilers {
 /// How a cluster is made.
 #[derive(Debug, Clone, PartialEq, Eq, clap::Args)]
 pub struct Settings {
-    /// Nodes, each a server of its own
+    /// Number of servers
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(1..=3))]
     pub nodes: u8,
-    /// Release line of Apache Cassandra
+    /// Release series of Apache Cassandra
     #[arg(long, value_enum, default_value = "5.0")]
     pub version: Version,
-    /// Heap of each server; 256m is the smallest sensible one
+    /// Heap size per server; use at least 256m
     #[arg(long, default_value = "384m", value_name = "SIZE")]
     pub heap: String,
-    /// Which compilers work: the first alone starts sooner and serves at half the speed
+    /// JIT compilers; the first tier alone starts sooner but runs at half speed
     #[arg(long, value_enum, default_value = "first")]
     pub compilers: Compilers,
-    /// Whether a node keeps writes for another that is away
+    /// Hinted handoff
     #[arg(long, value_enum, default_value = "on")]
     pub hints: Switch,
-    /// What an acknowledgement waits for
+    /// Commit log sync mode
     #[arg(long, value_enum, default_value = "periodic")]
     pub commitlog: CommitLog,
-    /// Ask clients for a password: user cassandra, password cassandra
+    /// Require a password: user cassandra, password cassandra
     #[arg(long)]
     pub auth: bool,
-    /// Speak TLS only, with a certificate made for it
+    /// Require TLS, with a generated certificate
     #[arg(long)]
     pub tls: bool,
 }

@@ -33,5 +33,5 @@ fn look(point: &str) -> anyhow::Result<String> {
     let own = own.first().context("no version")?;
     let (version, centre) = (own.first(), own.get(1));
     let or = |text: Option<&String>| text.cloned().unwrap_or_default();
-    Ok(format!("Cassandra {}, data centre {}, {} peers", or(version), or(centre), peers.len()))
+    Ok(format!("Cassandra {}, datacenter {}, {} peers", or(version), or(centre), peers.len()))
 }

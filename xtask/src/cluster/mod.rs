@@ -26,11 +26,15 @@ const NAME: &str = "cluster";
 /// Start, stop and break a cluster of nodes on this machine.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Nodes are separate processes with separate folders in target/cluster; their ports are chosen at the first start \
-                  and stay.\nTheir Cassandra is started by `up` and stopped by `down`, unless HOLDFAST_CASSANDRA=host:port,... \
-                  names one.\n\nExamples:\n  cargo xtask cluster up\n  cargo xtask cluster kill 2 && cargo xtask cluster restart \
-                  2\n  cargo xtask cluster stop 3; sleep 10; cargo xtask cluster cont 3\n  cargo xtask cluster add\n  cargo \
-                  xtask cluster down --erase"
+    after_help = "Each node is a process with its own directory in target/cluster. Ports are chosen at the first start and kept.
+`up` starts Cassandra and `down` stops it, unless HOLDFAST_CASSANDRA=host:port,... names an existing cluster.
+
+Examples:
+  cargo xtask cluster up
+  cargo xtask cluster kill 2 && cargo xtask cluster restart 2
+  cargo xtask cluster stop 3; sleep 10; cargo xtask cluster cont 3
+  cargo xtask cluster add
+  cargo xtask cluster down --erase"
 )]
 pub struct Args {
     #[command(subcommand)]
@@ -39,48 +43,48 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum What {
-    /// Start what does not run, wait until it has settled, and print where to chat
+    /// Start any stopped nodes, wait until the cluster is stable, and print its URLs
     Up(Up),
-    /// Stop all nodes, and Cassandra if `up` started it; their data stay
+    /// Stop all nodes, and Cassandra if `up` started it; keep their data
     Down {
-        /// Remove the nodes' data, too; those in Cassandra go with the next `up --fresh`
+        /// Also delete the nodes' data; the next `up --fresh` deletes the data in Cassandra
         #[arg(long)]
         erase: bool,
     },
-    /// Say what each node does
+    /// Show the status of each node
     Status,
-    /// SIGKILL; returns when the process is gone
+    /// Send SIGKILL and wait until the process has exited
     Kill(Nodes),
-    /// SIGSTOP: connections stay, and nothing answers
+    /// Send SIGSTOP: connections stay open, but nothing responds
     Stop(Nodes),
-    /// SIGCONT
+    /// Send SIGCONT
     Cont(Nodes),
-    /// Start nodes again, which end politely before if they run, and wait until all has settled
+    /// Restart nodes (gracefully, if they are running) and wait until the cluster is stable
     Restart(Nodes),
-    /// Add a node, and wait until it has its share
+    /// Add a node and wait until it has its share of the shards
     Add,
-    /// Let nodes give their shards away and end, and forget them
+    /// Stop nodes gracefully and remove them from the cluster
     Remove(Nodes),
 }
 
 #[derive(Debug, clap::Args)]
 struct Up {
-    /// Nodes of a new cluster
+    /// Number of nodes in a new cluster
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u8).range(1..=9))]
     nodes: u8,
-    /// Servers of Cassandra to start
+    /// Number of Cassandra servers to start
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=3))]
     cassandra: u8,
-    /// Begin without the data of the last start
+    /// Discard the data of the previous run
     #[arg(long)]
     fresh: bool,
-    /// Nodes of a new cluster speak TLS to each other, with certificates made for it
+    /// Use TLS between the nodes of a new cluster, with generated certificates
     #[arg(long)]
     tls: bool,
-    /// Edges in front of a new cluster: processes that serve customers alone
+    /// Number of edges (processes that serve only customers) in a new cluster
     #[arg(long, default_value_t = 0, value_parser = clap::value_parser!(u8).range(0..=4))]
     edges: u8,
-    /// Contact center to begin with [default: the demo's]
+    /// Initial contact center configuration [default: the demo]
     #[arg(long, value_name = "FILE")]
     center: Option<PathBuf>,
     #[command(flatten)]
@@ -90,7 +94,7 @@ struct Up {
 /// Which program nodes run.
 #[derive(Debug, Clone, clap::Args)]
 pub struct Program {
-    /// A program that is there, instead of building one
+    /// Use this binary instead of building one
     #[arg(long, value_name = "FILE", env = "HOLDFAST_BINARY")]
     binary: Option<PathBuf>,
     /// Build without optimizations: quicker to build, slower to run
@@ -105,7 +109,7 @@ impl Program {
     /// Builds it unless it is there.
     pub fn get(&self) -> anyhow::Result<PathBuf> {
         if let Some(binary) = &self.binary {
-            ensure!(binary.is_file(), "{} is no program", binary.display());
+            ensure!(binary.is_file(), "{} is not an executable", binary.display());
             return Ok(std::path::absolute(binary)?);
         }
         self.build("build holdfast", &[])
@@ -115,7 +119,7 @@ impl Program {
     pub fn next(&self) -> anyhow::Result<PathBuf> {
         let built = self.build("build a later release", &["--features", "next"])?;
         let next = built.with_file_name("holdfast-next");
-        std::fs::rename(built, &next).context("the later release cannot be kept")?;
+        std::fs::rename(built, &next).context("cannot save the binary of the later release")?;
         Ok(next)
     }
 
@@ -129,7 +133,7 @@ impl Program {
 
 #[derive(Debug, clap::Args)]
 struct Nodes {
-    /// Numbers of nodes
+    /// Node numbers
     #[arg(required = true, value_name = "N")]
     nodes: Vec<u8>,
 }
@@ -185,7 +189,7 @@ fn up(args: &Up) -> anyhow::Result<()> {
         left => {
             if let Some(left) = left {
                 let left = Cluster::of(left, false);
-                ensure!(!left.runs(), "a cluster runs here: `cargo xtask cluster down` first");
+                ensure!(!left.runs(), "a cluster is already running: run `cargo xtask cluster down` first");
                 left.erase()?;
             }
             let store = Store::named(NAME).map_or_else(|| Store::started(args.cassandra, NAME), Ok)?;
@@ -205,7 +209,7 @@ fn up(args: &Up) -> anyhow::Result<()> {
         cluster.plan.folder.display()
     );
     let took = cluster.up()?;
-    eprintln!("    settled after {:.1} s: all shards are at work", took.as_secs_f64());
+    eprintln!("    settled after {:.1} s: all shards are served", took.as_secs_f64());
     greet(&cluster);
     Ok(())
 }
@@ -241,7 +245,7 @@ fn greet(cluster: &Cluster) {
         println!("{name}  customers http://{public}/?service=support  metrics http://{ops}/metrics");
     }
     if let (Some(key), Some(place)) = (&cluster.plan.key, cluster.plan.nodes.first()) {
-        println!("agents: ann, ben or sue, password holdfast-demo; any node serves everybody");
+        println!("agents: ann, ben or sue, password holdfast-demo; any node serves any client");
         println!(
             "operators: HOLDFAST_KEY={key} HOLDFAST_OPS_URL=http://{} holdfast cluster status",
             place.ops()
@@ -269,10 +273,10 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
     for node in cluster.nodes() {
         let state = match node.state() {
             State::Running => {
-                node.look().map_or_else(|error| format!("does not answer: {error:#}"), |look| serves(&look))
+                node.look().map_or_else(|error| format!("does not respond: {error:#}"), |look| serves(&look))
             }
             State::Paused => "is stopped".to_owned(),
-            State::Gone => "does not run".to_owned(),
+            State::Gone => "is not running".to_owned(),
         };
         let about = node.about().map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
         println!(
@@ -283,11 +287,12 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
         );
     }
     for edge in cluster.edges() {
-        let heard = |look: look::Look| format!("hears {} nodes", look.count("holdfast_edge_nodes_heard"));
+        let heard =
+            |look: look::Look| format!("connected to {} nodes", look.count("holdfast_edge_nodes_heard"));
         let state = match edge.state() {
-            State::Running => edge.look().map_or_else(|error| format!("does not answer: {error:#}"), heard),
+            State::Running => edge.look().map_or_else(|error| format!("does not respond: {error:#}"), heard),
             State::Paused => "is stopped".to_owned(),
-            State::Gone => "does not run".to_owned(),
+            State::Gone => "is not running".to_owned(),
         };
         println!("edge {} {} {state}, {}", edge.place.number, edge.place.public(), edge.log().display());
     }

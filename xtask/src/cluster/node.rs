@@ -119,7 +119,7 @@ impl Node<'_> {
             command.envs(tls::ensure(&self.plan.folder.join("tls"), &self.place.name())?.variables());
         }
         let spawned = command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log).spawn();
-        let child = spawned.context("setsid and setpriv (package util-linux) start nodes")?;
+        let child = spawned.context("cannot run setsid and setpriv (package util-linux)")?;
         Process::of(child.id())?.keep(&self.pid_file())
     }
 
@@ -180,7 +180,7 @@ impl Node<'_> {
         // Without the file nobody asks for it any more.
         match std::fs::remove_file(self.pid_file()) {
             Err(error) if error.kind() != ErrorKind::NotFound => {
-                Err(error).context("the file of a process that is gone")
+                Err(error).context("cannot remove a stale pid file")
             }
             _ => Ok(()),
         }

@@ -177,7 +177,7 @@ impl Plan {
     /// Adds a node.
     pub fn add(&mut self) -> anyhow::Result<Place> {
         let free = (1..=NODES_MAX).find(|number| self.nodes.iter().all(|place| place.number != *number));
-        let added = place(self.first_port, free.context("there is room for no further node")?);
+        let added = place(self.first_port, free.context("the maximum number of nodes is reached")?);
         self.nodes.push(added);
         self.nodes.sort_by_key(|place| place.number);
         Ok(added)

@@ -76,13 +76,13 @@ pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
             let (name, log) = (edge.place.name(), edge.log());
             ensure!(
                 edge.state() != State::Gone,
-                "edge {name} has ended; {}:\n{}",
+                "edge {name} exited; {}:\n{}",
                 log.display(),
                 edge.last_words()
             );
             ensure!(
                 began.elapsed() < PATIENCE,
-                "edge {name} does not hear all nodes after {PATIENCE:?}: {}",
+                "edge {name} is not connected to all nodes after {PATIENCE:?}: {}",
                 log.display()
             );
             pause(GLANCE);
@@ -97,7 +97,7 @@ fn alive(cluster: &Cluster) -> anyhow::Result<()> {
     for number in cluster.numbers().into_iter().filter(started) {
         let node = cluster.node(number)?;
         if node.state() == State::Gone {
-            bail!("node {number} has ended; {}:\n{}", node.log().display(), node.last_words());
+            bail!("node {number} exited; {}:\n{}", node.log().display(), node.last_words());
         }
     }
     Ok(())
@@ -110,7 +110,7 @@ pub fn settled(cluster: &Cluster) -> anyhow::Result<()> {
     for (number, own) in looks.iter().map(|(number, look)| (number, look.owned())) {
         ensure!(
             (share..=share + 1).contains(&own),
-            "node {number} works on {own} shards, its share is {share}"
+            "node {number} owns {own} shards, but its share is {share}"
         );
     }
     Ok(())
@@ -121,18 +121,18 @@ fn looks(cluster: &Cluster) -> anyhow::Result<Vec<(u8, Look)>> {
     let mut looks = Vec::new();
     for number in cluster.numbers() {
         let look =
-            cluster.node(number)?.look().with_context(|| format!("node {number} does not answer yet"))?;
+            cluster.node(number)?.look().with_context(|| format!("node {number} does not respond yet"))?;
         ensure!(look.is_ready, "node {number} is not ready yet");
         looks.push((number, look));
     }
     linked(&looks)?;
     let owned: usize = looks.iter().map(|(_, look)| look.owned()).sum();
-    ensure!(owned == SHARDS, "{owned} of {SHARDS} shards are at work");
+    ensure!(owned == SHARDS, "{owned} of {SHARDS} shards are served");
     let leaders = looks.iter().filter(|(_, look)| look.leads()).count();
-    ensure!(leaders == 1, "{leaders} nodes lead");
+    ensure!(leaders == 1, "{leaders} Raft leaders");
     let votes = looks.iter().filter(|(_, look)| look.count("holdfast_raft_votes") == 1).count();
     let least = least_votes(cluster.plan.voters, looks.len());
-    ensure!(votes >= least, "{votes} of {least} nodes vote");
+    ensure!(votes >= least, "{votes} of {least} nodes are voters");
     Ok(looks)
 }
 

@@ -41,7 +41,7 @@ impl Store {
     pub fn named(name: &str) -> Option<Self> {
         let points = named()?;
         let servers = u8::try_from(points.split(',').count()).unwrap_or(3).min(3);
-        eprintln!("--- on the Cassandra that {VARIABLE} names: {points}");
+        eprintln!("--- using the Cassandra in {VARIABLE}: {points}");
         Some(Self::at(points, servers, name))
     }
 
@@ -65,13 +65,9 @@ impl Store {
         let replication = format!("{}:{}", self.datacenter, self.servers);
         let mut schema = Command::new(binary);
         schema.args(["schema", "apply", "--replication", &replication]).envs(self.variables());
-        eprintln!("--- make the tables");
+        eprintln!("--- apply the schema");
         let done = schema.output().context("holdfast schema apply cannot be run")?;
-        ensure!(
-            done.status.success(),
-            "the tables cannot be made: {}",
-            String::from_utf8_lossy(&done.stderr)
-        );
+        ensure!(done.status.success(), "cannot apply the schema: {}", String::from_utf8_lossy(&done.stderr));
         Ok(())
     }
 
@@ -88,10 +84,14 @@ impl Store {
     }
 
     fn drop_keyspace(&self) -> anyhow::Result<()> {
-        ensure!(self.keyspace.starts_with(PREFIX), "the keyspace {} is not ours", self.keyspace);
+        ensure!(
+            self.keyspace.starts_with(PREFIX),
+            "the keyspace {} was not created by this tool",
+            self.keyspace
+        );
         let mut client = self.connect()?;
         let drop = format!("DROP KEYSPACE IF EXISTS {}", self.keyspace);
-        client.run(&drop, Consistency::One).context("the keyspace of the last run")?;
+        client.run(&drop, Consistency::One).context("cannot drop the keyspace of the previous run")?;
         Ok(())
     }
 

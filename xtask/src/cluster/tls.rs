@@ -53,7 +53,7 @@ pub fn ensure_for(folder: &Path, name: &str, called: &[&str]) -> anyhow::Result<
         write(&files.ca, &authority()?.self_signed(&key)?.pem())?;
     }
     if !files.certificate.is_file() {
-        let signs = std::fs::read_to_string(&ca_key).context("the key of the authority")?;
+        let signs = std::fs::read_to_string(&ca_key).context("cannot generate the CA key")?;
         let issuer = Issuer::new(authority()?, KeyPair::from_pem(&signs)?);
         let key = KeyPair::generate()?;
         let params =

@@ -69,7 +69,11 @@ impl Cluster {
             let founder = self.nodes().next().context("a cluster has a node")?;
             founder.start(true, self.ours)?;
             let took = ready::first(self, founder.place.number)?;
-            eprintln!("    node {} has founded it after {:.1} s", founder.place.number, took.as_secs_f64());
+            eprintln!(
+                "    node {} bootstrapped the cluster after {:.1} s",
+                founder.place.number,
+                took.as_secs_f64()
+            );
         }
         self.start_all()?;
         let took = ready::wait(self)?;
@@ -110,7 +114,7 @@ impl Cluster {
 
     /// Lets a node give its shards away and end, and forgets it.
     pub fn remove(&mut self, number: u8) -> anyhow::Result<()> {
-        ensure!(self.plan.nodes.len() > 1, "the last node is not removed: `cargo xtask cluster down`");
+        ensure!(self.plan.nodes.len() > 1, "cannot remove the last node: use `cargo xtask cluster down`");
         let name = self.node(number)?.place.name();
         self.node(number)?.end()?;
         self.plan.forget(number);
@@ -121,7 +125,7 @@ impl Cluster {
     /// Lets the others forget a node that has ended.
     fn forget(&self, name: &str) -> anyhow::Result<()> {
         let Some(key) = &self.plan.key else {
-            eprintln!("    an admin of your contact center may drop it: holdfast cluster remove {name}");
+            eprintln!("    to remove it, run as an admin: holdfast cluster remove {name}");
             return Ok(());
         };
         let asked = self.plan.nodes.first().context("a cluster has a node")?;
@@ -131,7 +135,7 @@ impl Cluster {
         let done = remove.output().context("holdfast cluster remove cannot be run")?;
         ensure!(
             done.status.success(),
-            "node {name} is not forgotten: {}",
+            "cannot remove node {name}: {}",
             String::from_utf8_lossy(&done.stderr)
         );
         Ok(())
@@ -142,7 +146,7 @@ impl Cluster {
         self.all().try_for_each(Node::ask_to_end)?;
         for node in self.all() {
             if let Err(error) = node.ended() {
-                eprintln!("    {error:#}: it is killed");
+                eprintln!("    {error:#}: killing it");
                 node.kill()?;
             }
         }
@@ -157,7 +161,7 @@ impl Cluster {
     /// Removes files and data of all nodes, also of those that were removed; none may run.
     pub fn erase(&self) -> anyhow::Result<()> {
         let all = || self.plan.places().map(|place| Node { plan: &self.plan, place });
-        ensure!(all().all(|node| node.state() == State::Gone), "nodes run here");
+        ensure!(all().all(|node| node.state() == State::Gone), "nodes are still running");
         all().try_for_each(Node::erase)
     }
 }

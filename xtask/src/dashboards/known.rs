@@ -25,7 +25,7 @@ impl Known {
             .context("docs/reference/metrics.md")?;
         let mut known: BTreeMap<_, _> =
             page.lines().filter(|line| line.starts_with("| `holdfast_")).flat_map(series).collect();
-        ensure!(!known.is_empty(), "the table of docs/reference/metrics.md looks different");
+        ensure!(!known.is_empty(), "cannot parse the table in docs/reference/metrics.md");
         for (_, rules) in yaml()? {
             let records = rules.lines().filter_map(|line| line.trim().strip_prefix("- record: "));
             known.extend(records.map(|name| (name.to_owned(), words(["slo"]))));

@@ -21,9 +21,12 @@ pub use promtool::{PROMTOOL, rules as test_rules};
 /// Write the dashboards of Grafana and the objectives of Prometheus, and try them on a real cluster.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Dashboards are made from xtask/src/dashboards/boards, objectives from slo.rs beside it; alerts are written by \
-                  hand in helm/holdfast/rules/alerts.yaml.\n\nExamples:\n  cargo xtask dashboards write\n  cargo xtask \
-                  dashboards rules"
+    after_help = "Dashboards are generated from xtask/src/dashboards/boards, and SLO rules from slo.rs next to it. Alerts are
+edited directly in helm/holdfast/rules/alerts.yaml.
+
+Examples:
+  cargo xtask dashboards write
+  cargo xtask dashboards rules"
 )]
 pub struct Args {
     #[command(subcommand)]
@@ -32,11 +35,11 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum What {
-    /// Write the files again after a change
+    /// Regenerate the dashboard and SLO files
     Write,
-    /// Check all rules and run their tests, with promtool
+    /// Check all rules and run their tests with promtool
     Rules,
-    /// Ask every panel's query of a real cluster, in which people chat and a node is killed
+    /// Run every panel's query against a real cluster under load, with one node killed
     Live(live::Args),
 }
 

@@ -21,7 +21,7 @@ pub fn yaml(tests: bool) -> anyhow::Result<Vec<PathBuf>> {
     let wanted = |file: &PathBuf| file.to_string_lossy().ends_with("_test.yaml") == tests;
     let mut files: Vec<_> = files.filter(wanted).collect();
     files.sort();
-    ensure!(!files.is_empty(), "nothing is to be checked in {}", folder.display());
+    ensure!(!files.is_empty(), "nothing to check in {}", folder.display());
     Ok(files)
 }
 

@@ -28,7 +28,7 @@ const ALL: [Slo; 4] = [
     Slo {
         name: "sends",
         alert: "HoldfastSendsNotAcknowledged",
-        summary: "Clients have to repeat what they send.",
+        summary: "Sends are failing and clients have to retry them.",
         objective: 0.999,
         all: r#"holdfast_send_seconds_count{outcome!="refused"}"#,
         good: r#"holdfast_send_seconds_count{outcome="ok"}"#,
@@ -48,7 +48,7 @@ const ALL: [Slo; 4] = [
     Slo {
         name: "takeover",
         alert: "HoldfastTakeoversSlow",
-        summary: "Conversations stood still for more than a second when a node was lost.",
+        summary: "Failovers take longer than one second.",
         objective: 0.95,
         all: r#"holdfast_takeover_seconds_count{phase="read"}"#,
         good: r#"holdfast_takeover_seconds_bucket{phase="read", le=~"1|1.0"}"#,
@@ -59,7 +59,7 @@ const ALL: [Slo; 4] = [
     Slo {
         name: "queue",
         alert: "HoldfastCustomersWaitLong",
-        summary: "Customers wait for an agent for more than a minute, or give up.",
+        summary: "Customers wait more than a minute for an agent, or abandon the queue.",
         objective: 0.9,
         all: "holdfast_queue_wait_seconds_count",
         good: r#"holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}"#,
@@ -88,8 +88,8 @@ const BY: &str = "sum by (namespace, job)";
 /// The file of rules.
 pub fn rules() -> String {
     let mut out = String::from(
-        "# Objectives: what is promised to people, and how fast a month's budget of misses is used.\n\
-         # Made from xtask/src/dashboards/slo.rs: `cargo xtask dashboards write` writes it again.\ngroups:\n",
+        "# Service level objectives (SLOs) and error budget burn-rate alerts.\n# Generated from \
+         xtask/src/dashboards/slo.rs by `cargo xtask dashboards write`.\ngroups:\n",
     );
     for (group, windows, interval) in [("quick", &QUICK[..], None), ("slow", &SLOW[..], Some("2m"))] {
         let _ = writeln!(out, "  - name: holdfast-slo-{group}");
@@ -166,7 +166,7 @@ impl Slo {
             let _ = writeln!(out, "        annotations:\n          summary: {}", self.summary);
             let _ = writeln!(
                 out,
-                "          description: '{{{{ $value | humanizePercentage }}}} lately in {{{{ $labels.job }}}}; over 30 days {} are promised at most.'",
+                "          description: '{{{{ $labels.job }}}} recently missed the objective for {{{{ $value | humanizePercentage }}}} of events; the 30-day error budget is {}.'",
                 percent(self.misses())
             );
             let _ =

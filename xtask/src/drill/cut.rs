@@ -101,7 +101,7 @@ impl Drop for Cuts {
         // The end of its input is what the warden waits for.
         drop(self.warden.stdin.take());
         if !self.warden.wait().is_ok_and(|status| status.success()) {
-            eprintln!("!!! rules of {} may be left: nft list ruleset", self.table);
+            eprintln!("!!! nftables rules of {} may remain: see nft list ruleset", self.table);
         }
     }
 }
@@ -124,7 +124,7 @@ fn warden(table: &str) -> anyhow::Result<Child> {
     let script = format!("cat > /dev/null; printf '%s' \"$RULES\" | {} -f -", nft::program()?);
     let mut warden = Command::new("setsid");
     warden.args(["sh", "-c", &script]).env("RULES", gone).stdin(Stdio::piped());
-    warden.spawn().context("setsid (package util-linux) starts who removes the rules")
+    warden.spawn().context("cannot run setsid (package util-linux) to start the rule cleanup process")
 }
 
 #[cfg(test)]

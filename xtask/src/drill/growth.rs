@@ -77,7 +77,7 @@ pub fn round(
     play.acknowledges(cluster, f64::from(people.sessions))?;
     play.wait(SETTLING)?;
     // Twice as long as it takes to see it: what grows, grows in both halves.
-    for half in ["full load", "full load, after as long again"] {
+    for half in ["full load", "full load, second interval"] {
         let (began, before) = (now(), Count::of(cluster));
         play.wait(window)?;
         tell(&mut round, half, (&before, &Count::of(cluster), began.elapsed().as_secs_f64()));
@@ -89,11 +89,11 @@ pub fn round(
 
 fn tell(round: &mut Round, load: &str, (before, after, seconds): (&Count, &Count, f64)) {
     let mut rate = |what: &str, grown: f64, bound| {
-        round.fact(format!("{what} a second at {load}"), grown / seconds, ("", bound));
+        round.fact(format!("{what} per second at {load}"), grown / seconds, ("", bound));
     };
     rate("messages", after.messages - before.messages, Bound::None);
     rate("proposals", after.proposals - before.proposals, Bound::Most(FEW));
-    rate("entries of the Raft log", after.entries - before.entries, Bound::Most(FEW));
+    rate("Raft log entries", after.entries - before.entries, Bound::Most(FEW));
     round.fact(format!("memory of all nodes at {load}"), after.memory, ("MiB", Bound::None));
     round.fact(format!("Raft logs at {load}"), after.disk, ("KiB", Bound::None));
 }

@@ -36,55 +36,62 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum What {
-    /// Nodes die, stop, restart, come and go
+    /// Measure failover pauses while nodes are killed, frozen, restarted, added and removed
     Takeover(Takeover),
-    /// What `holdfast drill` does, as operators run it
+    /// Run `holdfast drill` as an operator would
     Shipped(crate::test::drill::Args),
 }
 
 /// Nodes die, stop, restart, come and go.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "A pause is the time from when a message was meant to be sent to its acknowledgement; a session counts with its \
-                  longest in the window.\nIn target/drill: takeover.json and rounds.json with all figures; in a folder for \
-                  each ground takeover.svg with each message as a dot, the history, the logs of all nodes.\nHOLDFAST_CASSANDRA=host:port,... names a Cassandra \
-                  that is there.\n\nExamples:\n  cargo xtask drill takeover\n  cargo xtask drill takeover --scenario \
-                  rolling,add-remove --rounds 3\n  cargo xtask drill takeover --all --rounds 2\n  cargo xtask \
-                  drill takeover --rounds 3 --warm-up 5 --debug\n\nExit code 1: a bound was missed, or the verdict is not ok."
+    after_help = "A pause is the time from a message's intended send time to its acknowledgement. Each session contributes its
+longest pause in the window. All figures are in takeover.json and rounds.json in target/drill. Each cluster
+setup has a subdirectory with a chart (takeover.svg), the history and the node logs. To use an existing
+Cassandra, set HOLDFAST_CASSANDRA=host:port,... Exits with 1 if a limit is missed or the verdict is not ok.
+
+Examples:
+  cargo xtask drill takeover
+  cargo xtask drill takeover --scenario rolling,add-remove --rounds 3
+  cargo xtask drill takeover --all --rounds 2 --verbose
+  cargo xtask drill takeover --rounds 3 --warm-up 5 --debug"
 )]
 pub struct Takeover {
-    /// What is done
+    /// Scenarios to run
     #[arg(long, value_enum, value_delimiter = ',', value_name = "SCENARIO")]
     #[arg(default_values = ["kill-follower", "kill-leader", "stop"])]
     scenario: Vec<Scenario>,
-    /// Every scenario that there is
+    /// Run every scenario
     #[arg(long, conflicts_with = "scenario")]
     all: bool,
-    /// How often each
+    /// Rounds per scenario
     #[arg(long, default_value_t = 20, value_name = "N")]
     rounds: u32,
-    /// Nodes [default: as many as the scenarios need]
+    /// Number of nodes [default: as many as the scenarios need]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=8))]
     nodes: Option<u8>,
-    /// Servers of Cassandra
+    /// Number of Cassandra servers
     #[arg(long, default_value_t = 1, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=3))]
     cassandra: u8,
-    /// Seconds before the first round; Cassandra is compiled by then, which takes three servers on two cores two to three minutes
+    /// Warm-up seconds; Cassandra's JIT needs two to three minutes with three servers on two cores
     #[arg(long, default_value_t = 180, value_name = "SECONDS")]
     warm_up: u64,
-    /// Rounds of each before those, not counted: takeovers are rare, and Java compiles what only they run after some of them;
-    /// the warm-up of `silent` is made of such rounds anyway
+    /// Uncounted rounds per scenario, to warm up the JIT on the failover path (`silent` always does this)
     #[arg(long, default_value_t = 0, value_name = "N")]
     practice: u32,
-    /// Seconds that are looked at before and after each fault
+    /// Length in seconds of the measurement windows before and after a fault
     #[arg(long, default_value_t = 10, value_name = "SECONDS")]
     window: u64,
-    /// In every how many rounds they are looked at before the fault, too
+    /// Measure the baseline before the fault in every Nth round
     #[arg(long, default_value_t = 5, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     quiet_every: u32,
-    /// For `upgrade`: the program that nodes go to from --binary [default: one that pretends to be a later release]
+    /// For `upgrade`: the binary to upgrade to from --binary [default: a build that simulates a later
+    /// release]
     #[arg(long, value_name = "FILE")]
     later: Option<PathBuf>,
+    /// Print every round and figure, not only the summary
+    #[arg(long)]
+    verbose: bool,
     #[command(flatten)]
     people: People,
     #[command(flatten)]
@@ -119,25 +126,27 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
     let upgrades = args.scenarios().contains(&Scenario::Upgrade);
     let next = match &args.later {
         Some(later) => {
-            Some(later.canonicalize().with_context(|| format!("{} is no program", later.display()))?)
+            Some(later.canonicalize().with_context(|| format!("{} is not an executable", later.display()))?)
         }
         None => upgrades.then(|| args.program.next()).transpose()?,
     };
     let binary = args.program.get()?;
-    std::fs::create_dir_all(folder()).context("the build folder cannot be written")?;
+    std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
     let mut report = Report::new("takeover");
     machine::note_load(&mut report)?;
     let mut all = Vec::new();
     for stage in Stage::all(&args.scenarios()) {
         eprintln!("=== {}", stage.ground.name());
         let played = stage.play(args, (&binary, next.as_deref()));
-        let played = played.with_context(|| format!("on the ground of {}", stage.ground.name()))?;
+        let played = played.with_context(|| format!("in cluster setup {}", stage.ground.name()))?;
         tell(&mut report, &stage, &played);
         picture::write(&stage.folder().join("takeover.svg"), &played)?;
         all.push(played);
     }
-    print!("{}{report}", table::text(all.iter().flat_map(|played| &played.noticed)));
-    report.write(&folder())?;
+    if args.verbose {
+        print!("{}", table::text(all.iter().flat_map(|played| &played.noticed)));
+    }
+    report.finish(&folder(), args.verbose)?;
     let rounds = table::json(all.iter().flat_map(|played| &played.noticed));
     std::fs::write(folder().join("rounds.json"), format!("{rounds:#}\n"))?;
     Ok(report)
@@ -147,12 +156,12 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
 fn tell(report: &mut Report, stage: &Stage, played: &Played) {
     let ground = stage.ground.name();
     if let Some(error) = &played.broken {
-        report.note(format!("BROKEN OFF: {ground}: {error:#}"));
+        report.note(format!("ABORTED: {ground}: {error:#}"));
     }
     if let Some((is_ok, words)) = &played.verdict {
         report.note(format!("{ground}: {words}"));
         let is_ok = f64::from(u8::from(*is_ok));
-        report.bounded(format!("{ground}: the verdict of the load is ok"), is_ok, ("", Bound::Least(1.0)));
+        report.bounded(format!("{ground}: load verdict is ok"), is_ok, ("", Bound::Least(1.0)));
     }
     for scenario in &stage.scenarios {
         let of = played.noticed.iter().filter(|noticed| noticed.round.scenario == *scenario);
@@ -160,5 +169,5 @@ fn tell(report: &mut Report, stage: &Stage, played: &Played) {
         judge::judge(report, *scenario, (&of, played.servers));
     }
     let whole = f64::from(u8::from(played.broken.is_none()));
-    report.bounded(format!("{ground}: all rounds were done"), whole, ("", Bound::Least(1.0)));
+    report.bounded(format!("{ground}: all rounds completed"), whole, ("", Bound::Least(1.0)));
 }

@@ -26,25 +26,25 @@ const HOMECOMING: Duration = Duration::from_secs(3);
 /// Who they are.
 #[derive(Debug, Clone, clap::Args)]
 pub struct People {
-    /// Sessions at once
+    /// Concurrent sessions
     #[arg(long, default_value_t = 200, value_name = "N")]
     pub sessions: u32,
-    /// Sends per second of all sessions, at intended times whatever happens
+    /// Total sends per second (open loop)
     #[arg(long, default_value_t = 100.0, value_name = "N")]
     pub rate: f64,
-    /// Agents that listen
+    /// Number of listening agents
     #[arg(long, default_value_t = 20, value_name = "N")]
     pub agents: u32,
-    /// Sessions at once where there is a crowd
+    /// Concurrent sessions in the crowd scenario
     #[arg(long, default_value_t = 5_000, value_name = "N")]
     pub crowd: u32,
-    /// Of how many sessions the customers send anything [default: all; of a crowd one in twenty]
+    /// Number of sessions in which customers send [default: all; one in twenty in the crowd scenario]
     #[arg(long, value_name = "N")]
     pub talkers: Option<u32>,
-    /// Sends per second of all sessions where it is looked at what grows with them
+    /// Total sends per second in the growth scenario
     #[arg(long, default_value_t = 1_000.0, value_name = "N")]
     pub full_rate: f64,
-    /// How customers reach the nodes: ws, sse, poll, or mixed: each for a third of them
+    /// Customer transport: ws, sse, poll, or mixed (a third each)
     #[arg(long, default_value = "ws", value_parser = ["ws", "sse", "poll", "mixed"])]
     pub transport: String,
 }
@@ -103,10 +103,10 @@ impl Play {
     /// Starts one that [`load`] has begun and somebody has told what is said.
     pub fn of(mut load: Command, homes: Vec<u8>, history: &Path) -> anyhow::Result<Self> {
         let (said, progress) = (history.with_file_name("load.out"), history.with_file_name("load.log"));
-        eprintln!("    how far they are: {}", progress.display());
+        eprintln!("    progress: {}", progress.display());
         load.arg("--history").arg(history);
         load.stdin(Stdio::null()).stdout(File::create(&said)?).stderr(File::create(&progress)?);
-        let process = load.spawn().context("setpriv (package util-linux) starts holdfast load")?;
+        let process = load.spawn().context("cannot run setpriv (package util-linux)")?;
         Ok(Self { process, said, history: history.to_owned(), ended: false, homes })
     }
 
@@ -116,7 +116,7 @@ impl Play {
         let looks = || cluster.nodes().filter_map(|node| node.look().ok());
         while looks().map(|look| look.sum(name, "")).sum::<f64>() < least {
             self.alive()?;
-            ensure!(began.elapsed() < PATIENCE, "nothing is acknowledged after {PATIENCE:?}");
+            ensure!(began.elapsed() < PATIENCE, "nothing was acknowledged within {PATIENCE:?}");
             pause(Duration::from_millis(200));
         }
         Ok(())
@@ -128,17 +128,17 @@ impl Play {
         let looks = || cluster.nodes().filter_map(|node| node.look().ok());
         while looks().map(|look| look.sum(name, "\"public\"")).sum::<f64>() < sessions {
             self.alive()?;
-            ensure!(began.elapsed() < PATIENCE, "{sessions} customers are not there after {PATIENCE:?}");
+            ensure!(began.elapsed() < PATIENCE, "{sessions} customers did not connect within {PATIENCE:?}");
             pause(Duration::from_millis(500));
         }
-        eprintln!("    {sessions} customers are there after {:.0} s", began.elapsed().as_secs_f64());
+        eprintln!("    {sessions} customers connected after {:.0} s", began.elapsed().as_secs_f64());
         Ok(())
     }
 
     /// Fails when it has ended.
     pub fn alive(&mut self) -> anyhow::Result<()> {
         let status = self.process.try_wait()?;
-        ensure!(status.is_none(), "the load run has ended before the drill: {}", self.words());
+        ensure!(status.is_none(), "the load run ended before the drill: {}", self.words());
         Ok(())
     }
 
@@ -165,7 +165,7 @@ impl Play {
         eprintln!("--- transcripts and verdict");
         self.alive()?;
         let asked = Command::new("kill").args(["-INT", &self.process.id().to_string()]).status()?;
-        ensure!(asked.success(), "the load run cannot be told to end");
+        ensure!(asked.success(), "cannot signal the load run to stop");
         let (mut heard, mut length) = (now(), 0);
         loop {
             if let Some(status) = self.process.try_wait()? {
@@ -194,7 +194,7 @@ impl Play {
     /// Its last line.
     fn words(&self) -> String {
         let text = std::fs::read_to_string(&self.said).unwrap_or_default();
-        text.lines().last().unwrap_or("it has said nothing").to_owned()
+        text.lines().last().unwrap_or("no output").to_owned()
     }
 }
 

@@ -7,51 +7,51 @@ use clap::ValueEnum;
 /// A kind of fault, or of work that an operator does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub enum Scenario {
-    /// SIGKILL of a node that owns sessions and does not lead
+    /// SIGKILL a follower that owns sessions
     KillFollower,
-    /// SIGKILL of the node that leads the agreement on the map
+    /// SIGKILL the Raft leader
     KillLeader,
-    /// SIGSTOP of a node that owns sessions for ten seconds, then SIGCONT
+    /// SIGSTOP a node that owns sessions for ten seconds
     Stop,
-    /// SIGKILL of two nodes that own sessions within 100 ms, of five
+    /// SIGKILL two of five nodes within 100 ms
     TwoInARow,
-    /// SIGKILL of all nodes at once, then all are started
+    /// SIGKILL all nodes at once, then restart them
     RestartAll,
-    /// SIGTERM of each node in turn, and its start
+    /// SIGTERM and restart each node in turn
     Rolling,
-    /// Each node in turn goes to a later release, which writes and says what this one does not know, and then back
+    /// Upgrade each node in turn to a release with unknown events and messages, then roll back
     Upgrade,
-    /// A node is added, and removed again
+    /// Add a node, then remove it
     AddRemove,
-    /// All cores are busy with something else for a minute
+    /// Saturate all cores with other work for a minute
     Busy,
-    /// A node that owns sessions is cut off from its peers for ten seconds, and reaches Cassandra all the time
+    /// Partition a node from its peers, but not from Cassandra, for ten seconds
     CutPeers,
-    /// A node that owns sessions is cut off from Cassandra for ten seconds, and reaches its peers all the time
+    /// Partition a node from Cassandra, but not from its peers, for ten seconds
     CutStore,
-    /// SIGKILL of a node that owns sessions while nobody sends anything: whatever is due happens all the same
+    /// SIGKILL a node while no client sends, and check that timers still fire
     Silent,
-    /// Behind one address: SIGKILL of a node that owns sessions and has no clients
+    /// Behind a load balancer: SIGKILL a node that owns sessions and has no clients
     AddressOwner,
-    /// Behind one address: SIGKILL of the node that customers are connected to
+    /// Behind a load balancer: SIGKILL the node that customers are connected to
     AddressEdge,
-    /// Behind one address: SIGSTOP of the node that customers are connected to for ten seconds
+    /// Behind a load balancer: SIGSTOP the node that customers are connected to for ten seconds
     AddressEdgeStop,
-    /// Behind one address: the node that customers are connected to is cut off from everybody for ten seconds
+    /// Behind a load balancer: isolate the node that customers are connected to for ten seconds
     AddressEdgeCut,
-    /// SIGKILL of a node with many clients (--crowd), of whom few send anything (--talkers)
+    /// SIGKILL a node with many clients (--crowd), few of which send (--talkers)
     Crowd,
-    /// SIGKILL of a node and of one of three servers of Cassandra at once
+    /// SIGKILL a node and one of three Cassandra servers at once
     ZoneKill,
-    /// SIGSTOP of a node and of one of three servers of Cassandra for ten seconds, then SIGCONT
+    /// SIGSTOP a node and one of three Cassandra servers for ten seconds
     ZoneStop,
-    /// SIGSTOP of all of Cassandra for a moment, as in a collection of garbage, or for ten seconds, then SIGCONT
+    /// SIGSTOP all Cassandra servers, briefly (like a GC pause) or for ten seconds
     StoreHangs,
-    /// All Raft disks are wiped while the processes run, and one node founds the cluster anew
+    /// Wipe all Raft directories under the running nodes, then bootstrap a new cluster
     Wiped,
-    /// A journal that cannot be replayed, through three takeovers
+    /// Take a journal that cannot be replayed through three takeovers
     Poison,
-    /// Nobody is hurt: what the agreement on the map costs without a message and with many (--full-rate)
+    /// No fault: measure the cost of Raft at idle and at full load (--full-rate)
     FullLoad,
 }
 

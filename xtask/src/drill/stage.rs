@@ -74,7 +74,7 @@ impl Stage {
     /// Plays all rounds of all of its scenarios.
     pub fn play(&self, args: &Takeover, (binary, next): (&Path, Option<&Path>)) -> anyhow::Result<Played> {
         let folder = self.folder();
-        std::fs::create_dir_all(&folder).context("the build folder cannot be written")?;
+        std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
         let least = if self.ground == Ground::Zone { ZONES } else { args.cassandra };
         // Killed when this value goes, after the nodes.
         let (store, servers) = store(least, Duration::from_secs(args.warm_up))?;
@@ -94,7 +94,7 @@ impl Stage {
         let servers = servers.as_deref().cloned();
         ensure!(
             servers.is_some() || self.ground != Ground::Zone,
-            "servers that fail must be the drill's own: without {VARIABLE}"
+            "this scenario kills Cassandra servers, so it must start its own: unset {VARIABLE}"
         );
         let one = self.ground == Ground::Address;
         let address = one.then(|| Address::open(&guard.0.plan, &folder)).transpose()?;
@@ -155,7 +155,7 @@ impl Stage {
             for scenario in &self.scenarios {
                 let name = scenario.name();
                 for number in 1..=args.practice {
-                    eprintln!("--- {name}, round {number} of {} that are not counted", args.practice);
+                    eprintln!("--- {name}, warm-up round {number} of {}", args.practice);
                     scene.round(*scenario, number).with_context(|| format!("{name}, practice {number}"))?;
                 }
                 for number in 1..=args.rounds {
@@ -163,7 +163,7 @@ impl Stage {
                     let round = scene.round(*scenario, number);
                     let round = round.with_context(|| format!("{name}, round {number}"))?;
                     let took = (round.settled - round.fault.from) as f64 / 1e6;
-                    eprintln!("    settled {took:.1} s after its beginning");
+                    eprintln!("    settled {took:.1} s after the fault");
                     rounds.push(round);
                 }
             }
@@ -236,7 +236,7 @@ fn silence(args: &Takeover, (cluster, key): (&Cluster, &str)) -> Played {
     let mut all = || -> anyhow::Result<()> {
         while unix() < warm {
             cold += 1;
-            eprintln!("--- warm up for {} s: a round that is not counted", args.warm_up);
+            eprintln!("--- warm up for {} s with an uncounted round", args.warm_up);
             silent::round(cluster, key, cold)?;
         }
         for number in 1..=args.rounds {

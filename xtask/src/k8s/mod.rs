@@ -15,14 +15,19 @@ use cluster::node::Node;
 /// Build, start and break a real Kubernetes on this machine.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Nodes are namespaces with a containerd, kubelet and kube-proxy of their own; etcd and the control plane are the real ones. \
-                  `build` makes the programs once for each machine and version (20 minutes on two cores, or three where micromamba is there \
-                  to fetch Kubernetes itself; Go 1.26 is needed) and keeps them in HOLDFAST_CACHE, or in the cache folder of the user. It all needs root, Linux and cgroups of version 1 or \
-                  hybrid.\n\nWhere that is not so, and docker and kind are there, the same chart and tests run on kind:\n  docker build \
-                  -t holdfast:dev . && kind create cluster && kind load docker-image holdfast:dev\n\nExamples:\n  eval \"$(cargo xtask k8s \
-                  up)\" && kubectl get nodes\n  cargo xtask k8s load            # builds the image of holdfast, and gives it to each \
-                  node\n  cargo xtask k8s node freeze 2; sleep 30; cargo xtask k8s node thaw 2\n  cargo xtask k8s outside -- curl \
-                  http://web.default.svc.cluster.local"
+    after_help = "Each node is a set of Linux namespaces with its own containerd, kubelet and kube-proxy; etcd and the control
+plane are real. `build` compiles the programs once per machine and version (20 minutes on two cores, or 3 if
+micromamba can fetch Kubernetes; needs Go 1.26) and caches them in HOLDFAST_CACHE or the user's cache directory.
+Requires root, Linux and cgroups v1 or hybrid.
+
+On other systems, run the same chart and tests on kind:
+  docker build -t holdfast:dev . && kind create cluster && kind load docker-image holdfast:dev
+
+Examples:
+  eval \"$(cargo xtask k8s up)\" && kubectl get nodes
+  cargo xtask k8s load            # build the holdfast image and import it into each node
+  cargo xtask k8s node freeze 2; sleep 30; cargo xtask k8s node thaw 2
+  cargo xtask k8s outside -- curl http://web.default.svc.cluster.local"
 )]
 pub struct Args {
     #[command(subcommand)]
@@ -31,44 +36,44 @@ pub struct Args {
 
 #[derive(Debug, clap::Subcommand)]
 enum What {
-    /// Build the programs that are missing, and print the folder that has them all
+    /// Build the missing programs and print their directory
     Build {
-        /// Only these, such as helm or kubeconform
+        /// Build only these, such as helm or kubeconform
         #[arg(value_name = "PROGRAM")]
         only: Vec<String>,
-        /// Build all of them, also those that could be fetched in an older version
+        /// Build everything from source, even if an older version could be downloaded
         #[arg(long)]
         sources: bool,
     },
-    /// Start a cluster, wait until it serves, and print what a shell needs to use it
+    /// Start a cluster, wait until it is ready, and print the shell environment for it
     Up {
-        /// Nodes
+        /// Number of nodes
         #[arg(default_value_t = 3, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=9))]
         nodes: u8,
     },
-    /// Stop the cluster, and remove all of it
+    /// Stop and delete the cluster
     Down,
-    /// Say what each node does
+    /// Show the status of each node
     Status,
-    /// Make an image that needs no shell and no root, and print where it is
+    /// Build a shell-less, non-root image and print its path
     #[command(subcommand)]
     Image(image::Image),
-    /// Give an image to every node
+    /// Import an image into every node
     Load {
-        /// A docker or OCI archive [default: the image of holdfast, built now]
+        /// A Docker or OCI archive [default: a freshly built holdfast image]
         #[arg(value_name = "IMAGE")]
         archive: Option<PathBuf>,
     },
-    /// Start Apache Cassandra in the cluster, wait until it serves, and print its contact points
+    /// Start Apache Cassandra in the cluster, wait until it is ready, and print its contact points
     Cassandra(cluster::store::Store),
-    /// Break a node, or mend it
+    /// Inject or repair a node fault
     #[command(subcommand)]
     Node(Break),
-    /// Install the chart, and break what it stands on while people chat
+    /// Install the chart and inject infrastructure faults under load
     Test(test::Args),
-    /// Run a program of this machine beside the nodes, where it reaches Services and pods by address and by name
+    /// Run a local program in the cluster network, where it can reach Services and pods
     Outside {
-        /// The program and what it is told
+        /// The program and its arguments
         #[arg(required = true, trailing_var_arg = true, allow_hyphen_values = true)]
         command: Vec<String>,
     },
@@ -76,23 +81,23 @@ enum What {
 
 #[derive(Debug, clap::Subcommand)]
 enum Break {
-    /// The power fails; the disk stays
+    /// Cut the power and keep the disk
     Kill(Which),
-    /// Nothing on it runs any more, and its connections stay
+    /// Freeze all processes and leave connections open
     Freeze(Which),
-    /// It goes on
+    /// Resume a frozen node
     Thaw(Which),
-    /// Its cable is pulled
+    /// Disconnect the node from the network
     Cut(Which),
-    /// Its cable is back
+    /// Reconnect the node
     Heal(Which),
-    /// The power is back
+    /// Restore the power
     Start(Which),
 }
 
 #[derive(Debug, clap::Args)]
 struct Which {
-    /// Number of the node
+    /// Node number
     #[arg(value_name = "I", value_parser = clap::value_parser!(u8).range(1..=9))]
     node: u8,
 }

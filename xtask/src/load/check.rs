@@ -6,14 +6,14 @@ use crate::step;
 
 /// Judge the history that a load run wrote: was each message there once, in order, byte for byte?
 #[derive(Debug, clap::Args)]
-#[command(
-    after_help = "The last line is the verdict, and the exit code says the same.\nExample:  cargo xtask check \
-                        --expect 10000"
-)]
+#[command(after_help = "The last line is the verdict; the exit code is 1 unless it is ok.
+
+Example:
+  cargo xtask check --expect 10000")]
 pub struct Args {
-    /// The history [default: that of the last `cargo xtask load`]
+    /// History file [default: that of the last `cargo xtask load`]
     history: Option<PathBuf>,
-    /// BROKEN unless at least this many messages were acknowledged
+    /// Fail unless at least this many messages were acknowledged
     #[arg(long, default_value_t = 1, value_name = "N")]
     expect: u64,
 }

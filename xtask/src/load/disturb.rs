@@ -20,15 +20,15 @@ const LONGEST_GAP: u64 = 1_500;
 /// What is done to servers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Fault {
-    /// One server: SIGKILL, then started again.
+    /// SIGKILL one server, then restart it.
     Kill,
-    /// One server: SIGSTOP, then SIGCONT.
+    /// SIGSTOP one server, then resume it.
     Pause,
-    /// One server: its links to the others and to clients, then healed.
+    /// Partition one server from its peers and clients, then heal it.
     Cut,
     /// Kill, pause and cut.
     All,
-    /// All servers at once: SIGKILL, then started again.
+    /// SIGKILL all servers at once, then restart them.
     AllDown,
 }
 
@@ -47,13 +47,13 @@ impl Fault {
 #[derive(Debug, Clone, clap::Args)]
 #[group(id = "disturbances")]
 pub struct Disturb {
-    /// Disturb the servers of the run; a majority always serves, but for all-down
+    /// Inject Cassandra faults; a quorum stays available, except with all-down
     #[arg(long, value_enum, value_delimiter = ',', value_name = "FAULT", requires = "store")]
     disturb: Vec<Fault>,
-    /// Each fault so often, on one server after the other
+    /// Repetitions of each fault, rotating through the servers
     #[arg(long, default_value_t = 1, value_name = "N")]
     rounds: usize,
-    /// Seconds that a fault lasts
+    /// Duration of each fault in seconds
     #[arg(long, default_value_t = 10, value_name = "SECONDS")]
     hold: u64,
 }
@@ -97,7 +97,7 @@ impl Disturb {
             scene.act(fault, node, play).with_context(|| format!("{fault:?} of server {node}"))?;
             scene.wait(REST, play)?;
         }
-        scene.say("undisturbed until the end");
+        scene.say("no more faults");
         Ok(())
     }
 }
@@ -117,7 +117,7 @@ impl Scene<'_> {
     fn wait(&self, time: Duration, play: &mut Child) -> anyhow::Result<()> {
         let began = now();
         while began.elapsed() < time {
-            ensure!(play.try_wait()?.is_none(), "the play has ended before the last disturbance");
+            ensure!(play.try_wait()?.is_none(), "the load run ended before the last fault");
             pause(Duration::from_millis(50));
         }
         Ok(())
@@ -136,9 +136,9 @@ impl Scene<'_> {
             Fault::AllDown => cluster.kill_all()?,
         }
         self.wait(self.hold, play)?;
-        self.say("mend it");
+        self.say("repair the fault");
         cluster.mend()?;
-        self.say("each server reaches each again");
+        self.say("all servers reach each other again");
         Ok(())
     }
 }

@@ -17,45 +17,47 @@ use crate::{corpus, step};
 /// Play conversations of people against a node as real customers and agents, and judge what they saw.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Without --url a node of its own is started with an empty store and enough agents, and stopped at \
-                        the end.\nThe last line is the verdict, and the exit code says the same. The history stays: \
-                        cargo xtask check\n\nExamples:\n  cargo xtask load --corpus chitchat --sessions 200\n  cargo \
-                        xtask load --conversations 100 -- --transport sse --pace recorded --speed 20\n  cargo xtask \
-                        load --synthetic --sessions 100 -- --duration 20 --size 100\n  cargo xtask load --store cassandra --disturb all \
-                        --sessions 50\n\nWhat stands after -- goes to \
-                        `holdfast load`; its --help tells all."
+    after_help = "Without --url, starts a temporary node with an empty store and enough agents. The last line is the verdict; the
+exit code is 1 unless it is ok. To check the history again, run `cargo xtask check`. Arguments after -- are
+passed to `holdfast load`.
+
+Examples:
+  cargo xtask load --corpus chitchat --sessions 200
+  cargo xtask load --conversations 100 -- --transport sse --pace recorded --speed 20
+  cargo xtask load --synthetic --sessions 100 -- --duration 20 --size 100
+  cargo xtask load --store cassandra --disturb all --sessions 50"
 )]
 pub struct Args {
     /// chitchat, or a file of your own conversations
     #[arg(long, default_value = "chitchat", value_name = "NAME|FILE")]
     corpus: String,
-    /// Instead of a corpus: customers send as fast as acknowledged; needs -- --duration SECONDS
+    /// Use no corpus: customers send as fast as they are acknowledged; needs -- --duration SECONDS
     #[arg(long, conflicts_with = "corpus")]
     synthetic: bool,
-    /// Sessions at once
+    /// Concurrent sessions
     #[arg(long, default_value_t = 200, value_name = "N")]
     sessions: u32,
-    /// Conversations in all [default: 1000; all of the corpus if disturbed]
+    /// Total conversations [default: 1000; the whole corpus with --disturb]
     #[arg(long, value_name = "N")]
     conversations: Option<u32>,
-    /// Agents that answer
+    /// Number of agents
     #[arg(long, default_value_t = 20, value_name = "N")]
     agents: u32,
-    /// Public listener of a running node, repeated for each; then give --staff-url, and after -- the agents to sign in
+    /// Public listener of a running node (repeatable); also pass --staff-url, and agent options after --
     #[arg(long, value_name = "URL", requires = "staff_url")]
     url: Vec<String>,
-    /// Staff listener of a running node, repeated for each
+    /// Staff listener of a running node (repeatable)
     #[arg(long, value_name = "URL", requires = "url")]
     staff_url: Vec<String>,
-    /// BROKEN unless at least this many messages were acknowledged
+    /// Fail unless at least this many messages were acknowledged
     #[arg(long, default_value_t = 1, value_name = "N")]
     expect: u64,
-    /// Where the run's own node keeps its conversations [default: embedded]
+    /// Store of the temporary node [default: embedded]
     #[arg(long, value_enum, conflicts_with = "url")]
     store: Option<store::Kind>,
     #[command(flatten)]
     disturb: disturb::Disturb,
-    /// More for `holdfast load`
+    /// Extra arguments for `holdfast load`
     #[arg(last = true)]
     load: Vec<String>,
 }
@@ -73,7 +75,7 @@ pub fn history() -> PathBuf {
 /// Builds, starts, plays, stops; exits with the verdict's exit code.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     step::run("build holdfast", &mut step::cargo(&["build", "--release", "--bin", "holdfast"]))?;
-    std::fs::create_dir_all(folder()).context("the build folder cannot be written")?;
+    std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
     let holdfast = step::target().join("release").join("holdfast");
     let mut load = Command::new(&holdfast);
     load.arg("load").arg("--history").arg(history());
@@ -113,9 +115,10 @@ fn play(args: &Args, holdfast: &Path, load: &mut Command) -> anyhow::Result<Opti
         eprintln!("--- play");
         return Ok(load.args(&args.load).status().context("holdfast load cannot be run")?.code());
     }
-    let cluster = store.cluster.as_ref().context("only servers of the run's own are disturbed")?;
+    let cluster =
+        store.cluster.as_ref().context("--disturb works only on Cassandra servers started by this run")?;
     args.disturb.bound(load, cluster.settings.nodes);
-    eprintln!("--- play, and disturb");
+    eprintln!("--- run the load with fault injection");
     let mut play = load.args(&args.load).spawn().context("holdfast load cannot be run")?;
     let disturbed = args.disturb.run(cluster, &mut play);
     if disturbed.is_err() {

@@ -55,7 +55,7 @@ impl Node {
         let began = Instant::now();
         while !is_ready(ops) {
             if let Some(status) = self.process.try_wait()? {
-                bail!("the node ended ({status}); see its log");
+                bail!("the node exited ({status}); see its log");
             }
             if began.elapsed() > PATIENCE {
                 bail!("the node is not ready after {PATIENCE:?}; see its log");

@@ -19,9 +19,9 @@ const SERVERS: u8 = 3;
 /// Where a node keeps its conversations.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Kind {
-    /// In a directory.
+    /// The embedded store.
     Embedded,
-    /// On three servers of Apache Cassandra, started for the run.
+    /// Three Apache Cassandra servers, started for the run.
     Cassandra,
 }
 
@@ -39,7 +39,7 @@ impl Store {
         match (kind, named()) {
             (Kind::Embedded, _) => Ok(nothing),
             (Kind::Cassandra, Some(points)) => {
-                eprintln!("--- on the Cassandra that is there: {points}");
+                eprintln!("--- using the existing Cassandra: {points}");
                 let datacenter = std::env::var("HOLDFAST_CASSANDRA_DATACENTER");
                 Self::on(None, points, datacenter.unwrap_or_else(|_| "datacenter1".to_owned()))
                     .prepared(holdfast)
@@ -69,7 +69,7 @@ impl Store {
         let mut schema = Command::new(holdfast);
         schema.args(["schema", "apply", "--replication", &replication]).envs(self.settings.clone());
         let done = schema.status().context("holdfast schema apply cannot be run")?;
-        ensure!(done.success(), "the tables cannot be made");
+        ensure!(done.success(), "cannot apply the schema");
         Ok(self)
     }
 

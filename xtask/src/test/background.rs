@@ -33,7 +33,7 @@ impl Background {
     /// Prints what it said and fails if it did; answers how long it had to be waited for.
     #[expect(clippy::disallowed_methods, reason = "a task for people measures itself; no simulation runs it")]
     pub fn wait(mut self) -> anyhow::Result<Duration> {
-        eprintln!("--- {}: to its end; follow it in {}", self.name, self.log.display());
+        eprintln!("--- {}: waiting for it to finish; output is in {}", self.name, self.log.display());
         let began = std::time::Instant::now();
         let status = self.child.wait()?;
         std::io::copy(&mut File::open(&self.log)?, &mut std::io::stdout())?;

@@ -27,19 +27,19 @@ const RESTARTED: Duration = Duration::from_millis(500);
 /// `holdfast drill`, on a cluster of its own whose dead nodes are started again.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// What `holdfast drill` is told to do
+    /// Scenarios for `holdfast drill`
     #[arg(long, value_delimiter = ',', default_value = ALL, value_name = "SCENARIO")]
     scenario: Vec<String>,
-    /// How often each
+    /// Rounds per scenario
     #[arg(long, default_value_t = 1, value_name = "N")]
     rounds: u32,
-    /// Nodes
+    /// Number of nodes
     #[arg(long, default_value_t = 3, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=8))]
     nodes: u8,
-    /// Seconds that are looked at before and after each
+    /// Length in seconds of the measurement windows before and after a fault
     #[arg(long, default_value_t = 10, value_name = "SECONDS")]
     window: u32,
-    /// Promise these pauses, milliseconds [default: what each scenario promises]
+    /// Pause limit in milliseconds [default: depends on the scenario]
     #[arg(long, value_name = "MS")]
     most: Option<u32>,
     #[command(flatten)]
@@ -50,7 +50,7 @@ pub struct Args {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = args.program.get()?;
     let home = step::target().join("drill/shipped");
-    std::fs::create_dir_all(&home).context("the build folder cannot be written")?;
+    std::fs::create_dir_all(&home).context("cannot write to the build directory")?;
     let (store, _servers) = stage::store(1, Duration::ZERO)?;
     store.prepare(&binary, true)?;
     let plan = stage::draw(home.join("cluster"), (binary.clone(), store), args.nodes)?;
@@ -68,7 +68,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     drill.args(args.most.map(|most| format!("--most={most}")));
     drill.env("HOLDFAST_KEY", key).env("HOLDFAST_DRILL_PASSWORD", PASSWORD);
     let status = drill.status().context("holdfast drill cannot be run")?;
-    ensure!(!broken.exists(), "what a command of the operator's has broken was not mended");
+    ensure!(!broken.exists(), "the custom scenario's fault was not repaired");
     ensure!(status.success(), "holdfast drill: {status}");
     Ok(())
 }
@@ -107,7 +107,7 @@ impl Keeper {
 fn raise(cluster: &Cluster) {
     for node in cluster.nodes().filter(|node| node.state() == State::Gone) {
         if let Err(error) = cluster.start(node.place.number) {
-            eprintln!("    node {} is not started again: {error:#}", node.place.number);
+            eprintln!("    cannot restart node {}: {error:#}", node.place.number);
         }
     }
 }

@@ -19,11 +19,11 @@ pub fn test() -> anyhow::Result<Option<Duration>> {
     let run =
         |name, arguments: &str| step::run(name, &mut step::cargo(&arguments.split(' ').collect::<Vec<_>>()));
     let was_there = k8s::is_there();
-    let begun = run("start a Kubernetes", "xtask k8s up");
+    let begun = run("start Kubernetes", "xtask k8s up");
     let tested = begun.is_ok().then(|| run("on Kubernetes", TEST));
     if !was_there {
         // Half a cluster is in the way of the next one, too.
-        run("and end it", "xtask k8s down")?;
+        run("stop Kubernetes", "xtask k8s down")?;
     }
     if let Err(trouble) = &begun {
         // What a kernel lacks is not the fault of a change.

@@ -10,16 +10,20 @@ use crate::step;
 /// Try to break every promise with everything that there is, for hours.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "In turn: the protocol's model, whole clusters from seeds, the same with each rule broken, the fuzzer on every \
-                        reader, the tests on real Cassandra with the traces of the protocol, every drill that operators have, and a cluster that is broken \
-                        by chance.\nThe gate does the same in short: cargo xtask test. What each promise rests on: docs/promises.md.\n\n\
-                        Examples:\n  cargo xtask prove\n  cargo xtask prove --minutes 5\n  cargo xtask prove --short"
+    after_help = "Runs in order: the protocol model, the cluster simulation, its mutation tests, every fuzz target, the tests on
+real Cassandra with protocol traces, every operator drill, and random fault injection. `cargo xtask test` runs a
+short version. docs/promises.md lists the evidence for each guarantee.
+
+Examples:
+  cargo xtask prove
+  cargo xtask prove --minutes 5
+  cargo xtask prove --short"
 )]
 pub struct Args {
-    /// For how long each of those goes on that could go on for ever
+    /// Minutes for each open-ended step
     #[arg(long, default_value_t = 60, value_name = "MINUTES")]
     minutes: u32,
-    /// Only what is too long for the gate, once: a thousand simulated clusters, every drill that operators have, nodes broken by chance
+    /// Run only what CI omits, once: 1,000 simulated clusters, every operator drill, random fault injection
     #[arg(long, conflicts_with = "minutes")]
     short: bool,
 }
@@ -28,23 +32,23 @@ pub struct Args {
 fn parts(args: &Args) -> Vec<(&'static str, String)> {
     if args.short {
         return vec![
-            ("whole clusters, simulated", "xtask sim --seeds 1000".to_owned()),
+            ("cluster simulation", "xtask sim --seeds 1000".to_owned()),
             ("drills as shipped", "xtask drill shipped".to_owned()),
             // The same row of faults each time: what fails now and then is not believed.
-            ("nodes broken by chance", "xtask nemesis --minutes 3 --seed 1".to_owned()),
+            ("random fault injection", "xtask nemesis --minutes 3 --seed 1".to_owned()),
         ];
     }
     let minutes = args.minutes;
     // Readers are many, and what a fuzzer finds it finds soon.
     let seconds = minutes * 10;
     vec![
-        ("the protocol's model", "test --release -p holdfast-core --test model".to_owned()),
-        ("whole clusters, simulated", format!("xtask sim --minutes {minutes}")),
-        ("each rule of the protocol broken", "xtask sim --mutations".to_owned()),
-        ("damaged input", format!("xtask fuzz --seconds {seconds}")),
+        ("protocol model", "test --release -p holdfast-core --test model".to_owned()),
+        ("cluster simulation", format!("xtask sim --minutes {minutes}")),
+        ("protocol mutation tests", "xtask sim --mutations".to_owned()),
+        ("fuzzing", format!("xtask fuzz --seconds {seconds}")),
         ("on real Cassandra", "xtask test --only-cassandra --long".to_owned()),
         ("drills as shipped", "xtask drill shipped".to_owned()),
-        ("nodes broken by chance", format!("xtask nemesis --minutes {minutes} --cassandra 3")),
+        ("random fault injection", format!("xtask nemesis --minutes {minutes} --cassandra 3")),
     ]
 }
 
@@ -61,7 +65,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         let word = ran.as_ref().map_or_else(|_| "FAILED".to_owned(), minutes);
         println!("{name:<34} {word:<14} cargo {arguments}");
     }
-    ensure!(told.iter().all(|(_, _, ran)| ran.is_ok()), "not everything held");
+    ensure!(told.iter().all(|(_, _, ran)| ran.is_ok()), "some steps failed");
     Ok(())
 }
 

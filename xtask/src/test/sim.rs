@@ -6,28 +6,31 @@ use crate::step;
 /// Play whole clusters, each from one seed: nodes die, writes get lost, people go on talking, and every promise must hold.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "The same seed gives the same run, event by event. What was met is counted at the end, and the run fails if \
-                        something never was.\nNothing outside of this process is touched.\n\nExamples:\n  cargo xtask sim --seeds \
-                        10000 --minutes 60\n  cargo xtask sim --seed 7           # once more, with what happened last\n  cargo \
-                        xtask sim --mutations        # does it notice when the protocol is broken?"
+    after_help = "The same seed gives the same run, event for event. Coverage of the expected situations is counted at the end, and
+the run fails if one never occurred. Everything runs inside one process.
+
+Examples:
+  cargo xtask sim --seeds 10000 --minutes 60
+  cargo xtask sim --seed 7           # replay one seed and print its last events
+  cargo xtask sim --mutations        # check that protocol bugs are detected"
 )]
 pub struct Args {
-    /// How many seeds [default: 200, or as many as fit into --minutes]
+    /// Number of seeds [default: 200, or as many as fit into --minutes]
     #[arg(long, value_name = "N")]
     seeds: Option<u64>,
-    /// Begin no other seed after so many minutes
+    /// Start no new seed after this many minutes
     #[arg(long, value_name = "M")]
     minutes: Option<u64>,
     /// The first seed
     #[arg(long, default_value_t = 1, value_name = "SEED")]
     from: u64,
-    /// Play this seed alone, and print what happened last
+    /// Run only this seed and print its last events
     #[arg(long, conflicts_with_all = ["seeds", "minutes", "from", "mutations"])]
     seed: Option<u64>,
-    /// Break each rule of the protocol in turn, and count the seeds that notice [default: 20 seeds]
+    /// Disable each protocol rule in turn and count the seeds that detect it [default: 20 seeds]
     #[arg(long, conflicts_with_all = ["minutes", "from"])]
     mutations: bool,
-    /// Break this rule only; a name that --mutations prints
+    /// Disable only this rule; --mutations prints the names
     #[arg(long = "break", value_name = "NAME")]
     broken: Option<String>,
 }
@@ -51,7 +54,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         cargo.env(name, value.to_string());
     }
     cargo.envs(args.broken.as_ref().map(|name| ("HOLDFAST_SIM_BREAK", name)));
-    step::run("whole clusters, simulated", &mut cargo)?;
+    step::run("cluster simulation", &mut cargo)?;
     Ok(())
 }
 

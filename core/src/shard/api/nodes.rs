@@ -44,7 +44,7 @@ pub enum Method {
 
 /// There is no answer; what was asked may have been done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the other node gave no answer")]
+#[error("the other node did not respond")]
 pub struct Lost;
 
 /// The way to other nodes.

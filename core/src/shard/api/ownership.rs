@@ -10,7 +10,7 @@ use crate::shard::api::Wait;
 
 /// The outcome of a proposal is not known; proposing it again adds nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the map has not answered: {0}")]
+#[error("the ownership map did not respond: {0}")]
 pub struct ProposalUnknown(pub String);
 
 /// The agreement on the map.

@@ -159,7 +159,7 @@ impl FenceTask {
                 Heard::Bell | Heard::Time => {}
                 Heard::Answer(number, began, answer) => {
                     if self.answered(number, began, answer) == FenceState::Fenced {
-                        tracing::error!("this node's fence is there: it is deposed and ends its work");
+                        tracing::error!("fence found: this node was evicted and stops serving its shards");
                         self.fenced.send_replace(true);
                         return;
                     }
@@ -227,7 +227,7 @@ impl FenceTask {
                 self.clean.send_replace(self.order.clean());
             }
             Err(error) => {
-                tracing::debug!(error = %error, "a look gave no answer and is repeated");
+                tracing::debug!(error = %error, "fence check failed; retrying");
                 metrics.looks_failed.inc();
                 self.order.gave_no_answer(number, now);
             }

@@ -12,7 +12,8 @@ use crate::store::rows::{FenceKey, FenceState, Rows, Slice, Swap, Table, WriteEr
 pub enum GenerationError {
     /// The store holds another number of shards.
     #[error(
-        "the store was born with {stored} shards, this node is configured for {wanted}: the number is fixed for the life of a cluster; set shards = {stored}"
+        "the store was created with {stored} shards, but this node is configured for {wanted}; the number \
+         cannot change, so set shards = {stored}"
     )]
     Shards {
         /// In the store.
@@ -21,7 +22,7 @@ pub enum GenerationError {
         wanted: u16,
     },
     /// The store gave no certain answer.
-    #[error("the store gave no certain answer: {0}")]
+    #[error("the outcome of the store operation is unknown: {0}")]
     Store(String),
     /// The row is of a later release or damaged.
     #[error(transparent)]

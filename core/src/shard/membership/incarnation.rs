@@ -227,7 +227,7 @@ impl RunningIncarnation {
             self.is_set_aside = true;
             tracing::info!(
                 incarnation = self.me.0,
-                "this node was told to drain: it gives its shards away and takes none in this life"
+                "draining: this node hands over its shards and accepts no new ones"
             );
         }
     }
@@ -239,7 +239,7 @@ impl RunningIncarnation {
         self.jobs.push(Box::pin(async move {
             let mut pause = limits::REWRITE_AFTER;
             while let Err(error) = rows.fence(of).await {
-                tracing::warn!(incarnation = life.0, %error, "a fence is not known to be stored; it is written again");
+                tracing::warn!(incarnation = life.0, %error, "the outcome of a fence write is unknown; retrying");
                 runtime.sleep(Duration::from_millis(pause)).await;
                 pause = (pause * 2).min(limits::REWRITE_MAX);
             }
@@ -287,7 +287,7 @@ impl RunningIncarnation {
         self.jobs.push(Box::pin(async move {
             workers.stop(shard.0, within).await;
             while let Err(error) = ownership_log.propose(release.clone()).await {
-                tracing::warn!(shard = shard.0, %error, "a release has no certain outcome and is proposed again");
+                tracing::warn!(shard = shard.0, %error, "the outcome of a shard release is unknown; proposing it again");
                 runtime.sleep(Duration::from_millis(limits::REWRITE_AFTER)).await;
             }
             if let Some(recovered) = next {
@@ -384,7 +384,7 @@ impl RunningIncarnation {
     }
 
     fn drain(&mut self, order: Drain) {
-        tracing::info!("this node gives its shards away");
+        tracing::info!("handing over this node's shards");
         self.draining = Some(order);
         let (ownership_log, incarnation) = (self.ownership_log.clone(), self.me);
         self.jobs.push(Box::pin(async move {

@@ -115,11 +115,11 @@ impl Membership {
                 EndReason::Stopped => return,
                 EndReason::Deposed => self.deposed(incarnation),
                 EndReason::Failed => {
-                    tracing::error!(%incarnation, "a worker failed: this incarnation is given up, and the node joins again");
+                    tracing::error!(%incarnation, "a shard worker failed; ending this incarnation and rejoining");
                     self.depose(incarnation).await;
                 }
                 EndReason::Cut => {
-                    tracing::error!(%incarnation, "the store answers other nodes and not this one: they go on with its shards");
+                    tracing::error!(%incarnation, "the store responds to other nodes but not to this one; failing over its shards");
                     self.depose(incarnation).await;
                 }
                 EndReason::Fenced => self.fenced().await,
@@ -140,7 +140,7 @@ impl Membership {
             Either::Left((joined, _)) => return joined,
             Either::Right(((), joining)) => joining,
         };
-        tracing::warn!("this node lost its life and cannot join again: its clients are sent to other nodes");
+        tracing::warn!("this node was evicted and cannot rejoin; sending its clients to other nodes");
         isolated.send_replace(true);
         let joined = joining.await;
         isolated.send_replace(false);
@@ -152,7 +152,8 @@ impl Membership {
         if !rest.is_zero() {
             tracing::warn!(
                 millis = rest.as_millis(),
-                "one short life of this node follows the other, and it rests: does another process have its name?"
+                "this node is being evicted repeatedly; backing off. Does another process use the same \
+                 node name?"
             );
             let rested = self.services.runtime.sleep(rest);
             if let Either::Left((Some(order), _)) = select(Box::pin(self.orders.recv()), rested).await {
@@ -172,9 +173,9 @@ impl Membership {
                     let _ = self.ownership_log.propose(Command::Later { kind: 0, body: vec![1] }).await;
                     return Some(incarnation);
                 }
-                Ok(_) => tracing::error!("the map answered a join with something else"),
+                Ok(_) => tracing::error!("unexpected response to a join request"),
                 Err(error) => {
-                    tracing::warn!(%error, "the node cannot join yet; it tries again");
+                    tracing::warn!(%error, "the node cannot join yet; retrying");
                     self.is_succeeded().await;
                 }
             }
@@ -193,7 +194,9 @@ impl Membership {
             && map.is_founded()
             && stored.fenced_below > map.generation()
         {
-            self.services.runtime.give_up("another cluster was founded in the place of this one");
+            self.services
+                .runtime
+                .give_up("another cluster was bootstrapped on this store and replaces this one");
         }
     }
 
@@ -201,12 +204,12 @@ impl Membership {
         let map = &self.ownership_log.view().map;
         match map.incarnations().get(&incarnation).and_then(|life| life.ended) {
             Some(Reason::Operator) => {
-                tracing::info!(%incarnation, "an operator has ended this life of the node: it begins another one");
+                tracing::info!(%incarnation, "an operator ended this incarnation; rejoining");
             }
             why => tracing::warn!(
                 %incarnation,
                 why = why.map(reason),
-                "this node was deposed: its clients stay, and it joins again"
+                "this node was evicted; keeping its clients and rejoining"
             ),
         }
     }
@@ -237,7 +240,7 @@ impl Membership {
             if self.ownership_log.view().map.state(incarnation).is_some_and(|state| !state.owns()) {
                 return; // Others were quicker.
             }
-            tracing::warn!(%error, "the incarnation could not be given up yet");
+            tracing::warn!(%error, "could not end the incarnation yet");
             self.services.runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
         }
     }
@@ -250,7 +253,7 @@ impl Membership {
             Ok(Some(stored)) if stored.generation > generation => {
                 self.services.runtime.give_up("a later generation of the cluster has fenced this one");
             }
-            Ok(_) | Err(_) => tracing::warn!("this node was deposed; it joins again"),
+            Ok(_) | Err(_) => tracing::warn!("this node was evicted; rejoining"),
         }
         self.services.runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
     }

@@ -93,7 +93,7 @@ impl PeerServer {
             tracing::warn!(
                 peer = from,
                 what,
-                "an edge asked for what is not for edges: it may be in foreign hands"
+                "denied a request that edges never make; the edge may be compromised"
             );
         }
         Answer(Err(PeerError::Refused(Refusal::NotAllowed.into())))

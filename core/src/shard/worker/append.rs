@@ -222,7 +222,7 @@ impl Worker {
         let tries = flight.tries;
         let wait = limits::REWRITE_AFTER.saturating_mul(1 << tries.min(10)).min(limits::REWRITE_MAX);
         crate::metrics::shard().store_unknown_total.inc();
-        tracing::debug!(shard = self.shard, tries, error = %error, "a write has no certain outcome and is repeated");
+        tracing::debug!(shard = self.shard, tries, error = %error, "write outcome unknown; retrying");
         let sleep = self.shared.runtime.sleep(Duration::from_millis(wait));
         let key = key.clone();
         self.wait(async move {

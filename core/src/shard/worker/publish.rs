@@ -145,7 +145,7 @@ impl Worker {
     /// Nothing more is shown, answered or looked for. Whoever waits is not told that anything failed: it may be adopted by
     /// the next owner, and is repeated there under the same id.
     pub(super) fn fenced(&mut self) {
-        tracing::debug!(shard = self.shard, "this incarnation is over: the shard's work ends");
+        tracing::debug!(shard = self.shard, "this incarnation has ended; stopping the shard");
         self.checking.clear();
         self.deposed = true;
     }

@@ -290,16 +290,14 @@ impl Worker {
         };
         let begins = session.phase() == Phase::Unborn;
         let Some(place) = self.shared.centers.place(&service, begins, self.today()) else {
-            return Err(
-                Refusal::Malformed { field: "service", wants: "names no service that there is" }.into()
-            );
+            return Err(Refusal::Malformed { field: "service", wants: "names an unknown service" }.into());
         };
         let rules = self.rules(&place, journal.ahead);
         let decided = catch_unwind(AssertUnwindSafe(|| session.decide(presence, input, &rules, now)));
         match decided {
             Ok(result) => result.map_err(RequestError::from),
             Err(_) => {
-                self.quarantine(journal, &"the machine panicked on an input");
+                self.quarantine(journal, &"the state machine panicked on an input");
                 Err(RequestError::Quarantined)
             }
         }
@@ -433,7 +431,7 @@ impl Worker {
         }
         let decided = catch_unwind(AssertUnwindSafe(|| day.decide(presence, input, now)));
         let Ok(decision) = decided else {
-            self.quarantine(journal, &"the agent's machine panicked on an input");
+            self.quarantine(journal, &"the agent state machine panicked on an input");
             return Err(AgentRefusal::Ended);
         };
         let decision = decision?;

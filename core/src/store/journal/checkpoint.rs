@@ -77,6 +77,6 @@ impl Checkpoint {
             }
             Ok(true)
         })?;
-        if whole { Ok(read) } else { Err(Unreadable::new("checkpoint", "a list in it is cut off")) }
+        if whole { Ok(read) } else { Err(Unreadable::new("checkpoint", "a list in it is truncated")) }
     }
 }

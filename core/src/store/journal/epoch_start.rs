@@ -56,7 +56,7 @@ impl EpochStart {
             }
             Ok(true)
         })?;
-        if whole { Ok(epoch_start) } else { Err(Unreadable::new("cut", "its chain is not made of pairs")) }
+        if whole { Ok(epoch_start) } else { Err(Unreadable::new("cut", "its chain is not a list of pairs")) }
     }
 }
 

@@ -116,7 +116,7 @@ pub enum WriteError {
     #[error("outcome unknown: {0}")]
     Unknown(String),
     /// Nothing was written and nothing will be.
-    #[error("refused: {0}")]
+    #[error("rejected: {0}")]
     Refused(Refused),
 }
 

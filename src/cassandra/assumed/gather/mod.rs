@@ -83,7 +83,7 @@ async fn cluster(
     keyspace: &str,
     consistency: Consistency,
 ) -> Result<Option<Cluster>, SchemaError> {
-    let what = "read the cluster's row";
+    let what = "read the cluster row";
     let (table, partition, clustering) = columns(Table::Cluster);
     let text = format!("SELECT body FROM {keyspace}.{table} WHERE {partition} = ? AND {clustering} = ?");
     let mut query = Statement::new(text);

@@ -10,41 +10,47 @@ pub(super) fn judge(facts: &Facts) -> [Finding; 3] {
 fn shards(facts: &Facts) -> Finding {
     let wanted = facts.wanted.shards;
     match facts.cluster.as_ref().map(|cluster| cluster.shards) {
-        None => Finding::ok("shards", format!("no node was here yet; the store will have {wanted} shards")),
+        None => {
+            Finding::ok("shards", format!("no node has started yet; the store will have {wanted} shards"))
+        }
         Some(stored) if stored == wanted => Finding::ok("shards", format!("{stored} shards")),
         Some(stored) => Finding::refuse(
             "shards",
             format!(
-                "the store was born with {stored} shards, this node is made for {wanted}: the number never changes"
+                "the store was created with {stored} shards, but this node expects {wanted}; the number \
+                 cannot change"
             ),
         ),
     }
 }
 
 fn generation(facts: &Facts) -> Finding {
-    let Some(cluster) = &facts.cluster else { return Finding::ok("generation", "no node was here yet") };
+    let Some(cluster) = &facts.cluster else { return Finding::ok("generation", "no node has started yet") };
     let newest = cluster.generation;
     if !cluster.is_begun_only() {
-        return Finding::ok("generation", format!("generation {newest}, all before it fenced"));
+        return Finding::ok("generation", format!("generation {newest}; all earlier ones are fenced"));
     }
-    let sentence =
-        format!("generation {newest} was begun and not finished: the next start or founding takes another");
+    let sentence = format!(
+        "generation {newest} was started but not completed; the next start or bootstrap uses a new one"
+    );
     Finding::warn("generation", sentence)
 }
 
 fn fences(facts: &Facts) -> Finding {
     let Some(fences) = &facts.fences else {
-        return Finding::ok("fences", "there is no generation that had to be fenced");
+        return Finding::ok("fences", "no generation has needed fencing");
     };
     let of = format!("of generation {}", fences.generation);
     if fences.expiring > 0 {
-        let sentence =
-            format!("{} fences {of} have a TTL: they will vanish and revive a dead owner", fences.expiring);
+        let sentence = format!(
+            "{} fences {of} have a TTL: when they expire, an evicted owner could write again",
+            fences.expiring
+        );
         return Finding::refuse("fences", sentence);
     }
     if fences.missing.is_empty() {
-        return Finding::ok("fences", format!("the fences {of} are there and stay"));
+        return Finding::ok("fences", format!("the fences {of} are present and permanent"));
     }
     let missing = fences.missing.len();
-    Finding::refuse("fences", format!("{missing} fences {of} are gone: somebody deleted them"))
+    Finding::refuse("fences", format!("{missing} fences {of} are missing: they were deleted"))
 }

@@ -20,12 +20,12 @@ fn datacenter(facts: &Facts) -> Finding {
     let wanted = &facts.wanted.datacenter;
     let servers = facts.local().count();
     if servers > 0 {
-        return Finding::ok("datacenter", format!("data centre {wanted} has {servers} servers"));
+        return Finding::ok("datacenter", format!("datacenter {wanted} has {servers} servers"));
     }
     let mut others: Vec<String> = facts.servers.iter().map(|server| server.datacenter.clone()).collect();
     others.sort_unstable();
     others.dedup();
-    let sentence = format!("no server is in data centre {wanted}; the cluster has: {}", list(&others));
+    let sentence = format!("no server is in datacenter {wanted}; the cluster has: {}", list(&others));
     Finding::refuse("datacenter", sentence)
 }
 
@@ -38,10 +38,10 @@ fn contact_points(facts: &Facts) -> Finding {
     };
     let found: Vec<String> = facts.wanted.contact_points.iter().filter(elsewhere).cloned().collect();
     if found.is_empty() {
-        return Finding::ok("contact_points", "no contact point is known to be in another data centre");
+        return Finding::ok("contact_points", "no contact point is known to be in another datacenter");
     }
     let wanted = &facts.wanted.datacenter;
-    Finding::warn("contact_points", format!("not in data centre {wanted}: {}", list(&found)))
+    Finding::warn("contact_points", format!("not in datacenter {wanted}: {}", list(&found)))
 }
 
 fn strategy(facts: &Facts) -> Finding {
@@ -50,16 +50,16 @@ fn strategy(facts: &Facts) -> Finding {
         None => Finding::refuse(
             "strategy",
             format!(
-                "there is no keyspace {name}: run holdfast schema apply --replication \"{}:3\"",
+                "keyspace {name} does not exist: run holdfast schema apply --replication \"{}:3\"",
                 facts.wanted.datacenter
             ),
         ),
         Some(Replication::Other(class)) => Finding::refuse(
             "strategy",
-            format!("keyspace {name} has {class}, whose quorums are not those of one data centre"),
+            format!("keyspace {name} uses {class}, which does not give quorums within one datacenter"),
         ),
         Some(found @ Replication::Network(_)) => {
-            Finding::ok("strategy", format!("keyspace {name} has NetworkTopologyStrategy, {found}"))
+            Finding::ok("strategy", format!("keyspace {name} uses NetworkTopologyStrategy, {found}"))
         }
     }
 }
@@ -67,16 +67,19 @@ fn strategy(facts: &Facts) -> Finding {
 fn redundancy(facts: &Facts) -> Finding {
     let (factor, servers) = (facts.factor(), facts.local().count());
     let quorum = factor as usize / 2 + 1;
-    let place = format!("in data centre {}", facts.wanted.datacenter);
+    let place = format!("in datacenter {}", facts.wanted.datacenter);
     match factor {
         0 => Finding::refuse("redundancy", format!("the keyspace has no replica {place}")),
         1 => Finding::warn(
             "redundancy",
-            format!("no redundancy: one replica {place}; what that server loses is lost"),
+            format!("no redundancy: one replica {place}; any data that server loses is lost"),
         ),
         _ if factor.is_multiple_of(2) => Finding::refuse(
             "redundancy",
-            format!("{factor} replicas {place}: an even number survives no more than one less; use 3"),
+            format!(
+                "{factor} replicas {place}: an even number tolerates no more failures than one replica \
+                 fewer; use 3"
+            ),
         ),
         _ if servers < quorum => Finding::refuse(
             "redundancy",
@@ -98,13 +101,14 @@ fn changed(facts: &Facts) -> Finding {
     let code = "replication_changed";
     let now = format!("{}:{}", facts.wanted.datacenter, facts.factor());
     match facts.cluster.as_ref().and_then(|cluster| cluster.replication.as_ref()) {
-        None => Finding::ok(code, format!("no replication is noted yet; {now} will be")),
-        Some(noted) if *noted == now => Finding::ok(code, format!("{now}, as it was noted")),
+        None => Finding::ok(code, format!("no replication is recorded yet; {now} will be recorded")),
+        Some(noted) if *noted == now => Finding::ok(code, format!("{now}, as recorded")),
         Some(noted) => Finding::refuse(
             code,
             format!(
-                "the replication is {now}, but {noted} was noted: quorums of before and after need not meet. Repair \
-                 everything while no node runs, then: holdfast schema accept --replication \"{now}\""
+                "the replication is {now}, but {noted} was recorded: old and new quorums may not overlap. \
+                 Stop all nodes, run a full repair, then run: holdfast schema accept --replication \
+                 \"{now}\""
             ),
         ),
     }
@@ -114,7 +118,7 @@ fn durable(facts: &Facts) -> Finding {
     match &facts.keyspace {
         Some(keyspace) if !keyspace.durable => Finding::refuse(
             "durable_writes",
-            "durable_writes is false: what is acknowledged goes past the commit log and is lost with the process",
+            "durable_writes is false: acknowledged writes bypass the commit log and are lost in a crash",
         ),
         _ => Finding::ok("durable_writes", "writes go through the commit log"),
     }

@@ -52,14 +52,14 @@ pub const QUORUM: &str = "quorum";
 
 fn quorum(facts: &Facts) -> Finding {
     if facts.unread.is_empty() {
-        return Finding::ok(QUORUM, "a quorum answers");
+        return Finding::ok(QUORUM, "a quorum responds");
     }
-    Finding::refuse(QUORUM, format!("could not be read at a quorum: {}", list(&facts.unread)))
+    Finding::refuse(QUORUM, format!("could not read at quorum: {}", list(&facts.unread)))
 }
 
 fn schema(facts: &Facts) -> Finding {
     match &facts.schema {
-        None => Finding::warn("schema", "where the schema stands could not be read"),
+        None => Finding::warn("schema", "could not read the schema status"),
         Some(standing) if standing.runs() => Finding::ok("schema", standing.to_string()),
         Some(standing) => Finding::refuse("schema", standing.to_string()),
     }

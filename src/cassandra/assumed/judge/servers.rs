@@ -36,9 +36,9 @@ fn servers(facts: &Facts) -> Finding {
         facts.local().filter(|server| server.said.is_none()).map(|server| server.address.clone()).collect();
     let count = facts.local().count();
     if silent.is_empty() {
-        return Finding::ok("servers", format!("all {count} servers answered for themselves"));
+        return Finding::ok("servers", format!("all {count} servers responded"));
     }
-    Finding::warn("servers", format!("did not answer: {} (of {count})", list(&silent)))
+    Finding::warn("servers", format!("no response from: {} (of {count})", list(&silent)))
 }
 
 fn minor(version: &str) -> String {
@@ -50,14 +50,14 @@ fn versions(facts: &Facts) -> Finding {
     let minors: BTreeSet<String> = all.iter().map(|version| minor(version)).collect();
     let shown = list(&all.into_iter().collect::<Vec<_>>());
     if minors.is_empty() {
-        return Finding::warn("versions", "no server said its release");
+        return Finding::warn("versions", "no server reported its version");
     }
     if let Some(other) = minors.iter().find(|minor| !SUPPORTED.contains(&minor.as_str())) {
         let sentence = format!("{other} is not tested with this release (tested: {})", SUPPORTED.join(", "));
         return Finding::warn("versions", sentence);
     }
     if minors.len() > 1 {
-        let sentence = format!("mixed releases: {shown}; finish the upgrade, and change no schema meanwhile");
+        let sentence = format!("mixed versions: {shown}; finish the upgrade before any schema change");
         return Finding::warn("versions", sentence);
     }
     Finding::ok("versions", format!("Apache Cassandra {shown}"))
@@ -118,8 +118,9 @@ fn commitlog(facts: &Facts) -> Finding {
     }
     if let Some(servers) = found.get(&Some(Log::Cached)) {
         let sentence = format!(
-            "commitlog_sync is periodic on {}: acknowledged messages survive a killed process, not a power cut of a quorum, nor of one \
-             replica where another had missed them; set batch, or group with a few milliseconds",
+            "commitlog_sync is periodic on {}: acknowledged messages survive a process crash, but not a \
+             power failure on a quorum, or on one replica if another missed the write; use batch, or \
+             group with a window of a few milliseconds",
             list(servers)
         );
         return Finding::warn(code, sentence);
@@ -129,7 +130,7 @@ fn commitlog(facts: &Facts) -> Finding {
             Finding::warn(code, format!("commitlog_sync could not be read on {}", list(servers)))
         }
         None if found.is_empty() => Finding::warn(code, "commitlog_sync could not be read on any server"),
-        None => Finding::ok(code, "what is acknowledged is on the disk of a quorum"),
+        None => Finding::ok(code, "acknowledged writes are on disk on a quorum"),
     }
 }
 
@@ -153,7 +154,10 @@ fn thresholds(facts: &Facts) -> Finding {
         for (name, least, unit) in THRESHOLDS {
             let found = said.settings.get(name).and_then(|value| kib(value));
             if let Some(found) = found.filter(|found| *found < least) {
-                low.push(format!("{name} = {found}{unit} on {}, at least {least}{unit}", server.address));
+                low.push(format!(
+                    "{name} = {found}{unit} on {}, must be at least {least}{unit}",
+                    server.address
+                ));
             }
         }
     }
@@ -176,11 +180,11 @@ fn timestamps(facts: &Facts) -> Finding {
     let mut found = by(facts, refuses);
     found.remove(&None);
     match found.first_key_value() {
-        None => Finding::ok("timestamps", "the servers take timestamps of our own"),
+        None => Finding::ok("timestamps", "the servers accept client timestamps"),
         Some((guardrail, servers)) => Finding::warn(
             "timestamps",
             format!(
-                "{} on {} refuses every write, unless a superuser makes it",
+                "{} on {} rejects every write except a superuser's",
                 guardrail.unwrap_or_default(),
                 list(servers)
             ),
@@ -191,10 +195,10 @@ fn timestamps(facts: &Facts) -> Finding {
 fn hints(facts: &Facts) -> Finding {
     let found = by(facts, |said| said.settings.get("hinted_handoff_enabled").cloned());
     match found.get(&Some("false".to_owned())) {
-        None => Finding::ok("hints", "a server that was away is told what it missed"),
+        None => Finding::ok("hints", "hinted handoff is enabled"),
         Some(servers) => Finding::warn(
             "hints",
-            format!("hinted handoff is off on {}: repair whenever a server was away", list(servers)),
+            format!("hinted handoff is off on {}: run a repair after every server outage", list(servers)),
         ),
     }
 }
@@ -213,7 +217,7 @@ fn clocks(facts: &Facts) -> Finding {
     let mut ahead: Vec<(i64, String)> = ahead.collect();
     ahead.sort_unstable();
     let (Some((first, slow)), Some((last, fast))) = (ahead.first(), ahead.last()) else {
-        return Finding::ok("clocks", "no server said its time");
+        return Finding::ok("clocks", "no server reported its time");
     };
     let skew = last.abs_diff(*first);
     if skew <= limits::ASSUMED_SKEW_MS {
@@ -223,7 +227,8 @@ fn clocks(facts: &Facts) -> Finding {
         );
     }
     let sentence = format!(
-        "the clock of {fast} is {skew} ms ahead of that of {slow}: no promise rests on clocks, but deletes and leases do"
+        "the clock of {fast} is {skew} ms ahead of {slow}: no guarantee depends on clocks, but deletes and \
+         leases do"
     );
     Finding::warn("clocks", sentence)
 }

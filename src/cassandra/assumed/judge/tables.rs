@@ -27,8 +27,8 @@ fn ttl(facts: &Facts) -> Finding {
     let tables = each(facts, |found, made| {
         (found.ttl != made.ttl).then(|| format!("has default_time_to_live = {}", found.ttl))
     });
-    let why = "rows would vanish by themselves, fences and acknowledged messages among them";
-    found("ttl", Severity::Refuse, (&tables, why), "no row vanishes by itself")
+    let why = "rows would expire, including fences and acknowledged messages";
+    found("ttl", Severity::Refuse, (&tables, why), "no table has a default TTL")
 }
 
 fn read_repair(facts: &Facts) -> Finding {
@@ -36,8 +36,9 @@ fn read_repair(facts: &Facts) -> Finding {
         let same = found.read_repair.eq_ignore_ascii_case(&made.read_repair);
         (!same).then(|| format!("has read_repair = '{}'", found.read_repair))
     });
-    let why = "the rules hold with it, but what was read once may be missing in the next read until a repair";
-    found("read_repair", Severity::Warn, (&tables, why), "as the schema makes it")
+    let why = "the guarantees still hold, but a row that was read once may be missing from the next read \
+         until a repair";
+    found("read_repair", Severity::Warn, (&tables, why), "matches the schema")
 }
 
 fn gc_grace(facts: &Facts) -> Finding {
@@ -45,8 +46,9 @@ fn gc_grace(facts: &Facts) -> Finding {
         let differs = found.gc_grace != made.gc_grace;
         differs.then(|| format!("has gc_grace_seconds = {} instead of {}", found.gc_grace, made.gc_grace))
     });
-    let why = "longer makes takeovers read more tombstones, shorter lets deleted rows come back";
-    found("gc_grace", Severity::Warn, (&tables, why), "as the schema makes it")
+    let why =
+        "a longer period makes takeovers read more tombstones; a shorter one lets deleted rows reappear";
+    found("gc_grace", Severity::Warn, (&tables, why), "matches the schema")
 }
 
 /// Rows carry small timestamps of their own, by which time windows sort nothing.
@@ -56,6 +58,6 @@ fn compaction(facts: &Facts) -> Finding {
             found.compaction == "TimeWindowCompactionStrategy" && found.compaction != made.compaction;
         windows.then(|| format!("has {}", found.compaction))
     });
-    let why = "rows have timestamps that are no times, so nothing would ever be purged";
-    found("compaction", Severity::Warn, (&tables, why), "no time windows where rows carry no times")
+    let why = "write timestamps are not clock times, so nothing would ever be purged";
+    found("compaction", Severity::Warn, (&tables, why), "no table uses time-window compaction unexpectedly")
 }

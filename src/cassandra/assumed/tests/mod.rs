@@ -116,7 +116,7 @@ fn a_changed_replication_is_refused_with_what_to_do() {
         facts.servers.extend([server(4), server(5)]);
     };
     one("replication_changed", Severity::Refuse, "holdfast schema accept --replication \"dc1:5\"", raise);
-    one("replication_changed", Severity::Refuse, "dc2:3 was noted", |facts| {
+    one("replication_changed", Severity::Refuse, "dc2:3 was recorded", |facts| {
         facts.cluster.as_mut().expect("there").replication = Some("dc2:3".into());
     });
 }
@@ -131,7 +131,7 @@ fn a_keyspace_that_is_not_ours_to_use_is_refused() {
     let elsewhere = wrong(|facts| facts.wanted.datacenter = "dc9".into());
     let found = elsewhere.iter().find(|finding| finding.code == "datacenter").expect("it is found");
     assert_eq!(found.severity, Severity::Refuse);
-    assert!(found.sentence.contains("no server is in data centre dc9; the cluster has: dc1"), "{found:?}");
+    assert!(found.sentence.contains("no server is in datacenter dc9; the cluster has: dc1"), "{found:?}");
 }
 
 #[test]
@@ -155,13 +155,13 @@ fn what_an_operator_altered_is_found() {
 
 #[test]
 fn the_clusters_row_and_fences_are_looked_at() {
-    one("shards", Severity::Refuse, "born with 64 shards", |facts| {
+    one("shards", Severity::Refuse, "created with 64 shards", |facts| {
         facts.cluster.as_mut().expect("there").shards = 64;
     });
-    one("generation", Severity::Warn, "not finished", |facts| {
+    one("generation", Severity::Warn, "not completed", |facts| {
         facts.cluster.as_mut().expect("there").generation = 5;
     });
-    one("fences", Severity::Refuse, "gone", |facts| {
+    one("fences", Severity::Refuse, "missing", |facts| {
         facts.fences = Some(Fences { generation: 3, missing: vec![7], expiring: 0 });
     });
     one("fences", Severity::Refuse, "TTL", |facts| {
@@ -207,7 +207,9 @@ fn servers_are_judged_by_what_they_say() {
 
 #[test]
 fn the_commit_log_is_judged_by_what_it_survives() {
-    one("commitlog", Severity::Warn, "not a power cut", |facts| set(facts, 1, "commitlog_sync", "periodic"));
+    one("commitlog", Severity::Warn, "not a power failure", |facts| {
+        set(facts, 1, "commitlog_sync", "periodic")
+    });
     for (name, value) in [
         ("commitlog_compression.class_name", "LZ4Compressor"),
         ("commitlog_compression_class_name", "LZ4Compressor"),
@@ -241,7 +243,7 @@ fn what_a_quorum_did_not_answer_is_told() {
     one("quorum", Severity::Refuse, "the notes: time-out", |facts| {
         facts.unread.push("Cassandra did not read the notes: time-out".into());
     });
-    one("schema", Severity::Warn, "could not be read", |facts| facts.schema = None);
+    one("schema", Severity::Warn, "could not read", |facts| facts.schema = None);
 }
 
 #[test]

@@ -69,7 +69,7 @@ impl Founding<'_> {
                 return Ok(Stored { row, taken: false });
             }
             if !self.may_found() {
-                self.wait_for("waits for a node that founds the cluster".to_owned());
+                self.wait_for("waiting for another node to bootstrap the cluster".to_owned());
             } else if let Some(row) = self.begin_after(None).await? {
                 return Ok(Stored { row, taken: true });
             }
@@ -81,7 +81,7 @@ impl Founding<'_> {
     pub async fn enter(&self, mut stored: Stored, log: &Log<'_>) -> anyhow::Result<Cluster> {
         let pipes = log.pipes;
         loop {
-            let cluster = log.open().await.context("the agreement on the map")?;
+            let cluster = log.open().await.context("cannot start Raft")?;
             let is_new = cluster.status().voters.is_empty();
             if is_new && !stored.taken && self.settings.cluster.join.is_empty() {
                 stored = Stored { row: self.begin().await?, taken: true };
@@ -107,7 +107,7 @@ impl Founding<'_> {
         cluster.bootstrap(generation, limits::SHARDS, Duration::from_millis(limits::FOUND_WITHIN)).await?;
         let is_in = self.is_in_force(generation, stored).await?;
         if is_in {
-            tracing::info!(generation, "this node has founded the cluster");
+            tracing::info!(generation, "this node bootstrapped the cluster");
         }
         Ok(is_in)
     }
@@ -184,12 +184,13 @@ impl Founding<'_> {
         // A number that was taken here is worth something while nobody has taken another.
         *stored = Stored { taken: stored.taken && row == stored.row, row };
         if self.founds_once() {
-            tracing::warn!(generation, "the Raft log is of a generation that is over: it is dropped");
+            tracing::warn!(generation, "discarding the Raft log of an obsolete generation");
             return Ok(false);
         }
         bail!(
-            "this node's Raft log is of generation {generation}, and generation {} has fenced it: another cluster was \
-             founded on this store. Empty {} and start the node with --join and the address of one that runs",
+            "this node's Raft log belongs to generation {generation}, which generation {} has fenced: \
+             another cluster was bootstrapped on this store. Empty {} and start the node with --join and \
+             the address of a running node",
             stored.row.generation,
             self.settings.store.directory.join("raft").display()
         );
@@ -212,17 +213,17 @@ impl Founding<'_> {
     fn waits(&self, row: &Row, why: &str) -> String {
         let generation = row.generation;
         if row.is_begun_only() {
-            return format!("waits for the node that founds generation {generation}: {why}");
+            return format!("waiting for the node that bootstraps generation {generation}: {why}");
         }
         let lost = if self.founds_once() {
             format!(
-                ". It founds no other: only if the Raft directories of all its nodes are lost for good, run: holdfast cluster \
-                 refound {generation}"
+                ". It will not bootstrap a new one. Only if the Raft directories of all nodes are \
+                 permanently lost, run: holdfast cluster refound {generation}"
             )
         } else {
             String::new()
         };
-        format!("waits for its cluster, generation {generation}: {why}{lost}")
+        format!("waiting for its cluster, generation {generation}: {why}{lost}")
     }
 
     fn founds_once(&self) -> bool {
@@ -279,7 +280,7 @@ impl Founding<'_> {
 
     fn wait_for(&self, what: String) {
         if self.life.waits_for().as_ref() != Some(&what) {
-            tracing::warn!(error = what, "the node is not in its cluster yet");
+            tracing::warn!(error = what, "the node has not joined its cluster yet");
         }
         self.life.wait_for(Some(what));
     }

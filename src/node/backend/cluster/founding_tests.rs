@@ -179,7 +179,7 @@ async fn a_node_that_the_others_are_not_told_of_waits_until_they_found() {
     let (rows, seats) = (store(), seats().await);
     let told = &seats[..2];
     let mut nodes = vec![seats[2].start(&rows, told, PATIENT).await];
-    until("it waits", || nodes[0].what.waits_for("waits for a node that founds the cluster")).await;
+    until("it waits", || nodes[0].what.waits_for("waiting for another node to bootstrap")).await;
     for seat in told {
         nodes.push(seat.start(&rows, told, PATIENT).await);
     }

@@ -41,10 +41,10 @@ impl Levels {
         while let Some(level) = due(&self.cluster.map().map).filter(|_| self.cluster.status().leads) {
             match self.cluster.propose(Command::SetLevel { level }, within).await {
                 Ok(_) => {
-                    tracing::info!(map_level = level, "the map has its first level")
+                    tracing::info!(map_level = level, "set the cluster's initial storage level")
                 }
                 Err(error) => {
-                    tracing::warn!(map_level = level, %error, "the level could not be raised yet");
+                    tracing::warn!(map_level = level, %error, "could not raise the storage level yet");
                     self.runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
                 }
             }

@@ -167,7 +167,7 @@ impl Watching {
                 && cluster.map().map.state(incarnation).is_some_and(State::owns)
             {
                 if let Err(error) = cluster.propose(depose.clone(), within).await {
-                    tracing::warn!(incarnation = incarnation.0, %error, "a node could not be deposed yet");
+                    tracing::warn!(incarnation = incarnation.0, %error, "could not evict a node yet");
                     runtime.sleep(Duration::from_millis(limits::JOIN_AGAIN)).await;
                 }
             }
@@ -212,7 +212,7 @@ pub(super) async fn hand_on_the_lead(cluster: &Cluster) {
     if let (true, Some(next)) = (status.leads, next)
         && let Err(error) = cluster.transfer_leader(next, Duration::from_millis(limits::FAREWELL)).await
     {
-        tracing::warn!(%error, "the lead could not be handed on; the others elect somebody");
+        tracing::warn!(%error, "could not transfer Raft leadership; the other nodes will hold an election");
     }
 }
 

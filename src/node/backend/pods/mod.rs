@@ -27,8 +27,9 @@ const ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 /// Why a pod is not ready: a word for programs, and a sentence for people who look at the pod.
 type Why = (&'static str, &'static str);
 
-const DEPOSED: Why = ("Deposed", "The other nodes do not hear it, and have taken over its conversations.");
-const SILENT: Why = ("Silent", "The nodes do not hear this edge any more.");
+const DEPOSED: Why =
+    ("Deposed", "The other nodes receive no heartbeats from it and have taken over its conversations.");
+const SILENT: Why = ("Silent", "The nodes receive no heartbeats from this edge.");
 
 /// Begins to tell Kubernetes of pods that are lost; where edges that say they are there are noted.
 pub(super) fn begin(
@@ -57,7 +58,7 @@ impl Pods {
         let of = |name: &str| {
             let said = std::env::var(name).ok().filter(|said| !said.is_empty());
             said.with_context(|| {
-                format!("cluster.pods is set, and this is no pod of Kubernetes: {name} is missing")
+                format!("cluster.pods is set, but this is not a Kubernetes pod: {name} is missing")
             })
         };
         let host = of("KUBERNETES_SERVICE_HOST")?;
@@ -69,17 +70,18 @@ impl Pods {
         let read = |name: &str| {
             let file = account.join(name);
             std::fs::read(&file)
-                .with_context(|| format!("cluster.pods is set, and {} is missing", file.display()))
+                .with_context(|| format!("cluster.pods is set, but {} is missing", file.display()))
         };
         let authorities = read("ca.crt")?;
-        let namespace = String::from_utf8(read("namespace")?).context("the name of the namespace")?;
+        let namespace = String::from_utf8(read("namespace")?).context("cannot read the namespace name")?;
         let client = Mutex::new((authorities.clone(), client(&authorities)?));
         Ok(Self { client, pods: format!("{server}/api/v1/namespaces/{}/pods", namespace.trim()), account })
     }
 
     /// A client that believes the authorities of now.
     async fn client(&self) -> anyhow::Result<reqwest::Client> {
-        let authorities = tokio::fs::read(self.account.join("ca.crt")).await.context("the authorities")?;
+        let authorities =
+            tokio::fs::read(self.account.join("ca.crt")).await.context("cannot read the CA certificates")?;
         let mut known = self.client.lock();
         if known.0 != authorities {
             *known = (authorities.clone(), client(&authorities)?);
@@ -150,7 +152,11 @@ impl Pods {
         metrics::cluster().pods_unready.with_label_values(&[outcome]).inc();
         if let Err(error) = &said {
             let error = format!("{error:#}");
-            tracing::warn!(peer = pod, error, "the pod of a lost process is still in the Services");
+            tracing::warn!(
+                peer = pod,
+                error,
+                "could not remove the pod of a failed process from the Services"
+            );
         }
         said.is_ok()
     }
@@ -158,7 +164,9 @@ impl Pods {
     /// Says that a pod is not ready. One that is gone is in no Service.
     async fn unready(&self, pod: &str, (reason, message): Why, now: u64) -> anyhow::Result<()> {
         // Kubernetes replaces it now and then.
-        let token = tokio::fs::read_to_string(self.account.join("token")).await.context("the pod's token")?;
+        let token = tokio::fs::read_to_string(self.account.join("token"))
+            .await
+            .context("cannot read the service account token")?;
         let at = jiff::Timestamp::from_millisecond(i64::try_from(now)?)?;
         let condition = json!({
             "type": "Ready", "status": "False", "lastTransitionTime": format!("{at:.0}"),
@@ -169,7 +177,7 @@ impl Pods {
         let ask = ask.header("content-type", "application/strategic-merge-patch+json").body(patch);
         let status = ask.send().await?.status();
         let is_done = status.is_success() || status == reqwest::StatusCode::NOT_FOUND;
-        ensure!(is_done, "the API server of Kubernetes answered {status}");
+        ensure!(is_done, "the Kubernetes API server returned {status}");
         Ok(())
     }
 }

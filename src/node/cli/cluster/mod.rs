@@ -20,21 +20,21 @@ use crate::limits;
 /// Subcommands of `cluster`.
 #[derive(Debug, Subcommand)]
 pub enum Cluster {
-    /// Show nodes, shards, the agreement on the map, and recent takeovers. Exit code 1 while a shard has no owner or nobody
-    /// leads.
+    /// Show nodes, shards, Raft state and recent failovers. Exits with 1 if a shard has no owner or there is
+    /// no leader (no quorum).
     Status(Status),
-    /// Let a node vote on the map. Usually nobody needs to: voters are chosen and replaced by themselves.
+    /// Make a node a Raft voter. Rarely needed: voters are chosen and replaced automatically.
     Promote(Whom),
-    /// Let a node give its shards away and take none, as before work on its machine. Waits until it has none.
+    /// Move all shards off a node, for example before maintenance. Waits until the node has none.
     Drain(Drain),
-    /// Let a drained node take shards again. It begins another incarnation.
+    /// Let a drained node accept shards again. It rejoins as a new incarnation.
     Undrain(Whom),
-    /// Drop a node that was stopped and will not come back.
+    /// Remove a node that is permanently stopped.
     Remove(Whom),
-    /// After the Raft directories of all nodes were lost: let the nodes found another cluster. Asks the store, not a node.
+    /// Allow a new bootstrap after all Raft directories were lost. Connects to the store, not to a node.
     #[command(after_help = REFOUND)]
     Refound {
-        /// The generation that is lost, as the waiting nodes say it
+        /// The lost generation, as logged by the waiting nodes
         #[arg(value_name = "GENERATION")]
         lost: u32,
         /// The store.
@@ -44,13 +44,17 @@ pub enum Cluster {
 }
 
 const REFOUND: &str = "\
-For nodes with cluster.found = \"once\": they found a cluster once, and then wait for it, however long nobody answers. No conversation
-is lost with it: they go on from the store. If a node of the old cluster can still be started on its directory, start it instead.";
+Nodes with cluster.found = \"once\" bootstrap a cluster only once, then wait for it indefinitely. This command
+allows another bootstrap. No conversation is lost: all are recovered from the store. If a node of the old
+cluster can still start from its directory, start it instead.
+
+Example:
+  holdfast cluster refound 1";
 
 /// Options of `cluster status`.
 #[derive(Debug, Args)]
 pub struct Status {
-    /// Print everything as JSON, as /cluster.json has it
+    /// Print the full status as JSON, in the format of /cluster.json
     #[arg(long)]
     pub json: bool,
     /// The node to ask.
@@ -72,10 +76,10 @@ pub struct Whom {
 /// Options of `cluster drain`.
 #[derive(Debug, Args)]
 pub struct Drain {
-    /// Return at once instead of waiting until the node has no shard
+    /// Return immediately instead of waiting until the node has no shards
     #[arg(long)]
     pub no_wait: bool,
-    /// Longest wait, seconds
+    /// Timeout in seconds
     #[arg(long, value_name = "SECONDS", default_value_t = 120)]
     pub within: u64,
     /// Which node.
@@ -87,9 +91,9 @@ pub struct Drain {
 pub fn run(command: &Cluster) -> anyhow::Result<Exit> {
     match command {
         Cluster::Status(options) => status(options),
-        Cluster::Promote(whom) => act("promote", whom, "votes on the map"),
-        Cluster::Undrain(whom) => act("undrain", whom, "takes shards again"),
-        Cluster::Remove(whom) => act("remove", whom, "is no member any more"),
+        Cluster::Promote(whom) => act("promote", whom, "is a Raft voter"),
+        Cluster::Undrain(whom) => act("undrain", whom, "accepts shards again"),
+        Cluster::Remove(whom) => act("remove", whom, "is no longer a member"),
         Cluster::Drain(options) => drain(options),
         Cluster::Refound { lost, at } => block_on(schema::refound(at.settings()?, *lost)),
     }
@@ -108,7 +112,7 @@ fn status(options: &Status) -> anyhow::Result<Exit> {
 }
 
 fn read(text: &str) -> anyhow::Result<Report> {
-    serde_json::from_str(text).context("the node's answer is not understood: is it of another release?")
+    serde_json::from_str(text).context("cannot parse the node's response; does it run a different release?")
 }
 
 /// Whether somebody leads, and every shard has an owner.
@@ -119,7 +123,7 @@ fn is_served(report: &Report) -> bool {
 fn act(word: &str, whom: &Whom, then: &str) -> anyhow::Result<Exit> {
     let node = Node::of(&whom.node)?;
     let changed = block_on(node.act(word, &whom.name))?;
-    println!("{} {then}{}", whom.name, if changed { "" } else { "; it did so before" });
+    println!("{} {then}{}", whom.name, if changed { "" } else { " (unchanged)" });
     Ok(Exit::Stopped)
 }
 
@@ -129,17 +133,17 @@ fn drain(options: &Drain) -> anyhow::Result<Exit> {
     block_on(async {
         node.act("drain", name).await?;
         if options.no_wait {
-            println!("{name} gives its shards away");
+            println!("{name} is handing over its shards");
             return Ok(Exit::Stopped);
         }
         let within = Duration::from_secs(options.within);
         match tokio::time::timeout(within, emptied(&node, name)).await {
             Ok(done) => done?,
             Err(_) => {
-                bail!("{name} still has shards after {} s; it goes on giving them away", options.within)
+                bail!("{name} still has shards after {} s; the drain continues", options.within)
             }
         }
-        println!("{name} has no shards and takes none until: holdfast cluster undrain {name}");
+        println!("{name} is drained; to undo this, run: holdfast cluster undrain {name}");
         Ok(Exit::Stopped)
     })
 }
@@ -152,12 +156,12 @@ async fn emptied(node: &Node, name: &str) -> anyhow::Result<()> {
         fence_checks.tick().await;
         let report = read(&node.cluster().await?)?;
         let found = report.nodes.iter().find(|found| found.name == name);
-        let left = found.with_context(|| format!("{name} is not known any more"))?.shards;
+        let left = found.with_context(|| format!("{name} is no longer a member"))?.shards;
         if left == 0 {
             return Ok(());
         }
         if left != said {
-            eprintln!("{name} has {left} shards to give away");
+            eprintln!("{name} has {left} shards left to hand over");
             said = left;
         }
     }

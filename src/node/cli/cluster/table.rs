@@ -13,13 +13,16 @@ pub(super) fn render(report: &Report) -> String {
     let mut text = head(report);
     text.push('\n');
     let rows: Vec<[String; 9]> = report.nodes.iter().map(|node| row(report, node)).collect();
-    let titles = ["NODE", "STATE", "ROLE", "SHARDS", "LIFE", "ZONE", "LINK", "LAG", "PEER"];
+    let titles = ["NODE", "STATE", "ROLE", "SHARDS", "INCARNATION", "ZONE", "LINK", "LAG", "PEER"];
     text.push_str(&columns(titles, &rows));
     text.push('\n');
     text.push_str(&shards(report));
     if !report.takeovers.is_empty() {
-        let _ =
-            writeln!(text, "\nrecent takeovers and hand-overs, as {} saw them, newest first", report.node);
+        let _ = writeln!(
+            text,
+            "\nrecent takeovers (failovers) and handovers seen by {}, newest first",
+            report.node
+        );
         let newest = report.takeovers.iter().rev().take(SHOWN);
         newest.for_each(|takeover| text.push_str(&line(report.at, takeover)));
     }
@@ -28,23 +31,23 @@ pub(super) fn render(report: &Report) -> String {
 
 fn head(report: &Report) -> String {
     let raft = &report.raft;
-    let leader = raft.leader.as_deref().unwrap_or("NOBODY");
+    let leader = raft.leader.as_deref().unwrap_or("NONE");
     let behind = raft.last_log.saturating_sub(raft.applied);
     let mut text = format!(
-        "generation {}, level {}: {leader} leads in term {}; the map of {} stands at entry {}",
+        "generation {}, level {}: Raft leader {leader}, term {}; {} has applied entry {}",
         report.generation, report.level, raft.term, report.node, raft.applied
     );
     if behind > 0 {
-        let _ = write!(text, ", {behind} behind its log");
+        let _ = write!(text, " ({behind} behind its log)");
     }
     if let Some(silent) = raft.quorum_silent_ms {
-        let _ = write!(text, "; a majority answered {silent} ms ago");
+        let _ = write!(text, "; last quorum response {silent} ms ago");
     }
     if report.edges > 0 {
         let _ = write!(text, "; edges connected to {}: {}", report.node, report.edges);
     }
     if let Some(failed) = &raft.failed {
-        let _ = write!(text, "\n{} HAS LEFT THE AGREEMENT AND MUST BE STARTED AGAIN: {failed}", report.node);
+        let _ = write!(text, "\nRAFT HAS FAILED ON {}, RESTART THE NODE: {failed}", report.node);
     }
     text.push('\n');
     text
@@ -52,9 +55,9 @@ fn head(report: &Report) -> String {
 
 fn row(report: &Report, node: &Node) -> [String; 9] {
     let role = match (node.votes, node.learns) {
-        (true, _) if node.leads => "leads",
-        (true, _) => "votes",
-        (false, true) => "learns",
+        (true, _) if node.leads => "leader",
+        (true, _) => "voter",
+        (false, true) => "learner",
         (false, false) => "-",
     };
     let state = match &node.ended {
@@ -63,7 +66,7 @@ fn row(report: &Report, node: &Node) -> [String; 9] {
     };
     let link = match &node.link {
         Some(link) => spaced(link),
-        None if node.name == report.node => "(asked)".to_owned(),
+        None if node.name == report.node => "(self)".to_owned(),
         None => "-".to_owned(),
     };
     let dash = |text: &str| if text.is_empty() { "-".to_owned() } else { text.to_owned() };
@@ -139,13 +142,14 @@ fn line(now: u64, takeover: &Takeover) -> String {
 fn what(takeover: &Takeover) -> String {
     let Takeover { node, shards, gained, sessions, .. } = takeover;
     if takeover.what == "hand_over" {
-        return format!("{node} gave {gained} shards to this node, with {sessions} sessions");
+        return format!("{node} handed over {gained} shards to this node, with {sessions} sessions");
     }
     let why = takeover.why.as_deref().map_or_else(|| "-".to_owned(), spaced);
     match shards {
-        0 => format!("{node} was deposed ({why}); it had no shards"),
+        0 => format!("{node} was evicted ({why}); it had no shards"),
         _ => format!(
-            "{node} was deposed ({why}): {gained} of its {shards} shards came to this node, with {sessions} sessions"
+            "{node} was evicted ({why}): this node took over {gained} of its {shards} shards, with \
+             {sessions} sessions"
         ),
     }
 }

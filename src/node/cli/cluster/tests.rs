@@ -62,17 +62,17 @@ fn the_table_says_what_is_so() {
     assert_eq!(
         table::render(&report()),
         "\
-generation 1, level 1: n1 leads in term 4; the map of n1 stands at entry 51; edges connected to n1: 2
+generation 1, level 1: Raft leader n1, term 4; n1 has applied entry 51; edges connected to n1: 2
 
-NODE  STATE                ROLE   SHARDS  LIFE  ZONE  LINK       LAG  PEER
-n1    up                   leads       2     9  a     (asked)      -  n1:7083
-n2    draining             votes       1     9  a     connected    3  n2:7083
-n3    gone (port refuses)  votes       0     9  a     -            -  n3:7083
+NODE  STATE                ROLE    SHARDS  INCARNATION  ZONE  LINK       LAG  PEER
+n1    up                   leader       2            9  a     (self)       -  n1:7083
+n2    draining             voter        1            9  a     connected    3  n2:7083
+n3    gone (port refuses)  voter        0            9  a     -            -  n3:7083
 
 3 shards on 2 nodes; epochs 1.2 to 1.5
 
-recent takeovers and hand-overs, as n1 saw them, newest first
- 12 s ago  n3 was deposed (port refuses): 2 of its 3 shards came to this node, with 40 sessions
+recent takeovers (failovers) and handovers seen by n1, newest first
+ 12 s ago  n3 was evicted (port refuses): this node took over 2 of its 3 shards, with 40 sessions
            deposed 3.5 ms · read 20 ms
 "
     );
@@ -87,7 +87,7 @@ fn what_needs_somebody_stands_out() {
     report.raft.failed = Some("the disk is full".into());
     assert!(!is_served(&report));
     let text = table::render(&report);
-    for loud in ["NOBODY leads", "1 WITHOUT AN OWNER", "MUST BE STARTED AGAIN: the disk is full"] {
+    for loud in ["Raft leader NONE", "1 WITHOUT AN OWNER", "RESTART THE NODE: the disk is full"] {
         assert!(text.contains(loud), "{loud}: {text}");
     }
 }

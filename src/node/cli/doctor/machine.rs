@@ -36,51 +36,50 @@ fn directory(settings: &Settings) -> Finding {
     let directory = &settings.store.directory;
     let shown = directory.display();
     let Ok(found) = std::fs::metadata(directory) else {
-        return Finding::ok("directory", format!("{shown} is not there yet; the first start makes it"));
+        return Finding::ok("directory", format!("{shown} does not exist yet; the first start creates it"));
     };
     if !found.is_dir() {
-        return Finding::refuse("directory", format!("{shown} is no directory"));
+        return Finding::refuse("directory", format!("{shown} is not a directory"));
     }
     let owned = rustix::fs::access(directory, rustix::fs::Access::WRITE_OK | rustix::fs::Access::EXEC_OK);
     if owned.is_err() {
-        return Finding::refuse("directory", format!("{shown} cannot be written to by this user"));
+        return Finding::refuse("directory", format!("{shown} is not writable by this user"));
     }
     let files = ["store.redb", "store.log"].map(|name| directory.join(name).exists());
     match files {
         [true, false] | [false, true] if settings.store.kind == StoreKind::Embedded => Finding::refuse(
             "directory",
-            format!("{shown} has only one of store.redb and store.log, which belong together: restore both"),
+            format!(
+                "{shown} contains only one of store.redb and store.log: restore both from the same backup"
+            ),
         ),
         _ if found.permissions().mode() & 0o077 != 0 => {
-            Finding::warn("directory", format!("{shown} is open to other users of this machine"))
+            Finding::warn("directory", format!("{shown} is accessible to other users of this machine"))
         }
-        _ => Finding::ok("directory", format!("{shown} is ours")),
+        _ => Finding::ok("directory", format!("{shown} is writable and private")),
     }
 }
 
 fn space(settings: &Settings) -> Finding {
     let reserve = settings.store.reserve;
     if settings.store.kind != StoreKind::Embedded {
-        return Finding::ok("space", "nothing of value is kept on this machine");
+        return Finding::ok("space", "no conversations are stored on this machine");
     }
     // A directory that is not there yet will be where its parent is.
     let place = settings.store.directory.ancestors().find(|place| place.exists()).unwrap_or(Path::new("."));
     let place = if place.as_os_str().is_empty() { Path::new(".") } else { place };
     let Ok(found) = rustix::fs::statvfs(place) else {
-        return Finding::warn("space", "the free space cannot be read");
+        return Finding::warn("space", "cannot read the free space");
     };
     let free = found.f_bavail.saturating_mul(found.f_frsize);
     let shown = ByteSize(free >> 20 << 20);
     if free < reserve.0 {
-        return Finding::warn(
-            "space",
-            format!("{shown} are free, less than store.reserve: sends are refused"),
-        );
+        return Finding::warn("space", format!("{shown} free, less than store.reserve: sends are rejected"));
     }
     if free < reserve.0.saturating_mul(4) {
-        return Finding::warn("space", format!("{shown} are free; at {reserve} sends will be refused"));
+        return Finding::warn("space", format!("{shown} free; sends will be rejected below {reserve}"));
     }
-    Finding::ok("space", format!("{shown} are free"))
+    Finding::ok("space", format!("{shown} free"))
 }
 
 /// The node that runs on this directory, if one does.
@@ -96,19 +95,22 @@ fn alive(pid: u32) -> bool {
 fn process(settings: &Settings, running: Option<&Addresses>) -> Finding {
     match (running, addresses::read(&settings.store.directory)) {
         (Some(found), _) => {
-            Finding::ok("process", format!("a node runs here as process {}: {}", found.pid, found.ops))
+            Finding::ok("process", format!("a node is running here as process {}: {}", found.pid, found.ops))
         }
         (None, Some(left)) => Finding::ok(
             "process",
-            format!("no node runs here; process {} was killed, and the next start clears up", left.pid),
+            format!(
+                "no node is running here; process {} was killed, and the next start will clean up",
+                left.pid
+            ),
         ),
-        (None, None) => Finding::ok("process", "no node runs here"),
+        (None, None) => Finding::ok("process", "no node is running here"),
     }
 }
 
 fn ports(settings: &Settings, running: bool) -> Finding {
     if running {
-        return Finding::ok("ports", "the running node has them");
+        return Finding::ok("ports", "in use by the running node");
     }
     let taken: Vec<String> = settings
         .listen
@@ -120,17 +122,17 @@ fn ports(settings: &Settings, running: bool) -> Finding {
         })
         .collect();
     if taken.is_empty() {
-        return Finding::ok("ports", "all four addresses can be listened on");
+        return Finding::ok("ports", "all four listen addresses are available");
     }
-    Finding::refuse("ports", format!("cannot be listened on: {}", taken.join(", ")))
+    Finding::refuse("ports", format!("cannot listen on: {}", taken.join(", ")))
 }
 
 /// Where people's files would lie.
 fn files(settings: &Settings) -> Finding {
     match settings.files_at() {
-        FilesAt::Nowhere => Finding::warn("files", "nobody can send files: files.url is off"),
-        FilesAt::Store => Finding::ok("files", "files of up to 10 MiB lie in the store"),
-        FilesAt::Bucket(name) => Finding::ok("files", format!("files lie in the bucket {name}")),
+        FilesAt::Nowhere => Finding::warn("files", "file sharing is disabled: files.url is off"),
+        FilesAt::Store => Finding::ok("files", "files of up to 10 MiB are kept in the store"),
+        FilesAt::Bucket(name) => Finding::ok("files", format!("files are stored in the bucket {name}")),
         FilesAt::Directory(path) => {
             let shown = path.display();
             // A folder that is not there yet will be made below the nearest one that is.
@@ -138,15 +140,15 @@ fn files(settings: &Settings) -> Finding {
             let place = if place.as_os_str().is_empty() { Path::new(".") } else { place };
             let writable = rustix::fs::access(place, rustix::fs::Access::WRITE_OK).is_ok();
             if !writable || !place.is_dir() {
-                return Finding::refuse("files", format!("files cannot be written to {shown}"));
+                return Finding::refuse("files", format!("cannot write files to {shown}"));
             }
             if settings.store.kind == StoreKind::Cassandra {
                 return Finding::warn(
                     "files",
-                    format!("all nodes must share {shown}, or files are found on one alone"),
+                    format!("all nodes must share {shown}, or each file is available on only one node"),
                 );
             }
-            Finding::ok("files", format!("files lie in {shown}"))
+            Finding::ok("files", format!("files are stored in {shown}"))
         }
     }
 }
@@ -181,9 +183,9 @@ fn secrets(settings: &Settings) -> Finding {
     };
     let open: Vec<String> = files.filter(open).map(|file| file.display().to_string()).collect();
     if open.is_empty() {
-        return Finding::ok("secrets", "no file with a secret is open to every user of this machine");
+        return Finding::ok("secrets", "no secret file is world-readable");
     }
-    Finding::warn("secrets", format!("every user of this machine can read {}", open.join(", ")))
+    Finding::warn("secrets", format!("world-readable: {}", open.join(", ")))
 }
 
 /// Each connection is an open file; the store and libraries need some, too.

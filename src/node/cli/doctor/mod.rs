@@ -23,18 +23,24 @@ use crate::runtime::Real;
 
 /// Options of `doctor`.
 #[derive(Debug, Args)]
-#[command(
-    after_help = "Exit codes: 0 a node can run (warnings may be there), 1 it would refuse to, 2 the configuration is \
-                        wrong.\nWhat each code means and what to do: docs/runbook/"
-)]
+#[command(after_help = "Examples:
+  holdfast doctor --config holdfast.toml
+  holdfast doctor --data /var/lib/holdfast --json
+
+Exit codes:
+  0  a node can start (there may be warnings)
+  1  a node would not start
+  2  invalid configuration
+
+Each check is explained in docs/runbook/node.md or docs/runbook/cassandra.md.")]
 pub struct Doctor {
     /// Print JSON: a list of objects with code, severity (ok, warn, refuse), sentence and runbook
     #[arg(long)]
     pub json: bool,
-    /// Directory of the store [store.directory]
+    /// Data directory [store.directory]
     #[arg(long, value_name = "DIR")]
     pub data: Option<String>,
-    /// Which store: embedded, cassandra [store.kind]
+    /// Store type: embedded, cassandra [store.kind]
     #[arg(long, value_name = "KIND")]
     pub store: Option<String>,
     /// The cluster.
@@ -50,7 +56,7 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
     }
     let config: Option<PathBuf> = asked.at.config.clone();
     let settings = load(&Sources::of_process(config, flags))
-        .map_err(|findings| Wrong(format!("the configuration is wrong\n{findings}")))?;
+        .map_err(|findings| Wrong(format!("invalid configuration\n{findings}")))?;
     let mut findings = machine::look(&settings);
     if settings.store.kind == StoreKind::Cassandra {
         findings.extend(block_on(cluster(&settings))?);
@@ -65,7 +71,7 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
         Ok(session) => Arc::new(session),
         Err(error) => return Ok(vec![Finding::refuse("connection", error.to_string())]),
     };
-    let connected = format!("connected with {}", settings.store.cassandra.contact_points);
+    let connected = format!("connected to {}", settings.store.cassandra.contact_points);
     let mut findings = vec![Finding::ok("connection", connected)];
     match assumed::check(&session, &Real::start(), wanted(settings)).await {
         Ok((_, found)) => findings.extend(found),
@@ -79,9 +85,9 @@ fn text(findings: &[Finding]) -> String {
     let count = |severity| findings.iter().filter(|finding| finding.severity == severity).count();
     let (warned, refused) = (count(Severity::Warn), count(Severity::Refuse));
     lines.push(match (refused, warned) {
-        (0, 0) => "all is as it should be".to_owned(),
-        (0, warned) => format!("a node can run; {warned} to look at"),
-        (refused, warned) => format!("a node would not start: {refused} to mend, {warned} more to look at"),
+        (0, 0) => "all checks passed".to_owned(),
+        (0, warned) => format!("a node can start; warnings: {warned}"),
+        (refused, warned) => format!("a node would not start; errors: {refused}, warnings: {warned}"),
     });
     lines.join("\n") + "\n"
 }

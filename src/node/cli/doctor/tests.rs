@@ -47,7 +47,7 @@ fn a_directory_is_looked_at() {
     assert_eq!(found(&settings, "directory").severity, Severity::Ok);
     std::fs::write(data.join("store.redb"), "").expect("written");
     let half = found(&settings, "directory");
-    assert!(half.severity == Severity::Refuse && half.sentence.contains("belong together"), "{half}");
+    assert!(half.severity == Severity::Refuse && half.sentence.contains("restore both"), "{half}");
 }
 
 #[test]
@@ -81,12 +81,12 @@ fn findings_are_text_or_json() {
     assert_eq!(
         text(&findings),
         "ok     ttl: a\nrefuse shards: b (docs/runbook/cassandra.md#shards)\nwarn   hints: c \
-         (docs/runbook/cassandra.md#hints)\na node would not start: 1 to mend, 1 more to look at\n"
+         (docs/runbook/cassandra.md#hints)\na node would not start; errors: 1, warnings: 1\n"
     );
     let read: serde_json::Value = serde_json::from_str(&json(&findings)).expect("JSON");
     assert_eq!(read[1]["severity"], "refuse");
     assert_eq!(read[2]["runbook"], "docs/runbook/cassandra.md#hints");
-    assert!(text(&findings[..1]).ends_with("all is as it should be\n"));
+    assert!(text(&findings[..1]).ends_with("all checks passed\n"));
 }
 
 #[test]

@@ -70,13 +70,13 @@ impl Act {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unable {
     /// Nobody of this name is known.
-    #[error("no node of this name is known")]
+    #[error("no node has this name")]
     NoSuchNode,
     /// It would do harm, or makes no sense now.
     #[error("{0}")]
     NotNow(String),
     /// It may have been done.
-    #[error("{0}; it may still happen: look at the status, and ask again")]
+    #[error("{0}; the change may still take effect: check the status, then retry")]
     Unknown(String),
 }
 
@@ -117,7 +117,7 @@ async fn act(
     let (inside, person) = admin(&ops, &headers, what.deed())?;
     let steward = steward(inside)?;
     let whom: Whom = serde_json::from_str(&body).map_err(|error| {
-        let detail = format!("the body names a node, {{\"node\":\"n1\"}}: {error}");
+        let detail = format!("the body must name a node, such as {{\"node\":\"n1\"}}: {error}");
         Problem::new(StatusCode::BAD_REQUEST, "malformed", detail)
     })?;
     let done = steward.act(what, &whom.node).await;
@@ -136,7 +136,7 @@ fn steward(inside: &Inside) -> Result<&Arc<dyn ClusterAdmin>, Problem> {
         Problem::new(
             StatusCode::CONFLICT,
             "no_cluster",
-            "this node keeps its store for itself (store.kind = embedded): it is no member of a cluster",
+            "this node uses the embedded store (store.kind = embedded) and is not a cluster member",
         )
     })
 }

@@ -33,7 +33,7 @@ pub(super) async fn begin(runtime: &Arc<dyn Runtime>, within: Duration) -> Resul
         let _ = said.send(Ok(()));
         let _ = helper.wait();
     }));
-    hears.await.unwrap_or_else(|_| Err("the node is about to end".to_owned()))
+    hears.await.unwrap_or_else(|_| Err("the node is shutting down".to_owned()))
 }
 
 /// The second process, once it is ready.
@@ -45,7 +45,7 @@ fn helper(within: Duration) -> Result<Child, String> {
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
         .spawn()
-        .map_err(|error| format!("no second process can be started: {error}"))?;
+        .map_err(|error| format!("cannot start the helper process: {error}"))?;
     // Where only a parent may take hold of a process, this one is allowed to by name; elsewhere that is not needed.
     let _ = set_ptracer(PTracer::ProcessID(rustix::process::Pid::from_child(&helper)));
     let mut said = String::new();
@@ -56,7 +56,7 @@ fn helper(within: Duration) -> Result<Child, String> {
         return Ok(helper);
     }
     let _ = helper.wait();
-    Err(format!("the system lets no process hold this one: {}", said.trim()))
+    Err(format!("the system does not allow another process to freeze this one: {}", said.trim()))
 }
 
 /// The second process: holds every thread of `node` for a while and ends, which sets them free.

@@ -51,10 +51,10 @@ impl Harm {
     pub(super) fn out_of_range(self) -> Option<String> {
         match self {
             Self::Clock { ahead_ms } if ahead_ms.unsigned_abs() > DRILL_AHEAD_MS => {
-                Some(format!("ahead_ms is at most {DRILL_AHEAD_MS} either way"))
+                Some(format!("ahead_ms must be between -{DRILL_AHEAD_MS} and {DRILL_AHEAD_MS}"))
             }
             Self::SlowStore { by_ms } if by_ms > DRILL_SLOW_MS => {
-                Some(format!("by_ms is at most {DRILL_SLOW_MS}"))
+                Some(format!("by_ms must be at most {DRILL_SLOW_MS}"))
             }
             _ => None,
         }
@@ -94,7 +94,7 @@ pub(super) fn end_all() {
 /// Drains this node, and sees to it that it serves again, also when nobody asks for that any more.
 async fn rest(ops: &Ops, inside: &Inside, within: Duration) -> Result<(), Problem> {
     let Some(steward) = inside.cluster.clone() else {
-        return Err(impossible("no_cluster", "nobody would take its shards".to_owned()));
+        return Err(impossible("no_cluster", "no other node could take over its shards".to_owned()));
     };
     let node = steward.report().node;
     steward.act(Act::Drain, &node).await.map_err(|why| impossible("not_now", why.to_string()))?;
@@ -109,7 +109,7 @@ async fn rest(ops: &Ops, inside: &Inside, within: Duration) -> Result<(), Proble
         }
         tracing::error!(
             node,
-            "a drill is over, and this node still takes no shards: holdfast cluster undrain"
+            "the drill has ended, but this node is still drained: run holdfast cluster undrain"
         );
     }));
     Ok(())

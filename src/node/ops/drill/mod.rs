@@ -126,13 +126,13 @@ async fn asked(State(ops): State<Ops>, headers: HeaderMap, body: String) -> Resu
 /// Why nothing is done; else the drill is at work here from now on.
 fn refusal(ops: &Ops, drills: bool, asked: &Asked, person: &Person) -> Option<Problem> {
     if !drills {
-        let detail = "this node lets nobody drill it: node.drills is false";
+        let detail = "drills are disabled on this node: node.drills is false";
         return Some(Problem::new(StatusCode::FORBIDDEN, "no_drills", detail));
     }
     let out_of_range =
         |detail: String| Some(Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "out_of_range", detail));
     if asked.for_ms > DRILL_MS {
-        return out_of_range(format!("for_ms is at most {DRILL_MS}"));
+        return out_of_range(format!("for_ms must be at most {DRILL_MS}"));
     }
     if let Some(detail) = asked.harm.out_of_range() {
         return out_of_range(detail);
@@ -141,7 +141,7 @@ fn refusal(ops: &Ops, drills: bool, asked: &Asked, person: &Person) -> Option<Pr
     let until = now.saturating_add(asked.for_ms.saturating_mul(1_000_000));
     let new = Holder { drill: asked.drill.clone(), by: person.name.clone(), until };
     let other = ops.drill.take(now, new).err()?;
-    let detail = format!("the drill {} of {} is at work here", other.drill, other.by);
+    let detail = format!("drill {} by {} is already running on this node", other.drill, other.by);
     Some(Problem::new(StatusCode::CONFLICT, "drilled", detail).retry(5))
 }
 

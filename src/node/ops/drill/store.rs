@@ -29,7 +29,7 @@ pub enum Trouble {
 static TROUBLE: (Mutex<Trouble>, AtomicU64) = (Mutex::new(Trouble::Silent), AtomicU64::new(0));
 
 /// What a request is told that was not answered.
-const SILENT: &str = "no answer: a drill keeps the store silent";
+const SILENT: &str = "timeout: a drill is blocking the store";
 
 /// Something is wrong with the store from now on, for a while.
 pub fn trouble(runtime: &dyn Runtime, trouble: Trouble, within: Duration) {

@@ -27,6 +27,6 @@ pub(super) fn settle(run: &mut Run, findings: &mut Findings) {
         });
     }
     for message in run.messages.iter().filter(|m| m.acked.is_none() && !m.refused) {
-        findings.add(Kind::Unknown, || format!("{}: never answered", run.place(message)));
+        findings.add(Kind::Unknown, || format!("{}: no response", run.place(message)));
     }
 }

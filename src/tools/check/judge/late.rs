@@ -24,7 +24,10 @@ pub(super) fn judge(run: &Run, most: Micros, findings: &mut Findings) {
                 let (id, kind) = (&session.id, &run.kinds[event.content.kind as usize]);
                 let ms = late / 1_000;
                 findings.add(Kind::Late, || {
-                    format!("session {id} seq {}: what {kind} announced came {ms} ms late", event.seq)
+                    format!(
+                        "session {id} seq {}: the timer announced by {kind} fired {ms} ms late",
+                        event.seq
+                    )
                 });
             }
         }

@@ -47,7 +47,10 @@ impl Sender<'_> {
         if attempt.number == 1 && seq < self.acked.max(on_socket) {
             let (message, floor) = (&self.run.messages[attempt.message as usize], self.acked.max(on_socket));
             findings.add(Kind::Reordered, || {
-                format!("{}: stands at seq {seq}, before an earlier one at {floor}", self.run.place(message))
+                format!(
+                    "{}: stored at seq {seq}, before an earlier message at {floor}",
+                    self.run.place(message)
+                )
             });
         }
         // What was turned away on this socket was not stored by it, and may come later by a repeat.

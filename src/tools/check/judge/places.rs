@@ -20,7 +20,8 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) {
                 let (name, count, room) = (run.name(*actor), ends.len(), new.room);
                 findings.add(Kind::Overloaded, || {
                     format!(
-                        "{name} had {count} conversations and room for {room} when session {session} came"
+                        "{name} had {count} conversations and a capacity of {room} when session {session} \
+                         was assigned"
                     )
                 });
             }

@@ -66,21 +66,24 @@ impl Reader<'_> {
         if seq <= progress.seq {
             let kind = if seq == progress.seq { Kind::Duplicated } else { Kind::Reordered };
             let last = progress.seq;
-            findings.add(kind, || self.say(seq, &format!("shown after seq {last} on one connection")));
+            findings.add(kind, || self.say(seq, &format!("delivered after seq {last} on one connection")));
             return;
         }
         progress.seq = seq;
         let Some(view) = self.view else { return };
         let Some(&place) = view.places.get(&seq) else {
-            findings.add(Kind::Ghost, || self.say(seq, "shown, absent from the transcript"));
+            findings.add(Kind::Ghost, || self.say(seq, "delivered, but missing from the transcript"));
             return;
         };
         if view.events[place as usize].content != seen.content {
-            findings.add(Kind::Changed, || self.say(seq, "shown otherwise than the transcript has it"));
+            findings
+                .add(Kind::Changed, || self.say(seq, "delivered with different content than the transcript"));
         }
         if let Some(next) = progress.next.filter(|&next| self.gaps && next < place) {
             let missed = view.events[next as usize].seq;
-            findings.add(Kind::Reordered, || self.say(seq, &format!("shown without seq {missed} before it")));
+            findings.add(Kind::Reordered, || {
+                self.say(seq, &format!("delivered without the preceding seq {missed}"))
+            });
         }
         progress.next = Some(place + 1);
     }
@@ -107,7 +110,7 @@ pub(super) fn delivered(run: &mut Run, findings: &mut Findings) {
     }
     for message in run.messages.iter().filter(|m| m.acked.is_some() && m.shown.is_none() && !m.aside) {
         findings.add(Kind::Undelivered, || {
-            format!("{}: the other side was never shown it live", run.place(message))
+            format!("{}: never delivered live to the other side", run.place(message))
         });
     }
 }

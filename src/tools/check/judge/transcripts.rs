@@ -114,24 +114,24 @@ fn judge_message(run: &Run, message: &Message, found: &[Place], views: u32, find
         findings.add(Kind::Reordered, || format!("{}: at different seqs in two transcripts", here()));
     }
     if found.iter().any(|place| !place.same) {
-        findings.add(Kind::Changed, || format!("{}: another text in the transcript", here()));
+        findings.add(Kind::Changed, || format!("{}: the transcript has different text", here()));
     }
     match message.acked {
         Some(_) if views == 0 => {
             findings.add(Kind::Lost, || format!("{}: no transcript could be read back", here()));
         }
         Some((seq, _)) if (found.len() as u64) < u64::from(views) => {
-            findings.add(Kind::Lost, || format!("{}: acknowledged at seq {seq}, absent", here()));
+            findings.add(Kind::Lost, || format!("{}: acknowledged at seq {seq}, but missing", here()));
         }
         Some((seq, _)) => {
             if let Some(place) = found.iter().find(|place| place.seq != seq) {
                 findings.add(Kind::Reordered, || {
-                    format!("{}: acknowledged at seq {seq}, stands at {}", here(), place.seq)
+                    format!("{}: acknowledged at seq {seq}, but stored at {}", here(), place.seq)
                 });
             }
         }
         None if message.refused && !found.is_empty() => {
-            findings.add(Kind::Ghost, || format!("{}: refused, yet in the transcript", here()));
+            findings.add(Kind::Ghost, || format!("{}: rejected, but present in the transcript", here()));
         }
         None => {}
     }
@@ -154,7 +154,7 @@ fn unasked(session: &Session, findings: &mut Findings) {
             && told.insert(event.seq)
         {
             findings.add(Kind::Duplicated, || {
-                format!("session {} seq {}: a message that nobody in this run typed", session.id, event.seq)
+                format!("session {} seq {}: a message that no client in this run sent", session.id, event.seq)
             });
         }
     }

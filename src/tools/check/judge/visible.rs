@@ -8,7 +8,9 @@ use crate::tools::history::Side;
 pub(super) fn judge(run: &Run, findings: &mut Findings) {
     for (session, seq) in &run.unhidden {
         let id = run.sessions.get(session).map_or("?", |session| &session.id);
-        findings.add(Kind::Exposed, || format!("session {id} seq {seq}: it has what may not be stored"));
+        findings.add(Kind::Exposed, || {
+            format!("session {id} seq {seq}: contains a value that should have been masked")
+        });
     }
     let is_typed_aside = |seen: &Seen| match seen.content.message {
         Named::Typed(message) => run.messages[message as usize].aside,
@@ -23,7 +25,7 @@ pub(super) fn judge(run: &Run, findings: &mut Findings) {
             for seen in shown.filter(|seen| seen.aside || is_typed_aside(seen)) {
                 let (id, reader) = (&session.id, run.name(*actor));
                 findings.add(Kind::Exposed, || {
-                    format!("session {id} seq {}: for the staff, and shown to {reader}", seen.seq)
+                    format!("session {id} seq {}: staff-only, but delivered to {reader}", seen.seq)
                 });
             }
         }

@@ -11,21 +11,21 @@ pub fn refusals(scenario: Scenario, status: &Status, standings: &[Standing]) -> 
     let mut why = Vec::new();
     let away = status.members().filter(|node| node.state != "up");
     why.extend(
-        away.map(|node| format!("{} is {}: it is needed while another one is away", node.name, node.state)),
+        away.map(|node| format!("{} is {}: all nodes must be up before a drill", node.name, node.state)),
     );
     if status.raft.leader.is_none() {
-        why.push("nobody leads: no takeover would be agreed on".to_owned());
+        why.push("there is no Raft leader, so failover is not possible".to_owned());
     }
     let orphans = status.shards.iter().filter(|shard| shard.owner.is_none()).count();
     if orphans > 0 {
-        why.push(format!("{orphans} shards have no owner already"));
+        why.push(format!("{orphans} shards already have no owner"));
     }
     why.extend(quorum(scenario, status));
     for Standing { name, allowed, by, .. } in standings {
         if !allowed {
-            why.push(format!("{name} lets nobody drill it: node.drills is false there"));
+            why.push(format!("drills are disabled on {name}: node.drills is false"));
         }
-        why.extend(by.as_ref().map(|by| format!("a drill of {by} is at work at {name}")));
+        why.extend(by.as_ref().map(|by| format!("a drill by {by} is already running on {name}")));
     }
     why
 }
@@ -39,7 +39,7 @@ fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
     if loses == 0 || left >= needed && status.members().count() > loses {
         return None;
     }
-    Some(format!("{loses} of {voters} voters would be away, and {needed} are needed to go on"))
+    Some(format!("{loses} of {voters} voters would be down, and a quorum needs {needed}"))
 }
 
 /// Nodes that nothing is known to start again after they have ended.

@@ -55,7 +55,7 @@ impl Nodes {
 
     /// The place of a node.
     fn place(&self, name: &str) -> Result<&Place> {
-        self.places.iter().find(|place| place.name == name).with_context(|| format!("{name} is not known"))
+        self.places.iter().find(|place| place.name == name).with_context(|| format!("unknown node {name}"))
     }
 
     fn ops(&self, place: &Place) -> String {
@@ -74,7 +74,7 @@ impl Nodes {
 
     async fn ask_status(&self, url: &str) -> Result<Status> {
         let text = self.send(self.http.get(format!("{url}/cluster.json"))).await;
-        let text = text.with_context(|| format!("{url} does not tell how the cluster stands"))?;
+        let text = text.with_context(|| format!("cannot get the cluster status from {url}"))?;
         Status::read(&text)
     }
 
@@ -93,7 +93,7 @@ impl Nodes {
         for place in &self.places {
             let url = format!("{}/v1/drill", self.ops(place));
             let text = self.send(self.http.get(&url)).await;
-            let text = text.with_context(|| format!("{} cannot be asked at {url}", place.name))?;
+            let text = text.with_context(|| format!("cannot reach {} at {url}", place.name))?;
             let standing: Value = serde_json::from_str(&text)?;
             standings.push(Standing::of(&place.name, &standing));
         }
@@ -150,7 +150,7 @@ impl Nodes {
     pub fn doors(&self) -> Result<(Vec<String>, Vec<String>)> {
         ensure!(
             self.scheme == "http",
-            "the canaries speak no TLS: name plain doors with --url and --staff-url"
+            "the canaries do not support TLS: pass plain HTTP addresses with --url and --staff-url"
         );
         let all = |door: fn(&Place) -> &String| -> Vec<String> {
             self.places.iter().map(|place| format!("http://{}", door(place))).collect()

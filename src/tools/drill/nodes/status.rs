@@ -118,7 +118,8 @@ impl Standing {
 
 impl Status {
     pub(super) fn read(text: &str) -> Result<Self> {
-        serde_json::from_str(text).context("the node's answer is of a release that this one does not know")
+        serde_json::from_str(text)
+            .context("cannot parse the node's response; it runs an incompatible release")
     }
 
     /// Nodes that are members and not gone for good.
@@ -129,12 +130,12 @@ impl Status {
     /// What keeps it from being whole: everybody up, and with their share of the shards.
     pub fn missing(&self) -> impl Iterator<Item = String> {
         let share = self.shards.len() / self.members().count().max(1);
-        let leader = self.raft.leader.is_none().then(|| "nobody leads".to_owned());
+        let leader = self.raft.leader.is_none().then(|| "there is no Raft leader".to_owned());
         let orphans = self.shards.iter().any(|shard| shard.owner.is_none());
         let orphans = orphans.then(|| "a shard has no owner".to_owned());
         let nodes = self.members().filter_map(move |node| match node.state.as_str() {
             "up" if node.shards >= share => None,
-            "up" => Some(format!("{} waits for its share of the shards", node.name)),
+            "up" => Some(format!("{} is waiting for its share of the shards", node.name)),
             other => Some(format!("{} is {other}", node.name)),
         });
         leader.into_iter().chain(orphans).chain(nodes)
@@ -160,7 +161,7 @@ fn place(node: &Node) -> Result<Place> {
     let door = |name: &str| {
         let address = node.doors.iter().find_map(|door| door.strip_prefix(name)?.strip_prefix('='));
         let address =
-            address.with_context(|| format!("{} does not tell of its {name} listener", node.name))?;
+            address.with_context(|| format!("{} does not report its {name} listener", node.name))?;
         let everywhere = address.parse::<SocketAddr>().ok().filter(|address| address.ip().is_unspecified());
         Ok::<_, anyhow::Error>(match everywhere {
             Some(address) => format!("{host}:{}", address.port()),

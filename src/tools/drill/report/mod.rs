@@ -48,9 +48,12 @@ impl Report {
         }
     }
 
-    /// Prints it; the last line says how it ended.
-    pub fn print(&self) {
-        print!("{}", table::text(self));
+    /// Prints the summary, after the table of rounds if `verbose`. The last line is the result.
+    pub fn print(&self, verbose: bool) {
+        if verbose {
+            print!("{}", table::rounds(self));
+        }
+        print!("{}", table::summary(self));
     }
 
     /// Writes `report.json` and `report.html` into a folder.
@@ -142,18 +145,21 @@ mod tests {
 
     #[test]
     fn people_read_what_was_done_and_what_became_of_it() {
-        let text = table::text(&report());
-        for part in ["kill", "n<2>", "120/120/120", "found 3 · deposed 9", "held", "verdict: ok typed=9"] {
+        let text = table::rounds(&report());
+        for part in ["kill", "n<2>", "120/120/120", "found 3 · deposed 9"] {
             assert!(text.contains(part), "{part}: {text}");
         }
-        assert!(text.ends_with("drill: passed\n"), "{text}");
+        assert_eq!(
+            table::summary(&report()),
+            "\nok      kill: pause: 120 ms (limit 504)\nverdict: ok typed=9\ndrill: passed\n"
+        );
     }
 
     #[test]
     fn what_is_missed_or_broken_off_is_not_passed() {
         let mut report = report();
         report.findings[0].most = 100.0;
-        assert!(!report.is_passed() && table::text(&report).ends_with("drill: FAILED\n"));
+        assert!(!report.is_passed() && table::summary(&report).ends_with("drill: FAILED\n"));
         report.findings.clear();
         report.verdict = None;
         assert!(!report.is_passed());

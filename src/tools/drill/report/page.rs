@@ -17,8 +17,8 @@ const STYLE: &str = "body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;ma
 pub fn page(report: &Report, history: &History) -> String {
     let (class, word) = if report.is_passed() { ("ok", "passed") } else { ("bad", "FAILED") };
     let mut page = format!(
-        "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Drill of {0}</title><style>{STYLE}</style>\n\
-         <h1>Drill of {0}: <span class=\"{class}\">{word}</span></h1>\n",
+        "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Drill at \
+         {0}</title><style>{STYLE}</style>\n<h1>Drill at {0}: <span class=\"{class}\">{word}</span></h1>\n",
         escaped(&report.began)
     );
     let words = report.broken.iter().chain(report.verdict.as_ref().map(|(_, words)| words));
@@ -29,11 +29,11 @@ pub fn page(report: &Report, history: &History) -> String {
     promises(&mut page, report);
     let marks: Vec<Mark> = report.rounds.iter().map(|noticed| mark(&noticed.round)).collect();
     let picture = draw(
-        "each message a dot: its pause over the time; red: from the trouble until all was well again",
+        "pause of each message over time; red: from the fault until full recovery",
         &history.messages,
         &marks,
     );
-    let _ = writeln!(page, "<h2>What people noticed</h2>\n{picture}");
+    let _ = writeln!(page, "<h2>Pauses seen by clients</h2>\n{picture}");
     rounds(&mut page, report);
     page
 }
@@ -44,9 +44,9 @@ fn mark(round: &super::super::round::Round) -> Mark {
 }
 
 fn promises(page: &mut String, report: &Report) {
-    page.push_str("<table><tr><th>promised<th>found<th>at most<th>\n");
+    page.push_str("<table><tr><th>check<th>measured<th>limit<th>\n");
     for one in &report.findings {
-        let (class, word) = if one.holds() { ("ok", "held") } else { ("bad", "MISSED") };
+        let (class, word) = if one.holds() { ("ok", "ok") } else { ("bad", "MISSED") };
         let _ = writeln!(
             page,
             "<tr><td>{}<td class=n>{:.0} {unit}<td class=n>{:.0} {unit}<td class={class}>{word}",
@@ -61,8 +61,8 @@ fn promises(page: &mut String, report: &Report) {
 
 fn rounds(page: &mut String, report: &Report) {
     page.push_str(
-        "<table><tr><th>scenario<th>node<th>quiet ms<th>hit ms<th>others ms<th>failed requests<th>whole after ms<th>\
-         until the last node had done it, ms\n",
+        "<table><tr><th>scenario<th>node<th>baseline ms<th>affected ms<th>others ms<th>failed \
+         requests<th>recovery ms<th>failover phases on the slowest node, ms\n",
     );
     for noticed in &report.rounds {
         let round = &noticed.round;
@@ -82,6 +82,7 @@ fn rounds(page: &mut String, report: &Report) {
         );
     }
     page.push_str(
-        "</table>\n<p>Pauses are p50/p99/max of the longest of each conversation, from when a message was meant to be sent.</p>\n",
+        "</table>\n<p>Pauses are median/p99/max of each conversation's longest pause, measured from the \
+         intended send time.</p>\n",
     );
 }

@@ -7,25 +7,32 @@ use holdfast_pauses::window::Spread;
 use super::{Report, after};
 use crate::tools::drill::noticed::{Finding, Noticed};
 
-/// All of it, ending with the line that says how the drill ended.
-pub fn text(report: &Report) -> String {
+/// A line for each round.
+pub fn rounds(report: &Report) -> String {
     let mut text = format!(
-        "\n{:<12} {:>3}  {:<18} {:>14} {:>18} {:>18} {:>7} {:>9}\n",
-        "scenario", "no.", "node", "quiet ms", "hit ms", "others ms", "failed", "whole ms"
+        "\n{:<12} {:>3}  {:<18} {:>14} {:>18} {:>18} {:>7} {:>11}\n",
+        "scenario", "no.", "node", "baseline ms", "affected ms", "others ms", "failed", "recovery ms"
     );
-    // Writing to a String does not fail.
     report.rounds.iter().for_each(|round| line(&mut text, round));
     text.push_str(
-        "Pauses are p50/p99/max of the longest of each conversation, from when a message was meant to be sent. hit: owned by the \
-         node, or its\ncustomer was connected to it. whole: until every node was up again and had its share.\n\n",
+        "Pauses are median/p99/max of each conversation's longest pause, from the intended send time.\n\
+         affected: owned by the node, or its customer was connected to it.\n\
+         recovery: until every node was up again and had its share of the shards.\n",
     );
+    text
+}
+
+/// Each limit, the verdict, and a last line with the result.
+pub fn summary(report: &Report) -> String {
+    let mut text = String::from("\n");
+    // Writing to a String does not fail.
     for finding in &report.findings {
         let Finding { what, found, most, unit } = finding;
-        let word = if finding.holds() { "held  " } else { "MISSED" };
-        let _ = writeln!(text, "{word}  {what}: {found:.0} {unit}, at most {most:.0}");
+        let word = if finding.holds() { "ok    " } else { "MISSED" };
+        let _ = writeln!(text, "{word}  {what}: {found:.0} {unit} (limit {most:.0})");
     }
     if let Some(why) = &report.broken {
-        let _ = writeln!(text, "BROKEN OFF  {why}");
+        let _ = writeln!(text, "ABORTED  {why}");
     }
     if let Some((_, words)) = &report.verdict {
         let _ = writeln!(text, "{words}");
@@ -38,7 +45,7 @@ fn line(text: &mut String, noticed: &Noticed) {
     let round = &noticed.round;
     let _ = writeln!(
         text,
-        "{:<12} {:>3}  {:<18} {:>14} {:>18} {:>18} {:>7} {:>9.0}",
+        "{:<12} {:>3}  {:<18} {:>14} {:>18} {:>18} {:>7} {:>11.0}",
         round.scenario.name(),
         round.number,
         round.victims.join(","),
@@ -50,7 +57,6 @@ fn line(text: &mut String, noticed: &Noticed) {
     );
     let steps: Vec<String> = round.steps.iter().map(|(step, ms)| format!("{step} {ms:.0}")).collect();
     if !steps.is_empty() {
-        let _ =
-            writeln!(text, "{:<18}milliseconds until the last node had done it: {}", "", steps.join(" · "));
+        let _ = writeln!(text, "{:<18}failover phases on the slowest node, ms: {}", "", steps.join(" · "));
     }
 }

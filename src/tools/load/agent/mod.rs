@@ -249,7 +249,7 @@ impl Desk {
     async fn hear(&mut self, link: &mut SocketLink, text: &str) -> Stands {
         self.heard = self.run.now();
         let Ok(frame) = serde_json::from_str::<Frame<'_>>(text) else {
-            self.run.counts.refused("a staff frame", "not understood");
+            self.run.counts.refused("a staff frame", "cannot be parsed");
             return Ok(());
         };
         self.leaving |= frame.resume.is_some();

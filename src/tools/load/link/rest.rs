@@ -53,7 +53,11 @@ impl Run {
                 request.header("idempotency-key", &key).json(&body).timeout(2 * LOAD_DOUBT)
             })
             .await?;
-        ensure!(answer.status == 201 || answer.status == 200, "a session was refused: {}", answer.says());
+        ensure!(
+            answer.status == 201 || answer.status == 200,
+            "session creation was rejected: {}",
+            answer.says()
+        );
         Ok(serde_json::from_str(&answer.body)?)
     }
 
@@ -117,7 +121,7 @@ impl Run {
             self.pause(wait).await;
             wait = (wait * 2).min(LOAD_RECONNECT_WAIT_MAX);
         }
-        bail!("no answer from {} within {:?}", urls.join(", "), self.options.patience)
+        bail!("no response from {} within {:?}", urls.join(", "), self.options.patience)
     }
 }
 

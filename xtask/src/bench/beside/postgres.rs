@@ -62,7 +62,7 @@ impl Postgres {
             said.lines().find_map(|line| line.strip_prefix(name)?.split_whitespace().next()?.parse().ok())
         };
         Ok((
-            after("tps = ").context("pgbench tells no rate")?,
+            after("tps = ").context("pgbench reported no rate")?,
             after("latency average = ").unwrap_or_default(),
         ))
     }

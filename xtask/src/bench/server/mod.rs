@@ -75,7 +75,7 @@ impl Center {
     /// The one that was written by a run before, whose store has it.
     pub fn again(name: &str) -> anyhow::Result<Self> {
         let file = folder().join(format!("{name}.toml"));
-        let key = std::fs::read_to_string(file.with_extension("key")).context("there is no run before")?;
+        let key = std::fs::read_to_string(file.with_extension("key")).context("there is no previous run")?;
         Ok(Self { file, key: key.trim().to_owned() })
     }
 }
@@ -112,7 +112,7 @@ impl Server {
         let mut server = Self { process, public, staff, ops, started_in: Duration::ZERO };
         while !node::is_ready(ops) {
             if let Some(status) = server.process.try_wait()? {
-                bail!("the node ended ({status}); see {}", data.with_extension("log").display());
+                bail!("the node exited ({status}); see {}", data.with_extension("log").display());
             }
             anyhow::ensure!(began.elapsed() < PATIENCE, "the node is not ready after {PATIENCE:?}");
             pause(Duration::from_millis(5));

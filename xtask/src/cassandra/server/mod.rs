@@ -79,7 +79,7 @@ impl Server {
             .stdout(log.try_clone()?)
             .stderr(log)
             .spawn()
-            .context("setsid and setpriv (package util-linux) start servers")?;
+            .context("cannot run setsid and setpriv (package util-linux)")?;
         Process::of(child.id())?.keep(&self.pid_file())
     }
 
@@ -104,7 +104,7 @@ impl Server {
         let (cql, link) = (self.place.cql(self.node), (self.place.ip(self.node), LINK).into());
         for address in [cql, link, self.place.jmx(self.node)] {
             TcpListener::bind(address).with_context(|| {
-                format!("{address} is taken by a process that is not ours; --first K chooses other addresses")
+                format!("{address} is in use by another process; choose other addresses with --first K")
             })?;
         }
         Ok(())
@@ -122,8 +122,8 @@ impl Server {
     pub fn kill(self) -> anyhow::Result<()> {
         let Some(process) = self.process() else { return Ok(()) };
         process.signal("KILL")?;
-        ensure!(gone_within(process, TAKING_APART), "process {} does not go", process.pid);
-        std::fs::remove_file(self.pid_file()).context("the file of a process that is gone")
+        ensure!(gone_within(process, TAKING_APART), "process {} did not exit", process.pid);
+        std::fs::remove_file(self.pid_file()).context("cannot remove a stale pid file")
     }
 
     /// Asks it to stop; [`Self::stopped`] waits for it.
@@ -137,7 +137,7 @@ impl Server {
     /// Waits until it has stopped; kills it when it takes too long.
     pub fn stopped(self) -> anyhow::Result<()> {
         if self.process().is_some_and(|process| !gone_within(process, POLITENESS)) {
-            eprintln!("    node {} does not stop within {POLITENESS:?}: it is killed", self.node);
+            eprintln!("    node {} did not stop within {POLITENESS:?}; killing it", self.node);
         }
         self.kill()
     }
@@ -158,7 +158,7 @@ impl Server {
         let began = now();
         while process.state() != then {
             ensure!(process.state() != State::Gone, "node {} does not run", self.node);
-            ensure!(began.elapsed() < TAKING_APART, "node {} does not heed {name}", self.node);
+            ensure!(began.elapsed() < TAKING_APART, "node {} did not react to {name}", self.node);
             pause(Duration::from_millis(5));
         }
         Ok(())

@@ -5,7 +5,7 @@ use crate::dashboards::panel::{Board, Row, lines, number, stack};
 pub const BOARD: Board = Board {
     name: "cassandra",
     title: "Cassandra",
-    about: "The store as nodes see it. Its own servers have dashboards of their own.",
+    about: "Cassandra as seen by the nodes. Monitor the Cassandra servers themselves separately.",
     by_node: false,
     rows: &[
         Row {
@@ -13,25 +13,26 @@ pub const BOARD: Board = Board {
             panels: &[
                 number(
                     ("Nodes without a quorum", "none"),
-                    "Nodes that hold their requests back, because no quorum answers. New messages are refused there.",
+                    "Nodes whose circuit breaker is open because no quorum responds. They reject new \
+                     messages.",
                     &[("sum(holdfast_cassandra_circuit_open)", "")],
                 )
                 .red_from(1.0),
                 number(
-                    ("Findings", "none"),
-                    "Things that are assumed of the store and are not so. `holdfast doctor` says which, the runbook what to do.",
+                    ("Failed store checks", "none"),
+                    "Store checks with a warning or error. Run `holdfast doctor` for details.",
                     &[("count(max by (code) (holdfast_store_assumption) > 0) or vector(0)", "")],
                 )
                 .red_from(1.0),
                 number(
                     ("Write, p99", "s"),
-                    "Until the store has certainly stored a change.",
+                    "Time until a change is durably stored.",
                     &[("histogram_quantile(0.99, sum by (le) (rate(holdfast_store_write_seconds_bucket[$__rate_interval])))", "")],
                 )
                 .red_from(0.5),
                 number(
                     ("Connections", "none"),
-                    "TCP connections of all nodes to all servers.",
+                    "TCP connections from all nodes to all servers.",
                     &[("sum(holdfast_cassandra_connections)", "")],
                 ),
             ],
@@ -41,7 +42,7 @@ pub const BOARD: Board = Board {
             panels: &[
                 stack(
                     ("Requests", "reqps"),
-                    "Requests that were answered well, by kind.",
+                    "Successful requests, by kind.",
                     &[(
                         r#"sum by (kind) (rate(holdfast_cassandra_requests_total{outcome="ok"}[$__rate_interval]))"#,
                         "{{kind}}",
@@ -49,15 +50,15 @@ pub const BOARD: Board = Board {
                 ),
                 lines(
                     ("Errors", "reqps"),
-                    "Requests that were not, by what the driver says. Writes among them are repeated until they are certain.",
+                    "Failed requests, by driver error. Writes are retried until their outcome is definite.",
                     &[(
                         r#"sum by (outcome) (rate(holdfast_cassandra_requests_total{outcome!="ok"}[$__rate_interval]))"#,
                         "{{outcome}}",
                     )],
                 ),
                 lines(
-                    ("Time of a request, p99", "s"),
-                    "Of those that were answered well, by kind.",
+                    ("Request latency, p99", "s"),
+                    "Successful requests only, by kind.",
                     &[(
                         "histogram_quantile(0.99, sum by (le, kind) (rate(holdfast_cassandra_request_seconds_bucket[$__rate_interval])))",
                         "{{kind}}",
@@ -66,52 +67,52 @@ pub const BOARD: Board = Board {
             ],
         },
         Row {
-            title: "What waits",
+            title: "Backlog and retries",
             panels: &[
                 lines(
-                    ("On their way", "none"),
-                    "Requests that are not answered yet, by kind.",
+                    ("In flight", "none"),
+                    "Requests awaiting a response, by kind.",
                     &[("sum by (kind) (holdfast_cassandra_in_flight)", "{{kind}}")],
                 ),
                 lines(
-                    ("Held back", "bytes"),
-                    "Bytes that wait or are on their way, by node. At the bound new messages are refused.",
+                    ("Buffered bytes", "bytes"),
+                    "Bytes queued or in flight, by node. At the limit, new messages are rejected.",
                     &[("holdfast_cassandra_held_bytes", "{{instance}}")],
                 ),
                 lines(
-                    ("Second tries", "reqps"),
-                    "Requests sent again after an error, and those sent to a second server because the first was slow.",
+                    ("Retries", "reqps"),
+                    "Retries after an error, and speculative executions because the first server was slow.",
                     &[
-                        ("sum(rate(holdfast_cassandra_retries_total[$__rate_interval]))", "after an error"),
-                        ("sum(rate(holdfast_cassandra_speculated_total[$__rate_interval]))", "to a second server"),
+                        ("sum(rate(holdfast_cassandra_retries_total[$__rate_interval]))", "retry"),
+                        ("sum(rate(holdfast_cassandra_speculated_total[$__rate_interval]))", "speculative"),
                     ],
                 ),
                 lines(
-                    ("Uncertain writes", "wps"),
-                    "Writes without a certain answer, written again until they have one.",
+                    ("Unknown write outcomes", "wps"),
+                    "Writes with an unknown outcome; they are retried until it is definite.",
                     &[("sum(rate(holdfast_store_unknown_total[$__rate_interval]))", "writes")],
                 ),
             ],
         },
         Row {
-            title: "Looks at the own fence, one before anything is acknowledged",
+            title: "Fence checks, required before each acknowledgement",
             panels: &[
                 lines(
-                    ("Looks", "reqps"),
-                    "Looks, and those without an answer, which are repeated.",
+                    ("Fence checks", "reqps"),
+                    "Fence checks, and failed ones, which are retried.",
                     &[
-                        ("sum(rate(holdfast_looks_total[$__rate_interval]))", "looks"),
-                        ("sum(rate(holdfast_looks_failed_total[$__rate_interval]))", "without an answer"),
+                        ("sum(rate(holdfast_looks_total[$__rate_interval]))", "checks"),
+                        ("sum(rate(holdfast_looks_failed_total[$__rate_interval]))", "failed"),
                     ],
                 ),
                 lines(
-                    ("Time of a look, p99", "s"),
-                    "Each acknowledgement waits for one, together with others.",
-                    &[("histogram_quantile(0.99, sum by (le) (rate(holdfast_look_seconds_bucket[$__rate_interval])))", "look")],
+                    ("Fence check latency, p99", "s"),
+                    "Each acknowledgement waits for one check, shared with other sessions.",
+                    &[("histogram_quantile(0.99, sum by (le) (rate(holdfast_look_seconds_bucket[$__rate_interval])))", "check")],
                 ),
                 lines(
-                    ("Sessions that share a look", "none"),
-                    "The busier a node is, the more share one.",
+                    ("Sessions per fence check", "none"),
+                    "Batching increases with load.",
                     &[(
                         "sum(rate(holdfast_looks_shared_total[$__rate_interval])) / sum(rate(holdfast_looks_total[$__rate_interval]))",
                         "sessions",

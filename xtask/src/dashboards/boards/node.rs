@@ -5,16 +5,16 @@ use crate::dashboards::panel::{Board, Row, lines, times};
 pub const BOARD: Board = Board {
     name: "node",
     title: "Node",
-    about: "What a process uses of its machine, its embedded store if it has one, and its certificates.",
+    about: "Resource usage, embedded store and certificates of each process.",
     by_node: true,
     rows: &[
         Row {
             title: "Process",
             panels: &[
-                times("Takes traffic", "Whether it says that it is ready.", &[("holdfast_ready", "{{instance}}")]),
+                times("Readiness", "Whether the process reports ready.", &[("holdfast_ready", "{{instance}}")]),
                 lines(
-                    ("Processor", "none"),
-                    "Cores that it uses.",
+                    ("CPU", "none"),
+                    "CPU cores in use.",
                     &[("rate(process_cpu_seconds_total[$__rate_interval])", "{{instance}}")],
                 ),
                 lines(
@@ -24,7 +24,7 @@ pub const BOARD: Board = Board {
                 ),
                 lines(
                     ("Open files", "percentunit"),
-                    "Share of what it may open. Each connection is one.",
+                    "Share of the file descriptor limit in use. Each connection uses one.",
                     &[("process_open_fds / process_max_fds", "{{instance}}")],
                 )
                 .red_from(0.8),
@@ -35,29 +35,29 @@ pub const BOARD: Board = Board {
             panels: &[
                 lines(
                     ("Processes by release", "none"),
-                    "Two releases side by side: an upgrade is under way, or got stuck.",
+                    "Two releases mean that an upgrade is in progress or stuck.",
                     &[("count by (version) (holdfast_build_info)", "{{version}}")],
                 ),
                 lines(
-                    ("Version of the contact center", "none"),
-                    "The configuration in force; all nodes have the same a moment after it was applied.",
+                    ("Configuration version", "none"),
+                    "Active contact center configuration; all nodes converge shortly after an apply.",
                     &[("holdfast_config_version", "{{instance}}")],
                 ),
                 lines(
-                    ("Certificates end in", "s"),
-                    "Until the first certificate of each listener's chain ends.",
+                    ("Certificate expiry", "s"),
+                    "Time until the first certificate in each listener's chain expires.",
                     &[("holdfast_certificate_ends_timestamp_seconds - time()", "{{instance}} {{listener}}")],
                 ),
                 lines(
                     ("Failed handshakes", "ops"),
-                    "TLS handshakes that failed or took too long, by listener.",
+                    "TLS handshakes that failed or timed out, by listener.",
                     &[("sum by (listener) (rate(holdfast_tls_failures_total[$__rate_interval]))", "{{listener}}")],
                 )
                 .quiet("no handshake has failed"),
             ],
         },
         Row {
-            title: "Embedded store; at rest on Cassandra",
+            title: "Embedded store (unused with Cassandra)",
             panels: &[
                 lines(
                     ("Commits", "wps"),
@@ -65,25 +65,25 @@ pub const BOARD: Board = Board {
                     &[("rate(holdfast_store_commits_total[$__rate_interval])", "{{instance}}")],
                 ),
                 lines(
-                    ("Time of a commit", "s"),
-                    "Their mean: the disk's time to sync.",
+                    ("Commit latency", "s"),
+                    "Mean commit time, dominated by the disk sync.",
                     &[(
                         "rate(holdfast_store_commit_seconds_total[$__rate_interval]) / rate(holdfast_store_commits_total[$__rate_interval])",
                         "{{instance}}",
                     )],
                 )
-                .quiet("nodes on Cassandra commit nothing themselves"),
+                .quiet("nodes on Cassandra have no local commits"),
                 lines(
-                    ("Waiting changes", "none"),
-                    "Changes that wait for a commit.",
+                    ("Commit queue", "none"),
+                    "Changes waiting for a commit.",
                     &[("holdfast_store_queue_depth", "{{instance}}")],
                 ),
                 lines(
                     ("Free space", "bytes"),
-                    "Of the store's file system. Below the reserve new messages are refused.",
+                    "Free space on the store's file system. Below the reserve, new messages are rejected.",
                     &[("holdfast_store_free_bytes > 0", "{{instance}}")],
                 )
-                .quiet("nodes on Cassandra look at no disk"),
+                .quiet("nodes on Cassandra do not report free space"),
             ],
         },
     ],

@@ -4,8 +4,8 @@ use crate::dashboards::panel::{Board, Row, lines, stack, times};
 
 pub const BOARD: Board = Board {
     name: "ownership",
-    title: "Ownership and takeovers",
-    about: "Who owns which shards, how takeovers went phase by phase, and how nodes hear each other.",
+    title: "Ownership and failover",
+    about: "Shard ownership, failover (takeover) phases, Raft and heartbeats.",
     by_node: false,
     rows: &[
         Row {
@@ -13,17 +13,17 @@ pub const BOARD: Board = Board {
             panels: &[
                 stack(
                     ("Shards", "none"),
-                    "Which node owns how many of the 256 shards.",
+                    "Shards owned by each node, out of 256.",
                     &[("sum by (instance) (holdfast_shards_owned) > 0", "{{instance}}")],
                 ),
                 times(
-                    "Leads",
-                    "Which node leads the agreement on who owns what. Nobody for more than a moment: no takeover can happen.",
+                    "Raft leader",
+                    "The Raft leader. Without a leader, failover is not possible.",
                     &[("holdfast_raft_leads", "{{instance}}")],
                 ),
                 lines(
                     ("Nodes", "none"),
-                    "Nodes that are up, and voters that are not. More than half of the voters must be up.",
+                    "Nodes up and voters down. A quorum (more than half of the voters) must be up.",
                     &[
                         ("max(holdfast_nodes_up)", "up"),
                         (r#"max(holdfast_raft_voters{state="up"})"#, "voters up"),
@@ -33,12 +33,13 @@ pub const BOARD: Board = Board {
             ],
         },
         Row {
-            title: "Takeovers, phase by phase, from when the lost node was found to be gone",
+            title: "Failover phases, measured from failure detection",
             panels: &[
                 lines(
                     ("Phases, mean", "s"),
-                    "Until the map named the new owners (deposed), the lost node could store nothing any more (fenced), the new \
-                     owners knew their sessions (read), and the first change was acknowledged. Takeovers of the last ten minutes.",
+                    "Time until new owners were assigned (deposed), the failed node was fenced (fenced), \
+                     the active lists were read (read), and the first change was acknowledged. Covers the \
+                     last ten minutes.",
                     &[(
                         r#"sum by (phase) (increase(holdfast_takeover_seconds_sum{phase!="handed_over"}[10m])) / sum by (phase) (increase(holdfast_takeover_seconds_count{phase!="handed_over"}[10m]))"#,
                         "{{phase}}",
@@ -46,7 +47,8 @@ pub const BOARD: Board = Board {
                 ),
                 lines(
                     ("Phases, slowest", "s"),
-                    "The range that the slowest falls into. From `read` on everybody is answered; the promise for it is a second.",
+                    "Histogram bucket of the slowest failover. All sessions are served from `read` on; its \
+                     objective is one second.",
                     &[(
                         r#"histogram_quantile(1, sum by (le, phase) (increase(holdfast_takeover_seconds_bucket{phase!="handed_over"}[10m])))"#,
                         "{{phase}}",
@@ -54,7 +56,7 @@ pub const BOARD: Board = Board {
                 ),
                 stack(
                     ("Takeovers", "none"),
-                    "Takeovers that nodes had a part in, within ten minutes; each survivor counts its own.",
+                    "Takeovers in the last ten minutes; each surviving node counts its own.",
                     &[(
                         r#"sum by (instance) (increase(holdfast_takeover_seconds_count{phase="read"}[10m]))"#,
                         "{{instance}}",
@@ -63,77 +65,82 @@ pub const BOARD: Board = Board {
             ],
         },
         Row {
-            title: "What happened",
+            title: "Membership events",
             panels: &[
                 stack(
-                    ("Depositions", "none"),
-                    "Nodes that others proposed to depose within ten minutes, by what gave them away.",
+                    ("Evictions", "none"),
+                    "Evictions proposed in the last ten minutes, by reason.",
                     &[("sum by (why) (increase(holdfast_depositions_total[10m]))", "{{why}}")],
                 ),
                 stack(
-                    ("Lives that ended", "none"),
-                    "Incarnations of nodes that ended within ten minutes. stopped: in order. A killed one cannot tell.",
+                    ("Incarnations ended", "none"),
+                    "Node incarnations that ended in the last ten minutes. stopped: graceful. A killed \
+                     node cannot report.",
                     &[("sum by (why) (increase(holdfast_lives_ended_total[10m]))", "{{why}}")],
                 ),
                 stack(
                     ("Shards handed over", "none"),
-                    "Shards that nodes gave away by themselves within ten minutes, as when one drains or a new one comes.",
+                    "Shards handed over gracefully in the last ten minutes, such as for a drain or a new \
+                     node.",
                     &[(
                         "sum by (instance) (increase(holdfast_shards_handed_over_total[10m]))",
                         "{{instance}}",
                     )],
                 ),
                 lines(
-                    ("Sessions still to be read", "none"),
-                    "Sessions of shards that changed hands and are not in memory yet. Whoever asks for one is answered first.",
+                    ("Sessions awaiting recovery", "none"),
+                    "Sessions not yet loaded after their shard changed owner. Requested sessions are \
+                     loaded first.",
                     &[("sum by (instance) (holdfast_sessions_recovering)", "{{instance}}")],
                 ),
             ],
         },
         Row {
-            title: "The agreement",
+            title: "Raft",
             panels: &[
                 lines(
                     ("Term", "none"),
-                    "Grows with each election. Steps without a lost node: the machines or the network stall.",
+                    "Increases with each election. Increases without a node failure indicate machine or \
+                     network stalls.",
                     &[("max(holdfast_raft_term)", "term")],
                 ),
                 lines(
-                    ("Entries behind", "none"),
-                    "How many entries of the log each node's map lacks.",
+                    ("Raft lag", "none"),
+                    "Raft log entries that each node has not applied yet.",
                     &[("scalar(max(holdfast_map_applied)) - (holdfast_map_applied > 0)", "{{instance}}")],
                 ),
                 lines(
-                    ("Changes of the map", "ops"),
-                    "What nodes proposed, by outcome. Nobody proposes anything while nothing changes.",
+                    ("Raft proposals", "ops"),
+                    "Proposed ownership changes, by outcome. A stable cluster proposes none.",
                     &[("sum by (outcome) (rate(holdfast_proposals[$__rate_interval]))", "{{outcome}}")],
                 ),
             ],
         },
         Row {
-            title: "How nodes hear each other",
+            title: "Heartbeats and links",
             panels: &[
                 lines(
-                    ("Longest silence", "s"),
-                    "The longest time without a beat of some peer, and the silence after which one is deposed.",
+                    ("Longest heartbeat gap", "s"),
+                    "Longest gap between heartbeats from any peer, and the timeout after which a peer is \
+                     evicted.",
                     &[
                         ("holdfast_beat_gap_microseconds / 1e6", "{{instance}}"),
-                        ("max(holdfast_suspect_after_milliseconds) / 1e3", "deposed after"),
+                        ("max(holdfast_suspect_after_milliseconds) / 1e3", "eviction timeout"),
                     ],
                 ),
                 lines(
                     ("Longest stall", "s"),
-                    "The longest time that a node itself stood still: its machine is too busy, or was paused.",
+                    "Longest stall of the node's own process: its machine is overloaded or was paused.",
                     &[("holdfast_stall_microseconds / 1e6", "{{instance}}")],
                 ),
                 stack(
                     ("Links", "none"),
-                    "Links between nodes, by how they fare.",
+                    "Links between nodes, by state.",
                     &[("sum by (state) (holdfast_links) > 0", "{{state}}")],
                 ),
                 lines(
                     ("Edges", "none"),
-                    "Edges that each node serves, and nodes that each edge hears.",
+                    "Edges connected to each node, and nodes connected to each edge.",
                     &[
                         ("holdfast_edges", "edges of {{instance}}"),
                         ("holdfast_edge_nodes_heard > 0", "nodes of {{instance}}"),

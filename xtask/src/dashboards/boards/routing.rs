@@ -5,7 +5,7 @@ use crate::dashboards::panel::{Board, Row, lines, number, stack};
 pub const BOARD: Board = Board {
     name: "routing",
     title: "Routing",
-    about: "How long customers wait for an agent, and what becomes of offers. For whoever plans shifts, too.",
+    about: "Queue wait times and offer outcomes. Also useful for workforce planning.",
     by_node: false,
     rows: &[
         Row {
@@ -13,12 +13,12 @@ pub const BOARD: Board = Board {
             panels: &[
                 number(
                     ("Waiting customers", "none"),
-                    "Sessions that wait for an agent.",
+                    "Sessions waiting for an agent.",
                     &[("sum(holdfast_queue_waiting)", "")],
                 ),
                 number(
                     ("Answered within a minute", "percentunit"),
-                    "Of all who waited in the chosen time, those who gave up included.",
+                    "Share of all waits in the selected range, including abandoned ones.",
                     &[(
                         r#"sum(increase(holdfast_queue_wait_seconds_bucket{outcome="answered", le=~"60|60.0"}[$__range])) / sum(increase(holdfast_queue_wait_seconds_count[$__range]))"#,
                         "",
@@ -26,7 +26,7 @@ pub const BOARD: Board = Board {
                 ),
                 number(
                     ("Abandoned", "percentunit"),
-                    "Of all who waited in the chosen time: the chat ended before an agent came.",
+                    "Share of all waits in the selected range that ended before an agent joined.",
                     &[(
                         r#"sum(increase(holdfast_queue_wait_seconds_count{outcome="abandoned"}[$__range])) / sum(increase(holdfast_queue_wait_seconds_count[$__range]))"#,
                         "",
@@ -34,7 +34,7 @@ pub const BOARD: Board = Board {
                 ),
                 number(
                     ("Offers accepted", "percentunit"),
-                    "Of all offers to agents that ended in the chosen time.",
+                    "Share of all offers that ended in the selected range.",
                     &[(
                         r#"sum(increase(holdfast_offers_total{outcome="accepted"}[$__range])) / sum(increase(holdfast_offers_total[$__range]))"#,
                         "",
@@ -47,20 +47,20 @@ pub const BOARD: Board = Board {
             panels: &[
                 stack(
                     ("Waiting", "none"),
-                    "Sessions that wait for an agent, by queue.",
+                    "Sessions waiting for an agent, by queue.",
                     &[("sum by (queue) (holdfast_queue_waiting)", "{{queue}}")],
                 ),
                 lines(
-                    ("Time in queue, half are quicker", "s"),
-                    "How long those waited whom an agent took, by queue.",
+                    ("Time in queue, median", "s"),
+                    "Wait time of answered conversations, by queue.",
                     &[(
                         r#"histogram_quantile(0.5, sum by (le, queue) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered"}[$__rate_interval])))"#,
                         "{{queue}}",
                     )],
                 ),
                 lines(
-                    ("Time in queue, 9 of 10 are quicker", "s"),
-                    "The same for all but the slowest tenth.",
+                    ("Time in queue, p90", "s"),
+                    "90th percentile of the wait time of answered conversations, by queue.",
                     &[(
                         r#"histogram_quantile(0.9, sum by (le, queue) (rate(holdfast_queue_wait_seconds_bucket{outcome="answered"}[$__rate_interval])))"#,
                         "{{queue}}",
@@ -69,11 +69,11 @@ pub const BOARD: Board = Board {
             ],
         },
         Row {
-            title: "What became of it",
+            title: "Outcomes",
             panels: &[
                 stack(
-                    ("Taken and abandoned", "cpm"),
-                    "Sessions a minute whose wait ended, by how.",
+                    ("Answered and abandoned", "cpm"),
+                    "Waits that ended per minute, by outcome.",
                     &[(
                         "sum by (outcome) (rate(holdfast_queue_wait_seconds_count[$__rate_interval])) * 60",
                         "{{outcome}}",
@@ -81,7 +81,8 @@ pub const BOARD: Board = Board {
                 ),
                 stack(
                     ("Offers", "cpm"),
-                    "Offers to agents a minute, by outcome. Many that expire: agents are signed in and not there.",
+                    "Offers per minute, by outcome. Many expired offers mean that agents are signed in but \
+                     away.",
                     &[(
                         "sum by (outcome) (rate(holdfast_offers_total[$__rate_interval])) * 60",
                         "{{outcome}}",

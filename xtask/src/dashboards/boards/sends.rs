@@ -5,23 +5,23 @@ use crate::dashboards::panel::{Board, Row, lines, stack};
 pub const BOARD: Board = Board {
     name: "sends",
     title: "Sessions and sends",
-    about: "What clients ask for, how long it takes, and what they are refused.",
+    about: "Client request rates, latency and rejections.",
     by_node: false,
     rows: &[
         Row {
             title: "Sends",
             panels: &[
                 stack(
-                    ("Answers", "reqps"),
-                    "Changes that clients asked for, over HTTP and WebSockets, by what they were told.",
+                    ("Outcomes", "reqps"),
+                    "Client changes over HTTP and WebSockets, by outcome.",
                     &[(
                         "sum by (outcome) (rate(holdfast_send_seconds_count[$__rate_interval]))",
                         "{{outcome}}",
                     )],
                 ),
                 lines(
-                    ("Time to the acknowledgement", "s"),
-                    "From a change's arrival to its answer, the way to its owner on another node included.",
+                    ("Acknowledgement latency", "s"),
+                    "Time from the arrival of a change to its response, including forwarding to the owner.",
                     &[
                         (
                             r#"histogram_quantile(0.5, sum by (le) (rate(holdfast_send_seconds_bucket{outcome="ok"}[$__rate_interval])))"#,
@@ -39,7 +39,7 @@ pub const BOARD: Board = Board {
                 ),
                 lines(
                     ("Changes stored", "wps"),
-                    "Changes that owners acknowledged, by node. Those of agents and of timers are among them.",
+                    "Changes acknowledged by owners, by node, including those of agents and timers.",
                     &[(
                         "sum by (instance) (rate(holdfast_sends_acknowledged_total[$__rate_interval])) > 0",
                         "{{instance}}",
@@ -52,12 +52,12 @@ pub const BOARD: Board = Board {
             panels: &[
                 stack(
                     ("In memory", "none"),
-                    "Sessions in memory, by node. Those that sleep cost nothing and are not counted.",
+                    "Sessions in memory, by node. Dormant sessions use no memory and are not counted.",
                     &[("sum by (instance) (holdfast_sessions_active) > 0", "{{instance}}")],
                 ),
                 lines(
                     ("Opened", "ops"),
-                    "Sessions brought into memory: created, woken, or recovered after a takeover.",
+                    "Sessions loaded into memory: created, woken, or recovered after a failover.",
                     &[(
                         "sum by (instance) (rate(holdfast_sessions_opened_total[$__rate_interval]))",
                         "{{instance}}",
@@ -65,36 +65,36 @@ pub const BOARD: Board = Board {
                 ),
                 lines(
                     ("Timers", "ops"),
-                    "Timers that fired: offers that lapsed, idle chats, people who left.",
+                    "Timers that fired: expired offers, idle chats, disconnected participants.",
                     &[("sum(rate(holdfast_timers_fired_total[$__rate_interval]))", "fired")],
                 ),
                 lines(
                     ("Quarantined", "none"),
-                    "Sessions whose machine failed. Not zero: report a defect.",
+                    "Sessions whose state machine failed. Report any nonzero value as a bug.",
                     &[("sum(holdfast_sessions_quarantined)", "sessions")],
                 )
                 .red_from(1.0),
             ],
         },
         Row {
-            title: "Doors",
+            title: "Listeners",
             panels: &[
                 stack(
                     ("Open connections", "none"),
-                    "TCP connections, by listener; WebSockets are among them.",
+                    "TCP connections by listener, including WebSockets.",
                     &[("sum by (listener) (holdfast_connections)", "{{listener}}")],
                 ),
                 stack(
                     ("WebSockets", "none"),
-                    "Open WebSockets, of customers (public) and of agents (staff).",
+                    "Open WebSockets of customers (public) and agents (staff).",
                     &[("sum by (surface) (holdfast_sockets)", "{{surface}}")],
                 ),
                 lines(
-                    ("Turned away", "reqps"),
-                    "What was refused because a bound was reached, by reason.",
+                    ("Load shedding", "reqps"),
+                    "Requests rejected by a rate limit or capacity limit, by reason.",
                     &[("sum by (reason) (rate(holdfast_shed_total[$__rate_interval]))", "{{reason}}")],
                 )
-                .quiet("no bound is reached"),
+                .quiet("no limit was reached"),
             ],
         },
         Row {
@@ -102,40 +102,41 @@ pub const BOARD: Board = Board {
             panels: &[
                 stack(
                     ("Files", "none"),
-                    "Files that people sent in the last hour, by what came of them: taken, or why not.",
+                    "File uploads in the last hour, by result: taken (accepted) or the error code.",
                     &[("sum by (result) (increase(holdfast_files_total[1h]))", "{{result}}")],
                 ),
                 lines(
-                    ("Time of a scan, p99", "s"),
-                    "From the last byte of a file to the scanner's verdict.",
+                    ("Virus scan latency, p99", "s"),
+                    "Time from the last byte of a file to the scanner's verdict.",
                     &[("histogram_quantile(0.99, sum by (le) (rate(holdfast_scan_seconds_bucket[$__rate_interval])))", "scan")],
                 )
-                .quiet("no file is scanned"),
+                .quiet("no file was scanned"),
                 lines(
-                    ("Left over", "none"),
-                    "Files that were deleted in the last day: nobody names them, or their time is over. Also scans without an answer.",
+                    ("Deleted and unscanned files", "none"),
+                    "Files deleted in the last day because they were orphaned or expired, and scans that \
+                     got no response.",
                     &[
                         ("sum by (why) (increase(holdfast_files_swept_total[1d]))", "{{why}}"),
                         ("sum(increase(holdfast_scanner_away_total[1d]))", "not scanned"),
                     ],
                 )
-                .quiet("nothing is left over"),
+                .quiet("no file was deleted or left unscanned"),
             ],
         },
         Row {
-            title: "Requests over HTTP",
+            title: "HTTP requests",
             panels: &[
                 stack(
                     ("Requests", "reqps"),
-                    "Requests by surface and outcome. What goes over a WebSocket is not among them.",
+                    "Requests by surface and outcome, excluding WebSocket frames.",
                     &[(
                         "sum by (surface, outcome) (rate(holdfast_requests_total[$__rate_interval]))",
                         "{{surface}} {{outcome}}",
                     )],
                 ),
                 lines(
-                    ("Time of a request, p99", "s"),
-                    "From a request to its answer; long polls and streams are not in it.",
+                    ("Request latency, p99", "s"),
+                    "Request latency, excluding long polls and streams.",
                     &[(
                         r#"histogram_quantile(0.99, sum by (le, surface) (rate(holdfast_request_seconds_bucket{surface!="stream"}[$__rate_interval])))"#,
                         "{{surface}}",

@@ -32,10 +32,10 @@ const VICTIM: u8 = 2;
 /// Ask every panel's query of a real cluster.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Seconds of conversation before the fault, and again after it
+    /// Seconds of traffic before and after the fault
     #[arg(long, default_value_t = 30, value_name = "SECONDS")]
     seconds: u64,
-    /// Draw the dashboards with what was seen, for the documentation
+    /// Render the dashboards with the collected data, for the documentation
     #[arg(long)]
     pictures: bool,
     #[command(flatten)]
@@ -51,7 +51,7 @@ fn folder() -> PathBuf {
 pub fn run(args: &Args) -> anyhow::Result<()> {
     ensure!(step::installed(PROMETHEUS), "prometheus is missing: apt-get install prometheus");
     let (binary, folder) = (args.program.get()?, folder());
-    std::fs::create_dir_all(&folder).context("the build folder cannot be written")?;
+    std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
     let (store, _servers) = store()?;
     store.prepare(&binary, true)?;
     let people = people();
@@ -59,10 +59,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let nodes = cluster.0.nodes().chain(cluster.0.edges());
     let targets: Vec<_> = nodes.map(|node| (node.place.name(), node.place.ops())).collect();
     let prometheus = Prometheus::start(&folder, &targets)?;
-    let from = prometheus.instant("time()")?.context("Prometheus tells the time")?;
+    let from = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
     converse(args, &cluster.0, (&people, &folder))?;
     prometheus.comes("holdfast:slo_budget:left30d")?;
-    let to = prometheus.instant("time()")?.context("Prometheus tells the time")?;
+    let to = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
     let seen = seen::judge(&prometheus, (from, to))?;
     for board in seen.iter().filter(|_| args.pictures) {
         let file =

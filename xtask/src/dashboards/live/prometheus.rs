@@ -40,7 +40,8 @@ impl Prometheus {
     pub fn start(folder: &Path, targets: &[Target]) -> anyhow::Result<Self> {
         let data = folder.join("prometheus");
         if data.exists() {
-            std::fs::remove_dir_all(&data).context("what the last Prometheus has left")?;
+            std::fs::remove_dir_all(&data)
+                .context("cannot remove the data of the previous Prometheus run")?;
         }
         std::fs::create_dir_all(&data)?;
         let [address, ..] = free()?;
@@ -60,7 +61,7 @@ impl Prometheus {
             .stdout(log.try_clone()?)
             .stderr(log)
             .spawn()
-            .context("setpriv (package util-linux) starts prometheus")?;
+            .context("cannot run setpriv (package util-linux)")?;
         let prometheus = Self { process, address };
         prometheus.scrapes(targets.len())?;
         Ok(prometheus)
@@ -75,7 +76,10 @@ impl Prometheus {
         let began = now();
         // It may not answer yet.
         while self.instant(query).ok().flatten().is_none() {
-            ensure!(began.elapsed() < PATIENCE, "no data for {query} after {PATIENCE:?}; look into its log");
+            ensure!(
+                began.elapsed() < PATIENCE,
+                "no data for {query} after {PATIENCE:?}; see the Prometheus log"
+            );
             pause(Duration::from_millis(200));
         }
         Ok(())

@@ -55,7 +55,7 @@ pub fn judge(prometheus: &Prometheus, time: (f64, f64)) -> anyhow::Result<Vec<Se
     let fired = prometheus.range("ALERTS{alertstate=\"firing\"}", (time.0, time.1, 1))?;
     let fired: BTreeSet<_> = fired.iter().filter_map(|(labels, _)| labels["alertname"].as_str()).collect();
     println!("alerts that fired: {}", Vec::from_iter(fired).join(", "));
-    ensure!(wrong.is_empty(), "{} queries show nothing:\n{}", wrong.len(), wrong.join("\n"));
+    ensure!(wrong.is_empty(), "{} queries returned no data:\n{}", wrong.len(), wrong.join("\n"));
     println!("every panel has data");
     Ok(all)
 }

@@ -31,7 +31,7 @@ impl Address {
     /// Starts one in front of the nodes of a plan; its files go into a folder.
     pub fn open(plan: &Plan, folder: &Path) -> anyhow::Result<Self> {
         if !installed("haproxy") && !Path::new(PROGRAM).is_file() {
-            apt(&["haproxy"]).context("one address needs HAProxy")?;
+            apt(&["haproxy"]).context("the load balancer scenarios need HAProxy")?;
         }
         let (public, staff) = plan.one_address();
         let file = folder.join("haproxy.cfg");
@@ -42,7 +42,7 @@ impl Address {
         // In the foreground, so that it is the one process that ends with us.
         haproxy.args(["--pdeathsig", "KILL", PROGRAM, "-db", "-f"]).arg(&file);
         haproxy.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
-        let process = haproxy.spawn().context("setpriv (package util-linux) starts haproxy")?;
+        let process = haproxy.spawn().context("cannot run setpriv (package util-linux)")?;
         let mut address = Self { process, public, staff };
         address.wait(&folder.join("haproxy.log"))?;
         Ok(address)
@@ -54,8 +54,8 @@ impl Address {
         let answers = |address| crate::cluster::look::get(address, "/openapi.json", None);
         while [self.public, self.staff].into_iter().any(|address| answers(address).is_err()) {
             let ended = self.process.try_wait()?;
-            ensure!(ended.is_none(), "haproxy has ended: {}", log.display());
-            ensure!(began.elapsed() < PATIENCE, "haproxy does not answer: {}", log.display());
+            ensure!(ended.is_none(), "haproxy exited: {}", log.display());
+            ensure!(began.elapsed() < PATIENCE, "haproxy does not respond: {}", log.display());
             pause(Duration::from_millis(50));
         }
         Ok(())

@@ -180,7 +180,7 @@ impl Scene<'_> {
     }
 
     fn servers(&self) -> anyhow::Result<&Servers> {
-        self.servers.as_ref().context("servers of Cassandra that may be killed")
+        self.servers.as_ref().context("no Cassandra server can be killed")
     }
 
     /// It would end by itself.

@@ -40,7 +40,7 @@ impl Ledger {
             if line["ok"] == true {
                 let count = |phase: Phase| Some((phase, line["met"][phase.name()].as_u64()?));
                 matrix.add(
-                    fault.context("a fault of this build")?,
+                    fault.context("unknown fault in the ledger")?,
                     &Phase::ALL.into_iter().filter_map(count).collect(),
                 );
             }

@@ -58,7 +58,7 @@ impl fmt::Display for Matrix {
                 write!(f, "{hits:>12}")?;
             }
         }
-        writeln!(f, "\nfewest {fewest}, together {all}")
+        writeln!(f, "\nminimum {fewest}, total {all}")
     }
 }
 

@@ -46,25 +46,30 @@ const PROOF: usize = 80;
 /// Break a cluster by chance for as long as you like, and see whether any conversation suffers.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Three nodes on Cassandra; a node is killed, stopped, cut off from the others, from their words alone or from the \
-                  store, its clock jumps, one of several servers of Cassandra is killed, in an order that the seed gives.\nIn target/nemesis: history.jsonl, \
-                  the logs, and ledger.jsonl with every fault of every run; the table at the end counts all runs that were ok.\n\n\
-                  Examples:\n  cargo xtask nemesis --minutes 60\n  cargo xtask nemesis --seed 7 --cassandra 3\n\nExit code 1: the \
-                  verdict is not ok."
+    after_help = "Runs three nodes on Cassandra and injects faults in an order determined by the seed: kills, freezes, partitions
+(two-way, one-way and from the store), clock jumps, and kills of one Cassandra server. target/nemesis holds
+history.jsonl, the logs, and ledger.jsonl with every fault of every run. Exits with 1 if the verdict is not ok.
+
+Examples:
+  cargo xtask nemesis --minutes 60
+  cargo xtask nemesis --seed 7 --cassandra 3 --verbose"
 )]
 pub struct Args {
-    /// For how long
+    /// Duration in minutes
     #[arg(long, default_value_t = 3, value_name = "MINUTES")]
     minutes: u64,
-    /// Begins the same row of faults again [default: by the clock]
+    /// Random seed; the same seed gives the same fault sequence [default: from the clock]
     #[arg(long, value_name = "N")]
     seed: Option<u64>,
-    /// Servers of Cassandra; one alone is never killed
+    /// Number of Cassandra servers; a single server is never killed
     #[arg(long, default_value_t = 1, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=3))]
     cassandra: u8,
-    /// Conversations at once
+    /// Concurrent conversations
     #[arg(long, default_value_t = 90, value_name = "N")]
     sessions: u32,
+    /// Print how many conversations each fault hit in each phase
+    #[arg(long)]
+    verbose: bool,
     #[command(flatten)]
     program: Program,
 }
@@ -77,7 +82,7 @@ fn folder() -> PathBuf {
 /// Does it; exits with 1 when the verdict is not ok.
 pub fn run(args: &Args) -> anyhow::Result<()> {
     let binary = args.program.get()?;
-    std::fs::create_dir_all(folder()).context("the build folder cannot be written")?;
+    std::fs::create_dir_all(folder()).context("cannot write to the build directory")?;
     let seed = args.seed.unwrap_or_else(|| unix() / 1_000_000);
     eprintln!("--- seed {seed}");
     let (store, servers) = store(args.cassandra, Duration::from_secs(args.minutes * 60))?;
@@ -102,10 +107,10 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     if !ended.0 {
         explain(&guard.0.plan.binary, &history);
     }
-    tell((&struck, seed), ended, (&history, &others))?;
+    tell((&struck, seed), ended, (&history, &others), args.verbose)?;
     drop((guard, cuts));
     // What was met until then counts all the same.
-    broken.map_or(Ok(()), |error| Err(error.context("the run was broken off")))
+    broken.map_or(Ok(()), |error| Err(error.context("the run was aborted")))
 }
 
 /// One fault after the other, each as often as the others where it may happen; and what ended it early.
@@ -144,7 +149,7 @@ fn explain(binary: &std::path::Path, history: &std::path::Path) {
                 .take(PROOF)
                 .for_each(|line| eprintln!("    {line}"));
         }
-        Err(error) => eprintln!("    the history cannot be explained: {error}"),
+        Err(error) => eprintln!("    cannot explain the history: {error}"),
     }
 }
 
@@ -153,6 +158,7 @@ fn tell(
     (struck, seed): (&[Struck], u64),
     (is_ok, verdict): (bool, String),
     (history, others): (&std::path::Path, &[(&str, Told)]),
+    verbose: bool,
 ) -> anyhow::Result<()> {
     let mut talks = phases::read(history)?;
     talks.extend(others.iter().flat_map(|(_, told)| &told.talks).cloned());
@@ -165,12 +171,18 @@ fn tell(
         ledger.keep((struck, seed), &met, is_ok)?;
         matrix.add(struck.fault, &met);
     }
-    println!("this run\n{matrix}\nall runs that were ok\n{}", ledger.sum()?);
+    if verbose {
+        println!(
+            "conversations hit, by fault and phase: this run\n{matrix}\nall successful runs\n{}",
+            ledger.sum()?
+        );
+    }
+    println!("seed {seed}: {} faults injected", struck.len());
     findings.iter().for_each(|finding| println!("{finding}"));
     for (who, told) in others {
         println!("{who}: {} conversations, {} requests compared", told.talks.len(), told.said);
     }
     println!("{verdict}");
-    ensure!(is_ok, "a promise was broken; once more: cargo xtask nemesis --seed {seed}");
+    ensure!(is_ok, "a guarantee was violated; to reproduce, run: cargo xtask nemesis --seed {seed}");
     Ok(())
 }

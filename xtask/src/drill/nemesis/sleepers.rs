@@ -80,7 +80,7 @@ impl Sleeper {
         let answer = doors.ask(("POST", &path), (&[("authorization", &self.bearer())], Some(&word)));
         match answer.and_then(|answer| answer["seq"].as_u64()) {
             Some(seq) => self.words.push((sent, unix(), seq)),
-            None => self.finding = Some(format!("session {}: {id} was taken by nobody", self.guest.session)),
+            None => self.finding = Some(format!("session {}: no node accepted {id}", self.guest.session)),
         }
     }
 
@@ -104,7 +104,7 @@ impl Sleeper {
         let said: Vec<_> = said.collect();
         // Of a word that nobody answered nobody knows whether it is there.
         let is_same = kept == said || (self.finding.is_some() && kept.starts_with(&said));
-        (!is_same).then(|| format!("session {}: acknowledged {said:?}, kept {kept:?}", self.guest.session))
+        (!is_same).then(|| format!("session {}: acknowledged {said:?}, stored {kept:?}", self.guest.session))
     }
 
     /// When it was asleep, and when somebody woke it.

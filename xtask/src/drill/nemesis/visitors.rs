@@ -73,14 +73,15 @@ fn speak((number, seed): (u64, u64), doors: &Doors, is_over: &AtomicBool) -> Tol
 /// Comes, waits and goes.
 fn visits(key: String, doors: &Doors, (dice, told): (&mut Dice, &mut Told)) -> Result<Visit, String> {
     let comes = unix();
-    let (session, token) = create(&key, doors).ok_or_else(|| format!("nobody let {key} in"))?;
+    let (session, token) =
+        create(&key, doors).ok_or_else(|| format!("no node created the session for {key}"))?;
     let is_in = unix();
     pause(Duration::from_millis(dice.between(STAYS)));
     let goes = unix();
     let (path, bearer) = (format!("/v1/sessions/{session}/close"), format!("Bearer {token}"));
     let close = json!({ "id": "close" });
     let closed = doors.ask(("POST", &path), (&[("authorization", &bearer)], Some(&close)));
-    closed.ok_or_else(|| format!("session {session}: nobody let {key} go"))?;
+    closed.ok_or_else(|| format!("session {session}: no node accepted the leave request of {key}"))?;
     let left = unix();
     let span = |phase, from, to| (phase, Span { from, to });
     let phases = vec![
@@ -123,7 +124,7 @@ fn wrong(transcript: &Value, key: &str) -> Option<String> {
     };
     let (words, ends) = (count("text", key), count("type", "closed"));
     let is_right = (words, ends) == (1, 1);
-    (!is_right).then(|| format!("its first words are there {words} times, its end {ends} times"))
+    (!is_right).then(|| format!("its first message appears {words} times and its end {ends} times"))
 }
 
 #[cfg(test)]

@@ -106,7 +106,7 @@ impl Voices {
         self.is_over.store(true, Ordering::Relaxed);
         let mut told = Told::default();
         for thread in self.threads {
-            told.add(thread.join().map_err(|_| anyhow!("somebody who talks has panicked"))?);
+            told.add(thread.join().map_err(|_| anyhow!("a client thread panicked"))?);
         }
         Ok(told)
     }

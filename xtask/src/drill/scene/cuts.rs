@@ -14,14 +14,14 @@ use crate::drill::scenario::{STOPPED, Scenario};
 impl Scene {
     /// Cuts a node off for a while. Its ops listener can be reached all the time, so it can be looked at.
     pub(super) fn cut(&mut self, round: &mut Round) -> anyhow::Result<()> {
-        let victim = *round.victims.first().context("a node to cut off")?;
+        let victim = *round.victims.first().context("no node to partition")?;
         let from: &[From] = match round.scenario {
             Scenario::CutPeers => &[From::Peers],
             Scenario::CutStore => &[From::Store],
             _ => &[From::Peers, From::Store, From::Clients],
         };
         let began = now();
-        let cuts = self.cuts.as_ref().context("nodes whose links can be cut")?;
+        let cuts = self.cuts.as_ref().context("the nodes' links cannot be cut in this setup")?;
         cuts.cut(&self.cluster().plan, victim, from)?;
         self.watch(round)?;
         if from.contains(&From::Clients) {
@@ -30,7 +30,7 @@ impl Scene {
         } else {
             self.look_at_cut((round, victim), STOPPED.saturating_sub(began.elapsed()))?;
         }
-        self.cuts.as_ref().context("nodes whose links can be cut")?.heal()
+        self.cuts.as_ref().context("the nodes' links cannot be cut in this setup")?.heal()
     }
 
     /// What a node does that is cut off from some only: it says so to us.
@@ -44,7 +44,7 @@ impl Scene {
         if round.served.is_some() {
             let more = counted(self)? - before;
             round.fact(
-                "acknowledged by the cut node after others had its shards",
+                "acknowledgements by the partitioned node after failover",
                 more,
                 ("", Bound::Most(0.0)),
             );

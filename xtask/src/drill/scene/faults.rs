@@ -41,7 +41,7 @@ impl Scene {
             Scenario::AddRemove => self.add_remove(round),
             Scenario::Busy => self.busy(round),
             Scenario::CutPeers | Scenario::CutStore | Scenario::AddressEdgeCut => self.cut(round),
-            Scenario::Silent | Scenario::FullLoad => anyhow::bail!("it has people of its own"),
+            Scenario::Silent | Scenario::FullLoad => anyhow::bail!("this scenario uses its own clients"),
         }
     }
 
@@ -58,7 +58,7 @@ impl Scene {
     }
 
     fn stop(&mut self, round: &mut Round) -> anyhow::Result<()> {
-        let victim = *round.victims.first().context("a node to stop")?;
+        let victim = *round.victims.first().context("no node to stop")?;
         let before = self.cluster().node(victim)?.look()?;
         let began = now();
         self.cluster().node(victim)?.stop()?;
@@ -66,7 +66,11 @@ impl Scene {
         self.play.wait(STOPPED.saturating_sub(began.elapsed()))?;
         self.cluster().node(victim)?.go_on()?;
         if let Some(woken) = self.woken(victim, &before)? {
-            round.fact("acknowledged by a woken node before it knew", woken, ("", Bound::None));
+            round.fact(
+                "acknowledgements by a resumed node before it saw its eviction",
+                woken,
+                ("", Bound::None),
+            );
         }
         Ok(())
     }
@@ -135,7 +139,7 @@ impl Scene {
         drop(hogs);
         let gaps = self.looks();
         let gaps = gaps.iter().map(|(_, look)| look.sum("holdfast_beat_gap_microseconds", "") / 1e3);
-        round.fact("longest time without a beat", gaps.fold(0.0, f64::max), ("ms", Bound::None));
+        round.fact("longest heartbeat gap", gaps.fold(0.0, f64::max), ("ms", Bound::None));
         Ok(())
     }
 }

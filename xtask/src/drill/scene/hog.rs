@@ -12,7 +12,7 @@ impl Hog {
     pub fn start() -> anyhow::Result<Self> {
         let mut hog = Command::new("setpriv");
         hog.args(["--pdeathsig", "KILL", "sh", "-c", "while :; do :; done"]).stdin(Stdio::null());
-        Ok(Self(hog.spawn().context("setpriv (package util-linux) and sh keep cores busy")?))
+        Ok(Self(hog.spawn().context("cannot run setpriv (package util-linux) and sh to load the cores")?))
     }
 }
 

@@ -29,7 +29,7 @@ impl Scene {
         let place = self.cluster().plan.nodes.first().copied().context("a cluster has a node")?;
         let canary = Canary::create(place)?;
         let said = canary.send(place, "before")?;
-        ensure!(said.0 == 200 || said.0 == 201, "the canary cannot speak: {} {}", said.0, said.1);
+        ensure!(said.0 == 200 || said.0 == 201, "the canary cannot send: {} {}", said.0, said.1);
         let row = canary.poison(self)?;
         let shard = shard(&canary.session).context("an id names a shard")?;
         for _ in 0..TAKEOVERS {
@@ -44,16 +44,12 @@ impl Scene {
         let quarantined: f64 =
             looks(self.cluster()).iter().map(|(_, look)| look.sum("holdfast_sessions_quarantined", "")).sum();
         let refused = status == 503 && text["code"] == "quarantined";
-        round.fact(
-            "sends to it refused as quarantined",
-            f64::from(u8::from(refused)),
-            ("", Bound::Least(1.0)),
-        );
+        round.fact("sends rejected as quarantined", f64::from(u8::from(refused)), ("", Bound::Least(1.0)));
         let read = canary.events(place)?;
-        round.fact("of its events that can be read", read as f64, ("", Bound::Least(2.0)));
+        round.fact("readable events of the quarantined session", read as f64, ("", Bound::Least(2.0)));
         let others = quarantined - f64::from(round.number);
-        round.fact("other sessions that are quarantined", others, ("", Bound::Most(0.0)));
-        round.fact("bytes that were put behind its last event", row as f64, ("", Bound::None));
+        round.fact("other quarantined sessions", others, ("", Bound::Most(0.0)));
+        round.fact("bytes appended after its last event", row as f64, ("", Bound::None));
         round.fault.to = unix();
         Ok(())
     }
@@ -64,7 +60,7 @@ impl Canary {
         let who = json!({ "service": "default", "nick": "Canary" }).to_string();
         let answer = Client::connect(place.public())?.ask("POST", "/v1/sessions", (None, Some(&who)))?;
         let made: Value = serde_json::from_str(&answer.body).unwrap_or_default();
-        let text = |name: &str| made[name].as_str().map(str::to_owned).context("no session was made");
+        let text = |name: &str| made[name].as_str().map(str::to_owned).context("no session was created");
         Ok(Self { session: text("session")?, token: text("token")? })
     }
 

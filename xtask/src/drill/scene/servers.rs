@@ -57,7 +57,7 @@ impl Scene {
         waited?;
         self.let_pass(round)?;
         let ended = self.ended_lives() - before;
-        round.fact("nodes that lost their life", ended, ("", Bound::Most(0.0)));
+        round.fact("nodes whose incarnation ended", ended, ("", Bound::Most(0.0)));
         Ok(())
     }
 
@@ -68,7 +68,7 @@ impl Scene {
     /// The next round begins with servers that all have the same.
     fn caught_up(&self) -> anyhow::Result<()> {
         let took = self.servers()?.caught_up()?;
-        eprintln!("    the server has what was written without it after {:.1} s", took.as_secs_f64());
+        eprintln!("    the server caught up on missed writes after {:.1} s", took.as_secs_f64());
         Ok(())
     }
 
@@ -84,6 +84,6 @@ impl Scene {
     }
 
     fn servers(&self) -> anyhow::Result<&Servers> {
-        self.servers.as_ref().context("servers of Cassandra that the drill has started")
+        self.servers.as_ref().context("this scenario needs Cassandra servers started by the drill")
     }
 }

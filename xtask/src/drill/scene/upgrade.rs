@@ -28,7 +28,7 @@ impl Scene {
         let passed = |name| self.looks().iter().map(|(_, look)| look.sum(name, "")).sum();
         let later: f64 = passed("holdfast_events_later_total");
         let least = if self.next_pretends { 1.0 } else { 0.0 };
-        round.fact("events of the later release that were passed over", later, ("", Bound::Least(least)));
+        round.fact("ignored events of the later release", later, ("", Bound::Least(least)));
         Ok(())
     }
 }

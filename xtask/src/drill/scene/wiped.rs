@@ -21,7 +21,7 @@ impl Scene {
     pub(super) fn wipe(&mut self, round: &mut Round) -> anyhow::Result<()> {
         let cluster = self.guard.0.clone();
         cluster.nodes().try_for_each(|node| node.wipe_raft())?;
-        let founder = *round.victims.first().context("a node that founds")?;
+        let founder = *round.victims.first().context("no node to bootstrap the cluster")?;
         cluster.node(founder)?.kill()?;
         cluster.start_founder(founder)?;
         let founded = unix();
@@ -29,7 +29,10 @@ impl Scene {
         let old = left.len();
         let began = now();
         while !left.is_empty() {
-            ensure!(began.elapsed() < FOUND_OUT, "old processes go on after {FOUND_OUT:?}: nodes {left:?}");
+            ensure!(
+                began.elapsed() < FOUND_OUT,
+                "old processes still run after {FOUND_OUT:?}: nodes {left:?}"
+            );
             for number in left.clone() {
                 let node = cluster.node(number)?;
                 if node.state() == State::Gone {
@@ -44,8 +47,8 @@ impl Scene {
         ready::wait(&cluster)?;
         round.served = Some(unix());
         round.fault.to = unix();
-        round.fact("old processes that ended by themselves", old as f64, ("", Bound::Least(old as f64)));
-        round.fact("from the new founding to the last one's end", found_out, ("ms", Bound::None));
+        round.fact("old processes that exited on their own", old as f64, ("", Bound::Least(old as f64)));
+        round.fact("time from the new bootstrap to the last exit", found_out, ("ms", Bound::None));
         Ok(())
     }
 }

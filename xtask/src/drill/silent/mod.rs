@@ -37,7 +37,7 @@ pub fn round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round>
     ready::wait(cluster)?;
     let before = looks(cluster);
     let victims = who::victims(Scenario::Silent, number, &before);
-    let victim = *victims.first().context("a node to kill")?;
+    let victim = *victims.first().context("no node to kill")?;
     let asked = cluster.nodes().find(|node| node.place.number != victim).context("another node")?.place;
     let desk = Desk::open(asked, number)?;
     let idle = desk.talks(IDLE)?;
@@ -73,11 +73,11 @@ fn tell(round: &mut Round, late: &Late) {
             let of = values.iter().filter(|(own, _)| *own == is_victims);
             let spread = Spread::of(of.map(|(_, late)| *late));
             let bound = if spread.count > 0 { Bound::Most(LATE) } else { Bound::None };
-            round.fact(format!("{what} {whose}, how many"), spread.count as f64, ("", Bound::None));
+            round.fact(format!("{what} {whose}, count"), spread.count as f64, ("", Bound::None));
             if spread.count > 0 {
-                round.fact(format!("{what} {whose}, latest"), spread.max, ("ms late", bound));
+                round.fact(format!("{what} {whose}, max delay"), spread.max, ("ms late", bound));
             }
         }
     }
-    round.fact("due and did not happen", late.missing as f64, ("", Bound::Most(0.0)));
+    round.fact("timers that never fired", late.missing as f64, ("", Bound::Most(0.0)));
 }

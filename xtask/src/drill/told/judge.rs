@@ -28,8 +28,8 @@ pub fn judge(report: &mut Report, scenario: Scenario, (rounds, servers): (&[Noti
         facts(report, &name, rounds);
         return phases(report, &name, rounds);
     }
-    report.figure(format!("{name}: quiet, p99 of {}", quiet.count), quiet.p99, "ms");
-    report.figure(format!("{name}: pause, p99 of all {}", pauses.count), pauses.p99, "ms");
+    report.figure(format!("{name}: baseline, p99 of {} sessions", quiet.count), quiet.p99, "ms");
+    report.figure(format!("{name}: pause, p99 of all {} sessions", pauses.count), pauses.p99, "ms");
     match scenario {
         Scenario::Stop | Scenario::ZoneStop | Scenario::CutPeers | Scenario::CutStore => {
             silent(report, scenario, (rounds, &bound))
@@ -37,39 +37,51 @@ pub fn judge(report: &mut Report, scenario: Scenario, (rounds, servers): (&[Noti
         Scenario::AddressEdge | Scenario::AddressEdgeStop | Scenario::AddressEdgeCut => {
             let edge = of(|round| &round.roles.edge);
             let most = bounds.edge_p99.map_or(Bound::None, Bound::Most);
-            let what = format!("{name}: to the other side's screen, {} sessions, p99", edge.count);
+            let what = format!("{name}: send to delivery, {} sessions, p99", edge.count);
             report.bounded(what, edge.p99, ("ms", most));
         }
         Scenario::AddressOwner => {
             let owner = of(|round| &round.roles.owner);
-            let what = format!("{name}: to the other side's screen, its {} sessions, p99", owner.count);
+            let what = format!("{name}: send to delivery, {} affected sessions, p99", owner.count);
             report.bounded(what, owner.p99, ("ms", bound(bounds.p99)));
         }
         Scenario::Crowd => crowd(report, (&name, bound(bounds.p99)), rounds),
         Scenario::KillFollower | Scenario::KillLeader | Scenario::ZoneKill => {
             let (hit, others) = (of(|round| &round.hit), of(|round| &round.others));
             report.bounded(
-                format!("{name}: its {} sessions, p50", hit.count),
+                format!("{name}: {} affected sessions, median pause", hit.count),
                 hit.p50,
                 ("ms", bound(bounds.p50)),
             );
-            report.bounded(format!("{name}: its sessions, p99"), hit.p99, ("ms", bound(bounds.p99)));
+            report.bounded(
+                format!("{name}: {} affected sessions, p99 pause", hit.count),
+                hit.p99,
+                ("ms", bound(bounds.p99)),
+            );
             let most = bound(bounds.others_p99);
-            report.bounded(format!("{name}: {} others, p99", others.count), others.p99, ("ms", most));
+            report.bounded(
+                format!("{name}: {} unaffected sessions, p99 pause", others.count),
+                others.p99,
+                ("ms", most),
+            );
             let failed: usize = rounds.iter().map(|noticed| noticed.failed_of_others).sum();
             let none = if bounds.others_p99.is_some() { Bound::Most(0.0) } else { Bound::None };
-            report.bounded(format!("{name}: failed requests of others"), failed as f64, ("", none));
+            report.bounded(
+                format!("{name}: failed requests of unaffected sessions"),
+                failed as f64,
+                ("", none),
+            );
         }
         _ => {
-            report.bounded(format!("{name}: pause, p50"), pauses.p50, ("ms", bound(bounds.p50)));
+            report.bounded(format!("{name}: pause, median"), pauses.p50, ("ms", bound(bounds.p50)));
             report.bounded(format!("{name}: pause, p99"), pauses.p99, ("ms", bound(bounds.p99)));
         }
     }
-    report.figure(format!("{name}: pause, longest"), pauses.max, "ms");
+    report.figure(format!("{name}: pause, max"), pauses.max, "ms");
     let unanswered =
         rounds.iter().flat_map(|round| &round.pauses).filter(|pause| pause.is_infinite()).count();
     report.bounded(
-        format!("{name}: sessions that never came back"),
+        format!("{name}: sessions that never recovered"),
         unanswered as f64,
         ("", Bound::Most(0.0)),
     );
@@ -77,7 +89,7 @@ pub fn judge(report: &mut Report, scenario: Scenario, (rounds, servers): (&[Noti
     let none = |wanted: bool| if wanted { Bound::Most(0.0) } else { Bound::None };
     report.bounded(format!("{name}: failed requests"), failed as f64, ("", none(bounds.no_failure)));
     let deposed: usize = rounds.iter().map(|round| round.depositions).sum();
-    report.bounded(format!("{name}: nodes to be deposed"), deposed as f64, ("", none(bounds.no_deposition)));
+    report.bounded(format!("{name}: evictions proposed"), deposed as f64, ("", none(bounds.no_deposition)));
     long(report, &name, rounds);
     facts(report, &name, rounds);
     phases(report, &name, rounds);
@@ -89,12 +101,8 @@ fn long(report: &mut Report, name: &str, rounds: &[Noticed]) {
     report.figure(format!("{name}: pauses over {NOTICED} ms"), long.count as f64, "");
     if long.count > 0 {
         let share = |of: f64| 100.0 * of / long.whole;
-        report.figure(
-            format!("{name}: of their time, until the client sent anything"),
-            share(long.late),
-            "%",
-        );
-        let what = format!("{name}: of their time, while somebody waited for a processor");
+        report.figure(format!("{name}: share of pause time before the client sent"), share(long.late), "%");
+        let what = format!("{name}: share of pause time spent waiting for a CPU");
         report.figure(what, share(long.waited), "%");
     }
 }
@@ -102,12 +110,20 @@ fn long(report: &mut Report, name: &str, rounds: &[Noticed]) {
 /// Sessions of a node with many clients.
 fn crowd(report: &mut Report, (name, most): (&str, Bound), rounds: &[Noticed]) {
     let hit = Spread::of(rounds.iter().flat_map(|round| &round.hit).copied());
-    report.bounded(format!("{name}: its {} sessions that send, p99", hit.count), hit.p99, ("ms", most));
+    report.bounded(
+        format!("{name}: {} affected sessions that send, p99 pause", hit.count),
+        hit.p99,
+        ("ms", most),
+    );
     let away: usize = rounds.iter().map(|noticed| noticed.back.0 - noticed.back.1).sum();
     let were: usize = rounds.iter().map(|noticed| noticed.back.0).sum();
-    report.bounded(format!("{name}: of its {were} clients not back"), away as f64, ("", Bound::Most(0.0)));
+    report.bounded(
+        format!("{name}: clients not reconnected, of {were}"),
+        away as f64,
+        ("", Bound::Most(0.0)),
+    );
     let last = rounds.iter().map(|noticed| noticed.back.2).fold(0.0, f64::max);
-    report.bounded(format!("{name}: its last client back after"), last, ("ms", Bound::Most(BACK)));
+    report.bounded(format!("{name}: last client reconnected after"), last, ("ms", Bound::Most(BACK)));
 }
 
 /// Sessions of a silent node: those that only have another owner now, and those whose clients had to find out.
@@ -120,17 +136,21 @@ fn silent(
     let (name, bounds) = (scenario.name(), scenario.bounds());
     let (owner, edge) = (of(|round| &round.roles.owner), of(|round| &round.roles.edge));
     report.bounded(
-        format!("{name}: of {} owned there, clients elsewhere, p99", owner.count),
+        format!("{name}: {} sessions whose owner failed, p99 pause", owner.count),
         owner.p99,
         ("ms", bound(bounds.p99)),
     );
     let most = bounds.edge_p99.map_or(Bound::None, Bound::Most);
-    report.bounded(format!("{name}: of {} with clients there, p99", edge.count), edge.p99, ("ms", most));
+    report.bounded(
+        format!("{name}: {} sessions whose connection failed, p99 pause", edge.count),
+        edge.p99,
+        ("ms", most),
+    );
     let others = of(|round| &round.roles.others);
-    report.figure(format!("{name}: of {} others, p99", others.count), others.p99, "ms");
+    report.figure(format!("{name}: {} other sessions, p99 pause", others.count), others.p99, "ms");
     let rejoined = rounds.iter().filter(|noticed| noticed.rejoined.is_some()).count();
     let all = Bound::Least(rounds.len() as f64);
-    report.bounded(format!("{name}: silent nodes with a new life"), rejoined as f64, ("", all));
+    report.bounded(format!("{name}: frozen nodes that rejoined"), rejoined as f64, ("", all));
 }
 
 /// What only this kind of round looks at: of all rounds the worst.
@@ -156,16 +176,16 @@ fn phases(report: &mut Report, name: &str, rounds: &[Noticed]) {
     let mut middle = |what: &str, of: &dyn Fn(&Noticed) -> Option<f64>| {
         let spread = Spread::of(rounds.iter().filter_map(of));
         if spread.count > 0 {
-            report.figure(format!("{name}: {what}, p50"), spread.p50, "ms");
-            report.figure(format!("{name}: {what}, longest"), spread.max, "ms");
+            report.figure(format!("{name}: {what}, median"), spread.p50, "ms");
+            report.figure(format!("{name}: {what}, max"), spread.max, "ms");
         }
     };
-    middle("to the first proposal to depose", &|noticed| Some(noticed.proposed.as_ref()?.0));
-    middle("to the map's change", &|noticed| noticed.after(noticed.round.map_changed));
-    middle("to the first acknowledgement on a taken shard", &|noticed| noticed.first_taken);
-    middle("to the first acknowledgement held up", &|noticed| Some(noticed.held_up?.0));
+    middle("to the first eviction proposal", &|noticed| Some(noticed.proposed.as_ref()?.0));
+    middle("to the map change", &|noticed| noticed.after(noticed.round.map_changed));
+    middle("to the first acknowledgement on a moved shard", &|noticed| noticed.first_taken);
+    middle("to the first delayed acknowledgement", &|noticed| Some(noticed.held_up?.0));
     middle("to workers for all shards", &|noticed| noticed.after(noticed.round.served));
-    middle("to the last acknowledgement held up", &|noticed| Some(noticed.held_up?.1));
+    middle("to the last delayed acknowledgement", &|noticed| Some(noticed.held_up?.1));
     let mut measured = std::collections::BTreeMap::<&str, f64>::new();
     for (line, grown) in rounds.iter().flat_map(|noticed| &noticed.round.phases) {
         *measured.entry(line).or_default() += grown;

@@ -26,6 +26,6 @@ pub fn write(file: &Path, played: &Played) -> anyhow::Result<()> {
 pub fn keep(file: &Path, messages: &[Message], marks: &[Mark]) -> anyhow::Result<()> {
     let svg = draw("pause of each message over time", messages, marks);
     std::fs::write(file, svg).with_context(|| format!("cannot write {}", file.display()))?;
-    println!("picture: {}", file.display());
+    println!("chart: {}", file.display());
     Ok(())
 }

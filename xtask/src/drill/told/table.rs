@@ -14,7 +14,7 @@ pub fn text<'a>(rounds: impl Iterator<Item = &'a Noticed>) -> String {
         "scenario",
         "no.",
         "nodes",
-        "quiet ms",
+        "baseline ms",
         "owner ms",
         "edge ms",
         "others ms",
@@ -54,10 +54,10 @@ pub fn text<'a>(rounds: impl Iterator<Item = &'a Noticed>) -> String {
         }
     }
     table.push_str(
-        "Pauses are p50/p99/max: of sessions owned by a victim with clients elsewhere, of those with clients at a victim, of all \
-         others.\nproposed, map, first, workers, last, settled: milliseconds from the fault to the first proposal to depose, to the \
-         changed map, to the first\nacknowledgement of a message that was held up, to workers for all shards, to the last such \
-         acknowledgement, to a whole cluster.\n",
+        "Pauses are median/p99/max. owner: sessions owned by the failed node, with clients elsewhere. \
+         edge: sessions\nwith clients on it. The last six columns are milliseconds from the fault to: the \
+         first eviction proposal,\nthe map change, the first delayed acknowledgement, workers for all \
+         shards, the last delayed\nacknowledgement, and full recovery.\n",
     );
     table
 }

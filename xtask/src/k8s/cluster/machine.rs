@@ -35,7 +35,7 @@ impl Machine {
 
     /// Starts it with a command, which goes on when we end.
     pub fn start(&self, command: &mut Command) -> anyhow::Result<()> {
-        ensure!(!self.runs(), "{} runs already", self.0);
+        ensure!(!self.runs(), "{} is already running", self.0);
         std::fs::create_dir_all(folder().join("machines"))?;
         let file = log(&self.0);
         let out = File::options().create(true).append(true).open(&file);
@@ -75,7 +75,7 @@ impl Machine {
         let began = now();
         while processes.iter().any(|process| process.state() != State::Gone) {
             if began.elapsed() > TAKING_APART {
-                bail!("{} was killed and does not end", self.0);
+                bail!("{} did not exit after SIGKILL", self.0);
             }
             pause(Duration::from_millis(10));
         }

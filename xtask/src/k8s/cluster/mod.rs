@@ -62,7 +62,7 @@ const PLACES: [&str; 7] = [
 /// What this machine lacks for a cluster.
 pub fn missing() -> Option<&'static str> {
     let cgroups = Path::new("/sys/fs/cgroup/memory").is_dir();
-    let lacks = [(!cassandra::is_root(), "root"), (!cgroups, "cgroups of version 1")];
+    let lacks = [(!cassandra::is_root(), "root"), (!cgroups, "cgroups v1")];
     lacks.into_iter().find_map(|(lacks, what)| lacks.then_some(what))
 }
 
@@ -70,8 +70,8 @@ pub fn missing() -> Option<&'static str> {
 fn check() -> anyhow::Result<()> {
     let Some(missing) = missing() else { return Ok(()) };
     bail!(
-        "a cluster needs {missing}: run `sudo -E env PATH=\"$PATH\" cargo xtask k8s ...`, or use kind where the system has cgroups \
-         of version 2 only (see --help)"
+        "a cluster needs {missing}: run `sudo -E env PATH=\"$PATH\" cargo xtask k8s ...`, or use kind on \
+         systems with only cgroups v2 (see --help)"
     )
 }
 
@@ -88,7 +88,7 @@ pub fn up(count: u8) -> anyhow::Result<()> {
         network::make(count)?;
         start()?;
     } else {
-        eprintln!("--- a cluster of {} nodes is there", there.len());
+        eprintln!("--- a cluster of {} nodes is running", there.len());
     }
     ready::server(began)?;
     let nodes = Node::all();
@@ -96,7 +96,7 @@ pub fn up(count: u8) -> anyhow::Result<()> {
     let basics = folder().join("basics.yaml");
     fs::write(&basics, BASICS)?;
     let mut apply = ready::kubectl(&["apply", "--filename"]);
-    step::run("names and volumes", apply.arg(&basics).stdout(std::process::Stdio::null()))?;
+    step::run("DNS and volumes", apply.arg(&basics).stdout(std::process::Stdio::null()))?;
     ready::names(began)
 }
 
@@ -192,7 +192,7 @@ pub fn down() -> anyhow::Result<()> {
         let _ = fs::remove_dir(place);
     }
     fs::remove_dir_all(folder()).with_context(|| format!("cannot remove {}", folder().display()))?;
-    eprintln!("--- gone after {:.1} s", began.elapsed().as_secs_f64());
+    eprintln!("--- removed after {:.1} s", began.elapsed().as_secs_f64());
     Ok(())
 }
 
@@ -210,7 +210,7 @@ pub fn status() -> anyhow::Result<()> {
 pub fn load(archive: &Path) -> anyhow::Result<()> {
     let nodes = Node::all();
     ensure!(!nodes.is_empty(), "there is no cluster: `cargo xtask k8s up`");
-    let name = archive.file_name().with_context(|| format!("{} is no file", archive.display()))?;
+    let name = archive.file_name().with_context(|| format!("{} is not a file", archive.display()))?;
     let kept = folder().join("images").join(name);
     fs::copy(archive, &kept).with_context(|| format!("cannot read {}", archive.display()))?;
     for node in nodes.into_iter().filter(|node| node.machine().runs()) {
@@ -219,7 +219,7 @@ pub fn load(archive: &Path) -> anyhow::Result<()> {
         }
         let mut import = node.machine().on("ctr")?;
         import.args(["--namespace", "k8s.io", "images", "import"]).arg(&kept);
-        step::run(&format!("node {} takes {}", node.0, archive.display()), &mut import)?;
+        step::run(&format!("import into node {}: {}", node.0, archive.display()), &mut import)?;
     }
     Ok(())
 }

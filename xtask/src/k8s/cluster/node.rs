@@ -115,11 +115,11 @@ impl Node {
     /// What it does, in words.
     pub fn about(self) -> String {
         let state = match (self.machine().runs(), self.is_frozen()) {
-            (false, _) => "has no power",
+            (false, _) => "is powered off",
             (true, true) => "is frozen",
             (true, false) => "runs",
         };
-        let cable = if network::is_in(self.0) { "" } else { ", its cable is pulled" };
+        let cable = if network::is_in(self.0) { "" } else { ", disconnected from the network" };
         format!("node {} {state}{cable}", self.0)
     }
 }

@@ -65,7 +65,7 @@ fn until(what: &str, began: Instant, mut look: impl FnMut() -> anyhow::Result<()
 
 /// Waits until the API server answers.
 pub fn server(began: Instant) -> anyhow::Result<()> {
-    until("the API server answers", began, || answer(&mut kubectl(&["get", "--raw", "/readyz"])).map(|_| ()))
+    until("the API server responds", began, || answer(&mut kubectl(&["get", "--raw", "/readyz"])).map(|_| ()))
 }
 
 /// Waits until each of the nodes is ready, and Services can be reached from it.
@@ -78,7 +78,7 @@ pub fn nodes(began: Instant, nodes: &[Node]) -> anyhow::Result<()> {
     // A pod that calls a Service before the rules are in loses half a minute.
     let machines = nodes.iter().map(|node| node.machine()).chain([Machine("outside".to_owned())]);
     let mut waited: Vec<_> = machines.collect();
-    until("Services are reached from each", began, || {
+    until("Services are reachable from every node", began, || {
         waited.retain(|machine| !reaches(machine));
         waited.first().map_or(Ok(()), |machine| bail!("not from {}", machine.0))
     })
@@ -86,7 +86,7 @@ pub fn nodes(began: Instant, nodes: &[Node]) -> anyhow::Result<()> {
 
 /// Waits until names are answered.
 pub fn names(began: Instant) -> anyhow::Result<()> {
-    until("names are answered", began, || {
+    until("DNS resolves names", began, || {
         let ready = answer(&mut kubectl(&[
             "-n",
             "kube-system",

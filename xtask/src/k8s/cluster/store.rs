@@ -11,10 +11,10 @@ const MANIFEST: &str = include_str!("../machine/cassandra.yaml");
 /// Where and how much of it.
 #[derive(Debug, clap::Args)]
 pub struct Store {
-    /// Servers: 1, or 3 for a quorum
+    /// Number of servers: 1, or 3 for a quorum
     #[arg(long, default_value = "1", value_parser = ["1", "3"])]
     pub nodes: String,
-    /// The namespace, made unless it is there
+    /// Namespace, created if missing
     #[arg(long, default_value = "default")]
     pub namespace: String,
 }
@@ -41,7 +41,7 @@ impl Store {
         step::run("start Cassandra", in_namespace(&["apply", "--filename"]).arg(&manifest))?;
         let wait = ["rollout", "status", "statefulset/cassandra", "--timeout=240s"];
         let took = step::run("wait until it serves", &mut in_namespace(&wait))?;
-        eprintln!("    served after {:.1} s", took.as_secs_f64());
+        eprintln!("    ready after {:.1} s", took.as_secs_f64());
         let name = format!("cassandra.{}.svc.cluster.local:9042", self.namespace);
         Ok(format!("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS={name}"))
     }

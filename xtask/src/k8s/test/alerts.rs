@@ -45,14 +45,15 @@ impl Watch {
     /// Starts one, if it is here or can be fetched, and waits until it has scraped so many pods.
     pub fn start(folder: &Path, pods: usize) -> anyhow::Result<Option<Self>> {
         if !tools::are_near("prometheus") {
-            eprintln!("\n!!! SKIPPED: alerts: `cargo xtask k8s build prometheus` makes what is missing\n");
+            eprintln!("\n!!! SKIPPED: alerts: run `cargo xtask k8s build prometheus` first\n");
             return Ok(None);
         }
         let program = tools::ensure(&["prometheus".to_owned()], false)?.join("prometheus");
         let (config, data, log) =
             (folder.join("prometheus.yml"), folder.join("prometheus"), folder.join("prometheus.log"));
         if data.exists() {
-            std::fs::remove_dir_all(&data).context("what the last Prometheus has left")?;
+            std::fs::remove_dir_all(&data)
+                .context("cannot remove the data of the previous Prometheus run")?;
         }
         std::fs::write(&config, settings(GUIDE)?)?;
         eprintln!("--- start Prometheus; its log is {}", log.display());
@@ -75,7 +76,7 @@ impl Watch {
             if count == Some(pods) {
                 return Ok(());
             }
-            ensure!(began.elapsed() < PATIENCE, "{pods} pods are to be scraped, and there are {scraped:?}");
+            ensure!(began.elapsed() < PATIENCE, "expected {pods} scraped pods, found {scraped:?}");
             pause(Duration::from_millis(500));
         }
     }
@@ -86,7 +87,7 @@ impl Watch {
         ask.args(["--data-urlencode", &format!("query={query}")]);
         ask.args(at.iter().flat_map(|at| ["--data-urlencode".to_owned(), format!("time={at}")]));
         let answer = ask.output()?.stdout;
-        let mut answer: Value = serde_json::from_slice(&answer).context("Prometheus does not answer")?;
+        let mut answer: Value = serde_json::from_slice(&answer).context("Prometheus does not respond")?;
         ensure!(answer["status"] == "success", "{query}: {answer}");
         Ok(answer["data"]["result"].take())
     }
@@ -103,7 +104,7 @@ impl Watch {
     fn term(&self, at: u64) -> anyhow::Result<f64> {
         let found = self.ask("max(holdfast_raft_term)", Some(at / 1_000_000))?;
         let term = found[0]["value"][1].as_str().and_then(|term| term.parse().ok());
-        term.context("no node says which term it is")
+        term.context("no node reports its Raft term")
     }
 
     /// The alerts that fired within a time, but for the one that always does.
@@ -114,7 +115,10 @@ impl Watch {
         let found = self.ask(&query, Some(span.to / 1_000_000))?;
         let name = |one: &Value| one["metric"]["alertname"].as_str().map(str::to_owned);
         let mut names: BTreeSet<_> = found.as_array().into_iter().flatten().filter_map(name).collect();
-        ensure!(names.remove(WATCHDOG), "{WATCHDOG} does not fire, so the others say nothing");
+        ensure!(
+            names.remove(WATCHDOG),
+            "{WATCHDOG} is not firing, so the absence of other alerts proves nothing"
+        );
         Ok(names)
     }
 }

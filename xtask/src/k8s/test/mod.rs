@@ -37,30 +37,35 @@ const AFTER: Duration = Duration::from_secs(3);
 
 /// Install the chart, and break what it stands on while people chat.
 #[derive(Debug, clap::Args)]
-#[command(
-    after_help = "Starts the cluster unless it is there, and removes what it started. In target/k8s: k8s.json with all figures, k8s.svg \
-                  with each message as a dot, the history, the values.\n\nExamples:\n  cargo xtask k8s test\n  cargo xtask k8s test --step \
-                  kill-leader,freeze --keep\n\nExit code 1: a bound was missed, or the verdict is not ok."
-)]
+#[command(after_help = "\
+Starts the cluster if it is not running, and removes what it started. target/k8s holds all figures (k8s.json),
+a chart (k8s.svg), the history and the chart values. Exits with 1 if a limit is missed or the verdict is not ok.
+
+Examples:
+  cargo xtask k8s test
+  cargo xtask k8s test --step kill-leader,freeze --keep")]
 pub struct Args {
-    /// What happens while they chat [default: everything]
+    /// Steps to run under load [default: all]
     #[arg(long, value_enum, value_delimiter = ',', value_name = "STEP")]
     step: Vec<Step>,
-    /// Sessions at once
+    /// Concurrent sessions
     #[arg(long, default_value_t = 100, value_name = "N")]
     sessions: u32,
-    /// Sends per second of all sessions, at intended times whatever happens
+    /// Total sends per second (open loop)
     #[arg(long, default_value_t = 50.0, value_name = "N")]
     rate: f64,
-    /// The main version of Helm
+    /// Major version of Helm
     #[arg(long, default_value_t = 4, value_name = "N", value_parser = clap::value_parser!(u8).range(3..=4))]
     helm: u8,
-    /// Take the program as tests have it: quicker to build, slower to run, so that no pause is judged
+    /// Use a debug build; pause limits are not checked
     #[arg(long)]
     debug: bool,
-    /// Leave cluster and release as they are at the end
+    /// Keep the cluster and the release afterwards
     #[arg(long)]
     keep: bool,
+    /// Print every figure, not only the summary
+    #[arg(long)]
+    verbose: bool,
 }
 
 /// Does it; exits with 1 when something that was promised did not hold.
@@ -78,7 +83,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
 
 fn folder() -> anyhow::Result<PathBuf> {
     let folder = std::path::absolute(crate::step::target().join("k8s"))?;
-    std::fs::create_dir_all(&folder).context("the build folder cannot be written")?;
+    std::fs::create_dir_all(&folder).context("cannot write to the build directory")?;
     Ok(folder)
 }
 
@@ -109,8 +114,7 @@ fn test(args: &Args) -> anyhow::Result<Report> {
     if !args.keep {
         release.uninstall()?;
     }
-    print!("{report}");
-    report.write(&folder)?;
+    report.finish(&folder, args.verbose)?;
     Ok(report)
 }
 

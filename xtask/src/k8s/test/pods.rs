@@ -81,7 +81,7 @@ impl Pod {
     /// What the process in it says of itself; the API server passes the question on.
     pub fn look(&self) -> anyhow::Result<Look> {
         let path = format!("/api/v1/namespaces/{NAMESPACE}/pods/{}:7082/proxy/metrics", self.name);
-        let page = read(&path, &[], LOOKS).with_context(|| format!("{} does not answer", self.name))?;
+        let page = read(&path, &[], LOOKS).with_context(|| format!("{} does not respond", self.name))?;
         Ok(Look::of(&page, self.is_ready))
     }
 }
@@ -101,7 +101,7 @@ pub fn settle(count: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> an
 
 /// Waits until no Service leads to a machine any more.
 pub fn left(machine: Node, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
-    until(("no Service leads there", SOON), alive, || {
+    until(("no Service routes to it", SOON), alive, || {
         let there =
             nodes()?.into_iter().chain(edges()?).find(|pod| pod.is_ready && pod.node == Some(machine));
         ensure!(there.is_none(), "{} is ready", there.map_or_else(String::new, |pod| pod.name));
@@ -113,7 +113,7 @@ pub fn left(machine: Node, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> any
 pub fn visited(pod: &Pod, least: usize, alive: &mut dyn FnMut() -> anyhow::Result<()>) -> anyhow::Result<()> {
     until((&format!("{least} customers are connected with {}", pod.name), PATIENCE), alive, || {
         let customers = pod.customers();
-        ensure!(customers >= least, "{customers} are");
+        ensure!(customers >= least, "{customers} are connected");
         Ok(())
     })
 }

@@ -35,7 +35,7 @@ impl Release {
     pub fn prepare(binary: &Path, folder: &Path, (helm, people): (u8, (u32, u32))) -> anyhow::Result<Self> {
         let (folder, binary) = (folder.to_owned(), binary.to_owned());
         let release = Self { folder, helm: cluster::helm(helm), binary };
-        ensure!(release.helm.is_file(), "there is no Helm {helm}: 3 and 4 are");
+        ensure!(release.helm.is_file(), "unsupported Helm version {helm}: use 3 or 4");
         let strict = "pod-security.kubernetes.io/enforce=restricted";
         step::run("the namespace", silent(&mut kubectl(&["create", "namespace", NAMESPACE])))?;
         step::run("restrict it", silent(&mut kubectl(&["label", "namespace", NAMESPACE, strict])))?;
@@ -64,7 +64,7 @@ impl Release {
         std::fs::write(&seats, (1..=agents).map(each).collect::<String>())?;
         secret("holdfast-agents", &[("agents", &seats)])?;
         let word = self.folder.join("edge");
-        std::fs::write(&word, "what edges and nodes prove to each other")?;
+        std::fs::write(&word, "create the edge secret")?;
         secret("holdfast-edge", &[("secret", &word)])?;
         self.certificate("peer", &format!("{NAME}-peers.{NAMESPACE}.svc.cluster.local"))?;
         self.certificate("edge-peer", "edge")
@@ -85,7 +85,7 @@ impl Release {
         let said = ask.output()?;
         ensure!(said.status.success(), "cluster status: {}", String::from_utf8_lossy(&said.stderr));
         let said = String::from_utf8_lossy(&said.stdout).into_owned();
-        ensure!(said.starts_with("generation 1,"), "not the first cluster: {said}");
+        ensure!(said.starts_with("generation 1,"), "the cluster was bootstrapped again: {said}");
         Ok(())
     }
 

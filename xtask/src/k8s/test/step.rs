@@ -21,39 +21,39 @@ const HANGS: Duration = Duration::from_secs(90);
 /// Something that happens.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 pub enum Step {
-    /// A later release replaces one pod after the other; it writes and says what this one does not know
+    /// Rolling upgrade to a release with unknown events and messages
     Upgrade,
-    /// And back to this one, which meets what the later one has left
+    /// Roll back to this release, which then reads the newer data
     Rollback,
-    /// From three nodes to five
+    /// Scale from three nodes to five
     ScaleUp,
-    /// And back
+    /// Scale back to three
     ScaleDown,
-    /// Two nodes without a vote help with the work
+    /// Add two non-voting nodes
     AddLearners,
-    /// And are not needed any more
+    /// Remove the non-voting nodes
     RemoveLearners,
-    /// Somebody deletes a pod
+    /// Delete a pod
     DeletePod,
-    /// The process that leads the agreement on ownership is killed
+    /// Kill the Raft leader
     KillLeader,
-    /// The edge that most customers are connected with is killed
+    /// Kill the edge with the most customers
     KillEdge,
-    /// A machine hangs, and goes on later
+    /// Freeze a machine, then resume it
     Freeze,
-    /// The cable of a machine is pulled, and put back
+    /// Disconnect a machine from the network, then reconnect it
     Cut,
-    /// A machine loses its power, and starts again
+    /// Cut a machine's power, then restart it
     PowerOff,
-    /// A machine is emptied, as for its maintenance
+    /// Drain a machine, as for maintenance
     Drain,
-    /// The volume of a node that votes is lost, and it comes back with an empty one
+    /// Replace a voter's volume with an empty one
     LoseVolume,
-    /// The same for the first pod, which founded the cluster
+    /// Replace the volume of the first pod, which bootstrapped the cluster
     LoseFirst,
-    /// The release's own drills run as a Job
+    /// Run the chart's drills as a Job
     Drills,
-    /// Cassandra hangs until alerts fire
+    /// Freeze Cassandra until alerts fire
     HangStore,
 }
 
@@ -133,8 +133,8 @@ fn passed_over() -> anyhow::Result<()> {
     let pods = pods::nodes()?;
     let looks = pods.iter().map(Pod::look).collect::<anyhow::Result<Vec<_>>>()?;
     let later: f64 = looks.iter().map(|look| look.sum("holdfast_events_later_total", "")).sum();
-    eprintln!("    {later} events of the later release were passed over");
-    ensure!(later >= 1.0, "no event of the later release was met");
+    eprintln!("    {later} events of the later release were ignored");
+    ensure!(later >= 1.0, "no event of the later release was read");
     Ok(())
 }
 
@@ -151,8 +151,8 @@ fn drills(play: &mut Play) -> anyhow::Result<()> {
     play.alive()?;
     let said = String::from_utf8_lossy(&said.stdout);
     eprintln!("{said}");
-    let is_whole = said.contains("verdict: ok") && !said.contains("BROKEN OFF");
-    ensure!(is_whole, "the drills did not come to their end, or a message is not there");
+    let is_whole = said.contains("verdict: ok") && !said.contains("ABORTED");
+    ensure!(is_whole, "the drills were aborted, or the verdict is not ok");
     Ok(())
 }
 
@@ -174,7 +174,7 @@ fn lose_volume(release: &Release, pod: usize) -> anyhow::Result<()> {
 
 fn leader() -> anyhow::Result<Pod> {
     let mut nodes = pods::nodes()?.into_iter();
-    nodes.find(|pod| pod.look().is_ok_and(|look| look.leads())).context("nobody leads the agreement")
+    nodes.find(|pod| pod.look().is_ok_and(|look| look.leads())).context("there is no Raft leader")
 }
 
 fn busiest(pods: Vec<Pod>) -> anyhow::Result<Pod> {
@@ -183,7 +183,7 @@ fn busiest(pods: Vec<Pod>) -> anyhow::Result<Pod> {
 
 /// To the process of a pod, past Kubernetes: as the kernel kills when memory ends.
 fn signal(pod: &Pod, signal: &str) -> anyhow::Result<()> {
-    let node = pod.node.with_context(|| format!("{} stands nowhere", pod.name))?;
+    let node = pod.node.with_context(|| format!("{} is not scheduled on a node", pod.name))?;
     let mut ctr = node.machine().on("ctr")?;
     ctr.args(["--namespace", "k8s.io", "tasks", "kill", "--signal", &format!("SIG{signal}"), &pod.container]);
     step::run(&format!("SIG{signal} for the process of {}", pod.name), &mut ctr).map(drop)

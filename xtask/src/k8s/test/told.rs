@@ -47,27 +47,31 @@ impl Done {
         let most = |bound: Option<f64>| bound.filter(|_| is_quick).map_or(Bound::None, Bound::Most);
         let who = [
             ("kept their connection", kept, bounds.map(|bounds| bounds.0)),
-            ("connected again", lost, bounds.map(|bounds| bounds.1)),
+            ("reconnected", lost, bounds.map(|bounds| bounds.1)),
         ];
         report.figure(
-            format!("{name}: until all was well"),
+            format!("{name}: time to full recovery"),
             (self.span.to - self.span.from) as f64 / 1e6,
             "s",
         );
         for (who, pauses, bound) in who.into_iter().filter(|(_, pauses, _)| !pauses.is_empty()) {
             let spread = Spread::of(pauses.into_values());
-            report.figure(format!("{name}: {} who {who}, p50", spread.count), spread.p50, "ms");
-            report.bounded(format!("{name}: the same, p99"), spread.p99, ("ms", most(bound)));
+            report.figure(
+                format!("{name}: {} clients that {who}, median pause", spread.count),
+                spread.p50,
+                "ms",
+            );
+            report.bounded(format!("{name}: clients that {who}, p99 pause"), spread.p99, ("ms", most(bound)));
         }
         let failed = history.failures.iter().filter(|failure| self.span.holds(failure.at)).count() as f64;
         let none = if promise == Promise::Silence { Bound::Most(0.0) } else { Bound::None };
-        report.bounded(format!("{name}: requests that failed"), failed, ("", none));
+        report.bounded(format!("{name}: failed requests"), failed, ("", none));
         if let Some(Watched { elections, wrong_alerts: wrong }) = &self.watched {
             // Each node may hand on the lead once; where one loses it, a vote may be split.
             let each = if promise == Promise::Silence { 1.0 } else { 2.0 };
             let most = Bound::Most(each * NODES as f64);
             report.bounded(format!("{name}: elections"), *elections, ("", most));
-            let words = format!("{name}: alerts without a reason, or missing: {}", wrong.join(", "));
+            let words = format!("{name}: unexpected or missing alerts: {}", wrong.join(", "));
             report.bounded(words.trim_end_matches([':', ' ']), wrong.len() as f64, ("", Bound::Most(0.0)));
         }
     }

@@ -40,7 +40,7 @@ pub fn ensure() -> anyhow::Result<()> {
     if missing.is_empty() {
         return Ok(());
     }
-    eprintln!("--- {} are missing: they are installed", missing.join(" "));
+    eprintln!("--- installing {}", missing.join(" "));
     apt(&missing).with_context(|| format!("install {}", missing.join(" ")))
 }
 

@@ -94,7 +94,7 @@ pub fn build(tool: Tool, file: &Path, which: &str) -> anyhow::Result<()> {
     eprintln!("--- build {} ({which})", tool.name);
     watch(&mut go, tool.name)?;
     std::fs::rename(&partial, file).with_context(|| format!("cannot write {}", file.display()))?;
-    eprintln!("    {} is there after {:.0} s", tool.name, began.elapsed().as_secs_f64());
+    eprintln!("    built {} in {:.0} s", tool.name, began.elapsed().as_secs_f64());
     Ok(())
 }
 

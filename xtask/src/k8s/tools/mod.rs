@@ -51,7 +51,7 @@ pub fn of_a_cluster() -> Vec<String> {
 pub fn ensure(only: &[String], sources: bool) -> anyhow::Result<PathBuf> {
     for name in only {
         let names = TOOLS.map(|tool| tool.name).join(", ");
-        ensure!(TOOLS.iter().any(|tool| tool.name == name), "there is no program {name}; there are {names}");
+        ensure!(TOOLS.iter().any(|tool| tool.name == name), "unknown program {name}; available: {names}");
     }
     let wanted = TOOLS.iter().filter(|tool| only.is_empty() || only.iter().any(|name| name == tool.name));
     let mut missing = Vec::new();

@@ -20,7 +20,7 @@ pub fn cache() -> anyhow::Result<PathBuf> {
         .or_else(|| folder("XDG_CACHE_HOME").map(|cache| cache.join("holdfast")))
         .or_else(|| folder("HOME").map(|home| home.join(".cache/holdfast")));
     Ok(std::path::absolute(
-        cache.context("set HOLDFAST_CACHE to a folder for the programs of a cluster")?.join("k8s"),
+        cache.context("set HOLDFAST_CACHE to a directory for the cluster's programs")?.join("k8s"),
     )?)
 }
 

@@ -14,11 +14,14 @@ const VARIABLE: &str = "HOLDFAST_CHART_TOOLS";
 /// Render the Helm chart in every shape, by Helm 3 and 4, and look at what comes out.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "The first run fetches Helm, kubeconform and the schemas of Kubernetes (100 MB, a minute): Python and Go \
-                        must be there.\nOne test:  cargo xtask chart -- scaling\nThe tools alone:  cargo xtask chart --tools"
+    after_help = "The first run downloads Helm, kubeconform and the Kubernetes schemas (100 MB, about a minute). Needs Python and Go.
+
+Examples:
+  cargo xtask chart -- scaling    # run one test
+  cargo xtask chart --tools       # only download the tools"
 )]
 pub struct Args {
-    /// Fetch what is missing and print where it is, with `helm3` and `helm4` in it
+    /// Download missing tools and print their directory, which contains `helm3` and `helm4`
     #[arg(long)]
     tools: bool,
     /// Only tests whose name contains this

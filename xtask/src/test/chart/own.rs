@@ -30,7 +30,7 @@ pub fn schemas(from: &Path, into: &Path) -> anyhow::Result<()> {
 
 fn read(file: &Path) -> anyhow::Result<Value> {
     let text = std::fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
-    serde_json::from_slice(&text).with_context(|| format!("{} is no schema", file.display()))
+    serde_json::from_slice(&text).with_context(|| format!("{} is not a schema", file.display()))
 }
 
 /// The definitions that a schema comes to by its references, which lead into itself afterwards.

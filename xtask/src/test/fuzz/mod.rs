@@ -24,19 +24,23 @@ const WATCHED: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-le
 /// Let a fuzzer try to break everything that reads bytes: rows, frames, bodies, configuration.
 #[derive(Debug, clap::Args)]
 #[command(
-    after_help = "Each reader is tried on one core, beginning with the stored rows of every release and with what was learned \
-                  before (target/fuzz).\nAn input that breaks one is kept in tests/fuzz/kept, and `cargo test --test fuzz` fails \
-                  until it is mended.\nThe first build takes some minutes; a C++ compiler is needed.\n\nExamples:\n  cargo xtask fuzz \
-                  --seconds 60\n  cargo xtask fuzz session-replay peer-calls\n  cargo xtask fuzz --seconds 1 --keep"
+    after_help = "Each target runs on one core, seeded with the stored rows of every release and the corpus in target/fuzz. A
+crashing input is saved in tests/fuzz/kept, and `cargo test --test fuzz` fails until the bug is fixed. The first
+build takes several minutes and needs a C++ compiler.
+
+Examples:
+  cargo xtask fuzz --seconds 60
+  cargo xtask fuzz session-replay peer-calls
+  cargo xtask fuzz --seconds 1 --keep"
 )]
 pub struct Args {
-    /// Which readers [default: all]
+    /// Fuzz targets [default: all]
     #[arg(value_name = "READER")]
     readers: Vec<String>,
-    /// How long each
+    /// Seconds per target
     #[arg(long, default_value_t = 600, value_name = "SECONDS")]
     seconds: u32,
-    /// Write the shortest of what was learned to tests/fuzz/corpus: the next fuzzer begins with it, and the gate reads it
+    /// Write the minimized corpus to tests/fuzz/corpus, which seeds later runs and is replayed in CI
     #[arg(long)]
     keep: bool,
 }
@@ -51,12 +55,12 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let engine = build()?;
     let known = readers(&engine)?;
     if let Some(unknown) = args.readers.iter().find(|name| !known.contains(name)) {
-        bail!("no reader is called {unknown}; there are: {}", known.join(" "));
+        bail!("unknown target {unknown}; available: {}", known.join(" "));
     }
     let wanted = if args.readers.is_empty() { known } else { args.readers.clone() };
     let seeds = corpus::seeds()?;
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    eprintln!("--- {} readers, {} s each, {cores} at once", wanted.len(), args.seconds);
+    eprintln!("--- {} targets, {} s each, {cores} in parallel", wanted.len(), args.seconds);
     let (next, broken) = (Mutex::new(wanted.iter()), Mutex::new(Vec::new()));
     println!("{:<16} {:>12} {:>9} {:>8}", "reader", "tried", "branches", "inputs");
     std::thread::scope(|scope| {
@@ -72,7 +76,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         }
     });
     let broken = broken.into_inner().unwrap_or_default();
-    ensure!(broken.is_empty(), "{} readers were broken:\n{}", broken.len(), broken.join("\n"));
+    ensure!(broken.is_empty(), "{} targets failed:\n{}", broken.len(), broken.join("\n"));
     if args.keep { wanted.iter().try_for_each(|name| corpus::distil(&engine, name)) } else { Ok(()) }
 }
 
@@ -91,10 +95,12 @@ fn build() -> anyhow::Result<PathBuf> {
     let engine = step::root().join("tests/fuzz/engine");
     // The same versions as everywhere; cargo adds the fuzzer's own.
     std::fs::copy(step::root().join("Cargo.lock"), engine.join("Cargo.lock"))?;
-    let version = Command::new("rustc").arg("-vV").output().context("rustc answers")?;
+    let version = Command::new("rustc").arg("-vV").output().context("cannot run rustc")?;
     let version = String::from_utf8_lossy(&version.stdout).into_owned();
-    let host =
-        version.lines().find_map(|line| line.strip_prefix("host: ")).context("rustc names its host")?;
+    let host = version
+        .lines()
+        .find_map(|line| line.strip_prefix("host: "))
+        .context("rustc did not report its host")?;
     // Named, so that what runs while building is not watched: nothing would take its counts.
     let mut cargo = step::cargo(&["build", "--release", "--target", host, "--manifest-path"]);
     cargo.arg(engine.join("Cargo.toml")).arg("--target-dir").arg(folder()).env("RUSTFLAGS", WATCHED);
@@ -108,8 +114,10 @@ fn readers(engine: &Path) -> anyhow::Result<Vec<String>> {
     let mut engine = Command::new(std::path::absolute(engine)?);
     let said = engine.arg("-runs=1").env("HOLDFAST_FUZZ", "").current_dir(folder()).output()?;
     let said = String::from_utf8_lossy(&said.stderr).into_owned();
-    let names =
-        said.lines().find_map(|line| line.split_once("names one of: ")).context("it lists its readers")?;
+    let names = said
+        .lines()
+        .find_map(|line| line.split_once("names one of: "))
+        .context("the fuzzer did not list its targets")?;
     Ok(names.1.split_whitespace().map(str::to_owned).collect())
 }
 
@@ -133,7 +141,7 @@ fn tried(engine: &Path, name: &str, (seeds, seconds): (&Path, u32)) -> anyhow::R
     let Some(input) = input else { bail!("the fuzzer ended with {status}, see {}", log.display()) };
     corpus::keep(name, &std::fs::read(input)?)?;
     let why = said.lines().find(|line| line.contains("panicked at") || line.contains("ERROR: libFuzzer"));
-    bail!("{}; kept in tests/fuzz/kept/{name}.hex, see {}", why.unwrap_or("it broke"), log.display())
+    bail!("{}; kept in tests/fuzz/kept/{name}.hex, see {}", why.unwrap_or("it crashed"), log.display())
 }
 
 /// What was tried, which branches were met, and how many inputs that took: from a line such as

@@ -166,5 +166,5 @@ fn field(row: &Fields<'_>) -> Result<&'static str, DecodeError> {
 }
 
 fn wants(row: &Fields<'_>) -> Result<&'static str, DecodeError> {
-    row.str(WANTS).map(|text| keep(&text, "is not what its owner takes"))
+    row.str(WANTS).map(|text| keep(&text, "is invalid"))
 }

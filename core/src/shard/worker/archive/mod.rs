@@ -273,8 +273,8 @@ impl Sealing {
             let range = (at, self.last);
             match reading::rows(&*self.rows, &self.id, &self.chain, range, limits::PAGE_EVENTS).await {
                 Ok(page) if !page.is_empty() => return Ok(page),
-                Ok(_) => tracing::warn!("a record could not be made yet, an event is missing; trying again"),
-                Err(error) => tracing::warn!(error = %error, "a record could not be made yet; trying again"),
+                Ok(_) => tracing::warn!("cannot archive a record yet because an event is missing; retrying"),
+                Err(error) => tracing::warn!(error = %error, "could not archive a record; retrying"),
             }
             if let Ok(Some(proof)) = reading::proof(&*self.rows, &self.id).await {
                 return Err(proof);

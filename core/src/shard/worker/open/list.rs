@@ -34,13 +34,13 @@ impl Worker {
         let active = match result {
             Ok(active) => active,
             Err(error) => {
-                tracing::warn!(shard = self.shard, error = %error, "the active list could not be read; trying again");
+                tracing::warn!(shard = self.shard, error = %error, "could not read the active list; retrying");
                 return self.list_again();
             }
         };
         let later = |(place, _): &(ListPosition, JournalId)| place.epoch > self.epoch;
         if active.mark.epoch > self.epoch || active.rows.iter().any(later) {
-            tracing::error!(shard = self.shard, "a later owner has written the list: this node is deposed");
+            tracing::error!(shard = self.shard, "a newer owner wrote the active list: this node was evicted");
             self.deposed = true;
             return;
         }

@@ -152,5 +152,5 @@ impl<'a> View<'a> {
 }
 
 fn unstamp(table: Table, stored: &[u8]) -> Result<(&[u8], i64), StorageError> {
-    key::unstamp(table, stored).ok_or_else(|| StorageError::Corrupted("a row without its timestamp".into()))
+    key::unstamp(table, stored).ok_or_else(|| StorageError::Corrupted("a row has no timestamp".into()))
 }

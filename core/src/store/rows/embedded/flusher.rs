@@ -167,7 +167,7 @@ fn reopen(shared: &Shared) -> bool {
                 (shared.options.die)(&e.to_string());
                 return false;
             }
-            Err(e) => tracing::error!(error = %e, "store.reopen failed; it is tried again"),
+            Err(e) => tracing::error!(error = %e, "store.reopen failed; retrying"),
         }
     }
 }

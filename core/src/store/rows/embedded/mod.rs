@@ -96,7 +96,7 @@ impl std::fmt::Debug for Options {
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     /// Another process has it.
-    #[error("{dir} is in use by process {pid}: stop that process, or give this one a directory of its own")]
+    #[error("{dir} is in use by process {pid}: stop that process or use a different directory")]
     Locked {
         /// The directory.
         dir: String,
@@ -114,7 +114,9 @@ pub enum OpenError {
         detail: String,
     },
     /// The file has a format of another release.
-    #[error("{name} has store format {found}, this release knows {known}: start the release that wrote it")]
+    #[error(
+        "{name} has store format {found}, but this release supports {known}: start the release that wrote it"
+    )]
     Format {
         /// The file.
         name: String,
@@ -250,7 +252,7 @@ impl Shared {
         if !passes {
             let name = self.place.name();
             (self.options.die)(&format!(
-                "{name} is damaged: {error}. Restore a backup; it is kept as it is."
+                "{name} is damaged: {error}. Restore a backup; the file was left unchanged."
             ));
         }
         passes
@@ -258,7 +260,7 @@ impl Shared {
 
     /// No new input is admitted until the answer is dropped; what is in hand is repeated.
     fn outage(&self, error: &dyn std::fmt::Display) -> Outage<'_> {
-        tracing::error!(error = %error, "store.access failed; it is repeated until it succeeds");
+        tracing::error!(error = %error, "store.access failed; retrying until it succeeds");
         self.stats.outages.fetch_add(1, Ordering::Relaxed);
         Outage(&self.stats)
     }
@@ -350,7 +352,7 @@ fn now() -> std::time::Instant {
 /// A store without its threads would hang everybody: a panic there, say over a damaged page, ends the process.
 fn guard_against_panic(shared: &Shared, run: impl FnOnce()) {
     if std::panic::catch_unwind(std::panic::AssertUnwindSafe(run)).is_err() {
-        (shared.options.die)("an assertion failed in a thread of the store");
+        (shared.options.die)("an assertion failed in a store thread");
         shared.writes.close();
         shared.reads.close();
         shared.handover.close();
@@ -389,7 +391,7 @@ impl Rows for Embedded {
         let queued = self.shared.reads.push(Read { slice, reply }, Weight { ops: 1, bytes: 0 });
         Box::pin(async move {
             queued.map_err(|why| ReadError(why.to_string()))?;
-            answer.await.unwrap_or_else(|_| Err(ReadError("the store ended".into())))
+            answer.await.unwrap_or_else(|_| Err(ReadError("the store has shut down".into())))
         })
     }
 
@@ -425,5 +427,5 @@ impl Rows for Embedded {
 }
 
 fn lost() -> WriteError {
-    WriteError::Unknown("the store ended".into())
+    WriteError::Unknown("the store has shut down".into())
 }

@@ -39,7 +39,7 @@ pub(super) fn step(shared: &Shared, patience: Option<Duration>) -> bool {
 fn answer(shared: &Shared, reads: Vec<Read>) {
     let guard = shared.database.read();
     let Some(database) = guard.as_ref() else {
-        return refuse(reads, &ReadError("the store is being opened again".into()));
+        return refuse(reads, &ReadError("the store is being reopened".into()));
     };
     // One view serves all that waited: it is taken after they came in, so it holds every write they may rely on. It is
     // taken together with the layers over it; what is flushed in between would be in neither or, harmless, in both.
@@ -91,7 +91,7 @@ pub(super) fn all_fences(database: &redb::Database) -> Result<Vec<FenceKey>, Err
     for row in rows.range::<&[u8]>(&range.start[..]..&range.end[..])? {
         let (at, _) = row?;
         let parsed = key::split(at.value()).and_then(|(partition, number)| fences::parse(partition, number));
-        found.push(parsed.ok_or_else(|| StorageError::Corrupted("a fence that names nobody".into()))?);
+        found.push(parsed.ok_or_else(|| StorageError::Corrupted("a fence has an invalid key".into()))?);
     }
     Ok(found)
 }
@@ -133,7 +133,7 @@ fn page(
     let mut bytes = 0;
     walk(over, view, keys.range(), |at, stored| {
         let (value, _) = key::unstamp(slice.table, stored)
-            .ok_or_else(|| StorageError::Corrupted("a row without its timestamp".into()))?;
+            .ok_or_else(|| StorageError::Corrupted("a row has no timestamp".into()))?;
         let clustering = &at[keys.prefix..];
         bytes += clustering.len() + value.len();
         if page.rows.len() == limit(slice) || (!page.rows.is_empty() && bytes > slice.bytes) {

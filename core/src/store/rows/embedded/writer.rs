@@ -50,7 +50,7 @@ impl Writer {
         while self.step() == Step::Next {}
         // Whoever still comes is told at once.
         self.shared.writes.close();
-        self.group.fail("the store ended");
+        self.group.fail("the store has shut down");
         for job in self.shared.writes.extract(|_| true) {
             job.refuse(Refused::Closing);
         }
@@ -74,7 +74,7 @@ impl Writer {
                 Step::Next
             }
             Err(Ended) => {
-                self.group.fail("the store ended");
+                self.group.fail("the store has shut down");
                 Step::Stop
             }
         }

@@ -101,7 +101,9 @@ impl Keeper {
     async fn fence(&self, generation: u32, incarnation: Incarnation) -> Result<(), Unable> {
         let of = rows::FenceKey { generation, number: incarnation.0 };
         let stored = self.rows.fence(of).await;
-        stored.map_err(|error| Unable::Unknown(format!("its fence is not known to be stored: {error}")))?;
+        stored.map_err(|error| {
+            Unable::Unknown(format!("the outcome of its fence write is unknown: {error}"))
+        })?;
         self.propose(Command::Fenced { incarnation }).await.map(drop)
     }
 
@@ -116,7 +118,9 @@ impl Keeper {
         match self.cluster.propose(command, WITHIN).await {
             Ok(answer) => Ok(answer != Answer::Unchanged),
             // It has changed since it was looked at.
-            Err(ProposeError::Refused(Refusal::NotGone)) => Err(not_now("it has come back meanwhile")),
+            Err(ProposeError::Refused(Refusal::NotGone)) => {
+                Err(not_now("the node has rejoined in the meantime"))
+            }
             Err(ProposeError::Refused(refusal)) => Err(not_now(&refusal.to_string())),
             Err(error @ (ProposeError::NoLeader | ProposeError::Busy)) => Err(not_now(&error.to_string())),
             Err(error @ ProposeError::Unknown) => Err(Unable::Unknown(error.to_string())),

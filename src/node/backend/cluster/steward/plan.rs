@@ -10,9 +10,9 @@ pub(super) fn drain(map: &Map, node: &NodeName) -> Result<Option<Command>, Unabl
     let (incarnation, state) = life(map, node)?;
     match state {
         State::Draining => Ok(None),
-        State::Deposed | State::Gone => Err(not_now("it is not up: it owns nothing that it could give")),
+        State::Deposed | State::Gone => Err(not_now("the node is not up, so it has no shards to hand over")),
         State::Up if map.in_state(State::Up).all(|up| up == incarnation) => {
-            Err(not_now("no other node is up that could take its shards"))
+            Err(not_now("no other node is up to take over its shards"))
         }
         State::Up => Ok(Some(Command::Drain { incarnation })),
     }
@@ -24,7 +24,9 @@ pub(super) fn undrain(map: &Map, node: &NodeName) -> Result<Option<Command>, Una
     let (incarnation, state) = life(map, node)?;
     match state {
         State::Up => Ok(None),
-        State::Deposed | State::Gone => Err(not_now("it is not up: start it, and it takes shards again")),
+        State::Deposed | State::Gone => {
+            Err(not_now("the node is not up; start it and it will accept shards again"))
+        }
         State::Draining => Ok(Some(Command::Depose { incarnation, reason: Reason::Operator })),
     }
 }
@@ -49,7 +51,7 @@ pub(super) fn remove(
         return Err(Unable::NoSuchNode);
     }
     if node == me || known.is_some_and(|(_, state)| state.owns()) {
-        return Err(not_now("it is up: stop it first, and it gives its shards away"));
+        return Err(not_now("the node is up; stop it first so that it hands over its shards"));
     }
     let fence = known.filter(|(_, state)| *state == State::Deposed).map(|(life, _)| life);
     Ok(Removal { fence, forget: known.is_some() })

@@ -72,7 +72,7 @@ fn format(database: &Database) -> Result<Option<u32>, Error> {
 pub(in super::super) fn applied(database: &Database) -> Result<u64, Error> {
     let log = database.begin_read()?.open_table(LOG)?;
     let applied = log.get("applied")?.map(|value| value.value());
-    applied.ok_or_else(|| Error::Corrupted("the database does not say what it holds of its log".into()))
+    applied.ok_or_else(|| Error::Corrupted("the database has no write-ahead log position".into()))
 }
 
 /// Makes a transaction durable together with everything before it, and ready for a quick start after a kill.

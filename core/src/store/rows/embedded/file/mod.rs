@@ -27,7 +27,7 @@ pub type Die = Arc<dyn Fn(&str) + Send + Sync>;
 #[must_use]
 pub fn die() -> Die {
     Arc::new(|message| {
-        let _ = writeln!(io::stderr(), "holdfast: the store failed and the process ends: {message}");
+        let _ = writeln!(io::stderr(), "holdfast: fatal store error, exiting: {message}");
         std::process::exit(EXIT_STORE_FAILED);
     })
 }
