@@ -56,7 +56,7 @@ fn every_alert_leads_to_what_it_means_and_what_to_do() {
         assert_eq!(*url, format!("docs/runbook/alerts.md#{}", alert.to_lowercase()));
         let section =
             sections.get(alert.as_str()).unwrap_or_else(|| panic!("docs/runbook/alerts.md lacks {alert}"));
-        for part in ["**Means**", "**You see**", "**Check**", "**Do**"] {
+        for part in ["**Meaning**", "**Impact**", "**Check**", "**Action**"] {
             assert!(section.contains(part), "{alert} in docs/runbook/alerts.md lacks {part}");
         }
     }

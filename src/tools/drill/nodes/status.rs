@@ -188,7 +188,7 @@ mod tests {
         };
         assert_eq!(status.missing().count(), 0);
         status.nodes[1].shards = 1;
-        assert_eq!(status.missing().collect::<Vec<_>>(), ["n2 waits for its share of the shards"]);
+        assert_eq!(status.missing().collect::<Vec<_>>(), ["n2 is waiting for its share of the shards"]);
         status.nodes[1].state = "deposed".into();
         status.shards[0].owner = None;
         status.raft.leader = None;

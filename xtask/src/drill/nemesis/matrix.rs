@@ -89,6 +89,6 @@ mod tests {
         assert_eq!(met(&struck(Fault::StoreNode), &talks)[&Phase::Offered], 2);
         let mut matrix = Matrix::default();
         (0..2).for_each(|_| matrix.add(Fault::Kill, &met(&struck(Fault::Kill), &talks)));
-        assert!(matrix.to_string().ends_with("fewest 0, together 4\n"), "{matrix}");
+        assert!(matrix.to_string().ends_with("minimum 0, total 4\n"), "{matrix}");
     }
 }
