@@ -145,8 +145,8 @@ pub async fn run(
     let certificates = doors.certificates();
     let (version, node) = (env!("CARGO_PKG_VERSION"), &settings.node.name);
     match settings.node.role {
-        Role::Node => tracing::info!(version, node, "the node starts"),
-        Role::Edge => tracing::info!(version, node, "the edge starts"),
+        Role::Node => tracing::info!(version, node, "starting the node"),
+        Role::Edge => tracing::info!(version, node, "starting the edge"),
     }
     runtime.beside(Box::new(crate::outbound::http_client::check_root_certificates));
     let serving = Serving::new(Arc::clone(&runtime));

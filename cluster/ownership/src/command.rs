@@ -121,28 +121,28 @@ pub enum Answer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Refusal {
     /// Everything but `Found` needs a founded map.
-    #[error("the map is not founded yet")]
+    #[error("the cluster is not bootstrapped yet")]
     NotFounded,
     /// A map is founded once.
-    #[error("the map was founded before, with another generation or number of shards")]
+    #[error("the cluster was already bootstrapped with a different generation or number of shards")]
     AlreadyFounded,
     /// A field breaks its bound.
-    #[error("a field of the command breaks its bound")]
+    #[error("a field of the command exceeds its limit")]
     Malformed,
     /// No life of this number was ever given.
-    #[error("this incarnation was never given")]
+    #[error("unknown incarnation")]
     UnknownIncarnation,
     /// A fence is reported for a life that nobody deposed.
-    #[error("this incarnation is not deposed")]
+    #[error("this incarnation has not been evicted")]
     NotDeposed,
     /// The release is too old for a cluster that has raised its level, or a level is asked for that not all announce.
-    #[error("not every node understands this level")]
+    #[error("not every node supports this level")]
     LevelNotAnnounced,
     /// Levels are never lowered.
-    #[error("the level is higher already")]
+    #[error("the level is already higher")]
     LevelLowered,
     /// The map holds as many nodes or unfenced lives as it may.
-    #[error("the map is full: forget nodes, or let the store take the fences")]
+    #[error("the ownership map is full: remove nodes, or wait until the fences are stored")]
     Full,
     /// A node that lives cannot be forgotten.
     #[error("the node is not gone")]

@@ -20,7 +20,7 @@ pub enum JoinError {
     #[error(transparent)]
     Open(#[from] OpenError),
     /// Nobody who was asked let it in, in time.
-    #[error("none of the nodes that were asked let this node join in time: {0}")]
+    #[error("no seed node admitted this node in time: {0}")]
     NobodyAnswered(String),
     /// The directory holds the log of another cluster.
     #[error("this node's directory belongs to another cluster")]
@@ -60,7 +60,7 @@ impl Cluster {
         }
         let mut changed = self.changed();
         let known = changed.wait_for(|_| self.map().map.is_founded());
-        let late = |_| JoinError::NobodyAnswered("the map did not arrive".to_owned());
+        let late = |_| JoinError::NobodyAnswered("the ownership map was not received".to_owned());
         timeout_at(until, known).await.map_err(late)?.map(drop).map_err(late_watch)
     }
 
@@ -88,7 +88,7 @@ impl Cluster {
             let _ = timeout_at(soon, std::future::pending::<()>()).await;
         }
         let said: Vec<String> = said.iter().map(|(address, why)| format!("{address}: {why}")).collect();
-        let nobody = || "there is nobody to ask".to_owned();
+        let nobody = || "there are no seed nodes".to_owned();
         Err(JoinError::NobodyAnswered(if said.is_empty() { nobody() } else { said.join("; ") }))
     }
 
@@ -112,10 +112,10 @@ impl Cluster {
                 Ok(Tried::Told(Told::Admitted { cluster })) => return Ok(cluster),
                 Ok(Tried::Told(Told::Elsewhere(Some((id, leader))))) => (to, at) = (Some(id), leader),
                 Ok(Tried::Told(Told::Elsewhere(None))) => return Err("it knows no leader".to_owned()),
-                Ok(Tried::NotSent(why)) => return Err(format!("it was not reached: {why}")),
-                Ok(Tried::Told(Told::Unknown)) => return Err("it did not say".to_owned()),
+                Ok(Tried::NotSent(why)) => return Err(format!("it is unreachable: {why}")),
+                Ok(Tried::Told(Told::Unknown)) => return Err("it gave no definite response".to_owned()),
                 Ok(Tried::Told(told)) => return Err(format!("{told:?}")),
-                Err(_) => return Err("it did not answer in time".to_owned()),
+                Err(_) => return Err("it timed out".to_owned()),
             }
         }
         Err("the leader keeps changing".to_owned())

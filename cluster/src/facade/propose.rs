@@ -16,7 +16,7 @@ use crate::transport::Peer;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
     /// The map refused it. Nothing changed.
-    #[error("refused: {0}")]
+    #[error("rejected: {0}")]
     Refused(#[from] Refusal),
     /// It may be applied, now or later. Proposing it again is safe.
     #[error("the outcome is unknown")]
@@ -25,7 +25,7 @@ pub enum ProposeError {
     #[error("no leader was reached; nothing was proposed")]
     NoLeader,
     /// Too many proposals of this node wait already. Nothing was sent.
-    #[error("too many proposals wait; nothing was proposed")]
+    #[error("too many pending proposals; nothing was proposed")]
     Busy,
 }
 

@@ -26,7 +26,7 @@ pub(super) fn open(connection: Connection) -> io::Result<Tunnel> {
     if !parts.read_buf.is_empty() {
         return Err(io::Error::new(
             io::ErrorKind::InvalidData,
-            "the other side spoke before the hello was over",
+            "the other side sent data before the handshake finished",
         ));
     }
     may_stall(&parts.io, limits::TUNNEL_STALLED)?;

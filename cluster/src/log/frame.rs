@@ -65,11 +65,11 @@ pub fn decode(bytes: &[u8], before: Option<u64>) -> Found {
         return Found::Bad("a wrong checksum");
     }
     if before.is_some_and(|before| number(frame) != before + 1) {
-        return Found::Bad("a frame out of its order");
+        return Found::Bad("an out-of-order frame");
     }
     match frame[HEADER..].split_first().map(|(version, body)| (*version, postcard::from_bytes(body))) {
         Some((VERSION, Ok(ops))) => Found::Frame { ops, bytes: frame.len() },
-        _ => Found::Bad("a form that this release does not know"),
+        _ => Found::Bad("a format that this release does not support"),
     }
 }
 

@@ -30,7 +30,7 @@ impl Identity {
     pub fn open(dir: &Path) -> Result<Self, OpenError> {
         let path = dir.join(FILE);
         match std::fs::read(&path) {
-            Ok(bytes) => decode(&bytes).ok_or_else(|| damaged(&path, dir, "it is not an identity")),
+            Ok(bytes) => decode(&bytes).ok_or_else(|| damaged(&path, dir, "it is not a valid identity file")),
             Err(error) if error.kind() == io::ErrorKind::NotFound => Self::draw(dir),
             Err(source) => Err(OpenError::Io { path, source }),
         }
@@ -43,7 +43,7 @@ impl Identity {
             .flatten()
             .any(|entry| entry.path().extension().is_some_and(|ending| ending == "wal"));
         if has_log {
-            return Err(damaged(&path, dir, "it is missing beside a log"));
+            return Err(damaged(&path, dir, "it is missing although a log exists"));
         }
         let drawn = Self { member: random_u64(), cluster: None };
         drawn.save(dir).map_err(OpenError::io(&path))?;

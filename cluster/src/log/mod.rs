@@ -70,7 +70,7 @@ pub struct Contents {
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     /// Another process has the directory.
-    #[error("{0} is in use by another process: stop that one, or give this node a directory of its own")]
+    #[error("{0} is in use by another process: stop that process or use a different directory")]
     InUse(PathBuf),
     /// The disk answered with an error.
     #[error("{path}: {source}")]
@@ -82,8 +82,8 @@ pub enum OpenError {
     },
     /// What was durable has changed or is missing.
     #[error(
-        "{path} is damaged at byte {at}: {what}. The member must not go on with less than it promised: keep a copy, \
-         then empty the directory {dir}, and the node joins again as a new member"
+        "{path} is damaged at byte {at}: {what}. A Raft member cannot continue with a partial log: keep a \
+         copy, then empty the directory {dir}, and the node joins again as a new member"
     )]
     Damaged {
         /// Which file.
@@ -134,7 +134,7 @@ impl Wal {
     /// is behind by a whole queue.
     pub fn submit(&self, ops: Vec<Op>, done: impl FnOnce(std::io::Result<()>) + Send + 'static) {
         if let Err(lost) = self.jobs.send(Job { ops, done: Box::new(done) }) {
-            (lost.0.done)(Err(std::io::Error::other("the log's writer has ended")));
+            (lost.0.done)(Err(std::io::Error::other("the Raft log writer has stopped")));
         }
     }
 }

@@ -78,7 +78,7 @@ impl Core {
                 let voters = ChangeMembers::AddVoterIds(BTreeSet::from([learner.id]));
                 self.raft().change_membership(voters, true).await.map_or_else(told, |_| Told::Done)
             }
-            None if named.is_empty() => Told::Impossible(format!("{name} is no member")),
+            None if named.is_empty() => Told::Impossible(format!("{name} is not a member")),
             None => Told::Done,
         }
     }
@@ -106,7 +106,7 @@ impl Core {
     async fn transfer(&self, name: &NodeName) -> Told {
         let members = self.members();
         let Some(voter) = members.iter().find(|at| at.votes && at.peer.name.as_ref() == Some(name)) else {
-            return Told::Impossible(format!("{name} has no vote"));
+            return Told::Impossible(format!("{name} is not a voter"));
         };
         if self.leader().map(|(id, _)| id) != Some(self.me()) {
             return Told::Elsewhere(self.leader());

@@ -61,7 +61,7 @@ impl Storage {
         self.wal.submit(vec![op], move |result| {
             let _ = done.send(result);
         });
-        waiting.await.unwrap_or_else(|_| Err(io::Error::other("the log's writer has ended")))
+        waiting.await.unwrap_or_else(|_| Err(io::Error::other("the Raft log writer has stopped")))
     }
 }
 

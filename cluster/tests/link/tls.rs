@@ -162,7 +162,7 @@ async fn what_waits_says_why_it_waits() {
     assert_eq!(fault(&dialer, &b.addr.to_string()).await, TlsFault::Issuer);
     let again = dialer.dial(&b.addr.to_string(), to("b"), ConnectionKind::Beats).await.unwrap_err();
     assert!(matches!(again, DialError::HeldBack { .. }), "{again:?}");
-    assert!(again.to_string().contains("no authority in this node's tls_ca"), "{again}");
+    assert!(again.to_string().contains("not signed by a CA in this node's tls_ca"), "{again}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -91,7 +91,7 @@ impl Detector {
         if let Some(thread) = thread
             && thread.join().is_err()
         {
-            tracing::error!("the detector's thread panicked");
+            tracing::error!("the failure detector thread panicked");
         }
     }
 }

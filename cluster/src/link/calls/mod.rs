@@ -41,10 +41,10 @@ pub enum NotSent {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unknown {
     /// No answer by the deadline.
-    #[error("no answer by the deadline")]
+    #[error("no response before the deadline")]
     Deadline,
     /// The connection died before the answer came.
-    #[error("the link died before the answer")]
+    #[error("the link failed before the response")]
     LinkLost,
     /// The peer's handler failed while at it.
     #[error("the peer failed while handling it")]
@@ -53,7 +53,7 @@ pub enum Unknown {
 
 /// The peer's handler said no.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("refused with code {code}")]
+#[error("rejected with code {code}")]
 pub struct Refused {
     /// Whatever the two handlers mean by it.
     pub code: u16,

@@ -37,10 +37,10 @@ pub enum DialError {
     #[error("the host is unreachable")]
     Unreachable,
     /// Nothing answered in time, the name is unknown, or this node has no network itself.
-    #[error("no answer: {0}")]
+    #[error("no response: {0}")]
     Silent(String),
     /// A hello to this peer was refused a moment ago; nothing was tried.
-    #[error("the last hello was refused ({why}); the next one has to wait {} ms", .wait.as_millis())]
+    #[error("the last handshake was rejected ({why}); backing off for {} ms", .wait.as_millis())]
     HeldBack {
         /// Until the next may be tried.
         wait: Duration,

@@ -8,17 +8,15 @@ use rustls::{CertificateError, Error};
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TlsFault {
     /// This node speaks TLS, the other one does not.
-    #[error(
-        "the other node speaks no TLS and this one does: all nodes need a certificate, its key and tls_ca"
-    )]
+    #[error("this node uses TLS and the other does not: all nodes need a certificate, its key and tls_ca")]
     Plain,
     /// The other node speaks TLS, this one does not.
     #[error(
-        "the other node speaks TLS and this one does not: all nodes need a certificate, its key and tls_ca"
+        "the other node uses TLS and this one does not: all nodes need a certificate, its key and tls_ca"
     )]
     Wanted,
     /// Signed by nobody whom this node believes.
-    #[error("the other node's certificate comes from no authority in this node's tls_ca")]
+    #[error("the other node's certificate is not signed by a CA in this node's tls_ca")]
     Issuer,
     /// Not valid now.
     #[error("the other node's certificate has expired or is not valid yet: renew it, and compare the clocks")]
@@ -29,10 +27,10 @@ pub enum TlsFault {
     )]
     Name,
     /// None was shown.
-    #[error("the other side shows no certificate")]
+    #[error("the other side presented no certificate")]
     Missing,
     /// The other node says no; which certificate it dislikes and why stands in its own log.
-    #[error("the other node refuses this node's certificate ({0}): its log says why")]
+    #[error("the other node rejected this node's certificate ({0}): see its log")]
     Refused(String),
     /// Something else.
     #[error("TLS failed: {0}")]
@@ -56,7 +54,7 @@ impl TlsFault {
     /// What a handshake says that came to no end. Whoever does not believe a certificate may just go away.
     pub(crate) fn broken_off(error: io::Error) -> Self {
         Self::of(&error)
-            .unwrap_or_else(|| Self::Other(format!("the other side broke off the handshake ({error})")))
+            .unwrap_or_else(|| Self::Other(format!("the other side aborted the TLS handshake ({error})")))
     }
 
     fn of_certificate(why: &CertificateError) -> Self {

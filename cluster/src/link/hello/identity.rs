@@ -14,13 +14,13 @@ use crate::link::words::{ConnectionKind, PeerId};
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum IdentityError {
     /// A name is empty or too long.
-    #[error("the name of a node or a cluster has 1 to {} bytes", limits::NAME_BYTES)]
+    #[error("a node or cluster name must have 1 to {} bytes", limits::NAME_BYTES)]
     Name,
     /// No secret: anybody could prove it.
     #[error("the cluster's secret is empty")]
     Secret,
     /// Edges would hold the secret of nodes.
-    #[error("the secret of edges is the cluster's: an edge could speak as a node")]
+    #[error("the edge secret must differ from the cluster secret, or an edge could impersonate a node")]
     Shared,
 }
 

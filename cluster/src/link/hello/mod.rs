@@ -46,13 +46,13 @@ pub enum HelloRefusal {
     #[error("the other node belongs to another cluster")]
     Cluster,
     /// The dialer looks for another node.
-    #[error("another node answers at this address")]
+    #[error("a different node responds at this address")]
     Addressee,
     /// The dialer has the acceptor's name: itself, or a second node so named.
-    #[error("the node at this address has this node's own name")]
+    #[error("the node at this address has the same name as this node")]
     Itself,
     /// The dialer's name is empty or too long.
-    #[error("a node needs a name that is not too long")]
+    #[error("the node name is missing or too long")]
     Nameless,
     /// The acceptor does not serve this lane.
     #[error("the other node does not serve this lane")]
@@ -63,25 +63,25 @@ pub enum HelloRefusal {
 #[derive(Debug, thiserror::Error)]
 pub enum HelloError {
     /// The connection broke.
-    #[error("the connection broke during the hello: {0}")]
+    #[error("the connection failed during the handshake: {0}")]
     Io(std::io::Error),
     /// It took longer than [`limits::HELLO_WITHIN`].
-    #[error("no complete hello within {} ms", limits::HELLO_WITHIN.as_millis())]
+    #[error("the handshake timed out after {} ms", limits::HELLO_WITHIN.as_millis())]
     Late,
     /// TLS failed under the hello.
     #[error(transparent)]
     Tls(#[from] TlsFault),
     /// The other side does not speak this protocol.
-    #[error("no Holdfast peer answers there")]
+    #[error("the other side is not a Holdfast peer")]
     Foreign,
     /// The other side says that this node's secret is wrong.
-    #[error("the other node has another secret")]
+    #[error("the other node has a different secret")]
     Secret,
     /// This process holds no secret that proves the lane.
     #[error("this process has no secret for this lane")]
     Keyless,
     /// The other side could not prove the secret.
-    #[error("the other node could not prove the cluster's secret")]
+    #[error("the other node failed to authenticate with the cluster secret")]
     Impostor,
     /// The other side holds the secret and does not want this connection.
     #[error(transparent)]

@@ -63,9 +63,9 @@ impl Caller {
     /// Makes a call. Dropping the future gives up the answer, not the call.
     pub async fn call(&self, request: Request) -> Result<Response, CallError> {
         let (answer, answered) = oneshot::channel();
-        let full = |_| CallError::NotSent("too many calls wait for this member".to_owned());
+        let full = |_| CallError::NotSent("too many calls are queued for this member".to_owned());
         self.calls.try_send(Call { request, answer }).map_err(full)?;
-        answered.await.unwrap_or_else(|_| Err(CallError::Lost("this member stops".to_owned())))
+        answered.await.unwrap_or_else(|_| Err(CallError::Lost("this member is stopping".to_owned())))
     }
 }
 
@@ -125,7 +125,7 @@ impl Actor {
         match timeout(limits::SEND_WAIT, pipe.send(frame)).await {
             Ok(Ok(())) => self.pipe = Some(pipe),
             Ok(Err(broken)) => self.lose(&broken.0),
-            Err(_) => self.lose("the member takes nothing"),
+            Err(_) => self.lose("the member is not accepting data"),
         }
     }
 
@@ -147,7 +147,7 @@ impl Actor {
         let connecting = self.net.connect(self.to, &self.peer, self.lane, Purpose::Calls);
         match timeout(wait, connecting).await {
             Ok(connected) => connected.map_err(CallError::NotSent),
-            Err(_) => Err(CallError::NotSent(format!("{} does not answer", self.peer.address))),
+            Err(_) => Err(CallError::NotSent(format!("no response from {}", self.peer.address))),
         }
     }
 

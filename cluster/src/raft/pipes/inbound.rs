@@ -54,7 +54,7 @@ pub async fn snapshot(raft: &Raft, pipe: &mut dyn Pipe) -> Result<(), Broken> {
     }
     let snapshot: Vec<u8> = chunks.into_iter().flatten().collect();
     if snapshot.len() != bytes {
-        return Err(Broken("a snapshot of another length than it said".to_owned()));
+        return Err(Broken("a snapshot's length differs from the announced length".to_owned()));
     }
     let whole = Snapshot { meta: head.meta, snapshot };
     let response = raft.install_full_snapshot(head.vote, whole).await.map_err(|_| stopped())?;

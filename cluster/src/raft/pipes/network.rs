@@ -233,7 +233,7 @@ impl RaftNetworkV2<Types> for Client {
             sent = sending => match sent {
                 Ok(Ok(response)) => Ok(response),
                 Ok(Err(why)) => Err(StreamingError::Unreachable(Unreachable::from_string(why))),
-                Err(_) => Err(StreamingError::Unreachable(Unreachable::from_string("a snapshot took too long"))),
+                Err(_) => Err(StreamingError::Unreachable(Unreachable::from_string("a snapshot transfer timed out"))),
             },
         }
     }

@@ -18,20 +18,20 @@ pub async fn serve(core: Arc<Core>, from: Option<NodeName>, mut pipe: Box<dyn Pi
     let stop = core.net().stop.clone();
     let ended = stop.run_until_cancelled(greeted(&core, from.as_ref(), &mut *pipe)).await;
     if let Some(Err(broken)) = ended {
-        tracing::debug!(why = broken.0, "a pipe of a member ended");
+        tracing::debug!(why = broken.0, "a member's pipe closed");
     }
 }
 
 async fn greeted(core: &Arc<Core>, from: Option<&NodeName>, pipe: &mut dyn Pipe) -> Result<(), Broken> {
-    let silent = |_| Broken("nobody greeted".to_owned());
+    let silent = |_| Broken("no greeting was received".to_owned());
     let greeting: Greeting = decode(&timeout(limits::GREETING_WAIT, pipe.recv()).await.map_err(silent)??)?;
     if !core.is_meant_by(&greeting) {
-        return Err(Broken("another member or cluster was meant".to_owned()));
+        return Err(Broken("the greeting was for a different member or cluster".to_owned()));
     }
     match greeting.purpose {
         Purpose::Appends => inbound::appends(core.raft(), pipe).await,
         Purpose::Snapshot => {
-            let late = |_| Broken("a snapshot took too long".to_owned());
+            let late = |_| Broken("a snapshot transfer timed out".to_owned());
             timeout(limits::SNAPSHOT_WAIT, inbound::snapshot(core.raft(), pipe)).await.map_err(late)?
         }
         Purpose::Calls => calls((core, from), pipe, greeting.to.is_some()).await,
@@ -50,7 +50,7 @@ async fn calls(
             frame = pipe.recv(), if under_way.len() < limits::CALLS_SERVED => {
                 let (number, request): (u64, Request) = decode(&frame?)?;
                 if !named && !matches!(request, Request::Ask(_)) {
-                    return Err(Broken("a vote for whoever answers".to_owned()));
+                    return Err(Broken("a Raft request on a connection that names no member".to_owned()));
                 }
                 under_way.push(async move { (number, respond((core, from), request).await) });
             }
@@ -71,7 +71,7 @@ async fn respond((core, from): (&Core, Option<&NodeName>), request: Request) -> 
         Request::Ask(Ask::Propose(Command::Depose { incarnation, .. }))
             if from.is_some_and(|from| is_out(core, from, incarnation)) =>
         {
-            Response::Told(Told::Impossible("a node that is deposed itself deposes nobody".to_owned()))
+            Response::Told(Told::Impossible("an evicted node cannot evict other nodes".to_owned()))
         }
         Request::Ask(ask) => Response::Told(core.here(ask).await),
     }

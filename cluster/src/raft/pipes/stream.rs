@@ -79,7 +79,7 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
         if !expected {
             return self.first().await;
         }
-        let stalled = |_| Broken("the member does not answer".to_owned());
+        let stalled = |_| Broken("the member does not respond".to_owned());
         timeout(limits::APPEND_STALL, self.first()).await.map_err(stalled)?
     }
 
@@ -102,7 +102,7 @@ impl<'c, S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin> Appending
     async fn send(&mut self, request: &AppendEntriesRequest<Types>) -> Result<(), Broken> {
         let frame = encode(request)?;
         let mut pipe = self.client.pipe().take().ok_or_else(|| Broken("closed".to_owned()))?;
-        let full = |_| Broken("the member takes nothing".to_owned());
+        let full = |_| Broken("the member is not accepting data".to_owned());
         timeout(limits::SEND_WAIT, pipe.send(frame)).await.map_err(full)??;
         *self.client.pipe() = Some(pipe);
         self.waiting += 1;

@@ -182,9 +182,9 @@ async fn a_node_without_tls_or_of_another_authority_does_not_join_and_is_told_wh
     founder.cluster.bootstrap(1, 8, PATIENCE).await.expect("founded");
     let (plain, foreign) = (Half::start("b", None).await, Half::start("c", Some(&Authority::new())).await);
     let why = plain.join(&founder).await.expect_err("it speaks no TLS").to_string();
-    assert!(why.contains("the other node speaks TLS and this one does not"), "{why}");
+    assert!(why.contains("the other node uses TLS and this one does not"), "{why}");
     let why = foreign.join(&founder).await.expect_err("nobody believes it").to_string();
-    assert!(why.contains("no authority in this node's tls_ca"), "{why}");
+    assert!(why.contains("not signed by a CA in this node's tls_ca"), "{why}");
     until("the founder counts both", || founder.wires.dialer.counters().figures().refused_tls >= 2).await;
     // The reverse: a node with TLS that dials one without.
     let addr = plain.address.to_string();

@@ -347,7 +347,7 @@ async fn an_edge_with_another_secret_gets_nothing_and_says_why() {
     tokio::select! {
         _ = starting => panic!("it must not serve"),
         () = until("it says why", || {
-            life.waits_for().is_some_and(|why| why.contains("the other node has another secret"))
+            life.waits_for().is_some_and(|why| why.contains("the other node has a different secret"))
         }) => {}
     }
     // Nor does the right one make a node of anybody.
