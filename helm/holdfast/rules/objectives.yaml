@@ -1,5 +1,5 @@
-# Objectives: what is promised to people, and how fast a month's budget of misses is used.
-# Made from xtask/src/dashboards/slo.rs: `cargo xtask dashboards write` writes it again.
+# Service level objectives (SLOs) and error budget burn-rate alerts.
+# Generated from xtask/src/dashboards/slo.rs by `cargo xtask dashboards write`.
 groups:
   - name: holdfast-slo-quick
     rules:
@@ -299,8 +299,8 @@ groups:
             and holdfast:slo_errors:increase6h{slo="sends"} > 20)
         labels: {severity: critical, slo: sends}
         annotations:
-          summary: Clients have to repeat what they send.
-          description: '{{ $value | humanizePercentage }} lately in {{ $labels.job }}; over 30 days 0.1% are promised at most.'
+          summary: Sends are failing and clients have to retry them.
+          description: '{{ $labels.job }} recently missed the objective for {{ $value | humanizePercentage }} of events; the 30-day error budget is 0.1%.'
           runbook_url: docs/runbook/alerts.md#holdfastsendsnotacknowledged
       - alert: HoldfastSendsNotAcknowledged
         expr: |-
@@ -313,8 +313,8 @@ groups:
             and holdfast:slo_errors:increase3d{slo="sends"} > 20)
         labels: {severity: warning, slo: sends}
         annotations:
-          summary: Clients have to repeat what they send.
-          description: '{{ $value | humanizePercentage }} lately in {{ $labels.job }}; over 30 days 0.1% are promised at most.'
+          summary: Sends are failing and clients have to retry them.
+          description: '{{ $labels.job }} recently missed the objective for {{ $value | humanizePercentage }} of events; the 30-day error budget is 0.1%.'
           runbook_url: docs/runbook/alerts.md#holdfastsendsnotacknowledged
       - record: holdfast:slo_burn:rate1h
         labels: {slo: latency}
@@ -336,7 +336,7 @@ groups:
         labels: {severity: critical, slo: latency}
         annotations:
           summary: Acknowledgements take longer than half a second.
-          description: '{{ $value | humanizePercentage }} lately in {{ $labels.job }}; over 30 days 0.5% are promised at most.'
+          description: '{{ $labels.job }} recently missed the objective for {{ $value | humanizePercentage }} of events; the 30-day error budget is 0.5%.'
           runbook_url: docs/runbook/alerts.md#holdfastsendsslow
       - alert: HoldfastSendsSlow
         expr: |-
@@ -350,7 +350,7 @@ groups:
         labels: {severity: warning, slo: latency}
         annotations:
           summary: Acknowledgements take longer than half a second.
-          description: '{{ $value | humanizePercentage }} lately in {{ $labels.job }}; over 30 days 0.5% are promised at most.'
+          description: '{{ $labels.job }} recently missed the objective for {{ $value | humanizePercentage }} of events; the 30-day error budget is 0.5%.'
           runbook_url: docs/runbook/alerts.md#holdfastsendsslow
       - record: holdfast:slo_burn:rate1h
         labels: {slo: takeover}
@@ -379,8 +379,8 @@ groups:
             and holdfast:slo_errors:increase3d{slo="takeover"} > 0)
         labels: {severity: warning, slo: takeover}
         annotations:
-          summary: Conversations stood still for more than a second when a node was lost.
-          description: '{{ $value | humanizePercentage }} lately in {{ $labels.job }}; over 30 days 5% are promised at most.'
+          summary: Failovers take longer than one second.
+          description: '{{ $labels.job }} recently missed the objective for {{ $value | humanizePercentage }} of events; the 30-day error budget is 5%.'
           runbook_url: docs/runbook/alerts.md#holdfasttakeoversslow
       - record: holdfast:slo_burn:rate1h
         labels: {slo: queue}
@@ -405,6 +405,6 @@ groups:
             and holdfast:slo_errors:increase3d{slo="queue"} > 5)
         labels: {severity: warning, slo: queue}
         annotations:
-          summary: Customers wait for an agent for more than a minute, or give up.
-          description: '{{ $value | humanizePercentage }} lately in {{ $labels.job }}; over 30 days 10% are promised at most.'
+          summary: Customers wait more than a minute for an agent, or abandon the queue.
+          description: '{{ $labels.job }} recently missed the objective for {{ $value | humanizePercentage }} of events; the 30-day error budget is 10%.'
           runbook_url: docs/runbook/alerts.md#holdfastcustomerswaitlong

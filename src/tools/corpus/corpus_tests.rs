@@ -73,8 +73,8 @@ fn a_corpus_is_read_as_people_have_it() {
         assert_eq!(read(&text), wanted, "{text}");
     }
     for (text, told) in [
-        (line.replace("customer", "costumer"), "line 1 is no conversation: `costumer` is no side"),
-        ("id,side,text\n7,customer,a\n7,anget,b\n".to_owned(), "line 3: `anget` is no side"),
+        (line.replace("customer", "costumer"), "line 1 is not a conversation: invalid side `costumer`"),
+        ("id,side,text\n7,customer,a\n7,anget,b\n".to_owned(), "line 3: invalid side `anget`"),
         ("Hello there\n".to_owned(), "is neither JSON lines nor a table with the columns"),
     ] {
         let error = read(&text).unwrap_err();

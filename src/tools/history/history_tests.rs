@@ -107,7 +107,7 @@ fn what_is_no_history_is_refused() {
     assert!(all(newer).contains("version 9"));
     let mut cut = memory(&[Line::Transcript(Transcript { a: 1, s: 1, count: 1 })]);
     cut.truncate(cut.len() - 4);
-    assert!(all(&cut).contains("cut off"), "{}", all(&cut));
+    assert!(all(&cut).contains("truncated"), "{}", all(&cut));
     let mut odd = memory(&[]);
     odd.extend_from_slice(b"{\"what\":{}}\n");
     assert!(all(&odd).starts_with("line 2"));

@@ -150,7 +150,7 @@ fn a_keyspace_is_made_but_never_changed() {
     assert_eq!(decide("k", Some(&found), None), Ok(None));
     assert_eq!(decide("k", Some(&found), Some(&three)), Ok(None));
     let refused = decide("k", Some(&found), Some(&one)).expect_err("another replication");
-    assert!(refused.to_string().contains("replicated dc1:3, not dc1:1"), "{refused}");
+    assert!(refused.to_string().contains("replication dc1:3, not dc1:1"), "{refused}");
     let simple = keyspace(&Replication::Other("SimpleStrategy".into()), true);
     assert!(matches!(decide("k", Some(&simple), None), Err(SchemaError::Strategy { .. })));
     assert!(matches!(decide("k", Some(&keyspace(&three, false)), None), Err(SchemaError::NotDurable(_))));
