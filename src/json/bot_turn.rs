@@ -13,21 +13,21 @@ use crate::session::input;
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BotTurn {
-    /// What it does, in order.
+    /// Actions, in order.
     pub acts: Option<Vec<BotAct>>,
-    /// Its part is over, with this result, such as `agent` or `solved`.
+    /// Ends the bot's participation with this result, such as `agent` or `solved`.
     pub done: Option<String>,
 }
 
-/// One thing that a bot does.
+/// One bot action.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BotAct {
-    /// Says something.
+    /// Sends a message.
     pub say: Option<String>,
-    /// What is shown beside that.
+    /// Structured content shown with the message.
     pub content: Option<ContentJson>,
-    /// Notes userdata; an empty value removes the key.
+    /// Sets userdata; an empty value removes the key.
     pub set: Option<BTreeMap<String, serde_json::Value>>,
 }
 

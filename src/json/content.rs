@@ -11,20 +11,20 @@ use super::time::{self, Moment};
 use crate::session::content::{Action, Answer, Content, FieldInput, Item, Kind, Rich};
 use crate::words::Seq;
 
-/// What a message shows beside its text.
+/// Structured content shown with the text of a message.
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = Content)]
 pub struct ContentJson {
-    /// What it is.
+    /// The content type.
     pub r#type: KindJson,
-    /// What stands on the button that opens or sends it.
+    /// Label of the button that opens or submits it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub button: Option<String>,
-    /// Whether several items may be chosen.
+    /// Whether several items may be selected.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub multiple: bool,
-    /// 1 to 50 items; 1 to 10 cards; one link or medium.
+    /// 1 to 50 items; 1 to 10 cards; one link or media item.
     pub items: Vec<ItemJson>,
 }
 
@@ -49,68 +49,68 @@ pub enum KindJson {
     Media,
 }
 
-/// A choice, a card, a field, a time, a link.
+/// A choice, card, form field, time slot or link.
 #[derive(Debug, Default, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(as = ContentItem)]
 pub struct ItemJson {
-    /// What an answer names it by.
+    /// The ID that a reply refers to.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub id: String,
-    /// What people read.
+    /// The displayed title.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub title: String,
-    /// More about it.
+    /// Secondary text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// The https address of a picture.
+    /// The https URL of an image.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub image: Option<String>,
-    /// A list's section that it stands in.
+    /// The list section that contains the item.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub section: Option<String>,
-    /// Where a link or a medium leads; https.
+    /// The https URL of a link or media item.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
     /// The `seq` of the file that is shown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<u64>,
-    /// When a time begins, RFC 3339.
+    /// Start of a time slot, RFC 3339.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub at: Option<String>,
-    /// How long it takes.
+    /// Duration in minutes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub minutes: Option<u32>,
-    /// What a field asks for; any text when absent.
+    /// Input type of a form field; free text by default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub input: Option<InputJson>,
-    /// Whether a field must be filled in.
+    /// Whether a form field is required.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub required: bool,
-    /// What a field lets choose from.
+    /// Options of a choice field.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub choices: Vec<String>,
-    /// What can be done with a card.
+    /// Buttons of a card.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub actions: Vec<ActionJson>,
 }
 
-/// Something to do with a card.
+/// A button on a card.
 #[derive(Debug, Default, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields, default)]
 #[schema(as = ContentAction)]
 pub struct ActionJson {
-    /// What an answer names it by.
+    /// The ID that a reply refers to.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub id: String,
-    /// What people read.
+    /// The displayed title.
     pub title: String,
-    /// The https page that it opens instead of being an answer.
+    /// An https URL to open instead of sending a reply.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
 }
 
-/// What a field of a form asks for.
+/// Input type of a form field.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = FieldInput)]
@@ -129,17 +129,17 @@ pub enum InputJson {
     Choice,
 }
 
-/// An answer to a message with content.
+/// A reply to a structured message.
 #[derive(Debug, Default, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = Answer)]
 pub struct AnswerJson {
     /// The `seq` of the question.
     pub to: u64,
-    /// The ids of what was chosen.
+    /// IDs of the selected items.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub picked: Vec<String>,
-    /// What was written into the fields of a form, by id.
+    /// Form field values, by field ID.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub values: BTreeMap<String, String>,
 }

@@ -13,10 +13,10 @@ use crate::edge::http::Params;
 use crate::edge::refusals::Problem;
 use crate::edge::transcript;
 
-/// Events by page, long poll or SSE
+/// Read events by page, long poll or SSE
 ///
-/// `from` is the last seq that the caller has; `wait` seconds make it a long poll. With `Accept: text/event-stream` it is
-/// SSE, where `Last-Event-ID` wins over `from`.
+/// `from` is the last seq that the caller has. `wait`, in seconds, makes it a long poll. With `Accept:
+/// text/event-stream` the response is SSE, and `Last-Event-ID` overrides `from`.
 #[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("from" = Option<u64>, Query), ("wait" = Option<u64>, Query),
         ("limit" = Option<usize>, Query), ("Last-Event-ID" = Option<u64>, Header)),
@@ -32,9 +32,9 @@ pub async fn events(
     stream::events(shared, reader, &headers, &params).await
 }
 
-/// The transcript as this customer may see it
+/// Get the transcript visible to the customer
 ///
-/// JSON, or with `Accept: application/xml` or `format=xml` the XML of classic chat servers.
+/// JSON by default. `Accept: application/xml` or `format=xml` returns the XML format of classic chat servers.
 #[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("format" = Option<String>, Query)),
     responses((status = 200, body = Object, description = "session, events")))]

@@ -18,13 +18,14 @@ use crate::session::input::Act;
 type Result = std::result::Result<Response, Problem>;
 type Shares = State<Arc<ApiState>>;
 
-/// Say something
+/// Send a message
 ///
-/// Answered when it is durable and published. Repeat an unanswered message under the same id, with the same `after`.
+/// The response is sent once the message is durable and published. If there is no response, retry with the
+/// same ID and the same `after`.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages", tag = "writing", request_body = bodies::Send,
     params(("session" = String, Path)), security(("bearer" = [])),
     responses((status = 200, body = Written), (status = 409, description = "message_id_reused"),
-        (status = 410, description = "session_closed"), (status = 503, description = "unknown: repeat it")))]
+        (status = 410, description = "session_closed"), (status = 503, description = "unknown: retry the request")))]
 pub async fn send(
     State(shared): Shares,
     caller: Customer,
@@ -37,7 +38,7 @@ pub async fn send(
     ops::write(&shared, caller.who(), caller.session, (id, body.after), act).await
 }
 
-/// Show or do something that is not a text
+/// Send a notice
 #[utoipa::path(post, path = "/v1/sessions/{session}/notices", tag = "writing", request_body = bodies::Notice,
     params(("session" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
 pub async fn notice(
@@ -50,7 +51,7 @@ pub async fn notice(
     ops::write(&shared, caller.who(), caller.session, (id, body.after), body.act()?).await
 }
 
-/// Show that one is typing
+/// Send a typing indicator
 #[utoipa::path(post, path = "/v1/sessions/{session}/typing", tag = "writing", request_body = bodies::Typing,
     params(("session" = String, Path)), security(("bearer" = [])), responses((status = 204)))]
 pub async fn typing(State(shared): Shares, caller: Customer, Body(body): Body<bodies::Typing>) -> Result {
@@ -71,7 +72,7 @@ pub async fn data(
     ops::write(&shared, caller.who(), caller.session, (id, body.after), act).await
 }
 
-/// End one's stay
+/// Leave the session
 #[utoipa::path(post, path = "/v1/sessions/{session}/leave", tag = "writing", request_body = bodies::Leave,
     params(("session" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
 pub async fn leave(

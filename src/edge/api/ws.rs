@@ -14,10 +14,10 @@ use crate::edge::live::connection::{Peer, serve};
 use crate::edge::live::socket::sized;
 use crate::edge::refusals::{Code, Problem};
 
-/// The session's WebSocket
+/// Open the session WebSocket
 ///
-/// Protocols offered by browsers: `holdfast.v1, bearer.TOKEN`. `from` is the last seq that the caller has. Frames are
-/// described in the API guide.
+/// Browsers pass the subprotocols `holdfast.v1, bearer.TOKEN`. `from` is the last seq that the caller has.
+/// The API guide describes the frames.
 #[utoipa::path(get, path = "/v1/sessions/{session}/ws", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("from" = Option<u64>, Query)),
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]

@@ -15,12 +15,13 @@ use crate::edge::auth::{Event, Session, Staff};
 use crate::edge::http::{Key, Params};
 use crate::edge::refusals::Problem;
 use crate::edge::staff::sessions::writer;
+use crate::edge::staff::through::reading_as;
 use crate::edge::wire::answer::Written;
 use crate::shard::api::StaffRouter;
 
 type Shares = State<Arc<ApiState>>;
 
-/// Which files may be sent here, and what was sent already
+/// Get file limits and usage
 #[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files", params(("session" = String, Path)),
     security(("bearer" = [])), responses((status = 200, body = FileLimits)))]
 pub async fn limits(
@@ -33,14 +34,14 @@ pub async fn limits(
 
 /// Send a file
 ///
-/// The body is the file, byte for byte. With `audience=staff` the customer neither sees it nor learns of it.
+/// The body is the raw file. With `audience=staff` it is hidden from the customer.
 #[utoipa::path(post, path = "/v1/sessions/{session}/files", tag = "files", security(("bearer" = [])),
     params(("session" = String, Path), ("name" = String, Query), ("id" = Option<String>, Query),
         ("after" = Option<u64>, Query), ("to" = Option<u32>, Query), ("audience" = Option<String>, Query)),
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
     responses((status = 200, body = Written), (status = 413, description = "file_too_large"),
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
-        (status = 503, description = "unknown: repeat it")))]
+        (status = 503, description = "unknown: retry the request")))]
 pub async fn upload(
     State(shared): Shares,
     caller: Staff,
@@ -54,9 +55,12 @@ pub async fn upload(
     take(&shared, (caller.who, session), (&key, &params, &headers), body).await
 }
 
-/// A link to a file, good for five minutes
+/// Get a file link, valid for five minutes
+///
+/// `through` gives access to files in a customer's previous conversations, as for their transcripts.
 #[utoipa::path(get, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
-    params(("session" = String, Path), ("seq" = u64, Path, description = "the event that shared it")),
+    params(("session" = String, Path), ("seq" = u64, Path, description = "Seq of the event that shared the file"),
+        ("through" = Option<String>, Query)),
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
 pub async fn link(
@@ -65,15 +69,22 @@ pub async fn link(
     caller: Staff,
     Session(session): Session,
     Event(seq): Event,
+    params: Result<Params, Problem>,
 ) -> Result<Json<Link>, Problem> {
+    let who = match params {
+        Ok(params) => reading_as(&shared, &caller, &params, session).await?,
+        // Earlier releases ignore the query of this route, so an invalid one must not fail the request.
+        Err(_) => caller.who.clone(),
+    };
     // During a rolling upgrade the link must also work on nodes that cannot read a grant.
     let grant = router.all_nodes_support(3).then(|| Box::new(caller.grant));
-    super::serve::link_while(&shared, (caller.who, grant), session, seq).await.map(Json)
+    super::serve::link_while(&shared, (who, grant), session, seq).await.map(Json)
 }
 
-/// Delete a file, whoever has sent it
+/// Delete any participant's file
 ///
-/// What was said of it stays. After the end of the interaction supervisors may still have the bytes deleted.
+/// The file's event stays in the transcript. Supervisors can delete the content even after the interaction
+/// has ended.
 #[utoipa::path(delete, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
     params(("session" = String, Path), ("seq" = u64, Path)),
     responses((status = 204), (status = 404, description = "no_file")))]

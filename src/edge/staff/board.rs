@@ -29,10 +29,10 @@ const FRESH: u64 = 1_500;
 /// How long a look may take.
 const LOOK: Duration = Duration::from_secs(3);
 
-/// Who waits, who works, what is open.
+/// A snapshot of queues, agents and active conversations.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct Board<'a> {
-    /// When it was found.
+    /// When the snapshot was taken.
     #[schema(value_type = String)]
     at: Moment,
     queues: Vec<QueueRow<'a>>,
@@ -40,7 +40,7 @@ pub struct Board<'a> {
     agents: Vec<AgentRow<'a>>,
     open: Vec<OpenRow<'a>>,
     more: More,
-    /// Whether a node did not tell what it knows: it is of an earlier release, or on its way out.
+    /// Whether data is missing from a node that runs an earlier release or is shutting down.
     partial: bool,
 }
 
@@ -49,12 +49,12 @@ pub struct Board<'a> {
 pub struct QueueRow<'a> {
     queue: &'a str,
     waiting: u32,
-    /// Since when the first in line waits.
+    /// When the longest-waiting conversation was queued.
     #[schema(value_type = Option<String>)]
     longest_since: Option<Moment>,
     /// Agents who are signed in for it.
     staffed: u32,
-    /// Those of them who could be offered something now.
+    /// Signed-in agents who can take an offer now.
     ready: u32,
 }
 
@@ -75,17 +75,17 @@ pub struct WaitingRow<'a> {
 pub struct AgentRow<'a> {
     agent: &'a str,
     nick: &'a str,
-    /// `ready`, `not_ready`, `signed_out`, or `unknown` while the node that knows does not tell.
+    /// `ready`, `not_ready`, `signed_out`, or `unknown` while the owning node does not respond.
     state: &'static str,
     reason: Option<&'a str>,
-    /// Since when; absent after a change of nodes, until the state changes.
+    /// When the state began; absent after a change of owner until the state changes again.
     #[schema(value_type = Option<String>)]
     since: Option<Moment>,
     capacity: u32,
     busy: u32,
 }
 
-/// A conversation that waits for nobody.
+/// A conversation that is not in a queue.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct OpenRow<'a> {
     #[schema(value_type = String)]
@@ -96,11 +96,11 @@ pub struct OpenRow<'a> {
     nick: Option<&'a str>,
     #[schema(value_type = String)]
     since: Moment,
-    /// `online`, or `offline` while the agent finishes.
+    /// `online`, or `offline` during wrap-up.
     state: &'static str,
 }
 
-/// How many rows were left out.
+/// Number of omitted rows.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct More {
     waiting: u32,
@@ -108,10 +108,10 @@ pub struct More {
     open: u32,
 }
 
-/// Who waits, who works, what is open
+/// Get queues, agents and active conversations
 ///
-/// Supervisors see all of their units; agents the figures of their queues, themselves and their own conversations. The staff socket tells of
-/// every change: `{"op":"follow","what":"board"}`.
+/// Supervisors see everything in their units. Agents see the figures of their queues, themselves and their
+/// own conversations. To receive changes on the staff socket, send `{"op":"follow","what":"board"}`.
 #[utoipa::path(get, path = "/v1/board", tag = "agents", security(("bearer" = [])),
     responses((status = 200, body = Board)))]
 pub async fn show(

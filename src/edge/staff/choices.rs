@@ -14,7 +14,7 @@ use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::refusals::Problem;
 
-/// What there is to choose from.
+/// Options for selection lists.
 #[derive(Serialize, ToSchema)]
 pub struct Choices<'a> {
     /// Version of the configuration.
@@ -23,15 +23,15 @@ pub struct Choices<'a> {
     units: Vec<UnitChoice<'a>>,
     /// Their queues.
     queues: Vec<QueueChoice<'a>>,
-    /// Those who serve in them.
+    /// Agents of those units.
     agents: Vec<AgentChoice<'a>>,
     /// Their services.
     services: Vec<ServiceChoice<'a>>,
-    /// Usual reasons for not being ready.
+    /// Default not-ready reasons.
     reasons: Vec<&'a str>,
 }
 
-/// A part of the company.
+/// A business unit.
 #[derive(Serialize, ToSchema)]
 pub struct UnitChoice<'a> {
     unit: &'a str,
@@ -62,13 +62,13 @@ pub struct ServiceChoice<'a> {
     title: &'a str,
     unit: &'a str,
     queue: &'a str,
-    /// Codes that an interaction may be filed under; empty allows any.
+    /// Allowed disposition codes; empty allows any.
     dispositions: &'a [String],
 }
 
-/// What there is to choose from
+/// List options for transfers, dispositions and status
 ///
-/// Units, queues, agents, services with their dispositions, and reasons, as far as the caller's units reach.
+/// Units, queues, agents, services with their dispositions, and not-ready reasons, within the caller's units.
 #[utoipa::path(get, path = "/v1/choices", tag = "agents", security(("bearer" = [])),
     responses((status = 200, body = Choices)))]
 pub async fn list(State(shared): State<Arc<ApiState>>, caller: Staff) -> Result<Response, Problem> {

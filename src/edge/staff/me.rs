@@ -20,7 +20,7 @@ use crate::shard::api::{AgentSummary, Mailbox, StaffRouter};
 use crate::words::typed::line;
 use crate::words::{AgentId, Seq};
 
-/// How the agent stands: state, offers, sessions
+/// Get the agent's state, offers and sessions
 #[utoipa::path(get, path = "/v1/agents/me", tag = "agents", security(("bearer" = [])),
     responses((status = 200, body = Object, description = "state, reason, capacity, busy, seq, offers, sessions")))]
 pub async fn show(
@@ -33,7 +33,7 @@ pub async fn show(
     Ok(Json(snapshot(&shared, &caller, &summary).await).into_response())
 }
 
-/// Ready for offers, or not
+/// Set the agent's availability
 #[utoipa::path(post, path = "/v1/agents/me/state", tag = "agents", security(("bearer" = [])),
     request_body = bodies::State, responses((status = 200, body = Written)))]
 pub async fn state(
@@ -53,10 +53,10 @@ pub async fn state(
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
-/// The agent's own feed by long poll
+/// Long-poll the agent's status
 ///
-/// Answers how the agent stands as soon as that is newer than `from`, or after `wait` seconds. While it waits the device
-/// counts as connected.
+/// Returns the agent's status once it is newer than `from`, or after `wait` seconds. The device counts as
+/// connected during the wait.
 #[utoipa::path(get, path = "/v1/agents/me/events", tag = "agents", security(("bearer" = [])),
     params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query)),
     responses((status = 200, body = Object, description = "state, reason, capacity, busy, seq, offers, sessions")))]

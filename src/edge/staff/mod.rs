@@ -12,7 +12,7 @@ pub mod records;
 pub mod responses;
 pub mod sessions;
 pub mod sign_in;
-mod through;
+pub(super) mod through;
 pub mod work;
 pub mod writes;
 pub mod ws;

@@ -15,7 +15,7 @@ use crate::edge::wire::{acts, bodies};
 use crate::session::input::Act;
 use crate::words::SessionId;
 
-/// Take an offer
+/// Accept an offer
 #[utoipa::path(post, path = "/v1/offers/{reservation}/accept", tag = "offers", security(("bearer" = [])),
     request_body = bodies::Offer, params(("reservation" = String, Path)),
     responses((status = 200, body = Written), (status = 410, description = "offer_over")))]
@@ -30,7 +30,7 @@ pub async fn accept(
     answer(&shared, &caller, key, body, Act::Accept { reservation }).await
 }
 
-/// Turn an offer down
+/// Decline an offer
 #[utoipa::path(post, path = "/v1/offers/{reservation}/decline", tag = "offers", security(("bearer" = [])),
     request_body = bodies::Offer, params(("reservation" = String, Path)),
     responses((status = 200, body = Written), (status = 410, description = "offer_over")))]

@@ -13,7 +13,7 @@ use crate::edge::http::Params;
 use crate::edge::refusals::Problem;
 use crate::edge::transcript as transcripts;
 
-/// Events by page, long poll or SSE
+/// Read events by page, long poll or SSE
 #[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("from" = Option<u64>, Query), ("wait" = Option<u64>, Query),
         ("limit" = Option<usize>, Query), ("Last-Event-ID" = Option<u64>, Header)),
@@ -29,7 +29,7 @@ pub async fn events(
     stream::events(shared, reader, &headers, &params).await
 }
 
-/// The transcript as this reader may see it, JSON or XML
+/// Get the transcript visible to the caller, as JSON or XML
 #[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("format" = Option<String>, Query)),
     responses((status = 200, body = Object, description = "session, state, events")))]

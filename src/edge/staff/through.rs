@@ -94,6 +94,21 @@ async fn is_routed_to(shared: &ApiState, who: &Who, summary: &Summary) -> Result
         .any(|event| matches!(&event.what, What::Created(birth) if birth.creator != who.by)))
 }
 
+/// The identity with which the caller reads `session`: the one that `through=` grants, or else their own.
+///
+/// # Errors
+/// `through` is invalid or gives no access to `session`.
+pub async fn reading_as(
+    shared: &Arc<ApiState>,
+    caller: &Staff,
+    params: &Params,
+    session: SessionId,
+) -> Result<Who, Problem> {
+    let Some(through) = through(shared, caller, (params, None)).await? else { return Ok(caller.who.clone()) };
+    let head = shared.router.summary(through.who.clone(), session).await?.head;
+    if through.reaches(&head) { Ok(through.who) } else { Err(Code::NoSession.into()) }
+}
+
 impl Through {
     /// Whether a record is of the same person.
     #[must_use]

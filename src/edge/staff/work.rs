@@ -20,9 +20,9 @@ use crate::words::{PartyId, Seq, SessionId};
 type Result = std::result::Result<Response, Problem>;
 type Shares = State<Arc<ApiState>>;
 
-/// Finish one's work on the interaction
+/// Complete wrap-up
 ///
-/// Closes the chat if it is still open and no other agent is in it. Possible after the customer has gone.
+/// Closes the chat if it is still open and no other agent is in it. Also works after the customer has left.
 #[utoipa::path(post, path = "/v1/sessions/{session}/conclude", tag = "work", request_body = bodies::Conclude,
     params(("session" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
 pub async fn conclude(
@@ -35,7 +35,7 @@ pub async fn conclude(
     author.write(&shared, (id, None), Act::Conclude { disposition: body.disposition, note: body.note }).await
 }
 
-/// Send the interaction on, to an agent or a queue
+/// Transfer to an agent or a queue
 #[utoipa::path(post, path = "/v1/sessions/{session}/transfer", tag = "work", request_body = bodies::Transfer,
     params(("session" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
 pub async fn transfer(
@@ -57,7 +57,7 @@ pub async fn note(State(shared): Shares, author: Author, key: Key, Body(body): B
     author.write(&shared, (id, None), Act::Note { text: body.text }).await
 }
 
-/// File the interaction
+/// Set the disposition
 #[utoipa::path(post, path = "/v1/sessions/{session}/disposition", tag = "work", request_body = bodies::Disposition,
     params(("session" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
 pub async fn disposition(
@@ -70,9 +70,9 @@ pub async fn disposition(
     author.write(&shared, (id, None), Act::Disposition { code: body.code }).await
 }
 
-/// Answer a bot's turn that was taken with `202`
+/// Send the deferred response to a bot turn that was accepted with `202`
 ///
-/// The id is the turn's `webhook-id`. A turn that is over is left as it is: the answer is the same.
+/// The ID is the turn's `webhook-id`. A response to a finished turn is ignored and returns the same result.
 #[utoipa::path(post, path = "/v1/turns/{turn}", tag = "work", request_body = bodies::BotTurn,
     params(("turn" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
 pub async fn turn(

@@ -50,13 +50,14 @@ impl Author {
     }
 }
 
-/// Say something
+/// Send a message
 ///
-/// Answered when it is durable and published. Repeat an unanswered message under the same id, with the same `after`.
+/// The response is sent once the message is durable and published. If there is no response, retry with the
+/// same ID and the same `after`.
 #[utoipa::path(post, path = "/v1/sessions/{session}/messages", tag = "writing", request_body = bodies::Send,
     params(("session" = String, Path)), security(("bearer" = [])),
     responses((status = 200, body = Written), (status = 409, description = "message_id_reused"),
-        (status = 410, description = "session_closed"), (status = 503, description = "unknown: repeat it")))]
+        (status = 410, description = "session_closed"), (status = 503, description = "unknown: retry the request")))]
 pub async fn send(
     State(shared): Shares,
     author: Author,
@@ -69,7 +70,7 @@ pub async fn send(
     author.write(&shared, (id, body.after), act).await
 }
 
-/// Show or do something that is not a text
+/// Send a notice
 #[utoipa::path(post, path = "/v1/sessions/{session}/notices", tag = "writing", request_body = bodies::Notice,
     params(("session" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
 pub async fn notice(
@@ -82,7 +83,7 @@ pub async fn notice(
     author.write(&shared, (id, body.after), body.act()?).await
 }
 
-/// Show that one is typing
+/// Send a typing indicator
 #[utoipa::path(post, path = "/v1/sessions/{session}/typing", tag = "writing", request_body = bodies::Typing,
     params(("session" = String, Path)), security(("bearer" = [])), responses((status = 204)))]
 pub async fn typing(State(shared): Shares, author: Author, Body(body): Body<bodies::Typing>) -> Result {
@@ -98,7 +99,7 @@ pub async fn data(State(shared): Shares, author: Author, key: Key, Body(body): B
     author.write(&shared, (id, body.after), act).await
 }
 
-/// End one's own stay
+/// Leave the session
 #[utoipa::path(post, path = "/v1/sessions/{session}/leave", tag = "writing", request_body = bodies::Leave,
     params(("session" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
 pub async fn leave(
@@ -125,7 +126,7 @@ pub async fn close(
     author.write(&shared, (id, None), Act::Close).await
 }
 
-/// End another party's stay
+/// Remove another party
 #[utoipa::path(post, path = "/v1/sessions/{session}/parties/{party}/remove", tag = "writing",
     request_body = bodies::Bare, params(("session" = String, Path), ("party" = u32, Path)),
     security(("bearer" = [])), responses((status = 200, body = Written)))]

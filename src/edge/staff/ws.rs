@@ -19,11 +19,12 @@ use crate::edge::refusals::{Code, Problem};
 use crate::shard::api::StaffRouter;
 use crate::words::{AgentId, Seq};
 
-/// The agent's WebSocket
+/// Open the agent WebSocket
 ///
-/// Offers, state, and every session that the agent serves or watches. Integrations may use it too; they have no offers.
-/// `watches`: with how many `watch` frames the caller begins, one for each conversation that it has a part of. The agent's own feed comes after
-/// them, and begins only what is left from its first event.
+/// Carries offers, state, and every session that the agent handles or monitors. Integrations may use it too;
+/// they receive no offers. `watches` is the number of `watch` frames that the client sends first, one for
+/// each conversation that it has partly loaded. The agent's feed starts after them and sends the other
+/// conversations from their first event.
 #[utoipa::path(get, path = "/v1/agents/me/ws", tag = "agents", security(("bearer" = [])),
     params(("watches" = Option<usize>, Query)),
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]

@@ -14,11 +14,11 @@ pub use crate::json::bot_turn::{BotAct, BotTurn};
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Create {
-    /// The named entry point.
+    /// The service name.
     pub service: String,
-    /// Shown to others.
+    /// Display name.
     pub nick: Option<String>,
-    /// Attributes of the person, kept on the record's head.
+    /// The customer's contact details, stored with the record.
     pub contact: Option<BTreeMap<String, String>>,
     /// A signed JWT (HS256 or ES256) whose `sub` is the customer.
     pub identity: Option<String>,
@@ -32,15 +32,15 @@ pub struct Create {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StaffCreate {
-    /// The named entry point.
+    /// The service name.
     pub service: String,
     /// The customer's nickname, put into the invitation.
     pub nick: Option<String>,
-    /// Attributes of the person, kept on the record's head.
+    /// The customer's contact details, stored with the record.
     pub contact: Option<BTreeMap<String, String>>,
     /// Userdata.
     pub data: Option<BTreeMap<String, String>>,
-    /// Whether an invitation is wanted; `true` when absent.
+    /// Whether to return an invitation; `true` by default.
     pub invite: Option<bool>,
 }
 
@@ -50,7 +50,7 @@ pub struct StaffCreate {
 pub struct Join {
     /// The invitation.
     pub invitation: String,
-    /// Shown to others; the invitation's nickname when absent.
+    /// Display name; defaults to the nickname in the invitation.
     pub nick: Option<String>,
 }
 
@@ -58,7 +58,7 @@ pub struct Join {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct StaffJoin {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
     /// `agent` or `supervisor`.
     pub r#as: String,
@@ -66,22 +66,22 @@ pub struct StaffJoin {
     pub audience: Option<String>,
 }
 
-/// Say something.
+/// Send a message.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Send {
-    /// The caller's id for this message; the same in every repeat.
+    /// The caller's idempotency ID for this message; unchanged in retries.
     pub id: Option<String>,
-    /// The text, 1 byte to 32 KiB. With `content` or `answer` it says the same in words.
+    /// The text, 1 byte to 32 KiB. With `content` or `answer`, it is the plain-text fallback.
     #[schema(value_type = String, required = true)]
     pub text: Option<String>,
-    /// Something to look at or to answer, beside the text.
+    /// Structured content shown with the text.
     pub content: Option<ContentJson>,
-    /// The answer to a message with `content`.
+    /// A reply to a message with `content`.
     pub answer: Option<AnswerJson>,
-    /// The last seq that the caller knew when it first sent this message.
+    /// The last seq known to the caller at the first attempt; unchanged in retries.
     pub after: Option<u64>,
-    /// One party, for a direct message.
+    /// The recipient party of a direct message.
     pub to: Option<u32>,
     /// Staff: `all`, `staff` or `supervisors`.
     pub audience: Option<String>,
@@ -102,17 +102,17 @@ impl Send {
     }
 }
 
-/// Show or do something that is not a text.
+/// Send a notice: a link, file, nickname change, read receipt or custom event.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Notice {
-    /// The caller's id for this notice; the same in every repeat.
+    /// The caller's idempotency ID for this notice; unchanged in retries.
     pub id: Option<String>,
     /// `url`, `custom`, `file`, `nick` or `read`.
     pub kind: String,
-    /// The last seq that the caller knew when it first sent this notice.
+    /// The last seq known to the caller at the first attempt; unchanged in retries.
     pub after: Option<u64>,
-    /// One party, for a direct notice.
+    /// The recipient party of a direct notice.
     pub to: Option<u32>,
     /// Staff: `all`, `staff` or `supervisors`.
     pub audience: Option<String>,
@@ -134,11 +134,11 @@ pub struct Notice {
     pub seq: Option<u64>,
 }
 
-/// Show that one is typing.
+/// Send a typing indicator.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Typing {
-    /// Began or ended; began when absent.
+    /// Whether typing started or stopped; `true` by default.
     pub on: Option<bool>,
     /// The text so far; only staff see it.
     pub preview: Option<String>,
@@ -148,7 +148,7 @@ pub struct Typing {
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Data {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
     /// Keys with new values.
     #[serde(default)]
@@ -156,57 +156,57 @@ pub struct Data {
     /// Keys to remove.
     #[serde(default)]
     pub remove: Vec<String>,
-    /// The last seq that the caller knew.
+    /// The last seq known to the caller.
     pub after: Option<u64>,
 }
 
-/// End one's stay.
+/// Leave the session.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Leave {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
     /// `keep`, `close_if_no_agent` or `close`; `close_if_no_agent` when absent.
     pub then: Option<String>,
 }
 
-/// A request that is nothing but its id.
+/// A request with no fields other than its ID.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Bare {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
 }
 
-/// Answer an offer.
+/// Accept or decline an offer.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Offer {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
     /// The offered session.
     pub session: String,
-    /// Why it is declined, for people; not kept.
+    /// Reason for declining; not stored.
     pub reason: Option<String>,
 }
 
-/// Finish one's work on the interaction.
+/// Complete wrap-up of the interaction.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Conclude {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
-    /// A code of the service.
+    /// A disposition code of the service.
     pub disposition: Option<String>,
-    /// Words about it.
+    /// A wrap-up note.
     pub note: Option<String>,
 }
 
-/// Send the interaction on, to an agent or a queue.
+/// Transfer the interaction to an agent or a queue.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Transfer {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
     /// The agent's sign-in name.
     pub agent: Option<String>,
@@ -218,19 +218,19 @@ pub struct Transfer {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Note {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
-    /// The words, 1 byte to 32 KiB.
+    /// The text, 1 byte to 32 KiB.
     pub text: String,
 }
 
-/// File the interaction.
+/// Set the disposition.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Disposition {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
-    /// A code of the service.
+    /// A disposition code of the service.
     pub code: String,
 }
 
@@ -244,25 +244,25 @@ pub struct SignIn {
     /// The password.
     #[schema(nullable = false)]
     pub password: Option<String>,
-    /// The device's own name; drawn when absent.
+    /// The device name; generated when absent.
     pub device: Option<String>,
-    /// In place of name and password: the identity provider that sent the page back; may be left out where there is one.
+    /// The identity provider that issued `code`; optional if only one is configured.
     pub provider: Option<String>,
-    /// The code that it came back with.
+    /// The authorization code from the identity provider.
     pub code: Option<String>,
-    /// What the page drew and went with as `code_challenge`.
+    /// The PKCE verifier for the `code_challenge` sent in the authorization request.
     pub verifier: Option<String>,
-    /// What the page drew and went with as `nonce`.
+    /// The `nonce` sent in the authorization request.
     pub nonce: Option<String>,
-    /// Where the page was sent back to, as the provider was told.
+    /// The redirect URI sent in the authorization request.
     pub redirect: Option<String>,
 }
 
-/// Ready for offers, or not.
+/// Set the agent's availability.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct State {
-    /// The caller's id for this request.
+    /// The caller's idempotency ID for this request.
     pub id: Option<String>,
     /// `ready` or `not_ready`.
     pub state: String,

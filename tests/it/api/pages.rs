@@ -144,6 +144,11 @@ async fn an_agent_reads_earlier_conversations_of_the_person_they_talk_to_and_of_
     let body = |email: &str| json!({"service": "support", "nick": "Cora", "contact": {"email": email}, "text": "Hello"});
     let (before, other) =
         (Customer::create_with(&node, &body("c@d")).await, Customer::create_with(&node, &body("x@y")).await);
+    let mut files = Vec::new();
+    for customer in [&before, &other] {
+        let upload = customer.ask("POST", "/files?id=f1&name=receipt.txt").text_body(b"Paid".to_vec());
+        files.push(format!("/v1/sessions/{}/files/{}", customer.session, upload.send().await.good()["seq"]));
+    }
     before.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
     other.ask("POST", "/close").json(&json!({"id": "end"})).send().await.good();
     let mut desk = ann.ready().await;
@@ -163,6 +168,11 @@ async fn an_agent_reads_earlier_conversations_of_the_person_they_talk_to_and_of_
         ann.ask("GET", &format!("/v1/records/{}/transcript", before.session)).send().await.code(),
         "not_in_session"
     );
+    let file = |index: usize| format!("{}?{through}", files[index]);
+    assert_eq!(ann.ask("GET", &file(0)).send().await.good()["name"], "receipt.txt");
+    assert_eq!(ann.ask("GET", &file(1)).send().await.status, 404);
+    assert_eq!(ann.ask("GET", &files[0]).send().await.code(), "not_in_session");
+    assert!(matches!(ben.ask("GET", &file(0)).send().await.status, 403 | 404));
     assert!(matches!(ben.ask("GET", &path(&before.session)).send().await.status, 403 | 404));
     assert!(matches!(ben.ask("GET", &format!("/v1/records?{through}")).send().await.status, 403 | 404));
 }

@@ -31,6 +31,7 @@ export async function readRecord(session: string, through = ""): Promise<Talk> {
     store: new Store("sessionStorage", "holdfast.past."),
     isMe: (party) => party.agent === me.peek()?.agent,
     token: () => me.peek()?.token ?? "",
+    through,
     carry: () => {},
     renew: () => {},
   });

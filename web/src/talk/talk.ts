@@ -33,6 +33,8 @@ export interface TalkOptions {
   check?: () => void;
   /** What opens the conversation's files; without it nobody can send or have one here. */
   token?: () => string;
+  /** For a previous conversation: the current one, which gives access to its files. */
+  through?: string;
   /** Told of every event, each once and in order, before the page shows it. */
   onEvent?: (event: Event) => void;
 }
@@ -80,7 +82,7 @@ export class Talk {
     const { session, store, carry, renew, check } = options;
     this.options = options;
     this.session = session;
-    this.files = options.token ? new Files(session, options.token) : null;
+    this.files = options.token ? new Files(session, options.token, options.through) : null;
     this.thread = new Thread({
       name: `session.${session}`,
       store,

@@ -28,7 +28,7 @@ use crate::words::AgentId;
 /// Longest parameter that is passed on to a provider. The codes of Entra ID have about 2 KiB.
 const PARAMETER_BYTES: usize = 16 * 1024;
 
-/// Ways to sign in.
+/// Available sign-in methods.
 #[derive(Serialize, ToSchema)]
 pub struct Ways<'a> {
     /// Who may use a password: `all` or `admins`.
@@ -42,7 +42,7 @@ pub struct Ways<'a> {
 pub struct Way<'a> {
     /// Its name, for `POST /v1/sign-in`.
     provider: &'a str,
-    /// Shown to people.
+    /// Display title.
     title: &'a str,
     /// Its issuer URL, to compare with the `iss` parameter of the authorization response.
     issuer: &'a str,
@@ -54,7 +54,7 @@ pub struct Way<'a> {
     scope: &'a str,
 }
 
-/// Ways to sign in
+/// List sign-in methods
 #[utoipa::path(get, path = "/v1/sign-in", tag = "agents", responses((status = 200, body = Ways)))]
 pub async fn ways(State(shared): State<Arc<ApiState>>) -> Response {
     let (center, shared) = (shared.router.center(), &shared);
@@ -115,7 +115,7 @@ fn way<'a>(center: &'a Center, name: Option<&str>) -> Result<(&'a str, &'a SignI
     Ok((name, way))
 }
 
-/// A new token for a device that is signed in
+/// Renew the token of a signed-in device
 ///
 /// Tokens of an identity provider last an hour and can be renewed for twelve; the staff socket sends new ones by itself.
 #[utoipa::path(post, path = "/v1/agents/me/token", tag = "agents", security(("bearer" = [])),

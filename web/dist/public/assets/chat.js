@@ -2368,8 +2368,8 @@ function e_({ entry: e, why: t, talk: n, onTakeBack: r }) {
 }
 // src/talk/files/files.ts
 var t_ = 4, n_ = 24e4, r_ = class {
-	constructor(e, t) {
-		U(this, "sending", R([])), U(this, "limits", R(null)), U(this, "path", void 0), U(this, "token", void 0), U(this, "links", new Map()), U(this, "now", null), U(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
+	constructor(e, t, n = "") {
+		U(this, "sending", R([])), U(this, "limits", R(null)), U(this, "through", void 0), U(this, "path", void 0), U(this, "token", void 0), U(this, "links", new Map()), U(this, "now", null), U(this, "isBusy", !1), this.through = n, this.path = `v1/sessions/${e}/files`, this.token = t;
 	}
 	async ask() {
 		this.limits.value || (this.limits.value = await G("GET", this.path, { token: this.token() }).catch(() => null));
@@ -2410,7 +2410,7 @@ var t_ = 4, n_ = 24e4, r_ = class {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = G("GET", `${this.path}/${e}`, { token: this.token() }).then((e) => ({
+		let r = G("GET", `${this.path}/${e}${this.through && `?through=${this.through}`}`, { token: this.token() }).then((e) => ({
 			...e,
 			url: new URL(e.url.slice(1), ia).href
 		}));
@@ -2475,7 +2475,7 @@ var a_ = 30, o_ = 8e3, s_ = 9e5, c_ = class {
 	constructor(e) {
 		U(this, "session", void 0), U(this, "thread", void 0), U(this, "events", R([])), U(this, "parties", R(new Map())), U(this, "outbox", R([])), U(this, "writing", R(new Map())), U(this, "answers", R(new Map())), U(this, "originals", R(new Map())), U(this, "read", R(0)), U(this, "files", void 0), U(this, "options", void 0), U(this, "mine", new Set()), U(this, "list", []), U(this, "people", new Map()), U(this, "given", new Map()), U(this, "readUpTo", 0), U(this, "drawn", -30), U(this, "later", void 0), U(this, "typingOff", new Map()), U(this, "originalsOff", new Map()), U(this, "marked", 0);
 		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new r_(t, e.token) : null, this.thread = new ao({
+		this.options = e, this.session = t, this.files = e.token ? new r_(t, e.token, e.through) : null, this.thread = new ao({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2675,7 +2675,7 @@ function n1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 			}),
 			Z("span", {
 				class: "at",
-				children: [!n && t.files && (f || a) && Z(i1, {
+				children: [!n && t.files?.through === "" && (f || a) && Z(i1, {
 					seq: l,
 					name: o,
 					talk: t

@@ -1859,8 +1859,8 @@ function ou() {
 }
 // src/talk/files/files.ts
 var su = 4, cu = 24e4, lu = class {
-	constructor(e, t) {
-		Y(this, "sending", I([])), Y(this, "limits", I(null)), Y(this, "path", void 0), Y(this, "token", void 0), Y(this, "links", new Map()), Y(this, "now", null), Y(this, "isBusy", !1), this.path = `v1/sessions/${e}/files`, this.token = t;
+	constructor(e, t, n = "") {
+		Y(this, "sending", I([])), Y(this, "limits", I(null)), Y(this, "through", void 0), Y(this, "path", void 0), Y(this, "token", void 0), Y(this, "links", new Map()), Y(this, "now", null), Y(this, "isBusy", !1), this.through = n, this.path = `v1/sessions/${e}/files`, this.token = t;
 	}
 	async ask() {
 		this.limits.value || (this.limits.value = await Z("GET", this.path, { token: this.token() }).catch(() => null));
@@ -1901,7 +1901,7 @@ var su = 4, cu = 24e4, lu = class {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = Z("GET", `${this.path}/${e}`, { token: this.token() }).then((e) => ({
+		let r = Z("GET", `${this.path}/${e}${this.through && `?through=${this.through}`}`, { token: this.token() }).then((e) => ({
 			...e,
 			url: new URL(e.url.slice(1), K).href
 		}));
@@ -1970,7 +1970,7 @@ var fu = 30, pu = 8e3, mu = 9e5, hu = class {
 	constructor(e) {
 		Y(this, "session", void 0), Y(this, "thread", void 0), Y(this, "events", I([])), Y(this, "parties", I(new Map())), Y(this, "outbox", I([])), Y(this, "writing", I(new Map())), Y(this, "answers", I(new Map())), Y(this, "originals", I(new Map())), Y(this, "read", I(0)), Y(this, "files", void 0), Y(this, "options", void 0), Y(this, "mine", new Set()), Y(this, "list", []), Y(this, "people", new Map()), Y(this, "given", new Map()), Y(this, "readUpTo", 0), Y(this, "drawn", -30), Y(this, "later", void 0), Y(this, "typingOff", new Map()), Y(this, "originalsOff", new Map()), Y(this, "marked", 0);
 		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new lu(t, e.token) : null, this.thread = new lc({
+		this.options = e, this.session = t, this.files = e.token ? new lu(t, e.token, e.through) : null, this.thread = new lc({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -3389,7 +3389,7 @@ function mg({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 			}),
 			U("span", {
 				class: "at",
-				children: [!n && t.files && (f || a) && U(gg, {
+				children: [!n && t.files?.through === "" && (f || a) && U(gg, {
 					seq: l,
 					name: o,
 					talk: t
@@ -3829,6 +3829,7 @@ async function o1(e, t = "") {
 		store: new gc("sessionStorage", "holdfast.past."),
 		isMe: (e) => e.agent === $.peek()?.agent,
 		token: () => $.peek()?.token ?? "",
+		through: t,
 		carry: () => {},
 		renew: () => {}
 	});

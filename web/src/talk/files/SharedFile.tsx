@@ -65,7 +65,7 @@ export function SharedFile({ event, talk, isGone, whisper, author, isStaff }: Sh
         {trouble.value && !isGone && <p class="trouble">{say("file.trouble")}</p>}
       </div>
       <span class="at">
-        {!isGone && talk.files && (isMine || isStaff) && <Remove seq={seq} name={name} talk={talk} />}
+        {!isGone && talk.files?.through === "" && (isMine || isStaff) && <Remove seq={seq} name={name} talk={talk} />}
         <time dateTime={at} title={fullTime(at)}>
           {time(at)}
         </time>

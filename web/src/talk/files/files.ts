@@ -38,13 +38,16 @@ export class Files {
   readonly sending = signal<readonly Sending[]>([]);
   /** Unknown until the server has said it; nodes of an earlier release say nothing. */
   readonly limits = signal<Limits | null>(null);
+  /** The current conversation that gives read access to these files; empty if the reader has direct access. */
+  readonly through: string;
   private readonly path: string;
   private readonly token: () => string;
   private readonly links = new Map<number, { link: Promise<Link>; until: number }>();
   private now: { id: string; request: XMLHttpRequest } | null = null;
   private isBusy = false;
 
-  constructor(session: string, token: () => string) {
+  constructor(session: string, token: () => string, through = "") {
+    this.through = through;
     this.path = `v1/sessions/${session}/files`;
     this.token = token;
   }
@@ -90,7 +93,9 @@ export class Files {
     const known = this.links.get(seq);
     // The wall clock, because timers stop while the device sleeps.
     if (known && !isFresh && Date.now() < known.until) return known.link;
-    const asked = call<Link>("GET", `${this.path}/${seq}`, { token: this.token() }).then((link) => ({
+    const asked = call<Link>("GET", `${this.path}/${seq}${this.through && `?through=${this.through}`}`, {
+      token: this.token(),
+    }).then((link) => ({
       ...link,
       url: new URL(link.url.slice(1), base).href,
     }));
