@@ -35,7 +35,8 @@ async fn open(folder: &Path, (test, story): (&str, &str)) -> Option<Played> {
 
 #[tokio::test]
 async fn tables_of_earlier_releases_open_and_go_on() {
-    for folder in releases() {
+    // A release that did not change the stored format may have no tables of its own.
+    for folder in releases().into_iter().filter(|folder| folder.join(TABLES).exists()) {
         let Some(played) = open(&folder, ("released", OPENED)).await else { return };
         played.expect_as_told();
     }
