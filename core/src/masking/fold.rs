@@ -4,6 +4,8 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
+use super::escapes::Reading;
+
 /// Where the digit zero of each script stands; the nine that follow are the other digits. In order.
 const ZEROS: [u32; 77] = [
     0x30, 0x660, 0x6f0, 0x7c0, 0x966, 0x9e6, 0xa66, 0xae6, 0xb66, 0xbe6, 0xc66, 0xce6, 0xd66, 0xde6, 0xe50,
@@ -25,12 +27,16 @@ pub(super) fn digit(c: char) -> Option<u8> {
     (code < zero + 10).then(|| (code - zero) as u8)
 }
 
+/// Whether a character is a letter or a numeral, and not used as a separator.
+pub(super) fn is_letter(c: char) -> bool {
+    c.is_alphanumeric() && folded(c) != Some('-')
+}
+
 /// What rules read instead of this character; `None` is passed over.
 fn folded(c: char) -> Option<char> {
-    if c.is_ascii() {
-        return Some(c);
-    }
     match c {
+        '\u{b}' | '\u{c}' => Some('\n'),
+        _ if c.is_ascii() => Some(c),
         // Soft hyphen, joiners, marks of direction, variation selectors, the frame of a keycap, the byte order mark.
         '\u{ad}'
         | '\u{34f}'
@@ -43,6 +49,8 @@ fn folded(c: char) -> Option<char> {
         | '\u{fe00}'..='\u{fe0f}'
         | '\u{feff}' => None,
         '\u{2010}'..='\u{2015}' | '\u{2043}' | '\u{2212}' | '\u{fe58}' | '\u{fe63}' => Some('-'),
+        // Japanese keyboards type a long vowel mark on the hyphen key.
+        '\u{30fc}' | '\u{ff70}' => Some('-'),
         '\u{b7}' | '\u{2022}' | '\u{2024}' | '\u{2027}' | '\u{22c5}' | '\u{30fb}' | '\u{3002}' => Some('.'),
         '\u{85}' | '\u{2028}' | '\u{2029}' => Some('\n'),
         // Full-width forms of ASCII.
@@ -56,32 +64,32 @@ fn folded(c: char) -> Option<char> {
 #[derive(Debug)]
 pub(super) struct Folded<'a> {
     pub(super) text: Cow<'a, str>,
-    /// For each byte of `text` where its character lies in the original; empty where both are the same.
-    places: Vec<(u32, u8)>,
+    /// For each byte of `text`, the offset and width of its character in the original. Empty if both are equal.
+    places: Vec<(u32, u32)>,
 }
 
 impl<'a> Folded<'a> {
-    pub(super) fn new(original: &'a str) -> Self {
-        if original.is_ascii() {
+    pub(super) fn new(original: &'a str, reading: Reading) -> Self {
+        if reading == Reading::Literal && original.is_ascii() {
             return Self { text: Cow::Borrowed(original), places: Vec::new() };
         }
         let mut text = String::with_capacity(original.len());
         let mut places = Vec::with_capacity(original.len());
-        for (at, c) in original.char_indices() {
+        for (place, c) in reading.characters(original) {
             if let Some(shown) = folded(c) {
                 text.push(shown);
-                places.resize(text.len(), (at as u32, c.len_utf8() as u8));
+                places.resize(text.len(), (place.start as u32, place.len() as u32));
             }
         }
         Self { text: Cow::Owned(text), places }
     }
 
-    /// Where a part of `text`, which is not empty, lies in the original.
+    /// Where a non-empty part of `text` is in the original.
     pub(super) fn original(&self, part: &Range<usize>) -> Range<usize> {
         if self.places.is_empty() {
             return part.clone();
         }
         let ((start, _), (last, width)) = (self.places[part.start], self.places[part.end - 1]);
-        start as usize..last as usize + usize::from(width)
+        start as usize..last as usize + width as usize
     }
 }

@@ -1,29 +1,36 @@
-//! Hides what a contact center may not keep: numbers of cards and accounts, national numbers, e-mail addresses, telephones, and what its
-//! own patterns name. Pure: text in, text out. What no rule hits stays as it is, byte for byte.
+//! Masks what a contact center must not store: card numbers, IBANs, national IDs, email addresses, phone numbers
+//! and matches of custom patterns. Pure and linear in the text. What no rule matches stays byte for byte.
 //!
-//! | file | what it answers |
+//! | module | purpose |
 //! |---|---|
-//! | `fold` | how rules read a text of any script |
-//! | `numbers` | which digits and letters are one number |
-//! | `kinds`, `national` | whether a number is a card, an account, a telephone, a national number |
-//! | `own` | patterns of the configuration |
+//! | `fold`, `escapes` | read any script, percent encoding and backslash escapes |
+//! | `json` | mask the values and keys of JSON and keep it valid |
+//! | `numbers`, `labels` | split a text into groups of digits; read the words before them |
+//! | `builtin` | cards, IBANs, phone numbers, national IDs |
+//! | `own` | custom patterns and email addresses |
 //!
 //! A number that is spread over several messages is not found.
 
+mod builtin;
+mod escapes;
 mod fold;
-mod kinds;
-mod national;
+mod json;
+mod labels;
 mod numbers;
 mod own;
 #[cfg(test)]
 mod tests;
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::ops::Range;
 
+use builtin::national::{self, National};
+use builtin::{card, iban, phone};
+use escapes::Reading;
 use fold::Folded;
-use national::National;
-use numbers::{Made, Piece};
+pub use json::is_json;
+use numbers::Scan;
 pub use own::{BadPattern, Pattern};
 
 /// What stands for a character that is hidden.
@@ -73,6 +80,31 @@ pub struct Masked<'a> {
     pub live: Option<String>,
 }
 
+impl<'a> Masked<'a> {
+    const fn unchanged(text: &'a str) -> Self {
+        Self { text: Cow::Borrowed(text), hits: Vec::new(), live: None }
+    }
+}
+
+/// Keeps the keys of one map distinct when masking would make them equal.
+#[derive(Debug, Default)]
+pub struct Keys {
+    assigned: BTreeMap<String, String>,
+    uses: BTreeMap<String, usize>,
+}
+
+impl Keys {
+    /// The masked key, followed by `~2`, `~3` and so on if another key had the same masked form.
+    pub fn distinct(&mut self, original: &str, masked: String) -> String {
+        let assign = || {
+            let uses = self.uses.entry(masked.clone()).or_default();
+            *uses += 1;
+            if *uses == 1 { masked } else { format!("{masked}~{uses}") }
+        };
+        self.assigned.entry(original.to_owned()).or_insert_with(assign).clone()
+    }
+}
+
 /// How a hit is hidden.
 #[derive(Clone, Debug)]
 enum Cover {
@@ -84,9 +116,10 @@ enum Cover {
     Keep,
 }
 
-/// What a rule hit, in the folded text.
+/// What a rule matched, in the original text.
 struct Hit {
     place: Range<usize>,
+    reading: Reading,
     cover: Cover,
     rule: usize,
 }
@@ -141,24 +174,40 @@ impl Masks {
         self.rules.get(rule).map_or("", |rule| &rule.name)
     }
 
-    /// The text with everything hidden that the rules hit.
+    /// The text with every match masked. JSON stays valid.
     #[must_use]
     pub fn hide<'a>(&self, text: &'a str) -> Masked<'a> {
-        let nothing = Masked { text: Cow::Borrowed(text), hits: Vec::new(), live: None };
-        if self.rules.is_empty()
-            || !(self.has_own() || may_hold_a_number(text) || text.contains(['@', '\u{ff20}']))
-        {
-            return nothing;
+        self.hide_nested(text, "", 0)
+    }
+
+    /// Like [`Self::hide`], for a value whose key may say what it is, such as `card_number`.
+    #[must_use]
+    pub fn hide_value<'a>(&self, key: &str, text: &'a str) -> Masked<'a> {
+        self.hide_nested(text, key, 0)
+    }
+
+    fn hide_nested<'a>(&self, text: &'a str, key: &str, depth: usize) -> Masked<'a> {
+        let may_match = || may_hold_a_number(text) || text.contains(['@', '\u{ff20}', '%', '\\']);
+        if self.rules.is_empty() || !(self.has_own() || may_match()) {
+            return Masked::unchanged(text);
         }
-        let folded = Folded::new(text);
-        let hits = joined(self.hits(&folded.text), |rule| self.rules[rule].live);
+        if depth < json::NESTING
+            && let Some(tokens) = json::tokens(text)
+        {
+            return self.hide_json(text, &tokens, depth);
+        }
+        let mut hits = self.hits(text, Reading::Literal, key);
+        if escapes::has_escapes(text) {
+            hits.extend(self.hits(text, Reading::Decoded, key));
+        }
+        let hits = joined(hits, |rule| self.rules[rule].live);
         if hits.is_empty() {
-            return nothing;
+            return Masked::unchanged(text);
         }
         let is_live = |hit: &&Hit| self.rules[hit.rule].live;
         let live = hits.iter().any(|hit| is_live(&hit));
-        let live = live.then(|| covered(text, &folded, hits.iter().filter(|hit| !is_live(hit))));
-        let shown = covered(text, &folded, hits.iter());
+        let live = live.then(|| covered(text, hits.iter().filter(|hit| !is_live(hit))));
+        let shown = covered(text, hits.iter());
         Masked { text: Cow::Owned(shown), hits: hits.iter().map(|hit| hit.rule).collect(), live }
     }
 
@@ -177,35 +226,30 @@ impl Masks {
         self.rules.iter().any(|named| matches!(named.rule, Rule::Own(_)))
     }
 
-    fn hits(&self, text: &str) -> Vec<Hit> {
-        let pieces = numbers::pieces(text);
+    fn hits(&self, text: &str, reading: Reading, key: &str) -> Vec<Hit> {
+        let folded = Folded::new(text, reading);
+        let pieces = numbers::pieces(&folded.text);
+        let scan = Scan { text: &folded.text, pieces: &pieces, key };
         let mut hits = Vec::new();
         for (at, Named { rule, .. }) in self.rules.iter().enumerate() {
-            let cover = rule.cover();
-            hits.extend(rule.find(text, &pieces).into_iter().map(|place| Hit {
-                place,
-                cover: cover.clone(),
-                rule: at,
-            }));
+            let hit = |place| Hit { place: folded.original(&place), reading, cover: rule.cover(), rule: at };
+            hits.extend(rule.find(scan).into_iter().map(hit));
         }
         hits
     }
 }
 
 impl Rule {
-    fn find(&self, text: &str, pieces: &[Piece]) -> Vec<Range<usize>> {
-        let numbers = |made, lengths, is_it: &dyn Fn(&[u8], &[Piece]) -> bool| {
-            numbers::find((text, pieces), made, lengths, is_it)
-        };
+    fn find(&self, scan: Scan<'_>) -> Vec<Range<usize>> {
         match self {
-            Self::Card => numbers(Made::OfDigits, 14..20, &kinds::card),
-            Self::Iban => numbers(Made::OfBoth, 15..35, &kinds::iban),
-            Self::Phone => {
-                numbers(Made::OfDigits, 7..16, &|digits, pieces| kinds::phone(text, digits, pieces))
+            Self::Card => card::find(scan),
+            Self::Iban => iban::find(scan),
+            Self::Phone => phone::find(scan),
+            Self::National(one) => {
+                numbers::find((scan.text, scan.pieces), one.made, one.length..one.length + 1, one.is_it)
             }
-            Self::National(one) => numbers(one.made, one.length..one.length + 1, &one.is_it),
-            Self::Email => own::addresses(text),
-            Self::Own(pattern) => pattern.find(text),
+            Self::Email => own::addresses(scan.text),
+            Self::Own(pattern) => pattern.find(scan.text),
         }
     }
 
@@ -219,33 +263,30 @@ impl Rule {
 }
 
 impl Cover {
-    fn put(&self, hit: &str, shown: &mut String) {
-        match self {
-            Self::Word(word) => shown.push_str(word),
-            Self::Keep => shown.push_str(hit),
-            Self::Stars { leaves } => {
-                let digits = hit.chars().filter(|c| fold::digit(*c).is_some()).count();
-                let mut hidden = 0;
-                shown.extend(hit.chars().map(|c| {
-                    let is_digit = fold::digit(c).is_some();
-                    hidden += usize::from(is_digit);
-                    let stays = if is_digit { hidden + leaves > digits } else { !c.is_alphanumeric() };
-                    if stays { c } else { HIDDEN }
-                }));
-            }
+    fn put(&self, hit: &str, reading: Reading, shown: &mut String) {
+        let leaves = match self {
+            Self::Word(word) => return shown.push_str(word),
+            Self::Keep => return shown.push_str(hit),
+            Self::Stars { leaves } => *leaves,
+        };
+        let mut digits_left = reading.characters(hit).filter(|(_, c)| fold::digit(*c).is_some()).count();
+        for (place, c) in reading.characters(hit) {
+            let is_digit = fold::digit(c).is_some();
+            let stays = if is_digit { digits_left <= leaves } else { !fold::is_letter(c) };
+            digits_left -= usize::from(is_digit);
+            if stays { shown.push_str(&hit[place]) } else { shown.push(HIDDEN) }
         }
     }
 }
 
 /// The text with these places hidden.
-fn covered<'h>(text: &str, folded: &Folded<'_>, hits: impl Iterator<Item = &'h Hit>) -> String {
+fn covered<'h>(text: &str, hits: impl Iterator<Item = &'h Hit>) -> String {
     let mut shown = String::with_capacity(text.len());
     let mut upto = 0;
     for hit in hits {
-        let place = folded.original(&hit.place);
-        shown.push_str(&text[upto..place.start]);
-        hit.cover.put(&text[place.clone()], &mut shown);
-        upto = place.end;
+        shown.push_str(&text[upto..hit.place.start]);
+        hit.cover.put(&text[hit.place.clone()], hit.reading, &mut shown);
+        upto = hit.place.end;
     }
     shown.push_str(&text[upto..]);
     shown
@@ -254,10 +295,18 @@ fn covered<'h>(text: &str, folded: &Folded<'_>, hits: impl Iterator<Item = &'h H
 /// Hits in the order of the text, none over another: what an exception touches is not hidden, and hits that overlap are one.
 fn joined(mut hits: Vec<Hit>, live: impl Fn(usize) -> bool) -> Vec<Hit> {
     let meet = |a: &Range<usize>, b: &Range<usize>| a.start < b.end && b.start < a.end;
-    let kept: Vec<Range<usize>> =
-        hits.iter().filter(|hit| matches!(hit.cover, Cover::Keep)).map(|hit| hit.place.clone()).collect();
-    hits.retain(|hit| !matches!(hit.cover, Cover::Keep) && !kept.iter().any(|place| meet(place, &hit.place)));
-    hits.sort_by_key(|hit| (hit.place.start, hit.rule));
+    // Of two matches at one place, the decoded one keeps the escapes intact.
+    hits.sort_by_key(|hit| (hit.place.start, hit.rule, hit.reading == Reading::Literal));
+    let mut kept: Vec<Range<usize>> = Vec::new();
+    for hit in hits.iter().filter(|hit| matches!(hit.cover, Cover::Keep)) {
+        // Ends never decrease, so that the list can be searched.
+        let end = kept.last().map_or(0, |last| last.end).max(hit.place.end);
+        kept.push(hit.place.start..end);
+    }
+    hits.retain(|hit| {
+        let nearest = kept.get(kept.partition_point(|place| place.end <= hit.place.start));
+        !nearest.is_some_and(|place| meet(place, &hit.place))
+    });
     let mut apart: Vec<Hit> = Vec::new();
     for hit in hits {
         match apart.last_mut().filter(|last| meet(&last.place, &hit.place)) {

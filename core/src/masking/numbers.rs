@@ -3,6 +3,8 @@
 
 use std::ops::Range;
 
+use super::labels::Label;
+
 /// A run of digits, or of Latin letters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Piece {
@@ -20,6 +22,8 @@ pub(super) enum Gap {
     Separator,
     /// The same with a line break.
     Line,
+    /// Punctuation that usually separates list items, such as a comma. Only cards may contain it.
+    Mark,
     /// Anything else, or the beginning.
     Text,
 }
@@ -33,8 +37,10 @@ pub(super) enum Made {
     OfBoth,
 }
 
-/// Longest run of separators within a number, bytes: `1111 - 1111`.
-const SEPARATORS: usize = 3;
+/// Most bytes between two groups of one number, whitespace included.
+const GAP_BYTES: usize = 12;
+/// Most punctuation characters between two groups: `1111---1111`.
+const GAP_PUNCTUATION: usize = 3;
 
 /// All pieces of a folded text.
 pub(super) fn pieces(text: &str) -> Vec<Piece> {
@@ -52,13 +58,74 @@ pub(super) fn pieces(text: &str) -> Vec<Piece> {
 }
 
 fn gap(between: &[u8]) -> Gap {
-    let separates = |byte: &u8| b" \t-./_()\r\n".contains(byte);
+    if between.len() > GAP_BYTES {
+        return Gap::Text;
+    }
+    let punctuation = || between.iter().filter(|byte| !byte.is_ascii_whitespace());
     match between {
         [] => Gap::Joined,
-        _ if between.len() > SEPARATORS || !between.iter().all(separates) => Gap::Text,
-        _ if between.contains(&b'\n') => Gap::Line,
+        _ if punctuation().count() > GAP_PUNCTUATION => Gap::Text,
+        _ if !punctuation().all(|byte| b"-./_()".contains(byte)) => {
+            if punctuation().all(|byte| b",;:*|~+\\".contains(byte)) { Gap::Mark } else { Gap::Text }
+        }
+        _ if between.iter().any(|byte| matches!(byte, b'\n' | b'\r')) => Gap::Line,
         _ => Gap::Separator,
     }
+}
+
+/// A folded text with its pieces, which are addressed by index.
+#[derive(Clone, Copy)]
+pub(super) struct Scan<'a> {
+    pub(super) text: &'a str,
+    pub(super) pieces: &'a [Piece],
+    /// The key under which the text is stored; it may say what kind of number this is.
+    pub(super) key: &'a str,
+}
+
+impl<'a> Scan<'a> {
+    /// The text of a piece; empty past the end.
+    pub(super) fn piece(&self, at: usize) -> &'a str {
+        self.pieces.get(at).map_or("", |piece| &self.text[piece.place.clone()])
+    }
+
+    /// The digits of a piece; empty for letters and past the end.
+    pub(super) fn digits(&self, at: usize) -> &'a str {
+        if self.pieces.get(at).is_some_and(|piece| piece.is_digits) { self.piece(at) } else { "" }
+    }
+
+    /// The value of a piece of a few digits.
+    pub(super) fn value(&self, at: usize) -> Option<u32> {
+        self.digits(at).parse().ok()
+    }
+
+    /// The kind of gap before a piece.
+    pub(super) fn gap(&self, at: usize) -> Gap {
+        self.pieces.get(at).map_or(Gap::Text, |piece| piece.before)
+    }
+
+    /// The text between a piece and the one before it; empty past the end.
+    pub(super) fn before(&self, at: usize) -> &'a str {
+        let from = at.checked_sub(1).and_then(|at| self.pieces.get(at)).map_or(0, |piece| piece.place.end);
+        self.pieces.get(at).map_or("", |piece| &self.text[from..piece.place.start])
+    }
+
+    /// The place of the pieces `first..=last`.
+    pub(super) fn place(&self, first: usize, last: usize) -> Range<usize> {
+        self.pieces[first].place.start..self.pieces[last].place.end
+    }
+
+    /// What the words before a piece call it.
+    pub(super) fn label(&self, at: usize) -> Label {
+        match Label::before(&self.text[..self.pieces[at].place.start]) {
+            Label::None if at == 0 => Label::before(self.key),
+            label => label,
+        }
+    }
+}
+
+/// Whether the pieces have these lengths.
+pub(super) fn has_form(pieces: &[Piece], form: &[usize]) -> bool {
+    pieces.iter().map(|piece| piece.place.len()).eq(form.iter().copied())
 }
 
 /// The places of all numbers that `is_it` takes. It is given the digits and letters (large ones) of pieces that stand together and have one of
@@ -96,7 +163,7 @@ fn longest(
     characters.clear();
     let mut last = None;
     for (at, piece) in pieces.iter().enumerate() {
-        let goes_on = at == 0 || piece.before != Gap::Text;
+        let goes_on = at == 0 || !matches!(piece.before, Gap::Text | Gap::Mark);
         let fits = characters.len() + piece.place.len() < lengths.end;
         if !goes_on || !fits || (made == Made::OfDigits && !piece.is_digits) {
             break;

@@ -52,7 +52,7 @@ impl Compiled {
             RegexBuilder::new(&pattern.pattern).size_limit(COMPILED_BYTES).build().map_err(|error| {
                 match error {
                     regex::Error::CompiledTooBig(_) => {
-                        BadPattern("it is too large: write it shorter, or as several rules".into())
+                        BadPattern("it is too large; shorten it or split it into several rules".into())
                     }
                     // The last line says what is wrong; those before repeat the pattern.
                     error => BadPattern(
@@ -67,7 +67,9 @@ impl Compiled {
                 }
             })?;
         if regex.is_match("") {
-            return Err(BadPattern("it fits the empty text, and so everything".into()));
+            return Err(BadPattern(
+                "it matches the empty string; it must match at least one character".into(),
+            ));
         }
         Ok(Self { regex: Arc::new(regex), replace: pattern.replace.clone(), keep: pattern.keep })
     }

@@ -1,21 +1,20 @@
 //! Numbers that a country gives its people, known by their check digits or, where there are none, by their punctuation.
 
-use super::kinds::has_form;
-use super::numbers::{Made, Piece};
+use crate::masking::numbers::{Made, Piece, has_form};
 
 /// A country's number.
 #[derive(Debug)]
-pub(super) struct National {
+pub(in crate::masking) struct National {
     /// The name in the configuration.
-    pub(super) name: &'static str,
-    pub(super) made: Made,
+    pub(in crate::masking) name: &'static str,
+    pub(in crate::masking) made: Made,
     /// Digits and letters.
-    pub(super) length: usize,
-    pub(super) is_it: fn(&[u8], &[Piece]) -> bool,
+    pub(in crate::masking) length: usize,
+    pub(in crate::masking) is_it: fn(&[u8], &[Piece]) -> bool,
 }
 
 /// All that are known.
-pub(super) const ALL: [National; 10] = [
+pub(in crate::masking) const ALL: [National; 10] = [
     National { name: "id-de", made: Made::OfDigits, length: 11, is_it: germany },
     National { name: "id-es", made: Made::OfBoth, length: 9, is_it: spain },
     National { name: "id-fr", made: Made::OfBoth, length: 15, is_it: france },

@@ -4,6 +4,9 @@ use proptest::prelude::*;
 
 use super::*;
 
+mod accuracy;
+mod encoded;
+
 fn masks(names: &[&str]) -> Masks {
     Masks::new(names.iter().copied(), |_| None)
 }
@@ -55,9 +58,83 @@ fn other_numbers_stay() {
 }
 
 #[test]
+fn cards_are_found_however_they_are_grouped() {
+    for (typed, shown) in [
+        ("4111 1111 1111 1111 12/28 123", "**** **** **** 1111 12/28 123"),
+        ("4111 1111 1111 1111 1228", "**** **** **** 1111 1228"),
+        ("4111111111111111|12|28", "************1111|12|28"),
+        ("4111111111111111cvv123", "************1111cvv123"),
+        ("pin 1234 4111 1111 1111 1111", "pin 1234 **** **** **** 1111"),
+        ("4111 1111 1111 1111 5555 5555 5555 4444", "**** **** **** 1111 **** **** **** 4444"),
+        ("4111111111111111,5555555555554444", "************1111,************4444"),
+        ("4111ー1111ー1111ー1111", "****ー****ー****ー1111"),
+        ("4111.1111.1111.1111", "****.****.****.1111"),
+        ("4111    1111\t1111 \r\n 1111", "****    ****\t**** \r\n 1111"),
+        ("4111 1111 11\n11 1111", "**** **** **\n** 1111"),
+        ("41111111 11111111", "******** ****1111"),
+        ("411 11111 1111 1111", "*** ***** **** 1111"),
+        ("4 1 1 1 1 1 1 1 1 1 1 1 1 1 1 1", "* * * * * * * * * * * * 1 1 1 1"),
+        ("3782 8224 6310 005", "**** **** ***0 005"),
+        ("card: 4111, 1111, 1111, 1111", "card: ****, ****, ****, 1111"),
+        ("my Visa is 4222222222222", "my Visa is *********2222"),
+        ("order 4111111111111111", "order ************1111"),
+    ] {
+        hides("card", typed, shown);
+    }
+}
+
+#[test]
+fn numbers_with_a_form_of_their_own_are_not_cards() {
+    for text in [
+        "I am away 26.06.2026 - 17.06.2027",
+        "call +49 30 55871263 / 0171 2819980",
+        "home or work: 383-555-5362 / 599-555-1153",
+        "0.4111111111111111 or 3,4111111111111111",
+        "4 111 111 111 111 111 coins",
+        "4111 1111 / 1111 1111",
+        "9400 4111 1111 1111 1111 44",
+        "sha 9f4111111111111111c0",
+        "41111111-1111-1111-a111-111111111111",
+        "order no. 30569309025904",
+    ] {
+        leaves("card", text);
+    }
+}
+
+#[test]
+fn phone_numbers_are_found_beside_other_numbers() {
+    for (typed, shown) in [
+        ("on 14.03.2027 020 7946 0958", "on 14.03.2027 *** **** ****"),
+        ("020 7946 0958 10:30", "*** **** **** 10:30"),
+        ("020 7946 0958 020 7946 0959", "*** **** **** *** **** ****"),
+        ("+49 (0)30 1234567 / 0171 2819980", "+** (*)** ******* / **** *******"),
+        ("01.23.45.67.89", "**.**.**.**.**"),
+        ("(415) 555-2671x12", "(***) ***-****x12"),
+        ("my mobile is 612 34 56 78", "my mobile is *** ** ** **"),
+        ("wa.me/?to=%2B4915112345678", "wa.me/?to=%2B*************"),
+    ] {
+        hides("phone", typed, shown);
+    }
+    for text in [
+        "Can you come on 14.03.2027 10:30?",
+        "01.03.2027 10:30-11:30, 09.00-17.00 or 0900-1700",
+        "Where is parcel 1Z52A8X90341276553?",
+        "It is 9400 1118 0412 7733 5120 44",
+        "order 112-4418203-0937265, invoice no. 00123456, INV-0012345",
+        "a phone for 1299000 won",
+        "0.00012345 BTC, +52.520008, 12 050 000 000 dong",
+    ] {
+        leaves("phone", text);
+    }
+}
+
+#[test]
 fn accounts_are_hidden_whole() {
     hides("iban", "IBAN: DE89 3704 0044 0532 0130 00!", "IBAN: **** **** **** **** **** **!");
     hides("iban", "to gb29nwbk60161331926819 please", "to ********************** please");
+    hides("iban", "IBANDE89370400440532013000BIC", "IBAN**********************BIC");
+    hides("iban", "de 89 3704-0044\n0532 0130 00", "** ** ****-****\n**** **** **");
+    hides("iban", "IR580540105180021273113007", "**************************");
     leaves("iban", "DE88 3704 0044 0532 0130 00 is none");
     leaves("iban", "the GB29 room");
 }
@@ -127,7 +204,7 @@ fn ones_own_patterns_replace_keep_and_are_refused() {
     assert_eq!(names, ["customer", "card"]);
     let refused = |pattern: &str| own(pattern, None, false).check();
     assert!(refused("(").unwrap_err().to_string().contains("unclosed"));
-    assert!(refused("a*").unwrap_err().to_string().contains("empty"));
+    assert!(refused("a*").unwrap_err().to_string().contains("empty string"));
     assert!(refused(r"\w{5000}").unwrap_err().to_string().contains("large"));
 }
 
@@ -160,6 +237,7 @@ fn every_decimal_digit_is_known() {
 proptest! {
     #[test]
     fn what_is_no_digit_or_letter_of_a_hit_stays(text in "(\\PC|[0-9 ]{1,6}){0,40}") {
+        prop_assume!(!is_json(&text) && !escapes::has_escapes(&text));
         let masked = masks(&["card", "iban", "phone", "id-nl"]).hide(&text);
         prop_assert_eq!(masked.text.chars().count(), text.chars().count());
         let changed = masked.text.chars().zip(text.chars()).all(|(now, was)| now == was || now == HIDDEN);

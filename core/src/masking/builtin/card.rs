@@ -1,0 +1,287 @@
+//! Finds payment card numbers. One number in ten passes the Luhn check, so the network, the grouping and the
+//! neighbors must also fit. The more usual the network, the less is required of the rest.
+
+use std::ops::Range;
+
+use super::networks::{Network, classify};
+use crate::masking::labels::Label;
+use crate::masking::numbers::{Gap, Scan, has_form};
+
+const FEWEST_DIGITS: usize = 12;
+const MOST_DIGITS: usize = 19;
+
+/// Groupings that cards are printed in, besides groups of four.
+const PRINTED: [&[usize]; 5] = [&[4, 6, 5], &[4, 6, 4], &[4, 5, 6], &[4, 3, 3, 3], &[6, 13]];
+
+/// The places of all card numbers.
+pub(in crate::masking) fn find(scan: Scan<'_>) -> Vec<Range<usize>> {
+    let (mut found, mut digits) = (Vec::new(), Vec::new());
+    let (mut first, mut follows_card) = (0, false);
+    while first < scan.pieces.len() {
+        let last = best(scan, first, follows_card, &mut digits);
+        found.extend(last.map(|last| scan.place(first, last)));
+        (first, follows_card) = (last.unwrap_or(first) + 1, last.is_some());
+    }
+    found
+}
+
+/// The last piece of the card that starts at `first`. A known network wins over a possible one, then the
+/// longer number, because it leaves fewer digits readable.
+fn best(scan: Scan<'_>, first: usize, follows_card: bool, digits: &mut Vec<u8>) -> Option<usize> {
+    digits.clear();
+    let mut best = None;
+    for last in first..scan.pieces.len() {
+        let more = scan.digits(last);
+        if more.is_empty()
+            || digits.len() + more.len() > MOST_DIGITS
+            || (last > first && scan.gap(last) == Gap::Text)
+        {
+            break;
+        }
+        digits.extend_from_slice(more.as_bytes());
+        if digits.len() < FEWEST_DIGITS {
+            continue;
+        }
+        let candidate = Candidate { scan, first, last, follows_card, digits, network: classify(digits) };
+        if candidate.is_card() {
+            best = best.max(Some((candidate.network >= Network::Regional, last)));
+        }
+    }
+    best.map(|(_, last)| last)
+}
+
+/// The pieces `first..=last`, read as one number.
+struct Candidate<'a> {
+    scan: Scan<'a>,
+    first: usize,
+    last: usize,
+    follows_card: bool,
+    digits: &'a [u8],
+    network: Network,
+}
+
+impl Candidate<'_> {
+    fn is_card(&self) -> bool {
+        if self.network == Network::None || self.is_in_code() {
+            false
+        } else if self.first == self.last {
+            self.is_unbroken_card()
+        } else if self.swallows_expiry() {
+            false
+        } else if self.is_printed() {
+            self.is_printed_card()
+        } else {
+            self.is_irregular_card()
+        }
+    }
+
+    fn is_unbroken_card(&self) -> bool {
+        let is_phone = self.digits.len() <= 15 && self.scan.before(self.first).ends_with('+');
+        !self.is_fraction()
+            && match self.network {
+                Network::Major => true,
+                Network::Regional => self.is_announced() || (!is_phone && self.label() != Label::Reference),
+                Network::Possible => !is_phone && self.is_announced(),
+                Network::None => false,
+            }
+    }
+
+    fn is_printed_card(&self) -> bool {
+        let (scan, first) = (self.scan, self.first);
+        let is_marked = self.gaps().any(|at| scan.gap(at) == Gap::Mark);
+        // Two phone numbers (`2612 3456 / 9123 4567`) or two decimals (`4111.1111 1111.1111`).
+        let is_pair = self.has_form(&[4, 4, 4, 4]) && {
+            let (outer, middle) = (scan.before(first + 1), scan.before(first + 2));
+            outer != middle && scan.gap(first + 2) != Gap::Line && (outer == "." || middle.contains('/'))
+        };
+        let continues = self.left_groups() > 0 || self.right_groups() > 0;
+        if is_marked || is_pair {
+            let is_tight = !is_pair && self.is_uniform() && scan.before(first + 1).len() == 1;
+            let is_plain = is_tight && self.network == Network::Major;
+            return self.stands_alone() && (is_plain || self.is_announced());
+        }
+        match self.network {
+            // One more group may be a PIN, a year or an amount. Two more, or the 9 that USPS
+            // numbers start with, make it a tracking number.
+            Network::Major | Network::Regional if continues => {
+                let start = scan.digits(first - self.left_groups().min(1));
+                let is_short = self.left_groups() + self.right_groups() == 1 && !start.starts_with('9');
+                let is_likely = self.network == Network::Major || self.left_groups() == 0;
+                (is_short && is_likely && self.label() != Label::Reference)
+                    || (self.left_groups() == 0 && self.is_announced())
+            }
+            Network::Major | Network::Regional => true,
+            Network::Possible => {
+                let is_usual =
+                    self.digits.len() == 16 && self.is_uniform() && self.label() != Label::Reference;
+                !continues && self.stands_alone() && (is_usual || self.is_announced())
+            }
+            Network::None => false,
+        }
+    }
+
+    /// Pairs, single digits, a missing or misplaced space, or a line that was wrapped.
+    fn is_irregular_card(&self) -> bool {
+        let (scan, first) = (self.scan, self.first);
+        if self.network < Network::Regional || !self.stands_alone() || self.has_another_form() {
+            return false;
+        }
+        let separator = |at: usize| scan.before(at).trim();
+        let mut inline = self.gaps().filter(|at| scan.gap(*at) != Gap::Line).map(separator);
+        let usual = inline.next().unwrap_or_default();
+        if !inline.all(|other| other == usual) || !matches!(usual, "" | "-" | "." | "_") {
+            return false;
+        }
+        let lines = self.gaps().filter(|at| scan.gap(*at) == Gap::Line).count();
+        let size = |at: usize| scan.digits(at).len();
+        let is_even = self.gaps().all(|at| size(at) == size(first));
+        let is_column = lines == self.last - first && is_even;
+        // A range, or a decimal.
+        let is_span = self.last == first + 1 && !usual.is_empty();
+        let is_tidy = is_even || (first..self.last).all(|at| size(at).is_multiple_of(4));
+        let is_plain = lines <= 1 && !is_column && !is_span && usual != ".";
+        let is_likely = is_plain && (self.network == Network::Major || (is_tidy && self.digits.len() == 16));
+        self.is_announced() || (is_likely && self.label() == Label::None)
+    }
+
+    /// Whether the grouping is that of an amount, a phone number, a marketplace order or two dates.
+    fn has_another_form(&self) -> bool {
+        let (scan, first) = (self.scan, self.first);
+        let size = |at: usize| scan.digits(at).len();
+        let is_amount = size(first) <= 3 && self.gaps().all(|at| size(at) == 3);
+        let is_phone =
+            scan.before(first).ends_with('+') || [size(first), size(first + 1), size(first + 2)] == [3, 3, 4];
+        let is_date = |day: &[u8]| {
+            matches!(
+                day,
+                [b'0'..=b'3', _, b'0' | b'1', _, b'1', b'9', _, _]
+                    | [b'0'..=b'3', _, b'0' | b'1', _, b'2', b'0', _, _]
+            )
+        };
+        is_amount || is_phone || self.has_form(&[3, 7, 7]) || is_date(&self.digits[..8])
+    }
+
+    fn is_printed(&self) -> bool {
+        let size = |at: usize| self.scan.digits(at).len();
+        let in_fours = (self.first..self.last).all(|at| size(at) == 4) && size(self.last) <= 4;
+        let is_decimal = self.last == self.first + 1 && matches!(self.scan.before(self.last), "." | ",");
+        in_fours || (!is_decimal && PRINTED.iter().any(|form| self.has_form(form)))
+    }
+
+    /// Whether the last piece is the month of an expiry date, or an amount or a time, after the number.
+    fn swallows_expiry(&self) -> bool {
+        let (own, next) = (self.scan.before(self.last), self.scan.before(self.last + 1));
+        let goes_on =
+            matches!(next, "/" | "." | "," | ":" | "-") && !self.scan.digits(self.last + 1).is_empty();
+        self.scan.digits(self.last).len() <= 2 && goes_on && own != next
+    }
+
+    /// Whether a label before the number or an expiry date after it says that it is a card.
+    fn is_announced(&self) -> bool {
+        self.has_expiry() || self.label() == Label::Card
+    }
+
+    /// Whether `12/28`, `12/2028`, `exp` or `cvv` follows.
+    fn has_expiry(&self) -> bool {
+        let (scan, next) = (self.scan, self.last + 1);
+        let is_word = ["exp", "expires", "expiry", "cvv", "cvc"]
+            .iter()
+            .any(|word| scan.piece(next).eq_ignore_ascii_case(word));
+        let is_date = scan.digits(next).len() <= 2
+            && matches!(scan.value(next), Some(1..=12))
+            && scan.before(next + 1).trim() == "/"
+            && matches!(scan.value(next + 1), Some(20..=49 | 2020..=2049))
+            && scan.before(next + 2) != "/";
+        scan.gap(next) != Gap::Text && (is_word || is_date)
+    }
+
+    /// How many groups of four continue the grouping on the left, up to two.
+    fn left_groups(&self) -> usize {
+        let (scan, separator) = (self.scan, self.scan.before(self.first + 1));
+        let is_group = |at: &usize| {
+            let is_year = matches!(scan.before(*at), "/" | ".") && scan.before(*at) != separator;
+            scan.digits(*at).len() == 4 && scan.before(at + 1) == separator && !is_year
+        };
+        if self.follows_card { 0 } else { (0..self.first).rev().take(2).take_while(is_group).count() }
+    }
+
+    /// How many groups continue the grouping on the right, up to two. An expiry date, a security code and a
+    /// second card do not count.
+    fn right_groups(&self) -> usize {
+        let (scan, next) = (self.scan, self.last + 1);
+        let continues = |at: usize| scan.before(at) == scan.before(self.last) && !scan.digits(at).is_empty();
+        let size = |at: usize| if continues(at) { scan.digits(at).len() } else { 0 };
+        let is_expiry =
+            scan.value(next).is_some_and(|value| matches!((value / 100, value % 100), (1..=12, 20..=49)));
+        if size(next) != 4 || (is_expiry && size(next + 1) != 2) {
+            return 0;
+        }
+        let second: Vec<u8> =
+            (next..next + 4).flat_map(|at| scan.digits(at).bytes().take(MOST_DIGITS)).collect();
+        let lengths = [14, 15, 16].into_iter().filter_map(|length| second.get(..length));
+        let is_card = lengths.map(classify).any(|network| network >= Network::Regional);
+        if is_card { 0 } else { 1 + usize::from(matches!(size(next + 1), 2 | 4)) }
+    }
+
+    /// Whether no other digits belong to the same run, apart from an expiry date or a security code.
+    fn stands_alone(&self) -> bool {
+        let (scan, next) = (self.scan, self.last + 1);
+        let is_linked =
+            |at: usize| scan.gap(at) == Gap::Separator || scan.before(at) == scan.before(self.last);
+        let left = self.first > 0 && !scan.digits(self.first - 1).is_empty() && is_linked(self.first);
+        let right = !scan.digits(next).is_empty() && is_linked(next);
+        let is_code =
+            scan.digits(next).len() == 3 && scan.digits(next + 1).is_empty() && scan.before(next) == " ";
+        let is_dashed = scan.before(next) == "-" && !scan.piece(next).is_empty();
+        let follows_date = left && scan.before(self.first - 1) == "/" && scan.before(self.first) != "/";
+        (!left || follows_date || self.follows_card)
+            && ((!right && !is_dashed) || is_code || self.has_expiry())
+    }
+
+    /// Whether the digits are the fractional part of a decimal, and not an item of a list.
+    fn is_fraction(&self) -> bool {
+        let (scan, Some(whole)) = (self.scan, self.first.checked_sub(1)) else { return false };
+        let is_number = (1..=9).contains(&scan.digits(whole).len())
+            && scan.gap(whole) != Gap::Joined
+            && !matches!(scan.before(whole), "/" | ".");
+        let is_list = scan.before(whole) == "," || scan.before(self.last + 1) == ",";
+        is_number
+            && !self.has_expiry()
+            && (scan.before(self.first) == "." || (scan.before(self.first) == "," && !is_list))
+    }
+
+    /// Whether the digits are part of a hash or another code that mixes digits and letters.
+    fn is_in_code(&self) -> bool {
+        let (scan, next) = (self.scan, self.last + 1);
+        let is_mixed = |letters: usize, beyond: usize| {
+            let letters = scan.piece(letters);
+            scan.gap(beyond) == Gap::Joined
+                && (letters.len() <= 2 || letters.bytes().all(|c| c.is_ascii_hexdigit()))
+        };
+        let left = scan.gap(self.first) == Gap::Joined;
+        let right = scan.gap(next) == Gap::Joined;
+        (left && is_mixed(self.first - 1, self.first - 1))
+            || (right && is_mixed(next, next + 1))
+            || (left
+                && self.network < Network::Major
+                && scan.piece(self.first - 1).len() <= 3
+                && !self.is_announced())
+    }
+
+    fn is_uniform(&self) -> bool {
+        self.gaps().all(|at| self.scan.before(at) == self.scan.before(self.last))
+    }
+
+    /// The pieces that have a gap of this number before them.
+    fn gaps(&self) -> Range<usize> {
+        self.first + 1..self.last + 1
+    }
+
+    fn has_form(&self, form: &[usize]) -> bool {
+        has_form(&self.scan.pieces[self.first..=self.last], form)
+    }
+
+    fn label(&self) -> Label {
+        self.scan.label(self.first)
+    }
+}

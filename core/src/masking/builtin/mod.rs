@@ -1,0 +1,7 @@
+//! The rules that need no pattern. Each finds places in a folded text and changes nothing.
+
+pub(super) mod card;
+pub(super) mod iban;
+pub(super) mod national;
+mod networks;
+pub(super) mod phone;

@@ -1,0 +1,95 @@
+//! Reads through percent encoding and backslash escapes, so that rules see the characters that they stand for.
+
+use std::ops::Range;
+
+/// How deep an escape may itself be escaped, as in a URL inside a URL (`%2520`).
+const NESTING: usize = 3;
+
+/// One way to read a text. Nothing says whether a text is encoded, so rules read it both ways.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Reading {
+    /// Every character stands for itself.
+    Literal,
+    /// `%20`, `+`, `\n`, `\u0020` and `&nbsp;` stand for other characters.
+    Decoded,
+}
+
+impl Reading {
+    /// The characters of a text, each with the bytes that encode it.
+    pub(super) fn characters(self, text: &str) -> impl Iterator<Item = (Range<usize>, char)> {
+        let mut at = 0;
+        std::iter::from_fn(move || {
+            let literal = text[at..].chars().next()?;
+            let decoded = if self == Self::Decoded { escape(text.as_bytes(), at) } else { None };
+            let (width, c) = decoded.unwrap_or((literal.len_utf8(), literal));
+            at += width;
+            Some((at - width..at, c))
+        })
+    }
+}
+
+/// Whether the two readings of a text differ.
+pub(super) fn has_escapes(text: &str) -> bool {
+    (0..text.len()).any(|at| escape(text.as_bytes(), at).is_some())
+}
+
+/// The width and meaning of the escape at this offset.
+fn escape(text: &[u8], at: usize) -> Option<(usize, char)> {
+    let rest = &text[at..];
+    match rest[0] {
+        b'%' => percent(rest),
+        b'\\' => {
+            // Each level of JSON inside JSON doubles the backslashes.
+            let extra = rest[1..].iter().take((1 << NESTING) - 1).take_while(|byte| **byte == b'\\').count();
+            backslash(&rest[extra..]).map(|(width, c)| (extra + width, c))
+        }
+        b'&' => rest.starts_with(b"&nbsp;").then_some((6, ' ')),
+        // After a space, a plus is the sign of an amount or of a phone number.
+        b'+' => (at > 0 && !text[at - 1].is_ascii_whitespace()).then_some((1, ' ')),
+        _ => None,
+    }
+}
+
+/// One percent-encoded UTF-8 character.
+fn percent(text: &[u8]) -> Option<(usize, char)> {
+    let (mut bytes, mut at) = ([0; 4], 0);
+    for length in 1..=bytes.len() {
+        let (width, byte) = percent_byte(&text[at..])?;
+        (bytes[length - 1], at) = (byte, at + width);
+        if let Ok(decoded) = std::str::from_utf8(&bytes[..length]) {
+            return decoded.chars().next().map(|c| (at, c));
+        }
+    }
+    None
+}
+
+fn percent_byte(text: &[u8]) -> Option<(usize, u8)> {
+    let digits = text.strip_prefix(b"%")?;
+    let pair = |level: usize| hex(digits.get(level * 2..level * 2 + 2)?).map(|byte| byte as u8);
+    // Encoders escape punctuation and non-ASCII bytes only: `%2541` is a percent sign followed by 41.
+    let is_escape = |byte: u8| !byte.is_ascii_alphanumeric() && (byte >= b' ' || byte.is_ascii_whitespace());
+    let is_wrapper = |level: &usize| pair(*level) == Some(b'%') && pair(level + 1).is_some_and(is_escape);
+    let level = (0..NESTING).take_while(is_wrapper).count();
+    Some((3 + level * 2, pair(level)?))
+}
+
+/// One JSON escape that stands for a line break, a tab, a slash or a code point.
+pub(super) fn backslash(text: &[u8]) -> Option<(usize, char)> {
+    let unit = |at: usize| hex(text.get(at..at + 6)?.strip_prefix(b"\\u")?);
+    match text.get(1)? {
+        b'n' => Some((2, '\n')),
+        b'r' => Some((2, '\r')),
+        b't' => Some((2, '\t')),
+        b'/' => Some((2, '/')),
+        b'u' => {
+            let first = unit(0)?;
+            let c = char::decode_utf16([first, unit(6).unwrap_or(0)]).next()?;
+            Some(c.map_or((6, char::REPLACEMENT_CHARACTER), |c| (6 * c.len_utf16(), c)))
+        }
+        _ => None,
+    }
+}
+
+fn hex(digits: &[u8]) -> Option<u16> {
+    digits.iter().try_fold(0, |sum, digit| Some(sum * 16 + char::from(*digit).to_digit(16)? as u16))
+}
