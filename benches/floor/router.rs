@@ -69,7 +69,8 @@ async fn store(
     codec::encode_event(&event, &mut body);
     let stored = insert.store(&session.0, event.seq.0, &Bytes::from(body)).await;
     stored.map_err(|_| RequestError::Unknown)?;
-    let receipt = Receipt { seq: event.seq, at: event.at, repeated: false, party: Some(PartyId(1)) };
+    let receipt =
+        Receipt { seq: event.seq, at: event.at, repeated: false, party: Some(PartyId(1)), masked: 0 };
     let event = Arc::new(event);
     for follower in followers {
         follower.put(Delivery::Event { session, event: Arc::clone(&event) });

@@ -4,7 +4,8 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::masking::Masks;
+use crate::limits;
+use crate::masking::{Keys, Masked, Masks};
 use crate::session::Draft;
 use crate::session::event::{Notice, What};
 use crate::session::input::{Act, Ask, BotAct};
@@ -56,6 +57,11 @@ pub(super) fn ask<'a>(ask: &'a Ask, masks: &Masks) -> (Cow<'a, Ask>, Found) {
 }
 
 impl Found {
+    /// In how many places the act was masked.
+    pub(super) fn places(&self) -> u32 {
+        self.0.iter().map(|(_, hidden)| hidden.places).sum()
+    }
+
     /// Says in the events what was hidden in each.
     pub(super) fn tell(mut self, drafts: &mut [Draft]) {
         for draft in &mut *drafts {
@@ -66,7 +72,7 @@ impl Found {
         }
         // A repeat is compared with the first event: it says what no other does.
         if let Some(first) = drafts.first_mut() {
-            first.hidden.places += self.0.iter().map(|(_, hidden)| hidden.places).sum::<u32>();
+            first.hidden.places += self.places();
         }
     }
 }
@@ -75,9 +81,8 @@ impl Hiding<'_> {
     fn act(&mut self, act: &mut Act) {
         match act {
             Act::Create { birth, customer, text } => {
-                for value in birth.contact.values_mut().chain(birth.data.values_mut()) {
-                    self.text(Place::Birth, value);
-                }
+                self.map(&mut birth.contact, |_| (Place::Birth, 0));
+                self.map(&mut birth.data, |key| (Place::Birth, namespace(key)));
                 customer.iter_mut().for_each(|nick| self.text(Place::Party, nick));
                 text.iter_mut().for_each(|text| self.text(Place::Message, text));
             }
@@ -93,7 +98,10 @@ impl Hiding<'_> {
                     *preview = shown;
                 }
             }),
-            Act::Data { set, .. } => self.data(set),
+            Act::Data { set, remove } => {
+                self.data(set);
+                self.removals(remove);
+            }
             Act::Conclude { disposition, note } => {
                 disposition.iter_mut().for_each(|code| self.text(Place::Disposition, code));
                 note.iter_mut().for_each(|text| self.text(Place::Note, text));
@@ -136,22 +144,59 @@ impl Hiding<'_> {
     }
 
     fn data(&mut self, set: &mut BTreeMap<String, String>) {
-        for (key, value) in set {
-            self.text(Place::Data { shared: is_shared(key) }, value);
+        self.map(set, |key| (Place::Data { shared: is_shared(key) }, namespace(key)));
+    }
+
+    /// Masks keys and values. `of` gives the event of a key, and how many of its first bytes must stay.
+    fn map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (Place, usize)) {
+        let mut keys = Keys::default();
+        for (mut key, mut value) in std::mem::take(map) {
+            let (place, fixed) = of(&key);
+            if let Some(shown) = self.record(place, self.masks.hide_value(&key, &value)) {
+                value = shown;
+            }
+            if let Some(shown) = self.record(place, self.masks.hide(&key[fixed..])) {
+                key = keys.distinct(&key, format!("{}{shown}", &key[..fixed]));
+            }
+            map.insert(key, value);
+        }
+    }
+
+    /// A key is removed under its masked name, and under its own, by which an earlier release stored it.
+    fn removals(&mut self, remove: &mut Vec<String>) {
+        for at in 0..remove.len() {
+            let (fixed, name) = remove[at].split_at(namespace(&remove[at]));
+            if name.len() > limits::DATA_KEY_BYTES || remove.len() >= limits::DATA_KEYS {
+                continue;
+            }
+            let shown = self.record(Place::Data { shared: is_shared(fixed) }, self.masks.hide(name));
+            let shown = shown.map(|name| format!("{fixed}{name}")).filter(|key| !remove.contains(key));
+            remove.extend(shown);
         }
     }
 
     fn text(&mut self, place: Place, text: &mut String) {
-        let masked = self.masks.hide(text);
-        let (places, live) = (masked.hits.len(), masked.live.filter(|_| place == Place::Message));
-        let Cow::Owned(shown) = masked.text else { return };
-        let hidden = Hidden { places: u32::try_from(places).unwrap_or(u32::MAX), live };
+        if let Some(shown) = self.record(place, self.masks.hide(text)) {
+            *text = shown;
+        }
+    }
+
+    /// Counts the matches and returns the masked text, if there were any.
+    fn record(&mut self, place: Place, masked: Masked<'_>) -> Option<String> {
+        let Cow::Owned(shown) = masked.text else { return None };
+        let places = u32::try_from(masked.hits.len()).unwrap_or(u32::MAX);
+        let hidden = Hidden { places, live: masked.live.filter(|_| place == Place::Message) };
         match self.found.0.iter_mut().find(|(known, _)| *known == place) {
             Some((_, known)) => known.places = known.places.saturating_add(hidden.places),
             None => self.found.0.push((place, hidden)),
         }
-        *text = shown;
+        Some(shown)
     }
+}
+
+/// The length of a userdata key's namespace, such as `customer.`.
+fn namespace(key: &str) -> usize {
+    key.find('.').map_or(0, |dot| dot + 1)
 }
 
 /// Whether customers see this key of the userdata.

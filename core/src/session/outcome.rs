@@ -128,4 +128,6 @@ pub struct Decision {
     pub told: Option<ToldAgent>,
     /// What the caller gets.
     pub receipt: Receipt,
+    /// In how many places the input was masked.
+    pub masked: u32,
 }

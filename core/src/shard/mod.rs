@@ -35,6 +35,7 @@ mod tests;
 pub mod wire;
 mod worker;
 
+pub use history::records::is_cursor;
 pub use start::cluster::{Many, NodeIdentity, Ports, start_many};
 pub use start::edge::start_edge;
 pub use start::{Options, Shards, StartError, start, start_reaching, start_with};

@@ -90,7 +90,8 @@ pub fn hint<'a>(word: &str, allowed: impl Iterator<Item = &'a str>) -> String {
 }
 
 /// How many letters are to be added, removed, changed or changed places with their neighbour.
-fn distance(one: &str, two: &str) -> usize {
+#[must_use]
+pub fn distance(one: &str, two: &str) -> usize {
     let (one, two): (Vec<char>, Vec<char>) = (one.chars().collect(), two.chars().collect());
     let mut before: Vec<usize> = Vec::new();
     let mut row: Vec<usize> = (0..=two.len()).collect();

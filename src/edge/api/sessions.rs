@@ -1,5 +1,7 @@
 //! Create, join, look at a session, renew its token, as a customer.
 
+use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::Json;
@@ -20,7 +22,7 @@ use crate::session::event::{Birth, By};
 use crate::session::input::{Act, Ask};
 use crate::session::refusal::Refusal;
 use crate::shard::api::{Receipt, RequestError, Who};
-use crate::words::typed::line;
+use crate::words::typed::{line, lines};
 use crate::words::{Audience, MessageId, PartyId, Role, Seq, SessionId};
 
 /// Create a session and enter it as its customer
@@ -48,6 +50,8 @@ pub async fn create(
     let customer = body.nick.unwrap_or_else(|| "Customer".to_owned());
     let (contact, data) = (body.contact.unwrap_or_default(), body.data.unwrap_or_default());
     let typed = key.create(&(&customer, &contact, &data, &body.text));
+    let text = body.text.as_deref().map(lines);
+    let id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
     let by = By::Party(PartyId(1));
     let birth = Birth {
         service: name.clone(),
@@ -59,14 +63,16 @@ pub async fn create(
         data,
     };
     let act = Act::Create { birth: Box::new(birth), customer: Some(customer), text: body.text }.plain();
-    let id = if let Act::Create { birth, customer, text } = &act {
-        key.create(&(customer, &birth.contact, &birth.data, text))
-    } else {
-        typed.clone()
-    };
     let who = Who { by, roles: Vec::new(), units: Vec::new() };
     let receipt = begin(&shared, &who, session, (id, typed), act).await?;
     Ok(entered(&shared, session, &receipt))
+}
+
+/// Values in the form from which the id of a creation is derived. It must not change between releases, or a
+/// retry across an upgrade would be rejected.
+#[must_use]
+pub fn normalized(values: &BTreeMap<String, String>) -> BTreeMap<&str, Cow<'_, str>> {
+    values.iter().map(|(key, value)| (key.as_str(), lines(value))).collect()
 }
 
 /// Begins a session. The first id is made from what was meant; where that was typed in another way, an earlier release has made one from
@@ -78,6 +84,7 @@ pub async fn begin(
     (id, typed): (MessageId, MessageId),
     act: Act,
 ) -> Result<Receipt, Problem> {
+    act.check_size()?;
     let again = (id != typed).then(|| act.clone());
     let ask = |id, act| Ask { by: who.by.clone(), id, after: None, act };
     let first = shared.router.ask(who.clone(), session, ask(id, act)).await.map_err(create_refused);
@@ -123,6 +130,7 @@ fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt) -> Response
         seq: receipt.seq.0,
         expires_at: moment(expires),
         repeated: receipt.repeated,
+        masked: receipt.masked,
     };
     (StatusCode::CREATED, Json(entered)).into_response()
 }
@@ -207,7 +215,12 @@ pub async fn show(State(shared): State<Arc<ApiState>>, caller: Customer) -> Resu
     security(("bearer" = [])), responses((status = 201, body = Entered)))]
 pub async fn renew(State(shared): State<Arc<ApiState>>, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who(), caller.session).await?;
-    let receipt =
-        Receipt { seq: summary.seq, at: shared.runtime.now(), repeated: true, party: Some(caller.party) };
+    let receipt = Receipt {
+        seq: summary.seq,
+        at: shared.runtime.now(),
+        repeated: true,
+        party: Some(caller.party),
+        masked: 0,
+    };
     Ok(entered(&shared, caller.session, &receipt))
 }

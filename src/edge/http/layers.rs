@@ -66,7 +66,7 @@ fn cors() -> CorsLayer {
             HeaderName::from_static("last-event-id"),
             REQUEST_ID,
         ])
-        .expose_headers([header::RETRY_AFTER, REQUEST_ID])
+        .expose_headers([header::RETRY_AFTER, REQUEST_ID, super::params::IGNORED])
         .max_age(std::time::Duration::from_secs(86_400))
 }
 

@@ -1,37 +1,72 @@
-//! Query parameters as people, browsers and programs write them. What a route does not know is refused with the nearest name: a filter that
-//! is passed over would answer with everything.
+//! Query parameters. Unknown names are ignored and listed in a response header, because clients and proxies add
+//! their own. A misspelled parameter is an error, because an ignored filter would return everything.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
 use std::sync::Arc;
 
-use axum::extract::{FromRequestParts, MatchedPath};
+use axum::extract::{FromRequestParts, MatchedPath, Request};
 use axum::http::request::Parts;
+use axum::http::{HeaderName, HeaderValue};
+use axum::middleware::Next;
+use axum::response::Response;
+use parking_lot::Mutex;
 
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::time;
-use crate::words::typed::{fold, hint, nearest};
+use crate::words::typed::{distance, fold, hint};
 use crate::words::{Seq, Time};
 
-/// The parameters that each route takes, as its description says. A name that ends with [`ANY`] stands for all that begin so.
+/// The response header that lists the ignored parameters.
+pub const IGNORED: HeaderName = HeaderName::from_static("x-ignored-parameters");
+
+/// Most parameters in one query.
+const PARAMETERS: usize = 256;
+/// Most names in the [`IGNORED`] header.
+const IGNORED_NAMES: usize = 16;
+/// Characters of a name or a value that a response repeats.
+const SHOWN_CHARS: usize = 64;
+/// A known name with this suffix stands for every name with the same prefix.
+const ANY: &str = ".KEY";
+
+/// The parameters of each route, from its OpenAPI description.
 #[derive(Debug, Default)]
 pub struct Known(pub BTreeMap<String, Vec<String>>);
 
-/// The end of a parameter's name that is the caller's to fill in.
-const ANY: &str = ".KEY";
-
-/// A parameter's value.
+/// A parameter's value. Only the data can tell whether a plus was meant as a plus or as a space.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Given {
-    /// As it was typed: a plus is a plus.
+    /// With a plus as a plus.
     pub typed: String,
-    /// As a form sends it: a plus is a space. Which of the two was meant, only the data can tell.
+    /// With a plus as a space, as in a form.
     pub form: String,
 }
 
-/// All query parameters of a request; those that were left empty are none.
+/// The names that a request's handler ignored.
 #[derive(Clone, Debug, Default)]
-pub struct Params(Vec<(String, Given)>);
+struct Ignored(Arc<Mutex<BTreeSet<String>>>);
+
+/// The query parameters of a request.
+#[derive(Clone, Debug, Default)]
+pub struct Params {
+    given: Vec<(String, Given)>,
+    ignored: Ignored,
+}
+
+/// Middleware that adds the [`IGNORED`] header.
+pub async fn report_ignored(mut request: Request, next: Next) -> Response {
+    if request.uri().query().is_none() {
+        return next.run(request).await;
+    }
+    let ignored = Ignored::default();
+    request.extensions_mut().insert(ignored.clone());
+    let mut response = next.run(request).await;
+    let names: Vec<String> = std::mem::take(&mut *ignored.0.lock()).into_iter().collect();
+    if let Some(names) = HeaderValue::from_str(&names.join(", ")).ok().filter(|names| !names.is_empty()) {
+        response.headers_mut().insert(IGNORED, names);
+    }
+    response
+}
 
 impl<S: Send + Sync> FromRequestParts<S> for Params {
     type Rejection = Problem;
@@ -39,61 +74,89 @@ impl<S: Send + Sync> FromRequestParts<S> for Params {
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
         let route = parts.extensions.get::<MatchedPath>().map(MatchedPath::as_str).unwrap_or_default();
         let known = parts.extensions.get::<Arc<Known>>().and_then(|known| known.0.get(route));
-        Self::read(parts.uri.query().unwrap_or_default(), known.map_or(&[], Vec::as_slice))
+        let query = parts.uri.query().unwrap_or_default();
+        let ignored = parts.extensions.get::<Ignored>().cloned().unwrap_or_default();
+        let params = Self { given: Vec::new(), ignored }.with(query, known.map_or(&[], Vec::as_slice))?;
+        // A garbled filter finds nothing, but a write would store the garbled text.
+        let garbled = params.given.iter().find(|(_, given)| given.typed.contains('\u{fffd}'));
+        match garbled {
+            Some((name, _))
+                if !parts.method.is_safe() && !query.to_ascii_uppercase().contains("%EF%BF%BD") =>
+            {
+                Err(reject(name, format!("`{name}` must be percent-encoded UTF-8, such as %C3%BC for ü")))
+            }
+            _ => Ok(params),
+        }
     }
 }
 
 impl Params {
-    /// Reads a query of a route that knows these parameters.
+    /// Parses the query of a route that has these parameters.
     pub fn read(query: &str, known: &[String]) -> Result<Self, Problem> {
+        Self::default().with(query, known)
+    }
+
+    fn with(mut self, query: &str, known: &[String]) -> Result<Self, Problem> {
+        if query.split('&').filter(|pair| !pair.is_empty()).count() > PARAMETERS {
+            return Err(reject("query", format!("a query may have at most {PARAMETERS} parameters")));
+        }
         let pluses = query.replace('+', "%2B");
         let typed = form_urlencoded::parse(pluses.as_bytes());
-        let mut params = Self::default();
         for ((name, typed), (_, form)) in typed.zip(form_urlencoded::parse(query.as_bytes())) {
-            // What begins so is there to pass caches by.
-            if typed.is_empty() || name.starts_with('_') {
-                continue;
-            }
-            let name = knows(known, &name)?;
-            if typed.contains('\u{fffd}') && !query.to_ascii_uppercase().contains("%EF%BF%BD") {
-                return Err(refuse(&name, format!("`{name}` is not UTF-8: ü is written %C3%BC")));
-            }
-            params.add(name, Given { typed: typed.into_owned(), form: form.into_owned() })?;
-        }
-        Ok(params)
-    }
-
-    /// A value given twice is one, and two are a contradiction.
-    fn add(&mut self, name: String, given: Given) -> Result<(), Problem> {
-        match self.0.iter().find(|(known, _)| *known == name) {
-            None => self.0.push((name, given)),
-            Some((_, first)) if *first == given => {}
-            Some((_, first)) => {
-                let detail = format!(
-                    "`{name}` is given twice, as `{}` and as `{}`: give it once",
-                    first.typed, given.typed
-                );
-                return Err(refuse(&name, detail));
+            if let Some(name) = resolve(known, &name) {
+                self.add(name, Given { typed: typed.into_owned(), form: form.into_owned() });
+            } else if let Some(meant) = near_miss(known, &name).filter(|_| !typed.is_empty()) {
+                let (name, all) = (shown(&name), known.join(", "));
+                let detail = format!("unknown parameter `{name}`; did you mean `{meant}`? Expected: {all}");
+                return Err(reject(&name, detail));
+            } else {
+                self.ignore(&name);
             }
         }
-        Ok(())
+        Ok(self)
     }
 
-    /// A parameter's text.
+    /// The last value wins, unless it is empty.
+    fn add(&mut self, name: String, given: Given) {
+        match self.given.iter().position(|(known, _)| *known == name) {
+            None => self.given.push((name, given)),
+            Some(at) if given.typed.is_empty() || self.given[at].1 == given => {}
+            Some(at) => {
+                self.given[at].1 = given;
+                self.ignore(&name);
+            }
+        }
+    }
+
+    /// Lists a parameter in the [`IGNORED`] header.
+    pub fn ignore(&self, name: &str) {
+        let mut names = self.ignored.0.lock();
+        if names.len() < IGNORED_NAMES && !name.is_empty() {
+            names.insert(form_urlencoded::byte_serialize(shown(name).as_bytes()).collect());
+        }
+    }
+
+    /// A parameter's value, even if it is empty.
+    #[must_use]
+    pub fn given(&self, name: &str) -> Option<&Given> {
+        self.given.iter().find(|(known, _)| known == name).map(|(_, given)| given)
+    }
+
+    /// A parameter's text, with a plus as a plus; `None` if it is absent or empty.
     #[must_use]
     pub fn text(&self, name: &str) -> Option<&str> {
-        self.0.iter().find(|(known, _)| known == name).map(|(_, given)| given.typed.as_str())
+        self.given(name).map(|given| given.typed.as_str()).filter(|text| !text.is_empty())
     }
 
-    /// The same where a plus that was meant is always written `%2B`, as in names of files: any other is a space.
+    /// Like [`Self::text`], with a plus as a space.
     #[must_use]
     pub fn words(&self, name: &str) -> Option<&str> {
-        self.0.iter().find(|(known, _)| known == name).map(|(_, given)| given.form.as_str())
+        self.given(name).map(|given| given.form.as_str()).filter(|text| !text.is_empty())
     }
 
-    /// All parameters whose names begin so, with the rest of the name.
+    /// All parameters whose names have this prefix, with the rest of the name. Empty values are included.
     pub fn below(&self, prefix: &str) -> impl Iterator<Item = (&str, &Given)> {
-        self.0.iter().filter_map(move |(name, given)| Some((name.strip_prefix(prefix)?, given)))
+        self.given.iter().filter_map(move |(name, given)| Some((name.strip_prefix(prefix)?, given)))
     }
 
     /// One of a few words.
@@ -104,71 +167,85 @@ impl Params {
     /// A parameter's number.
     pub fn number<T: FromStr>(&self, name: &str) -> Result<Option<T>, Problem> {
         let read = |text: &str| {
-            let wants = || refuse(name, format!("`{text}` is no whole number, which `{name}` wants"));
-            text.trim().parse().map_err(|_| wants())
+            let invalid =
+                |_| reject(name, format!("`{name}` must be a non-negative integer, not `{}`", shown(text)));
+            text.trim().parse().map_err(invalid)
         };
         self.text(name).map(read).transpose()
     }
 
-    /// A parameter's time; of a day alone its beginning.
+    /// A parameter's time; a date means the start of that day.
     pub fn time(&self, name: &str) -> Result<Option<Time>, Problem> {
         self.moment(name, time::parse)
     }
 
-    /// The same for an end: of a day alone, the end of that day.
+    /// A parameter's time; a date means the end of that day.
     pub fn until(&self, name: &str) -> Result<Option<Time>, Problem> {
         self.moment(name, time::parse_end)
     }
 
     fn moment(&self, name: &str, read: fn(&str) -> Option<Time>) -> Result<Option<Time>, Problem> {
-        let wants = "write it as 2026-11-24, 2026-11-24T13:00:00Z or 2026-11-24T14:00:00+01:00";
-        let time = |text: &str| {
-            read(text).ok_or_else(|| refuse(name, format!("`{text}` is no time from 1970 on: {wants}")))
-        };
-        self.text(name).map(time).transpose()
+        let Some(text) = self.text(name) else { return Ok(None) };
+        let time = read(text).or_else(|| self.words(name).and_then(read));
+        time.map(Some).ok_or_else(|| {
+            let examples = "2026-11-24, 2026-11-24T13:00:00Z or 2026-11-24T14:00:00+01:00";
+            reject(name, format!("`{}` is not a time from 1970 on, such as {examples}", shown(text)))
+        })
     }
 
-    /// The seq after which a reader goes on; 0 when absent.
+    /// The seq after which a reader continues; 0 when absent.
     pub fn from(&self) -> Result<Seq, Problem> {
         Ok(Seq(self.number("from")?.unwrap_or(0)))
     }
 }
 
-/// One of a few words, which stand in a parameter.
+/// The value of a word that must be one of a few.
 pub fn choice<T: Copy>(name: &str, word: &str, allowed: &[(&'static str, T)]) -> Result<T, Problem> {
     let found = allowed.iter().find(|(known, _)| *known == fold(word));
     found.map(|(_, choice)| *choice).ok_or_else(|| {
         let words: Vec<_> = allowed.iter().map(|(known, _)| *known).collect();
         let hint = hint(word, words.iter().copied());
-        refuse(name, format!("`{name}` cannot be `{word}`{hint} It is one of {}", words.join(", ")))
+        reject(name, format!("`{name}` must be one of {}, not `{}`{hint}", words.join(", "), shown(word)))
     })
 }
 
-fn refuse(name: &str, detail: String) -> Problem {
+fn reject(name: &str, detail: String) -> Problem {
     Problem { field: Some(name.to_owned().into()), detail: detail.into(), ..Code::MalformedQuery.into() }
 }
 
-/// The parameter that is meant, or a refusal with the nearest.
-fn knows(known: &[String], name: &str) -> Result<String, Problem> {
+fn shown(text: &str) -> String {
+    text.chars().take(SHOWN_CHARS).collect()
+}
+
+/// The parameter with this name, in any case. A route that declares no parameters accepts every name.
+fn resolve(known: &[String], name: &str) -> Option<String> {
     if known.is_empty() {
-        return Ok(name.to_owned());
+        return Some(name.to_owned());
     }
-    let open = known.iter().filter_map(|known| known.strip_suffix("KEY").filter(|_| known.ends_with(ANY)));
-    for prefix in open {
-        if let Some((start, key)) = name.split_at_checked(prefix.len()).filter(|(_, key)| !key.is_empty())
-            && fold(start) == prefix
-        {
-            return Ok(format!("{prefix}{key}"));
+    let folded = fold(name);
+    known.iter().find_map(|known| match known.strip_suffix(ANY) {
+        Some(prefix) => {
+            let (_, key) = name.split_once('.').filter(|(start, _)| fold(start) == prefix)?;
+            Some(format!("{prefix}.{key}"))
         }
+        None => (*known == folded).then(|| known.clone()),
+    })
+}
+
+/// The parameter that a name is a typo of. Short names such as `t`, `ts` and `v` are cache busters and versions,
+/// although they are one edit away from `to`.
+fn near_miss<'a>(known: &'a [String], name: &str) -> Option<&'a str> {
+    if name.starts_with('_') || name.len() > SHOWN_CHARS {
+        return None;
     }
-    if let Some(known) = known.iter().find(|known| **known == name || **known == fold(name)) {
-        return Ok(known.clone());
-    }
-    let start = name.split_once('.').map_or(name, |(start, _)| start);
-    let near = nearest(name, known.iter().map(String::as_str))
-        .or_else(|| known.iter().map(String::as_str).find(|known| known.split('.').next() == Some(start)));
-    let meant = near.map_or_else(String::new, |near| format!("; did you mean `{near}`?"));
-    let stop = if meant.is_empty() { "." } else { "" };
-    let all = known.join(", ");
-    Err(refuse(name, format!("there is no `{name}` here{meant}{stop} It takes {all}")))
+    let name = fold(name);
+    let is_near = |typed: &str, meant: &str| match distance(typed, meant) {
+        0 | 1 => typed.len().min(meant.len()) >= 3,
+        2 => typed.len() >= 6 && typed.get(..1) == meant.get(..1),
+        _ => false,
+    };
+    known.iter().map(String::as_str).find(|known| match known.strip_suffix(ANY) {
+        Some(prefix) => is_near(name.split(['.', '_', '-', '[', ':']).next().unwrap_or_default(), prefix),
+        None => is_near(&name, known),
+    })
 }

@@ -43,7 +43,7 @@ fn parameters_are_refused_by_name() {
     assert_eq!(params.from().unwrap_err().field.as_deref(), Some("from"));
     let problem = params.time("to").unwrap_err();
     assert_eq!(problem.field.as_deref(), Some("to"));
-    assert!(problem.detail.contains("`yesterday` is no time"), "{}", problem.detail);
+    assert!(problem.detail.contains("`yesterday` is not a time"), "{}", problem.detail);
     assert_eq!(Params::default().from().unwrap().0, 0);
 }
 
@@ -68,20 +68,18 @@ fn a_plus_is_a_plus_and_may_have_been_a_space() {
 }
 
 #[test]
-fn what_a_route_does_not_know_is_refused_with_the_nearest() {
+fn a_misspelled_parameter_is_rejected_and_an_unknown_one_is_ignored() {
     for (query, field, told) in [
-        ("sevrice=x", "sevrice", "there is no `sevrice` here; did you mean `service`?"),
+        ("sevrice=x", "sevrice", "unknown parameter `sevrice`; did you mean `service`?"),
         ("contakt.mail=x", "contakt.mail", "did you mean `contact.KEY`?"),
         ("contact=x", "contact", "did you mean `contact.KEY`?"),
-        ("colour=red", "colour", "there is no `colour` here. It takes from, to, agent, service, contact.KEY"),
-        ("agent=lou&agent=kim", "agent", "`agent` is given twice, as `lou` and as `kim`: give it once"),
-        ("contact.city=K%F6ln", "contact.city", "`contact.city` is not UTF-8"),
+        ("contact_email=x", "contact_email", "did you mean `contact.KEY`?"),
     ] {
         let problem = read(query).unwrap_err();
         assert_eq!((problem.code, problem.field.as_deref()), (Code::MalformedQuery, Some(field)), "{query}");
         assert!(problem.detail.contains(told), "{query}: {}", problem.detail);
     }
-    let params = read("AGENT=lou&agent=lou&service=&_=1766534400").unwrap();
+    let params = read("AGENT=kim&agent=lou&service=&_=1766534400&colour=red&t=1").unwrap();
     assert_eq!((params.text("agent"), params.text("service")), (Some("lou"), None));
 }
 

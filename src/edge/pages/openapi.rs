@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use axum::http::header;
 use axum::routing::get;
-use axum::{Extension, Router};
+use axum::{Extension, Router, middleware};
 use utoipa::openapi::path::{Parameter, ParameterIn, PathItem};
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityScheme};
 use utoipa::openapi::{ComponentsBuilder, InfoBuilder, OpenApi, OpenApiBuilder, RefOr};
@@ -12,7 +12,7 @@ use utoipa_axum::router::OpenApiRouter;
 
 use crate::edge::ApiState;
 use crate::edge::http::layers::Surface;
-use crate::edge::http::params::Known;
+use crate::edge::http::params::{Known, report_ignored};
 use crate::edge::wire::content;
 
 /// The document of these routes, as a client gets it.
@@ -33,6 +33,7 @@ pub fn documented(routes: OpenApiRouter<Arc<ApiState>>, surface: Surface) -> Rou
         get(move || async move { ([(header::CONTENT_TYPE, "application/json")], text.to_string()) })
     };
     router
+        .layer(middleware::from_fn(report_ignored))
         .layer(Extension(Arc::new(known(&document))))
         .route("/openapi.json", json(text))
         .route("/content.schema.json", json(schema))

@@ -10,15 +10,14 @@ use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use futures_util::stream::{self, StreamExt as _};
 
-use super::named;
 use super::through::{Through, through};
-use crate::center::StaffRole;
+use crate::center::{Center, StaffRole};
 use crate::edge::ApiState;
 use crate::edge::api::stream::Reader;
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::Params;
 use crate::edge::http::layers::StreamError;
-use crate::edge::http::params::choice;
+use crate::edge::http::params::{Given, choice};
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::transcript::{self as transcripts, csv};
 use crate::edge::wire::answer::HeadJson;
@@ -26,8 +25,9 @@ use crate::limits::PAGE_RECORDS;
 use crate::session::event::By;
 use crate::session::{Head, RecordState};
 use crate::shard::api::{RecordPage, RecordQuery, RequestError, StaffRouter, Who};
-use crate::words::SessionId;
+use crate::shard::is_cursor;
 use crate::words::typed::fold;
+use crate::words::{AgentId, SessionId};
 
 /// The words for states: those of records, and those of sessions, which people see beside them.
 const STATES: [(&str, &[RecordState]); 6] = [
@@ -39,18 +39,25 @@ const STATES: [(&str, &[RecordState]); 6] = [
     ("stopped", &[RecordState::Closed]),
 ];
 
+const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), ("0", false)];
+
 /// List records, newest first
 ///
-/// Filters: `from`, `to` (by start; a day alone is the whole day), `agent`, `service`, `queue`, `disposition`, `state` (`new`, `open`, `offline`,
-/// `closed`; several with commas), `contact.KEY=VALUE`; all of them count. `cursor` goes on where a page ended. `format=csv` is the whole list; with
-/// `limit` or `cursor` it is one page, and the next cursor is in the header `x-next-cursor`. `separator` of a CSV: `comma`, `semicolon`, `tab`.
-/// `through` names a conversation that the caller has or is offered: the list is then of others with the same person.
+/// A record must match all filters: `from` and `to` (start time; a date means the whole day), `agent`, `service`,
+/// `queue`, `disposition`, `state` (`new`, `open`, `offline`, `closed`; comma-separated) and `contact.KEY=VALUE`.
+/// An empty `agent`, `service` or `contact.KEY` is still a filter. `cursor` continues after a page.
+///
+/// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then in the
+/// `x-next-cursor` header. `separator` is `comma`, `semicolon` or `tab`. `bom=true` adds the byte order mark that
+/// spreadsheets need to recognize UTF-8.
+///
+/// `through` names a conversation that the caller holds or is offered, and lists the same customer's others.
 #[utoipa::path(get, path = "/v1/records", tag = "records", security(("bearer" = [])),
     params(("from" = Option<String>, Query), ("to" = Option<String>, Query), ("agent" = Option<String>, Query),
         ("service" = Option<String>, Query), ("queue" = Option<String>, Query), ("disposition" = Option<String>, Query),
         ("state" = Option<String>, Query), ("contact.KEY" = Option<String>, Query), ("through" = Option<String>, Query),
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query), ("format" = Option<String>, Query),
-        ("separator" = Option<String>, Query)),
+        ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
     responses((status = 200, body = Object, description = "records, cursor")))]
 pub async fn list(
     State(shared): State<Arc<ApiState>>,
@@ -58,10 +65,12 @@ pub async fn list(
     caller: Staff,
     params: Params,
 ) -> Result<Response, Problem> {
-    let through = through(&shared, &caller, (&params, params.below("contact.").next())).await?;
-    let query = query(&*router, &caller, &params)?;
+    let contact = params.below("contact.").find(|(_, given)| !given.typed.is_empty());
+    let through = through(&shared, &caller, (&params, contact)).await?;
+    let query = query(&shared.router.center(), &caller, &params)?;
     let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
+    let mark = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
     let in_pages = params.text("limit").or(params.text("cursor")).is_some();
     let query = if as_csv && !in_pages { RecordQuery { limit: PAGE_RECORDS.0, ..query } } else { query };
     let mut list = List { router, who: caller.who, query, without: None };
@@ -71,34 +80,43 @@ pub async fn list(
     };
     Ok(match (as_csv, in_pages) {
         (false, _) => json_answer(&page),
-        (true, true) => csv_page(&page, separator),
-        (true, false) => csv_whole(list, page, separator),
+        (true, true) => csv_page(&page, mark, separator),
+        (true, false) => csv_whole(list, page, mark, separator),
     })
 }
 
-fn query(router: &dyn StaffRouter, caller: &Staff, params: &Params) -> Result<RecordQuery, Problem> {
+/// Filters are not checked against the configuration: records outlive the agents and services in them.
+fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery, Problem> {
     let (most, usual) = PAGE_RECORDS;
-    let centers = router.centers();
-    let [agent, service, queue, code] =
-        ["agent", "service", "queue", "disposition"].map(|name| params.text(name));
+    let named = |Given { typed, .. }: &Given| {
+        center.agent(typed).map_or_else(|| AgentId(fold(typed)), |(id, _)| id.clone())
+    };
+    let agent = params.given("agent").map(named);
     let agent = match (&caller.who.by, caller.is(StaffRole::Supervisor)) {
-        (_, true) => agent.map(|typed| named::agent(&centers, &caller.who, typed)).transpose()?,
-        (By::Staff(own), false) if agent.is_none_or(|asked| fold(asked) == own.0) => Some(own.clone()),
+        (_, true) => agent,
+        (By::Staff(own), false) if agent.as_ref().is_none_or(|asked| asked == own || asked.0.is_empty()) => {
+            agent.or_else(|| Some(own.clone()))
+        }
         _ => return Err(Code::NotAllowed.into()),
     };
+    // Clients send `null` or `0` for the first page.
+    let cursor = params.text("cursor").filter(|cursor| is_cursor(cursor));
+    if cursor != params.text("cursor") {
+        params.ignore("cursor");
+    }
     let words = params.text("state").into_iter().flat_map(|words| words.split(','));
     let states: Vec<_> = words.map(|word| choice("state", word, &STATES)).collect::<Result<_, _>>()?;
     Ok(RecordQuery {
         from: params.time("from")?,
         to: params.until("to")?,
         agent,
-        service: service.map(|typed| named::service(&centers, &caller.who, typed)).transpose()?,
-        queue: queue.map(|typed| named::queue(&centers, &caller.who, typed)).transpose()?,
-        disposition: code.map(|typed| named::disposition(&centers, &caller.who, typed)).transpose()?,
+        service: params.given("service").map(|given| fold(&given.form)),
+        queue: params.words("queue").map(fold),
+        disposition: params.text("disposition").map(str::to_owned),
         states: states.concat(),
         contact: params.below("contact.").map(|(key, given)| (key.to_owned(), given.typed.clone())).collect(),
         limit: params.number("limit")?.unwrap_or(usual).clamp(1, most),
-        cursor: params.text("cursor").map(str::to_owned),
+        cursor: cursor.map(str::to_owned),
     })
 }
 
@@ -118,16 +136,27 @@ impl List {
         Ok(page)
     }
 
-    /// The first page: a plus in a filter is a plus, and where nobody has that it was a form's space.
+    /// The first page. A plus in a filter is a plus; if no record matches, it was a form's space.
     async fn first(&mut self, params: &Params) -> Result<RecordPage, Problem> {
         let page = self.page().await?;
-        let of_form: Vec<_> =
-            params.below("contact.").map(|(key, given)| (key.to_owned(), given.form.clone())).collect();
-        if !page.heads.is_empty() || page.cursor.is_some() || of_form == self.query.contact {
+        let as_form = RecordQuery {
+            contact: params
+                .below("contact.")
+                .map(|(key, given)| (key.replace('+', " "), given.form.clone()))
+                .collect(),
+            disposition: params.words("disposition").map(str::to_owned),
+            ..self.query.clone()
+        };
+        if !page.heads.is_empty() || as_form == self.query {
             return Ok(page);
         }
-        self.query.contact = of_form;
-        Ok(self.page().await?)
+        let typed = std::mem::replace(&mut self.query, as_form);
+        let other = self.page().await?;
+        if other.heads.is_empty() && page.cursor.is_some() {
+            self.query = typed;
+            return Ok(page);
+        }
+        Ok(other)
     }
 
     /// The first page of what one person said elsewhere, to whomever.
@@ -153,8 +182,8 @@ const AS_CSV: [(header::HeaderName, &str); 2] = [
 ];
 
 /// One page, for programs that ask for the next.
-fn csv_page(page: &RecordPage, separator: u8) -> Response {
-    let mut response = (AS_CSV, csv::write(&page.heads, separator, true)).into_response();
+fn csv_page(page: &RecordPage, mark: &[u8], separator: u8) -> Response {
+    let mut response = (AS_CSV, [mark, &csv::write(&page.heads, separator, true)].concat()).into_response();
     if let Some(cursor) = page.cursor.as_deref().and_then(|cursor| HeaderValue::from_str(cursor).ok()) {
         response.headers_mut().insert("x-next-cursor", cursor);
     }
@@ -163,8 +192,8 @@ fn csv_page(page: &RecordPage, separator: u8) -> Response {
 
 /// The whole list for a spreadsheet, page by page, so that it is never in memory at once. A failure breaks the body off, which every client
 /// notices.
-fn csv_whole(list: List, first: RecordPage, separator: u8) -> Response {
-    let mark = stream::iter([Ok::<_, StreamError>(Bytes::from_static(csv::MARK))]);
+fn csv_whole(list: List, first: RecordPage, mark: &'static [u8], separator: u8) -> Response {
+    let mark = stream::iter([Ok::<_, StreamError>(Bytes::from_static(mark))]);
     let pages = stream::try_unfold((list, Some(first), true), move |(mut list, next, begins)| async move {
         let page = match (next, &list.query.cursor) {
             (Some(page), _) => page,

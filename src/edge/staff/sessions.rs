@@ -12,7 +12,7 @@ use crate::center::{StaffRole, meant};
 use crate::edge::ApiState;
 use crate::edge::api::{
     ops,
-    sessions::{begin, no_service},
+    sessions::{begin, no_service, normalized},
 };
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::ids::Caller;
@@ -24,6 +24,7 @@ use crate::edge::wire::words::session_state;
 use crate::session::Phase;
 use crate::session::event::Birth;
 use crate::session::input::Act;
+use crate::shard::api::Receipt;
 use crate::words::SessionId;
 use crate::words::typed::line;
 
@@ -47,6 +48,8 @@ pub async fn create(
     let session = key.session(&shared, name, &Caller::Staff(&caller.name()))?;
     let (contact, data) = (body.contact.unwrap_or_default(), body.data.unwrap_or_default());
     let typed = key.create(&(&body.nick, &contact, &data));
+    let nick = body.nick.map(|nick| line(&nick).into_owned());
+    let id = key.create(&(&nick, normalized(&contact), normalized(&data)));
     let birth = Birth {
         service: name.clone(),
         unit: service.unit.clone(),
@@ -56,22 +59,25 @@ pub async fn create(
         creator: caller.who.by.clone(),
         data,
     };
-    let nick = body.nick.map(|nick| line(&nick).into_owned());
     let act = Act::Create { birth: Box::new(birth), customer: None, text: None }.plain();
-    let id = if let Act::Create { birth, .. } = &act {
-        key.create(&(&nick, &birth.contact, &birth.data))
-    } else {
-        typed.clone()
-    };
     let receipt = begin(&shared, &caller.who, session, (id, typed), act).await?;
     let nick = body.invite.unwrap_or(true).then_some(nick);
-    Ok(invited(&shared, session, nick, receipt.repeated))
+    Ok(invited(&shared, session, nick, Some(&receipt)))
 }
 
-fn invited(shared: &ApiState, session: SessionId, nick: Option<Option<String>>, repeated: bool) -> Response {
+fn invited(
+    shared: &ApiState,
+    session: SessionId,
+    nick: Option<Option<String>>,
+    receipt: Option<&Receipt>,
+) -> Response {
+    let (repeated, masked) = receipt.map_or((false, 0), |receipt| (receipt.repeated, receipt.masked));
     let (invitation, expires) = nick.map(|nick| shared.invitation(session, nick)).unzip();
     let expires_at = expires.map(moment);
-    (StatusCode::CREATED, Json(Invited { session: session.to_string(), invitation, expires_at, repeated }))
+    (
+        StatusCode::CREATED,
+        Json(Invited { session: session.to_string(), invitation, expires_at, repeated, masked }),
+    )
         .into_response()
 }
 
@@ -87,7 +93,7 @@ pub async fn invite(
     match session_state(summary.head.state) {
         Phase::Online => {
             shared.audit(caller.name(), "invite", session.to_string(), true);
-            Ok(invited(&shared, session, Some(None), false))
+            Ok(invited(&shared, session, Some(None), None))
         }
         Phase::Stopped => Err(Code::SessionStopped.into()),
         Phase::Offline | Phase::Unborn => Err(Code::SessionClosed.into()),

@@ -14,15 +14,13 @@ use super::frame::{Frame, Op, Word};
 /// Who may see it: one party, a named audience, or everyone.
 pub fn audience(to: Option<u32>, word: Option<&str>) -> Result<Audience, Problem> {
     match (to, word) {
-        (Some(_), Some(_)) => {
-            Err(Problem::malformed("audience", "`to` and `audience` were both given: give one of them"))
-        }
+        (Some(_), Some(_)) => Err(Problem::malformed("audience", "`to` and `audience` cannot be combined")),
         (Some(party), None) => Ok(Audience::Only(PartyId(party))),
         (None, None | Some("all")) => Ok(Audience::All),
         (None, Some("staff")) => Ok(Audience::Staff),
         (None, Some("supervisors")) => Ok(Audience::Supervisors),
         (None, Some(_)) => {
-            Err(Problem::malformed("audience", "`audience` is one of all, staff, supervisors"))
+            Err(Problem::malformed("audience", "`audience` must be one of all, staff, supervisors"))
         }
     }
 }
@@ -32,16 +30,15 @@ pub fn message_id(text: &str) -> Result<MessageId, Problem> {
     if (1..=64).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_graphic()) {
         Ok(MessageId(text.to_owned()))
     } else {
-        Err(Problem::malformed("id", "An id is 1 to 64 letters, digits and signs, without spaces."))
+        Err(Problem::malformed("id", "`id` must be 1 to 64 printable ASCII characters, without spaces."))
     }
 }
 
 /// A reservation that a client named.
 pub fn reservation(text: Option<&str>) -> Result<ReservationId, Problem> {
     let text = required("reservation", text)?;
-    ReservationId::parse(text).ok_or_else(|| {
-        Problem::malformed("reservation", "This is not an offer's number: it has 32 digits 0-9 a-f.")
-    })
+    ReservationId::parse(text)
+        .ok_or_else(|| Problem::malformed("reservation", "`reservation` must be 32 hexadecimal digits."))
 }
 
 /// What a leaver asks to happen next.
@@ -50,7 +47,9 @@ pub fn leave(then: Option<&str>) -> Result<Act, Problem> {
         None | Some("close_if_no_agent") => AfterLeave::CloseIfNoAgent,
         Some("keep") => AfterLeave::Keep,
         Some("close") => AfterLeave::Close,
-        Some(_) => return Err(Problem::malformed("then", "`then` is one of keep, close_if_no_agent, close")),
+        Some(_) => {
+            return Err(Problem::malformed("then", "`then` must be one of keep, close_if_no_agent, close"));
+        }
     };
     Ok(Act::Leave { then })
 }
@@ -61,10 +60,7 @@ pub fn transfer(agent: Option<&str>, queue: Option<&str>) -> Result<Act, Problem
         (Some(agent), None) => Target::Agent(AgentId(agent.to_owned())),
         (None, Some(queue)) => Target::Queue(queue.to_owned()),
         _ => {
-            return Err(Problem::malformed(
-                "agent",
-                "Name either an agent or a queue to send the conversation on to.",
-            ));
+            return Err(Problem::malformed("agent", "A transfer needs exactly one of `agent` and `queue`."));
         }
     };
     Ok(Act::Transfer { target })
@@ -75,7 +71,7 @@ pub fn state(word: Option<&str>) -> Result<bool, Problem> {
     match word {
         Some("ready") => Ok(true),
         Some("not_ready") => Ok(false),
-        _ => Err(Problem::malformed("state", "`state` is one of ready, not_ready")),
+        _ => Err(Problem::malformed("state", "`state` must be one of ready, not_ready")),
     }
 }
 
@@ -103,7 +99,7 @@ pub fn notice(parts: &NoticeParts<'_>) -> Result<Notice, Problem> {
         }),
         "file" if parts.file.is_some_and(FileId::is_claimed) => Err(Problem::malformed(
             "file",
-            "A file that is kept here is sent by `POST /v1/sessions/{session}/files`, not named.",
+            "A notice cannot refer to a stored file; upload it with `POST /v1/sessions/{session}/files`.",
         )),
         "file" => Ok(Notice::File {
             file: required("file", parts.file)?.to_owned(),
@@ -113,7 +109,7 @@ pub fn notice(parts: &NoticeParts<'_>) -> Result<Notice, Problem> {
         }),
         "nick" => Ok(Notice::Nick(required("nick", parts.nick)?.to_owned())),
         "read" => Ok(Notice::Read(Seq(required("seq", parts.seq)?))),
-        _ => Err(Problem::malformed("kind", "`kind` is one of url, custom, file, nick, read")),
+        _ => Err(Problem::malformed("kind", "`kind` must be one of url, custom, file, nick, read")),
     }
 }
 

@@ -34,6 +34,10 @@ pub struct Written<'a> {
     /// The party that a join made.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub party: Option<u32>,
+    /// In how many places card numbers or other sensitive data were masked. Absent if there were none.
+    #[serde(skip_serializing_if = "is_zero")]
+    #[schema(required = false)]
+    pub masked: u32,
 }
 
 impl<'a> Written<'a> {
@@ -47,8 +51,13 @@ impl<'a> Written<'a> {
             at: Moment(receipt.at),
             repeated: receipt.repeated,
             party: receipt.party.map(|party| party.0),
+            masked: receipt.masked,
         }
     }
+}
+
+const fn is_zero(count: &u32) -> bool {
+    *count == 0
 }
 
 /// A value that is written as its text.
@@ -77,6 +86,10 @@ pub struct Entered {
     pub expires_at: Moment,
     /// Whether the same create or join had been accepted before.
     pub repeated: bool,
+    /// In how many places card numbers or other sensitive data were masked. Absent if there were none.
+    #[serde(skip_serializing_if = "is_zero")]
+    #[schema(required = false)]
+    pub masked: u32,
 }
 
 /// An invitation for a customer.
@@ -93,6 +106,10 @@ pub struct Invited {
     pub expires_at: Option<Moment>,
     /// Whether the same create had been accepted before.
     pub repeated: bool,
+    /// In how many places card numbers or other sensitive data were masked. Absent if there were none.
+    #[serde(skip_serializing_if = "is_zero")]
+    #[schema(required = false)]
+    pub masked: u32,
 }
 
 /// Events for one kind of reader.

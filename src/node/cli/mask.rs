@@ -15,42 +15,42 @@ use crate::runtime::Real;
 use crate::words::saved;
 use crate::words::typed::hint;
 
-/// What can be asked of masks.
+/// Subcommands of `mask`.
 #[derive(Debug, Subcommand)]
 pub enum Mask {
-    /// Print each line of a file as it would be stored; on standard error, which rule hid something where.
+    /// Print each line of a file as it would be stored; standard error lists the rules that matched.
     Test(Test),
 }
 
 const EXAMPLES: &str = "\
-Numbers of cards and bank accounts are hidden by default, in the digits of every script:
+Test the default rules, which mask card numbers and IBANs:
   holdfast mask test conversations.txt
 
-The rules of a service, which its `masks` name, and your own patterns:
+Test the rules that a service lists in `masks`:
   holdfast mask test --center center.toml --service shop conversations.txt
 
-A pattern of your own, in center.toml. Try it here before you apply it:
+Define a custom pattern in center.toml and test it before you apply it:
   [mask.customer-number]
   pattern = 'KD-\\d{8}'
   [service.shop]
   masks = [\"card\", \"iban\", \"customer-number\"]
 
-A test that runs before every change of the configuration; exit code 1 when something else comes out:
+Compare with the expected output, for example in CI; the exit code is 1 if it differs:
   holdfast mask test --center center.toml --service shop --expect masked.txt samples.txt";
 
 /// Options of `mask test`.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Test {
-    /// The file, one text a line; - reads standard input
+    /// Sample text, one message per line; - reads standard input
     file: PathBuf,
-    /// Contact center files; without them, what is hidden by default
+    /// Contact center files; without them, the default rules apply
     #[arg(long, value_name = "FILE")]
     center: Vec<PathBuf>,
-    /// Whose rules; not needed where there is one service only
+    /// Service whose rules apply; optional if there is only one
     #[arg(long, value_name = "NAME", requires = "center")]
     service: Option<String>,
-    /// What must come out, one text a line
+    /// Expected output, one message per line
     #[arg(long, value_name = "FILE")]
     expect: Option<PathBuf>,
 }
@@ -85,7 +85,7 @@ fn read(file: &Path) -> anyhow::Result<String> {
         std::fs::read(file)
     };
     let name = file.display();
-    let bytes = bytes.with_context(|| format!("{name} cannot be read"))?;
+    let bytes = bytes.with_context(|| format!("cannot read {name}"))?;
     saved::text(&bytes).map_err(|why| Wrong(format!("{name}:{}: {}", why.line, why.problem)).into())
 }
 
@@ -99,13 +99,13 @@ fn masks(options: &Test) -> anyhow::Result<Masks> {
 
 fn service<'a>(center: &'a Center, named: Option<&str>) -> Result<&'a Service, Wrong> {
     let known: Vec<&str> = center.services.keys().map(String::as_str).collect();
-    let there = format!("there are: {}", known.join(", "));
+    let there = format!("services: {}", known.join(", "));
     match (named, &known[..]) {
         (Some(name), _) => meant(&center.services, name).map(|(_, service)| service).ok_or_else(|| {
-            Wrong(format!("there is no service `{name}`{} ({there})", hint(name, known.iter().copied())))
+            Wrong(format!("unknown service `{name}`{} ({there})", hint(name, known.iter().copied())))
         }),
         (None, [only]) => Ok(&center.services[*only]),
-        (None, _) => Err(Wrong(format!("whose rules? Say it with --service ({there})"))),
+        (None, _) => Err(Wrong(format!("--service is required ({there})"))),
     }
 }
 
@@ -115,9 +115,9 @@ fn summary(masks: &Masks, shown: &[Masked<'_>], nanos: u64) -> String {
         *times.entry(masks.name(*rule)).or_default() += 1;
     }
     let times: Vec<String> = times.iter().map(|(rule, times)| format!("{rule} {times}")).collect();
-    let found = if times.is_empty() { "nothing to hide".to_owned() } else { times.join(", ") };
+    let found = if times.is_empty() { "no matches".to_owned() } else { times.join(", ") };
     let each = nanos as f64 / 1e3 / shown.len().max(1) as f64;
-    format!("{} lines: {found}; {each:.1} µs a line", shown.len())
+    format!("{} lines: {found}; {each:.1} µs per line", shown.len())
 }
 
 /// Prints what is not as expected; gives how many lines those are.
@@ -133,7 +133,7 @@ fn differences<'a>(lines: impl Iterator<Item = &'a str>, expected: &str) -> usiz
         if is != wanted {
             wrong += 1;
             println!(
-                "line {at}\n  expected: {}\n  is:       {}",
+                "line {at}\n  expected: {}\n  actual:   {}",
                 wanted.unwrap_or("(none)"),
                 is.unwrap_or("(none)")
             );

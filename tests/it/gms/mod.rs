@@ -5,6 +5,7 @@ mod beside;
 mod codes;
 mod comet;
 mod many;
+mod masking;
 mod requests;
 mod talk;
 

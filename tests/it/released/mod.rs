@@ -2,6 +2,7 @@
 //! did: requests with their answers, a directory of its store, flags, settings, metrics, log fields, chart values. Nothing in a folder is ever
 //! changed; `record` makes the next one.
 
+mod first_release;
 mod lists;
 mod record;
 mod story;

@@ -5,6 +5,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 
 use crate::support::customer::texts;
+use crate::support::http::ask;
 use crate::support::node::{center, holdfast, run};
 use crate::support::{Agent, Customer, Node};
 
@@ -87,4 +88,40 @@ async fn a_rule_of_ones_own_is_tried_before_it_is_applied() {
     let other = mask(&arguments).await;
     assert_eq!(other.status.code(), Some(1));
     assert!(shown(&other).contains("line 1") && shown(&other).contains("line 2"), "{}", shown(&other));
+}
+
+#[tokio::test]
+async fn keys_and_urls_are_masked_and_every_write_reports_it() {
+    let mut node = Node::start().await;
+    let born = json!({"service": "support", "text": CARD, "contact": {CARD: "a"}});
+    for repeated in [false, true] {
+        let create = ask("POST", &format!("{}/v1/sessions", node.public()));
+        let made =
+            create.header("idempotency-key", "0123456789abcdef0123456789").json(&born).send().await.good();
+        assert_eq!((&made["masked"], &made["repeated"]), (&json!(2), &json!(repeated)), "{made}");
+    }
+    let customer = Customer::create(&node, "support").await;
+    let url = |card: &str| json!({"id": card, "kind": "url", "url": format!("https://example.com/?c={}", ["4111", "1111", "1111", "1111"].join(card))});
+    for (path, body) in [
+        ("/messages", json!({"id": "m", "text": CARD})),
+        ("/data", json!({"id": "d", "set": {format!("customer.{CARD}"): "a"}})),
+        ("/notices", url("%20")),
+        ("/notices", url("+")),
+    ] {
+        for repeated in [false, true] {
+            let written = customer.ask("POST", path).json(&body).send().await.good();
+            assert_eq!((&written["masked"], &written["repeated"]), (&json!(1), &json!(repeated)), "{body}");
+        }
+    }
+    assert_eq!(customer.send("plain", PLAIN).await.good().get("masked"), None);
+    let mut socket = customer.socket(0).await.expect("a socket");
+    assert!(socket.send(&json!({"op": "send", "id": "w", "text": IBAN})).await);
+    let masked = socket.find(|frame| (frame["ack"]["id"] == "w").then(|| frame["ack"]["masked"].clone()));
+    assert_eq!(masked.await, 1);
+
+    assert!(node.stop().await.success());
+    assert!(is_in(&node.data(), PLAIN));
+    for number in [CARD, "4111%201111", "4111+1111"] {
+        assert!(!is_in(&node.data(), number), "{number}");
+    }
 }

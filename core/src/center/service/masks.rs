@@ -48,14 +48,11 @@ pub(in crate::center) fn pattern(name: &str, fields: &mut Fields<'_, '_, '_>) ->
     let replace = fields.text("replace", limits::TITLE_MAX).map(|(text, _)| text);
     let keep = fields.flag("keep", false);
     if keep && (live || replace.is_some()) {
-        fields.note(
-            "keep",
-            "leaves what the pattern hits as it is: `replace` and `live` have no use beside it",
-        );
+        fields.note("keep", "cannot be combined with `replace` or `live`: it leaves matches unmasked");
     }
     let pattern = Pattern { pattern, replace, keep, live };
     if let Some(why) = pattern.check().err().filter(|_| !pattern.pattern.is_empty()) {
-        fields.note("pattern", format!("cannot be used: {why}"));
+        fields.note("pattern", format!("is invalid: {why}"));
     }
     pattern
 }

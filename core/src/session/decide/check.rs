@@ -1,13 +1,152 @@
 //! What may be written: sizes and characters. Says which field is wrong and never repeats its content.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use crate::limits;
 use crate::session::Refusal;
-use crate::session::event::Notice;
+use crate::session::content::Rich;
+use crate::session::event::{By, Notice};
+use crate::session::input::{Act, Ask, BotAct};
+use crate::session::masked::is_shared;
+use crate::session::outside::BOT_ACTS;
 
 const EMPTY: &str = "is empty";
-const CONTROLS: &str = "has characters that nobody can see";
+const CONTROLS: &str = "contains control characters";
+
+/// How many times its limit an input may be and still be normalized, which can shorten it.
+const NORMALIZED_UP_TO: usize = 8;
+
+impl Act {
+    /// Checks sizes only, without reading the content, so that it can run before anything that does.
+    ///
+    /// # Errors
+    /// [`Refusal::TooLarge`], with the field and its limit.
+    pub fn check_size(&self) -> Result<(), Refusal> {
+        Sizes { slack: 1 }.act(self)
+    }
+
+    /// Whether it is too large to be worth normalizing.
+    pub(super) fn is_far_too_large(&self) -> bool {
+        Sizes { slack: NORMALIZED_UP_TO }.act(self).is_err()
+    }
+}
+
+/// The input, if it is small enough to be masked. Nobody would receive the rejection of a response that the
+/// node fetched itself, so an oversized bot turn fails and oversized userdata from a webhook is dropped.
+pub(super) fn bounded(ask: &Ask) -> Result<Cow<'_, Ask>, Refusal> {
+    let Err(refusal) = ask.act.check_size() else { return Ok(Cow::Borrowed(ask)) };
+    let act = match &ask.act {
+        Act::Turn { party, seq, .. } if ask.by == By::System => {
+            Act::Turn { party: *party, seq: *seq, acts: Vec::new(), done: Some("failed".into()) }
+        }
+        Act::Answer { seq, result, keep } => {
+            // The customer's keys and the others are stored as separate events.
+            let (shared, other) = keep.clone().into_iter().partition(|(key, _)| is_shared(key));
+            let fits = |part: &BTreeMap<String, String>| Sizes { slack: 1 }.data(part).is_ok();
+            let keep = [shared, other].into_iter().filter(fits).flatten().collect();
+            Act::Answer { seq: *seq, result: result.clone(), keep }
+        }
+        _ => return Err(refusal),
+    };
+    Ok(Cow::Owned(Ask { by: ask.by.clone(), id: ask.id.clone(), after: ask.after, act }))
+}
+
+/// Size limits, each multiplied by `slack`.
+struct Sizes {
+    slack: usize,
+}
+
+impl Sizes {
+    fn act(&self, act: &Act) -> Result<(), Refusal> {
+        match act {
+            Act::Create { birth, customer, text } => {
+                customer.iter().try_for_each(|nick| self.name("nick", nick, limits::NICK_CHARS))?;
+                text.iter().try_for_each(|text| self.text("text", text))?;
+                self.at_most("contact", birth.contact.len(), limits::CONTACT_KEYS)?;
+                birth
+                    .contact
+                    .keys()
+                    .try_for_each(|key| self.name("contact key", key, limits::DATA_KEY_BYTES))?;
+                self.at_most("contact", measure(birth.contact.iter()).1, limits::CONTACT_BYTES)?;
+                self.data(&birth.data)
+            }
+            Act::Join { nick, .. } => self.name("nick", nick, limits::NICK_CHARS),
+            Act::Send { text, rich, .. } => {
+                self.text("text", text)?;
+                rich.iter().try_for_each(|rich| self.rich(rich))
+            }
+            Act::Notice { notice, .. } => self.notice(notice),
+            Act::Typing { preview, .. } => preview.iter().try_for_each(|text| self.text("preview", text)),
+            Act::Data { set, remove } => {
+                self.at_most("data", remove.len(), limits::DATA_KEYS)?;
+                self.data(set)
+            }
+            Act::Conclude { disposition, note } => {
+                disposition.iter().try_for_each(|code| self.name("disposition", code, limits::NAME_CHARS))?;
+                note.iter().try_for_each(|note| self.text("note", note))
+            }
+            Act::Note { text } => self.text("note", text),
+            Act::Disposition { code } => self.name("disposition", code, limits::NAME_CHARS),
+            Act::Answer { keep, .. } => self.data(keep),
+            Act::Turn { acts, .. } => {
+                self.at_most("acts", acts.len(), BOT_ACTS)?;
+                acts.iter().try_for_each(|act| match act {
+                    BotAct::Say(text) => self.text("say", text),
+                    BotAct::Show(text, rich) => self.text("say", text).and_then(|()| self.rich(rich)),
+                    BotAct::Set(set) => self.data(set),
+                })
+            }
+            Act::Leave { .. }
+            | Act::Remove { .. }
+            | Act::Close
+            | Act::Accept { .. }
+            | Act::Decline { .. }
+            | Act::Transfer { .. }
+            | Act::RemoveFile { .. } => Ok(()),
+        }
+    }
+
+    fn notice(&self, notice: &Notice) -> Result<(), Refusal> {
+        match notice {
+            Notice::Url(url) => self.at_most("url", url.len(), limits::URL_BYTES),
+            Notice::Custom { name, data } => {
+                self.name("name", name, limits::NICK_CHARS)?;
+                self.at_most("data", name.len() + data.len(), limits::TEXT_BYTES)
+            }
+            Notice::File { name, mime, .. } => {
+                self.name("name", name, limits::NAME_CHARS)?;
+                self.name("mime", mime, limits::NAME_CHARS)
+            }
+            Notice::Nick(nick) => self.name("nick", nick, limits::NICK_CHARS),
+            Notice::Read(_) => Ok(()),
+        }
+    }
+
+    fn data(&self, set: &BTreeMap<String, String>) -> Result<(), Refusal> {
+        self.at_most("data", set.len(), limits::DATA_KEYS)?;
+        set.keys().try_for_each(|key| self.at_most("data key", key.len(), limits::DATA_KEY_BYTES))?;
+        self.at_most("data", measure(set.iter()).1, limits::DATA_BYTES)
+    }
+
+    fn rich(&self, rich: &Rich) -> Result<(), Refusal> {
+        let mut bytes = 0;
+        rich.clone().texts(|text| bytes += text.len());
+        self.at_most(if rich.answer().is_some() { "answer" } else { "content" }, bytes, limits::CONTENT_BYTES)
+    }
+
+    fn text(&self, field: &'static str, text: &str) -> Result<(), Refusal> {
+        self.at_most(field, text.len(), limits::TEXT_BYTES)
+    }
+
+    fn name(&self, field: &'static str, name: &str, chars: usize) -> Result<(), Refusal> {
+        self.at_most(field, name.chars().take(chars * self.slack + 1).count(), chars)
+    }
+
+    fn at_most(&self, field: &'static str, is: usize, limit: usize) -> Result<(), Refusal> {
+        size(field, is.div_ceil(self.slack), limit)
+    }
+}
 
 /// Whether a text may be said.
 pub(super) fn text(field: &'static str, text: &str) -> Result<(), Refusal> {
@@ -48,7 +187,7 @@ pub(super) fn notice(notice: &Notice) -> Result<(), Refusal> {
             if !web || url.chars().any(|c| c.is_control() || c.is_whitespace()) {
                 return Err(Refusal::Malformed {
                     field: "url",
-                    wants: "is none of the web: it begins with https:// and has no spaces",
+                    wants: "must start with https:// or http:// and contain no spaces",
                 });
             }
             Ok(())
@@ -112,7 +251,7 @@ fn clean(field: &'static str, value: &str) -> Result<(), Refusal> {
 
 /// Whether there is a control character other than tab, line feed and return. Reads bytes: a character of U+0080 to
 /// U+009F is the byte C2 and one below A0, and all other control characters are one byte.
-fn forbidden(text: &str) -> bool {
+pub(super) fn forbidden(text: &str) -> bool {
     let bytes = text.as_bytes();
     let low = bytes.iter().fold(false, |found, byte| {
         found | (*byte < 0x20 && !matches!(byte, b'\n' | b'\t' | b'\r')) | (*byte == 0x7f)

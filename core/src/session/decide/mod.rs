@@ -86,7 +86,8 @@ impl Session {
         if self.changes_nothing(ask) {
             return Ok(Decision::default());
         }
-        let (ask, found) = masked::ask(ask, rules.masks);
+        let ask = check::bounded(ask)?;
+        let (ask, found) = masked::ask(&ask, rules.masks);
         let ask = &*ask;
         let mut decision = if let Some(case) = self.answer_after_chat(ask, rules, now)? {
             case.close_out()
@@ -111,6 +112,7 @@ impl Session {
         if let Some(first) = decision.drafts.first_mut() {
             first.id = Some(ask.id.clone());
         }
+        decision.masked = found.places();
         found.tell(&mut decision.drafts);
         Ok(decision)
     }

@@ -1,16 +1,22 @@
-//! What people typed and pasted, taken as they meant it before it is judged: line breaks of any kind, characters that nobody sees. Every act
-//! comes by here, whoever asks. Never refuses anything.
+//! Normalizes every act before it is checked. Text that people read gets uniform line breaks and loses control
+//! characters. Data for programs is kept byte for byte, unless it contains a character that cannot be stored.
 
 use std::collections::BTreeMap;
 
+use super::check::forbidden;
+use crate::masking::is_json;
+use crate::session::content::Rich;
 use crate::session::event::Notice;
 use crate::session::input::{Act, BotAct};
 use crate::words::typed::{line, lines};
 
 impl Act {
-    /// The act as its sender meant it.
+    /// The normalized act. One that is far too large is returned unread, to be rejected by its size.
     #[must_use]
     pub fn plain(mut self) -> Self {
+        if self.is_far_too_large() {
+            return self;
+        }
         match &mut self {
             Self::Create { birth, customer, text } => {
                 values(&mut birth.contact);
@@ -21,7 +27,7 @@ impl Act {
             Self::Join { nick, .. } => one(nick),
             Self::Send { text, rich, .. } => {
                 many(text);
-                rich.iter_mut().for_each(|rich| rich.texts(many));
+                rich.iter_mut().for_each(|rich| beside(rich));
             }
             Self::Note { text } => many(text),
             Self::Notice { notice, .. } => notice.plain(),
@@ -37,7 +43,7 @@ impl Act {
                 BotAct::Say(text) => many(text),
                 BotAct::Show(text, rich) => {
                     many(text);
-                    rich.texts(many);
+                    beside(rich);
                 }
                 BotAct::Set(set) => values(set),
             }),
@@ -60,7 +66,7 @@ impl Notice {
             Self::Url(url) => address(url),
             Self::Custom { name, data } => {
                 one(name);
-                many(data);
+                storable(data);
             }
             Self::File { name, .. } => one(name),
             Self::Nick(nick) => one(nick),
@@ -91,5 +97,28 @@ fn many(text: &mut String) {
 }
 
 fn values(map: &mut BTreeMap<String, String>) {
-    map.values_mut().for_each(many);
+    map.values_mut().for_each(storable);
+}
+
+fn beside(rich: &mut Rich) {
+    let has_json = matches!(rich, Rich::Attributes(_));
+    rich.texts(|text| if has_json && is_json(text) { storable(text) } else { many(text) });
+}
+
+/// Replaces the control characters that cannot be stored. In JSON they are escaped, so its value is the same.
+fn storable(data: &mut String) {
+    if !forbidden(data) {
+        return;
+    }
+    let in_json = is_json(data);
+    let mut kept = String::with_capacity(data.len());
+    for c in data.chars() {
+        match c {
+            c if !c.is_control() || matches!(c, '\t' | '\n' | '\r') => kept.push(c),
+            c if in_json => kept.push_str(&format!("\\u{:04x}", u32::from(c))),
+            '\u{b}' | '\u{c}' | '\u{85}' => kept.push('\n'),
+            _ => {}
+        }
+    }
+    *data = kept;
 }

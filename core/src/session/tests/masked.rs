@@ -4,11 +4,14 @@ use std::collections::BTreeMap;
 
 use super::play::birth;
 use super::{Play, Start};
-use crate::masking::{DEFAULT, Masks};
+use crate::limits;
+use crate::masking::{DEFAULT, Masks, Pattern};
+use crate::session::content::Rich;
 use crate::session::event::{Birth, Event, Notice, What};
-use crate::session::input::Act;
+use crate::session::input::{Act, Ask, BotAct, Input};
+use crate::session::{Presence, Refusal};
 use crate::store::codec::encode_event;
-use crate::words::{Audience, Role};
+use crate::words::{Audience, MessageId, PartyId, Role, Seq};
 
 const CARD: &str = "4111111111111111";
 const IBAN: &str = "DE89 3704 0044 0532 0130 00";
@@ -91,4 +94,62 @@ fn a_conversation_is_born_without_numbers() {
     assert_eq!(masked(|what| matches!(what, What::Created(_))), Some(4));
     assert_eq!(masked(|what| matches!(what, What::Joined(_))), Some(1));
     assert_eq!(masked(|what| matches!(what, What::Message { .. })), Some(2));
+}
+
+#[test]
+fn keys_are_masked_stay_distinct_and_can_be_removed() {
+    let mut play = play(Start::Served);
+    let keys = ["customer.4000000000061111", "customer.4111111111111111"];
+    let set = keys.iter().zip(["a", "b"]).map(|(key, value)| ((*key).to_owned(), value.to_owned())).collect();
+    play.ask(play.by("customer"), Act::Data { set, remove: Vec::new() });
+    let stored = |play: &Play, key: &str| play.session.data().get(key).cloned();
+    assert_eq!(stored(&play, "customer.************1111").as_deref(), Some("a"));
+    assert_eq!(stored(&play, "customer.************1111~2").as_deref(), Some("b"));
+    play.ask(play.by("customer"), Act::Data { set: BTreeMap::new(), remove: vec![keys[1].into()] });
+    assert_eq!(stored(&play, "customer.************1111"), None);
+    expect_clean(&play.events, &play.said);
+}
+
+/// A pattern that shortens its matches shows the order: masked first, each of these would fit.
+#[test]
+fn sizes_are_checked_before_masking() {
+    let shrink = Pattern { pattern: "x+".into(), replace: Some("-".into()), ..Pattern::default() };
+    let long = || "x".repeat(limits::DATA_BYTES + 1);
+    let values = || BTreeMap::from([("customer.a".to_owned(), long())]);
+    let audience = Audience::All;
+    let notice = |notice| Act::Notice { notice, audience };
+    let create = |birth, text| Act::Create { birth: Box::new(birth), customer: Some("Ann".into()), text };
+    for act in [
+        create(Birth { data: values(), ..birth() }, None),
+        create(Birth { contact: values(), ..birth() }, None),
+        create(birth(), Some(long())),
+        Act::Join { role: Role::Bot, nick: long(), agent: None, audience, holder: None },
+        Act::say(long(), audience),
+        Act::Send { text: "a".into(), rich: Some(Box::new(Rich::Attributes(values()))), audience },
+        notice(Notice::Url(format!("https://a/{}", long()))),
+        notice(Notice::Custom { name: "a".into(), data: long() }),
+        notice(Notice::File { file: "f".into(), name: long(), bytes: 1, mime: "a/b".into() }),
+        notice(Notice::Nick(long())),
+        Act::Typing { on: true, preview: Some(long()) },
+        Act::Data { set: values(), remove: Vec::new() },
+        Act::Note { text: long() },
+        Act::Disposition { code: long() },
+        Act::Conclude { disposition: None, note: Some(long()) },
+        Act::Turn { party: PartyId(2), seq: Seq(1), acts: vec![BotAct::Say(long())], done: None },
+    ] {
+        let mut play = play(if matches!(act, Act::Create { .. }) { Start::Unborn } else { Start::Served });
+        play.masks = Masks::new(["shrink"], |_| Some(&shrink));
+        let printed = format!("{act:?}");
+        let ask = Ask { by: play.by("crm"), id: MessageId("big".into()), after: None, act };
+        let mut presence = Presence::opened(play.now);
+        let decided = play.session.decide(&mut presence, &Input::Ask(ask), &play.rules(), play.now);
+        assert!(matches!(decided, Err(Refusal::TooLarge { .. })), "{printed:.80}");
+    }
+}
+
+#[test]
+fn a_huge_text_is_not_normalized_and_one_that_fits_afterwards_is() {
+    let huge = Act::say("\r\n".repeat(limits::WIRE_BYTES), Audience::All);
+    assert!(huge.clone().plain() == huge);
+    assert_eq!(Act::say("\r\n".repeat(limits::TEXT_BYTES), Audience::All).plain().check_size(), Ok(()));
 }

@@ -38,6 +38,8 @@ pub struct Receipt {
     pub repeated: bool,
     /// The party that a join or create made.
     pub party: Option<PartyId>,
+    /// In how many places the input was masked.
+    pub masked: u32,
 }
 
 /// Why the router has no result.

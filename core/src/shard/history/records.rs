@@ -13,7 +13,11 @@ use crate::store::codec;
 use crate::store::journal::keys;
 use crate::store::journal::record::{index_key, index_partition, parse_index_key};
 use crate::store::rows::{ReadError, Row, Rows, Slice, Table};
+use crate::words::typed::fold;
 use crate::words::{JournalId, SessionId, Time};
+
+/// No record is older than this. Without a floor, a `from` far in the past would read hundreds of empty months.
+const FIRST_MONTH: Date = jiff::civil::date(2020, 1, 1);
 
 /// The indexes under which a record is found.
 #[must_use]
@@ -92,7 +96,10 @@ fn matches(query: &RecordQuery, who: &Who, head: &Head) -> bool {
         && query.service.as_ref().is_none_or(|service| *service == head.service)
         && query.agent.as_ref().is_none_or(|agent| head.agents.contains(agent))
         && query.queue.as_ref().is_none_or(|queue| head.queue.as_ref() == Some(queue))
-        && query.disposition.as_ref().is_none_or(|code| head.disposition.as_ref() == Some(code))
+        && query
+            .disposition
+            .as_ref()
+            .is_none_or(|code| head.disposition.as_deref().map(fold) == Some(fold(code)))
         && (query.states.is_empty() || query.states.contains(&head.state))
         && query.contact.iter().all(|(key, value)| head.contact.get(key) == Some(value))
 }
@@ -109,7 +116,8 @@ struct Walk {
 impl Walk {
     fn begin(query: &RecordQuery, now: Time) -> Self {
         let newest = query.to.unwrap_or(Time(u64::MAX)).min(now.plus(86_400_000));
-        let oldest = query.from.map_or_else(|| months_back(date(now), limits::RECORDS_MONTHS), date);
+        let default = months_back(date(now), limits::RECORDS_MONTHS);
+        let oldest = query.from.map_or(default, date).max(default.min(FIRST_MONTH));
         let start = query
             .to
             .map_or_else(Bytes::new, |to| index_key(Time(to.0), &JournalId::Session(SessionId([0; 16]))));
@@ -120,7 +128,9 @@ impl Walk {
             from: start,
             ended: false,
         };
-        if let Some((month, from)) = query.cursor.as_deref().and_then(parse_cursor) {
+        // A cursor beyond the newest month points at the start of the list.
+        let cursor = query.cursor.as_deref().and_then(parse_cursor);
+        if let Some((month, from)) = cursor.filter(|(month, _)| *month <= walk.month) {
             walk.month = month;
             walk.from = from;
         }
@@ -200,4 +210,28 @@ fn first(date: Date) -> Date {
 fn months_back(date: Date, months: usize) -> Date {
     let months = i32::try_from(months).unwrap_or(i32::MAX);
     first(date).checked_sub(jiff::Span::new().months(months)).unwrap_or(first(date))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_query_walks_more_months_than_the_default() {
+        let now = Time(1_798_000_000_000);
+        let months = |query: &RecordQuery| {
+            let Walk { month, last, .. } = Walk::begin(query, now);
+            (i32::from(month.year()) - i32::from(last.year())) * 12 + i32::from(month.month() - last.month())
+        };
+        let default = months(&RecordQuery::default());
+        for cursor in [None, Some("9999-12.00"), Some("0001-01.")] {
+            for (from, to) in [(None, None), (Some(0), None), (Some(0), Some(253_000_000_000_000))] {
+                let (from, to, cursor) = (from.map(Time), to.map(Time), cursor.map(str::to_owned));
+                let query = RecordQuery { from, to, cursor, ..RecordQuery::default() };
+                assert!(months(&query) <= default, "{query:?}");
+            }
+        }
+        let resumed = RecordQuery { cursor: Some("2026-03.00".into()), ..RecordQuery::default() };
+        assert_eq!(Walk::begin(&resumed, now).cursor(), "2026-03.00");
+    }
 }

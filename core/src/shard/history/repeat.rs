@@ -2,6 +2,7 @@
 //! so both sides are compared as they were meant. Pure.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use crate::session::event::{By, Event, Notice, What};
 use crate::session::input::{Act, Ask};
@@ -29,7 +30,14 @@ pub fn answer(ask: &Ask, event: &Event) -> Result<Receipt, Refusal> {
         What::Created(birth) if matches!(birth.creator, By::Party(_)) => Some(PartyId(1)),
         _ => None,
     };
-    Ok(Receipt { seq: event.seq, at: event.at, repeated: true, party })
+    Ok(Receipt { seq: event.seq, at: event.at, repeated: true, party, masked: event.masked })
+}
+
+/// Adds what was masked in the other events of the same input. Only the first event of an input has an id.
+#[must_use]
+pub fn with_masked_of(receipt: Receipt, later: impl Iterator<Item = Arc<Event>>) -> Receipt {
+    let same_input = later.take_while(|event| event.id.is_none() && event.at == receipt.at);
+    Receipt { masked: receipt.masked + same_input.map(|event| event.masked).sum::<u32>(), ..receipt }
 }
 
 /// Whether the invitation by which the event's party came is in the same hands. A node of the first release notes no holder: then it is a
@@ -55,6 +63,10 @@ fn same_notice(one: &Notice, two: &Notice) -> bool {
     let plain = |notice: &Notice| {
         let mut notice = notice.clone();
         notice.plain();
+        // Release 0.2.0 stored the data with normalized line breaks.
+        if let Notice::Custom { data, .. } = &mut notice {
+            *data = lines(data).into_owned();
+        }
         // Whoever repeats an upload sends the same bytes in another copy.
         if let Notice::File { file, .. } = &mut notice
             && let Some(id) = FileId::parse(file)
@@ -81,7 +93,12 @@ fn same_kind(act: &Act, event: &Event) -> bool {
             std::mem::discriminant(notice) == std::mem::discriminant(stored)
         }
         (Act::Data { set, .. }, What::Data { set: stored, .. }) => {
-            stored.keys().all(|key| set.contains_key(key))
+            // A masked key is stored under another name, in the same namespace.
+            let renamed = |key: &String| {
+                let mut unmatched = set.keys().filter(|typed| !stored.contains_key(*typed));
+                unmatched.any(|typed| typed.split('.').next() == key.split('.').next())
+            };
+            stored.len() <= set.len() && stored.keys().all(|key| set.contains_key(key) || renamed(key))
         }
         (Act::Answer { .. } | Act::Turn { .. }, _)
         | (Act::Send { .. }, What::Message { .. })

@@ -200,7 +200,9 @@ impl Worker {
         match event.filter(|event| ask.is_of(event) && same_sender(event)) {
             None => self.ask_new(journal, ask, reply),
             Some(event) => {
+                let later = (event.seq.0 + 1..).map_while(|seq| Self::event_at(journal, Seq(seq)));
                 let result = repeat::answer(&ask, &event).map_err(RequestError::from);
+                let result = result.map(|receipt| repeat::with_masked_of(receipt, later));
                 let at = event.seq.max(journal.window.published());
                 let due = AfterPublish::Reply(reply, result);
                 if event.seq > journal.window.published() {
@@ -255,7 +257,7 @@ impl Worker {
                 }
                 let now = self.time_of(journal);
                 let (seq, at) = self.append_session(journal, decision.drafts, now);
-                let receipt = Receipt { seq, at, repeated: false, party };
+                let receipt = Receipt { seq, at, repeated: false, party, masked: decision.masked };
                 self.reply_when_published(journal, AfterPublish::Reply(reply, Ok(receipt)));
             }
         }
@@ -405,7 +407,7 @@ impl Worker {
         let AgentInput::Ask { id, act } = &input else { return };
         if let IdLookup::Perhaps(seq) = journal.ids.look_up(hash("", &id.0), None) {
             // The caller's ids are drawn anew for each request, so a repeat is the same request.
-            let receipt = Receipt { seq, at: self.time_of(journal), repeated: true, party: None };
+            let receipt = Receipt { seq, at: self.time_of(journal), repeated: true, party: None, masked: 0 };
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Ok(receipt)));
         }
         if journal.window.last() == Seq(0) && matches!(act, crate::agent::event::AgentAct::SignIn { .. }) {
@@ -414,7 +416,7 @@ impl Worker {
         let before = journal.window.last();
         let result = self.decide_agent(journal, &input);
         let seq = if journal.window.last() > before { before.next() } else { before };
-        let receipt = Receipt { seq, at: self.time_of(journal), repeated: false, party: None };
+        let receipt = Receipt { seq, at: self.time_of(journal), repeated: false, party: None, masked: 0 };
         let result = result.map(|_| receipt).map_err(RequestError::AgentRefused);
         self.reply_when_published(journal, AfterPublish::Reply(reply, result));
     }

@@ -22,6 +22,9 @@ pub fn put_receipt(row: &mut Writer<'_>, receipt: &Receipt) {
     if let Some(party) = receipt.party {
         row.u64(4, party.0.into());
     }
+    if receipt.masked > 0 {
+        row.u64(5, receipt.masked.into());
+    }
 }
 
 /// Reads what [`put_receipt`] wrote.
@@ -30,7 +33,8 @@ pub fn put_receipt(row: &mut Writer<'_>, receipt: &Receipt) {
 /// A damaged row.
 pub fn get_receipt(row: &Fields<'_>) -> Result<Receipt, DecodeError> {
     let party = row.opt_u64(4)?.map(|_| row.u32(4).map(PartyId)).transpose()?;
-    Ok(Receipt { seq: Seq(row.u64(1)?), at: Time(row.u64(2)?), repeated: row.flag(3)?, party })
+    let masked = row.opt_u64(5)?.map_or(Ok(0), |_| row.u32(5))?;
+    Ok(Receipt { seq: Seq(row.u64(1)?), at: Time(row.u64(2)?), repeated: row.flag(3)?, party, masked })
 }
 
 /// The head says how many events there are, and the bodies have to be there: no room is made on its word alone.

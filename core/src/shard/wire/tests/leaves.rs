@@ -99,12 +99,8 @@ pub(super) fn party() -> impl Strategy<Value = Party> {
 }
 
 pub(super) fn receipt() -> impl Strategy<Value = Receipt> {
-    (seq(), time(), any::<bool>(), option::of(party_id())).prop_map(|(seq, at, repeated, party)| Receipt {
-        seq,
-        at,
-        repeated,
-        party,
-    })
+    (seq(), time(), any::<bool>(), option::of(party_id()), any::<u32>())
+        .prop_map(|(seq, at, repeated, party, masked)| Receipt { masked, seq, at, repeated, party })
 }
 
 pub(super) fn held() -> impl Strategy<Value = Held> {
@@ -155,7 +151,7 @@ pub(super) fn a_supervisor() -> Who {
 }
 
 pub(super) fn a_receipt() -> Receipt {
-    Receipt { seq: Seq(9), at: Time(1_700_000_000_123), repeated: true, party: Some(PartyId(3)) }
+    Receipt { seq: Seq(9), at: Time(1_700_000_000_123), repeated: true, party: Some(PartyId(3)), masked: 0 }
 }
 
 pub(super) fn a_birth() -> Birth {
