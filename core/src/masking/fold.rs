@@ -27,10 +27,8 @@ pub(super) fn digit(c: char) -> Option<u8> {
     (code < zero + 10).then(|| (code - zero) as u8)
 }
 
-/// Whether a character is a letter or a numeral, and not used as a separator.
-pub(super) fn is_letter(c: char) -> bool {
-    c.is_alphanumeric() && folded(c) != Some('-')
-}
+/// Japanese keyboards type this letter on the hyphen key. It is not folded, because words contain it too.
+pub(super) const LONG_VOWEL: &str = "\u{30fc}";
 
 /// What rules read instead of this character; `None` is passed over.
 fn folded(c: char) -> Option<char> {
@@ -49,8 +47,6 @@ fn folded(c: char) -> Option<char> {
         | '\u{fe00}'..='\u{fe0f}'
         | '\u{feff}' => None,
         '\u{2010}'..='\u{2015}' | '\u{2043}' | '\u{2212}' | '\u{fe58}' | '\u{fe63}' => Some('-'),
-        // Japanese keyboards type a long vowel mark on the hyphen key.
-        '\u{30fc}' | '\u{ff70}' => Some('-'),
         '\u{b7}' | '\u{2022}' | '\u{2024}' | '\u{2027}' | '\u{22c5}' | '\u{30fb}' | '\u{3002}' => Some('.'),
         '\u{85}' | '\u{2028}' | '\u{2029}' => Some('\n'),
         // Full-width forms of ASCII.

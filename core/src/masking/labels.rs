@@ -7,7 +7,7 @@ const WINDOW_WORDS: usize = 5;
 
 /// A leading `=` requires the whole word; other entries match inside compounds and scripts without spaces.
 const CARD: &str = "card =cc =pan =visa =amex maestro diners =jcb unionpay rupay =elo karte carte =carta \
-    cartão cartao tarjeta kaart =kart =karta =karty =kartu =kort карт κάρτα بطاق کارت כרטיס कार्ड บัตร =thẻ 卡 クレジット クレカ ド番号 카드";
+    cartão cartao tarjeta kaart =kart =karta =karty =kartu =kort карт κάρτα بطاق کارت כרטיס कार्ड บัตร =thẻ 卡 カード 카드";
 const PHONE: &str = "phone =tel telef teléf téléph =call =cell celular mobil móvil =handy whatsapp =sms =fax \
     телефон هاتف 电话 電話 手机 전화";
 const REFERENCE: &str = "order tracking parcel package shipment invoice receipt ticket booking serial =imei \

@@ -272,7 +272,11 @@ impl Cover {
         let mut digits_left = reading.characters(hit).filter(|(_, c)| fold::digit(*c).is_some()).count();
         for (place, c) in reading.characters(hit) {
             let is_digit = fold::digit(c).is_some();
-            let stays = if is_digit { digits_left <= leaves } else { !fold::is_letter(c) };
+            let stays = if is_digit {
+                digits_left <= leaves
+            } else {
+                !c.is_alphanumeric() || fold::LONG_VOWEL.starts_with(c)
+            };
             digits_left -= usize::from(is_digit);
             if stays { shown.push_str(&hit[place]) } else { shown.push(HIDDEN) }
         }

@@ -3,6 +3,7 @@
 
 use std::ops::Range;
 
+use super::fold::LONG_VOWEL;
 use super::labels::Label;
 
 /// A run of digits, or of Latin letters.
@@ -64,6 +65,7 @@ fn gap(between: &[u8]) -> Gap {
     let punctuation = || between.iter().filter(|byte| !byte.is_ascii_whitespace());
     match between {
         [] => Gap::Joined,
+        _ if between == LONG_VOWEL.as_bytes() => Gap::Separator,
         _ if punctuation().count() > GAP_PUNCTUATION => Gap::Text,
         _ if !punctuation().all(|byte| b"-./_()".contains(byte)) => {
             if punctuation().all(|byte| b",;:*|~+\\".contains(byte)) { Gap::Mark } else { Gap::Text }
