@@ -81,6 +81,14 @@ pub struct Line {
     pub answer: Value,
 }
 
+impl Line {
+    /// The list of records and the state `stopped` follow the end of a conversation asynchronously.
+    fn may_lag(&self) -> bool {
+        let is_list = self.ask.starts_with("GET /v1/records?") && self.answer["records"].is_array();
+        is_list || (self.ask.starts_with("GET ") && self.answer["state"] == "stopped")
+    }
+}
+
 /// Requests in a row.
 #[derive(Clone, Debug)]
 pub struct Story {
@@ -124,7 +132,8 @@ impl Story {
                 serde_json::from_str(&answer.text).unwrap_or_else(|_| answer.text.clone().into());
             let is_there = !matches!(at(&json, &line.until), None | Some(Value::Null))
                 || answer.text.contains(&line.until);
-            is_there.then_some((answer.status, json))
+            let has_caught_up = !line.may_lag() || holds(&line.answer, &json).is_ok();
+            (is_there && has_caught_up).then_some((answer.status, json))
         };
         // Conversations fall asleep within a minute, which is waited for only while a release is recorded.
         let (status, answer) = until_within(PATIENCE * 4, &line.ask, asked).await;
