@@ -36,7 +36,7 @@ use axum::routing::get;
 use axum::{Extension, Router, middleware};
 
 use crate::shard::api::StaffRouter;
-pub use gms::{Relay, answer_relayed};
+pub use gms::{Relay, answer_relayed, fuzzed as gms_fuzzed};
 use http::layers::{Surface, around};
 pub use shared::{ApiState, Audit, AuditLine};
 

@@ -47,17 +47,16 @@ impl fmt::Display for LibraryId {
 }
 
 impl Files {
-    /// Stores such a file, unless it is there. The ledger does not learn of it, so no sweep deletes it.
+    /// Stores such a file. Writing it again is harmless, and checking first would need another S3 permission.
+    /// The ledger does not learn of it, so no sweep deletes it.
     ///
     /// # Errors
     /// The file store does not take it.
     pub async fn add_to_library(&self, bytes: Bytes) -> Result<LibraryId, FilesError> {
         let id = LibraryId::of(&bytes);
-        if !self.has(id.copy()).await? {
-            let mut writing = self.place.write(id.copy());
-            self.within(writing.write(bytes)).await?;
-            self.within(writing.finish()).await?;
-        }
+        let mut writing = self.place.write(id.copy());
+        self.within(writing.write(bytes)).await?;
+        self.within(writing.finish()).await?;
         Ok(id)
     }
 }

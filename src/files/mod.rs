@@ -51,13 +51,13 @@ pub struct FileCopy {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FilesError {
     /// It does not answer, or not as it should.
-    #[error("the file store does not answer: {0}")]
+    #[error("the file store is unavailable: {0}")]
     Away(String),
     /// It is below its reserve of free space.
     #[error("the store is full")]
     Full,
     /// It has no such file.
-    #[error("the file is not there")]
+    #[error("the file does not exist")]
     Gone,
 }
 
@@ -134,7 +134,7 @@ impl Files {
         tokio::select! {
             done = work => done,
             () = self.runtime.sleep(Duration::from_millis(limits::FILES_WITHIN)) => {
-                Err(FilesError::Away("it takes too long".into()))
+                Err(FilesError::Away("the request timed out".into()))
             }
         }
     }

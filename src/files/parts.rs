@@ -129,7 +129,7 @@ async fn read_part(rows: &PatientRows, copy: FileCopy, part: u32) -> Result<Opti
     let Some(row) = page.rows.into_iter().next() else { return Ok(None) };
     match row.value.split_first() {
         Some((&VERSION, _)) => Ok(Some(row.value.slice(1..))),
-        _ => Err(FilesError::Away("a later release wrote this file".into())),
+        _ => Err(FilesError::Away("this file was written by a later release".into())),
     }
 }
 

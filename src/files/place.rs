@@ -81,6 +81,8 @@ impl Place {
             None => AmazonS3Builder::from_env(),
         };
         builder = builder.with_bucket_name(&bucket.name).with_region(&bucket.region);
+        // Files are deleted one at a time, and not every S3 server implements DeleteObjects.
+        builder = builder.with_disable_bulk_delete(true);
         if let Some(endpoint) = &bucket.endpoint {
             builder = builder.with_endpoint(endpoint).with_allow_http(endpoint.starts_with("http://"));
         }
@@ -172,7 +174,7 @@ impl Writing {
     pub(super) async fn write(&mut self, bytes: Bytes) -> Result<(), FilesError> {
         match self {
             Self::Object(Some(writer)) => writer.put(bytes).await.map_err(failed),
-            Self::Object(None) => Err(FilesError::Away("it was ended already".into())),
+            Self::Object(None) => Err(FilesError::Away("the upload has already ended".into())),
             Self::Parts(writer) => writer.write(bytes).await,
         }
     }
@@ -241,6 +243,9 @@ async fn remove_unfinished(root: &Path, copy: FileCopy) {
 fn failed(error: object_store::Error) -> FilesError {
     match error {
         object_store::Error::NotFound { .. } => FilesError::Gone,
+        denied @ object_store::Error::PermissionDenied { .. } => FilesError::Away(format!(
+            "{denied} (on S3, a missing object is also reported this way unless s3:ListBucket is granted)"
+        )),
         other => FilesError::Away(other.to_string()),
     }
 }

@@ -41,6 +41,8 @@ pub enum Verdict {
     Clean,
     /// It is harmful; the signature's name is for the log.
     Harmful(String),
+    /// It exceeds the named limit of clamd. Reported only with `AlertExceedsMax yes`; otherwise clamd says `OK`.
+    Skipped(String),
 }
 
 /// The scanner gives no answer.
@@ -121,9 +123,10 @@ fn read(answer: &str) -> Result<Verdict, ScannerAway> {
     let said = answer.trim_end_matches(['\0', '\n']);
     let verdict = said.strip_prefix("stream: ").unwrap_or(said);
     match verdict.strip_suffix(" FOUND") {
+        Some(name) if name.starts_with("Heuristics.Limits.Exceeded") => Ok(Verdict::Skipped(name.to_owned())),
         Some(name) => Ok(Verdict::Harmful(name.to_owned())),
         None if verdict == "OK" => Ok(Verdict::Clean),
-        None => Err(ScannerAway(format!("it said {said:?}"))),
+        None => Err(ScannerAway(format!("unexpected response from clamd: {said:?}"))),
     }
 }
 
@@ -134,7 +137,7 @@ async fn within<T>(
 ) -> Result<T, ScannerAway> {
     tokio::select! {
         done = work => done.map_err(|error| ScannerAway(error.to_string())),
-        () = runtime.sleep(Duration::from_millis(millis)) => Err(ScannerAway("it takes too long".into())),
+        () = runtime.sleep(Duration::from_millis(millis)) => Err(ScannerAway("the request timed out".into())),
     }
 }
 

@@ -47,7 +47,7 @@ impl Sweeper {
             if self.router.keeps_house()
                 && let Err(error) = self.sweep(self.runtime.now()).await
             {
-                tracing::warn!(%error, "files that are left over could not all be looked after; it is tried again");
+                tracing::warn!(%error, "file cleanup failed and will be retried");
             }
         }
     }
@@ -70,7 +70,7 @@ impl Sweeper {
     async fn sweep_day(&self, why: Why, end: Time) -> Result<(), FilesError> {
         for noted in self.files.ledger.due(why, end).await? {
             if let Err(error) = self.look_after(&noted).await {
-                tracing::warn!(session = %noted.copy.session, %error, "a file could not be looked after yet");
+                tracing::warn!(session = %noted.copy.session, %error, "cleanup of a file failed and will be retried");
             }
         }
         Ok(())

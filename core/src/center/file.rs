@@ -119,6 +119,11 @@ fn one<'a>(source: &Source<'a>, origin: Origin, all: &mut Whole) -> Reading<'a> 
         reading.note(&place, format!("the file is larger than {} bytes", limits::CONFIG_FILE_MAX));
         return reading;
     }
+    if let Err((line, message)) = super::check_nesting(source.text) {
+        let place = Place { line, ..reading.place(0..0, String::new()) };
+        reading.note(&place, message);
+        return reading;
+    }
     let (table, errors) = DeTable::parse_recoverable(source.text);
     if errors.is_empty() {
         let mut fields = Fields::new(&mut reading, table.get_ref(), String::new(), 0..0);

@@ -26,7 +26,9 @@ pub use problem::{Origin, Problem};
 pub use service::files::{FileRefusal, Files, FilesSent, Scan};
 pub use service::gms::{Gms, Repeats, Upstream};
 pub use sign_in::{Group, Passwords, Person, SignIn};
-pub use written::{read_duration, read_size, syntax::explain, write_duration, write_size};
+pub use written::{
+    nesting::check_nesting, read_duration, read_size, syntax::explain, write_duration, write_size,
+};
 
 use std::collections::BTreeMap;
 

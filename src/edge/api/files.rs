@@ -98,7 +98,7 @@ pub async fn take(
 ) -> Result<Response, Problem> {
     let header = |name| headers.get(name).and_then(|value| value.to_str().ok());
     if header(header::CONTENT_TYPE).is_some_and(|kind| kind.starts_with("multipart/")) {
-        let detail = "Send the file itself as the body, not a form that holds it.";
+        let detail = "The body must be the file itself, not a multipart form.";
         return Err(Problem { detail: detail.into(), ..Code::FileType.into() });
     }
     let id = key.id(shared, params.text("id"))?;

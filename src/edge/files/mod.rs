@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 pub use serve::{Link, download, link, remove};
-pub use upload::{NewFile, upload};
+pub use upload::{NewFile, upload, upload_at_least};
 
 use crate::center::{Files as Rules, FilesSent};
 use crate::edge::ApiState;
@@ -100,7 +100,7 @@ impl From<FilesError> for Problem {
             FilesError::Gone => Code::FileGone.into(),
             FilesError::Full => Self::later(Code::StoreFull, 5_000),
             FilesError::Away(why) => {
-                tracing::warn!(error = %why, "the file store does not do what it is asked");
+                tracing::warn!(error = %why, "a file store request failed");
                 Code::FilesAway.into()
             }
         }

@@ -74,6 +74,26 @@ async fn find(shared: &ApiState, who: &Who, session: SessionId, seq: Seq) -> Res
     }
 }
 
+/// Whether the conversation records the file's deletion. Its content may outlive that event if the file store
+/// was unavailable.
+async fn is_deleted(
+    shared: &ApiState,
+    who: &Who,
+    session: SessionId,
+    seq: Seq,
+) -> Result<bool, RequestError> {
+    let mut from = seq;
+    loop {
+        let page = shared.router.page(who.clone(), session, from, limits::PAGE_EVENTS).await?;
+        let found =
+            page.events.iter().any(|event| matches!(event.what, What::FileGone { file, .. } if file == seq));
+        if found || !page.more {
+            return Ok(found);
+        }
+        from = page.next;
+    }
+}
+
 /// A link to a file, for whoever may see the event that shared it.
 ///
 /// # Errors
@@ -92,7 +112,7 @@ pub(super) async fn link_while(
     let files = store(shared)?;
     let Shared { id, name, bytes, mime } = find(shared, &who, session, seq).await?;
     let copy = FileCopy { session, key: id.key };
-    if !files.has(copy).await? {
+    if is_deleted(shared, &who, session, seq).await? || !files.has(copy).await? {
         return Err(Code::FileGone.into());
     }
     let expires = shared.runtime.now().plus(limits::FILE_LINK);
@@ -240,8 +260,9 @@ pub async fn remove(
         Ok(_) => {}
         // Nothing can be added to it, but who supervises may still have its bytes deleted.
         Err(RequestError::Refused(Refusal::Stopped)) if who.roles.contains(&StaffRole::Supervisor) => {}
-        // It was deleted before.
-        Err(RequestError::Refused(Refusal::NoFile)) if !files.has(copy).await? => {}
+        // An earlier request deleted it, or recorded the deletion and then failed.
+        Err(RequestError::Refused(Refusal::NoFile))
+            if is_deleted(shared, &who, session, seq).await? || !files.has(copy).await? => {}
         Err(error) => return Err(error.into()),
     }
     files.delete(copy).await?;

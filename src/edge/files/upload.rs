@@ -12,7 +12,7 @@ use super::{Ground, store};
 use crate::center::{FileRefusal, Scan as Wanted};
 use crate::edge::ApiState;
 use crate::edge::refusals::{Code, Problem};
-use crate::files::kind::media_type;
+use crate::files::kind::Detector;
 use crate::files::scanner::{Scan, ScannerAway, Verdict};
 use crate::files::{Files, Upload};
 use crate::limits;
@@ -57,9 +57,22 @@ struct Received {
 ///
 /// # Errors
 /// Whatever speaks against it, as early as it is known; what is unknown can be sent again under the same id.
-pub async fn upload(shared: &Arc<ApiState>, mut file: NewFile, body: Body) -> Result<Receipt, Problem> {
+pub async fn upload(shared: &Arc<ApiState>, file: NewFile, body: Body) -> Result<Receipt, Problem> {
+    upload_at_least(shared, file, 0, body).await
+}
+
+/// Like [`upload`], for a file of unknown length that has at least so many bytes.
+///
+/// # Errors
+/// As for [`upload`].
+pub async fn upload_at_least(
+    shared: &Arc<ApiState>,
+    mut file: NewFile,
+    at_least: u64,
+    body: Body,
+) -> Result<Receipt, Problem> {
     let mut body = body.into_data_stream();
-    let (ground, room) = match admit(shared, &mut file).await {
+    let (ground, room) = match admit(shared, &mut file, at_least).await {
         Ok(admitted) => admitted,
         Err(problem) => {
             count(&problem);
@@ -102,11 +115,12 @@ pub(super) async fn listen_on(shared: Arc<ApiState>, mut body: BodyDataStream) {
 async fn admit(
     shared: &Arc<ApiState>,
     file: &mut NewFile,
+    at_least: u64,
 ) -> Result<(Ground, tokio::sync::OwnedSemaphorePermit), Problem> {
     let files = store(shared)?;
     file.name = plain_name(&file.name)?;
     if file.name.trim().is_empty() || file.name.chars().count() > limits::NAME_CHARS {
-        let detail = format!("The name of a file has 1 to {} letters.", limits::NAME_CHARS);
+        let detail = format!("The file name must have 1 to {} characters.", limits::NAME_CHARS);
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
     let summary = shared.router.summary(file.who.clone(), file.session).await?;
@@ -118,7 +132,7 @@ async fn admit(
         RecordState::Closed => return Err(Code::SessionStopped.into()),
     }
     let ground = Ground { repeats, ..Ground::new(shared, &summary) };
-    ground.admit(file, file.length.unwrap_or_default())?;
+    ground.admit(file, file.length.unwrap_or(at_least))?;
     let room = files.room().ok_or_else(|| Problem::later(Code::Busy, limits::REPEAT_AFTER))?;
     Ok((ground, room))
 }
@@ -128,8 +142,7 @@ async fn admit(
 fn plain_name(name: &str) -> Result<String, Problem> {
     const BETWEEN: [char; 2] = ['/', '\\'];
     if name.split(BETWEEN).any(|part| part.trim() == "..") {
-        let detail =
-            "The name of the file is a path with `..` in it. Give the name alone, such as `photo.png`.";
+        let detail = "The file name is a path that contains `..`. Send only the name, such as `photo.png`.";
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
     let last = name.rsplit(BETWEEN).next().filter(|_| name.trim_start().starts_with(BETWEEN));
@@ -216,14 +229,8 @@ async fn receive(
 ) -> Result<Received, Problem> {
     let mut scan = Scanned::begin(files, ground.rules.scan).await?;
     let (mut hash, mut bytes, mut head) = (Context::new(&SHA256), 0, Head::default());
-    let began = shared.runtime.monotonic();
     while let Some(part) = next(shared, body).await? {
         bytes += part.len() as u64;
-        // Whoever sends a byte now and then holds a place that others need.
-        let took = shared.runtime.monotonic().saturating_sub(began) / 1_000_000;
-        if took > limits::UPLOAD_SLOW + bytes / limits::UPLOAD_PACE {
-            return Err(Code::UploadBroken.into());
-        }
         ground.admit(file, bytes)?;
         head.see(&part, (file, ground))?;
         hash.update(&part);
@@ -244,32 +251,29 @@ async fn receive(
     Ok(Received { bytes, mime, sha256, scanned })
 }
 
-/// The beginning of a file, by which its type is told.
+/// The media type of a file that is arriving.
 #[derive(Default)]
 struct Head {
-    bytes: Vec<u8>,
+    detector: Detector,
     mime: Option<&'static str>,
 }
 
 impl Head {
-    /// Refuses a type that may not be sent as soon as it is known.
+    /// Rejects a type that is not allowed as soon as it is known.
     fn see(&mut self, part: &[u8], of: (&NewFile, &Ground)) -> Result<(), Problem> {
-        let missing = limits::FILE_HEAD.saturating_sub(self.bytes.len());
-        self.bytes.extend_from_slice(&part[..part.len().min(missing)]);
-        if self.bytes.len() >= limits::FILE_HEAD {
+        self.detector.push(part);
+        if self.detector.has_enough() {
             self.mime(of)?;
         }
         Ok(())
     }
 
     fn mime(&mut self, (file, ground): (&NewFile, &Ground)) -> Result<&'static str, Problem> {
-        if let Some(mime) = self.mime {
-            return Ok(mime);
+        if self.mime.is_none() {
+            let mut types = self.detector.media_types(&file.name).into_iter();
+            self.mime = types.find(|mime| ground.rules.admit_type(mime).is_ok());
         }
-        let mime = media_type(&self.bytes, &file.name);
-        ground.rules.admit_type(mime)?;
-        self.mime = Some(mime);
-        Ok(mime)
+        self.mime.ok_or_else(|| FileRefusal::Type.into())
     }
 }
 
@@ -310,7 +314,7 @@ impl Scanned {
     /// Without a scanner a file goes through only where the service says so, and never as one that was scanned.
     fn away(&mut self, why: &ScannerAway) -> Result<(), Problem> {
         self.scan = None;
-        tracing::warn!(error = %why, "the scanner does not answer");
+        tracing::warn!(error = %why, "the virus scanner is unavailable");
         metrics::files().scanner_away.inc();
         if self.must { Err(Code::ScannerAway.into()) } else { Ok(()) }
     }
@@ -333,8 +337,14 @@ impl Scanned {
         match verdict {
             Ok(Verdict::Clean) => Ok(true),
             Ok(Verdict::Harmful(signature)) => {
-                tracing::warn!(why = %signature, "a file was refused: the scanner found something in it");
+                tracing::warn!(why = %signature, "a file was rejected: the virus scanner found malware");
                 Err(Code::FileHarmful.into())
+            }
+            Ok(Verdict::Skipped(limit)) => {
+                tracing::warn!(why = %limit, "a file was not scanned: it exceeds a limit in clamd.conf");
+                let detail = "This file is too large or too complex to be scanned for viruses.";
+                let rejected = Problem { detail: detail.into(), ..Code::FileTooLarge.into() };
+                if self.must { Err(rejected) } else { Ok(false) }
             }
             Err(away) => self.away(&away).map(|()| false),
         }

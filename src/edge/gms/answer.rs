@@ -46,11 +46,18 @@ pub struct Fault {
 }
 
 impl Answer {
-    /// The answer of a refusal.
+    /// An error response. A chat that could not start counts as ended.
     pub fn refused(self, problem: &Problem) -> Self {
+        let answer = self.refused_in_chat(problem);
+        let never_started = answer.status_code == 2 && answer.chat_id.is_empty();
+        Self { chat_ended: answer.chat_ended || never_started, ..answer }
+    }
+
+    /// An error response for a chat that exists, even if the request did not identify it.
+    pub fn refused_in_chat(self, problem: &Problem) -> Self {
         let code = code(problem);
-        let status_code = if matches!(problem.code.row().status, 429 | 500..) { 1 } else { 2 };
-        let over = matches!(
+        let status_code = if is_temporary(problem) { 1 } else { 2 };
+        let chat_ended = matches!(
             problem.code,
             Code::TokenMissing
                 | Code::TokenBad
@@ -61,8 +68,6 @@ impl Answer {
                 | Code::SessionClosed
                 | Code::SessionStopped
         );
-        // A chat that did not begin is over, too.
-        let chat_ended = over || (status_code == 2 && self.chat_id.is_empty());
         let advice = problem.detail.to_string();
         Self { status_code, chat_ended, errors: vec![Fault { code, advice }], messages: Vec::new(), ..self }
     }
@@ -75,6 +80,10 @@ impl IntoResponse for Answer {
         let status = if is_file { StatusCode::BAD_REQUEST } else { StatusCode::OK };
         (status, Json(self)).into_response()
     }
+}
+
+fn is_temporary(problem: &Problem) -> bool {
+    matches!(problem.code.row().status, 408 | 429 | 500..) || problem.code == Code::UploadBroken
 }
 
 /// The number under which these clients know a refusal.
@@ -100,8 +109,8 @@ fn code(problem: &Problem) -> u16 {
             _,
         ) => 404,
         (Code::TooManySessions, _) => 240,
-        _ if matches!(problem.code.row().status, 429 | 503) => 503,
         _ if problem.code.row().status == 500 => 500,
+        _ if is_temporary(problem) => 503,
         _ => 249,
     }
 }

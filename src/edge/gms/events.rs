@@ -18,7 +18,7 @@ use crate::words::{PartyId, Role, Seq, Time};
 pub const CUSTOM: &str = "gms";
 
 /// Endings of names, and what such files are.
-const ENDINGS: [(&str, &str); 22] = [
+const ENDINGS: [(&str, &str); 26] = [
     ("jpg", "image/jpeg"),
     ("jpeg", "image/jpeg"),
     ("png", "image/png"),
@@ -29,11 +29,15 @@ const ENDINGS: [(&str, &str); 22] = [
     ("txt", "text/plain"),
     ("csv", "text/csv"),
     ("zip", "application/zip"),
+    ("doc", "application/msword"),
+    ("xls", "application/vnd.ms-excel"),
+    ("ppt", "application/vnd.ms-powerpoint"),
     ("docx", "application/vnd.openxmlformats-officedocument.wordprocessingml.document"),
     ("xlsx", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
     ("pptx", "application/vnd.openxmlformats-officedocument.presentationml.presentation"),
     ("odt", "application/vnd.oasis.opendocument.text"),
     ("ods", "application/vnd.oasis.opendocument.spreadsheet"),
+    ("odp", "application/vnd.oasis.opendocument.presentation"),
     ("mp3", "audio/mpeg"),
     ("m4a", "audio/m4a"),
     ("ogg", "audio/ogg"),

@@ -3,29 +3,21 @@
 
 use std::sync::Arc;
 
-use axum::body::{Body, Bytes};
-use axum::http::HeaderMap;
+use axum::body::Body;
+use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 
 use super::answer::Answer;
 use super::chat::Chat;
 use super::events::Cast;
-use super::form::Form;
+use super::form::{Form, multipart};
 use super::position;
 use crate::edge::ApiState;
 use crate::edge::files::{self, NewFile};
 use crate::edge::http::{Key, Params};
 use crate::edge::refusals::{Code, Problem};
+use crate::limits::WIRE_BYTES;
 use crate::words::{Audience, Seq};
-
-/// A file that came in a form.
-#[derive(Clone, Debug)]
-pub struct File {
-    /// Its name.
-    pub name: String,
-    /// Itself.
-    pub bytes: Bytes,
-}
 
 /// What is asked of files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,9 +64,10 @@ pub async fn perform(
     chat: &Chat,
     what: OfFile,
     (form, key, headers): (&Form, &Key, &HeaderMap),
+    body: Body,
 ) -> Result<Response, Problem> {
     match what {
-        OfFile::Upload => upload(shared, chat, form, key).await.map(Answer::into_response),
+        OfFile::Upload => upload(shared, chat, (form, key, headers), body).await.map(Answer::into_response),
         OfFile::Download(seq) => {
             let link = files::link(shared, chat.who(), chat.session, seq).await?;
             let token = link.url.rsplit('/').next().unwrap_or_default();
@@ -88,11 +81,20 @@ pub async fn perform(
     }
 }
 
-async fn upload(shared: &Arc<ApiState>, chat: &Chat, form: &Form, key: &Key) -> Result<Answer, Problem> {
-    let file = form
-        .file
-        .clone()
-        .ok_or_else(|| Problem::field(Code::Malformed, "file", "There is no file in it."))?;
+/// Uploads the first file of the form in `body`.
+async fn upload(
+    shared: &Arc<ApiState>,
+    chat: &Chat,
+    (form, key, headers): (&Form, &Key, &HeaderMap),
+    body: Body,
+) -> Result<Answer, Problem> {
+    let missing = || Problem::field(Code::Malformed, "file", "The form contains no file.");
+    let (file, boundary) = form.file.clone().zip(multipart::boundary(headers)).ok_or_else(missing)?;
+    let mut parser = multipart::Parser::new(&boundary, body);
+    let part = parser.next_file().await?.ok_or_else(missing)?;
+    // Everything but the file fits into an ordinary request.
+    let declared = headers.get(header::CONTENT_LENGTH).and_then(|length| length.to_str().ok()?.parse().ok());
+    let at_least = declared.unwrap_or(0_u64).saturating_sub(WIRE_BYTES as u64);
     let new = NewFile {
         who: chat.who(),
         session: chat.session,
@@ -100,9 +102,9 @@ async fn upload(shared: &Arc<ApiState>, chat: &Chat, form: &Form, key: &Key) -> 
         after: None,
         name: file.name,
         audience: Audience::All,
-        length: Some(file.bytes.len() as u64),
+        length: file.bytes,
     };
-    let receipt = files::upload(shared, new, Body::from(file.bytes)).await?;
+    let receipt = files::upload_at_least(shared, new, at_least, parser.stream(part)).await?;
     let mut answer = chat.answer(position::after(receipt.seq));
     answer.user_data.insert("file-id", receipt.seq.to_string());
     Ok(answer)

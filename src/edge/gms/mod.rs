@@ -1,5 +1,6 @@
-//! The chat API of Genesys Mobile Services, version 2, as its clients speak it, so that they work unchanged. Every operation is one that the
-//! public API has, and nothing is kept here that another node would miss. Never sends an event of a type that those clients do not know.
+//! The Genesys Mobile Services (GMS) chat API, version 2, so that existing clients work unchanged. Every
+//! operation maps to one of the public API, and nothing is kept here that another node would need. Never sends
+//! an event type that those clients do not know.
 
 mod answer;
 mod attributes;
@@ -8,7 +9,9 @@ mod comet;
 mod events;
 mod files;
 mod form;
+pub mod fuzzed;
 mod operations;
+mod payload;
 mod position;
 mod rest;
 mod upstream;
@@ -21,17 +24,10 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use tokio::sync::Semaphore;
 
 use crate::center::Center;
 use crate::edge::ApiState;
 use crate::edge::refusals::{Code, Problem};
-use crate::limits::WIRE_BYTES;
-
-/// Largest body in which there may be a file, bytes: these clients wrap it in a form, which is held as a whole.
-const FILE_BYTES: usize = 16 * 1024 * 1024;
-/// How many such bodies are held at once.
-static FILES: Semaphore = Semaphore::const_new(16);
 
 /// What stands after the prefix of that API, for paths below it.
 fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {
@@ -47,17 +43,8 @@ pub async fn serve(State(shared): State<Arc<ApiState>>, request: Request) -> Res
         return Problem::from(Code::NoRoute).into_response();
     };
     let (parts, body) = request.into_parts();
-    let is_form = parts
-        .headers
-        .get(header::CONTENT_TYPE)
-        .is_some_and(|kind| kind.as_bytes().starts_with(b"multipart/"));
-    let place = if is_form { FILES.try_acquire().ok() } else { None };
-    let most = if place.is_some() { FILE_BYTES } else { WIRE_BYTES };
-    let Ok(body) = axum::body::to_bytes(body, most).await else {
-        return answer::Answer::default().refused(&Problem::too_large("body", most as u64)).into_response();
-    };
     if comet::is_comet(rest) {
-        return comet::answer(&shared, (&center, rest), parts, body).await;
+        return comet::answer(&shared, (&center, rest), parts, body).await.into_response();
     }
     rest::answer(&shared, (&center, rest), parts, body).await
 }

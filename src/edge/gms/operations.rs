@@ -118,7 +118,10 @@ fn check_person(service: &Service, form: &Form) -> Result<(), Problem> {
         wanted(form, "lastName")?;
     }
     if is_required("email") && !wanted(form, "emailAddress")?.trim().trim_matches('@').contains('@') {
-        return Err(Problem::malformed("emailAddress", "An e-mail address looks like ada@example.com."));
+        return Err(Problem::malformed(
+            "emailAddress",
+            "`emailAddress` must be an email address, such as ada@example.com.",
+        ));
     }
     Ok(())
 }
@@ -206,7 +209,11 @@ fn act(operation: Operation, form: &Form) -> Result<Act, Problem> {
             notice(Notice::Read(position::seen(read)))
         }
         Operation::File => {
-            return Err(Problem::field(Code::Malformed, "file", "Files come by a request of their own."));
+            return Err(Problem::field(
+                Code::Malformed,
+                "file",
+                "File operations require an HTTP request to /2/chat-ntf.",
+            ));
         }
         Operation::Refresh | Operation::Typing(_) | Operation::FileLimits => {
             return Err(Code::Internal.into());

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::body::Bytes;
+use axum::body::Body;
 use axum::extract::{FromRequestParts as _, Request};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method};
@@ -14,6 +14,7 @@ use super::chat::Chat;
 use super::files::{self, OfFile};
 use super::form::Form;
 use super::operations::{self, Operation};
+use super::payload::{self, Payload};
 use super::upstream;
 use crate::center::{Center, Upstream};
 use crate::edge::ApiState;
@@ -69,6 +70,26 @@ impl Route {
         }
     }
 
+    /// Whether a file may be uploaded here.
+    pub fn accepts_upload(&self) -> bool {
+        *self == Self::Files || self.is_upload(&Form::default())
+    }
+
+    /// Whether this form, sent here, is an upload.
+    pub fn is_upload(&self, form: &Form) -> bool {
+        OfFile::of(self.operation(form), form) == Some(OfFile::Upload)
+    }
+
+    /// The name of the operation, from the path or else from the form.
+    pub fn operation<'a>(&'a self, form: &'a Form) -> &'a str {
+        match self {
+            Self::Chat { operation, .. } => operation,
+            // Some clients name no operation when they send a file.
+            Self::Files => form.get("operation").or(form.file.as_ref().map(|_| "file")).unwrap_or_default(),
+            Self::Create(_) | Self::Other => "",
+        }
+    }
+
     fn service(&self) -> Option<&str> {
         match self {
             Self::Create(service) | Self::Chat { service, .. } => Some(service),
@@ -88,39 +109,53 @@ pub async fn answer(
     shared: &Arc<ApiState>,
     (center, rest): (&Center, &str),
     parts: Parts,
-    body: Bytes,
+    body: Body,
 ) -> Response {
     let route = Route::of(rest);
     let old = upstream::of(center, route.service());
-    if let (Route::Other, old) = (&route, old) {
-        return match old {
-            Some(old) => upstream::forward(old, rest, &parts, body).await.into_response(),
-            None => Problem::from(Code::NoRoute).into_response(),
-        };
+    if route == Route::Other {
+        return other_api(old, rest, &parts, body).await.into_response();
     }
     if parts.method != Method::POST {
         return Problem::from(Code::WrongMethod).into_response();
     }
-    let form = match Form::read(&parts.headers, body.clone()).await {
-        Ok(form) => form,
+    let (form, payload) = match payload::receive(shared, (&route, old.is_some()), &parts.headers, body).await
+    {
+        Ok(received) => received,
         Err(problem) if problem.code == Code::MediaType => return problem.into_response(),
-        Err(problem) => return Answer::default().refused(&problem).into_response(),
+        Err(problem) => return rejected(&route, &Form::default(), &problem),
     };
-    if let Some(old) = old.filter(|old| is_there(shared, old, (&route, &form))) {
-        let answer = upstream::forward(old, rest, &parts, body).await;
-        return answer.unwrap_or_else(|problem| unanswered(&route, &form).refused(&problem).into_response());
-    }
-    if shared.file_relay.get().is_some() && route.is_of_files() {
-        let answer = relay::forward(shared, Request::from_parts(parts, body.into())).await;
-        return answer.unwrap_or_else(|problem| unanswered(&route, &form).refused(&problem).into_response());
-    }
-    answer_here(shared, &route, &form, parts).await
+    let forwarded = match (old, payload) {
+        (Some(old), Payload::Buffered(body)) if is_there(shared, old, (&route, &form)) => {
+            upstream::forward(old, rest, &parts, body).await
+        }
+        (_, payload) if shared.file_relay.get().is_some() && route.is_of_files() => {
+            relay::forward(shared, Request::from_parts(parts, payload.into())).await
+        }
+        (_, payload) => return answer_here(shared, (&route, &form), parts, payload.into()).await,
+    };
+    forwarded.unwrap_or_else(|problem| rejected(&route, &form, &problem))
 }
 
-async fn answer_here(shared: &Arc<ApiState>, route: &Route, form: &Form, mut parts: Parts) -> Response {
+async fn other_api(
+    old: Option<&Upstream>,
+    rest: &str,
+    parts: &Parts,
+    body: Body,
+) -> Result<Response, Problem> {
+    let old = old.ok_or(Code::NoRoute)?;
+    upstream::forward(old, rest, parts, payload::receive_opaque(&parts.headers, body).await?).await
+}
+
+async fn answer_here(
+    shared: &Arc<ApiState>,
+    (route, form): (&Route, &Form),
+    mut parts: Parts,
+    body: Body,
+) -> Response {
     let key = match Key::from_request_parts(&mut parts, shared).await {
         Ok(key) => key,
-        Err(problem) => return Answer::default().refused(&problem).into_response(),
+        Err(problem) => return rejected(route, form, &problem),
     };
     let Ok(Address(address)) = Address::from_request_parts(&mut parts, shared).await;
     if let Route::Create(service) = route {
@@ -128,20 +163,22 @@ async fn answer_here(shared: &Arc<ApiState>, route: &Route, form: &Form, mut par
         let answer = begun.map(|(_, answer)| answer);
         return answer.unwrap_or_else(|problem| Answer::default().refused(&problem)).into_response();
     }
-    in_chat(shared, route, (form, &key), &parts.headers).await
+    in_chat(shared, route, (form, &key, &parts.headers), body).await
 }
 
-/// What a client knows already: it keeps whatever an answer says of that.
-fn unanswered(route: &Route, form: &Form) -> Answer {
+/// An error response that repeats what the client sent, because clients store whatever a response says.
+fn rejected(route: &Route, form: &Form, problem: &Problem) -> Response {
     let said = |name| form.get(name).unwrap_or_default().to_owned();
-    Answer {
+    let known = Answer {
         chat_id: if let Route::Chat { chat, .. } = route { chat.clone() } else { String::new() },
         alias: said("alias"),
         user_id: said("userId"),
         secure_key: said("secureKey"),
         next_position: said("transcriptPosition").parse().unwrap_or(1),
         ..Answer::default()
-    }
+    };
+    let is_new = matches!(route, Route::Create(_));
+    if is_new { known.refused(problem) } else { known.refused_in_chat(problem) }.into_response()
 }
 
 /// Whether a request is for the old server: by its dice for a new conversation, by the key for one that is there.
@@ -149,21 +186,20 @@ fn is_there(shared: &ApiState, old: &Upstream, (route, form): (&Route, &Form)) -
     if matches!(route, Route::Create(_)) {
         return upstream::begins_there(shared, old);
     }
-    let key = form.get("secureKey").unwrap_or_default();
-    shared.signer.open(key, shared.runtime.patient()).err() == Some(Code::TokenBad)
+    upstream::owns_key(shared, form.get("secureKey").unwrap_or_default())
 }
 
 async fn in_chat(
     shared: &Arc<ApiState>,
     route: &Route,
-    (form, key): (&Form, &Key),
-    headers: &HeaderMap,
+    (form, key, headers): (&Form, &Key, &HeaderMap),
+    body: Body,
 ) -> Response {
     let chat = match Chat::open(shared, form.get("secureKey")) {
         Ok(chat) => chat,
         Err(problem) => return Answer::default().refused(&problem).into_response(),
     };
-    let done = asked(shared, &chat, route, (form, key, headers)).await;
+    let done = asked(shared, &chat, route, (form, key, headers), body).await;
     done.unwrap_or_else(|problem| {
         let from = form.position().and_then(|place| u64::try_from(place).ok()).unwrap_or(1);
         chat.answer(from).refused(&problem).into_response()
@@ -175,18 +211,15 @@ async fn asked(
     chat: &Chat,
     route: &Route,
     (form, key, headers): (&Form, &Key, &HeaderMap),
+    body: Body,
 ) -> Result<Response, Problem> {
-    let (named, operation) = match route {
-        Route::Chat { chat, operation, .. } => (Some(chat), operation.as_str()),
-        // Some clients name no operation where they send a file.
-        _ => (None, form.get("operation").or(form.file.as_ref().map(|_| "file")).unwrap_or_default()),
-    };
-    if named.is_some_and(|named| *named != chat.session.to_string()) {
+    let operation = route.operation(form);
+    if matches!(route, Route::Chat { chat: named, .. } if *named != chat.session.to_string()) {
         return Err(Code::WrongSession.into());
     }
     if let Some(what) = OfFile::of(operation, form) {
         // Bytes take as long as they take.
-        return files::perform(shared, chat, what, (form, key, headers)).await;
+        return files::perform(shared, chat, what, (form, key, headers), body).await;
     }
     let operation = Operation::of(operation).ok_or(Code::NoRoute)?;
     in_time(shared, operations::perform(shared, chat, operation, (form, key)))

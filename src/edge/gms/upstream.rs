@@ -1,26 +1,32 @@
-//! The old server beside this one: what is not ours goes on to it as it came, and its answer goes back as it is. Never reads either.
+//! The upstream GMS server that runs beside Holdfast during a migration: which requests belong to it, and how
+//! they get there.
 
-use std::sync::LazyLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use axum::body::{Body, Bytes};
 use axum::http::request::Parts;
+use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use serde_json::Value;
 
 use crate::center::{Center, Upstream};
 use crate::edge::ApiState;
+use crate::edge::http::buffer;
 use crate::edge::http::forward::without_own;
 use crate::edge::refusals::{Code, Problem};
+use crate::outbound::http_client::{LazyClient, describe};
 
-/// How long the old server may take, seconds: it holds some requests for half a minute.
-const WITHIN: Duration = Duration::from_secs(60);
+/// Deadline of a request. GMS holds long polls for 30 seconds.
+const TIMEOUT: Duration = Duration::from_secs(60);
+/// Bytes of the largest Bayeux response.
+const BAYEUX_RESPONSE_BYTES: usize = 4 << 20;
 
-static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
-    let client = reqwest::Client::builder().timeout(WITHIN).redirect(reqwest::redirect::Policy::none());
-    client.build().unwrap_or_default()
-});
+static CLIENT: LazyClient = LazyClient::new(|builder| builder.timeout(TIMEOUT));
+/// Whether the last request failed, so that an outage is logged once.
+static IS_FAILING: AtomicBool = AtomicBool::new(false);
 
-/// The old server of a service; of whatever names none, the first that there is.
+/// The upstream server of a service. For an unknown service, or none, the first one that is configured.
 pub fn of<'a>(center: &'a Center, service: Option<&str>) -> Option<&'a Upstream> {
     let named = service.and_then(|named| super::operations::service(center, named, false));
     match named {
@@ -29,24 +35,65 @@ pub fn of<'a>(center: &'a Center, service: Option<&str>) -> Option<&'a Upstream>
     }
 }
 
-/// Whether a new conversation begins there.
+/// Decides at random, by `share`, whether a new conversation starts upstream.
 pub fn begins_there(shared: &ApiState, old: &Upstream) -> bool {
     shared.runtime.random() % 100 >= u128::from(old.share)
 }
 
-/// Sends a request on, and its answer back.
+/// Whether a `secureKey` belongs upstream: every key does that Holdfast did not issue.
+pub fn owns_key(shared: &ApiState, key: &str) -> bool {
+    shared.signer.open(key, shared.runtime.patient()).err() == Some(Code::TokenBad)
+}
+
+/// Forwards a request and returns the response, both unchanged.
 pub async fn forward(old: &Upstream, rest: &str, parts: &Parts, body: Bytes) -> Result<Response, Problem> {
     let query = parts.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
     let parse = |url: String| reqwest::Url::parse(&url).map_err(|_| Code::NoRoute);
     let (base, url) = (parse(format!("{}/", old.url))?, parse(format!("{}/{rest}{query}", old.url))?);
-    // Dots in a path must not lead to what else that server has.
+    // Dot segments must not reach anything else on that server.
     if !url.as_str().starts_with(base.as_str()) {
         return Err(Code::NoRoute.into());
     }
-    let request = CLIENT.request(parts.method.clone(), url).headers(without_own(&parts.headers));
-    let answer = request.body(body).send().await.map_err(|error| {
-        let code = if error.is_connect() || error.is_timeout() { Code::Unknown } else { Code::Internal };
-        Problem { detail: "The server that has this chat gives no answer.".into(), ..code.into() }
+    let request = client()?.request(parts.method.clone(), url).headers(without_own(&parts.headers));
+    let response = send(request.body(body)).await?;
+    IS_FAILING.store(false, Ordering::Relaxed);
+    Ok(response)
+}
+
+/// Sends one Bayeux message to the server at `url`. Returns the response's headers and messages.
+pub async fn send_bayeux(
+    url: &str,
+    headers: &HeaderMap,
+    message: &Value,
+) -> Result<(HeaderMap, Vec<Value>), Problem> {
+    let request = client()?.post(format!("{url}/cometd")).headers(headers.clone());
+    let request = request.header(header::CONTENT_TYPE, "application/json;charset=UTF-8");
+    let (parts, body) = send(request.body(format!("[{message}]"))).await?.into_parts();
+    let body = buffer::read(body, BAYEUX_RESPONSE_BYTES).await.map_err(|problem| failed(&problem.detail))?;
+    let messages = serde_json::from_slice(&body).map_err(|_| {
+        failed(&format!("its response (HTTP {}) is not a Bayeux message list", parts.status.as_u16()))
+    })?;
+    IS_FAILING.store(false, Ordering::Relaxed);
+    Ok((parts.headers, messages))
+}
+
+/// Logs the cause of a failure and returns the error for the client, which may retry.
+pub fn failed(cause: &str) -> Problem {
+    if !IS_FAILING.swap(true, Ordering::Relaxed) {
+        tracing::warn!(error = cause, "a request to the upstream GMS server failed");
+    }
+    Problem { detail: "The server that hosts this chat is unavailable.".into(), ..Code::Unknown.into() }
+}
+
+fn client() -> Result<&'static reqwest::Client, Problem> {
+    CLIENT.get().map_err(|error| failed(&error.to_string()))
+}
+
+async fn send(request: reqwest::RequestBuilder) -> Result<Response, Problem> {
+    let answer = request.send().await.map_err(|error| {
+        let is_unreachable = error.is_connect() || error.is_timeout();
+        let problem = failed(&describe(error));
+        if is_unreachable { problem } else { Problem { detail: problem.detail, ..Code::Internal.into() } }
     })?;
     let (status, headers) = (answer.status(), without_own(answer.headers()));
     let mut response = Body::new(reqwest::Body::from(answer)).into_response();

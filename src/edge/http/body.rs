@@ -1,10 +1,10 @@
 //! A JSON body, read within the limit, with refusals that name the field or the line. Its content is never logged.
 
-use axum::body::Bytes;
 use axum::extract::{FromRequest, Request};
 use axum::http::{HeaderMap, header};
 use serde::de::DeserializeOwned;
 
+use super::buffer;
 use crate::edge::refusals::{Code, Problem};
 use crate::limits::WIRE_BYTES;
 use crate::words::saved;
@@ -17,11 +17,9 @@ pub struct Body<T>(pub T);
 impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
+    async fn from_request(request: Request, _: &S) -> Result<Self, Problem> {
         let json = is_json(request.headers());
-        let bytes = Bytes::from_request(request, state)
-            .await
-            .map_err(|_| Problem::too_large("body", WIRE_BYTES as u64))?;
+        let bytes = buffer::read(request.into_body(), WIRE_BYTES).await?;
         if bytes.is_empty() {
             return parse(b"{}").map(Self);
         }
@@ -75,7 +73,7 @@ fn told(path: &str, message: &str) -> String {
         let known: Vec<&str> = words.collect();
         let hint = hint(unknown, known.iter().copied());
         let stop = if hint.is_empty() { "." } else { "" };
-        return format!("there is no `{unknown}` here{hint}{stop} It takes {}", known.join(", "));
+        return format!("`{unknown}` is unknown{hint}{stop} Expected one of: {}", known.join(", "));
     }
     let of = if path == "." { String::new() } else { format!("`{path}`: ") };
     let place = if place.is_empty() { String::new() } else { format!(" (line {place})") };

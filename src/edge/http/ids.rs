@@ -26,7 +26,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Key {
         let text = value.to_str().unwrap_or_default();
         let fits = (1..=CREATION_KEY_MAX).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_graphic());
         if !fits {
-            let detail = "An Idempotency-Key is 1 to 128 letters, digits and signs, without spaces.";
+            let detail = "Idempotency-Key must be 1 to 128 printable ASCII characters without spaces.";
             return Err(Problem::field(Code::Malformed, "Idempotency-Key", detail));
         }
         Ok(Self(Some(text.to_owned())))

@@ -3,6 +3,7 @@
 
 pub mod address;
 pub mod body;
+pub mod buffer;
 pub mod forward;
 pub mod ids;
 pub mod layers;

@@ -103,6 +103,7 @@ fn parse(name: &str, text: &str) -> Result<File, Vec<String>> {
     if text.len() > limits::RESPONSES_BYTES {
         return Err(vec![format!("{name}: is larger than {} bytes", limits::RESPONSES_BYTES)]);
     }
+    crate::center::check_nesting(text).map_err(|(line, why)| vec![format!("{name}:{line}: {why}")])?;
     let (_, mut errors) = toml::de::DeTable::parse_recoverable(text);
     if !errors.is_empty() {
         errors.truncate(limits::PROBLEMS_MAX);

@@ -25,7 +25,7 @@ use tower::ServiceExt as _;
 use tracing::Instrument as _;
 
 use super::pace::Pace;
-use super::{App, Closing};
+use super::{App, Closing, body};
 use crate::limits;
 use crate::metrics;
 use crate::runtime::Runtime;
@@ -90,7 +90,7 @@ pub(super) struct Connection {
 /// What a connection past the bound is told.
 pub(super) fn full() -> String {
     const BODY: &str = "{\"type\":\"/problems/connections\",\"title\":\"Too many connections\",\"status\":503,\
-        \"code\":\"connections\",\"detail\":\"this node holds as many connections as it may; try again, or another node\"}";
+        \"code\":\"connections\",\"detail\":\"This node has reached its connection limit. Retry, or use another node.\"}";
     format!(
         "HTTP/1.1 503 Service Unavailable\r\nretry-after: 5\r\nconnection: close\r\n\
          content-type: application/problem+json\r\ncontent-length: {}\r\n\r\n{BODY}",
@@ -181,6 +181,7 @@ impl Requests {
         );
         request.headers_mut().insert(REQUEST_ID, id);
         request.extensions_mut().insert(ConnectInfo(self.peer));
+        let request = body::timed(request, &self.runtime);
         let mut answered = self.router.clone().oneshot(request).instrument(span.clone()).await;
         if let Ok(response) = &mut answered {
             self.pace.answered(response.status() == StatusCode::SWITCHING_PROTOCOLS);
@@ -238,7 +239,7 @@ async fn http(io: Io, requests: Arc<Requests>, few: usize) {
         }
     };
     if let Err(error) = ended {
-        tracing::debug!(%error, "a connection broke");
+        tracing::debug!(%error, "connection failed");
     }
 }
 

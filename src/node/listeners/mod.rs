@@ -1,6 +1,7 @@
 //! A listener: one address, one set of routes, its own TLS and its own bound on connections. Accepts, serves and drains;
 //! never knows what the routes do.
 
+mod body;
 mod connection;
 mod files;
 mod pace;
@@ -146,7 +147,7 @@ impl Listener {
             match accepted {
                 Ok(accepted) => self.admit(accepted, &app, &runtime, &closing),
                 Err(error) => {
-                    tracing::warn!(listener = self.name, %error, "a connection could not be accepted");
+                    tracing::warn!(listener = self.name, %error, "failed to accept a connection");
                     runtime.sleep(Duration::from_millis(limits::ACCEPT_PAUSE_MS)).await;
                 }
             }

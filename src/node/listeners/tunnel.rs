@@ -1,5 +1,7 @@
 //! One HTTP request through a tunnel from an edge to a node, and each side of it. Never knows what the routes do.
 
+use std::sync::Arc;
+
 use axum::Router;
 use axum::body::Body;
 use axum::extract::Request;
@@ -9,20 +11,22 @@ use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::io::{AsyncRead, AsyncWrite};
 use tower::ServiceExt as _;
 
+use super::body;
 use crate::limits;
 use crate::runtime::Runtime;
 
 /// Answers the request.
-pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router) {
-    let service =
-        hyper::service::service_fn(move |request: Request<Incoming>| router.clone().oneshot(request));
+pub async fn serve(tunnel: impl AsyncRead + AsyncWrite + Unpin, router: Router, runtime: Arc<dyn Runtime>) {
+    let service = hyper::service::service_fn(move |request: Request<Incoming>| {
+        router.clone().oneshot(body::timed(request, &runtime))
+    });
     let served = hyper::server::conn::http1::Builder::new()
         .timer(TokioTimer::new())
         .keep_alive(false)
         .max_buf_size(limits::REQUEST_HEAD_BYTES)
         .serve_connection(TokioIo::new(tunnel), service);
     if let Err(error) = served.await {
-        tracing::debug!(%error, "a tunnel broke");
+        tracing::debug!(%error, "tunnel failed");
     }
 }
 

@@ -3,6 +3,7 @@
 
 mod date;
 mod duration;
+pub mod nesting;
 mod opening;
 mod size;
 pub mod syntax;

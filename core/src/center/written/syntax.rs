@@ -4,13 +4,15 @@
 use toml::de::Error;
 
 use super::read_date;
+use crate::limits;
 use crate::words::lookalike::Lookalike;
 
 /// Every mistake with its line, at most one for each line.
 #[must_use]
 pub fn explain(text: &str, errors: &[Error]) -> Vec<(usize, String)> {
     let mut told: Vec<(usize, String)> = Vec::new();
-    for error in errors {
+    // Locating an error takes time in proportion to the text.
+    for error in errors.iter().take(limits::PROBLEMS_MAX) {
         let at = Spot::of(text, error.span().map_or(0, |span| span.start));
         if told.iter().all(|(line, _)| *line != at.number) {
             told.push((at.number, at.why(text, error.message())));

@@ -48,7 +48,13 @@ pub async fn publish(
     (service, data): (&str, &Value),
     address: Option<IpAddr>,
 ) {
-    let form = Form::of_data(data);
+    let form = match Form::of_data(data) {
+        Ok(form) => form,
+        Err(problem) if data["operation"] == "requestChat" => {
+            return line.say(&Answer::default().refused(&problem));
+        }
+        Err(problem) => return line.say(&Answer::default().refused_in_chat(&problem)),
+    };
     let operation = form.get("operation").unwrap_or_default().to_owned();
     let key = Key(Some(shared.draw_id().0));
     if operation == "requestChat" {
@@ -165,6 +171,10 @@ fn follow(shared: &Arc<ApiState>, line: &Line, chat: Chat, (from, at_once): (u64
 /// Tells of a conversation to its end.
 async fn tell(shared: &Arc<ApiState>, line: &Line, chat: &Chat, (mut from, mut at_once): (u64, bool)) {
     loop {
+        // A long transcript is read only as fast as the client takes it.
+        while line.client.is_backlogged() {
+            shared.runtime.sleep(AGAIN).await;
+        }
         let page = match chat.page(shared, position::seen(from)).await {
             Ok(page) => page,
             Err(error) => {

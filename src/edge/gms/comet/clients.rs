@@ -2,12 +2,14 @@
 //! known here is told so, begins anew, and its conversations go on from where it stands.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use parking_lot::Mutex;
 use tokio_util::sync::CancellationToken;
 
+use super::bridge;
 use super::relay::Relay;
 use crate::edge::ApiState;
 use crate::runtime::{Runtime, watch};
@@ -17,6 +19,14 @@ use crate::words::SessionId;
 const SILENT: u64 = 15_000_000_000;
 /// Messages that wait for one client; past that it begins anew.
 const WAITING: usize = 512;
+/// Bytes that may wait for one client; beyond that its session ends, and it resumes with a new one.
+const CLIENT_BYTES: usize = 8 << 20;
+/// Bytes waiting for one client above which no further page of a transcript is read.
+const BACKLOG_BYTES: usize = 1 << 20;
+/// Bytes held for all clients together, above which each may have only [`CROWDED_BYTES`].
+const TOTAL_BYTES: usize = 128 << 20;
+/// Enough for a few ordinary messages.
+const CROWDED_BYTES: usize = 8 * 1024;
 /// Clients of one node.
 const CLIENTS: usize = 100_000;
 /// Conversations of one client.
@@ -27,6 +37,35 @@ const MARK: &str = "hf";
 /// What the ids of a node's clients begin with. Strangers learn no name from it.
 pub(super) fn prefix_of(node: &str) -> String {
     format!("{MARK}{:016x}", xxhash_rust::xxh3::xxh3_64(node.as_bytes()))
+}
+
+/// Text that counts against [`TOTAL_BYTES`] for as long as it is held.
+struct Held(String);
+
+static HELD_BYTES: AtomicUsize = AtomicUsize::new(0);
+
+impl Held {
+    /// `None` if there is no room for it beside `backlog` bytes of the same client.
+    fn new(text: String, backlog: usize) -> Option<Self> {
+        let is_crowded = HELD_BYTES.load(Ordering::Relaxed) > TOTAL_BYTES;
+        let limit = if is_crowded { CROWDED_BYTES } else { CLIENT_BYTES };
+        (backlog + text.len() <= limit).then(|| {
+            HELD_BYTES.fetch_add(text.len(), Ordering::Relaxed);
+            Self(text)
+        })
+    }
+}
+
+impl Drop for Held {
+    fn drop(&mut self) {
+        HELD_BYTES.fetch_sub(self.0.len(), Ordering::Relaxed);
+    }
+}
+
+impl std::fmt::Debug for Held {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} bytes", self.0.len())
+    }
 }
 
 /// All clients.
@@ -50,9 +89,18 @@ impl Clients {
     }
 
     /// A new client; `None` when there are as many as there may be.
-    pub fn begin(&self, runtime: &dyn Runtime, acknowledges: bool) -> Option<Arc<Client>> {
+    pub fn begin(
+        &self,
+        runtime: &dyn Runtime,
+        acknowledges: bool,
+        credentials: Option<String>,
+    ) -> Option<Arc<Client>> {
         let now = runtime.monotonic();
         self.sweep(now);
+        let credentials = match credentials {
+            Some(text) => Some(Held::new(text, 0)?),
+            None => None,
+        };
         let mut all = self.all.lock();
         if all.len() >= CLIENTS {
             return None;
@@ -60,8 +108,13 @@ impl Clients {
         let prefix = prefix_of(self.relay().map_or("", Relay::me));
         let id = format!("{prefix}{:032x}{:032x}", runtime.random(), runtime.random());
         let waiting = Waiting { seen: now, acknowledges, ..Waiting::default() };
-        let client =
-            Arc::new(Client { id: id.clone(), waiting: Mutex::new(waiting), news: watch::channel(0).0 });
+        let client = Arc::new(Client {
+            id: id.clone(),
+            waiting: Mutex::new(waiting),
+            news: watch::channel(0).0,
+            credentials,
+            upstream: bridge::Sessions::default(),
+        });
         all.insert(id, Arc::clone(&client));
         Some(client)
     }
@@ -83,7 +136,7 @@ impl Clients {
     }
 
     /// Forgets those who have gone without a word. Who follows a conversation is looked after there.
-    fn sweep(&self, now: u64) {
+    pub(super) fn sweep(&self, now: u64) {
         let mut swept = self.swept.lock();
         if now.saturating_sub(*swept) < SILENT {
             return;
@@ -103,12 +156,14 @@ pub struct Client {
     waiting: Mutex<Waiting>,
     /// Counts whatever a poll may wait for.
     news: watch::Sender<u64>,
+    credentials: Option<Held>,
+    pub(super) upstream: bridge::Sessions,
 }
 
 #[derive(Debug, Default)]
 struct Waiting {
     /// Messages as JSON, with the number of the answer that brought them; 0 for those that were in none.
-    messages: VecDeque<(u64, String)>,
+    messages: VecDeque<(u64, Held)>,
     batch: u64,
     /// Whether the client says what it has received.
     acknowledges: bool,
@@ -124,16 +179,39 @@ struct Waiting {
     chats: BTreeMap<SessionId, CancellationToken>,
 }
 
+impl Waiting {
+    fn bytes(&self) -> usize {
+        self.messages.iter().map(|(_, message)| message.0.len()).sum()
+    }
+}
+
 impl Client {
-    /// Says something to the client.
+    /// Queues a message. If there is no room the session ends, and nothing later is queued, so there is no gap.
     pub fn say(&self, message: String) {
         let mut waiting = self.waiting.lock();
-        if waiting.messages.len() >= WAITING {
-            waiting.has_ended = true;
+        let is_open = !waiting.has_ended && waiting.messages.len() < WAITING;
+        match Held::new(message, waiting.bytes()).filter(|_| is_open) {
+            Some(message) => waiting.messages.push_back((0, message)),
+            None => waiting.has_ended = true,
         }
-        waiting.messages.push_back((0, message));
         drop(waiting);
         self.touch();
+    }
+
+    /// Whether the client should catch up before more is read for it.
+    pub fn is_backlogged(&self) -> bool {
+        self.waiting.lock().bytes() > BACKLOG_BYTES
+    }
+
+    /// What [`bridge::credentials`] saved of its handshake.
+    pub(super) fn credentials(&self) -> Option<&str> {
+        self.credentials.as_ref().map(|held| held.0.as_str())
+    }
+
+    /// Completes when the session ends.
+    pub async fn ended(&self) {
+        let mut news = self.news();
+        while !self.has_ended() && news.changed().await.is_ok() {}
     }
 
     fn touch(&self) {
@@ -176,11 +254,11 @@ impl Client {
         waiting.batch += 1;
         let batch = waiting.batch;
         if !waiting.acknowledges {
-            return (waiting.messages.drain(..).map(|(_, message)| message).collect(), batch);
+            return (waiting.messages.drain(..).map(|(_, message)| message.0.clone()).collect(), batch);
         }
         let messages = waiting.messages.iter_mut().map(|(sent, message)| {
             *sent = batch;
-            message.clone()
+            message.0.clone()
         });
         (messages.collect(), batch)
     }
@@ -276,7 +354,7 @@ mod tests {
     #[tokio::test]
     async fn what_is_not_acknowledged_comes_again() {
         let (clients, runtime) = (Clients::default(), Real::start());
-        let client = clients.begin(&*runtime, true).unwrap();
+        let client = clients.begin(&*runtime, true, None).unwrap();
         client.say("one".into());
         let (messages, first) = client.take();
         assert_eq!(messages, ["one"]);
@@ -287,7 +365,7 @@ mod tests {
         assert_eq!(messages, ["one", "two"], "both were in a later answer, too");
         client.received(second);
         assert!(client.take().0.is_empty());
-        let other = clients.begin(&*runtime, false).unwrap();
+        let other = clients.begin(&*runtime, false, None).unwrap();
         other.say("one".into());
         assert_eq!((other.take().0.len(), other.take().0.len()), (1, 0));
         assert!(Clients::is_ours(&other.id) && clients.find(&other.id).is_some());

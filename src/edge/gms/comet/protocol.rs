@@ -4,17 +4,33 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use axum::http::HeaderMap;
 use serde_json::{Map, Value, json};
 
+use super::bridge;
 use super::chats::{self, Line};
 use super::clients::Client;
 use crate::edge::ApiState;
+use crate::edge::gms::form::json;
+use crate::edge::refusals::{Code, Problem};
 use crate::limits::POLL_SECONDS;
 
 /// Messages of one request.
 const MESSAGES: usize = 64;
 /// Clients look for exactly this text.
 const UNKNOWN: &str = "402::Unknown client";
+
+/// Prefix of the channels of the chat API; the service name follows.
+pub const CHAT_CHANNEL: &str = "/service/chatV2/";
+
+/// Where messages come from.
+#[derive(Clone, Copy)]
+pub struct Caller<'a> {
+    /// The client's address.
+    pub address: Option<IpAddr>,
+    /// The request's headers, if an upstream server may need them.
+    pub headers: Option<&'a HeaderMap>,
+}
 
 /// What a message comes to.
 pub enum Reply {
@@ -53,13 +69,18 @@ fn advice() -> Value {
 }
 
 /// The messages of a request: a list, or one alone.
-pub fn messages(text: &[u8]) -> Option<Vec<Value>> {
-    let messages = match serde_json::from_slice(text).ok()? {
-        Value::Array(messages) => messages,
-        one @ Value::Object(_) => vec![one],
-        _ => return None,
+pub fn messages(text: &[u8]) -> Result<Vec<Value>, Problem> {
+    json::check_size("body", text)?;
+    let messages = match serde_json::from_slice(text) {
+        Ok(Value::Array(messages)) => Some(messages),
+        Ok(one) => Some(vec![one]),
+        Err(_) => None,
     };
-    (messages.len() <= MESSAGES && messages.iter().all(Value::is_object)).then_some(messages)
+    messages.filter(|all| all.len() <= MESSAGES && all.iter().all(Value::is_object)).ok_or_else(|| {
+        let detail =
+            format!("The body must be a Bayeux message or a JSON array of at most {MESSAGES} of them.");
+        Problem { detail: detail.into(), ..Code::MalformedJson.into() }
+    })
 }
 
 /// The id of whoever sent messages.
@@ -73,33 +94,42 @@ pub fn begins(messages: &[Value]) -> bool {
 }
 
 /// Answers one message.
-pub async fn hear(shared: &Arc<ApiState>, message: &Value, address: Option<IpAddr>) -> Reply {
+pub async fn hear(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -> Reply {
     let channel = message["channel"].as_str().unwrap_or_default();
     let mut answer = Map::new();
     answer.insert("channel".into(), channel.into());
-    if !message["id"].is_null() {
+    // A poll holds its ID while it waits, so a large structure must not pass for one.
+    if message["id"].is_string() || message["id"].is_number() {
         answer.insert("id".into(), message["id"].clone());
     }
     if channel == "/meta/handshake" {
-        return Reply::Now(handshake(shared, message, answer));
+        return Reply::Now(handshake(shared, message, caller, answer));
     }
     if channel.is_empty() {
         return Reply::Now(failed(answer, "400::channel_missing"));
     }
+    shared.comet.sweep(shared.runtime.monotonic());
     let known = message["clientId"].as_str().and_then(|id| shared.comet.find(id));
     let Some(client) = known.filter(|client| !client.has_ended()) else {
         return Reply::Now(unknown(answer));
     };
+    if let Some(url) = bridge::target(shared, channel, message) {
+        let reply = bridge::forward(shared, &client, (&url, channel), message).await;
+        return Reply::Now(reply.unwrap_or_else(|_| failed(answer, "503::upstream_unavailable")));
+    }
     match channel {
         "/meta/connect" => return connect(shared, client, message, answer),
-        "/meta/disconnect" => shared.comet.forget(&client),
+        "/meta/disconnect" => {
+            bridge::disconnect(shared, &client, message).await;
+            shared.comet.forget(&client);
+        }
         "/meta/subscribe" | "/meta/unsubscribe" => {
             answer.insert("subscription".into(), message["subscription"].clone());
         }
         _ => {
-            if let Some(service) = channel.strip_prefix("/service/chatV2/") {
+            if let Some(service) = channel.strip_prefix(CHAT_CHANNEL) {
                 let line = Line { client, channel: channel.to_owned() };
-                chats::publish(shared, &line, (service, &message["data"]), address).await;
+                chats::publish(shared, &line, (service, &message["data"]), caller.address).await;
             }
         }
     }
@@ -119,12 +149,21 @@ fn connect(shared: &ApiState, client: Arc<Client>, message: &Value, answer: Map<
     Reply::Poll(Poll { client, at_once, answer })
 }
 
-fn handshake(shared: &ApiState, message: &Value, mut answer: Map<String, Value>) -> Value {
+fn handshake(
+    shared: &Arc<ApiState>,
+    message: &Value,
+    caller: Caller<'_>,
+    mut answer: Map<String, Value>,
+) -> Value {
     let wanted = &message["ext"]["ack"];
     let acknowledges = *wanted == true || wanted["enabled"] == true;
-    let Some(client) = shared.comet.begin(&*shared.runtime, acknowledges) else {
+    let credentials = caller.headers.map(|headers| bridge::credentials(headers, message));
+    let Some(client) = shared.comet.begin(&*shared.runtime, acknowledges, credentials) else {
         return failed(answer, "503::too_many_clients");
     };
+    if caller.headers.is_some_and(|headers| headers.contains_key("gms_user")) {
+        bridge::open_for_user(shared, &client);
+    }
     answer.insert("successful".into(), true.into());
     answer.insert("version".into(), "1.0".into());
     answer.insert("minimumVersion".into(), "1.0".into());

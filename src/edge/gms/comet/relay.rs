@@ -9,7 +9,7 @@ use bytes::Bytes;
 use serde_json::Value;
 
 use super::clients::prefix_of;
-use super::protocol;
+use super::protocol::{self, Caller};
 use crate::edge::ApiState;
 use crate::limits::POLL_SECONDS;
 use crate::shard::api::Wait;
@@ -29,27 +29,38 @@ pub trait Relay: Send + Sync + 'static {
     fn ask(&self, node: &str, request: Bytes) -> Wait<Option<Bytes>>;
 }
 
-/// The answers of the node that knows the sender, if that is another one and it answers.
-pub(super) async fn ask(
-    shared: &ApiState,
-    messages: &[Value],
-    address: Option<IpAddr>,
-) -> Option<Vec<String>> {
-    let (relay, sender) = (shared.comet.relay()?, protocol::sender(messages)?);
-    if sender.starts_with(&prefix_of(relay.me())) || protocol::begins(messages) {
-        return None;
+/// Messages for the node that holds their sender's session.
+pub(super) struct Request {
+    node: String,
+    body: Bytes,
+}
+
+impl Request {
+    /// `None` unless another node of the cluster holds the session.
+    pub(super) fn of(shared: &ApiState, messages: &[Value], address: Option<IpAddr>) -> Option<Self> {
+        let (relay, sender) = (shared.comet.relay()?, protocol::sender(messages)?);
+        if sender.starts_with(&prefix_of(relay.me())) || protocol::begins(messages) {
+            return None;
+        }
+        let node = relay.others().into_iter().find(|node| sender.starts_with(&prefix_of(node)))?;
+        Some(Self { node, body: serde_json::to_vec(&(messages, address)).ok()?.into() })
     }
-    let node = relay.others().into_iter().find(|node| sender.starts_with(&prefix_of(node)))?;
-    let request = serde_json::to_vec(&(messages, address)).ok()?;
-    tokio::select! {
-        answer = relay.ask(&node, request.into()) => serde_json::from_slice(&answer?).ok(),
-        () = shared.runtime.sleep(WITHIN) => None,
-        () = shared.streams.ended() => None,
+
+    /// That node's replies, if it responds.
+    pub(super) async fn send(self, shared: &ApiState) -> Option<Vec<String>> {
+        let relay = shared.comet.relay()?;
+        tokio::select! {
+            answer = relay.ask(&self.node, self.body) => serde_json::from_slice(&answer?).ok(),
+            () = shared.runtime.sleep(WITHIN) => None,
+            () = shared.streams.ended() => None,
+        }
     }
 }
 
 /// Answers what another node has relayed.
 pub async fn answer_relayed(shared: &Arc<ApiState>, request: &[u8]) -> Option<Bytes> {
     let (messages, address): (Vec<Value>, Option<IpAddr>) = serde_json::from_slice(request).ok()?;
-    serde_json::to_vec(&super::hear(shared, &messages, address).await).ok().map(Bytes::from)
+    serde_json::to_vec(&super::hear(shared, messages, Caller { address, headers: None }).await)
+        .ok()
+        .map(Bytes::from)
 }

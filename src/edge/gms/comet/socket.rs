@@ -9,10 +9,10 @@ use axum::extract::ws::{Message, WebSocket};
 use futures_util::StreamExt as _;
 
 use super::clients::Client;
-use super::protocol::{self, Poll, Reply};
+use super::protocol::{self, Caller, Poll, Reply};
 use crate::edge::ApiState;
 use crate::edge::live::socket::{self, End};
-use crate::limits::POLL_SECONDS;
+use crate::limits::{POLL_SECONDS, SILENT_AFTER};
 use crate::runtime::watch;
 
 /// What a socket is about: the client that it spoke for last, and its poll.
@@ -27,16 +27,18 @@ struct Socket {
 pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<IpAddr>) {
     let _open = shared.streams.sockets.join();
     let chance = shared.runtime.random();
-    let mut state = Socket::default();
+    let (mut state, caller) = (Socket::default(), Caller { address, headers: None });
+    let first_poll_by = shared.runtime.monotonic() + SILENT_AFTER * 1_000_000;
     let end = loop {
         let mut frames = Vec::new();
         let by = state.poll.as_ref().map(|(_, by)| *by);
+        let unused_by = state.client.is_none().then_some(first_poll_by);
         tokio::select! {
             frame = wire.next() => match frame {
                 Some(Ok(Message::Text(text))) => {
-                    let Some(messages) = protocol::messages(text.as_bytes()) else { break End::Protocol };
+                    let Ok(messages) = protocol::messages(text.as_bytes()) else { break End::Protocol };
                     for message in &messages {
-                        state.hear(&shared, protocol::hear(&shared, message, address).await, &mut frames);
+                        state.hear(&shared, protocol::hear(&shared, message, caller).await, &mut frames);
                     }
                 }
                 Some(Ok(Message::Close(_)) | Err(_)) | None => break End::Gone,
@@ -44,6 +46,8 @@ pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<I
             },
             () = state.news() => {}
             () = late(&shared, by) => {}
+            // An anonymous socket must not be held forever without a session.
+            () = late(&shared, unused_by) => break End::Protocol,
             () = shared.streams.ended() => break End::Resume,
             () = shared.streams.sockets.turn(&*shared.runtime, chance) => break End::Resume,
         }

@@ -144,10 +144,11 @@ impl Served {
     pub(super) fn tunnels(self: &Arc<Self>) -> TunnelHandler {
         let served = self.clone();
         Arc::new(move |opened| {
-            let routes = served.api.get().and_then(Weak::upgrade).map(edge::files_of_edges);
+            let api = served.api.get().and_then(Weak::upgrade);
+            let routes = api.map(|api| (api.runtime.clone(), edge::files_of_edges(api)));
             Box::pin(async move {
-                if let Some(routes) = routes {
-                    tunnel::serve(opened, routes).await;
+                if let Some((runtime, routes)) = routes {
+                    tunnel::serve(opened, routes, runtime).await;
                 }
             })
         })

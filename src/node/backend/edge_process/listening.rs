@@ -105,7 +105,7 @@ impl Listening {
                         select(listening, a_moment).await;
                     }
                 }
-                Err(why) => self.life.wait_for(Some(format!("waits for its cluster: {address}: {why}"))),
+                Err(why) => self.life.wait_for(Some(format!("waiting for the cluster: {address}: {why}"))),
             }
             self.pause().await;
         }
@@ -116,7 +116,7 @@ impl Listening {
         let connection = dialed.map_err(|error| error.to_string())?;
         let node = connection.peer().name.to_string();
         let calls = Calls::start(connection, self.dialer.counters()).map_err(|error| error.to_string())?;
-        let told = listen(|stream, body| calls.open(stream, body)).ok_or("it has no place for this")?;
+        let told = listen(|stream, body| calls.open(stream, body)).ok_or("the node has no free stream")?;
         Ok((node, told))
     }
 

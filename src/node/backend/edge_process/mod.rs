@@ -49,7 +49,7 @@ async fn start(
     runtime: Arc<dyn Runtime>,
     (life, tls): (&Lifecycle, Option<Arc<Mutual>>),
 ) -> anyhow::Result<Built> {
-    let secret = settings.edge_secret.as_ref().context("an edge has a secret")?.expose_secret();
+    let secret = settings.edge_secret.as_ref().context("an edge requires a secret")?.expose_secret();
     let identity = Identity::of_edge(&settings.cluster.name, &settings.node.name, secret.as_bytes())?;
     let counters = Arc::<LinkCounters>::default();
     let dialer = Dialer::new(identity, tls.as_deref().map(Mutual::outward), counters.clone());
@@ -60,10 +60,10 @@ async fn start(
     listening.start(settings.cluster.join.0.clone());
     let shards = heard.enough().await;
     life.wait_for(None);
-    tracing::info!(shards, count = heard.count(), "the edge has found its cluster");
+    tracing::info!(shards, count = heard.count(), "the edge connected to its cluster");
 
     let router = start_edge(runtime.clone(), shards, (&heard, Arc::new(LinkedPeers::new(links.clone()))));
-    let key = heard.key().borrow().context("it is told before anything is served")?;
+    let key = heard.key().borrow().context("the cluster has not sent the customer token key")?;
     let signer = Signer::of_customers(&key);
     let (audit, strangers) = (Arc::new(audit), strangers(settings));
     let shared = ApiState::new((router, signer), runtime.clone(), audit, strangers, None);
@@ -97,7 +97,7 @@ async fn renew(shared: Arc<ApiState>, heard: Arc<EdgeView>) {
 /// Ready means: somebody is heard who can do something for customers.
 fn ready(heard: &EdgeView) -> Result<(), String> {
     if *heard.isolated().borrow() {
-        return Err("cut off from all nodes: it serves again when one is heard".into());
+        return Err("no node is reachable; the edge becomes ready when one responds".into());
     }
     Ok(())
 }

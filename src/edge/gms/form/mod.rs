@@ -1,69 +1,76 @@
-//! What a request says, however it was sent: as a form, in parts, or as the JSON of a message over CometD. What is empty is absent, and what
-//! nobody asks for is not looked at, for these clients send more than they need to.
+//! The fields of a request, however it was sent: URL-encoded, multipart, or as the JSON of a CometD message.
+//! Empty fields count as absent and unknown ones are ignored, because these clients send more than is needed.
+
+pub mod json;
+pub mod multipart;
 
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 
-use axum::body::Bytes;
+use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
 use serde_json::Value;
 
-use super::files::File;
 use crate::edge::refusals::{Code, Problem};
 
-/// Fields by their names, as they came.
-#[derive(Clone, Debug, Default)]
+/// Fields of one request: several times what a conversation can store as userdata.
+const MAX_FIELDS: usize = 500;
+
+/// Fields by name, in the order in which they arrived.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Form {
     fields: Vec<(String, String)>,
-    /// The file in it.
+    /// The first file in it.
     pub file: Option<File>,
 }
 
+/// What is known of a file without its content.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct File {
+    /// Its name.
+    pub name: String,
+    /// Its size, unless it is still arriving.
+    pub bytes: Option<u64>,
+}
+
 impl Form {
-    /// Reads a body of either type.
+    /// Parses a complete body of either type.
     pub async fn read(headers: &HeaderMap, bytes: Bytes) -> Result<Self, Problem> {
+        if let Some(boundary) = multipart::boundary(headers) {
+            return Self::read_multipart(&boundary, bytes.into()).await;
+        }
         let kind =
             headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
-        if let Ok(boundary) = multer::parse_boundary(kind) {
-            return Self::in_parts(boundary, bytes).await;
-        }
         let plain = kind.split(';').next().unwrap_or_default().trim();
         if !bytes.is_empty()
             && !plain.is_empty()
             && !plain.eq_ignore_ascii_case("application/x-www-form-urlencoded")
         {
-            let detail = "Send it as application/x-www-form-urlencoded or multipart/form-data.";
+            let detail = "The body must be application/x-www-form-urlencoded or multipart/form-data.";
             return Err(Problem { detail: detail.into(), ..Code::MediaType.into() });
         }
-        Ok(Self::of(form_urlencoded::parse(&bytes).into_owned()))
+        Self::of(form_urlencoded::parse(&bytes).into_owned())
     }
 
-    /// Fields that were read already.
-    pub fn of(fields: impl Iterator<Item = (String, String)>) -> Self {
-        Self { fields: fields.filter(|(_, value)| !value.is_empty()).collect(), file: None }
-    }
-
-    async fn in_parts(boundary: String, bytes: Bytes) -> Result<Self, Problem> {
-        let malformed = |_| Problem {
-            detail: "The parts of the body cannot be told from each other.".into(),
-            ..Code::Malformed.into()
-        };
-        let body = futures_util::stream::once(std::future::ready(Ok::<_, Infallible>(bytes)));
-        let mut parts = multer::Multipart::new(body, boundary);
-        let (mut fields, mut file) = (Vec::new(), None);
-        while let Some(part) = parts.next_field().await.map_err(malformed)? {
-            if let Some(name) = part.file_name().map(str::to_owned) {
-                file = Some(File { name, bytes: part.bytes().await.map_err(malformed)? });
-                continue;
-            }
-            let name = part.name().unwrap_or_default().to_owned();
-            fields.push((name, part.text().await.map_err(malformed)?));
+    /// Parses a multipart form to its end, skipping the content of files.
+    pub async fn read_multipart(boundary: &str, body: Body) -> Result<Self, Problem> {
+        let (mut parser, mut file) = (multipart::Parser::new(boundary, body), None);
+        while let Some(part) = parser.next_file().await? {
+            let name = part.name().to_owned();
+            let bytes = Some(parser.skip(part).await?);
+            file.get_or_insert(File { name, bytes });
         }
-        Ok(Self { file, ..Self::of(fields.into_iter()) })
+        Ok(Self { file, ..Self::of(parser.fields.into_iter())? })
     }
 
-    /// The `data` of a message over CometD: userdata is an object there, and so are attributes.
-    pub fn of_data(data: &Value) -> Self {
+    /// The fields before the first file, if a file starts within this beginning of a multipart form.
+    pub async fn before_file(boundary: &str, beginning: Bytes) -> Option<Self> {
+        let mut parser = multipart::Parser::new(boundary, beginning.into());
+        let name = parser.next_file().await.ok()??.name().to_owned();
+        Some(Self { file: Some(File { name, bytes: None }), ..Self::of(parser.fields.into_iter()).ok()? })
+    }
+
+    /// The `data` of a CometD message, where userdata and attributes are objects.
+    pub fn of_data(data: &Value) -> Result<Self, Problem> {
         let mut fields = Vec::new();
         for (name, value) in data.as_object().into_iter().flatten() {
             match value {
@@ -75,6 +82,17 @@ impl Form {
             }
         }
         Self::of(fields.into_iter())
+    }
+
+    fn of(fields: impl Iterator<Item = (String, String)>) -> Result<Self, Problem> {
+        let mut fields: Vec<_> = fields.take(MAX_FIELDS + 1).collect();
+        if fields.len() > MAX_FIELDS {
+            return Err(too_many_fields());
+        }
+        fields.retain(|(_, value)| !value.is_empty());
+        let form = Self { fields, file: None };
+        json::check_size("data", form.get("eventAttributes").unwrap_or_default().as_bytes())?;
+        Ok(form)
     }
 
     /// A field; the last one where it is there more than once.
@@ -108,6 +126,11 @@ impl Form {
     }
 }
 
+fn too_many_fields() -> Problem {
+    let detail = format!("The request has too many fields: the limit is {MAX_FIELDS}.");
+    Problem { limit: Some(MAX_FIELDS as u64), ..Problem::field(Code::TooLarge, "body", detail) }
+}
+
 fn text(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
@@ -139,7 +162,7 @@ mod tests {
         for form in [
             read(plain, typed).await.unwrap(),
             read("multipart/form-data; boundary=x", parts).await.unwrap(),
-            Form::of_data(&data),
+            Form::of_data(&data).unwrap(),
         ] {
             assert_eq!(
                 (form.get("nickname"), form.get("subject"), form.position()),

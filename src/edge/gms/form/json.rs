@@ -1,0 +1,32 @@
+//! Bounds JSON that is about to be parsed into a tree. A tree of tiny objects takes a hundred times the size of
+//! its text, so the size of the body is not enough of a limit. The parser itself limits nesting to 128 levels.
+
+use crate::edge::refusals::{Code, Problem};
+
+/// Values in one document: more than fit into the largest text that a conversation stores.
+const MAX_VALUES: usize = 20_000;
+
+/// Rejects a text that contains too many values. Does not check that it is valid JSON.
+pub fn check_size(field: &'static str, text: &[u8]) -> Result<(), Problem> {
+    if text.len() <= MAX_VALUES {
+        return Ok(());
+    }
+    let (mut values, mut in_string, mut escaped) = (0, false, false);
+    for byte in text {
+        match byte {
+            _ if escaped => escaped = false,
+            b'\\' => escaped = in_string,
+            b'"' => in_string = !in_string,
+            b',' | b'[' | b'{' if !in_string => values += 1,
+            _ => {}
+        }
+        if values > MAX_VALUES {
+            let detail = format!("The JSON is too large: the limit is {MAX_VALUES} values.");
+            return Err(Problem {
+                limit: Some(MAX_VALUES as u64),
+                ..Problem::field(Code::TooLarge, field, detail)
+            });
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,133 @@
+//! Reads request bodies into memory, within a limit for each body and a budget for the whole process. Never
+//! parses them. The listener times out bodies that stall.
+
+use axum::body::{Body, BodyDataStream, Bytes, HttpBody as _};
+use futures_util::{StreamExt as _, stream};
+use tokio::sync::{Semaphore, SemaphorePermit};
+
+use super::meter;
+use crate::edge::refusals::{Code, Problem};
+use crate::limits::REPEAT_AFTER;
+
+/// Bytes of each body that no budget counts, so that ordinary requests work while the budgets are exhausted.
+pub const UNMETERED_BYTES: usize = 16 * 1024;
+
+/// Bytes that all buffered request bodies may take together.
+pub static REQUESTS: Semaphore = Semaphore::const_new(64 << 20);
+
+/// Reads a whole body. One that declares a length above the limit is rejected unread.
+///
+/// # Errors
+/// The body is too large or incomplete, or the budget is exhausted.
+pub async fn read(body: Body, limit: usize) -> Result<Bytes, Problem> {
+    let whole = Reader::new(body).finish(limit, &REQUESTS).await?;
+    whole.ok_or_else(|| Problem::too_large("body", limit as u64))
+}
+
+/// A body whose beginning is in memory.
+pub struct Reader {
+    declared: Option<usize>,
+    buffer: Buffer,
+    /// Received, but beyond what was asked for.
+    unread: Bytes,
+    rest: BodyDataStream,
+}
+
+/// Holds its share of the budgets until it is dropped.
+#[derive(Default)]
+struct Buffer {
+    data: Vec<u8>,
+    permits: Vec<SemaphorePermit<'static>>,
+}
+
+impl AsRef<[u8]> for Buffer {
+    fn as_ref(&self) -> &[u8] {
+        &self.data
+    }
+}
+
+impl Reader {
+    /// Reads nothing yet.
+    #[must_use]
+    pub fn new(body: Body) -> Self {
+        let declared = body.size_hint().exact().map(|bytes| usize::try_from(bytes).unwrap_or(usize::MAX));
+        Self { declared, buffer: Buffer::default(), unread: Bytes::new(), rest: body.into_data_stream() }
+    }
+
+    /// Reads until `size` bytes are in memory, and returns whether that is the whole body.
+    ///
+    /// # Errors
+    /// The body is incomplete, or the budget is exhausted.
+    pub async fn fill(&mut self, size: usize, budget: &'static Semaphore) -> Result<bool, Problem> {
+        loop {
+            while self.unread.is_empty() {
+                let Some(chunk) = self.rest.next().await else { return Ok(true) };
+                self.unread = chunk.map_err(|_| Code::BodyIncomplete)?;
+            }
+            let wanted = size.saturating_sub(self.buffer.data.len());
+            if wanted == 0 {
+                return Ok(false);
+            }
+            let mut chunk = std::mem::take(&mut self.unread);
+            if chunk.len() > wanted {
+                self.unread = chunk.split_off(wanted);
+            }
+            self.buffer.append(&chunk, size.min(self.declared.unwrap_or(size)), budget)?;
+        }
+    }
+
+    /// The whole body, or `None` if it is larger than `limit`.
+    ///
+    /// # Errors
+    /// As for [`Self::fill`].
+    pub async fn finish(
+        mut self,
+        limit: usize,
+        budget: &'static Semaphore,
+    ) -> Result<Option<Bytes>, Problem> {
+        let fits = self.declared.is_none_or(|declared| declared <= limit) && self.fill(limit, budget).await?;
+        Ok(fits.then(|| self.into_bytes()))
+    }
+
+    /// What has been read so far.
+    #[must_use]
+    pub fn bytes(&self) -> &[u8] {
+        &self.buffer.data
+    }
+
+    /// The same, keeping its share of the budget.
+    #[must_use]
+    pub fn into_bytes(self) -> Bytes {
+        Bytes::from_owner(self.buffer)
+    }
+
+    /// The body from its first byte, with the remainder streamed.
+    #[must_use]
+    pub fn into_body(self) -> Body {
+        let beginning = [Bytes::from_owner(self.buffer), self.unread];
+        Body::from_stream(stream::iter(beginning.map(Ok)).chain(self.rest))
+    }
+}
+
+impl Buffer {
+    /// Grows with the bytes that arrive: a declared length alone reserves nothing.
+    fn append(&mut self, chunk: &[u8], most: usize, budget: &'static Semaphore) -> Result<(), Problem> {
+        let (needed, capacity) = (self.data.len() + chunk.len(), self.data.capacity());
+        if needed > capacity {
+            let grown = needed.max(most.min(2 * capacity));
+            let charge = grown.saturating_sub(capacity.max(UNMETERED_BYTES));
+            if charge > 0 {
+                let permit = u32::try_from(charge).ok().and_then(|bytes| budget.try_acquire_many(bytes).ok());
+                self.permits.push(permit.ok_or_else(busy)?);
+            }
+            self.data.reserve_exact(grown - self.data.len());
+        }
+        self.data.extend_from_slice(chunk);
+        Ok(())
+    }
+}
+
+fn busy() -> Problem {
+    meter::shed("bodies");
+    Problem::later(Code::Busy, REPEAT_AFTER)
+}

@@ -1,0 +1,82 @@
+//! Compound files: the container of Office 97-2003 documents, of password-protected newer ones, and of
+//! installers. The directory that tells them apart can be anywhere in the file. Never follows sector chains.
+
+use super::{DOC, PPT, XLS, office_zip};
+
+/// How a compound file begins.
+pub const SIGNATURE: &[u8] = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1";
+
+/// Size and alignment of a directory entry.
+const ENTRY_BYTES: usize = 128;
+/// A compound file that is not an Office document.
+const OTHER: &str = "application/x-ole-storage";
+/// A password-protected Office Open XML document, of any application.
+const ENCRYPTED: &str = "EncryptedPackage";
+
+/// The stream that each kind of document has.
+const STREAMS: [(&str, &str); 5] = [
+    ("WordDocument", DOC),
+    ("Workbook", XLS),
+    ("Book", XLS),
+    ("PowerPoint Document", PPT),
+    (ENCRYPTED, ENCRYPTED),
+];
+
+/// Class IDs of root entries, by their first field.
+const CLASSES: [(u32, &str); 4] =
+    [(0x0002_0906, DOC), (0x0002_0810, XLS), (0x0002_0820, XLS), (0x6481_8d10, PPT)];
+
+/// Finds directory entries in a file as it arrives.
+#[derive(Default)]
+pub struct Directory {
+    partial: Vec<u8>,
+    root: Option<&'static str>,
+    /// Several if the document has others embedded in it.
+    streams: Vec<&'static str>,
+}
+
+impl Directory {
+    /// Inspects the next bytes.
+    pub fn push(&mut self, mut bytes: &[u8]) {
+        while !bytes.is_empty() {
+            let (taken, rest) = bytes.split_at(bytes.len().min(ENTRY_BYTES - self.partial.len()));
+            self.partial.extend_from_slice(taken);
+            bytes = rest;
+            if let Some(entry) = self.partial.first_chunk().copied() {
+                self.inspect(&entry);
+                self.partial.clear();
+            }
+        }
+    }
+
+    fn inspect(&mut self, entry: &[u8; ENTRY_BYTES]) {
+        const STREAM: u8 = 2;
+        const ROOT: u8 = 5;
+        // The name is UTF-16, and its length in bytes includes a terminator.
+        let is_named = |name: &str| {
+            let mut pairs = entry.chunks(2).zip(name.bytes().chain([0]));
+            usize::from(entry[64]) == 2 * name.len() + 2
+                && pairs.all(|(unit, byte)| unit.eq_ignore_ascii_case(&[byte, 0]))
+        };
+        match entry[66] {
+            ROOT if self.root.is_none() && is_named("Root Entry") => {
+                let class = CLASSES.iter().find(|(class, _)| entry[80..].starts_with(&class.to_le_bytes()));
+                self.root = class.map(|(_, mime)| *mime);
+            }
+            STREAM => {
+                let found =
+                    STREAMS.iter().find(|(name, mime)| is_named(name) && !self.streams.contains(mime));
+                self.streams.extend(found.map(|(_, mime)| *mime));
+            }
+            _ => {}
+        }
+    }
+
+    /// The media type, once the whole file has been inspected.
+    pub fn media_type(&self, extension: &str) -> &'static str {
+        match self.root.or(self.streams.first().copied()) {
+            Some(ENCRYPTED) => office_zip(extension).unwrap_or(OTHER),
+            found => found.unwrap_or(OTHER),
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! Detects a file's media type from its content. The name only chooses between formats that the content allows,
+//! and the type that a client declares is ignored. Never holds more than the beginning of a file.
+
+mod compound;
+mod media;
+mod text;
+
+use crate::limits::FILE_HEAD;
+
+/// Pictures that a browser may show in place: none of them can hold a script.
+const SHOWN: [&str; 4] = ["image/png", "image/jpeg", "image/gif", "image/webp"];
+
+const UNKNOWN: &str = "application/octet-stream";
+const DOC: &str = "application/msword";
+const XLS: &str = "application/vnd.ms-excel";
+const PPT: &str = "application/vnd.ms-powerpoint";
+const DOCX: &str = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+const PPTX: &str = "application/vnd.openxmlformats-officedocument.presentationml.presentation";
+
+/// Inspects a file as it arrives.
+#[derive(Default)]
+pub struct Detector {
+    head: Vec<u8>,
+    directory: compound::Directory,
+}
+
+impl Detector {
+    /// Inspects the next bytes.
+    pub fn push(&mut self, bytes: &[u8]) {
+        self.head.extend_from_slice(&bytes[..bytes.len().min(FILE_HEAD - self.head.len())]);
+        if self.head.iter().zip(compound::SIGNATURE).all(|(byte, expected)| byte == expected) {
+            self.directory.push(bytes);
+        }
+    }
+
+    /// Whether further bytes cannot change the result.
+    #[must_use]
+    pub fn has_enough(&self) -> bool {
+        self.head.len() >= FILE_HEAD && !self.head.starts_with(compound::SIGNATURE)
+    }
+
+    /// The types that the file can be accepted as, the best first. Never empty.
+    #[must_use]
+    pub fn media_types(&self, name: &str) -> Vec<&'static str> {
+        let (head, extension) = (self.head.as_slice(), extension(name));
+        if head.starts_with(compound::SIGNATURE) {
+            return vec![self.directory.media_type(&extension), "application/x-ole-storage"];
+        }
+        let by_magic = infer::get(head).map(|found| found.mime_type());
+        let detected = by_magic.unwrap_or_else(|| text::media_type(head, &extension));
+        let better = match (detected, extension.as_str()) {
+            ("application/zip", _) => {
+                office_zip(&extension).or_else(|| misnamed_office_zip(head, &extension))
+            }
+            // Word and WordPad save RTF under this name, and business software exports tables as HTML or XML.
+            ("application/rtf", "doc") => return vec![detected, DOC],
+            ("text/html" | "text/xml", "xls") if is_spreadsheet(head) => return vec![detected, XLS],
+            (UNKNOWN | "text/plain" | "text/html", "pdf") if contains(head, b"%PDF-") => {
+                Some("application/pdf")
+            }
+            (UNKNOWN | "text/x-shellscript", _) => {
+                text::plain(head, &extension).or_else(|| media::media_type(head))
+            }
+            _ => text::plain(head, &extension),
+        };
+        better.into_iter().chain([detected]).collect()
+    }
+}
+
+/// Whether a browser may show it in place.
+#[must_use]
+pub fn is_shown(mime: &str) -> bool {
+    SHOWN.contains(&mime)
+}
+
+fn extension(name: &str) -> String {
+    name.rsplit_once('.').map(|(_, extension)| extension.trim().to_ascii_lowercase()).unwrap_or_default()
+}
+
+fn contains(head: &[u8], wanted: &[u8]) -> bool {
+    head.windows(wanted.len()).any(|window| window.eq_ignore_ascii_case(wanted))
+}
+
+fn is_spreadsheet(head: &[u8]) -> bool {
+    let marks = [&b"urn:schemas-microsoft-com:office:"[..], b"<table"];
+    marks.iter().any(|mark| contains(head, mark)) && !contains(head, b"<script")
+}
+
+/// A new Office document under an old extension, or under none.
+fn misnamed_office_zip(head: &[u8], extension: &str) -> Option<&'static str> {
+    let parts = [(&b"word/"[..], DOCX), (b"xl/", XLSX), (b"ppt/", PPTX)];
+    let is_package = contains(head, b"_rels/") && ["", "doc", "xls", "ppt"].contains(&extension);
+    parts.into_iter().find(|(folder, _)| is_package && contains(head, folder)).map(|(_, mime)| mime)
+}
+
+/// Office documents are ZIP archives, and the entry that identifies one can be anywhere in it.
+fn office_zip(extension: &str) -> Option<&'static str> {
+    Some(match extension {
+        "docx" | "dotx" => DOCX,
+        "xlsx" | "xltx" => XLSX,
+        "pptx" | "ppsx" | "potx" => PPTX,
+        "odt" => "application/vnd.oasis.opendocument.text",
+        "ods" => "application/vnd.oasis.opendocument.spreadsheet",
+        "odp" => "application/vnd.oasis.opendocument.presentation",
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_is_what_its_bytes_say() {
+        for (head, name, mime) in [
+            (&b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"[..], "photo.jpg", "image/png"),
+            (b"\xff\xd8\xff\xe0\0\x10JFIF", "a.pdf", "image/jpeg"),
+            (b"%PDF-1.7\n", "photo.png", "application/pdf"),
+            (b"MZ\x90\0\x03\0\0\0", "photo.png", "application/vnd.microsoft.portable-executable"),
+            (
+                b"PK\x03\x04\x14\0\x06\0",
+                "form.docx",
+                "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+            ),
+            (b"PK\x03\x04\x14\0\x06\0", "all.zip", "application/zip"),
+            (b"Dear Sir,\n", "letter", "text/plain"),
+            (b"a;b\n1;2\n", "List.CSV", "text/csv"),
+            ("Gr\u{fc}\u{df}e".as_bytes(), "x.txt", "text/plain"),
+            (b"Gr\xfc\xdfe", "x.txt", "text/plain"),
+            (b"<!DOCTYPE html><p>", "x.txt", "text/html"),
+            (b"<svg onload='x()'>", "x.png", "image/svg+xml"),
+            (b"del *.*", "run.bat", UNKNOWN),
+            (b"\0\x01\x02\x03", "x.png", UNKNOWN),
+        ] {
+            let mut detector = Detector::default();
+            detector.push(head);
+            assert_eq!(detector.media_types(name)[0], mime, "{name}");
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Recognizes text in UTF-8, UTF-16 and legacy encodings. Never decodes it.
+
+use super::UNKNOWN;
+
+/// Formats that only their extension tells apart.
+const FORMATS: [(&str, &str); 8] = [
+    ("csv", "text/csv"),
+    ("tsv", "text/tab-separated-values"),
+    ("json", "application/json"),
+    ("xml", "text/xml"),
+    ("md", "text/markdown"),
+    ("ics", "text/calendar"),
+    ("vcf", "text/vcard"),
+    ("svg", "image/svg+xml"),
+];
+
+/// Extensions of text that runs when it is opened.
+const SCRIPTS: [&str; 12] =
+    ["bat", "cmd", "com", "hta", "js", "jse", "lnk", "ps1", "reg", "url", "vbs", "wsf"];
+
+/// Extensions of plain text and tables.
+const PLAIN: [&str; 4] = ["txt", "log", "csv", "tsv"];
+
+/// The type of a file that is named as plain text and is plain text, whatever magic number its first characters
+/// resemble: a table may start with `MZ-100` or `BMW`, and a log may quote HTML.
+pub fn plain(head: &[u8], extension: &str) -> Option<&'static str> {
+    if !PLAIN.contains(&extension) {
+        return None;
+    }
+    let start = start(head);
+    let is_document = start.starts_with("%pdf-") || (start.starts_with('<') && markup(&start).is_some());
+    (!is_document && (is_text(head) || is_nearly_text(head) || is_utf16(head))).then(|| format(extension))
+}
+
+/// The type of a file that has no magic number.
+pub fn media_type(head: &[u8], extension: &str) -> &'static str {
+    if !is_text(head) || SCRIPTS.contains(&extension) {
+        return UNKNOWN;
+    }
+    markup(&String::from_utf8_lossy(&head[..head.len().min(1_024)]).to_ascii_lowercase())
+        .unwrap_or_else(|| format(extension))
+}
+
+fn format(extension: &str) -> &'static str {
+    FORMATS.iter().find(|(known, _)| *known == extension).map_or("text/plain", |(_, mime)| mime)
+}
+
+/// The first printable ASCII characters, in lower case. Byte order marks and the zeros of UTF-16 drop out.
+fn start(head: &[u8]) -> String {
+    let printable = head.iter().take(1_024).filter(|byte| matches!(byte, b' '..=b'~'));
+    printable.skip_while(|byte| **byte == b' ').map(|byte| char::from(byte.to_ascii_lowercase())).collect()
+}
+
+fn markup(start: &str) -> Option<&'static str> {
+    if start.contains("<svg") {
+        return Some("image/svg+xml");
+    }
+    ["<!doctype html", "<html", "<script"].iter().any(|tag| start.contains(tag)).then_some("text/html")
+}
+
+const fn is_control(unit: u16) -> bool {
+    matches!(unit, 0..=8 | 14..=26 | 28..=31 | 127)
+}
+
+fn is_text(head: &[u8]) -> bool {
+    let has_mark = head.starts_with(b"\xff\xfe") || head.starts_with(b"\xfe\xff");
+    has_mark || !head.iter().any(|byte| is_control((*byte).into()))
+}
+
+/// Exports and terminal logs have a stray control character now and then, or are padded with zeros.
+fn is_nearly_text(head: &[u8]) -> bool {
+    let text = &head[..head.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1)];
+    let controls = text.iter().filter(|byte| is_control((**byte).into())).count();
+    !text.contains(&0) && controls * 20 < text.len()
+}
+
+/// Without a byte order mark, UTF-16 shows in its ASCII characters: spaces, separators and line breaks.
+fn is_utf16(head: &[u8]) -> bool {
+    let pairs = head.as_chunks::<2>().0;
+    [u16::from_le_bytes, u16::from_be_bytes].into_iter().any(|decode| {
+        let units = || pairs.iter().copied().map(decode);
+        !units().any(is_control) && units().filter(|unit| *unit < 128).count() * 20 > pairs.len()
+    })
+}

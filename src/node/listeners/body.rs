@@ -1,0 +1,128 @@
+//! Wraps every request body: one that stalls or trickles fails, and one that a handler rejects unread is
+//! discarded for a moment so that the client can read the response. Never buffers or parses a body.
+
+use std::future::poll_fn;
+use std::io;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
+use std::time::Duration;
+
+use axum::body::{Body, Bytes};
+use axum::http::{Request, header};
+use hyper::body::{Body as HttpBody, Frame, Incoming, SizeHint};
+
+use crate::limits::{REFUSED_LISTENS, UPLOAD_PACE, UPLOAD_SLOW, UPLOAD_STALLED};
+use crate::runtime::Runtime;
+use crate::shard::api::Wait;
+
+/// Bytes of a rejected body that are discarded before the connection is closed. Closing a socket with unread
+/// data resets it, and a client that is still sending never sees the response.
+const DISCARDED_BYTES: usize = 32 << 20;
+
+/// Applies the timeouts to a request's body.
+pub(super) fn timed(request: Request<Incoming>, runtime: &Arc<dyn Runtime>) -> Request<Body> {
+    if request.body().is_end_stream() {
+        return request.map(Body::new);
+    }
+    let is_sending = !request.headers().contains_key(header::EXPECT);
+    request.map(|incoming| {
+        let (state, runtime) = (State::Open(incoming), Arc::clone(runtime));
+        Body::new(Timed { state, runtime, is_sending, credit_ms: UPLOAD_SLOW, waiting: None })
+    })
+}
+
+enum State {
+    Open(Incoming),
+    Complete,
+    Failed(io::ErrorKind),
+}
+
+struct Timed {
+    state: State,
+    runtime: Arc<dyn Runtime>,
+    /// False while the client waits for `100 Continue`.
+    is_sending: bool,
+    /// How much longer the server waits in total. Waiting uses it up, and received bytes earn it back.
+    credit_ms: u64,
+    /// When the current wait began, and its timer.
+    waiting: Option<(u64, Wait<()>)>,
+}
+
+impl Timed {
+    fn now_ms(&self) -> u64 {
+        self.runtime.monotonic() / 1_000_000
+    }
+
+    fn poll_timeout(&mut self, context: &mut Context<'_>) -> Poll<()> {
+        let (now, patience) = (self.now_ms(), Duration::from_millis(self.credit_ms.min(UPLOAD_STALLED)));
+        let (_, timer) = self.waiting.get_or_insert_with(|| (now, self.runtime.sleep(patience)));
+        timer.as_mut().poll(context)
+    }
+
+    fn received(&mut self, bytes: usize) {
+        let waited = self.waiting.take().map_or(0, |(since, _)| self.now_ms().saturating_sub(since));
+        self.credit_ms = UPLOAD_SLOW.min(self.credit_ms.saturating_sub(waited) + bytes as u64 / UPLOAD_PACE);
+    }
+}
+
+impl HttpBody for Timed {
+    type Data = Bytes;
+    type Error = io::Error;
+
+    fn poll_frame(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<io::Result<Frame<Bytes>>>> {
+        let this = self.get_mut();
+        this.is_sending = true;
+        loop {
+            let incoming = match &mut this.state {
+                State::Open(incoming) => incoming,
+                State::Complete => return Poll::Ready(None),
+                State::Failed(kind) => return Poll::Ready(Some(Err((*kind).into()))),
+            };
+            this.state = match Pin::new(incoming).poll_frame(context) {
+                Poll::Ready(Some(Ok(frame))) => {
+                    this.received(frame.data_ref().map_or(0, Bytes::len));
+                    return Poll::Ready(Some(Ok(frame)));
+                }
+                Poll::Ready(Some(Err(_))) => State::Failed(io::ErrorKind::UnexpectedEof),
+                Poll::Ready(None) => State::Complete,
+                Poll::Pending => {
+                    ready!(this.poll_timeout(context));
+                    State::Failed(io::ErrorKind::TimedOut)
+                }
+            };
+        }
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        match &self.state {
+            State::Open(incoming) => incoming.size_hint(),
+            State::Complete => SizeHint::with_exact(0),
+            State::Failed(_) => SizeHint::default(),
+        }
+    }
+}
+
+impl Drop for Timed {
+    fn drop(&mut self) {
+        let State::Open(incoming) = std::mem::replace(&mut self.state, State::Complete) else { return };
+        if self.is_sending && !incoming.is_end_stream() {
+            let deadline = self.runtime.sleep(Duration::from_millis(REFUSED_LISTENS));
+            self.runtime.spawn(Box::pin(async move {
+                tokio::select! {
+                    () = discard(incoming) => {}
+                    () = deadline => {}
+                }
+            }));
+        }
+    }
+}
+
+async fn discard(mut incoming: Incoming) {
+    let mut discarded = 0;
+    while discarded < DISCARDED_BYTES {
+        let frame = poll_fn(|context| Pin::new(&mut incoming).poll_frame(context)).await;
+        let Some(Ok(frame)) = frame else { return };
+        discarded += frame.data_ref().map_or(0, Bytes::len);
+    }
+}
