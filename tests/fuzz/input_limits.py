@@ -3,9 +3,13 @@
 
     tests/fuzz/input_limits.py target/release/holdfast
 
-Starts one node on loopback with a 1 GiB memory limit (RLIMIT_DATA) and sends each input to the public, staff,
-ops and peer listeners. Every input must be rejected within 50 ms of the node's CPU time (median of three
-runs), and /livez must answer afterwards. Then many connections hold partial bodies at once. Linux only.
+Starts one node on loopback with a 1 GiB memory limit (RLIMIT_DATA) and sends each input to its listeners. Every
+input must be rejected within 50 ms of CPU time (median of three runs), and /livez must answer afterwards. Then
+many connections hold partial bodies at once. Linux only.
+
+A node on the embedded store has no peer listener. With HOLDFAST_CASSANDRA=host:port the node runs on that
+server, in a new keyspace, and the peer listener and an edge are measured too.
+
 The CPU limit applies to release builds; use --cpu-ms to raise it for a debug build.
 """
 
@@ -37,27 +41,18 @@ FILE_PART = b'--b\r\ncontent-disposition: form-data; name="file"; filename="a.tx
 
 
 class Node:
-    """A node with the demo configuration, the GMS API and an admin key."""
+    """A node or an edge. `key` is the admin key of the node's configuration."""
 
-    def __init__(self, binary, directory):
-        self.key = "hk_" + secrets.token_hex(32)
-        demo = Path(__file__).resolve().parents[2] / "config"
-        center = (demo / "demo.toml").read_text() + (demo / "demo-flow.toml").read_text()
-        center += f'\n[gms]\n[key.limits]\nkey_sha256 = "{hashlib.sha256(self.key.encode()).hexdigest()}"\n'
-        center += 'roles = ["supervisor", "admin"]\nunits = ["demo"]\n'
-        (directory / "center.toml").write_text(center)
-        command = [binary, "serve", "--data", "data", "--center", "center.toml"]
-        for listener in ("public", "staff", "ops", "peer"):
-            command += [f"--{listener}", "127.0.0.1:0"]
-        self.directory = directory
+    def __init__(self, command, directory, settings, key):
+        self.key, self.directory = key, directory
         with (directory / "log").open("w") as log:
-            self.process = subprocess.Popen(
-                ["prlimit", f"--data={MEMORY_LIMIT}", *command],
-                cwd=directory,
-                env={name: value for name, value in os.environ.items() if not name.startswith("HOLDFAST_")},
-                stdout=log,
-                stderr=log,
-            )
+            limited = ["prlimit", f"--data={MEMORY_LIMIT}", *command]
+            self.process = subprocess.Popen(limited, cwd=directory, env=settings, stdout=log, stderr=log)
+        self.processes = [self.process]
+
+    def stop(self):
+        self.process.kill()
+        self.process.wait()
 
     def wait_until_ready(self):
         path, deadline = self.directory / "data/addresses.json", time.monotonic() + 60
@@ -73,9 +68,10 @@ class Node:
 
     def cpu_ms(self):
         total = 0
-        for stat in Path(f"/proc/{self.process.pid}/task").glob("*/schedstat"):
-            with contextlib.suppress(OSError):
-                total += int(stat.read_text().split()[0])
+        for process in self.processes:
+            for stat in Path(f"/proc/{process.pid}/task").glob("*/schedstat"):
+                with contextlib.suppress(OSError):
+                    total += int(stat.read_text().split()[0])
         return total / 1e6
 
     def peak_mib(self):
@@ -179,23 +175,24 @@ def toml_inputs(size):
     yield "dotted header", b"[" + b"a." * (size // 2) + b"a]"
 
 
-def native_inputs(node):
-    created = json.loads(node.request("public", "POST /v1/sessions", JSON, b'{"service":"support"}')[1])
-    session, token = f"/v1/sessions/{created['session']}", created["token"]
-    sign_in = b'{"agent":"ann","password":"holdfast-demo","device":"limits"}'
-    agent = json.loads(node.request("staff", "POST /v1/sign-in", JSON, sign_in)[1])["token"]
-    customer, admin = {"authorization": f"Bearer {token}"}, {"authorization": f"Bearer {node.key}"}
+def api_inputs(node, listener, routes, socket_path, token):
     for name, body in json_inputs():
-        for listener, what, line, headers in (
-            ("public", "create", "POST /v1/sessions", {}),
-            ("public", "message", f"POST {session}/messages", customer),
-            ("staff", "sign-in", "POST /v1/sign-in", {}),
-            ("staff", "message", f"POST {session}/messages", admin),
-            ("ops", "drill", "POST /v1/drill", admin),
-        ):
+        for what, line, headers in routes:
             yield f"{listener} {what}: {name}", over_http(node, listener, line, headers | JSON, body)
-        yield f"public WebSocket: {name}", over_websocket(node, "public", f"{session}/ws", token, body)
-        yield f"staff WebSocket: {name}", over_websocket(node, "staff", "/v1/agents/me/ws", agent, body)
+        yield f"{listener} WebSocket: {name}", over_websocket(node, listener, socket_path, token, body)
+    yield f"{listener}: 1 MB header", over_http(node, listener, "GET /", {"x": "x" * MIB}, b"")
+
+
+def create_session(node):
+    created = json.loads(node.request("public", "POST /v1/sessions", JSON, b'{"service":"support"}')[1])
+    return f"/v1/sessions/{created['session']}", created["token"]
+
+
+def public_inputs(node):
+    session, token = create_session(node)
+    customer = {"authorization": f"Bearer {token}"}
+    routes = [("create", "POST /v1/sessions", {}), ("message", f"POST {session}/messages", customer)]
+    yield from api_inputs(node, "public", routes, f"{session}/ws", token)
     text = json.dumps({"service": "support", "text": "4 " * 120_000}).encode()
     yield "public create: 240 KB of digits", over_http(node, "public", "POST /v1/sessions", JSON, text)
     large = wide(16_000_000)
@@ -203,6 +200,18 @@ def native_inputs(node):
     upload = f"POST {session}/files?name=a.txt"
     yield "public upload: 16 MB, no token", over_http(node, "public", upload, {}, large)
     yield "public upload: 16 MB", over_http(node, "public", upload, customer, large)
+    yield from gms_inputs(node)
+
+
+def internal_inputs(node):
+    sign_in = b'{"agent":"ann","password":"holdfast-demo","device":"limits"}'
+    agent = json.loads(node.request("staff", "POST /v1/sign-in", JSON, sign_in)[1])["token"]
+    admin, large = {"authorization": f"Bearer {node.key}"}, wide(16_000_000)
+    message = f"POST {create_session(node)[0]}/messages"
+    routes = [("sign-in", "POST /v1/sign-in", {}), ("message", message, admin)]
+    yield from api_inputs(node, "staff", routes, "/v1/agents/me/ws", agent)
+    for name, body in json_inputs():
+        yield f"ops drill: {name}", over_http(node, "ops", "POST /v1/drill", admin | JSON, body)
     yield "ops config: 16 MB, no token", over_http(node, "ops", "PUT /v1/config", {}, large)
     for listener, path, version, size in (
         ("staff", "/v1/responses", 0, MIB - 16),
@@ -212,10 +221,15 @@ def native_inputs(node):
         for name, body in toml_inputs(size):
             send = over_http(node, listener, f"PUT {path}", admin | {"if-match": version}, body)
             yield f"{listener} {path[4:]} TOML: {name}", send
-    for listener in ("public", "staff", "ops"):
-        yield f"{listener}: 70 KB header", over_http(node, listener, "GET /x", {"x": "x" * 70_000}, b"")
-    yield "peer: 4 GiB frame announced", over_peer(node, b"\xff" * 16_000_000)
-    yield "peer: nested arrays", over_peer(node, b"[" * 250_000)
+    yield "ops: 1 MB header", over_http(node, "ops", "GET /livez", {"x": "x" * MIB}, b"")
+
+
+def peer_inputs(node):
+    yield "peer: 4 GiB frame", over_peer(node, b"\xff" * 16_000_000)
+    yield (
+        "peer: 4 MB frame before the hello",
+        over_peer(node, struct.pack("!I", 4_000_000) + b"[" * 4_000_000),
+    )
 
 
 def gms_inputs(node):
@@ -277,12 +291,13 @@ def hold_partial_bodies(node, listener, line, headers, start, size, connections)
     return ok
 
 
-def run(node, cpu_limit):
+def run(label, node, inputs, cpu_limit):
+    print(f"--- {label}")
     results = []
-    for name, send in [*native_inputs(node), *gms_inputs(node)]:
+    for name, send in inputs:
         results.append(measure(node, name, send, cpu_limit))
         if node.process.poll() is not None:
-            print(f"the node exited with status {node.process.returncode}")
+            print(f"{label} exited with status {node.process.returncode}")
             return False
     held = [
         hold_partial_bodies(node, "public", "POST /v1/sessions", JSON, b"", 250 * KIB, 4_000),
@@ -291,8 +306,48 @@ def run(node, cpu_limit):
     ]
     worst = max(cost for _, cost in results)
     peak = node.peak_mib() if node.process.poll() is None else "unknown"
-    print(f"{len(results)} inputs, at most {worst:.1f} ms of CPU (limit {cpu_limit}); peak memory {peak} MiB")
+    print(f"{label}: {len(results)} inputs, at most {worst:.1f} ms of CPU, peak memory {peak} MiB")
     return all(ok for ok, _ in results) and all(held)
+
+
+def start(stack, binary, settings, key):
+    directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+    command = [binary, "serve", "--data", "data", "--public", "127.0.0.1:0", "--ops", "127.0.0.1:0"]
+    if settings.get("HOLDFAST_NODE__ROLE") != "edge":
+        demo = Path(__file__).resolve().parents[2] / "config"
+        center = (demo / "demo.toml").read_text() + (demo / "demo-flow.toml").read_text()
+        center += f'\n[gms]\n[key.limits]\nkey_sha256 = "{hashlib.sha256(key.encode()).hexdigest()}"\n'
+        (directory / "center.toml").write_text(center + 'roles = ["supervisor", "admin"]\nunits = ["demo"]\n')
+        command += ["--center", "center.toml", "--staff", "127.0.0.1:0", "--peer", "127.0.0.1:0"]
+    node = Node(command, directory, settings, key)
+    stack.callback(node.stop)
+    node.wait_until_ready()
+    return node
+
+
+def run_all(stack, binary, cpu_limit):
+    key, cassandra = "hk_" + secrets.token_hex(32), os.environ.get("HOLDFAST_CASSANDRA")
+    settings = {name: value for name, value in os.environ.items() if not name.startswith("HOLDFAST_")}
+    if not cassandra:
+        print("HOLDFAST_CASSANDRA is not set: the peer listener and edges are not measured")
+        node = start(stack, binary, settings, key)
+        return run("node", node, [*public_inputs(node), *internal_inputs(node)], cpu_limit)
+    datacenter = os.environ.get("HOLDFAST_CASSANDRA_DATACENTER", "datacenter1")
+    settings["HOLDFAST_CLUSTER__EDGE_SECRET"] = secrets.token_hex(32)
+    store = settings | {
+        "HOLDFAST_NODE__NAME": "n1",
+        "HOLDFAST_STORE__KIND": "cassandra",
+        "HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS": cassandra,
+        "HOLDFAST_STORE__CASSANDRA__DATACENTER": datacenter,
+        "HOLDFAST_STORE__CASSANDRA__KEYSPACE": f"hf_limits_{secrets.token_hex(4)}",
+    }
+    subprocess.run([binary, "schema", "apply", "--replication", f"{datacenter}:1"], env=store, check=True)
+    node = start(stack, binary, store, key)
+    ok = run("node", node, [*public_inputs(node), *internal_inputs(node), *peer_inputs(node)], cpu_limit)
+    role = {"HOLDFAST_NODE__ROLE": "edge", "HOLDFAST_CLUSTER__JOIN": node.addresses["peer"]}
+    edge = start(stack, binary, settings | role | {"HOLDFAST_NODE__NAME": "e1"}, key)
+    edge.processes.append(node.process)  # What an edge forwards costs the node CPU time too.
+    return run("edge", edge, list(public_inputs(edge)), cpu_limit) and ok
 
 
 def main():
@@ -302,14 +357,8 @@ def main():
     arguments = parser.parse_args()
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
-    with tempfile.TemporaryDirectory() as directory:
-        node = Node(arguments.binary.resolve(), Path(directory))
-        try:
-            node.wait_until_ready()
-            ok = run(node, arguments.cpu_ms)
-        finally:
-            node.process.kill()
-            node.process.wait()
+    with contextlib.ExitStack() as stack:
+        ok = run_all(stack, arguments.binary.resolve(), arguments.cpu_ms)
     print("verdict:", "ok" if ok else "failed")
     return 0 if ok else 1
 

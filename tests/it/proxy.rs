@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::support::agent::PASSWORD;
 use crate::support::http::{Ask, ask};
-use crate::support::node::Plan;
+use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Node, Socket};
 
@@ -126,6 +126,24 @@ async fn talk(nginx: &Nginx, ann: &Client) {
     }
     let transcript = cora.ask("GET", &format!("{own}/transcript")).send().await.good();
     assert!(transcript["events"].as_array().is_some_and(|events| events.len() >= 40));
+}
+
+#[tokio::test]
+async fn a_9_mb_file_passes_through_nginx_on_both_listeners() {
+    let node = Node::start().await;
+    let Some(nginx) = nginx(&node).await else { return };
+    let (cora, session) = customer(&nginx).await;
+    let integration = Client { base: nginx.staff.clone(), token: KEY.to_owned() };
+    let mut photo = b"\xff\xd8\xff\xe0".to_vec();
+    photo.extend((0..9_000_000_u32).map(|at| (at % 251) as u8));
+    for client in [cora, integration] {
+        let files = format!("/v1/sessions/{session}/files");
+        let upload = client.ask("POST", &format!("{files}?name=photo.jpg")).text_body(photo.clone());
+        let seq = upload.send().await.good()["seq"].clone();
+        let link = client.ask("GET", &format!("{files}/{seq}")).send().await.good();
+        let (status, _, bytes) = client.ask("GET", link["url"].as_str().expect("a path")).raw().await;
+        assert!(status == 200 && bytes == photo, "{status}, {} bytes", bytes.len());
+    }
 }
 
 #[tokio::test]

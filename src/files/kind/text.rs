@@ -67,9 +67,9 @@ fn is_text(head: &[u8]) -> bool {
     has_mark || !head.iter().any(|byte| is_control((*byte).into()))
 }
 
-/// Exports and terminal logs have a stray control character now and then, or are padded with zeros.
+/// Exports and terminal logs have a stray control character now and then, or end with padding or a DOS EOF mark.
 fn is_nearly_text(head: &[u8]) -> bool {
-    let text = &head[..head.iter().rposition(|byte| *byte != 0).map_or(0, |last| last + 1)];
+    let text = &head[..head.iter().rposition(|byte| !matches!(byte, 0 | 0x1a)).map_or(0, |last| last + 1)];
     let controls = text.iter().filter(|byte| is_control((**byte).into())).count();
     !text.contains(&0) && controls * 20 < text.len()
 }

@@ -2,6 +2,7 @@
 //! answers a route of customers or agents.
 
 mod admin;
+mod body;
 mod center;
 pub mod cluster;
 pub mod drill;
@@ -105,7 +106,10 @@ impl Ops {
             .route("/livez", get(probes::live))
             .route("/readyz", get(probes::ready));
         let routes = match role {
-            Role::Node => probes.merge(admin_routes()),
+            Role::Node => probes.merge(
+                admin_routes()
+                    .route_layer(middleware::from_fn_with_state(self.clone(), body::only_from_admins)),
+            ),
             Role::Edge => probes,
         };
         routes

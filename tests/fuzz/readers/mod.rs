@@ -1,6 +1,7 @@
 //! The readers, by name. Each takes any bytes, never panics, and holds that what it has read is written and read the same again.
 
 mod edge;
+mod gms;
 mod peers;
 mod store;
 
@@ -10,7 +11,7 @@ pub type Reader = fn(&[u8]);
 /// All of them.
 pub fn all() -> impl Iterator<Item = (&'static str, Reader)> {
     let ours = store::READERS.iter().chain(&peers::READERS).chain(&edge::READERS);
-    ours.chain(&holdfast_cluster::fuzzed::READERS).copied()
+    ours.chain(&gms::READERS).chain(&holdfast_cluster::fuzzed::READERS).copied()
 }
 
 /// What was read is the same once it was written and read again.

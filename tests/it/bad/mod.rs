@@ -11,4 +11,5 @@ mod host;
 mod hygiene;
 mod idle;
 mod input;
+mod oversized;
 mod slow;

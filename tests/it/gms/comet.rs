@@ -9,13 +9,13 @@ use super::{check, node, types};
 const CHANNEL: &str = "/service/chatV2/Customer Support";
 
 /// A client that polls.
-struct Client {
-    url: String,
-    id: String,
+pub(super) struct Client {
+    pub url: String,
+    pub id: String,
 }
 
 impl Client {
-    async fn begin(node: &Node) -> Self {
+    pub async fn begin(node: &Node) -> Self {
         let mut client = Self { url: format!("{}/genesys/cometd", node.public()), id: String::new() };
         let hello = json!({"channel": "/meta/handshake", "version": "1.0", "supportedConnectionTypes": ["long-polling"]});
         // One message alone, without an id, to the path that the JavaScript client takes.
@@ -25,18 +25,18 @@ impl Client {
         client
     }
 
-    async fn raw(&self, path: &str, messages: &Value) -> Value {
+    pub async fn raw(&self, path: &str, messages: &Value) -> Value {
         ask("POST", &format!("{}{path}", self.url)).json(messages).send().await.good()
     }
 
-    async fn publish(&self, data: Value) {
+    pub async fn publish(&self, data: Value) {
         let message = json!({"channel": CHANNEL, "id": "7", "clientId": self.id, "data": data});
         let answers = self.raw("/", &json!([message])).await;
         assert_eq!(answers, json!([{"channel": CHANNEL, "id": "7", "successful": true}]));
     }
 
     /// Polls until there is data.
-    async fn data(&self) -> Value {
+    pub async fn data(&self) -> Value {
         loop {
             let poll = json!([{"channel": "/meta/connect", "connectionType": "long-polling", "id": 9, "clientId": self.id}]);
             let answers = self.raw("/connect", &poll).await;

@@ -4,8 +4,10 @@
 mod beside;
 mod codes;
 mod comet;
+mod limits;
 mod many;
 mod masking;
+mod migration;
 mod requests;
 mod talk;
 

@@ -1,6 +1,9 @@
 //! Files through the front door: photos go both ways, what may not be sent is refused before it is here, what is only for colleagues stays with
 //! them, and a kill in the middle loses nothing and shows nothing twice.
 
+mod backends;
+mod types;
+
 use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};

@@ -1,0 +1,22 @@
+//! Authenticates a request before a large body is read. Handlers check the role again, with their own audit line.
+
+use axum::body::HttpBody as _;
+use axum::extract::{Request, State};
+use axum::middleware::Next;
+use axum::response::Response;
+
+use super::admin::admin;
+use super::{Ops, Problem};
+use crate::edge::http::buffer::UNMETERED_BYTES;
+
+/// Rejects a large body, or one of unknown length, unless an admin sends it.
+pub(super) async fn only_from_admins(
+    State(ops): State<Ops>,
+    request: Request,
+    next: Next,
+) -> Result<Response, Problem> {
+    if request.body().size_hint().upper().is_none_or(|bytes| bytes > UNMETERED_BYTES as u64) {
+        admin(&ops, request.headers(), "send a large request")?;
+    }
+    Ok(next.run(request).await)
+}

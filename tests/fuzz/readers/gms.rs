@@ -1,0 +1,23 @@
+//! What GMS clients send: forms, Bayeux messages and the content of uploaded files.
+
+use holdfast::edge::gms_fuzzed;
+use holdfast::files::kind::Detector;
+
+use super::Reader;
+
+pub const READERS: [(&str, Reader); 4] = [
+    ("gms-forms", gms_fuzzed::form),
+    ("gms-multipart", gms_fuzzed::multipart),
+    ("bayeux", gms_fuzzed::bayeux),
+    ("file-types", file_types),
+];
+
+/// The type of a file does not depend on how it arrives.
+fn file_types(bytes: &[u8]) {
+    let (mut whole, mut chunked) = (Detector::default(), Detector::default());
+    whole.push(bytes);
+    bytes.chunks(1 + bytes.len() % 200).for_each(|chunk| chunked.push(chunk));
+    for name in ["a", "a.csv", "a.xls", "a.pdf"] {
+        assert_eq!(whole.media_types(name), chunked.media_types(name));
+    }
+}

@@ -1,0 +1,166 @@
+//! Size limits, streaming and timeouts of the GMS API.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use super::comet::Client;
+use super::{Chat, check, node, post};
+use crate::support::http::ask;
+use crate::support::node::{KEY, Plan, center};
+use crate::support::partial::Partial;
+use crate::support::wait::until;
+
+const MULTIPART: (&str, &str) = ("content-type", "multipart/form-data; boundary=b");
+const FILE: &str = "--b\r\ncontent-disposition: form-data; name=\"file\"; filename=\"log.txt\"\r\n\r\n";
+const END: &str = "--b--\r\n";
+
+fn field(name: &str, value: &str) -> String {
+    format!("--b\r\ncontent-disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n")
+}
+
+/// Text that nearly contains the boundary on every line.
+fn content(bytes: usize) -> String {
+    "a line of text\r\n--a\r\n-".chars().cycle().take(bytes).collect()
+}
+
+async fn send(url: &str, body: String) -> Value {
+    ask("POST", url).header(MULTIPART.0, MULTIPART.1).text(body).send().await.json()
+}
+
+/// `statusCode`, `chatEnded` and the error code.
+fn outcome(answer: &Value) -> Value {
+    check(answer);
+    json!([answer["statusCode"], answer["chatEnded"], answer["errors"][0]["code"]])
+}
+
+#[tokio::test]
+async fn only_an_upload_may_be_large() {
+    let node = node().await;
+    let (chat, _) = Chat::begin(&node).await;
+    let url = format!("{}/genesys/cometd", node.public());
+    assert_eq!(Partial::start("POST", &url, &[MULTIPART], 16_000_000).await.response().await.0, 413);
+    for (url, ended) in [(chat.base.clone(), true), (format!("{}/{}/send", chat.base, chat.id), false)] {
+        let (_, answer) = Partial::start("POST", &url, &[MULTIPART], 15_000_000).await.response().await;
+        assert_eq!(outcome(&answer), json!([2, ended, 204]));
+        assert!(answer["errors"][0]["advice"].to_string().contains("262,144"), "{answer}");
+    }
+    let url = format!("{}/genesys/2/chat-ntf", node.public());
+    let (large, file) = (field("subject", &"4 ".repeat(500_000)), format!("{FILE}text\r\n"));
+    for body in
+        [format!("{large}{file}{END}"), format!("{file}{large}{END}"), field("a", "1").repeat(501) + END]
+    {
+        assert_eq!(outcome(&send(&url, body).await), json!([2, false, 204]));
+    }
+    for (key, expected) in [("wrong", json!([2, true, 404])), (&chat.key, json!([2, false, 202]))] {
+        let mut request = Partial::start("POST", &url, &[MULTIPART], 15_000_000).await;
+        request.send((field("secureKey", key) + FILE + &content(20_000)).as_bytes()).await;
+        assert_eq!(outcome(&request.response().await.1), expected, "rejected before the rest is sent");
+    }
+}
+
+#[tokio::test]
+async fn json_and_forms_with_too_many_values_are_rejected() {
+    let node = node().await;
+    let (chat, _) = Chat::begin(&node).await;
+    let wide = json!(vec![json!({"": 0}); 11_000]);
+    let comet = || ask("POST", &format!("{}/genesys/cometd", node.public()));
+    assert_eq!(comet().json(&json!({"channel": "/meta/handshake", "ext": wide})).send().await.status, 413);
+    assert_eq!(comet().text("[".repeat(10_000)).send().await.status, 400);
+    let commas = json!({"channel": "/meta/handshake", "ext": "\",[{".repeat(11_000)});
+    assert_eq!(comet().json(&commas).send().await.good()[0]["successful"], true, "text is not structure");
+    let attributes = json!({"a": vec![0; 21_000]}).to_string();
+    let answer = chat.raw("send", &[("message", "hello"), ("eventAttributes", &attributes)]).await.good();
+    assert!(answer["errors"][0]["advice"].to_string().contains("20000 values"), "{answer}");
+    assert_eq!(outcome(&post(&chat.base, &[("a", "1"); 501]).await.good()), json!([2, true, 204]));
+}
+
+#[tokio::test]
+async fn uploads_work_with_the_key_before_or_after_the_file() {
+    let more = "\n[gms]\n[service.support.files]\nlargest = \"20MiB\"\n";
+    let node = Plan::new().center(&(center() + more)).start().await;
+    let (chat, _) = Chat::begin(&node).await;
+    let (key, operation) = (field("secureKey", &chat.key), field("operation", "fileUpload"));
+    let (by_path, by_key) =
+        (format!("{}/{}/file", chat.base, chat.id), format!("{}/genesys/2/chat-ntf", node.public()));
+    let long = field("userData[file-description]", &"x".repeat(30_000));
+    for (url, before, bytes, after) in [
+        (&by_path, key.clone(), 17_000_000, String::new()),
+        (&by_path, String::new(), 1_000_000, key.clone()),
+        (&by_key, format!("{operation}{long}{key}"), 300_000, String::new()),
+        (&by_key, key.clone(), 300_000, operation.clone()),
+        (&by_key, operation.clone(), 300_000, format!("{long}{key}")),
+    ] {
+        let text = content(bytes);
+        let answer = send(url, format!("{before}{FILE}{text}\r\n{after}{END}")).await;
+        let id = answer["userData"]["file-id"].as_str().unwrap_or_else(|| panic!("{bytes}: {answer}"));
+        assert!(chat.raw(&format!("file/{id}/download"), &[]).await.text == text, "{bytes} bytes");
+    }
+    let truncated = send(&by_path, format!("{key}{FILE}{}", content(300_000))).await;
+    assert_eq!(outcome(&truncated), json!([1, false, 503]));
+    let events = chat.native(&node).events().await;
+    assert_eq!(events.iter().filter(|event| event["kind"] == "file").count(), 5);
+}
+
+#[tokio::test]
+async fn an_upload_that_finds_no_room_is_told_to_retry() {
+    let node = node().await;
+    let (chat, _) = Chat::begin(&node).await;
+    let url = format!("{}/{}/file", chat.base, chat.id);
+    let (start, mut held) = (FILE.to_owned() + &"x".repeat(9_000_000), Vec::new());
+    for _ in 0..9 {
+        let mut request = Partial::start("POST", &url, &[MULTIPART], 16_000_000).await;
+        request.send(start.as_bytes()).await;
+        held.push(Box::pin(request.response()));
+    }
+    let ((_, busy), _, _held) = futures_util::future::select_all(held).await;
+    assert_eq!(outcome(&busy), json!([1, false, 503]));
+    let body = format!("{}{FILE}{}\r\n{END}", field("secureKey", &chat.key), content(300_000));
+    assert_eq!(send(&url, body).await["statusCode"], 0, "an authenticated upload needs no buffer");
+}
+
+/// All listeners are in one test, because it has to wait for the server's timeout.
+#[tokio::test]
+async fn stalled_bodies_block_nobody_and_time_out() {
+    const TIMEOUT: Duration = Duration::from_secs(30);
+    let node = node().await;
+    let (chat, _) = Chat::begin(&node).await;
+    let (url, key) = (format!("{}/{}/file", chat.base, chat.id), field("secureKey", &chat.key));
+    let mut uploads = Vec::new();
+    for before in ["", &key].repeat(10) {
+        let mut request = Partial::start("POST", &url, &[MULTIPART], 1_000_000).await;
+        request.send(format!("{before}{FILE}{}", content(20_000)).as_bytes()).await;
+        uploads.push(request);
+    }
+    let admin = [("authorization", &*format!("Bearer {KEY}"))];
+    let others = [
+        (Partial::start("POST", &format!("{}/v1/sessions", node.public()), &[], 100).await, 408),
+        (Partial::start("POST", &format!("{}/genesys/cometd", node.public()), &[], 100).await, 408),
+        (Partial::start("POST", &format!("{}/v1/sign-in", node.staff()), &[], 100).await, 408),
+        (Partial::start("PUT", &format!("{}/v1/config", node.ops()), &admin, 100).await, 400),
+    ];
+    let photo = send(&url, format!("{FILE}{}\r\n{key}{END}", content(300_000))).await;
+    assert_eq!(photo["statusCode"], 0, "{photo}");
+    for upload in uploads {
+        assert_eq!(outcome(&upload.response_after(TIMEOUT).await.1), json!([1, false, 503]));
+    }
+    for (request, status) in others {
+        assert_eq!(request.response_after(TIMEOUT).await.0, status);
+    }
+}
+
+#[tokio::test]
+async fn a_cometd_client_that_never_polls_cannot_queue_unlimited_data() {
+    let node = node().await;
+    let client = Client::begin(&node).await;
+    // The error is delivered on the channel that the message names.
+    let message =
+        json!({"channel": format!("/service/chatV2/{}", "x".repeat(250_000)), "clientId": client.id});
+    let published = std::cell::Cell::new(0);
+    let is_ended = async || {
+        published.set(published.get() + 1);
+        assert!(published.get() < 40, "10 MB are queued");
+        (client.raw("", &message).await[0]["error"] == "402::Unknown client").then_some(())
+    };
+    until("the session to end", is_ended).await;
+}
