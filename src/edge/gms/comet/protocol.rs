@@ -96,12 +96,7 @@ pub fn begins(messages: &[Value]) -> bool {
 /// Answers one message.
 pub async fn hear(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -> Reply {
     let channel = message["channel"].as_str().unwrap_or_default();
-    let mut answer = Map::new();
-    answer.insert("channel".into(), channel.into());
-    // A poll holds its ID while it waits, so a large structure must not pass for one.
-    if message["id"].is_string() || message["id"].is_number() {
-        answer.insert("id".into(), message["id"].clone());
-    }
+    let mut answer = reply_to(channel, &message["id"]);
     if channel == "/meta/handshake" {
         return Reply::Now(handshake(shared, message, caller, answer));
     }
@@ -135,6 +130,16 @@ pub async fn hear(shared: &Arc<ApiState>, message: &Value, caller: Caller<'_>) -
     }
     answer.insert("successful".into(), true.into());
     Reply::Now(Value::Object(answer))
+}
+
+fn reply_to(channel: &str, id: &Value) -> Map<String, Value> {
+    let mut answer = Map::new();
+    answer.insert("channel".into(), channel.into());
+    // A poll holds its ID while it waits, so a large structure must not pass for one.
+    if id.is_string() || id.is_number() {
+        answer.insert("id".into(), id.clone());
+    }
+    answer
 }
 
 fn connect(shared: &ApiState, client: Arc<Client>, message: &Value, answer: Map<String, Value>) -> Reply {
