@@ -15,8 +15,8 @@ fn main() -> ExitCode {
     // A panic's own words may hold what people wrote: the place is enough to find it.
     std::panic::set_hook(Box::new(|panic| {
         let place = panic.location().map_or_else(String::new, ToString::to_string);
-        eprintln!("holdfast: a part of this process failed at {place}");
-        tracing::error!(error = %place, "a part of this process failed");
+        eprintln!("holdfast: panic at {place}");
+        tracing::error!(error = %place, "a task panicked");
     }));
     cli::run(Cli::parse().command, holdfast::node::backend::build)
 }

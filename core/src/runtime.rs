@@ -194,7 +194,7 @@ impl Runtime for Real {
     }
 
     fn give_up(&self, why: &str) {
-        tracing::error!(why, "this node gives up; start it again");
+        tracing::error!(why, "unrecoverable internal failure; restart the node");
         std::process::exit(EXIT_GAVE_UP);
     }
 

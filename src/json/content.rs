@@ -153,9 +153,7 @@ pub fn rich(
     answer: Option<AnswerJson>,
 ) -> Result<Option<Box<Rich>>, Malformed> {
     match (content, answer) {
-        (Some(_), Some(_)) => {
-            Err(Malformed::new("answer", "`content` and `answer` were both given: a message asks or answers"))
-        }
+        (Some(_), Some(_)) => Err(Malformed::new("answer", "`content` and `answer` cannot be combined")),
         (Some(content), None) => Ok(Some(Box::new(Rich::Content(content.content()?)))),
         (None, Some(answer)) => Ok(Some(Box::new(Rich::Answer(answer.into())))),
         (None, None) => Ok(None),

@@ -162,7 +162,7 @@ impl AgentDay {
         if capacity > limits::AGENT_CAPACITY_MAX {
             return Err(AgentRefusal::Malformed {
                 field: "capacity",
-                wants: "has a capacity that is not 0 to 1000",
+                wants: "must have a capacity from 0 to 1000",
             });
         }
         if queues.len() > limits::AGENT_QUEUES_MAX {
@@ -295,10 +295,7 @@ impl AgentDay {
 fn check_name(field: &'static str, text: &str) -> Result<(), AgentRefusal> {
     let length = text.chars().count();
     if length == 0 || length > limits::AGENT_NAME_MAX || text.chars().any(char::is_control) {
-        return Err(AgentRefusal::Malformed {
-            field,
-            wants: "is empty, longer than 64 letters or has more than one line",
-        });
+        return Err(AgentRefusal::Malformed { field, wants: "must be one line of 1 to 64 characters" });
     }
     Ok(())
 }

@@ -13,7 +13,7 @@ pub enum AgentRefusal {
     #[error("this agent or device is not signed in")]
     NotSignedIn,
     /// The agent takes no offers now, or none from this queue.
-    #[error("the agent is not ready")]
+    #[error("the agent is not available")]
     NotReady,
     /// All capacity is promised.
     #[error("the agent has no free capacity")]
@@ -22,10 +22,10 @@ pub enum AgentRefusal {
     #[error("the offer's deadline has passed or is too far away")]
     BadDeadline,
     /// This reservation is over.
-    #[error("this reservation is over")]
+    #[error("this reservation has ended")]
     Over,
     /// This reservation id belongs to another session, or the session has another one here.
-    #[error("the reservation contradicts one that is held")]
+    #[error("the reservation conflicts with an existing one")]
     Conflict,
     /// As many devices as may be are signed in.
     #[error("too many devices are signed in; the limit is {limit}")]

@@ -35,7 +35,7 @@ impl Lookalike {
             '‐' | '‑' | '‒' | '–' | '—' | '―' | '−' => found("a dash", Some('-')),
             '\u{a0}' | '\u{2007}' | '\u{202f}' => found("a no-break space", Some(' ')),
             '\u{2000}'..='\u{200a}' | '\u{205f}' | '\u{3000}' | '\u{1680}' => {
-                found("a space of another width", Some(' '))
+                found("a nonstandard space", Some(' '))
             }
             '\u{ff01}'..='\u{ff5e}' => {
                 found("a wide character", char::from_u32(u32::from(is) - 0xff01 + u32::from('!')))

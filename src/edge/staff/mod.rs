@@ -94,7 +94,7 @@ pub fn join_act(who: &Who, shared: &ApiState, r#as: &str, audience: Option<&str>
     let (role, needs) = match r#as {
         "agent" => (Role::Agent, StaffRole::Agent),
         "supervisor" => (Role::Supervisor, StaffRole::Supervisor),
-        _ => return Err(Problem::malformed("as", "`as` is one of agent, supervisor")),
+        _ => return Err(Problem::malformed("as", "`as` must be one of agent, supervisor")),
     };
     let audience = acts::audience(None, audience)?;
     let silent = audience == Audience::Supervisors;

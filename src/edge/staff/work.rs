@@ -83,7 +83,7 @@ pub async fn turn(
     Body(body): Body<bodies::BotTurn>,
 ) -> Result {
     writer(&caller)?;
-    let wants = || Problem::malformed("turn", "is none: it is the `webhook-id` of what was asked");
+    let wants = || Problem::malformed("turn", "`turn` must be the `webhook-id` of the original request.");
     let (session, party, seq) = turn_of(&asked).ok_or_else(wants)?;
     let id = key.id(&shared, None)?;
     let (acts, done) = body.acts()?;

@@ -73,12 +73,12 @@ fn needed(settings: &Settings) -> u64 {
 impl fmt::Display for Files {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.may {
-            None => f.write_str("any number of files")?,
-            Some(may) => write!(f, "{may} files")?,
+            None => f.write_str("there is no limit on open files")?,
+            Some(may) => write!(f, "the limit is {may} files")?,
         }
-        write!(f, " may be open; {} are needed at full load", self.needed)?;
+        write!(f, "; {} are needed at full load", self.needed)?;
         if !self.suffice() {
-            f.write_str(": fewer connections are taken")?;
+            f.write_str(": accepting fewer connections")?;
         }
         Ok(())
     }
@@ -98,7 +98,7 @@ mod tests {
         assert_eq!((public, staff, ops), (512, 128, 128));
         assert_eq!(
             few.to_string(),
-            "1024 files may be open; 25712 are needed at full load: fewer connections are taken"
+            "the limit is 1024 files; 25712 are needed at full load: accepting fewer connections"
         );
         Files { may: Some(3), needed: 1 << 40 }.fit(&mut settings);
         assert!(settings.listen.all().iter().all(|(_, door)| door.connections >= 1));

@@ -28,7 +28,7 @@ pub enum TlsError {
         problem: String,
     },
     /// The two do not fit together.
-    #[error("certificate and key do not work together: {0}")]
+    #[error("the certificate and key cannot be used together: {0}")]
     Pair(#[from] rustls::Error),
     /// What certificates of nodes shall be issued for is no name.
     #[error("tls_name: {0}")]
@@ -118,7 +118,7 @@ fn certificates(file: &Path) -> Result<Vec<CertificateDer<'static>>, TlsError> {
     let all: Vec<CertificateDer<'static>> = CertificateDer::pem_file_iter(file)
         .and_then(Iterator::collect)
         .map_err(|error| problem(file, &error))?;
-    if all.is_empty() { Err(problem(file, &"holds no certificate")) } else { Ok(all) }
+    if all.is_empty() { Err(problem(file, &"contains no certificate")) } else { Ok(all) }
 }
 
 type Pair = (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>);
