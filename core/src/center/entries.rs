@@ -133,7 +133,7 @@ fn of_service(service: &Service) -> Entry {
     if !service.fields.is_empty() {
         entry.push(("fields", form(&service.fields)));
     }
-    entry.extend(service.greeting.iter().map(|greeting| ("greeting", text(greeting))));
+    entry.extend(service.greeting.iter().map(|greeting| ("greeting", label(greeting))));
     entry.extend(service.hours.iter().map(|hours| ("hours", text(hours))));
     entry.extend(service.flow.iter().map(|flow| ("flow", text(flow))));
     let at_closing =
@@ -172,15 +172,16 @@ fn of_timers(timers: &Timers) -> Entry {
 fn of_texts(texts: &Texts) -> Entry {
     let usual = Texts::default();
     let mut entry = vec![
-        ("texts.closed", text(&texts.closed)),
-        ("texts.full", text(&texts.full)),
-        ("texts.nobody", text(&texts.nobody)),
-        ("texts.waited", text(&texts.waited)),
-        ("texts.idle", text(&texts.idle)),
+        ("texts.closed", label(&texts.closed)),
+        ("texts.full", label(&texts.full)),
+        ("texts.nobody", label(&texts.nobody)),
+        ("texts.waited", label(&texts.waited)),
+        ("texts.idle", label(&texts.idle)),
     ];
     let later =
         [("texts.again", &texts.again, usual.again), ("texts.closing", &texts.closing, usual.closing)];
-    entry.extend(later.into_iter().filter(|(_, is, usual)| *is != usual).map(|(key, is, _)| (key, text(is))));
+    entry
+        .extend(later.into_iter().filter(|(_, is, usual)| *is != usual).map(|(key, is, _)| (key, label(is))));
     entry
 }
 

@@ -15,12 +15,12 @@ use super::problem::{Origin, Problem};
 use super::refer::{self, Kind, Reference};
 use super::service::files::files;
 use super::service::gms;
-use super::service::{masks, timers};
+use super::service::{masks, texts, timers};
 use super::sign_in::{EMAIL_VERIFIED, is_sign_in_name};
 use super::written::{is_agent, is_name, no_name, syntax};
 use super::{
     Agent, ApiKey, AtClosing, Center, Group, Monitoring, Passwords, Queue, Rate, Service, SignIn, StaffRole,
-    Texts, Unit,
+    Unit,
 };
 use crate::limits;
 use crate::words::AgentId;
@@ -85,7 +85,8 @@ pub fn read(sources: &[Source<'_>], origin: Origin) -> Result<Parsed, Vec<Proble
         problems.extend(reading.problems);
     }
     for (name, steps) in all.flows {
-        problems.extend(flow::check(&steps));
+        problems.extend(super::flow::check::errors(&steps));
+        parsed.warnings.extend(super::flow::check::warnings(&steps, &all.center));
         let steps = steps.into_iter().map(|placed| placed.step).collect();
         all.center.flows.insert(name, Flow { steps });
     }
@@ -260,7 +261,7 @@ impl Whole {
             title: title(fields),
             unit: self.refer(Kind::Unit, unit).unwrap_or_default(),
             queue: self.refer(Kind::Queue, queue).unwrap_or_default(),
-            greeting: fields.text("greeting", limits::SAID_MAX).map(|(text, _)| text),
+            greeting: texts::read_one(fields, "greeting"),
             hours: self.refer(Kind::Hours, hours),
             flow: self.refer(Kind::Flow, flow),
             at_closing: fields.choice("at_closing", &AT_CLOSING).unwrap_or_default(),
@@ -269,7 +270,7 @@ impl Whole {
             bot_masks: masks::named(fields, "bot_masks").map(|names| self.refer_all(Kind::Mask, names)),
             anonymous: fields.flag("anonymous", true),
             timers: fields.table("timers", timers::read).unwrap_or_default(),
-            texts: fields.table("texts", texts).unwrap_or_default(),
+            texts: fields.table("texts", texts::read).unwrap_or_default(),
             rate: fields.table("limits", rate).unwrap_or_default(),
             identity_key: fields.text("identity_key", limits::SAID_MAX).map(|(text, _)| text),
             fields: form(fields),
@@ -463,19 +464,5 @@ fn rate(fields: &mut Fields<'_, '_, '_>) -> Rate {
     Rate {
         events_per_second: read("events_per_second", usual.events_per_second),
         burst: read("burst", usual.burst),
-    }
-}
-
-fn texts(fields: &mut Fields<'_, '_, '_>) -> Texts {
-    let usual = Texts::default();
-    let mut read = |key, otherwise| fields.text(key, limits::SAID_MAX).map_or(otherwise, |(text, _)| text);
-    Texts {
-        closed: read("closed", usual.closed),
-        full: read("full", usual.full),
-        nobody: read("nobody", usual.nobody),
-        waited: read("waited", usual.waited),
-        idle: read("idle", usual.idle),
-        again: read("again", usual.again),
-        closing: read("closing", usual.closing),
     }
 }

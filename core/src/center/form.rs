@@ -55,12 +55,19 @@ pub const FIELD_KINDS: [(&str, FieldKind); 5] = [
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Label(pub BTreeMap<String, String>);
 
+impl From<&str> for Label {
+    /// One text for all languages.
+    fn from(text: &str) -> Self {
+        Self(BTreeMap::from([(String::new(), text.to_owned())]))
+    }
+}
+
 impl Label {
     /// The text for whoever reads these languages (`de-AT`, `en`), the most wanted first; else the one for everybody, English, or the first.
     #[must_use]
     pub fn text<'a>(&self, languages: impl IntoIterator<Item = &'a str>) -> &str {
         let of = |language: &str| {
-            let language = language.to_ascii_lowercase();
+            let language = language.to_ascii_lowercase().replace('_', "-");
             let general = language.split('-').next().unwrap_or_default();
             self.0.get(&language).or_else(|| self.0.get(general)).filter(|_| !general.is_empty())
         };

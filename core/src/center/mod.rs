@@ -25,6 +25,7 @@ pub use form::{FIELD_KINDS, FieldKind, FormField, Label};
 pub use problem::{Origin, Problem};
 pub use service::files::{FileRefusal, Files, FilesSent, Scan};
 pub use service::gms::{Gms, Repeats, Upstream};
+pub use service::texts::{ServiceText, Texts};
 pub use sign_in::{Group, Passwords, Person, SignIn};
 pub use written::{
     nesting::check_nesting, read_duration, read_size, syntax::explain, write_duration, write_size,
@@ -119,7 +120,7 @@ pub struct Service {
     /// Where its interactions wait.
     pub queue: String,
     /// Said by the flow at the start; `None` says nothing.
-    pub greeting: Option<String>,
+    pub greeting: Option<Label>,
     /// Opening hours by name; `None` is always open.
     pub hours: Option<String>,
     /// Its flow by name; `None` is the one that every service has.
@@ -213,41 +214,6 @@ pub struct Rate {
 impl Default for Rate {
     fn default() -> Self {
         Self { events_per_second: limits::PARTY_EVENTS_PER_SECOND, burst: limits::PARTY_EVENTS_BURST }
-    }
-}
-
-/// What the flow tells the customer.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Texts {
-    /// Outside opening hours.
-    pub closed: String,
-    /// The queue is full.
-    pub full: String,
-    /// Nobody is signed in.
-    pub nobody: String,
-    /// The longest wait is over.
-    pub waited: String,
-    /// Before an idle close.
-    pub idle: String,
-    /// The agent has gone: in line again, in the old place.
-    pub again: String,
-    /// To those in line when the service closes and serves them all the same.
-    pub closing: String,
-}
-
-impl Default for Texts {
-    fn default() -> Self {
-        Self {
-            closed: "We are closed at the moment. Please come back during our opening hours.".into(),
-            full: "All lines are busy and the queue is full. Please try again later.".into(),
-            nobody: "No agent is signed in at the moment. You are in line and will be served when one is."
-                .into(),
-            waited: "We are sorry: no agent became free in time. Please try again later.".into(),
-            idle: "Are you still there? This chat will be closed soon unless someone writes.".into(),
-            again: "Your agent had to go. You have kept your place in line, and the next free agent will be with you."
-                .into(),
-            closing: "We are closing now. You keep your place in line and will still be served.".into(),
-        }
     }
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
+use super::flow::templates::Budget;
 use crate::limits;
 
 /// One mistake.
@@ -67,6 +68,8 @@ pub(super) struct Reading<'a> {
     line_ends: Vec<usize>,
     pub(super) problems: Vec<Problem>,
     pub(super) warnings: Vec<Problem>,
+    /// Bounds the trial runs of all templates in the file.
+    pub(super) template_budget: Budget,
     /// The first key that a level-2 release would reject or misread.
     pub(super) level_3_key: Option<String>,
     /// What to write in the place of values so that every release reads them: by where they begin, with where they end.
@@ -84,6 +87,7 @@ impl<'a> Reading<'a> {
             line_ends: indexed.filter(|(_, byte)| *byte == b'\n').map(|(offset, _)| offset).collect(),
             problems: Vec::new(),
             warnings: Vec::new(),
+            template_budget: Budget::default(),
             level_3_key: None,
             plain: BTreeMap::new(),
         }

@@ -9,7 +9,7 @@ mod built_in;
 #[cfg(test)]
 mod tests;
 
-use crate::center::{AtClosing, Queue, Service};
+use crate::center::{AtClosing, Queue, Service, ServiceText};
 
 /// Where the flow stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,7 +70,7 @@ pub enum Command<'a> {
     /// Leave the step with a result.
     Done(&'static str),
     /// Tell the customer.
-    Say(&'a str),
+    Say(ServiceText),
     /// Wait for an agent.
     Queue {
         /// In which queue.
@@ -81,7 +81,7 @@ pub enum Command<'a> {
     /// End the chat.
     Close,
     /// Say so, and end the chat.
-    LetGo(&'a str),
+    LetGo(ServiceText),
     /// End the interaction.
     Stop,
 }
@@ -129,28 +129,26 @@ fn online<'a>(
 }
 
 fn greet<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Command<'a> {
-    let greeting = world.service.greeting.as_deref();
     if !world.open && !facts.served {
-        return say_once(at, Some(&world.service.texts.closed)).unwrap_or(Command::Close);
+        return say_once(at, ServiceText::Closed, world).unwrap_or(Command::Close);
     }
-    say_once(at, greeting).unwrap_or(Command::Done("greeted"))
+    say_once(at, ServiceText::Greeting, world).unwrap_or(Command::Done("greeted"))
 }
 
 fn queue<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Option<Command<'a>> {
-    let texts = &world.service.texts;
     if facts.served || facts.assigned {
         return Some(Command::Done("served"));
     }
     if world.gone && !facts.offered {
-        return Some(Command::LetGo(&texts.closed));
+        return Some(Command::LetGo(ServiceText::Closed));
     }
     if !world.open && (facts.queued || facts.resumed) {
         match world.service.at_closing {
             // Whoever is asked may still say yes.
             AtClosing::Close if facts.offered => return None,
-            AtClosing::Close => return Some(Command::LetGo(&texts.closed)),
-            AtClosing::Serve if facts.queued && !facts.told && !texts.closing.trim().is_empty() => {
-                return Some(Command::Say(&texts.closing));
+            AtClosing::Close => return Some(Command::LetGo(ServiceText::Closed)),
+            AtClosing::Serve if facts.queued && !facts.told && has_text(ServiceText::Closing, world) => {
+                return Some(Command::Say(ServiceText::Closing));
             }
             AtClosing::Serve => {}
         }
@@ -159,12 +157,12 @@ fn queue<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Option<Command<'a>>
         return None;
     }
     if !facts.resumed && world.waiting >= world.queue.limit {
-        return Some(say_once(at, Some(&texts.full)).unwrap_or(Command::Close));
+        return Some(say_once(at, ServiceText::Full, world).unwrap_or(Command::Close));
     }
     let enter = Command::Queue { queue: &world.service.queue, priority: world.queue.priority };
     let told = match (world.staffed, facts.resumed) {
-        (false, _) => say_once(at, Some(&texts.nobody)),
-        (true, true) => say_once(at, Some(&texts.again)),
+        (false, _) => say_once(at, ServiceText::Nobody, world),
+        (true, true) => say_once(at, ServiceText::Again, world),
         (true, false) => None,
     };
     Some(told.unwrap_or(enter))
@@ -183,6 +181,10 @@ fn offline(at: Option<At<'_>>, kind: Option<Kind>, facts: Facts) -> Option<Comma
     }
 }
 
-fn say_once<'a>(at: At<'_>, text: Option<&'a str>) -> Option<Command<'a>> {
-    text.filter(|text| !at.said && !text.trim().is_empty()).map(Command::Say)
+fn say_once<'a>(at: At<'_>, text: ServiceText, world: &World<'_>) -> Option<Command<'a>> {
+    (!at.said && has_text(text, world)).then_some(Command::Say(text))
+}
+
+fn has_text(text: ServiceText, world: &World<'_>) -> bool {
+    world.service.text(text).is_some_and(|label| !label.text([]).trim().is_empty())
 }

@@ -56,7 +56,10 @@ fn greets_once_and_queues() {
         |_| {},
         |world| {
             assert_eq!(next(None, HERE, world), Some(Command::Begin("greet")));
-            assert_eq!(next(at("greet", true, false), HERE, world), Some(Command::Say("Welcome")));
+            assert_eq!(
+                next(at("greet", true, false), HERE, world),
+                Some(Command::Say(ServiceText::Greeting))
+            );
             assert_eq!(next(at("greet", true, true), HERE, world), Some(Command::Done("greeted")));
             assert_eq!(next(at("greet", false, false), HERE, world), Some(Command::Begin("queue")));
             let enter = Command::Queue { queue: "support", priority: 3 };
@@ -87,7 +90,7 @@ fn says_closed_and_closes() {
         &queue,
         |world| world.open = false,
         |world| {
-            let closed = &service.texts.closed;
+            let closed = ServiceText::Closed;
             assert_eq!(next(at("greet", true, false), HERE, world), Some(Command::Say(closed)));
             assert_eq!(next(at("greet", true, true), HERE, world), Some(Command::Close));
         },
@@ -102,10 +105,10 @@ fn says_full_and_closes_but_never_turns_away_who_has_waited() {
         &queue,
         |world| world.waiting = 2,
         |world| {
-            assert_eq!(next(at("queue", true, false), HERE, world), Some(Command::Say(&service.texts.full)));
+            assert_eq!(next(at("queue", true, false), HERE, world), Some(Command::Say(ServiceText::Full)));
             assert_eq!(next(at("queue", true, true), HERE, world), Some(Command::Close));
             let back = Facts { resumed: true, ..HERE };
-            let again = Some(Command::Say(&service.texts.again));
+            let again = Some(Command::Say(ServiceText::Again));
             assert_eq!(next(at("queue", true, false), back, world), again);
             assert!(matches!(next(at("queue", true, true), back, world), Some(Command::Queue { .. })));
         },
@@ -120,10 +123,7 @@ fn says_nobody_and_queues_all_the_same() {
         &queue,
         |world| world.staffed = false,
         |world| {
-            assert_eq!(
-                next(at("queue", true, false), HERE, world),
-                Some(Command::Say(&service.texts.nobody))
-            );
+            assert_eq!(next(at("queue", true, false), HERE, world), Some(Command::Say(ServiceText::Nobody)));
             assert!(matches!(next(at("queue", true, true), HERE, world), Some(Command::Queue { .. })));
         },
     );

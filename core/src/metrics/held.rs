@@ -60,6 +60,8 @@ pub struct Shard {
     pub outside_seconds: HistogramVec,
     /// Steps that were entered, by flow and name.
     pub flow_steps: IntCounterVec,
+    /// Templates that failed at run time, by source.
+    pub template_failures: IntCounterVec,
     /// Shards whose workers run here.
     pub shards_owned: IntGauge,
     /// Incarnations that ended, by why.
@@ -187,6 +189,10 @@ impl Edge {
 
 impl Shard {
     pub(super) fn register(registry: &Registry) -> Self {
+        let template_failures = counters(registry, table::TEMPLATE_FAILURES);
+        for source in ["flow", "response"] {
+            template_failures.with_label_values(&[source]);
+        }
         let lives_ended = counters(registry, table::LIVES_ENDED);
         for why in ["cut", "deposed", "fenced", "failed", "stopped"] {
             lives_ended.with_label_values(&[why]);
@@ -211,6 +217,7 @@ impl Shard {
             queue_wait: histograms(registry, table::QUEUE_WAIT),
             outside_seconds: histograms(registry, table::OUTSIDE_SECONDS),
             flow_steps: counters(registry, table::FLOW_STEPS),
+            template_failures,
             shards_owned: gauge(registry, table::SHARDS_OWNED),
             lives_ended,
         }

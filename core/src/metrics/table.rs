@@ -145,6 +145,8 @@ metrics! {
          for email) and result: ok, refused, timeout.";
     FLOW_STEPS = Counter "holdfast_flow_steps_total" ["flow", "step"] "steps"
         "Steps entered in custom flows.";
+    TEMPLATE_FAILURES = Counter "holdfast_template_failures_total" ["source"] "failures"
+        "Templates and conditions that failed at run time, by source: flow (including service texts), response.";
     OFFERS = Counter "holdfast_offers_total" ["outcome"] "offers"
         "Offers to agents by outcome: accepted, declined, expired, withdrawn.";
     TIMERS_FIRED = Counter "holdfast_timers_fired_total" [] "timers"

@@ -97,6 +97,7 @@ impl Session {
                     nick,
                     request,
                     bot,
+                    repeats: 0,
                 }))
             }
             StepState::Done(result) => before.and_then(|at| at.own).map(|own| {
@@ -215,6 +216,9 @@ impl Session {
         if !flow {
             self.stir(event);
         } else if let Some(at) = &mut self.flow {
+            if let Some(own) = at.own.as_mut().filter(|_| at.said && self.idle_closes.is_none()) {
+                own.repeats = own.repeats.saturating_add(1);
+            }
             (at.said, at.said_at) = (true, event.at);
         }
     }

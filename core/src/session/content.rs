@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::limits;
 use crate::session::Refusal;
+use crate::words::matching::{Match, match_choice};
 use crate::words::{Seq, Time};
 
 /// The level of what is stored that messages have it from; below it their text says the same.
@@ -332,14 +333,19 @@ impl Question {
     /// What is meant by somebody who writes instead of pressing: the words of a choice, or its number in the list.
     #[must_use]
     pub fn understand(&self, text: &str) -> Option<Answer> {
-        let said = text.trim().trim_end_matches(['.', '!', ')']).to_lowercase();
-        let mut by_words = self.choices.iter().filter(|(_, title)| title.trim().to_lowercase() == said);
-        // A title that is a number is meant before a place; of two choices with the same words neither is meant for certain.
-        let (id, _) = match (by_words.next(), by_words.next()) {
-            (Some(one), None) => one,
-            (None, _) => self.choices.get(said.parse::<usize>().ok()?.checked_sub(1)?)?,
-            (Some(_), Some(_)) => return None,
+        let titles: Vec<&str> = self.choices.iter().map(|(_, title)| title.as_str()).collect();
+        // A title that is a number takes precedence over a position in the list.
+        let at = match match_choice(text, &titles) {
+            Match::One(at) => at,
+            Match::Ambiguous => return None,
+            Match::None => {
+                let numbers: Vec<String> = (1..=titles.len()).map(|number| number.to_string()).collect();
+                let numbers: Vec<&str> = numbers.iter().map(String::as_str).collect();
+                let Match::One(at) = match_choice(text, &numbers) else { return None };
+                at
+            }
         };
+        let (id, _) = self.choices.get(at)?;
         Some(Answer { to: self.seq, picked: vec![id.clone()], values: Vec::new() })
     }
 }

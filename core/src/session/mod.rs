@@ -35,7 +35,7 @@ mod view;
 
 pub use effects::{Asked, Effect, Want};
 pub use masked::Hidden;
-pub use outcome::{Decision, Draft, Ephemeral, Queues, Receipt, Rules};
+pub use outcome::{Decision, Draft, Ephemeral, Queues, Receipt, Rules, TemplateFailure};
 pub use presence::Presence;
 pub use refusal::Refusal;
 pub(crate) use state::{

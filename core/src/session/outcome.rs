@@ -1,5 +1,6 @@
 //! What a decision rests on and what comes of it. Never decides.
 
+use crate::center::flow::templates::TemplateError;
 use crate::center::{Center, Queue, Service};
 use crate::masking::Masks;
 use crate::session::Hidden;
@@ -130,4 +131,15 @@ pub struct Decision {
     pub receipt: Receipt,
     /// In how many places the input was masked.
     pub masked: u32,
+    /// Templates that failed, for the log and the metric.
+    pub template_failures: Vec<TemplateFailure>,
+}
+
+/// A template that could not be rendered. Holds no customer data.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TemplateFailure {
+    /// Where it is configured, such as `flow.shop.hello` or `service.shop.greeting`.
+    pub template: String,
+    /// Why it failed.
+    pub error: TemplateError,
 }

@@ -13,6 +13,8 @@ use crate::words::{Audience, PartyId, Time};
 #[derive(Clone, Debug, Default)]
 pub struct Presence {
     opened: Time,
+    /// When a person whom the customer sees last typed.
+    pub(crate) typed_at: Option<Time>,
     parties: BTreeMap<PartyId, Traces>,
 }
 
@@ -39,6 +41,7 @@ impl Presence {
     /// The session's time was moved: what is known of people moves with it.
     pub fn moved(&mut self, millis: i64) {
         self.opened = self.opened.moved(millis);
+        self.typed_at = self.typed_at.map(|at| at.moved(millis));
         for traces in self.parties.values_mut() {
             traces.seen = traces.seen.moved(millis);
             traces.events = traces.events.saturating_add_signed(millis.saturating_mul(1_000));

@@ -166,6 +166,8 @@ pub(crate) struct OwnStep {
     /// What is asked of a system outside.
     pub(crate) request: BTreeMap<String, String>,
     pub(crate) bot: Option<BotAt>,
+    /// How often the flow has sent another message in this step, apart from idle alerts.
+    pub(crate) repeats: u32,
 }
 
 /// A bot that talks in a step.

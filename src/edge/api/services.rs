@@ -32,7 +32,7 @@ pub struct ServiceShown<'a> {
     #[schema(value_type = Option<String>)]
     opens_at: Option<Moment>,
     /// What the service says first.
-    greeting: Option<&'a str>,
+    greeting: Option<String>,
     /// Whether only customers with a signed identity may come.
     identity: bool,
 }
@@ -76,7 +76,7 @@ pub async fn show(
         fields: service.fields.iter().map(|field| shown(field, &languages)).collect(),
         open,
         opens_at: hours.filter(|_| !open).and_then(|hours| hours.next_open(now)).map(Moment),
-        greeting: service.greeting.as_deref(),
+        greeting: service.public_greeting(&languages),
         identity: !service.anonymous,
     };
     Ok(Json(shown).into_response())

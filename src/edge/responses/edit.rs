@@ -8,18 +8,18 @@ use utoipa::ToSchema;
 
 use super::Response;
 
-/// What of a response can be changed without its file.
+/// The fields of a response that can be edited one by one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Wording {
-    /// What one types to find it first.
+    /// The abbreviation that finds it first.
     pub shortcut: Option<String>,
-    /// Where it stands among others, as in `orders/refunds`.
+    /// Its category, such as `orders/refunds`.
     pub category: Option<String>,
-    /// Whose it is; empty for everybody's.
+    /// The units that may use it; empty for all.
     #[serde(default)]
     pub units: Vec<String>,
-    /// A template by language; under the empty name, one for all.
+    /// A template by language; the empty key holds the default.
     pub text: BTreeMap<String, String>,
 }
 

@@ -1,22 +1,27 @@
-//! Finds responses by what somebody types: the shortcut first, then names, then words.
+//! Searches responses and renders the matches: by shortcut first, then by name, category and text.
 
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{Known, Response, Responses};
+use crate::center::flow::templates::{Budget, TemplateError};
 use crate::edge::wire::content::ContentJson;
+use crate::words::matching::search_key;
 use crate::words::typed::fold;
 
-/// A response as one answers with it.
+/// A listing ends once its texts have this many bytes.
+const LISTING_BYTES_MAX: usize = 2 * 1024 * 1024;
+
+/// A response, ready to send.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = StandardResponse)]
 pub struct Found {
     /// Its name.
     pub name: String,
-    /// What one types to find it first.
+    /// The abbreviation that finds it first.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub shortcut: Option<String>,
-    /// Where it stands among others.
+    /// Its category, such as `orders/refunds`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,
     /// The text, filled in, in the customer's language.
@@ -29,46 +34,80 @@ pub struct Found {
     pub file: Option<String>,
 }
 
-/// The responses that the typed words fit, the best first; all of them when nothing was typed yet.
+/// The result of a search.
+#[derive(Debug, Default)]
+pub struct Listing {
+    /// Best match first.
+    pub found: Vec<Found>,
+    /// The responses that failed to render. They are listed as written, so that the agent notices.
+    pub failures: Vec<(String, TemplateError)>,
+}
+
+/// The responses that match a query; all of them if it is empty. Rendering shares one budget.
 #[must_use]
-pub fn find(
-    responses: &Responses,
-    units: &[String],
-    typed: &str,
-    (known, most): (&Known, usize),
-) -> Vec<Found> {
-    let typed = fold(typed);
+pub fn find(responses: &Responses, units: &[String], query: &str, (known, most): (&Known, usize)) -> Listing {
+    let query = Query { literal: fold(query), key: search_key(query) };
     let own = responses.iter().filter(|(_, response)| response.is_for(units));
-    let mut fitting: Vec<_> = own
-        .filter_map(|(name, response)| Some((rank(name, response, &typed, known)?, name, response)))
+    let mut matches: Vec<_> = own
+        .filter_map(|(name, response)| Some((query.rank(name, response, known)?, name, response)))
         .collect();
-    fitting.sort_by_key(|(rank, name, _)| (*rank, *name));
-    fitting.into_iter().take(most).map(|(_, name, response)| filled(name, response, known)).collect()
+    matches.sort_by_key(|(rank, name, _)| (*rank, *name));
+    let (mut listing, mut budget, mut bytes) = (Listing::default(), Budget::default(), 0);
+    for (_, name, response) in matches.into_iter().take(most) {
+        let template = response.text.text(languages(known));
+        let text = known.render(template, &mut budget).unwrap_or_else(|error| {
+            listing.failures.push((name.clone(), error));
+            template.to_owned()
+        });
+        bytes += text.len();
+        listing.found.push(filled(name, response, template, text));
+        if bytes >= LISTING_BYTES_MAX {
+            break;
+        }
+    }
+    listing
 }
 
 fn languages(known: &Known) -> impl Iterator<Item = &str> {
     known.languages.iter().map(String::as_str)
 }
 
-/// How well it fits; smaller is better.
-fn rank(name: &str, response: &Response, typed: &str, known: &Known) -> Option<u8> {
-    let (name, shortcut) = (fold(name), response.shortcut.as_deref().map(fold).unwrap_or_default());
-    let words = [name.as_str(), response.category.as_deref().unwrap_or_default()].join("/");
-    let begins =
-        |text: &str| fold(text).split(|c: char| !c.is_alphanumeric()).any(|word| word.starts_with(typed));
-    let fits = [
-        !shortcut.is_empty() && shortcut == typed,
-        !shortcut.is_empty() && shortcut.starts_with(typed),
-        name.starts_with(typed),
-        begins(&words),
-        begins(response.text.text(languages(known)))
-            || fold(response.text.text(languages(known))).contains(typed),
-    ];
-    fits.iter().position(|fits| *fits).and_then(|place| u8::try_from(place).ok())
+struct Query {
+    /// With its punctuation and emoji, which a shortcut may consist of.
+    literal: String,
+    /// Its words, as [`search_key`] makes them.
+    key: String,
 }
 
-fn filled(name: &str, response: &Response, known: &Known) -> Found {
-    let template = response.text.text(languages(known));
+impl Query {
+    /// How well a response matches; smaller is better.
+    fn rank(&self, name: &str, response: &Response, known: &Known) -> Option<usize> {
+        let shortcut = response.shortcut.as_deref().unwrap_or_default();
+        let (category, text) =
+            (response.category.as_deref().unwrap_or_default(), response.text.text(languages(known)));
+        let by_key = |text: &str, fits: fn(&str, &str) -> bool| {
+            !self.key.is_empty() && fits(&search_key(text), &self.key)
+        };
+        let starts: fn(&str, &str) -> bool = |text, key| text.starts_with(key);
+        let word_starts: fn(&str, &str) -> bool = |text, key| format!(" {text}").contains(&format!(" {key}"));
+        let contains: fn(&str, &str) -> bool = |text, key| text.contains(key);
+        let tests: [&dyn Fn() -> bool; 7] = [
+            &|| !shortcut.is_empty() && fold(shortcut) == self.literal,
+            &|| by_key(shortcut, |text, key| text == key),
+            &|| {
+                !shortcut.is_empty()
+                    && (fold(shortcut).starts_with(&self.literal) || by_key(shortcut, starts))
+            },
+            &|| fold(name).starts_with(&self.literal) || by_key(name, starts),
+            &|| by_key(&format!("{name} {category}"), word_starts),
+            &|| by_key(text, contains),
+            &|| self.key.is_empty() && fold(text).contains(&self.literal),
+        ];
+        tests.iter().position(|test| test())
+    }
+}
+
+fn filled(name: &str, response: &Response, template: &str, text: String) -> Found {
     // The content of the language that the text has.
     let language = response.text.0.iter().find(|(_, text)| *text == template).map(|(language, _)| language);
     let content = language.and_then(|language| response.content.get(language));
@@ -77,7 +116,7 @@ fn filled(name: &str, response: &Response, known: &Known) -> Found {
         name: name.to_owned(),
         shortcut: response.shortcut.clone(),
         category: response.category.clone(),
-        text: known.text(template),
+        text,
         content: content.map(ContentJson::from),
         file: response.file.as_ref().map(|(name, _)| name.clone()),
     }

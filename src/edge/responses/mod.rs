@@ -1,23 +1,28 @@
-//! Standard responses: texts that agents answer with, filled in for the conversation, in the customer's language. One text in TOML, in versions of
-//! its own. Reads it, finds in it and fills it in; never stores it and never says anything.
+//! Standard responses: prepared texts that agents send, rendered for the session in the customer's language.
+//! They are one versioned TOML document. This module parses, searches and renders it, and never stores it.
 
 mod edit;
 mod fill;
 mod find;
 mod read;
+mod scope;
 #[cfg(test)]
 mod tests;
 
 pub use edit::{Wording, edit};
 pub use fill::Known;
-pub use find::{Found, find};
-pub use read::{read, with_files};
+pub use find::{Found, Listing, find};
+pub use read::{read, read_change, read_stored, with_files};
+pub use scope::{visible_text, with_hidden};
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use arc_swap::ArcSwap;
+use parking_lot::Mutex;
 
 use crate::center::Label;
+use crate::center::flow::templates::TemplateError;
 use crate::files::library::LibraryId;
 use crate::session::content::Content;
 use crate::shard::api::Document;
@@ -56,27 +61,47 @@ impl Response {
     }
 }
 
-/// The version in force, read once.
+/// Advice about a change that is applied all the same. `old` and `new` count the responses.
+#[must_use]
+pub fn removal_warning(old: usize, new: usize) -> Option<String> {
+    let warning = || format!("the file has no responses, so all {old} existing responses were removed");
+    (new == 0 && old > 0).then(warning)
+}
+
+/// The active version, parsed once.
 #[derive(Debug, Default)]
-pub struct Latest(ArcSwap<(u64, Responses)>);
+pub struct Latest {
+    parsed: ArcSwap<(u64, Responses)>,
+    /// Responses of this version whose failure has been logged. The desk lists them on every keystroke.
+    logged: Mutex<BTreeSet<String>>,
+}
 
 impl Latest {
-    /// The responses of a document. One that cannot be read was written by a later release: then those before it stay.
-    pub fn of(&self, document: &Document) -> std::sync::Arc<(u64, Responses)> {
-        let known = self.0.load_full();
+    /// The responses of a document. If a later release wrote it and it does not parse, the previous ones stay.
+    pub fn of(&self, document: &Document) -> Arc<(u64, Responses)> {
+        let known = self.parsed.load_full();
         if known.0 == document.version {
             return known;
         }
-        let responses = read("responses", &document.text).unwrap_or_else(|findings| {
+        let responses = read_stored(&document.text).unwrap_or_else(|findings| {
             tracing::warn!(
                 version = document.version,
                 count = findings.len(),
-                "these standard responses cannot be read"
+                "cannot parse the stored standard responses; the previous version stays active"
             );
             known.1.clone()
         });
-        let new = std::sync::Arc::new((document.version, responses));
-        self.0.store(new.clone());
+        let new = Arc::new((document.version, responses));
+        self.parsed.store(new.clone());
+        self.logged.lock().clear();
         new
+    }
+
+    /// Counts a response that failed to render, and logs it once for each version.
+    pub fn report_failure(&self, name: &str, error: &TemplateError) {
+        crate::metrics::shard().template_failures.with_label_values(&["response"]).inc();
+        if self.logged.lock().insert(name.to_owned()) {
+            tracing::warn!(template = format!("response.{name}"), %error, "a template failed");
+        }
     }
 }

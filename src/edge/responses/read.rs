@@ -1,11 +1,12 @@
-//! Reads the text of standard responses: every mistake with its line and what is allowed. Never opens a file.
+//! Parses the responses document and reports every mistake with its line. Never opens a file.
 
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use toml::Spanned;
 
-use super::{Response, Responses, fill};
+use super::{Response, Responses};
+use crate::center::flow::templates::{Budget, Variables, check_text};
 use crate::center::{Label, explain};
 use crate::edge::wire::content::ContentJson;
 use crate::files::library::LibraryId;
@@ -36,33 +37,60 @@ struct Entry {
 
 /// One for everybody, or one for each language.
 #[derive(Deserialize)]
-#[serde(untagged, expecting = "wants a text, or one for each language such as `text.en = \"...\"`")]
+#[serde(untagged, expecting = "must be a string, or one for each language such as `text.en = \"...\"`")]
 enum ByLanguage<T> {
     One(T),
     Each(BTreeMap<String, T>),
 }
 
-/// Reads the responses of a file.
+/// Parses a new document.
 ///
 /// # Errors
-/// All mistakes, each as a line with the file's name and the line.
+/// The mistakes, each with the file's name and the line.
 pub fn read(name: &str, text: &str) -> Result<Responses, Vec<String>> {
-    let unknown = "is not stored: `holdfast responses apply` brings it along";
-    with_files(name, text, |_, stored| stored.ok_or_else(|| unknown.to_owned()))
-        .map(|(responses, _)| responses)
+    read_change(name, text, &Responses::new())
 }
 
-/// The same where files are at hand: `find` is given the path of each, and the id that the text has for it. Answers also the text to store,
-/// whose `files` says what was found.
+/// Parses a document that replaces `old`. Unchanged templates are not checked again, so a mistake that an
+/// earlier release accepted does not block changes to other responses.
+///
+/// # Errors
+/// As [`read`].
+pub fn read_change(name: &str, text: &str, old: &Responses) -> Result<Responses, Vec<String>> {
+    read_with(name, text, Some(old), stored_file).map(|(responses, _)| responses)
+}
+
+/// Parses a stored document. Its templates are not checked: an invalid one fails safely when it is rendered.
+///
+/// # Errors
+/// As [`read`].
+pub fn read_stored(text: &str) -> Result<Responses, Vec<String>> {
+    read_with("responses", text, None, stored_file).map(|(responses, _)| responses)
+}
+
+fn stored_file(_: &str, stored: Option<LibraryId>) -> Result<LibraryId, String> {
+    stored.ok_or_else(|| "is not stored; upload it with `holdfast responses apply`".to_owned())
+}
+
+/// Parses a new document whose files are at hand. `find` gets each path, and the id that the document has for
+/// it. Also returns the text to store, whose `files` table lists what was found.
 ///
 /// # Errors
 /// As [`read`].
 pub fn with_files(
     name: &str,
     text: &str,
+    find: impl FnMut(&str, Option<LibraryId>) -> Result<LibraryId, String>,
+) -> Result<(Responses, String), Vec<String>> {
+    read_with(name, text, Some(&Responses::new()), find)
+}
+
+fn read_with(
+    name: &str,
+    text: &str,
+    old: Option<&Responses>,
     mut find: impl FnMut(&str, Option<LibraryId>) -> Result<LibraryId, String>,
 ) -> Result<(Responses, String), Vec<String>> {
-    let at = |offset| line_of(text, offset);
     let file = parse(name, text)?;
     let (mut responses, mut findings, mut found) = (Responses::new(), Vec::new(), toml::Table::new());
     let mut attach = |path: &str| {
@@ -71,12 +99,21 @@ pub fn with_files(
         found.insert(path.to_owned(), id.to_string().into());
         Ok((path.rsplit(['/', '\\']).next().unwrap_or(path).to_owned(), id))
     };
+    let mut budget = Budget::default();
     for (key, entry) in file.response {
-        let (line, entry) = (at(entry.span().start), entry.into_inner());
+        let (start, entry) = (entry.span().start, entry.into_inner());
         let attached = entry.file.as_deref().map(&mut attach).transpose();
-        match attached.and_then(|file| response(entry, file)) {
+        let checked = attached.and_then(|file| response(entry, file)).and_then(|response| match old {
+            Some(old) => check_templates(&response, old.get(&key), &mut budget).map(|()| response),
+            None => Ok(response),
+        });
+        match checked {
             Ok(response) => drop(responses.insert(key, response)),
-            Err(why) => findings.push(format!("{name}:{line}: response.{key}: {why}")),
+            // Lines are counted only for findings, whose number is bounded.
+            Err(why) => findings.push(format!("{name}:{}: response.{key}: {why}", line_of(text, start))),
+        }
+        if findings.len() >= limits::PROBLEMS_MAX {
+            return Err(findings);
         }
     }
     let mut stored = text.to_owned();
@@ -85,14 +122,23 @@ pub fn with_files(
             stored.replace_range(span, &toml::Value::Table(found).to_string())
         }
         Some(span) => findings.push(format!(
-            "{name}:{}: `files` is written by `holdfast responses apply`: leave it out",
-            at(span.start)
+            "{name}:{}: `files` is written by `holdfast responses apply`; remove it",
+            line_of(text, span.start)
         )),
         None if found.is_empty() => {}
         None => stored.insert_str(0, &format!("files = {}\n", toml::Value::Table(found))),
     }
-    findings.truncate(limits::PROBLEMS_MAX);
     if findings.is_empty() { Ok((responses, stored)) } else { Err(findings) }
+}
+
+fn check_templates(new: &Response, old: Option<&Response>, budget: &mut Budget) -> Result<(), String> {
+    for (language, text) in &new.text.0 {
+        if old.is_none_or(|old| old.text.0.get(language) != Some(text)) {
+            check_text(text, Variables::Response, budget)
+                .map_err(|error| format!("`text{}`: {error}", dotted(language)))?;
+        }
+    }
+    Ok(())
 }
 
 fn line_of(text: &str, offset: usize) -> usize {
@@ -126,17 +172,14 @@ fn response(entry: Entry, file: Option<(String, LibraryId)>) -> Result<Response,
     let text: BTreeMap<_, _> =
         text.into_iter().map(|(language, text)| (language.to_ascii_lowercase(), text)).collect();
     if text.is_empty() || text.values().any(|text| text.trim().is_empty()) {
-        return Err("`text` is empty: it says what is answered, also where `content` is shown".to_owned());
-    }
-    for (language, text) in &text {
-        fill::check(text).map_err(|why| format!("`text{}`: {why}", dotted(language)))?;
+        return Err("`text` is empty; it is required, even with `content`".to_owned());
     }
     if entry
         .shortcut
         .as_ref()
         .is_some_and(|shortcut| shortcut.is_empty() || shortcut.contains(char::is_whitespace))
     {
-        return Err("`shortcut` is one word, such as \"ref\"".to_owned());
+        return Err("`shortcut` must be one word, such as \"ref\"".to_owned());
     }
     Ok(Response {
         shortcut: entry.shortcut,

@@ -15,7 +15,7 @@ fn known(languages: &[&str]) -> Known {
 fn the_demos_responses_are_found_by_what_one_types() {
     let responses = read("demo", DEMO).expect("the demo's responses hold together");
     let names = |typed: &str| {
-        let found = find(&responses, &[], typed, (&known(&["en"]), 20));
+        let found = find(&responses, &[], typed, (&known(&["en"]), 20)).found;
         found.into_iter().map(|found| found.name).collect::<Vec<_>>()
     };
     assert_eq!(names("ref").first().map(String::as_str), Some("refund"), "the shortcut");
@@ -30,7 +30,7 @@ fn the_demos_responses_are_found_by_what_one_types() {
 fn a_customer_reads_their_language_in_text_and_content() {
     let responses = read("demo", DEMO).expect("the demo's responses hold together");
     let titles = |languages: &[&str]| {
-        let found = find(&responses, &[], "del", (&known(languages), 1)).remove(0);
+        let found = find(&responses, &[], "del", (&known(languages), 1)).found.remove(0);
         let content = found.content.expect("a list");
         (found.text.lines().next().unwrap_or_default().to_owned(), content.items[0].title.clone())
     };
@@ -48,7 +48,7 @@ fn what_people_typed_is_never_a_template() {
     let responses = read("a", text).expect("a response");
     let mut summary = summary();
     let written =
-        |summary: &Summary| find(&responses, &[], "", (&Known::of(summary, "Ann"), 1)).remove(0).text;
+        |summary: &Summary| find(&responses, &[], "", (&Known::of(summary, "Ann"), 1)).found.remove(0).text;
     assert_eq!(written(&summary), "Dear {{ 7 * 7 }}, 4711.");
     summary.parties.clear();
     assert_eq!(written(&summary), "Dear customer, 4711.");
@@ -72,6 +72,7 @@ fn summary() -> Summary {
         position: None,
         data: BTreeMap::from([("customer.order".to_owned(), "4711".to_owned())]),
         files: crate::center::FilesSent::default(),
+        asks: false,
     }
 }
 
@@ -82,7 +83,7 @@ fn mistakes_are_named_with_their_line() {
         ("[response.a]\nshortcut = \"a\"\n", "f:1: missing field `text`"),
         ("\n[response.a]\ntext = \"{{ nick \"\n", "f:2: response.a: `text`: "),
         ("[response.a]\ntext.de = \" \"\n", "f:1: response.a: `text` is empty"),
-        ("[response.a]\ntext = \"x\"\nshortcut = \"a b\"\n", "f:1: response.a: `shortcut` is one word"),
+        ("[response.a]\ntext = \"x\"\nshortcut = \"a b\"\n", "f:1: response.a: `shortcut` must be one word"),
         (
             "[response.a]\ntext = \"x\"\ncontent = { type = \"link\", items = [{ title = \"x\", url = \"http://x\" }] }\n",
             "f:1: response.a: content: has an address that does not begin with https://",
@@ -102,7 +103,7 @@ fn mistakes_are_named_with_their_line() {
 fn one_sees_the_responses_of_ones_units() {
     let text = "[response.a]\ntext = \"x\"\nunits = [\"shop\"]\n[response.b]\ntext = \"x\"\n";
     let responses = read("f", text).expect("two responses");
-    let count = |units: &[String]| find(&responses, units, "", (&Known::default(), 20)).len();
+    let count = |units: &[String]| find(&responses, units, "", (&Known::default(), 20)).found.len();
     assert_eq!((count(&["shop".into()]), count(&["bank".into()])), (2, 1));
     assert!(
         responses["a"].is_within(&["shop".into(), "bank".into()])

@@ -185,6 +185,9 @@ pub fn summary(session: SessionId, summary: &Summary, staff: bool) -> serde_json
         "parties": parties,
         "queue": queue,
     });
+    if summary.asks {
+        out["asks"] = true.into();
+    }
     if staff {
         out["head"] = serde_json::to_value(HeadJson::new(session, &summary.head)).unwrap_or_default();
     }

@@ -9,7 +9,7 @@ use super::super::exit::Exit;
 use super::remote::{Node, RESPONSES, block_on};
 use super::{Remote, Wrong};
 use crate::center::write_size;
-use crate::edge::responses::{Responses, read, with_files};
+use crate::edge::responses::{Responses, read_stored, removal_warning, with_files};
 use crate::files::library::LibraryId;
 use crate::limits;
 use crate::words::saved;
@@ -17,13 +17,13 @@ use crate::words::saved;
 /// Subcommands of `responses`.
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Put a file in force on all nodes. To roll back, apply an older version: holdfast responses apply --version 7
+    /// Apply a file on all nodes. To roll back, apply an older version: holdfast responses apply --version 7
     Apply(Apply),
-    /// Print the responses in force, or an older version.
+    /// Print the active responses, or an older version.
     Show(Show),
-    /// Say which responses a file would add, change or remove. Exit code 1 when there are any.
+    /// List the responses that a file would add, change or remove. Exits with 1 if there are any.
     Diff(Diff),
-    /// Check a file without a node. Each finding names its line and what is allowed.
+    /// Validate a file without contacting a node.
     Check {
         /// The file
         file: PathBuf,
@@ -33,13 +33,13 @@ pub enum Command {
 /// Options of `responses apply`.
 #[derive(Debug, Args)]
 pub struct Apply {
-    /// The file: it replaces all responses
+    /// The file, which replaces all responses
     #[arg(required_unless_present = "version")]
     file: Option<PathBuf>,
     /// Apply this older version again instead of a file
     #[arg(long, value_name = "N", conflicts_with = "file")]
     version: Option<u64>,
-    /// Refuse unless this version is in force [default: the one in force now]
+    /// Fail unless this version is active [default: the active version]
     #[arg(long, value_name = "N")]
     base: Option<u64>,
     /// The node to ask.
@@ -50,7 +50,7 @@ pub struct Apply {
 /// Options of `responses show`.
 #[derive(Debug, Args)]
 pub struct Show {
-    /// An older version [default: the one in force]
+    /// An older version [default: the active version]
     #[arg(long, value_name = "N")]
     version: Option<u64>,
     /// The node to ask.
@@ -76,6 +76,9 @@ pub fn run(command: &Command) -> anyhow::Result<Exit> {
         Command::Diff(options) => diff(options),
         Command::Check { file } => {
             let responses = file_of(file)?.responses;
+            if responses.is_empty() {
+                eprintln!("warning: the file has no responses; applying it removes all existing responses");
+            }
             println!("{} standard responses, no findings", responses.len());
             Ok(Exit::Stopped)
         }
@@ -99,7 +102,7 @@ fn file_of(file: &Path) -> anyhow::Result<Local> {
         let path = PathBuf::from(path.replace('\\', "/"));
         // Supervisors write into this text, too: they must not name what else lies on an admin's machine.
         if !path.components().all(|part| matches!(part, Component::Normal(_) | Component::CurDir)) {
-            return Err(format!("lies elsewhere: put it into the folder of {name}, or below"));
+            return Err(format!("must be in the directory of {name} or below it"));
         }
         let path = file.with_file_name(path);
         // What `show` has printed can be applied where the files are not.
@@ -119,7 +122,7 @@ fn attachment(path: &Path) -> Result<Vec<u8>, String> {
     let bytes = path.metadata().map_err(unread)?.len();
     if !(1..=limits::STORED_FILE_BYTES).contains(&bytes) {
         return Err(format!(
-            "has {bytes} bytes: it may have 1 byte to {}",
+            "has {bytes} bytes; the size must be from 1 byte to {}",
             write_size(limits::STORED_FILE_BYTES)
         ));
     }
@@ -130,7 +133,7 @@ fn apply(options: &Apply) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let local = options.file.as_deref().map(file_of).transpose()?;
     block_on(async {
-        let (current, _) = node.fetch(RESPONSES, None).await?;
+        let (current, old) = node.fetch(RESPONSES, None).await?;
         for path in local.iter().flat_map(|local| &local.files) {
             eprintln!("storing {}", path.display());
             node.store_file(attachment(path).map_err(Wrong)?).await?;
@@ -139,8 +142,13 @@ fn apply(options: &Apply) -> anyhow::Result<Exit> {
             Some(local) => local.text,
             None => node.fetch(RESPONSES, options.version).await?.1,
         };
+        let count = |text: &str| read_stored(text).map(|responses| responses.len()).ok();
+        let warning = count(&old).zip(count(&text)).and_then(|(old, new)| removal_warning(old, new));
         let version = node.apply(RESPONSES, options.base.unwrap_or(current), text).await?;
-        println!("version {version} of the standard responses is in force");
+        if let Some(warning) = warning {
+            eprintln!("warning: {warning}; to undo this, run `holdfast responses apply --version {current}`");
+        }
+        println!("version {version} of the standard responses is active");
         Ok(Exit::Stopped)
     })
 }
@@ -156,7 +164,7 @@ fn diff(options: &Diff) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let new = file_of(&options.file)?.responses;
     let (version, text) = block_on(node.fetch(RESPONSES, None))?;
-    let old = read("the node's responses", &text).map_err(|findings| anyhow::anyhow!(findings.join("\n")))?;
+    let old = read_stored(&text).map_err(|findings| anyhow::anyhow!(findings.join("\n")))?;
     let gone = old.keys().filter(|name| !new.contains_key(*name)).map(|name| format!("- response.{name}"));
     let other = new.iter().filter_map(|(name, response)| match old.get(name) {
         None => Some(format!("+ response.{name}")),

@@ -63,6 +63,7 @@ pub const FIELDS: &[Field] = &[
     field("reserve_bytes", "Free space below which new messages are rejected."),
     field("code", "Code of a store check, as listed in docs/runbook/cassandra.md."),
     field("runbook", "Runbook page and heading for this message."),
+    field("template", "Where a template is configured, such as `flow.shop.hello` or `response.refund`."),
     field("keyspace", "Cassandra keyspace."),
     field("outside", "Configured name of a bot or webhook."),
     field("full", "Whether new messages are rejected for lack of disk space."),

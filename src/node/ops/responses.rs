@@ -5,12 +5,13 @@ use axum::body::{Body, Bytes, to_bytes};
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use serde::Serialize;
 
 use super::super::logs::audit;
 use super::admin::admin;
-use super::center::{Applied, base, closed, missing, refused};
+use super::center::{base, closed, missing, refused};
 use super::{Ops, Problem};
-use crate::edge::responses::read as parse;
+use crate::edge::responses::{read_change, read_stored, removal_warning};
 use crate::limits;
 use crate::shard::api::{ApplyError, RequestError};
 use crate::words::saved;
@@ -18,7 +19,15 @@ use crate::words::saved;
 /// For the audit line of whoever may not.
 const REACH: &str = "reach the standard responses";
 
-/// The version in force.
+/// The result of an apply.
+#[derive(Debug, Serialize)]
+pub(super) struct Applied {
+    version: u64,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
+}
+
+/// The active version.
 pub(super) async fn current(State(ops): State<Ops>, headers: HeaderMap) -> Result<Response, Problem> {
     let (inside, _) = admin(&ops, &headers, REACH)?;
     let document = inside.router.responses();
@@ -46,11 +55,17 @@ pub(super) async fn apply(
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let base = base(&headers)?;
     let text = saved::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
-    parse("responses", &text).map_err(|findings| refused(ApplyError::Invalid(findings)))?;
+    let old = read_stored(&inside.router.responses().text).unwrap_or_default();
+    let new =
+        read_change("responses", &text, &old).map_err(|findings| refused(ApplyError::Invalid(findings)))?;
     let applied = inside.router.apply_responses(base, text).await;
     let outcome = if applied.is_ok() { "done" } else { "refused" };
     audit(&person.name, "apply the standard responses", &format!("on version {base}"), outcome);
-    applied.map(|version| Json(Applied { version })).map_err(refused)
+    let (version, warning) = (applied.map_err(refused)?, removal_warning(old.len(), new.len()));
+    if warning.is_some() {
+        tracing::warn!(version, count = old.len(), "an empty file removed standard responses");
+    }
+    Ok(Json(Applied { version, warnings: warning.into_iter().collect() }))
 }
 
 /// Stores a file that responses are about to name; answers its id.
@@ -61,14 +76,18 @@ pub(super) async fn store_file(
 ) -> Result<String, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let off = || {
-        Problem::new(StatusCode::CONFLICT, "no_file_store", "`files.url` is off: responses can have no files")
+        Problem::new(
+            StatusCode::CONFLICT,
+            "no_file_store",
+            "responses cannot have files because `files.url` is off",
+        )
     };
     let files = inside.files.as_ref().ok_or_else(off)?;
     let too_large = |_| {
         Problem::new(
             StatusCode::PAYLOAD_TOO_LARGE,
             "file_too_large",
-            "a file of a response has 10 MiB at most",
+            "the file of a response must be at most 10 MiB",
         )
     };
     let bytes = to_bytes(body, limits::STORED_FILE_BYTES as usize).await.map_err(too_large)?;

@@ -4,6 +4,7 @@ mod edge;
 mod gms;
 mod peers;
 mod store;
+mod templates;
 
 /// What reads bytes.
 pub type Reader = fn(&[u8]);
@@ -11,7 +12,7 @@ pub type Reader = fn(&[u8]);
 /// All of them.
 pub fn all() -> impl Iterator<Item = (&'static str, Reader)> {
     let ours = store::READERS.iter().chain(&peers::READERS).chain(&edge::READERS);
-    ours.chain(&gms::READERS).chain(&holdfast_cluster::fuzzed::READERS).copied()
+    ours.chain(&gms::READERS).chain(&templates::READERS).chain(&holdfast_cluster::fuzzed::READERS).copied()
 }
 
 /// What was read is the same once it was written and read again.

@@ -4,6 +4,7 @@ mod access;
 mod cluster;
 mod content;
 mod decisions;
+mod flows;
 mod live;
 mod meant;
 mod outbound;

@@ -3,13 +3,15 @@
 
 use std::time::Duration;
 
+use holdfast::edge::responses::{Known, find, read, read_change, read_stored};
 use serde_json::json;
 
-use crate::support::http::ask;
-use crate::support::node::KEY;
-use crate::support::wait::until_within;
+use crate::support::http::{Answer, ask};
+use crate::support::node::{KEY, Plan, center};
+use crate::support::wait::{until, until_within};
 use crate::support::{Agent, Customer, Node};
 
+const SUPERVISOR: &str = "hk_fedcba9876543210fedcba9876543210fedcba9876543210fedcba9876543210";
 const FIRST: &str = "[response.refund]\nshortcut = \"ref\"\ntext.en = \"Dear {{ nick }}, your money comes.\"\n\
                      text.de = \"Guten Tag {{ nick }}, Ihr Geld kommt.\"\n";
 
@@ -70,7 +72,7 @@ async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
         let text = |bytes| String::from_utf8(bytes).expect("text");
         if output.status.success() { Ok(text(output.stdout)) } else { Err(text(output.stderr)) }
     };
-    for (path, why) in [("../terms.txt", "lies elsewhere"), ("terms.txt", "cannot be read")] {
+    for (path, why) in [("../terms.txt", "must be in the directory"), ("terms.txt", "cannot be read")] {
         write("r.toml", &format!("[response.terms]\ntext = \"Here\"\nfile = \"{path}\"\n"));
         let refused = responses(&["apply", "r.toml"]).await.expect_err(path);
         assert!(refused.contains("r.toml:1: response.terms") && refused.contains(why), "{refused}");
@@ -103,4 +105,125 @@ async fn each_version_of_a_response_keeps_the_bytes_of_its_file() {
     node.start_again().await;
     let text = ask("GET", &format!("{}/v1/responses", node.staff())).bearer(KEY).send().await.text;
     assert!(text.contains("[response.terms]"), "a node that starts has its responses: {text}");
+}
+
+/// Replaces the document through the staff listener.
+async fn put_document(node: &Node, token: &str, base: u64, text: &str) -> Answer {
+    let url = format!("{}/v1/responses", node.staff());
+    ask("PUT", &url).bearer(token).header("if-match", &base.to_string()).text(text.to_owned()).send().await
+}
+
+#[tokio::test]
+async fn a_supervisor_cannot_read_or_take_the_responses_and_files_of_another_unit() {
+    let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, SUPERVISOR.as_bytes());
+    let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
+    let key = format!("[key.lead]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\"]\nunits = [\"demo\"]\n");
+    let node = Plan::new().center(&format!("{}{key}[unit.bank]\ntitle = \"Bank\"\n", center())).start().await;
+    let (secret, terms) = (format!("{:032x}-5", 0xbad), format!("{:032x}-5", 0x600d));
+    let all = format!(
+        "files = {{ \"rates.pdf\" = \"{secret}\", \"terms.pdf\" = \"{terms}\" }}\n\
+         # Bank only.\n[response.rates]\nunits = [\"bank\"]\ntext.en = \"Bank rates\"\nfile = \"rates.pdf\"\n\
+         [response.rates.content]\ntype = \"list\"\nitems = [{{ id = \"a\", title = \"Bank\" }}]\n\
+         [response.terms]\ntext = \"Terms\"\nfile = \"terms.pdf\"\n"
+    );
+    put_document(&node, KEY, 0, &all).await.good();
+    let get = async |token: &str, path: &str| {
+        ask("GET", &format!("{}/v1/responses{path}", node.staff())).bearer(token).send().await.text
+    };
+    for path in ["", "/entries"] {
+        let seen = get(SUPERVISOR, path).await.to_lowercase();
+        assert!(
+            seen.contains("terms") && !["bank", "rates", "bad-5"].iter().any(|word| seen.contains(word)),
+            "{seen}"
+        );
+    }
+
+    let own = get(SUPERVISOR, "").await;
+    let adding =
+        |file: &str| format!("{own}[response.mine]\nunits = [\"demo\"]\ntext = \"x\"\nfile = \"{file}\"\n");
+    let by_id = adding("copy.pdf").replacen('{', &format!("{{ \"copy.pdf\" = \"{secret}\","), 1);
+    assert_eq!(put_document(&node, SUPERVISOR, 1, &by_id).await.status, 403);
+    assert_eq!(put_document(&node, SUPERVISOR, 1, &adding("rates.pdf")).await.status, 422);
+    let entry = format!("{}/v1/responses/entries?name=rates", node.staff());
+    assert_eq!(ask("DELETE", &entry).bearer(SUPERVISOR).header("if-match", "1").send().await.status, 403);
+
+    put_document(&node, SUPERVISOR, 1, &adding("terms.pdf")).await.good();
+    let (before, mut after) = (read("r", &all).unwrap(), read("r", &get(KEY, "").await).unwrap());
+    assert!(after.remove("mine").is_some());
+    assert_eq!(after, before, "the other unit keeps its response and its file");
+}
+
+#[tokio::test]
+async fn templates_are_checked_when_saved_and_an_empty_file_warns() {
+    let node = Node::start().await;
+    for (text, message) in [
+        (format!("{{{{ {}1 }}}}", "-".repeat(7_200)), "limit exceeded"),
+        (format!("{{{{ nick{} }}}}", "|e".repeat(10_800)), "limit exceeded"),
+        ("{{ 'x' * 1500000 }}".to_owned(), "limit exceeded"),
+        ("Hello {{ nik }}".to_owned(), "did you mean `nick`?"),
+        ("I am {{ agent.name }}".to_owned(), "unknown field `agent.name`"),
+    ] {
+        let answer = put_document(&node, KEY, 0, &format!("[response.a]\ntext = \"{text}\"\n")).await;
+        assert!(answer.status == 422 && answer.text.contains(message), "{}", answer.text);
+    }
+    let failing = "[response.a]\ntext = \"{{ 1 // (customer.count | length) }}\"\n";
+    assert_eq!(put_document(&node, KEY, 0, failing).await.good(), json!({"version": 1}));
+    let customer = Customer::create(&node, "support").await;
+    let url = format!("{}/v1/responses?session={}", node.staff(), customer.session);
+    for _ in 0..2 {
+        ask("GET", &url).bearer(KEY).send().await.good();
+    }
+    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    assert!(metrics.contains("holdfast_template_failures_total{source=\"response\"} 2"), "{metrics}");
+
+    assert!(put_document(&node, KEY, 1, "# nothing\n").await.good()["warnings"][0].is_string());
+    until("the warning", || async { node.log().contains("an empty file removed").then_some(()) }).await;
+    assert_eq!(node.log().matches("response.a").count(), 1, "the failure is logged once");
+    put_document(&node, KEY, 2, FIRST).await.good();
+    std::fs::write(node.scratch().join("empty.toml"), "").expect("written");
+    let output = node.command_line(&["responses", "apply", "empty.toml"]).await;
+    assert!(output.status.success() && String::from_utf8_lossy(&output.stderr).contains("apply --version 3"));
+}
+
+#[test]
+fn stored_responses_over_the_limits_load_and_are_listed_as_written() {
+    let entry = |number: usize, text: &str| format!("[response.r{number:03}]\ntext = \"{text}\"\n");
+    let mut text: String = (0..498).map(|number| entry(number, "{{ 'x' * 1500000 }}")).collect();
+    text += &entry(498, &format!("{{{{ {}1 }}}}", "-".repeat(7_200)));
+    text += &entry(499, "Hello{{ ' ' ~ nik if nik }}!");
+    let stored = read_stored(&text).expect("it loads");
+    let listing = find(&stored, &[], "", (&Known::default(), 500));
+    assert_eq!((listing.found.len(), listing.failures.len()), (500, 499));
+    assert_eq!(
+        (listing.found[0].text.as_str(), listing.found[499].text.as_str()),
+        ("{{ 'x' * 1500000 }}", "Hello!")
+    );
+    assert!(
+        read_change("r", &(text + &entry(500, "New")), &stored).is_ok(),
+        "they do not block other changes"
+    );
+
+    let large: String = (0..500).map(|number| entry(number, "{{ 'x' * 60000 }}")).collect();
+    let listing = find(&read_stored(&large).expect("it loads"), &[], "", (&Known::default(), 500));
+    assert!(listing.found.iter().map(|found| found.text.len()).sum::<usize>() < 2_200_000);
+}
+
+#[test]
+fn search_ignores_accents_case_width_and_punctuation() {
+    let text = "[response.a]\ntext = \"Su envío sale hoy.\"\n[response.b]\ntext = \"İade alındı.\"\n\
+                [response.c]\ntext = \"Große Straße, 退款 👍\"\nshortcut = \"+1\"\ncategory = \"Réclamations\"\n";
+    let responses = read("r", text).expect("responses");
+    for (query, name) in [
+        ("ENVIO", "a"),
+        ("envío, sale", "a"),
+        ("iade alindi", "b"),
+        ("ＳＴＲＡＳＳＥ", "c"),
+        ("退款", "c"),
+        ("👍", "c"),
+        ("+1", "c"),
+        ("reclam", "c"),
+    ] {
+        let found = find(&responses, &[], query, (&Known::default(), 20)).found;
+        assert_eq!(found.iter().map(|found| found.name.as_str()).collect::<Vec<_>>(), [name], "{query}");
+    }
 }

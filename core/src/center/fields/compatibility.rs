@@ -2,6 +2,7 @@
 //! value requires.
 
 use super::{Fields, Place};
+use crate::center::flow::templates::Budget;
 
 impl Fields<'_, '_, '_> {
     /// Reports a value that works but should be changed.
@@ -13,6 +14,17 @@ impl Fields<'_, '_, '_> {
     /// so the code that uses the value must fail safely.
     pub(in crate::center) fn reject_if_new(&mut self, place: &Place, message: impl Into<String>) {
         self.reading.reject_if_new(place, message);
+    }
+
+    /// The location of a key, or of its table if the key is absent. Does not consume the key.
+    pub(in crate::center) fn place_of(&self, key: &str) -> Place {
+        let span = self.table.get(key).map_or_else(|| self.span.clone(), |value| value.span());
+        self.reading.place(span, self.key(key))
+    }
+
+    /// The work left for trial runs of templates.
+    pub(in crate::center) const fn template_budget(&mut self) -> &mut Budget {
+        &mut self.reading.template_budget
     }
 
     /// The location of a key whose value is a table. Does not consume the key.

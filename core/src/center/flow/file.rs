@@ -1,18 +1,16 @@
-//! Flows of one's own in the file: `[[flow.support]]`, one table for each step. Reads, checks and writes them. Never carries one out.
+//! Reads and writes the steps of custom flows: one `[[flow.NAME]]` table for each step. Never runs a flow.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::steps::{Ask, CLOSED, Call, Flow, Line, Mail, Pause, Say, Set, Step, Verb};
-use super::texts;
+use super::steps::{Ask, Call, Expect, Line, Mail, Pause, Say, Set, Step, Verb};
+use super::templates::{Variables, check_condition, check_text};
 use crate::center::Label;
 use crate::center::entries::{Entry, duration, label, list, pairs, text};
 use crate::center::fields::{Fields, Place};
-use crate::center::problem::Problem;
 use crate::center::refer::{Kind, Reference};
 use crate::center::service::timers::{read_idle, write_idle};
 use crate::center::written::{is_name, no_name, read_duration, write_duration};
 use crate::limits;
-use crate::words::typed::hint;
 
 /// Steps of one flow.
 pub(in crate::center) const STEPS_MAX: usize = 500;
@@ -22,6 +20,8 @@ const CHOICES_MAX: usize = 20;
 const EVERY: u64 = 60_000;
 /// The least time between two announcements.
 const EVERY_LEAST: u64 = 10_000;
+
+const EXPECT: [(&str, Expect); 2] = [("text", Expect::Text), ("email", Expect::Email)];
 
 /// The keys that say what a step does, and those of one thing.
 const VERBS: [(&str, &[&str]); 9] = [
@@ -49,11 +49,11 @@ pub(in crate::center) fn step(fields: &mut Fields<'_, '_, '_>, references: &mut 
         fields.note("step", no_name(&name, is_name));
     }
     if name == "woken" {
-        fields.note("step", "wants another name: `woken` is kept for conversations that rest");
+        fields.note("step", "`woken` is a reserved name");
     }
     let condition = fields.text("if", limits::SAID_MAX).map(|(text, place)| {
-        if let Err(why) = known(texts::check_condition(&text)) {
-            fields.refuse(&place, format!("wants a condition such as \"open('office')\": {why}"));
+        if let Err(error) = check_condition(&text, fields.template_budget()) {
+            fields.reject_if_new(&place, format!("must be a condition such as \"open('office')\": {error}"));
         }
         text
     });
@@ -64,7 +64,7 @@ pub(in crate::center) fn step(fields: &mut Fields<'_, '_, '_>, references: &mut 
     // A bot may talk with those who wait in line.
     let does: Vec<_> = does.filter(|(verb, _)| *verb != "bot" || !fields.has("queue")).collect();
     if let [(one, _), (other, _), ..] = does.as_slice() {
-        fields.note(other, format!("stands beside `{one}`: a step does one thing, so write one for each"));
+        fields.note(other, format!("cannot be combined with `{one}`: a step has one action"));
     }
     let verb = match does.first().map(|(verb, _)| *verb) {
         Some("say") => say(fields),
@@ -79,7 +79,8 @@ pub(in crate::center) fn step(fields: &mut Fields<'_, '_, '_>, references: &mut 
         _ => {
             if next.is_none() {
                 let verbs: Vec<_> = VERBS.iter().map(|(verb, _)| *verb).collect();
-                fields.note("step", format!("does nothing: wants one of {}, or `next`", verbs.join(", ")));
+                fields
+                    .note("step", format!("has no action: expected one of {}, or `next`", verbs.join(", ")));
             }
             Verb::Pass
         }
@@ -111,14 +112,19 @@ fn set(fields: &mut Fields<'_, '_, '_>) -> Verb {
             _ => {
                 fields.refuse(
                     &place,
-                    "wants userdata such as \"customer.topic\" or \"system.tier\", or disposition, idle_alert_after, idle_close_after".into(),
+                    "must be a userdata key such as \"customer.topic\", or one of disposition, \
+                     idle_alert_after, idle_close_after"
+                        .into(),
                 );
             }
         }
         if key.starts_with("idle_") && time().is_none() {
-            fields.refuse(&place, format!("wants a duration from 1s, such as \"30m\", not \"{value}\""));
-        } else if let Err(why) = known(texts::check_text(&value)) {
-            fields.refuse(&place, why);
+            fields.refuse(
+                &place,
+                format!("must be a duration of at least 1s, such as \"30m\", not \"{value}\""),
+            );
+        } else {
+            check_template(fields, &place, &value);
         }
     }
     Verb::Set(set)
@@ -129,15 +135,21 @@ fn ask(fields: &mut Fields<'_, '_, '_>) -> Verb {
     let different: BTreeSet<_> = choices.iter().map(|choice| crate::words::typed::fold(choice)).collect();
     let fits = |choice: &String| !choice.trim().is_empty() && choice.chars().count() <= limits::TITLE_MAX;
     if choices.len() > CHOICES_MAX || different.len() != choices.len() || !choices.iter().all(fits) {
-        fields.note("choices", format!("wants at most {CHOICES_MAX} different texts"));
+        fields.note("choices", format!("must be at most {CHOICES_MAX} distinct, non-empty strings"));
     }
     let save = fields.text("save", limits::DATA_KEY_BYTES).map(|(key, place)| {
         if !is_data(&key) {
-            fields.refuse(&place, format!("wants userdata such as \"customer.email\", not \"{key}\""));
+            fields
+                .refuse(&place, format!("must be a userdata key such as \"customer.email\", not \"{key}\""));
         }
         key
     });
-    Verb::Ask(Ask { text: template(fields, "ask"), choices, save })
+    let expect = fields.choice("expect", &EXPECT);
+    if expect.is_some() && !choices.is_empty() {
+        fields.note("expect", "cannot be combined with `choices`");
+    }
+    let retry = template(fields, "retry");
+    Verb::Ask(Ask { text: template(fields, "ask"), choices, save, expect, retry })
 }
 
 fn queue(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> Verb {
@@ -170,9 +182,7 @@ fn call(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> Ver
     let to = reference(fields, "call", Kind::Webhook, references).unwrap_or_default();
     let mut send = BTreeMap::new();
     for (key, text, place) in fields.pairs("send", limits::SAID_MAX) {
-        if let Err(why) = known(texts::check_text(&text)) {
-            fields.refuse(&place, why);
-        }
+        check_template(fields, &place, &text);
         send.insert(key, text);
     }
     let mut keep = BTreeMap::new();
@@ -180,7 +190,7 @@ fn call(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> Ver
         if !is_data(&key) {
             fields.refuse(
                 &place,
-                "wants userdata and its place in the answer, such as { \"system.tier\" = \"customer.tier\" }"
+                "must map a userdata key to a path in the response, such as { \"system.tier\" = \"customer.tier\" }"
                     .into(),
             );
         }
@@ -212,8 +222,8 @@ fn wait(fields: &mut Fields<'_, '_, '_>) -> Verb {
     }
     let range = 1_000..=limits::CONFIG_DURATION_MAX;
     let Some(millis) = read_duration(&written).filter(|millis| range.contains(millis)) else {
-        let wants = "wants a duration from 1s, such as \"30s\", or \"wrap-up\"";
-        fields.refuse(&place, format!("{wants}, not \"{written}\""));
+        let expected = "must be a duration of at least 1s, such as \"30s\", or \"wrap-up\"";
+        fields.refuse(&place, format!("{expected}, not \"{written}\""));
         return Verb::Pass;
     };
     Verb::Wait(Pause::For(millis))
@@ -222,112 +232,29 @@ fn wait(fields: &mut Fields<'_, '_, '_>) -> Verb {
 /// A template, or one for each language.
 fn template(fields: &mut Fields<'_, '_, '_>, key: &'static str) -> Label {
     let label = Label(if fields.has(key) { fields.words(key, limits::SAID_MAX) } else { BTreeMap::new() });
-    for text in label.0.values() {
-        if let Err(why) = known(texts::check_text(text)) {
-            fields.note(key, why);
-        }
-    }
+    let place = fields.place_of(key);
+    label.0.values().for_each(|text| check_template(fields, &place, text));
     label
 }
 
-/// A template for everybody.
+/// One template for all languages.
 fn one(fields: &mut Fields<'_, '_, '_>, key: &'static str) -> Option<String> {
     let (text, place) = fields.written(key, limits::SAID_MAX)?;
-    if let Err(why) = known(texts::check_text(&text)) {
-        fields.refuse(&place, why);
-    }
+    check_template(fields, &place, &text);
     Some(text)
+}
+
+/// A stored flow with an invalid template still loads. The template then fails safely when it runs.
+fn check_template(fields: &mut Fields<'_, '_, '_>, place: &Place, text: &str) {
+    if let Err(error) = check_text(text, Variables::Flow, fields.template_budget()) {
+        fields.reject_if_new(place, error.to_string());
+    }
 }
 
 /// Whether a key belongs to one of the name spaces of userdata.
 fn is_data(key: &str) -> bool {
     let spaces = ["customer", "staff", "system"];
     key.split_once('.').is_some_and(|(space, name)| spaces.contains(&space) && !name.is_empty())
-}
-
-/// Every name that is used must be one that there is.
-fn known(used: Result<BTreeSet<String>, texts::Broken>) -> Result<(), String> {
-    let used = used.map_err(|why| why.to_string())?;
-    let strange = used.iter().find(|name| !texts::KNOWN.contains(&name.as_str()) && !is_built_in(name));
-    strange.map_or(Ok(()), |name| {
-        let hint = hint(name, texts::KNOWN.iter().copied());
-        Err(format!("there is no `{name}`{hint} (there are {})", texts::KNOWN.join(", ")))
-    })
-}
-
-/// Functions of the language itself.
-fn is_built_in(name: &str) -> bool {
-    ["range", "dict", "namespace", "loop", "debug"].contains(&name)
-}
-
-/// What is wrong with how the steps of a flow lead on.
-pub(in crate::center) fn check(steps: &[Placed]) -> Vec<Problem> {
-    let flow = Flow { steps: steps.iter().map(|placed| placed.step.clone()).collect() };
-    let mut problems = Vec::new();
-    for (place, Placed { step, at }) in steps.iter().enumerate() {
-        let mut note = |key: &str, message: String| {
-            let key = format!("{}.{key}", at.key);
-            problems.push(Place { key, ..at.clone() }.problem(message));
-        };
-        if flow.find(&step.name) != Some(place) && !step.name.is_empty() {
-            note("step", format!("there is another step `{}` above: each has a name of its own", step.name));
-        }
-        let names = steps.iter().map(|placed| placed.step.name.as_str());
-        for to in step.on.values().chain(&step.next) {
-            match flow.find(to) {
-                None => note("next", format!("there is no step `{to}`{}", hint(to, names.clone()))),
-                Some(target) if flow.is_after(place) && target <= place => {
-                    note("next", format!("`{to}` stands above: after the chat a flow leads down only"));
-                }
-                Some(target) if !flow.is_after(place) && flow.is_after(target) && to != CLOSED => {
-                    note("next", format!("`{to}` follows the chat: `next = \"{CLOSED}\"` ends it"));
-                }
-                Some(_) => {}
-            }
-        }
-        let is_misplaced = if flow.is_after(place) {
-            matches!(step.verb, Verb::Bot(_) | Verb::Close(_))
-        } else {
-            step.verb == Verb::Wait(Pause::WrapUp)
-        };
-        if is_misplaced {
-            let side = if flow.is_after(place) { "before" } else { "after" };
-            note("step", format!("may stand {side} the step `{CLOSED}` only"));
-        }
-        let talks =
-            matches!(&step.verb, Verb::Queue(line) if line.bot.is_some() || !line.announce.0.is_empty());
-        if talks && flow.is_after(place) {
-            note(
-                "queue",
-                "stands after the chat, where nobody hears `announce` or `bot`: leave them out".into(),
-            );
-        }
-        if runs_in_circles(&flow, place) {
-            note("step", "leads back to itself and nothing on the way waits: add a `wait`".into());
-        }
-    }
-    problems
-}
-
-/// Whether a step can be reached from itself over steps that may all be over at once.
-fn runs_in_circles(flow: &Flow, from: usize) -> bool {
-    let (mut to_see, mut seen) = (vec![from], BTreeSet::new());
-    while let Some(place) = to_see.pop() {
-        let step = &flow.steps[place];
-        // A full queue is left at once.
-        let below = Some(place + 1).filter(|next| *next < flow.steps.len());
-        let passes = step.verb.is_instant() || matches!(step.verb, Verb::Queue(_));
-        let mut next: Vec<usize> = below.filter(|_| step.condition.is_some()).into_iter().collect();
-        if passes && !matches!(step.verb, Verb::Close(_)) {
-            next.extend(step.on.values().chain(&step.next).filter_map(|name| flow.find(name)));
-            next.extend(below.filter(|_| step.next.is_none()));
-        }
-        if next.contains(&from) {
-            return true;
-        }
-        to_see.extend(next.into_iter().filter(|place| seen.insert(*place)));
-    }
-    false
 }
 
 /// A step as it is written.
@@ -355,6 +282,9 @@ pub(in crate::center) fn written(step: &Step) -> Entry {
             entry.extend(words("ask", &ask.text));
             entry.extend((!ask.choices.is_empty()).then(|| ("choices", list(&ask.choices))));
             entry.extend(ask.save.iter().map(|key| ("save", text(key))));
+            let expect = EXPECT.iter().filter(|(_, expect)| Some(*expect) == ask.expect);
+            entry.extend(expect.map(|(word, _)| ("expect", text(word))));
+            entry.extend(words("retry", &ask.retry));
         }
         Verb::Queue(line) => {
             entry.push(("queue", text(&line.queue)));

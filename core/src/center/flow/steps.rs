@@ -7,6 +7,13 @@ use crate::center::Label;
 
 /// The step at which a flow goes on once the chat is over.
 pub const CLOSED: &str = "closed";
+/// The result of a question without choices.
+pub const ANSWERED: &str = "answered";
+/// The result of a question whose answer was not recognized.
+pub const OTHER: &str = "other";
+
+/// Userdata names that hold an email address.
+const EMAIL_NAMES: [&str; 6] = ["email", "e_mail", "e-mail", "mail", "email_address", "emailaddress"];
 
 /// The steps that a service's conversations go through.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -90,6 +97,19 @@ pub struct Ask {
     pub choices: Vec<String>,
     /// The userdata that keeps the answer.
     pub save: Option<String>,
+    /// The kind of answer; inferred by [`Flow::expects_email`] if absent.
+    pub expect: Option<Expect>,
+    /// Sent instead of the question after an unrecognized answer, a template by language.
+    pub retry: Label,
+}
+
+/// The kind of answer to a question without choices.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Expect {
+    /// Any text.
+    Text,
+    /// A text that contains one email address.
+    Email,
 }
 
 /// A wait for an agent.
@@ -148,7 +168,80 @@ impl Verb {
     }
 }
 
+impl Step {
+    /// Its condition and all its templates.
+    pub fn templates(&self) -> impl Iterator<Item = &String> {
+        let templates: Vec<&String> = match &self.verb {
+            Verb::Pass | Verb::Bot(_) | Verb::Wait(_) => Vec::new(),
+            Verb::Say(say) => say.text.0.values().chain(&say.url).collect(),
+            Verb::Set(set) => set.data.values().chain(&set.disposition).collect(),
+            Verb::Ask(ask) => ask.text.0.values().chain(ask.retry.0.values()).collect(),
+            Verb::Queue(line) => line.announce.0.values().chain(&line.priority).chain(&line.prefer).collect(),
+            Verb::Call(call) => call.send.values().collect(),
+            Verb::Mail(mail) => {
+                mail.subject.0.values().chain(mail.text.0.values()).chain([&mail.to]).collect()
+            }
+            Verb::Close(text) => text.0.values().collect(),
+        };
+        self.condition.iter().chain(templates)
+    }
+}
+
 impl Flow {
+    /// Whether a question asks for an email address: it says so, or it saves the answer under a name such as
+    /// `email`, or a `mail` step sends to the answer.
+    #[must_use]
+    pub fn expects_email(&self, ask: &Ask) -> bool {
+        let is_address = |key: &String| {
+            let name = key.split_once('.').map_or("", |(_, name)| name).to_ascii_lowercase();
+            let sends_to_it =
+                |step: &Step| matches!(&step.verb, Verb::Mail(mail) if is_variable(&mail.to, key));
+            EMAIL_NAMES.contains(&name.as_str()) || self.steps.iter().any(sends_to_it)
+        };
+        match ask.expect {
+            Some(expect) => expect == Expect::Email,
+            None => ask.choices.is_empty() && ask.save.as_ref().is_some_and(is_address),
+        }
+    }
+
+    /// Whether a question has nowhere to go with an unrecognized answer, and so asks again.
+    #[must_use]
+    pub fn requires_answer(&self, step: &Step) -> bool {
+        let Verb::Ask(ask) = &step.verb else { return false };
+        let all_branch =
+            || step.next.is_none() && ask.choices.iter().all(|choice| step.on.contains_key(choice));
+        !step.on.contains_key(OTHER)
+            && if ask.choices.is_empty() { self.expects_email(ask) } else { all_branch() }
+    }
+
+    /// Whether a question ended without an answer, and [`Self::after`] would act as if one had been given.
+    #[must_use]
+    pub fn is_unanswered(&self, place: usize, result: &str) -> bool {
+        let Some(step) = self.steps.get(place).filter(|step| self.requires_answer(step)) else {
+            return false;
+        };
+        let falls_into_branch = !step.on.contains_key(result) && self.branches(step).contains(&(place + 1));
+        result == OTHER || falls_into_branch
+    }
+
+    /// The first step that the branches of all choices lead to; `None` if they never meet.
+    #[must_use]
+    pub fn after_branches(&self, place: usize) -> Option<usize> {
+        let branches = self.branches(self.steps.get(place)?);
+        let Some(first) = branches.first() else { return self.after(place, OTHER) };
+        let path = |start: usize| {
+            std::iter::successors(Some(start), |place| self.after(*place, "")).take(self.steps.len())
+        };
+        let paths: Vec<Vec<usize>> = branches.iter().map(|start| path(*start).collect()).collect();
+        path(*first).find(|place| paths.iter().all(|path| path.contains(place)))
+    }
+
+    /// The steps that the choices of a question jump to.
+    fn branches(&self, step: &Step) -> Vec<usize> {
+        let Verb::Ask(ask) = &step.verb else { return Vec::new() };
+        ask.choices.iter().filter_map(|choice| self.find(step.on.get(choice)?)).collect()
+    }
+
     /// The place of a step.
     #[must_use]
     pub fn find(&self, name: &str) -> Option<usize> {
@@ -179,4 +272,11 @@ impl Flow {
         let below = place.min(self.steps.len())..self.steps.len();
         below.into_iter().find(is_queue).or_else(|| (0..place.min(self.steps.len())).rev().find(is_queue))
     }
+}
+
+/// Whether a template is just this variable, perhaps with filters or alternatives: `{{ a | lower or b }}`.
+fn is_variable(template: &str, variable: &str) -> bool {
+    let inner = template.trim().strip_prefix("{{").and_then(|rest| rest.strip_suffix("}}"));
+    let mut alternatives = inner.unwrap_or_default().split(" or ");
+    alternatives.any(|one| one.split('|').next().is_some_and(|name| name.trim() == variable))
 }

@@ -3,4 +3,5 @@
 pub(super) mod files;
 pub(super) mod gms;
 pub(super) mod masks;
+pub(super) mod texts;
 pub(super) mod timers;

@@ -29,16 +29,16 @@ fn what_leads_nowhere() {
         "c.toml:5: flow.f.1.next: there is no step `bb`; did you mean `b`?",
     );
     wrong("[[flow.f]]\nstep = \"a\"\nqueue = \"p\"\n", "there is no queue `p`");
-    wrong(
-        "[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nnext = \"a\"\n",
-        "leads back to itself and nothing on the way waits",
-    );
+    wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nnext = \"a\"\n", "loops back to itself without waiting");
     wrong(
         "[[flow.f]]\nstep = \"a\"\nsay = \"x\"\n[[flow.f]]\nstep = \"a\"\nqueue = \"q\"\n",
         "there is another step `a`",
     );
-    wrong("[[flow.f]]\nstep = \"closed\"\nclose = \"x\"\n", "may stand before the step `closed` only");
-    wrong("[[flow.f]]\nstep = \"closed\"\nqueue = \"q\"\nannounce = \"x\"\n", "nobody hears `announce`");
+    wrong("[[flow.f]]\nstep = \"closed\"\nclose = \"x\"\n", "is allowed only before the step `closed`");
+    wrong(
+        "[[flow.f]]\nstep = \"closed\"\nqueue = \"q\"\nannounce = \"x\"\n",
+        "`announce` and `bot` are not allowed",
+    );
     wrong("[service.s]\nunit = \"u\"\nqueue = \"q\"\nflow = \"f\"\n", "there is no flow `f`");
 }
 
@@ -46,21 +46,18 @@ fn what_leads_nowhere() {
 fn what_cannot_be_evaluated() {
     wrong(
         "[[flow.f]]\nstep = \"a\"\nsay = \"Hi {{ nik }}\"\n",
-        "c.toml:7: flow.f.1.say: there is no `nik`; did you mean `nick`?",
+        "c.toml:7: flow.f.1.say: unknown variable `nik`; did you mean `nick`?",
     );
-    wrong("[[flow.f]]\nstep = \"a\"\nif = \"nick ==\"\nqueue = \"q\"\n", "flow.f.1.if: wants a condition");
+    wrong("[[flow.f]]\nstep = \"a\"\nif = \"nick ==\"\nqueue = \"q\"\n", "flow.f.1.if: must be a condition");
     wrong("[[flow.f]]\nstep = \"a\"\nsay = \"Hi {{ nick\"\n", "flow.f.1.say: ");
 }
 
 #[test]
 fn a_step_does_one_thing() {
-    wrong(
-        "[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nqueue = \"q\"\n",
-        "stands beside `say`: a step does one thing",
-    );
+    wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nqueue = \"q\"\n", "cannot be combined with `say`");
     wrong(
         "[[flow.f]]\nstep = \"a\"\n",
-        "does nothing: wants one of say, set, ask, queue, bot, call, mail, wait, close, or `next`",
+        "has no action: expected one of say, set, ask, queue, bot, call, mail, wait, close, or `next`",
     );
     wrong("[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nchoices = [\"y\"]\n", "flow.f.1.choices: unknown key");
 }
@@ -72,5 +69,57 @@ fn values_that_the_first_release_refuses_need_a_later_one() {
     for (text, named) in [(service, "[service.s]"), (agent, "[agent.r]")] {
         let needs = crate::center::level::beyond_first(&good(&format!("{BASE}{text}")));
         assert!(needs.is_some_and(|what| what.ends_with(named)), "{text}");
+    }
+}
+
+fn read_as(origin: crate::center::Origin, text: &str) -> (crate::center::Parsed, String) {
+    let parsed = crate::center::read(&[Source { name: "c.toml", text: &format!("{BASE}{text}") }], origin);
+    let parsed = parsed.unwrap_or_else(|problems| panic!("{}", problems[0]));
+    let warnings = parsed.warnings.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n");
+    (parsed, warnings)
+}
+
+#[test]
+fn a_template_over_a_limit_is_rejected_when_new_and_loads_when_stored() {
+    let deep = format!("{}1", "-".repeat(7_200));
+    for step in [
+        format!("say = \"{{{{ {deep} }}}}\""),
+        format!("if = \"{deep}\"\nsay = \"x\""),
+        "say = \"{{ 'x' * 1500000 }}\"".to_owned(),
+    ] {
+        let flow = format!("[[flow.f]]\nstep = \"a\"\n{step}\n");
+        wrong(&flow, "template limit exceeded");
+        assert!(read_as(crate::center::Origin::Stored, &flow).1.contains("template limit exceeded"));
+    }
+}
+
+#[test]
+fn every_text_with_placeholders_is_checked() {
+    let service = "[service.s]\nunit = \"u\"\nqueue = \"q\"\n";
+    wrong(
+        &format!("{service}greeting = \"{{{{ nik }}}}\"\n"),
+        "c.toml:8: service.s.greeting: unknown variable",
+    );
+    wrong(&format!("{service}texts.idle.de = \"{{{{ nik }}}}\"\n"), "service.s.texts.idle: unknown variable");
+    wrong(
+        "[[flow.f]]\nstep = \"a\"\nmail = \"a@b.example\"\nsubject = \"{{ nik }}\"\n",
+        "subject: unknown variable",
+    );
+    wrong("[[flow.f]]\nstep = \"a\"\nask = \"x\"\nretry = \"{{ nik }}\"\n", "retry: unknown variable");
+    let flow = "[[flow.f]]\nstep = \"a\"\nif = \"open('ofice')\"\nask = \"x\"\nchoices = [\"Yes\"]\non = { yes = \"a\" }\n";
+    let (_, warnings) = read_as(crate::center::Origin::New, flow);
+    assert!(warnings.contains("[hours.ofice]") && warnings.contains("did you mean `Yes`?"), "{warnings}");
+}
+
+#[test]
+fn texts_by_language_and_question_options_require_level_3_and_are_exported() {
+    for text in [
+        "[service.s]\nunit = \"u\"\nqueue = \"q\"\ngreeting = { en = \"Hello\", de = \"Hallo\" }\n",
+        "[service.s]\nunit = \"u\"\nqueue = \"q\"\ntexts.full.de = \"Voll\"\n",
+        "[[flow.f]]\nstep = \"a\"\nask = \"x\"\nexpect = \"email\"\nretry = \"y\"\n",
+    ] {
+        let (parsed, _) = read_as(crate::center::Origin::New, text);
+        assert_eq!(crate::center::level::required(&parsed).map(|required| required.level), Some(3), "{text}");
+        assert_eq!(good(&crate::center::export(&parsed.center)), parsed.center);
     }
 }

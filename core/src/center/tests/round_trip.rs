@@ -52,9 +52,9 @@ fn timers() -> impl Strategy<Value = Timers> {
 
 fn texts() -> impl Strategy<Value = Texts> {
     (text(), text(), text()).prop_map(|(closed, idle, again)| Texts {
-        closed,
-        idle,
-        again,
+        closed: closed.as_str().into(),
+        idle: idle.as_str().into(),
+        again: again.as_str().into(),
         ..Texts::default()
     })
 }
@@ -163,7 +163,7 @@ prop_compose! {
             let (title, fields) = (title.clone(), fields.clone());
             let masks = hides.then(|| vec!["iban".to_owned(), "own".to_owned()]);
             let files = anonymous.then(|| Files { count: rate.burst % 200, keep: Some(7_200_000), scan: Some(Scan::Try), ..Files::default() });
-            (name, Service { flow: None, title, fields, unit, queue, greeting, hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key, files, gms: upstream.clone() })
+            (name, Service { flow: None, title, fields, unit, queue, greeting: greeting.as_deref().map(Label::from), hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key, files, gms: upstream.clone() })
         }).collect::<std::collections::BTreeMap<_, _>>();
         let gms = gms.map(|gms: Gms| Gms { later: services.keys().next().cloned(), ..gms });
         let agents = agents.into_iter().map(|(id, (nick, roles, capacity))| {

@@ -2,11 +2,18 @@
 //! says when to wake up and what to do then, so that the two cannot disagree. `docs/reference/endings.md` has a row for each.
 
 use super::Case;
-use crate::center::Timers;
+use crate::center::{ServiceText, Timers};
 use crate::limits;
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, LeaveReason, OfferEnd, StopWhy, What};
 use crate::session::{Decision, Phase, Presence, Present, Rules, Session};
 use crate::words::{Audience, PartyId, Time};
+
+/// Typing defers an idle deadline until this long after the last keystroke: `idle_close_after`, within these
+/// bounds in milliseconds.
+const TYPING_GRACE: (u64, u64) = (5_000, 60_000);
+/// It defers each deadline by at most this multiple of the whole idle time, and this many milliseconds, so that
+/// a client cannot hold a chat open without sending anything.
+const TYPING_DEFERRAL_MAX: (u64, u64) = (5, 600_000);
 
 /// What a deadline is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,7 +74,7 @@ impl Session {
             Phase::Unborn | Phase::Stopped => {}
             Phase::Online => {
                 self.present.iter().for_each(|here| self.presence(here, presence, rules, &mut each));
-                self.waits(rules, &mut each);
+                self.waits(presence, rules, &mut each);
             }
             Phase::Offline => self.after_close(rules, &mut each),
         }
@@ -101,7 +108,7 @@ impl Session {
         }
     }
 
-    fn waits(&self, rules: &Rules<'_>, each: &mut impl FnMut(Time, Due)) {
+    fn waits(&self, presence: &Presence, rules: &Rules<'_>, each: &mut impl FnMut(Time, Due)) {
         let timers = &rules.service.timers;
         if let Some(offer) = &self.line.offer {
             each(offer.deadline, Due::OfferLapse);
@@ -124,17 +131,24 @@ impl Session {
                 each(self.line.wait_from.plus(timers.longest_wait), Due::LongestWait);
             }
         } else {
-            self.silence(timers, each);
+            self.silence(presence, timers, each);
         }
     }
 
-    fn silence(&self, timers: &Timers, each: &mut impl FnMut(Time, Due)) {
+    fn silence(&self, presence: &Presence, timers: &Timers, each: &mut impl FnMut(Time, Due)) {
         let alert_after = self.idle.alert_after.unwrap_or(timers.idle_alert_after);
+        let close_after = self.idle.close_after.unwrap_or(timers.idle_close_after);
+        let grace = close_after.clamp(TYPING_GRACE.0, TYPING_GRACE.1);
+        let (times, most) = TYPING_DEFERRAL_MAX;
+        let most = alert_after.saturating_add(close_after).saturating_mul(times).min(most);
+        // Typing that ended in a message is over.
+        let typing_until = presence.typed_at.filter(|at| *at > self.last_talk).map(|at| at.plus(grace));
+        let mut each =
+            |at: Time, due| each(typing_until.map_or(at, |until| until.clamp(at, at.plus(most))), due);
         match self.idle_closes {
             None if alert_after == Timers::OFF => {}
             None => each(self.last_talk.plus(alert_after), Due::IdleAlert),
             Some(closes) if timers.idle_alert2_after.is_some() && !self.idle.alerted_twice => {
-                let close_after = self.idle.close_after.unwrap_or(timers.idle_close_after);
                 each(Time(closes.0.saturating_sub(close_after)), Due::IdleAlert);
             }
             Some(closes) => each(closes, Due::IdleClose),
@@ -171,7 +185,7 @@ impl Case<'_> {
             }
             Due::OfferLapse => self.withdraw(OfferEnd::TimedOut),
             Due::LongestWait => {
-                self.say(&self.rules.service.texts.waited);
+                self.say_service_text(ServiceText::Waited);
                 self.system(Audience::All, What::Closed { why: CloseWhy::LongestWait });
             }
             Due::Invitation => self.system(Audience::All, What::Closed { why: CloseWhy::LongestWait }),
@@ -181,7 +195,7 @@ impl Case<'_> {
                 let close_after = self.state.idle.close_after.unwrap_or(timers.idle_close_after);
                 let closes_at = self.now.plus(second.unwrap_or(0)).plus(close_after);
                 self.system(Audience::All, What::IdleAlert { closes_at });
-                self.say(&self.rules.service.texts.idle);
+                self.say_service_text(ServiceText::Idle);
             }
             Due::IdleClose => self.system(Audience::All, What::Closed { why: CloseWhy::Idle }),
             Due::WrapUp => self.conclude_late(),

@@ -2,7 +2,7 @@
 //! notes and concludes. Nobody joins, and the customer learns nothing of it.
 
 use super::Case;
-use super::own::Move;
+use super::custom_flow::Move;
 use crate::center::flow::steps::{Step, Verb};
 use crate::session::event::What;
 use crate::session::{Phase, Rules, Session};

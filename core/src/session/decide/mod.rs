@@ -4,17 +4,17 @@
 mod agents;
 mod check;
 mod clock;
+mod custom_flow;
 mod files;
 mod follow_up;
-mod names;
 #[cfg(feature = "next")]
 mod next;
 mod outside;
-mod own;
 mod plain;
 mod settle;
 mod stay;
 mod talk;
+mod template_context;
 mod work;
 
 use std::borrow::Cow;
@@ -23,7 +23,8 @@ use crate::center::StaffRole;
 use crate::session::event::{By, Event, What};
 use crate::session::input::{Act, Ask, Input};
 use crate::session::{
-    Decision, Draft, Hidden, Phase, Presence, Present, Receipt, Refusal, Rules, Session, masked,
+    Decision, Draft, Hidden, Phase, Presence, Present, Receipt, Refusal, Rules, Session, TemplateFailure,
+    masked,
 };
 use crate::words::{AgentId, Audience, PartyId, Role, Time};
 
@@ -53,6 +54,7 @@ struct Case<'a> {
     now: Time,
     drafts: Vec<Draft>,
     receipt: Receipt,
+    template_failures: Vec<TemplateFailure>,
 }
 
 impl Session {
@@ -303,8 +305,9 @@ impl<'a> Caller<'a> {
 }
 
 impl<'a> Case<'a> {
-    const fn new(state: &'a Session, rules: &'a Rules<'a>, now: Time) -> Self {
-        Self { state: Cow::Borrowed(state), rules, now, drafts: Vec::new(), receipt: Receipt::None }
+    fn new(state: &'a Session, rules: &'a Rules<'a>, now: Time) -> Self {
+        let (drafts, template_failures) = (Vec::new(), Vec::new());
+        Self { state: Cow::Borrowed(state), rules, now, drafts, receipt: Receipt::None, template_failures }
     }
 
     /// Lets something happen, on the scratch copy.
@@ -323,6 +326,7 @@ impl<'a> Case<'a> {
     /// Works out what follows and hands the decision over.
     fn close_out(mut self) -> Decision {
         self.settle();
-        Decision { drafts: self.drafts, receipt: self.receipt, ..Decision::default() }
+        let Self { drafts, receipt, template_failures, .. } = self;
+        Decision { drafts, receipt, template_failures, ..Decision::default() }
     }
 }

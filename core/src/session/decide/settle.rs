@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{Case, own};
-use crate::center::Monitoring;
+use super::{Case, custom_flow};
+use crate::center::{Monitoring, ServiceText};
 use crate::flow::{self, Command};
 use crate::limits;
 use crate::session::event::{
@@ -35,7 +35,7 @@ pub(super) enum Next<'a> {
     Watched(bool),
     Flow(Command<'a>),
     /// The same in a flow of one's own.
-    Own(own::Move),
+    Own(custom_flow::Move),
 }
 
 impl Session {
@@ -185,11 +185,16 @@ impl Case<'_> {
                 let step = self.state.flow.as_ref().map(|at| at.step.clone()).unwrap_or_default();
                 self.at_step(step, StepState::Done(result.to_owned()));
             }
-            Command::Say(text) => self.say(text),
+            Command::Say(text) => {
+                // A greeting may render as nothing. The step ends, or it would be tried forever.
+                if !self.say_service_text(text) && text == ServiceText::Greeting {
+                    self.perform(Command::Done("greeted"));
+                }
+            }
             Command::Queue { queue, priority } => self.queue(queue, priority),
             Command::Close => self.system(Audience::All, What::Closed { why: CloseWhy::Flow }),
             Command::LetGo(text) => {
-                self.say(text);
+                self.say_service_text(text);
                 self.system(Audience::All, What::Closed { why: CloseWhy::Flow });
             }
             Command::Stop => self.system(Audience::Staff, What::Stopped { why: StopWhy::Done }),

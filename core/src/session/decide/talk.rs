@@ -171,6 +171,7 @@ impl Caller<'_> {
 }
 
 /// Counts what a person says against the service's rate; programs and all other acts cost nothing.
+/// Also records typing, which defers the idle timers.
 pub(super) fn spend(
     presence: &mut Presence,
     caller: &Caller<'_>,
@@ -183,10 +184,11 @@ pub(super) fn spend(
         Act::Send { .. } | Act::Notice { .. } | Act::Data { .. } => false,
         _ => return Ok(()),
     };
-    match caller.here {
-        Some(here) if here.is_person() => presence.spend(here.party.id, rate, now, typing),
-        _ => Ok(()),
+    let Some(here) = caller.here.filter(|here| here.is_person()) else { return Ok(()) };
+    if matches!(act, Act::Typing { on: true, .. }) && caller.open() {
+        presence.typed_at = Some(now);
     }
+    presence.spend(here.party.id, rate, now, typing)
 }
 
 /// The name spaces that each may write.

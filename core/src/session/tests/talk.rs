@@ -125,3 +125,22 @@ fn exactly_the_control_characters_are_refused() {
         assert_eq!(decided.is_ok(), allowed, "{c:?}");
     }
 }
+
+#[test]
+fn typing_defers_the_idle_close_within_a_bound() {
+    let closes_after_typing = |who: &str, seconds: u64| {
+        let mut play = Play::at(Start::Served);
+        play.script("0:02 sam joins supervisors");
+        let start = play.now;
+        while play.now.since(start) < seconds * 1000 && play.session.closed.is_none() {
+            play.script(&format!("+10s {who} types more"));
+        }
+        play.script("+3600s clock");
+        play.session.closed.map(|closed| closed.at.since(start) / 1000)
+    };
+    assert_eq!(closes_after_typing("customer", 0), Some(720));
+    assert_eq!(closes_after_typing("customer", 900), Some(900 + 60 + 120));
+    assert_eq!(closes_after_typing("eve", 900), Some(900 + 60 + 120));
+    assert_eq!(closes_after_typing("customer", 9000), Some(600 + 600 + 120 + 600));
+    assert_eq!(closes_after_typing("sam", 900), Some(720), "a silent supervisor must not be noticeable");
+}

@@ -256,6 +256,8 @@ pub struct Summary {
     pub data: BTreeMap<String, String>,
     /// What its customers have sent in files.
     pub files: FilesSent,
+    /// Whether the flow is waiting for the customer's answer. Earlier releases never set it.
+    pub asks: bool,
 }
 
 /// How an agent stands.

@@ -80,7 +80,7 @@ pub struct PublicService {
     /// Shown to people.
     pub title: Option<String>,
     /// Said at the start.
-    pub greeting: Option<String>,
+    pub greeting: Option<crate::center::Label>,
     /// When it is open; `None` is always.
     pub hours: Option<Hours>,
     /// What customers are asked before a conversation.

@@ -108,6 +108,14 @@ impl Worker {
     }
 }
 
+/// Logs and counts the configured templates that failed during a decision.
+pub(super) fn report_template_failures(session: &Session, decision: &crate::session::Decision) {
+    for crate::session::TemplateFailure { template, error } in &decision.template_failures {
+        crate::metrics::shard().template_failures.with_label_values(&["flow"]).inc();
+        tracing::warn!(session = %session.id(), %template, %error, "a template failed");
+    }
+}
+
 /// What is asked of an agent's day in their name: to be signed out, or to go on with what the configuration says.
 fn for_agent(day: &AgentDay, (before, now): (&Center, &Center), knew: bool) -> Vec<AgentAct> {
     let is_agent = |known: &&Agent| known.roles.contains(&StaffRole::Agent);

@@ -8,6 +8,7 @@ use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, Pending
 use super::publish::KnowsMore;
 use super::voices::{self, Kept, Published};
 use super::{Done, Worker, open};
+use crate::center::Center;
 use crate::center::StaffRole;
 use crate::limits;
 use crate::runtime::oneshot;
@@ -52,7 +53,7 @@ impl Worker {
                 self.page(journal, reader, (from, limit), reply);
             }
             Query::Summary(reply) => {
-                let summary = summary(journal, &reader);
+                let summary = summary(journal, &reader, &self.center);
                 // The state is that of the latest event, which nobody may be shown before it is published.
                 if journal.window.published() < journal.window.last() && !journal.gauge.is_quarantined() {
                     self.reply_when_published(journal, AfterPublish::Summary(reply, Box::new(summary)));
@@ -295,7 +296,9 @@ impl Worker {
                     (Query::Summary(reply), Ok(reader)) => {
                         let (head, seq, files) = (session.head(), session.seq(), session.files_sent());
                         let (parties, data) = (Vec::new(), shown_data(&session, &reader));
-                        let _ = reply.send(Ok(Summary { head, parties, seq, position: None, data, files }));
+                        let summary =
+                            Summary { head, parties, seq, position: None, data, files, asks: false };
+                        let _ = reply.send(Ok(summary));
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => self.wait(async move {
                         let source = Published { rows, id, last: session.seq(), kept: Kept::Record(parts) };
@@ -412,13 +415,21 @@ impl Published {
     }
 }
 
-fn summary(journal: &OpenJournal, reader: &Reader) -> Result<Summary, RequestError> {
+fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Summary, RequestError> {
     let session = journal.session().ok_or(RequestError::Closing)?;
     let seq = if journal.gauge.is_quarantined() { journal.window.published() } else { session.seq() };
     let parties = session.parties().map(|(party, _)| party);
     let parties = parties.filter(|party| reader.admits(party.audience)).cloned().collect();
     let (data, files) = (shown_data(session, reader), session.files_sent());
-    Ok(Summary { head: session.head(), parties, seq, position: None, data, files })
+    Ok(Summary {
+        head: session.head(),
+        parties,
+        seq,
+        position: None,
+        data,
+        files,
+        asks: session.asks(center),
+    })
 }
 
 /// Userdata for staff; customers read their own in the events.

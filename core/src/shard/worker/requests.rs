@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
+use super::center::report_template_failures;
 use super::journal::{AfterPublish, Leaving, Machine, OpenJournal, PendingInput, sender};
 use super::open::{authors, canonical, key_of, refuse};
 use super::publish::KnowsMore;
@@ -297,7 +298,7 @@ impl Worker {
         let rules = self.rules(&place, journal.ahead);
         let decided = catch_unwind(AssertUnwindSafe(|| session.decide(presence, input, &rules, now)));
         match decided {
-            Ok(result) => result.map_err(RequestError::from),
+            Ok(result) => Ok(result.inspect(|decision| report_template_failures(session, decision))?),
             Err(_) => {
                 self.quarantine(journal, &"the state machine panicked on an input");
                 Err(RequestError::Quarantined)

@@ -291,6 +291,9 @@ fn put_own(row: &mut Writer<'_>, own: &OwnStep) {
         row.rows(9, bot.turns.iter(), |row, turn| row.u64(1, turn.0));
         row.u64(10, bot.since.0);
     }
+    if own.repeats > 0 {
+        row.u64(11, own.repeats.into());
+    }
 }
 
 fn get_own(row: &Fields<'_>) -> Result<OwnStep, DecodeError> {
@@ -304,7 +307,8 @@ fn get_own(row: &Fields<'_>) -> Result<OwnStep, DecodeError> {
         None => None,
     };
     let request = row.texts(6)?;
-    Ok(OwnStep { flow: row.str(1)?, seq, since, result, nick, request, bot })
+    let repeats = row.opt_u64(11)?.map_or(Ok(0), |_| row.u32(11))?;
+    Ok(OwnStep { flow: row.str(1)?, seq, since, result, nick, request, bot, repeats })
 }
 
 fn put_flow(row: &mut Writer<'_>, at: &FlowAt) {

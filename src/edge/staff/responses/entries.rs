@@ -8,26 +8,26 @@ use axum::{Extension, Json};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{NewVersion, apply, base, malformed, manager};
+use super::{NewVersion, apply, base, malformed, manager, may_read, not_own};
 use crate::center::StaffRole;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::{Body, Params};
 use crate::edge::refusals::{Code, Problem};
-use crate::edge::responses::{Wording, edit, read};
+use crate::edge::responses::{Wording, edit, read_change};
 use crate::limits::NAME_CHARS;
 use crate::shard::api::StaffRouter;
 
 /// All standard responses.
 #[derive(Serialize, ToSchema)]
 pub struct ResponseEntries {
-    /// The version of the text that they stand in.
+    /// The version of the responses document.
     version: u64,
     /// By name.
     responses: Vec<ResponseEntry>,
 }
 
-/// One of them, not filled in.
+/// One response, not rendered.
 #[derive(Serialize, ToSchema)]
 pub struct ResponseEntry {
     name: String,
@@ -40,9 +40,9 @@ pub struct ResponseEntry {
     editable: bool,
 }
 
-/// All standard responses as they are written
+/// List standard responses without rendering them
 ///
-/// For supervisors and admins.
+/// Admins get all of them. Supervisors get the shared responses and those of their units.
 #[utoipa::path(get, path = "/v1/responses/entries", tag = "responses", security(("bearer" = [])),
     responses((status = 200, body = ResponseEntries), (status = 403, description = "not_allowed")))]
 pub async fn list_entries(
@@ -52,19 +52,22 @@ pub async fn list_entries(
 ) -> Result<Json<ResponseEntries>, Problem> {
     manager(&caller)?;
     let latest = shared.responses.of(&router.responses());
-    let entries = latest.1.iter().map(|(name, response)| ResponseEntry {
-        name: name.clone(),
-        wording: response.into(),
-        has_content: !response.content.is_empty(),
-        file: response.file.as_ref().map(|(name, _)| name.clone()),
-        editable: caller.is(StaffRole::Admin) || response.is_within(&caller.who.units),
-    });
+    let entries =
+        latest.1.iter().filter(|(_, response)| may_read(&caller, response)).map(|(name, response)| {
+            ResponseEntry {
+                name: name.clone(),
+                wording: response.into(),
+                has_content: !response.content.is_empty(),
+                file: response.file.as_ref().map(|(name, _)| name.clone()),
+                editable: caller.is(StaffRole::Admin) || response.is_within(&caller.who.units),
+            }
+        });
     Ok(Json(ResponseEntries { version: latest.0, responses: entries.collect() }))
 }
 
 /// Add or change one standard response
 ///
-/// `If-Match` is the version that was read. Its `content` and `file` stay as they are, and so does the rest of the text.
+/// `If-Match` is the version that was read. The response keeps its `content` and `file`.
 #[utoipa::path(put, path = "/v1/responses/entries", tag = "responses", security(("bearer" = [])),
     request_body = Wording, params(("name" = String, Query), ("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
@@ -105,13 +108,17 @@ async fn change(
     manager(caller)?;
     let name = params.words("name").unwrap_or_default();
     if name.trim().is_empty() || name.chars().count() > NAME_CHARS {
-        let detail = format!("The name of a response has 1 to {NAME_CHARS} letters.");
+        let detail = format!("The name of a response must have 1 to {NAME_CHARS} characters.");
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
     let base = base(router, headers).await?;
-    let old = shared.responses.of(&base).1.get(name).map(Wording::from).unwrap_or_default();
+    let latest = shared.responses.of(&base);
+    if latest.1.get(name).is_some_and(|response| !may_read(caller, response)) {
+        return Err(Problem { detail: not_own(name).into(), ..Code::NotAllowed.into() });
+    }
+    let old = latest.1.get(name).map(Wording::from).unwrap_or_default();
     let text = edit(&base.text, name, &old, wording).ok_or(Code::Internal)?;
-    let new = read("responses", &text).map_err(|findings| {
+    let new = read_change("responses", &text, &latest.1).map_err(|findings| {
         // The caller has seen no file and no line.
         let (said, place) = (findings.join("\n"), format!("response.{name}: "));
         malformed(said.split_once(&place).map_or(said.as_str(), |(_, why)| why).to_owned())

@@ -5,7 +5,7 @@ pub mod entries;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use axum::body::{Body, to_bytes};
+use axum::body::Body;
 use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
@@ -20,33 +20,40 @@ use crate::edge::auth::{Session, Staff};
 use crate::edge::files::{self, NewFile};
 use crate::edge::http::{Key, Params};
 use crate::edge::refusals::{Code, Problem};
-use crate::edge::responses::{Found, Known, Responses, find, read};
+use crate::edge::responses::{
+    Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
+};
 use crate::edge::wire::answer::Written;
 use crate::limits;
 use crate::session::event::By;
 use crate::shard::api::{ApplyError, Document, StaffRouter};
 use crate::words::{Audience, SessionId, saved};
 
-/// What was found.
+/// The result of a search.
 #[derive(Serialize, ToSchema)]
 pub struct FoundResponses {
-    /// The version of the text that they stand in.
+    /// The version of the responses document.
     version: u64,
-    /// The best first.
+    /// Best match first.
     responses: Vec<Found>,
 }
 
-/// What a change came to.
+/// The result of a change.
 #[derive(Serialize, ToSchema)]
 pub struct NewVersion {
-    /// The version that is in force now.
+    /// The active version.
     version: u64,
+    /// Effects that may be unintended.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    warnings: Vec<String>,
 }
 
-/// Find standard responses, or read the text that they all stand in
+/// Search standard responses, or read the responses document
 ///
-/// With `session` those that the caller may answer there, filled in, in the customer's language: `q` is what was typed, `limit` how many at most. Without it
-/// the whole text in TOML, for supervisors and admins; its version is in the header `ETag`.
+/// With `session`: the responses that the caller may use, rendered in the customer's language. `q` is the query
+/// and `limit` the maximum number of results. Without `session`: the TOML document, with its version in `ETag`.
+/// Admins get all of it. Supervisors get the shared responses and those of their units.
 #[utoipa::path(get, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
     params(("session" = Option<String>, Query), ("q" = Option<String>, Query), ("limit" = Option<usize>, Query)),
     responses((status = 200, body = FoundResponses), (status = 403, description = "not_allowed")))]
@@ -63,7 +70,13 @@ pub async fn list(
             (header::CONTENT_TYPE, "application/toml; charset=utf-8".to_owned()),
             (header::ETAG, format!("\"{}\"", document.version)),
         ];
-        return Ok((headers, document.text.to_string()).into_response());
+        let text = if caller.is(StaffRole::Admin) {
+            document.text.to_string()
+        } else {
+            let latest = shared.responses.of(&document);
+            visible_text(&document.text, &latest.1, &caller.who.units).ok_or(Code::Internal)?
+        };
+        return Ok((headers, text).into_response());
     };
     let session = SessionId::parse(session).ok_or(Code::NoSession)?;
     let (most, usual) = limits::PAGE_RESPONSES;
@@ -77,14 +90,16 @@ pub async fn list(
     let known = Known::of(&summary, nick.unwrap_or_default());
     let latest = shared.responses.of(&document);
     let typed = params.text("q").unwrap_or_default();
-    let responses = find(&latest.1, &caller.who.units, typed, (&known, limit));
-    Ok(Json(FoundResponses { version: latest.0, responses }).into_response())
+    let listing = find(&latest.1, &caller.who.units, typed, (&known, limit));
+    listing.failures.iter().for_each(|(name, error)| shared.responses.report_failure(name, error));
+    Ok(Json(FoundResponses { version: latest.0, responses: listing.found }).into_response())
 }
 
-/// Change the standard responses
+/// Replace the standard responses
 ///
-/// The body is the whole text in TOML, `If-Match` the version that it was made from; 0 for the first. Supervisors may change what belongs to their
-/// units alone, admins everything. The contact center keeps its version.
+/// The body is the TOML document. `If-Match` is the version that it is based on, or 0 for the first. Admins may
+/// change everything. Supervisors may change responses that belong only to their units; responses of other
+/// units are kept. The version of the contact center configuration does not change.
 #[utoipa::path(put, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
     request_body(content = String, content_type = "application/toml"), params(("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
@@ -98,11 +113,27 @@ pub async fn change(
 ) -> Result<Json<NewVersion>, Problem> {
     manager(&caller)?;
     let base = base(&*router, &headers).await?;
-    let too_large = || Problem::too_large("body", limits::RESPONSES_BYTES as u64);
-    let body = to_bytes(body, limits::RESPONSES_BYTES).await.map_err(|_| too_large())?;
-    let text = saved::text(&body).map_err(|why| malformed(why.to_string()))?;
-    let new = read("responses", &text).map_err(|findings| malformed(findings.join("\n")))?;
-    apply(&shared, &*router, &caller, &base, (text, &new)).await
+    let body = crate::edge::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
+    let mut text = saved::text(&body).map_err(|why| malformed(why.to_string()))?;
+    let (latest, units) = (shared.responses.of(&base), &caller.who.units);
+    let invalid = |findings: Vec<String>| malformed(findings.join("\n"));
+    let mut new = read_change("responses", &text, &latest.1).map_err(invalid)?;
+    let visible = latest.1.values().filter(|response| may_read(&caller, response)).count();
+    let warning = removal_warning(visible, new.len());
+    if !caller.is(StaffRole::Admin) {
+        text = with_hidden(&text, &base.text, &latest.1, units).ok_or(Code::Internal)?;
+        new = read_stored(&text).map_err(invalid)?;
+    }
+    let mut applied = apply(&shared, &*router, &caller, &base, (text, &new)).await?;
+    if warning.is_some() {
+        tracing::warn!(
+            version = applied.version,
+            count = visible,
+            "an empty file removed standard responses"
+        );
+    }
+    applied.warnings.extend(warning);
+    Ok(applied)
 }
 
 /// The version that a change is made from; this node may not have heard of it yet.
@@ -120,7 +151,7 @@ async fn base(router: &dyn StaffRouter, headers: &HeaderMap) -> Result<Arc<Docum
 }
 
 fn conflict(current: u64) -> Problem {
-    let detail = format!("version {current} is in force: read it and make the change again");
+    let detail = format!("The active version is {current}. Read it and apply the change again.");
     Problem { detail: detail.into(), ..Code::VersionConflict.into() }
 }
 
@@ -139,7 +170,7 @@ async fn apply(
     let applied = router.apply_responses(base, text).await;
     shared.audit(caller.name(), "responses_change", format!("on version {base}"), applied.is_ok());
     match applied {
-        Ok(version) => Ok(Json(NewVersion { version })),
+        Ok(version) => Ok(Json(NewVersion { version, warnings: Vec::new() })),
         Err(ApplyError::Conflict { current }) => Err(conflict(current)),
         Err(ApplyError::Invalid(findings)) => Err(malformed(findings.join("\n"))),
         Err(ApplyError::Request(error)) => Err(error.into()),
@@ -148,11 +179,11 @@ async fn apply(
 
 /// Send the file of a standard response
 ///
-/// The conversation gets a copy, as if the caller had uploaded it. Repeat an unanswered one under the same id: it adds nothing.
+/// The session gets a copy, as if the caller had uploaded it. Retrying with the same id is safe.
 #[utoipa::path(post, path = "/v1/sessions/{session}/response-files", tag = "responses", security(("bearer" = [])),
     params(("session" = String, Path), ("response" = String, Query), ("id" = Option<String>, Query)),
     responses((status = 200, body = Written), (status = 404, description = "no_file"),
-        (status = 503, description = "unknown: repeat it")))]
+        (status = 503, description = "unknown: retry with the same id")))]
 pub async fn send_file(
     State(shared): State<Arc<ApiState>>,
     Extension(router): Extension<Arc<dyn StaffRouter>>,
@@ -190,20 +221,36 @@ fn manager(caller: &Staff) -> Result<(), Problem> {
     if may { Ok(()) } else { Err(Code::NotAllowed.into()) }
 }
 
+/// Admins read every response, and supervisors the shared ones and those of their units.
+fn may_read(caller: &Staff, response: &crate::edge::responses::Response) -> bool {
+    caller.is(StaffRole::Admin) || response.is_for(&caller.who.units)
+}
+
 fn malformed(detail: String) -> Problem {
     Problem::field(Code::Malformed, "body", detail)
 }
 
-/// Whether all that differs belongs to these units alone.
+/// Checks that every changed response belongs only to these units, and has a file that they already have.
 fn within(units: &[String], old: &Responses, new: &Responses) -> Result<(), Problem> {
+    let reject = |detail: String| Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
+    let readable = old.values().filter(|response| response.is_for(units));
+    let files: BTreeSet<String> =
+        readable.filter_map(|response| Some(response.file.as_ref()?.1.to_string())).collect();
     let names: BTreeSet<&String> = old.keys().chain(new.keys()).collect();
-    let mut changed = names.into_iter().filter(|name| old.get(*name) != new.get(*name));
-    let foreign = changed.find(|name| {
-        [old, new].into_iter().filter_map(|all| all.get(*name)).any(|response| !response.is_within(units))
-    });
-    let Some(name) = foreign else { return Ok(()) };
-    let detail = format!(
-        "response.{name} does not belong to your units alone: name them in its `units`, or ask an admin"
-    );
-    Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() })
+    for name in names.into_iter().filter(|name| old.get(*name) != new.get(*name)) {
+        if [old, new].into_iter().filter_map(|all| all.get(name)).any(|response| !response.is_within(units)) {
+            return reject(not_own(name));
+        }
+        let file = new.get(name).and_then(|response| response.file.as_ref());
+        if file.is_some_and(|(_, id)| !files.contains(&id.to_string())) {
+            return reject(format!(
+                "The file of response.{name} does not belong to your units. Ask an admin."
+            ));
+        }
+    }
+    Ok(())
+}
+
+fn not_own(name: &str) -> String {
+    format!("response.{name} does not belong only to your units. List them in its `units`, or ask an admin.")
 }

@@ -18,17 +18,17 @@ use crate::words::saved;
 /// Subcommands of `flow`.
 #[derive(Debug, Subcommand)]
 pub enum Flow {
-    /// Play scenes against the flows of contact center files. Exit code 1 when something else happens than they say.
+    /// Run scripted conversations (scenes) against the flows. Exits with 1 if a scene does not match.
     #[command(after_help = "\
-A scene says what people do and, after `>`, what must be seen:
+A scene lists actions and, after `>`, the expected events:
 
-  scene  Who comes at night leaves an address
+  scene  A customer leaves an address at night
   begin  service=support at=2026-12-24T23:10 customer=Cora
          > Service: Where may we write to you tomorrow?
   0:20     Cora: cora@example.com
          > closed flow
 
-Write the lines without `>` and let --write add the others. docs/guides/flows.md has all that can happen.")]
+Write the actions and let --write add the expected events. See docs/guides/flows.md for the syntax.")]
     Test {
         /// Contact center files; together they are the whole configuration
         #[arg(value_name = "FILES", required = true)]
@@ -36,7 +36,7 @@ Write the lines without `>` and let --write add the others. docs/guides/flows.md
         /// A file of scenes, or a directory of files `*.scene`
         #[arg(long, value_name = "PATH", required = true)]
         scenes: Vec<PathBuf>,
-        /// Write down what happened, to be read in the diff
+        /// Rewrite the scene files with the actual events
         #[arg(long)]
         write: bool,
     },
@@ -76,7 +76,7 @@ pub fn run(command: Flow) -> anyhow::Result<Exit> {
         }
     }
     let missed = missed(&center, &reached);
-    println!("{played} scenes, {differ} differ; steps that no scene reaches: {}", missed.len());
+    println!("{played} scenes, {differ} differ; steps not covered: {}", missed.len());
     missed.iter().for_each(|(flow, step)| println!("  {flow}.{step}"));
     Ok(if differ == 0 { Exit::Stopped } else { Exit::Failed })
 }
@@ -98,7 +98,7 @@ fn found(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
     }
     if files.is_empty() {
         let all: Vec<_> = paths.iter().map(|path| Path::display(path).to_string()).collect();
-        return Err(Wrong(format!("{}: has no files *.scene", all.join(", "))).into());
+        return Err(Wrong(format!("{}: no *.scene files found", all.join(", "))).into());
     }
     Ok(files)
 }
@@ -126,10 +126,10 @@ fn difference(scene: &Scene, is: &[Line]) -> Option<String> {
         if !same {
             let is = next.map_or_else(|| "nothing more".to_owned(), shown);
             let wants = shown(&Line { at: Some(at), ..line.clone() });
-            return Some(format!("  line {} wants {wants}\n  and there is {is}", line.number));
+            return Some(format!("  line {}: expected {wants}\n  but got {is}", line.number));
         }
     }
-    found.next().map(|more| format!("  after the last line there is {}", shown(more)))
+    found.next().map(|more| format!("  unexpected after the last line: {}", shown(more)))
 }
 
 fn shown(line: &Line) -> String {

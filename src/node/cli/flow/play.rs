@@ -91,12 +91,12 @@ pub fn play(center: &Center, scene: &Scene) -> Result<Played, String> {
 
 impl<'a> Play<'a> {
     fn begin(center: &'a Center, scene: &Scene) -> Result<Self, String> {
-        let service = scene.with("service").ok_or("`begin` wants service=NAME")?;
+        let service = scene.with("service").ok_or("`begin` requires service=NAME")?;
         let found = center.services.get(service).ok_or_else(|| format!("there is no service `{service}`"))?;
         let zone = found.hours.as_ref().and_then(|hours| center.hours.get(hours)).map(|hours| &hours.zone);
         let zone = zone.and_then(|zone| TimeZone::get(zone).ok()).unwrap_or(TimeZone::UTC);
         let at = scene.with("at").unwrap_or("2026-06-03T12:00");
-        let at: DateTime = at.parse().map_err(|_| format!("wants at=2026-12-24T23:10, not `{at}`"))?;
+        let at: DateTime = at.parse().map_err(|_| format!("expected at=2026-12-24T23:10, not `{at}`"))?;
         let at = at.to_zoned(zone).map_err(|why| why.to_string())?.timestamp().as_millisecond();
         let began = Time(at.unsigned_abs());
         let mut play = Self {
@@ -148,7 +148,7 @@ impl<'a> Play<'a> {
         }
         let now = match how {
             "nobody" => (0, false),
-            waiting => (waiting.parse().map_err(|_| format!("wants queue.{queue}=5 or =nobody"))?, true),
+            waiting => (waiting.parse().map_err(|_| format!("expected queue.{queue}=5 or =nobody"))?, true),
         };
         self.world.0.insert(queue.to_owned(), now);
         Ok(())
@@ -195,7 +195,11 @@ impl<'a> Play<'a> {
         let mut presence = std::mem::replace(&mut self.presence, Presence::opened(self.now));
         let decided = self.session.decide(&mut presence, input, &self.rules(), self.now);
         self.presence = presence;
-        for draft in decided.map_err(|refusal| refusal.to_string())?.drafts {
+        let decision = decided.map_err(|refusal| refusal.to_string())?;
+        let at = self.now.since(self.began);
+        let failures = decision.template_failures.iter();
+        self.seen.extend(failures.map(|failure| (at, format!("{}: {}", failure.template, failure.error))));
+        for draft in decision.drafts {
             let event = draft.at(self.session.seq().next(), self.now.max(self.session.last_at()));
             self.session.apply(&event);
             self.note(&event);
@@ -259,10 +263,10 @@ impl<'a> Play<'a> {
 
     /// `faq: words => result`, `crm answers system.tier=gold`, `crm refuses`.
     fn outside(&mut self, who: &str, rest: &str) -> Result<(), String> {
-        let open = self.open().ok_or_else(|| format!("nothing is asked of `{who}` now"))?;
+        let open = self.open().ok_or_else(|| format!("no request to `{who}` is pending"))?;
         let act = match open {
             Asked::Turn(party, seq) => {
-                let said = rest.strip_prefix(':').ok_or("wants `NAME: words => result`")?;
+                let said = rest.strip_prefix(':').ok_or("expected `NAME: words => result`")?;
                 let (said, done) = match said.split_once("=>") {
                     Some((said, done)) => (said, Some(done.trim().to_owned())),
                     None => (said, None),
@@ -276,7 +280,7 @@ impl<'a> Play<'a> {
                 let result = match verb {
                     "answers" => "ok",
                     "refuses" => "refused",
-                    _ => return Err(format!("wants `{who} answers KEY=VALUE` or `{who} refuses`")),
+                    _ => return Err(format!("expected `{who} answers KEY=VALUE` or `{who} refuses`")),
                 };
                 let keep = super::scene::pairs(values)?.into_iter().collect();
                 Act::Answer { seq, result: result.to_owned(), keep }
@@ -302,7 +306,7 @@ impl<'a> Play<'a> {
         {
             return self.ask(by, Act::say(unfold(text), Audience::All));
         }
-        let (who, verb) = what.split_once(' ').ok_or("wants `NAME: words` or `NAME verb`")?;
+        let (who, verb) = what.split_once(' ').ok_or("expected `NAME: words` or `NAME verb`")?;
         let (verb, rest) = verb.split_once(' ').unwrap_or((verb, ""));
         if who == "queue" {
             return self.queue(verb, rest);
@@ -310,7 +314,7 @@ impl<'a> Play<'a> {
         if let (Some(by), "leaves") = (self.party(who), verb) {
             return self.ask(by, Act::Leave { then: crate::session::event::AfterLeave::Keep });
         }
-        let (agent, _) = self.center.agent(who).ok_or_else(|| format!("there is no `{who}` here"))?;
+        let (agent, _) = self.center.agent(who).ok_or_else(|| format!("unknown participant `{who}`"))?;
         self.agent(agent.clone(), verb, rest)
     }
 
@@ -319,7 +323,7 @@ impl<'a> Play<'a> {
         let by = By::Staff(agent.clone());
         match verb {
             "accepts" => {
-                let queue = self.session.queue().ok_or("nobody waits in line")?.to_owned();
+                let queue = self.session.queue().ok_or("the customer is not in a queue")?.to_owned();
                 let reservation = ReservationId(u128::from(self.asked) + 1);
                 let deadline = self.now.plus(30_000);
                 let reserved = FromAgent::Reserved { reservation, agent, queue, deadline };
@@ -329,7 +333,9 @@ impl<'a> Play<'a> {
             "concludes" => self.ask(by, Act::Conclude { disposition: word(rest), note: None }),
             "transfers" => self.ask(by, Act::Transfer { target: Target::Queue(rest.to_owned()) }),
             "closes" => self.ask(by, Act::Close),
-            _ => Err(format!("does not know `{verb}`: accepts, concludes, transfers, closes, leaves")),
+            _ => Err(format!(
+                "unknown action `{verb}`; expected one of accepts, concludes, transfers, closes, leaves"
+            )),
         }
     }
 

@@ -65,28 +65,40 @@ pub fn read(text: &str) -> Result<Vec<Scene>, String> {
         let (number, plain) = (index + 1, line.trim());
         if plain.starts_with('#') {
             comments.push(plain.to_owned());
-        } else if let Some(title) = plain.strip_prefix("scene ") {
+        } else if let Some(title) = after_keyword(plain, "scene") {
             let (title, comments) = (title.trim().to_owned(), std::mem::take(&mut comments));
             scenes.push(Scene { title, comments, number, ..Scene::default() });
         } else if !plain.is_empty() {
-            let scene = scenes.last_mut().ok_or_else(|| format!("{number}: wants `scene  TITLE` first"))?;
-            match plain.strip_prefix("begin ") {
+            let scene =
+                scenes.last_mut().ok_or_else(|| format!("{number}: expected `scene  TITLE` first"))?;
+            match after_keyword(plain, "begin") {
                 Some(begin) => scene.begin = pairs(begin).map_err(|why| format!("{number}: {why}"))?,
                 None => scene.lines.push(one(number, plain).map_err(|why| format!("{number}: {why}"))?),
             }
         }
     }
+    if scenes.is_empty() {
+        return Err("1: the file has no scenes; a scene starts with `scene  TITLE`".to_owned());
+    }
     Ok(scenes)
+}
+
+/// The rest of a line that starts with a keyword and any kind of space.
+fn after_keyword<'a>(line: &'a str, keyword: &str) -> Option<&'a str> {
+    line.strip_prefix(keyword).filter(|rest| rest.starts_with(char::is_whitespace))
 }
 
 /// `key=value` with quotes around what has spaces.
 pub fn pairs(text: &str) -> Result<Vec<(String, String)>, String> {
     let (mut pairs, mut rest) = (Vec::new(), text.trim());
     while !rest.is_empty() {
-        let (key, value) = rest.split_once('=').ok_or("wants key=value, such as service=support")?;
+        let (key, value) = rest.split_once('=').ok_or("expected key=value, such as service=support")?;
+        if key.trim().contains(char::is_whitespace) {
+            return Err(format!("invalid key `{key}`; put a value with spaces in double quotes"));
+        }
         let (value, after) = match value.strip_prefix('"') {
-            Some(quoted) => quoted.split_once('"').ok_or("lacks a closing quote")?,
-            None => value.split_once(' ').unwrap_or((value, "")),
+            Some(quoted) => quoted.split_once('"').ok_or("missing closing quote")?,
+            None => value.split_once(char::is_whitespace).unwrap_or((value, "")),
         };
         pairs.push((key.trim().to_owned(), value.to_owned()));
         rest = after.trim();
@@ -105,7 +117,7 @@ fn one(number: usize, text: &str) -> Result<Line, String> {
         None if at.is_some() => What::Given(rest.to_owned()),
         None => {
             return Err(
-                "wants a time such as 0:05 before what somebody does, or `>` before what must be seen".into(),
+                "expected a time such as 0:05 before an action, or `>` before an expected event".into()
             );
         }
     };
@@ -114,7 +126,8 @@ fn one(number: usize, text: &str) -> Result<Line, String> {
 
 /// `m:ss` or `h:mm:ss` as milliseconds.
 fn time(text: &str) -> Option<u64> {
-    let parts: Option<Vec<u64>> = text.split(':').map(|part| part.parse().ok()).collect();
+    let parts: Option<Vec<u64>> =
+        text.split(':').map(|part| part.parse::<u32>().ok().map(u64::from)).collect();
     let parts = parts.filter(|parts| (2..=3).contains(&parts.len()))?;
     Some(parts.iter().fold(0, |sum, part| sum * 60 + part) * 1_000)
 }
@@ -146,7 +159,7 @@ pub fn write(scenes: &[Scene]) -> String {
             text.push('\n');
         }
         scene.comments.iter().for_each(|comment| text.extend([comment, "\n"]));
-        let begin = scene.begin.iter().map(|(key, value)| match value.contains(' ') {
+        let begin = scene.begin.iter().map(|(key, value)| match value.contains(char::is_whitespace) {
             true => format!("{key}=\"{value}\""),
             false => format!("{key}={value}"),
         });
@@ -177,6 +190,14 @@ mod tests {
         let scenes = read(text).expect("these are scenes");
         assert_eq!(write(&scenes), text);
         assert_eq!(scenes[0].with("customer"), Some("Cora B"));
-        assert_eq!(read("begin  a=b"), Err("1: wants `scene  TITLE` first".to_owned()));
+        assert_eq!(read("begin  a=b"), Err("1: expected `scene  TITLE` first".to_owned()));
+    }
+
+    #[test]
+    fn any_space_separates_words_and_an_ambiguous_file_is_rejected() {
+        let scenes = read("scene\u{a0}A\nbegin\tservice=support\u{a0}customer=Cora\n").expect("a scene");
+        assert_eq!((scenes[0].with("service"), scenes[0].with("customer")), (Some("support"), Some("Cora")));
+        assert!(read("scene A\nbegin customer=Cora B service=support\n").is_err());
+        assert!(read("# nothing\n").is_err());
     }
 }

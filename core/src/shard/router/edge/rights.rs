@@ -75,7 +75,7 @@ impl PeerRights {
         if self == Self::Node {
             return summary;
         }
-        let Summary { head, parties, seq, position, files, .. } = summary;
+        let Summary { head, parties, seq, position, files, asks, .. } = summary;
         let head = Head {
             unit: String::new(),
             contact: BTreeMap::new(),
@@ -85,7 +85,7 @@ impl PeerRights {
             ..head
         };
         let parties = parties.into_iter().map(|party| Party { agent: None, ..party }).collect();
-        Summary { head, parties, seq, position, data: BTreeMap::new(), files }
+        Summary { head, parties, seq, position, data: BTreeMap::new(), files, asks }
     }
 
     /// Whether a change may be asked for, up a stream as well as by a call. That the party is a customer's is known only where

@@ -40,6 +40,7 @@ const DATA: u64 = 15;
 const VOICES: u64 = 16;
 const FILES: u64 = 19;
 const FILE_BYTES: u64 = 20;
+const ASKS: u64 = 24;
 
 /// What another node answers: a response, or why there is none.
 #[derive(Clone, Debug, PartialEq)]
@@ -117,6 +118,7 @@ impl Answer {
                     head.u64(FILES, summary.files.count.into());
                     head.u64(FILE_BYTES, summary.files.bytes);
                 }
+                head.flag(ASKS, summary.asks);
             }
             Ok(Response::Agent(summary)) => head.nested(AGENT, |row| put_agent_summary(row, summary)),
             Ok(Response::Position(position)) => put_position(head, *position),

@@ -6,7 +6,9 @@ use super::super::parts::codes::{phase_of, role_code, role_of};
 use super::super::parts::content::get_party;
 use super::super::parts::frame::Chunks;
 use super::super::parts::who::{get_session, put_text, put_texts};
-use super::{DATA, EVENTS, FILE_BYTES, FILES, MORE, NEXT, PARTIES, PHASE, POSITION, SEQ, SESSION, VOICES};
+use super::{
+    ASKS, DATA, EVENTS, FILE_BYTES, FILES, MORE, NEXT, PARTIES, PHASE, POSITION, SEQ, SESSION, VOICES,
+};
 use crate::center::FilesSent;
 use crate::shard::api::queues::QueueNow;
 use crate::shard::api::{AgentSummary, EventPage, Receipt, Summary, Voice};
@@ -79,6 +81,7 @@ pub fn get_summary(head: &Fields<'_>, bodies: &mut Chunks<'_>) -> Result<Summary
             count: head.opt_u64(FILES)?.map_or(Ok(0), |_| head.u32(FILES))?,
             bytes: head.opt_u64(FILE_BYTES)?.unwrap_or_default(),
         },
+        asks: head.flag(ASKS)?,
     })
 }
 

@@ -10,6 +10,8 @@ const ANONYMOUS: u64 = 3;
 const IDENTITY_KEY: u64 = 4;
 const TITLE: u64 = 5;
 const GREETING: u64 = 6;
+/// The greeting by language, if it has several. Earlier releases read only the default one above.
+const GREETINGS: u64 = 16;
 const HOURS: u64 = 7;
 const FIELDS: u64 = 8;
 const GMS: u64 = 9;
@@ -20,7 +22,7 @@ pub fn put_service(row: &mut Writer<'_>, service: &PublicService) {
     row.flag(ANONYMOUS, service.anonymous);
     put_text(row, IDENTITY_KEY, service.identity_key.as_deref());
     put_text(row, TITLE, service.title.as_deref());
-    put_text(row, GREETING, service.greeting.as_deref());
+    put_text(row, GREETING, service.greeting.as_ref().map(|label| label.text([])));
     if let Some(hours) = &service.hours {
         row.nested(HOURS, |row| put_hours(row, hours));
     }
@@ -31,6 +33,9 @@ pub fn put_service(row: &mut Writer<'_>, service: &PublicService) {
             row.u64(2, old.share.into());
         });
     }
+    if let Some(label) = service.greeting.as_ref().filter(|label| label.0.keys().any(|key| !key.is_empty())) {
+        row.texts(GREETINGS, &label.0);
+    }
 }
 
 /// Reads what [`put_service`] wrote.
@@ -38,12 +43,13 @@ pub fn put_service(row: &mut Writer<'_>, service: &PublicService) {
 /// # Errors
 /// A damaged row.
 pub fn get_service(row: &Fields<'_>) -> Result<PublicService, DecodeError> {
+    let greetings = Some(Label(row.texts(GREETINGS)?)).filter(|label| !label.0.is_empty());
     Ok(PublicService {
         name: row.str(NAME)?,
         anonymous: row.flag(ANONYMOUS)?,
         identity_key: row.opt_str(IDENTITY_KEY)?,
         title: row.opt_str(TITLE)?,
-        greeting: row.opt_str(GREETING)?,
+        greeting: greetings.or(row.opt_str(GREETING)?.as_deref().map(Label::from)),
         hours: row.opt_nested(HOURS)?.map(|row| get_hours(&row)).transpose()?,
         fields: row.rows(FIELDS)?.iter().map(get_field).collect::<Result<_, _>>()?,
         gms: row.opt_nested(GMS)?.map(|row| get_upstream(&row)).transpose()?,

@@ -58,8 +58,16 @@ fn summary() -> impl Strategy<Value = Summary> {
     let files = files
         .prop_map(|sent| sent.map_or_else(FilesSent::default, |(count, bytes)| FilesSent { count, bytes }));
     let data = btree_map(text(), text(), 0..3);
-    (head, vec(party(), 0..4), seq(), option::of(any::<u32>()), data, files).prop_map(
-        |(head, parties, seq, position, data, files)| Summary { head, parties, seq, position, data, files },
+    (head, vec(party(), 0..4), seq(), option::of(any::<u32>()), data, files, any::<bool>()).prop_map(
+        |(head, parties, seq, position, data, files, asks)| Summary {
+            head,
+            parties,
+            seq,
+            position,
+            data,
+            files,
+            asks,
+        },
     )
 }
 
@@ -142,7 +150,15 @@ fn a_summary() -> Summary {
         holder: None,
     };
     let (data, files) = (BTreeMap::new(), FilesSent::default());
-    Summary { head: a_head(), parties: vec![party], seq: Seq(11), position: Some(2), data, files }
+    Summary {
+        head: a_head(),
+        parties: vec![party],
+        seq: Seq(11),
+        position: Some(2),
+        data,
+        files,
+        asks: false,
+    }
 }
 
 fn an_agent_summary() -> AgentSummary {

@@ -49,6 +49,14 @@ fn feed() -> impl Strategy<Value = Feed> {
     ]
 }
 
+#[test]
+fn a_greeting_keeps_its_languages() {
+    let greeting = Label(BTreeMap::from([("de".into(), "Hallo".into()), ("en".into(), "Hello".into())]));
+    let services = vec![PublicService { greeting: Some(greeting), ..PublicService::default() }];
+    let feed = Feed::Center(PublicCenter { services, ..PublicCenter::default() });
+    assert!(Feed::decode(&feed.encode()).is_ok_and(|decoded| decoded == feed));
+}
+
 /// One of each kind.
 pub(super) fn samples() -> Vec<(String, Feed)> {
     let nodes = vec![("n1".into(), "n1:7083".into()), ("n2".into(), "n2:7083".into())];

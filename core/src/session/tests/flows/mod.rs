@@ -1,5 +1,8 @@
 //! Flows of one's own, as they are written in the file, played against the clock.
 
+mod questions;
+mod texts;
+
 use super::{Play, Start};
 use crate::center::{Source, parse};
 use crate::session::event::{By, StepState, What};
@@ -265,8 +268,8 @@ fn a_flow_that_is_gone_strands_nobody() {
 #[test]
 fn what_costs_too_much_is_false_and_empty() {
     let mut play = with(
-        "[[flow.main]]\nstep = \"a\"\nif = \"range(100000) | list | length > 5\"\nclose = \"no\"\n\
-         [[flow.main]]\nstep = \"b\"\nsay = \"{% for i in range(90000) %}xx{% endfor %}\"\n\
+        "[[flow.main]]\nstep = \"a\"\nif = \"range(nick | length * 5000) | list | length > 5\"\nclose = \"no\"\n\
+         [[flow.main]]\nstep = \"b\"\nsay = \"{% for i in range(nick | length * 5000) %}xx{% endfor %}\"\n\
          [[flow.main]]\nstep = \"c\"\nqueue = \"support\"\n",
     );
     play.script("0:00 customer creates");

@@ -1,17 +1,17 @@
-//! What the conditions and texts of a flow may know of the conversation and the contact center. Never evaluates them.
+//! The variables that flow templates and service texts see. Never renders a template.
 
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 
-use crate::center::flow::texts::{self, Names, Value};
+use crate::center::flow::templates::{self, Context, Value};
 use crate::session::event::CloseWhy;
 use crate::session::{Rules, Session};
 use crate::words::{AgentId, Role, Time};
 
 impl Session {
     /// What conditions and texts may know.
-    pub(super) fn names(&self, rules: &Rules<'_>, now: Time) -> Names {
-        let mut names = Names::default();
+    pub(super) fn template_context(&self, rules: &Rules<'_>, now: Time) -> Context {
+        let mut names = Context::default();
         let birth = self.birth.as_deref();
         names.put("nick", self.customer_nick());
         names.put("identity", birth.and_then(|birth| birth.identity.as_deref()).unwrap_or_default());
@@ -39,7 +39,7 @@ impl Session {
     }
 
     /// What is so outside: the time, opening hours, queues.
-    fn put_world(&self, names: &mut Names, rules: &Rules<'_>, now: Time) {
+    fn put_world(&self, names: &mut Context, rules: &Rules<'_>, now: Time) {
         let center = rules.center;
         let hours = rules.service.hours.as_ref().and_then(|name| center.hours.get(name));
         let zone = hours.and_then(|hours| TimeZone::get(&hours.zone).ok()).unwrap_or(TimeZone::UTC);
@@ -58,7 +58,7 @@ impl Session {
         let queues = center.queues.keys().map(|name| {
             let (waiting, staffed) = rules.queues.queue(name);
             let now = [("waiting".to_owned(), waiting.into()), ("staffed".to_owned(), staffed.into())];
-            (name.clone(), texts::together(now))
+            (name.clone(), templates::map(now))
         });
         names.put_table("queue", queues.collect());
     }
@@ -74,7 +74,8 @@ impl Session {
 
     /// The language in which the customer reads, if that is known.
     pub(super) fn language(&self) -> &str {
-        self.data.get("customer.language").map_or("", String::as_str)
+        let of_contact = || self.birth.as_ref()?.contact.get("language");
+        self.data.get("customer.language").or_else(of_contact).map_or("", String::as_str)
     }
 
     /// Who serves, or served last.

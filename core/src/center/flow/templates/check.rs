@@ -1,0 +1,147 @@
+//! Checks a template when it is saved: syntax, names, and a trial run against the limits.
+
+use std::collections::BTreeSet;
+
+use minijinja::machinery::Instruction;
+use minijinja::tests::{is_filter, is_test};
+
+use super::program::{Environments, Program};
+use super::{Budget, Context, FUEL_MAX, TemplateError, is_template};
+use crate::words::typed::hint;
+
+/// Names that the template language defines.
+const BUILT_IN: [&str; 4] = ["range", "dict", "namespace", "loop"];
+/// Variables whose keys are free.
+const MAPS: [&str; 4] = ["contact", "customer", "staff", "system"];
+/// Variables that are called with a name.
+const LOOKUPS: [&str; 2] = ["open", "queue"];
+const NOW_FIELDS: [&str; 3] = ["hour", "weekday", "date"];
+const QUEUE_FIELDS: [&str; 2] = ["waiting", "staffed"];
+
+/// The variables that a kind of template may use.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Variables {
+    /// Flow steps and service texts.
+    Flow,
+    /// Standard responses.
+    Response,
+}
+
+impl Variables {
+    fn names(self) -> impl Iterator<Item = &'static str> + Clone {
+        let own = match self {
+            Self::Flow => {
+                "nick identity service language disposition last_agent last_nick why result now open queue \
+                 session"
+            }
+            Self::Response => "nick agent identity service",
+        };
+        own.split(' ').chain(MAPS)
+    }
+
+    /// Values for a trial run.
+    fn sample(self) -> Context {
+        let mut context = Context::default();
+        self.names().for_each(|name| context.put(name, "x"));
+        MAPS.iter().for_each(|name| context.put_all::<String>(name, []));
+        LOOKUPS.iter().for_each(|name| context.put_table(name, Default::default()));
+        context
+    }
+}
+
+/// Checks a text that may be a template.
+///
+/// # Errors
+/// The first mistake.
+pub fn check_text(text: &str, variables: Variables, budget: &mut Budget) -> Result<(), TemplateError> {
+    if is_template(text) { check(&Program::template(text)?, variables, budget) } else { Ok(()) }
+}
+
+/// Checks the condition of a flow step.
+///
+/// # Errors
+/// The first mistake.
+pub fn check_condition(condition: &str, budget: &mut Budget) -> Result<(), TemplateError> {
+    check(&Program::condition(condition)?, Variables::Flow, budget)
+}
+
+/// The literal names that a template or condition passes to a function, such as `office` in `open('office')`.
+#[must_use]
+pub fn arguments_of(function: &str, source: &str) -> Vec<String> {
+    if !source.contains(function) {
+        return Vec::new();
+    }
+    let program = if is_template(source) { Program::template(source) } else { Program::condition(source) };
+    let instructions = program.map(|program| program.instructions).unwrap_or_default();
+    let argument = |pair: &[Instruction<'_>]| match pair {
+        [Instruction::LoadConst(value), Instruction::CallFunction(name, Some(1))] if *name == function => {
+            value.as_str().map(str::to_owned)
+        }
+        _ => None,
+    };
+    instructions.windows(2).filter_map(argument).collect()
+}
+
+fn check(program: &Program<'_>, variables: Variables, budget: &mut Budget) -> Result<(), TemplateError> {
+    let used = program.variables();
+    let is_known = |name: &str| variables.names().chain(BUILT_IN).any(|known| known == name);
+    if let Some(name) = used.iter().find(|name| !is_known(name)) {
+        let (hint, all) = (hint(name, variables.names()), variables.names().collect::<Vec<_>>().join(", "));
+        return Err(TemplateError::UnknownName(format!(
+            "unknown variable `{name}`{hint} (available: {all})"
+        )));
+    }
+    if let Some(message) = unknown_operation(program).or_else(|| unknown_field(program, &used)) {
+        return Err(TemplateError::UnknownName(message));
+    }
+    let has_all_fuel = budget.available() == FUEL_MAX;
+    let before = *budget;
+    match program.run(&Environments::get().text, &variables.sample(), budget) {
+        Err(error @ TemplateError::Limit(_)) => Err(error),
+        Err(error @ TemplateError::OutOfFuel) if has_all_fuel => Err(error),
+        // The sample lacks a value that a conversation may have. That must not use up the other trials.
+        Err(TemplateError::Failed(_)) => {
+            *budget = before;
+            budget.spend(before.available() / 10);
+            Ok(())
+        }
+        Ok(_) | Err(_) => Ok(()),
+    }
+}
+
+fn unknown_operation(program: &Program<'_>) -> Option<String> {
+    let state = Environments::get().text.empty_state();
+    program.instructions.iter().find_map(|instruction| match instruction {
+        Instruction::ApplyFilter(name, ..) if !is_filter(&state, name) => {
+            Some(format!("unknown filter `{name}`"))
+        }
+        Instruction::PerformTest(name, ..) if !is_test(&state, name) => {
+            Some(format!("unknown test `{name}`"))
+        }
+        Instruction::CallMethod(name, _) if *name != "cycle" => {
+            Some(format!("unknown method `{name}`; use a filter, as in `nick | upper`"))
+        }
+        _ => None,
+    })
+}
+
+/// Finds a field that can never have a value, such as `agent.name` or `now.hours`.
+fn unknown_field(program: &Program<'_>, used: &BTreeSet<&str>) -> Option<String> {
+    let is_free = |name: &str| !used.contains(name) || MAPS.contains(&name) || BUILT_IN.contains(&name);
+    program.instructions.windows(2).find_map(|pair| {
+        let (name, field, fields): (_, _, &[&str]) = match pair {
+            [Instruction::Lookup(name), Instruction::GetAttr(_)] if is_free(name) => return None,
+            [Instruction::Lookup("now"), Instruction::GetAttr(field)] => ("now", field, &NOW_FIELDS),
+            [Instruction::Lookup(name), Instruction::GetAttr(field)] => (*name, field, &[]),
+            [Instruction::CallFunction("queue", _), Instruction::GetAttr(field)] => {
+                ("queue(…)", field, &QUEUE_FIELDS)
+            }
+            _ => return None,
+        };
+        let available = match fields {
+            [] => format!("`{name}` has no fields"),
+            _ => format!("available: {}", fields.join(", ")),
+        };
+        (!fields.contains(field)).then(|| format!("unknown field `{name}.{field}` ({available})"))
+    })
+}

@@ -1,0 +1,187 @@
+//! Compiles and runs a template. Every instruction that can build a value is followed by a size check.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
+
+use minijinja::machinery::{self, CodeGenerator, Instruction, Instructions};
+use minijinja::syntax::SyntaxConfig;
+use minijinja::{AutoEscape, Environment, Error, ErrorKind, UndefinedBehavior, Value};
+
+use super::{Budget, Context, OUTPUT_BYTES_MAX, TemplateError, syntax, url, values};
+use crate::words::lookalike::Lookalike;
+
+/// Names of the checking filters. A template cannot spell them.
+const BOUNDED: &str = "<bounded>";
+const BOUNDED_MEMBER: &str = "<bounded-member>";
+/// Tells the engine not to cache a filter lookup.
+const UNCACHED: u8 = u8::MAX;
+const NAME: &str = "template";
+
+/// The filters, tests and functions that templates can use.
+pub(super) struct Environments {
+    pub(super) text: Environment<'static>,
+    /// For URLs, whose variables are encoded in advance.
+    pub(super) url: Environment<'static>,
+}
+
+impl Environments {
+    pub(super) fn get() -> &'static Self {
+        static ALL: LazyLock<Environments> = LazyLock::new(|| {
+            let mut text = Environment::new();
+            text.set_undefined_behavior(UndefinedBehavior::Chainable);
+            // It prints every variable, however large.
+            text.remove_global("debug");
+            text.add_filter(BOUNDED, values::bounded);
+            text.add_filter(BOUNDED_MEMBER, values::bounded_member);
+            text.add_filter("urlencode", |value: Value| url::encode(&value.to_string()));
+            let mut url = text.clone();
+            url.add_filter("urlencode", |value: Value| url::encode(&url::decode(&value.to_string())));
+            url.add_filter("safe", |value: Value| url::decode(&value.to_string()));
+            Environments { text, url }
+        });
+        &ALL
+    }
+}
+
+/// A compiled template or condition.
+pub(super) struct Program<'source> {
+    pub(super) instructions: Vec<Instruction<'source>>,
+    source: &'source str,
+}
+
+/// The text of a template, or the value of a condition.
+pub(super) struct Output {
+    pub(super) text: String,
+    pub(super) is_true: bool,
+}
+
+impl<'source> Program<'source> {
+    pub(super) fn template(source: &'source str) -> Result<Self, TemplateError> {
+        syntax::check_depth(source, false)?;
+        let tree =
+            machinery::parse(source, NAME, SyntaxConfig::default()).map_err(|e| syntax_error(&e, source))?;
+        let mut generator = CodeGenerator::new(NAME, source);
+        generator.compile_stmt(&tree);
+        Self::new(&generator.finish().0, source)
+    }
+
+    pub(super) fn condition(source: &'source str) -> Result<Self, TemplateError> {
+        syntax::check_depth(source, true)?;
+        let tree = machinery::parse_expr(source).map_err(|e| syntax_error(&e, source))?;
+        let mut generator = CodeGenerator::new(NAME, source);
+        generator.compile_expr(&tree);
+        Self::new(&generator.finish().0, source)
+    }
+
+    fn new(all: &Instructions<'source>, source: &'source str) -> Result<Self, TemplateError> {
+        let instructions: Vec<_> = (0..).map_while(|at| all.get(at).cloned()).collect();
+        // It stores its arguments in the loop, unchecked.
+        if instructions.iter().any(|one| matches!(one, Instruction::CallMethod("changed", _))) {
+            return Err(TemplateError::UnknownName("`loop.changed` is not supported".to_owned()));
+        }
+        Ok(Self { instructions, source })
+    }
+
+    /// The variables that it reads and never sets.
+    pub(super) fn variables(&self) -> BTreeSet<&'source str> {
+        let (mut read, mut set) = (BTreeSet::new(), BTreeSet::new());
+        for instruction in &self.instructions {
+            match instruction {
+                Instruction::Lookup(name) | Instruction::CallFunction(name, _) => read.insert(*name),
+                Instruction::StoreLocal(name) => set.insert(*name),
+                _ => false,
+            };
+        }
+        &read - &set
+    }
+
+    pub(super) fn run(
+        &self,
+        environment: &Environment<'static>,
+        context: &Context,
+        budget: &mut Budget,
+    ) -> Result<Output, TemplateError> {
+        let (fuel, mut environment) = (budget.available(), environment.clone());
+        environment.set_fuel(Some(fuel));
+        let (instructions, blocks, mut text) = (self.guarded(), BTreeMap::new(), String::new());
+        let root = Value::from_object(context.0.clone());
+        let mut output = machinery::make_string_output(&mut text);
+        let result =
+            machinery::eval(&environment, &instructions, root, &blocks, &mut output, AutoEscape::None)
+                .map(|(value, state)| (value, state.fuel_levels().map_or(fuel, |(used, _)| used)));
+        // The engine does not report what a failed run has used.
+        budget.spend(result.as_ref().map_or(fuel, |(_, used)| *used));
+        let (value, _) = result.map_err(|e| run_error(&e))?;
+        if text.len() > OUTPUT_BYTES_MAX {
+            return Err(TemplateError::Limit(format!("more than {OUTPUT_BYTES_MAX} bytes of output")));
+        }
+        Ok(Output { text, is_true: value.is_some_and(|value| value.is_true()) })
+    }
+
+    /// The instructions with the checks inserted and the jumps adjusted.
+    fn guarded(&self) -> Instructions<'source> {
+        let mut guarded = Instructions::new(NAME, self.source);
+        let (mut starts, mut length) = (Vec::with_capacity(self.instructions.len() + 1), 0);
+        for instruction in &self.instructions {
+            starts.push(length);
+            for added in with_check(instruction.clone()) {
+                length = guarded.add(added) + 1;
+            }
+        }
+        starts.push(length);
+        for at in 0..length {
+            if let Some(
+                Instruction::Iterate(target)
+                | Instruction::Jump(target)
+                | Instruction::JumpIfFalse(target)
+                | Instruction::JumpIfFalseOrPop(target)
+                | Instruction::JumpIfTrueOrPop(target),
+            ) = guarded.get_mut(at)
+            {
+                *target = starts.get(*target as usize).copied().unwrap_or(length);
+            }
+        }
+        guarded
+    }
+}
+
+fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
+    let filter = |name| Instruction::ApplyFilter(name, Some(1), UNCACHED);
+    match instruction {
+        // The namespace is on top of the stack, and the value below it.
+        Instruction::SetAttr(_) => {
+            vec![Instruction::Swap, filter(BOUNDED_MEMBER), Instruction::Swap, instruction]
+        }
+        Instruction::BuildList(_)
+        | Instruction::BuildTuple(_)
+        | Instruction::BuildMap(_)
+        | Instruction::Add
+        | Instruction::Mul
+        | Instruction::StringConcat
+        | Instruction::Slice
+        | Instruction::EndCapture
+        | Instruction::ApplyFilter(..)
+        | Instruction::CallFunction(..)
+        | Instruction::CallMethod(..)
+        | Instruction::CallObject(_) => vec![instruction, filter(BOUNDED)],
+        _ => vec![instruction],
+    }
+}
+
+fn syntax_error(error: &Error, source: &str) -> TemplateError {
+    let detail = error.detail().map_or_else(|| error.kind().to_string(), str::to_owned);
+    // Word processors replace the spaces and quotes inside a tag.
+    let mut tags = source.split("{{").skip(1).filter_map(|tag| tag.split("}}").next());
+    match tags.find_map(Lookalike::within).filter(|_| detail.contains("unexpected character")) {
+        Some(lookalike) => TemplateError::Syntax(format!("{detail}; {lookalike}")),
+        None => TemplateError::Syntax(detail),
+    }
+}
+
+fn run_error(error: &Error) -> TemplateError {
+    match error.kind() {
+        ErrorKind::OutOfFuel => TemplateError::OutOfFuel,
+        values::LIMIT => TemplateError::Limit(error.detail().unwrap_or_default().to_owned()),
+        kind => TemplateError::Failed(kind),
+    }
+}

@@ -1,0 +1,81 @@
+//! Bounds the values that a template builds. The engine's fuel pays for each list once, but lists share their
+//! items: forty times `a = [a, a]` is cheap to build and has 2^40 items to print or compare.
+
+use minijinja::value::{Tuple, Value, ValueKind};
+use minijinja::{Error, ErrorKind, State};
+
+/// Size of one value with all that it contains.
+const VALUE_BYTES_MAX: usize = 256 * 1024;
+/// What an item counts in addition to its text.
+const ITEM_BYTES: usize = 32;
+/// Lists and maps inside each other.
+const VALUE_DEPTH_MAX: usize = 8;
+/// The engine's exchange rate.
+const BYTES_PER_FUEL: usize = 64;
+
+/// Checks a new value and charges for its whole size.
+pub(super) fn bounded(state: &State<'_, '_>, value: Value) -> Result<Value, Error> {
+    check(state, value, 0)
+}
+
+/// Checks a value that is about to be stored in a namespace.
+pub(super) fn bounded_member(state: &State<'_, '_>, value: Value) -> Result<Value, Error> {
+    check(state, value, 1)
+}
+
+fn check(state: &State<'_, '_>, value: Value, depth: usize) -> Result<Value, Error> {
+    let mut bytes = 0;
+    measure(&value, depth, &mut bytes)?;
+    state.consume_fuel((bytes / BYTES_PER_FUEL) as u64)?;
+    // A lazy sequence refers to its source, and a loop could chain thousands of them.
+    let is_lazy_list = value.kind() == ValueKind::Iterable
+        || (value.kind() == ValueKind::Seq && !is::<Vec<Value>>(&value) && !is::<Tuple>(&value));
+    if is_lazy_list && !has_type(&value, "GroupTuple") {
+        return Ok(value.try_iter()?.collect::<Vec<_>>().into());
+    }
+    if has_type(&value, "MergeDict") {
+        let pairs = value.try_iter()?.map(|key| (key.clone(), value.get_item(&key).unwrap_or_default()));
+        return Ok(Value::from_pairs(pairs));
+    }
+    Ok(value)
+}
+
+fn measure(value: &Value, depth: usize, bytes: &mut usize) -> Result<(), Error> {
+    *bytes += ITEM_BYTES + value.as_bytes().map_or(0, <[u8]>::len);
+    if *bytes > VALUE_BYTES_MAX {
+        return Err(limit(format!("a value of more than {VALUE_BYTES_MAX} bytes")));
+    }
+    if !matches!(value.kind(), ValueKind::Seq | ValueKind::Iterable | ValueKind::Map) {
+        return Ok(());
+    }
+    if depth >= VALUE_DEPTH_MAX {
+        return Err(limit(format!("more than {VALUE_DEPTH_MAX} nested lists and maps")));
+    }
+    // These two change after they were measured, and could come to contain themselves.
+    if depth > 0 && (has_type(value, "Namespace") || has_type(value, "Loop")) {
+        return Err(limit("a namespace or `loop` inside another value".to_owned()));
+    }
+    for item in value.try_iter()? {
+        measure(&item, depth + 1, bytes)?;
+        if value.kind() == ValueKind::Map {
+            measure(&value.get_item(&item).unwrap_or_default(), depth + 1, bytes)?;
+        }
+    }
+    Ok(())
+}
+
+fn is<T: 'static>(value: &Value) -> bool {
+    value.downcast_object_ref::<T>().is_some()
+}
+
+/// For types that the engine does not export.
+fn has_type(value: &Value, name: &str) -> bool {
+    value.as_object().is_some_and(|object| object.type_name().ends_with(name))
+}
+
+/// The kind that marks errors of this module. Templates render into a string, so nothing else produces it.
+pub(super) const LIMIT: ErrorKind = ErrorKind::WriteFailure;
+
+fn limit(what: String) -> Error {
+    Error::new(LIMIT, what)
+}

@@ -1,0 +1,244 @@
+//! Runs a custom flow: which step comes next, and what ends it. At rest the flow is in a step that waits, and
+//! the state alone tells whether that step is over. Templates are rendered only when the flow moves.
+
+mod actions;
+mod questions;
+mod render;
+
+use super::Case;
+use crate::center::ServiceText;
+use crate::center::flow::steps::{CLOSED, Flow, Pause, Step, Verb};
+use crate::session::event::{CloseWhy, Entered, StepState, What};
+use crate::session::{Phase, Rules, Session};
+use crate::words::{Audience, PartyId, Role, Time};
+
+/// How long a question stands after the chat, unless it says otherwise.
+const SURVEY: u64 = 600_000;
+/// How long a system outside may take, unless the step says otherwise: while somebody waits, and after the chat.
+const CALL: (u64, u64) = (10_000, 43_200_000);
+
+/// What a flow of one's own does next.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Move {
+    /// Go on behind the step that it stands at.
+    On,
+    /// The conversation is with agents: rest in this step.
+    Rest(usize),
+    /// The agent is gone: in line again.
+    Again,
+    /// The chat is over and wrapped up: in line for whoever sees to the rest.
+    FollowUp,
+    /// An agent talks now: the bot goes.
+    Relieve,
+    /// The step is over.
+    Done(&'static str),
+}
+
+/// Where a session stands in a flow of its own.
+#[derive(Clone, Copy)]
+pub(super) struct FlowPosition<'a> {
+    pub(super) name: &'a str,
+    pub(super) flow: &'a Flow,
+    /// The step; `None` before the first.
+    pub(super) place: Option<usize>,
+}
+
+impl Session {
+    /// The flow of one's own that the session goes through; `None` when it is the one that every service has, or the configuration has
+    /// lost the step that it stood at.
+    pub(super) fn standing<'a>(&self, rules: &Rules<'a>) -> Option<FlowPosition<'a>> {
+        let name = match &self.flow {
+            None => rules.service.flow.as_ref()?,
+            Some(at) => &at.own.as_ref()?.flow,
+        };
+        let (name, flow) = rules.center.flows.get_key_value(name)?;
+        let place = match &self.flow {
+            None => None,
+            Some(at) => Some(flow.find(&at.step)?),
+        };
+        Some(FlowPosition { name, flow, place })
+    }
+
+    /// The step that it stands at, entered and not left.
+    pub(crate) fn own_step<'a>(&self, rules: &Rules<'a>) -> Option<&'a Step> {
+        let begun = self.flow.as_ref().is_some_and(|at| at.begun);
+        let standing = self.standing(rules).filter(|_| begun)?;
+        standing.flow.steps.get(standing.place?)
+    }
+
+    /// What follows from the state; `None` waits for an event or a deadline.
+    pub(super) fn own_move(&self, standing: FlowPosition<'_>, rules: &Rules<'_>) -> Option<Move> {
+        let FlowPosition { flow, place, .. } = standing;
+        let Some(place) = place else {
+            // An agent has written first.
+            if self.phase == Phase::Online && self.served_but(None) {
+                return flow.rest(0).map(Move::Rest);
+            }
+            return (self.phase == Phase::Offline || self.has_customer()).then_some(Move::On);
+        };
+        let step = &flow.steps[place];
+        let begun = self.flow.as_ref().is_some_and(|at| at.begun) && !step.verb.is_instant();
+        if self.phase == Phase::Offline {
+            if !flow.is_after(place) || !begun {
+                return Some(Move::On);
+            }
+            return match &step.verb {
+                Verb::Ask(_) if self.surveyed().is_none() => Some(Move::Done("left")),
+                Verb::Queue(_) => self.follow_up_move(rules),
+                Verb::Wait(Pause::WrapUp) => self.line.work.is_none().then_some(Move::Done("done")),
+                _ => None,
+            };
+        }
+        if !self.has_customer() {
+            return None;
+        }
+        let is_queue = begun && matches!(step.verb, Verb::Queue(_));
+        let with_agents = self.served_but(None)
+            || self.line.waiting
+            || self.line.offer.is_some()
+            || self.line.work.is_some();
+        match (with_agents, is_queue) {
+            (true, false) => flow.rest(place).map(Move::Rest),
+            (true, true) if self.served_but(None) && self.own_bot().is_some() => Some(Move::Relieve),
+            (true, true) => self.is_line_gone(rules).then_some(Move::Done("timeout")),
+            (false, true) => Some(Move::Again),
+            // Somebody has sent the bot away.
+            (false, false) if begun && matches!(step.verb, Verb::Bot(_)) => {
+                self.own_bot().is_none().then_some(Move::Done("failed"))
+            }
+            (false, false) => (!begun).then_some(Move::On),
+        }
+    }
+
+    /// Whether it waits in a queue that was taken out of the configuration.
+    pub(super) fn is_line_gone(&self, rules: &Rules<'_>) -> bool {
+        let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
+        place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
+    }
+
+    /// The customer around whom the chat ended: they may still answer.
+    fn surveyed(&self) -> Option<PartyId> {
+        let customer = self.past.iter().rev().find(|gone| gone.role == Role::Customer)?;
+        customer.until.is_none().then_some(customer.id)
+    }
+
+    /// Whether this party may answer what is asked after the chat.
+    pub(super) fn is_surveyed(&self, party: PartyId, rules: &Rules<'_>) -> bool {
+        let asks = || matches!(self.own_step(rules), Some(Step { verb: Verb::Ask(_), .. }));
+        self.phase == Phase::Offline && self.surveyed() == Some(party) && asks()
+    }
+
+    /// When the step ends by itself, and with which result.
+    pub(crate) fn own_due(&self, rules: &Rules<'_>) -> Option<(Time, &'static str)> {
+        let step = self.own_step(rules)?;
+        let since = self.flow.as_ref()?.own.as_ref()?.since;
+        match &step.verb {
+            Verb::Ask(_) => {
+                let usual = (self.phase == Phase::Offline).then_some(SURVEY);
+                step.within.or(usual).map(|millis| (since.plus(millis), "timeout"))
+            }
+            Verb::Queue(_) if self.phase == Phase::Offline => {
+                self.follow_up_due(step, since).map(|at| (at, "timeout"))
+            }
+            // An open offer is let run out first.
+            Verb::Queue(_) => {
+                let waits = self.line.waiting && self.line.offer.is_none() && !self.served_but(None);
+                let within = step.within.unwrap_or(rules.service.timers.longest_wait);
+                waits.then(|| (self.line.wait_from.plus(within), "timeout"))
+            }
+            Verb::Bot(_) => step.within.map(|millis| (since.plus(millis), "timeout")),
+            Verb::Call(_) | Verb::Mail(_) => {
+                let usual = if self.phase == Phase::Offline { CALL.1 } else { CALL.0 };
+                Some((since.plus(step.within.unwrap_or(usual)), "timeout"))
+            }
+            Verb::Wait(Pause::For(millis)) => Some((since.plus(*millis), "done")),
+            Verb::Wait(Pause::WrapUp) | Verb::Pass | Verb::Say(_) | Verb::Set(_) | Verb::Close(_) => None,
+        }
+    }
+
+    /// When those who wait in line are told something again.
+    pub(super) fn announce_due(&self, rules: &Rules<'_>) -> Option<Time> {
+        let Some(Step { verb: Verb::Queue(line), .. }) = self.own_step(rules) else { return None };
+        let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
+        let at = self.flow.as_ref().filter(|_| waits)?;
+        let told = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
+        Some(told.plus(line.every))
+    }
+}
+
+impl<'a> Case<'a> {
+    /// Lets the flow of one's own go on.
+    pub(super) fn go_on(&mut self, next: Move) {
+        match next {
+            Move::Done(result) => self.end_step(result),
+            Move::On => self.advance(),
+            Move::FollowUp => self.queue_follow_up(),
+            Move::Relieve => self.bot_leaves(),
+            Move::Rest(place) => {
+                self.bot_leaves();
+                if let Some(standing) = self.state.standing(self.rules) {
+                    self.push_entered(standing, place, Entered::default());
+                }
+            }
+            Move::Again => {
+                self.say_service_text(ServiceText::Again);
+                if let Some(Step { verb: Verb::Queue(line), .. }) = self.state.own_step(self.rules) {
+                    self.line_up(line);
+                }
+            }
+        }
+    }
+
+    /// The step that it stands at is over.
+    pub(super) fn end_step(&mut self, result: &str) {
+        self.bot_leaves();
+        let asks = self.state.own_step(self.rules).is_some_and(|step| matches!(step.verb, Verb::Ask(_)));
+        self.at_step_for(seen(asks), self.step_name(), StepState::Done(result.to_owned()));
+    }
+
+    /// Enters the next step whose condition holds. At the end the chat is closed, and once it is, the rest is as in every service.
+    fn advance(&mut self) {
+        let Some(standing) = self.state.standing(self.rules) else { return };
+        let (flow, is_online) = (standing.flow, self.state.phase == Phase::Online);
+        let mut next = match standing.place {
+            place if !is_online && !place.is_some_and(|place| flow.is_after(place)) => flow.find(CLOSED),
+            None => Some(0),
+            Some(place) => {
+                let own = self.state.flow.as_ref().filter(|at| !at.begun).and_then(|at| at.own.as_ref());
+                let result = own.map_or("", |own| &own.result);
+                match (flow.is_unanswered(place, result), is_online) {
+                    (true, true) => return self.hand_over(standing, place),
+                    (true, false) => flow.after_branches(place),
+                    (false, _) => flow.after(place, result),
+                }
+            }
+        };
+        while let Some(place) = next {
+            if is_online && flow.is_after(place) {
+                next = None;
+                break;
+            }
+            if self.holds(&flow.steps[place]) {
+                break;
+            }
+            next = Some(place + 1).filter(|next| *next < flow.steps.len());
+        }
+        match next {
+            Some(place) => self.enter_step(standing, place),
+            None if is_online => self.system(Audience::All, What::Closed { why: CloseWhy::Flow }),
+            None => self.at_step_for(Audience::Staff, "post-process".to_owned(), StepState::Begun),
+        }
+    }
+
+    fn push_entered(&mut self, standing: FlowPosition<'_>, place: usize, entered: Entered) {
+        let entered = Entered { flow: standing.name.to_owned(), ..entered };
+        let step = &standing.flow.steps[place];
+        let audience = seen(matches!(step.verb, Verb::Ask(_)));
+        self.at_step_for(audience, step.name.clone(), StepState::Entered(Box::new(entered)));
+    }
+}
+
+/// Who learns where the flow stands: customers only whether it asks them something.
+const fn seen(asks: bool) -> Audience {
+    if asks { Audience::All } else { Audience::Staff }
+}

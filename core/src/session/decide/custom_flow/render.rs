@@ -1,0 +1,83 @@
+//! Renders the templates of flows and services for a session. A failure never stops the flow: the text is
+//! empty, the condition is false, and the decision carries the failure to whoever logs it.
+
+use crate::center::flow::steps::Step;
+use crate::center::flow::templates::{Context, TemplateError, is_template};
+use crate::center::{Label, Service, ServiceText};
+use crate::limits;
+use crate::session::TemplateFailure;
+use crate::session::decide::Case;
+
+impl Case<'_> {
+    pub(super) fn holds(&mut self, step: &Step) -> bool {
+        let Some(condition) = &step.condition else { return true };
+        let result = self.context().holds(condition);
+        self.or_report(&step.name, result)
+    }
+
+    /// Renders a template of the named step.
+    pub(super) fn text_in(&mut self, step: &str, template: &str) -> String {
+        if !is_template(template) {
+            return template.to_owned();
+        }
+        let result = self.context().render(template);
+        self.or_report(step, result)
+    }
+
+    /// Renders a template of the current step.
+    pub(super) fn text(&mut self, template: &str) -> String {
+        self.text_in(&self.step_name(), template)
+    }
+
+    /// Renders a message of the current step in the customer's language.
+    pub(super) fn message(&mut self, label: &Label) -> String {
+        let text = self.text(label.text([self.state.language()]));
+        self.or_report(&self.step_name(), sendable(text))
+    }
+
+    pub(super) fn url(&mut self, template: &str) -> String {
+        let result = self.context().render_url(template);
+        self.or_report(&self.step_name(), result)
+    }
+
+    /// Sends a text of the service, or the default if it fails or is blank. Returns whether anything was sent.
+    pub(in crate::session::decide) fn say_service_text(&mut self, which: ServiceText) -> bool {
+        let source = self.rules.service.text(which).map_or("", |label| label.text([self.state.language()]));
+        let mut text = source.to_owned();
+        if ServiceText::is_rendered(source) {
+            text = self.context().render(source).and_then(sendable).unwrap_or_else(|error| {
+                let template = format!("service.{}.{}", self.state.service(), which.key());
+                self.template_failures.push(TemplateFailure { template, error });
+                String::new()
+            });
+        }
+        if text.trim().is_empty() {
+            text = Service::default().text(which).map_or("", |label| label.text([])).to_owned();
+        }
+        self.say(&text);
+        !text.is_empty()
+    }
+
+    fn context(&self) -> Context {
+        self.state.template_context(self.rules, self.now)
+    }
+
+    pub(super) fn step_name(&self) -> String {
+        self.state.flow.as_ref().map(|at| at.step.clone()).unwrap_or_default()
+    }
+
+    fn or_report<T: Default>(&mut self, step: &str, result: Result<T, TemplateError>) -> T {
+        result.unwrap_or_else(|error| {
+            let flow = self.state.standing(self.rules).map_or("", |position| position.name);
+            self.template_failures.push(TemplateFailure { template: format!("flow.{flow}.{step}"), error });
+            T::default()
+        })
+    }
+}
+
+fn sendable(text: String) -> Result<String, TemplateError> {
+    if text.len() > limits::TEXT_BYTES {
+        return Err(TemplateError::Limit(format!("a message of more than {} bytes", limits::TEXT_BYTES)));
+    }
+    Ok(text)
+}

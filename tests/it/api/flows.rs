@@ -1,0 +1,53 @@
+//! Flows as clients and operators see them: surveys after the close, translated greetings, failing templates.
+
+use serde_json::json;
+
+use crate::support::customer::texts;
+use crate::support::http::ask;
+use crate::support::node::{Plan, center};
+use crate::support::wait::until;
+use crate::support::{Customer, Node};
+
+const FLOW: &str = r#"
+[service.shop]
+unit = "demo"
+queue = "support"
+flow = "shop"
+greeting = { en = "Welcome", de = "Willkommen" }
+
+[flow]
+shop = [
+  { step = "broken", if = "customer.count", say = "{{ customer.count + 1 }}" },
+  { step = "bye", close = "Bye." },
+  { step = "closed", ask = "Good?", choices = ["Yes", "No"], save = "customer.good" },
+  { step = "thanks", say = "You said {{ customer.good }}." },
+]
+"#;
+
+async fn start() -> Node {
+    Plan::new().center(&format!("{}{FLOW}", center())).start().await
+}
+
+#[tokio::test]
+async fn a_closed_session_reports_that_its_survey_is_open() {
+    let node = start().await;
+    let customer = Customer::create(&node, "shop").await;
+    let session = customer.ask("GET", "").send().await.good();
+    assert_eq!((&session["state"], &session["asks"]), (&json!("offline"), &json!(true)), "{session}");
+    customer.send("answer", "no!").await.good();
+    assert_eq!(texts(&customer.events().await).last().map(String::as_str), Some("You said No."));
+    assert_eq!(customer.ask("GET", "").send().await.good().get("asks"), None);
+
+    let service = ask("GET", &format!("{}/v1/services/shop?language=de-CH", node.public())).send().await;
+    assert_eq!(service.good()["greeting"], "Willkommen");
+}
+
+#[tokio::test]
+async fn a_flow_template_that_fails_is_logged_and_counted() {
+    let node = start().await;
+    Customer::create_with(&node, &json!({"service": "shop", "data": {"customer.count": "private"}})).await;
+    let metrics = ask("GET", &format!("{}/metrics", node.ops())).send().await.text;
+    assert!(metrics.contains("holdfast_template_failures_total{source=\"flow\"} 1"), "{metrics}");
+    until("the log line", || async { node.log().contains("flow.shop.broken").then_some(()) }).await;
+    assert!(!node.log().contains("private"));
+}
