@@ -164,11 +164,7 @@ pub async fn download(
     params: &Params,
 ) -> Result<Response, Problem> {
     let files = store(shared)?;
-    let (claim, _) = shared.signer.open(token, shared.runtime.patient()).map_err(|_| Code::LinkOver)?;
-    let Claim::File(file) = claim else { return Err(Code::LinkOver.into()) };
-    if let Some(grant) = &file.grant {
-        grant.check(shared).map_err(|_| Code::LinkOver)?;
-    }
+    let file = open_link(shared, token).ok_or(Code::LinkOver)?;
     let range = headers.get(header::RANGE).and_then(|range| range.to_str().ok());
     let range = range.and_then(|range| wanted(range, file.bytes));
     let (from, to) = match range {
@@ -190,18 +186,29 @@ pub async fn download(
         response.headers_mut().insert(header::CONTENT_RANGE, text(&part));
     }
     let in_place = is_shown(&file.mime) && params.text("download").is_none();
-    let headers = response.headers_mut();
-    headers.insert(header::CONTENT_LENGTH, HeaderValue::from(to - from));
+    response.headers_mut().insert(header::CONTENT_LENGTH, HeaderValue::from(to - from));
+    describe(response.headers_mut(), &file, in_place);
+    Ok(match file.grant {
+        Some(grant) => guard_response(shared, *grant, response),
+        None => response,
+    })
+}
+
+/// The file that a link names, unless the link is invalid, expired, or was issued to staff who have lost access.
+fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
+    let (Claim::File(file), _) = shared.signer.open(token, shared.runtime.patient()).ok()? else {
+        return None;
+    };
+    file.grant.as_ref().is_none_or(|grant| grant.check(shared).is_ok()).then_some(file)
+}
+
+fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {
     headers.insert(header::CONTENT_TYPE, text(&file.mime));
     headers.insert(header::CONTENT_DISPOSITION, text(&disposition(&file.name, in_place)));
     headers.insert(header::ACCEPT_RANGES, HeaderValue::from_static("bytes"));
     headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("private, max-age=300"));
     // Should a browser open it all the same, it runs nothing and reaches nobody.
     headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static("sandbox; default-src 'none'"));
-    Ok(match file.grant {
-        Some(grant) => guard_response(shared, *grant, response),
-        None => response,
-    })
 }
 
 fn text(value: &str) -> HeaderValue {

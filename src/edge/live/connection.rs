@@ -186,10 +186,7 @@ impl Connection {
         let mut stopping = std::pin::pin!(shared.streams.ended());
         let mut heard = runtime.monotonic();
         let mut timer = runtime.sleep(self.pause());
-        let mut lapsed: Wait<Lapse> = match self.peer.grant.clone() {
-            Some(grant) => Box::pin(grant.lapsed(Arc::clone(&shared))),
-            None => Box::pin(std::future::pending()),
-        };
+        let mut lapsed = self.lapsed();
         loop {
             let reading = self.reads();
             let turn = tokio::select! {
@@ -201,24 +198,12 @@ impl Connection {
                 () = &mut timer => Turn::Timer,
                 lapse = &mut lapsed => Turn::Lapsed(lapse),
             };
-            // The select is fair, so another branch may have won against a lapse.
-            let lapse = self.peer.grant.as_ref().and_then(|grant| grant.check(&shared).err());
-            let turn = lapse.map_or(turn, Turn::Lapsed);
             if matches!(turn, Turn::Frame(_)) || !reading {
                 heard = runtime.monotonic();
             }
             let (was, is_tick) = (self.leaving, matches!(turn, Turn::Timer));
-            let result = match turn {
-                Turn::Delivery(first) => self.drain(first, inbox),
-                Turn::Done(done) => self.done(*done),
-                Turn::Frame(frame) => self.message(frame),
-                Turn::Lapsed(Lapse::Ended) => Err(End::Token),
-                // The client reconnects and gets its new rights.
-                Turn::Lapsed(Lapse::Changed) => Err(End::Resume),
-                Turn::Leaving => self.leave(Leaving::Soon),
-                Turn::Stopping => self.stop(),
-                Turn::Timer => self.tick(runtime.monotonic().saturating_sub(heard) / 1_000_000),
-            };
+            let silent = if is_tick { runtime.monotonic().saturating_sub(heard) / 1_000_000 } else { 0 };
+            let result = self.take(turn, inbox, silent);
             if self.leaving != was || is_tick {
                 timer = runtime.sleep(self.pause());
             }
@@ -226,6 +211,31 @@ impl Connection {
             if let Err(end) = written.and(result).and_then(|()| self.goes_on()) {
                 return end;
             }
+        }
+    }
+
+    /// Completes when the rights of staff end or change.
+    fn lapsed(&self) -> Wait<Lapse> {
+        match self.peer.grant.clone() {
+            Some(grant) => Box::pin(grant.lapsed(Arc::clone(&self.shared))),
+            None => Box::pin(std::future::pending()),
+        }
+    }
+
+    /// Handles one turn; `silent` is the milliseconds since the client was last heard.
+    fn take(&mut self, turn: Turn, inbox: &mut mpsc::Receiver<Delivery>, silent: u64) -> Result<(), End> {
+        // The select is fair, so another branch may have won against a lapse.
+        let lapse = self.peer.grant.as_ref().and_then(|grant| grant.check(&self.shared).err());
+        match lapse.map_or(turn, Turn::Lapsed) {
+            Turn::Delivery(first) => self.drain(first, inbox),
+            Turn::Done(done) => self.done(*done),
+            Turn::Frame(frame) => self.message(frame),
+            Turn::Lapsed(Lapse::Ended) => Err(End::Token),
+            // The client reconnects and gets its new rights.
+            Turn::Lapsed(Lapse::Changed) => Err(End::Resume),
+            Turn::Leaving => self.leave(Leaving::Soon),
+            Turn::Stopping => self.stop(),
+            Turn::Timer => self.tick(silent),
         }
     }
 

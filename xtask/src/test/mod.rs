@@ -1,4 +1,4 @@
-//! `cargo xtask test`: every test that a change must pass, in one command. Says loudly what it had to leave out.
+//! `cargo xtask test`: every test that a change must pass, in one command. Reports what it had to skip.
 
 mod background;
 mod cassandra;
@@ -17,29 +17,30 @@ use self::background::Background;
 use crate::dashboards::{self, PROMTOOL};
 use crate::step;
 
-/// Run every test: units and properties, shape of the repository, front door, browser, real Cassandra.
+/// Run all tests: unit and property tests, repository checks, end-to-end, browser, real Cassandra.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "One test:  cargo xtask test -- repeated_message\n\
                         Without a browser:  cargo xtask test --skip-browser\n\
                         On Cassandra only:  cargo xtask test --only-cassandra\n\
-                        On a cluster of your own:  HOLDFAST_CASSANDRA=host:port,... cargo xtask test --only-cassandra")]
+                        On an existing cluster:  HOLDFAST_CASSANDRA=host:port,... cargo xtask test --only-cassandra")]
 pub struct Args {
-    /// Leave out the test that needs node and chromium
+    /// Skip the tests that need Node.js and Chromium
     #[arg(long)]
     skip_browser: bool,
-    /// Leave out the tests that start servers of Apache Cassandra
+    /// Skip the tests that start Cassandra servers
     #[arg(long)]
     skip_cassandra: bool,
-    /// Also start a Kubernetes of three machines and try the chart there: ten minutes more
+    /// Also test the chart on a local three-node Kubernetes cluster (about ten minutes)
     #[arg(long)]
     kubernetes: bool,
     /// Run only the tests on Cassandra
     #[arg(long, conflicts_with = "skip_cassandra")]
     only_cassandra: bool,
-    /// On Cassandra, also those that write for many minutes: 100,000 ends, 100,000 events, a gigabyte; and on three what one has shown
+    /// Also run the long Cassandra tests (100,000 sessions, 100,000 events, a gigabyte), and repeat the
+    /// single-server tests on three servers
     #[arg(long, conflicts_with = "skip_cassandra")]
     long: bool,
-    /// Only tests whose name contains this; leaves out the browser
+    /// Run only tests whose name contains this; skips the browser tests
     #[arg(last = true)]
     filter: Vec<String>,
 }
@@ -59,13 +60,13 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
             None => minutes.push(("the chart", chart::test(&filter)?)),
         }
         if !args.kubernetes {
-            eprintln!("--- on Kubernetes: left out; --kubernetes adds it");
+            eprintln!("--- on Kubernetes: skipped; enable with --kubernetes");
         } else if let Some(spent) = kubernetes::test()? {
             minutes.push(("on Kubernetes", spent));
         }
     }
     if args.skip_cassandra {
-        eprintln!("--- on Cassandra: left out as asked");
+        eprintln!("--- on Cassandra: skipped as requested");
     } else {
         cassandra::run(&filter, args.long, |name, spent| minutes.push((name, spent)))?;
     }
@@ -93,22 +94,22 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
     // Always the whole workspace: for fewer packages cargo builds libraries once more, with the features that these alone want.
     part("build", &mut step::cargo(&["test", "--workspace", "--no-run"]))?;
     let cargo = |arguments: &[&str]| step::cargo(&[arguments, &["--"], filter].concat());
-    part("units and properties", &mut cargo(&["test", "--workspace", "--lib", "--bins"]))?;
-    part("shape of the repository", &mut cargo(&["test", "--workspace", "--test", "tidy"]))?;
-    part("damaged input", &mut cargo(&["test", "--workspace", "--test", "fuzz"]))?;
+    part("unit and property tests", &mut cargo(&["test", "--workspace", "--lib", "--bins"]))?;
+    part("repository checks", &mut cargo(&["test", "--workspace", "--test", "tidy"]))?;
+    part("fuzz corpus", &mut cargo(&["test", "--workspace", "--test", "fuzz"]))?;
     rules()?;
     part("the cluster", &mut cargo(&["test", "--workspace", "--test", "link", "--test", "contract"]))?;
-    part("front door", &mut cargo(&["test", "--workspace", "--test", "it"]))?;
+    part("end-to-end tests", &mut cargo(&["test", "--workspace", "--test", "it"]))?;
     let missing = browser_misses();
     if args.skip_browser || !args.filter.is_empty() {
-        eprintln!("--- browser: left out as asked");
+        eprintln!("--- browser: skipped as requested");
     } else if let Some(missing) = missing {
         eprintln!("\n!!! SKIPPED: browser: {missing} is missing\n");
     } else {
         part("browser packages", &mut packages())?;
         for (name, file) in [
-            ("clients that speak CometD", "genesys/comet.mjs"),
-            ("a page that polls as widgets do", "genesys/page.mjs"),
+            ("CometD clients", "genesys/comet.mjs"),
+            ("a polling Genesys widget", "genesys/page.mjs"),
             ("bots and webhooks", "flows/bots.mjs"),
             ("the example flow", "flows/example.mjs"),
             ("browser", "chat.mjs"),
@@ -116,8 +117,8 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("the desk", "desk.mjs"),
             ("single sign-on", "sso/oidc-provider.mjs"),
             ("links, Markdown and history", "messages.mjs"),
-            ("the page of responses", "responses.mjs"),
-            ("four people on a floor", "floor.mjs"),
+            ("the responses page", "responses.mjs"),
+            ("agents and a supervisor", "floor.mjs"),
         ] {
             part(name, &mut script(file))?;
         }
@@ -145,7 +146,7 @@ fn rules() -> anyhow::Result<()> {
     if step::installed(PROMTOOL) {
         return dashboards::test_rules();
     }
-    eprintln!("\n!!! SKIPPED: rules of Prometheus: {PROMTOOL} is missing (apt-get install prometheus)\n");
+    eprintln!("\n!!! SKIPPED: Prometheus rules: {PROMTOOL} is missing (apt-get install prometheus)\n");
     Ok(())
 }
 

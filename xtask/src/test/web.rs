@@ -6,13 +6,13 @@ use anyhow::{Context as _, bail};
 
 use crate::step;
 
-/// Build the pages: types, lint, tests, sizes. Writes web/dist, which is committed.
+/// Type-check, lint, test and build the web pages. Writes web/dist, which is committed.
 #[derive(Debug, clap::Args)]
-#[command(after_help = "After a change of a page:  cargo xtask web\n\
+#[command(after_help = "After changing a page:  cargo xtask web\n\
                         After a merge conflict in web/dist:  cargo xtask web\n\
-                        As the gate does:  cargo xtask web --check")]
+                        As CI does:  cargo xtask web --check")]
 pub struct Args {
-    /// Fail when what is built differs from what is committed; without Node, say so and leave it out
+    /// Fail if the build differs from the committed web/dist; skipped with a notice without Node.js
     #[arg(long)]
     check: bool,
 }
@@ -24,12 +24,12 @@ const NODE: (u32, u32) = (20, 19);
 pub fn run(args: &Args) -> anyhow::Result<()> {
     if let Some(missing) = missing() {
         if args.check {
-            eprintln!("\n!!! SKIPPED: the pages: {missing}; web/dist is taken as it is\n");
+            eprintln!("\n!!! SKIPPED: the pages: {missing}; web/dist is not checked\n");
             return Ok(());
         }
         bail!("{missing}: install it from https://nodejs.org");
     }
-    step::run("packages of the pages", &mut npm(&["ci", "--silent", "--no-audit", "--no-fund"]))?;
+    step::run("pages: npm ci", &mut npm(&["ci", "--silent", "--no-audit", "--no-fund"]))?;
     for script in ["types", "lint", "test", "build"] {
         step::run(&format!("pages: {script}"), &mut npm(&["run", "--silent", script]))?;
     }
@@ -51,8 +51,7 @@ fn missing() -> Option<String> {
     let version = String::from_utf8_lossy(&said.stdout).trim().trim_start_matches('v').to_owned();
     let mut parts = version.split('.').map_while(|part| part.parse().ok());
     let found = (parts.next()?, parts.next()?);
-    (found < NODE)
-        .then(|| format!("Node {version} is too old, {}.{} is the first that works", NODE.0, NODE.1))
+    (found < NODE).then(|| format!("Node {version} is too old; {}.{} or later is required", NODE.0, NODE.1))
 }
 
 fn committed() -> anyhow::Result<()> {
@@ -64,9 +63,7 @@ fn committed() -> anyhow::Result<()> {
     }
     let changed = String::from_utf8_lossy(&status.stdout);
     if !changed.is_empty() {
-        bail!(
-            "web/dist is not what its sources build. Run `cargo xtask web` and commit what it writes:\n{changed}"
-        );
+        bail!("web/dist is out of date. Run `cargo xtask web` and commit the result:\n{changed}");
     }
     Ok(())
 }

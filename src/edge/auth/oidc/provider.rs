@@ -104,15 +104,7 @@ impl Providers {
         let metadata = self.metadata(way, runtime, CACHE_FOR).await?;
         let tokens = self.tokens(way, &metadata.discovery, back).await;
         let tokens = tokens.map_err(|failure| failure.report(&way.issuer, "token"))?;
-        let claims = match verify(&tokens.id_token, way, &metadata.keys, runtime.now()) {
-            // The provider may have rotated its keys.
-            Err(InvalidToken::Key) => {
-                let metadata = self.metadata(way, runtime, KEYS_EVERY).await?;
-                verify(&tokens.id_token, way, &metadata.keys, runtime.now())
-            }
-            verified => verified,
-        };
-        let mut claims = claims.map_err(|why| reject(way, why.to_string()))?;
+        let mut claims = self.claims(way, &tokens.id_token, &metadata.keys, runtime).await?;
         if claims.nonce.as_deref() != Some(&back.nonce) {
             return Err(reject(way, "The ID token belongs to another sign-in. Please sign in again.".into()));
         }
@@ -131,6 +123,24 @@ impl Providers {
             (Err(_), Err(problem)) => Err(problem),
             (Err(why), Ok(())) => Err(reject(way, why)),
         }
+    }
+
+    async fn claims(
+        &self,
+        way: &SignIn,
+        id_token: &str,
+        keys: &JwkSet,
+        runtime: &dyn Runtime,
+    ) -> Result<Claims, Problem> {
+        let claims = match verify(id_token, way, keys, runtime.now()) {
+            // The provider may have rotated its keys.
+            Err(InvalidToken::Key) => {
+                let metadata = self.metadata(way, runtime, KEYS_EVERY).await?;
+                verify(id_token, way, &metadata.keys, runtime.now())
+            }
+            verified => verified,
+        };
+        claims.map_err(|why| reject(way, why.to_string()))
     }
 
     async fn tokens(&self, way: &SignIn, discovery: &Discovery, back: &Return) -> Result<Tokens, Failure> {

@@ -19,12 +19,7 @@ pub async fn resolve(
 ) -> Result<AgentId, Problem> {
     let center = router.center();
     let binding = identity.subject.as_deref().map(|subject| Binding::new(way, subject));
-    let own = match &binding {
-        Some(binding) => router.bound_account(binding.clone()).await?,
-        None => None,
-    };
-    // A user keeps their account when their address changes, for as long as that account exists.
-    let agent = own.filter(|own| center.agents.contains_key(own)).unwrap_or(identity.agent);
+    let agent = own_account(router, binding.clone()).await?.unwrap_or(identity.agent);
     let stored = router.binding(agent.clone()).await?;
     let is_own = stored.is_some() && stored == binding;
     // A binding to a provider that is no longer configured would lock its user out.
@@ -32,11 +27,8 @@ pub async fn resolve(
         return Err(taken(way, &agent));
     }
     let is_configured = !router.is_person(&agent);
-    let groups: Vec<String> = match &identity.groups {
-        Groups::Listed(all) => all.iter().filter(|group| way.group.contains_key(*group)).cloned().collect(),
-        Groups::Absent | Groups::Overage | Groups::Unavailable => Vec::new(),
-    };
-    let person = Person { nick: identity.nick, way: name.to_owned(), groups };
+    let person =
+        Person { nick: identity.nick, way: name.to_owned(), groups: known_groups(way, &identity.groups) };
     if !is_configured && person.groups.is_empty() {
         // Their other devices lose access too. Keycloak omits the claim for a user without groups.
         if is_own && matches!(identity.groups, Groups::Listed(_) | Groups::Absent) {
@@ -57,6 +49,19 @@ pub async fn resolve(
         router.put_person(agent.clone(), person).await?;
     }
     Ok(agent)
+}
+
+/// A user keeps their account when their address changes, for as long as that account exists.
+async fn own_account(router: &dyn StaffRouter, binding: Option<Binding>) -> Result<Option<AgentId>, Problem> {
+    let Some(binding) = binding else { return Ok(None) };
+    Ok(router.bound_account(binding).await?.filter(|own| router.center().agents.contains_key(own)))
+}
+
+fn known_groups(way: &SignIn, groups: &Groups) -> Vec<String> {
+    match groups {
+        Groups::Listed(all) => all.iter().filter(|group| way.group.contains_key(*group)).cloned().collect(),
+        Groups::Absent | Groups::Overage | Groups::Unavailable => Vec::new(),
+    }
 }
 
 fn taken(way: &SignIn, agent: &AgentId) -> Problem {
