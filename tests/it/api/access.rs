@@ -215,3 +215,20 @@ async fn empty_or_oversized_credentials_are_incorrect_ones() {
     }
     assert_eq!(ask("POST", &url).json(&json!({"agent": "ann"})).send().await.status, 422);
 }
+
+#[tokio::test]
+async fn an_oversized_write_of_staff_is_rejected_before_its_body_is_sent() {
+    use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+    let node = Node::start().await;
+    let head = format!(
+        "POST /v1/sessions HTTP/1.1\r\nhost: test\r\nauthorization: Bearer {}\r\nexpect: 100-continue\r\n\
+         content-length: 100000000\r\n\r\n",
+        node::KEY
+    );
+    let mut stream =
+        tokio::net::TcpStream::connect(node.staff().replace("http://", "")).await.expect("connected");
+    stream.write_all(head.as_bytes()).await.expect("sent");
+    let mut line = [0; 12];
+    stream.read_exact(&mut line).await.expect("a response");
+    assert_eq!(&line, b"HTTP/1.1 413");
+}

@@ -1,16 +1,19 @@
 //! Ends a staff request when its grant lapses: a long poll, an upload, an SSE stream, an export. It surrounds every
 //! staff route, so no handler has to remember it. Never cancels a write whose body has arrived.
 
+use std::pin::Pin;
 use std::sync::{Arc, OnceLock};
+use std::task::{Context, Poll};
 
 use axum::BoxError;
-use axum::body::{Body, Bytes, HttpBody as _};
+use axum::body::{Body, Bytes, HttpBody};
 use axum::extract::{Request, State};
 use axum::http::request::Parts;
 use axum::http::{Method, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt as _, stream};
+use http_body::{Frame, SizeHint};
 
 use super::{Grant, Lapse};
 use crate::edge::ApiState;
@@ -107,6 +110,7 @@ fn guard(
     body: Body,
     last: impl FnOnce(Lapse) -> Result<Bytes, BoxError> + Send + 'static,
 ) -> Body {
+    let left = body.size_hint().exact();
     let lapsed = Box::pin(grant.clone().lapsed(Arc::clone(shared)));
     let state = (Arc::clone(shared), grant, body.into_data_stream(), lapsed, last);
     let chunks = stream::unfold(Some(state), |state| async move {
@@ -124,5 +128,31 @@ fn guard(
         }
     });
     // Handlers that drain a body may poll it again after its end.
-    Body::from_stream(chunks.fuse())
+    Body::new(WithLength { body: Body::from_stream(chunks.fuse()), left })
+}
+
+/// Keeps a body's declared length, by which an oversized request is rejected unread.
+struct WithLength {
+    body: Body,
+    left: Option<u64>,
+}
+
+impl HttpBody for WithLength {
+    type Data = Bytes;
+    type Error = axum::Error;
+
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
+        let polled = Pin::new(&mut self.body).poll_frame(context);
+        if let (Poll::Ready(Some(Ok(frame))), Some(left)) = (&polled, &mut self.left) {
+            *left = left.saturating_sub(frame.data_ref().map_or(0, |data| data.len() as u64));
+        }
+        polled
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        self.left.map_or_else(SizeHint::default, SizeHint::with_exact)
+    }
 }
