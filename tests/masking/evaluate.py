@@ -66,7 +66,7 @@ def secrets():
             plain.credit_card_number(k) for k in CURRENT_CARDS for _ in range(300)
         ],
         "Faker cards, five countries": [number for number in regional if luhn(number)],
-        "Faker cards, retired formats": [
+        "Faker cards, 12 to 15 digits, retired": [
             plain.credit_card_number(k) for k in RETIRED_CARDS for _ in range(300)
         ],
         "schwifty IBANs": list(ibans()),

@@ -76,12 +76,15 @@ impl Candidate<'_> {
     }
 
     fn is_unbroken_card(&self) -> bool {
+        let next = self.last + 1;
+        let is_amount = self.scan.before(next) == "." && !self.scan.digits(next).is_empty();
         let is_phone = self.digits.len() <= 15 && self.scan.before(self.first).ends_with('+');
+        let is_other = is_amount || is_phone;
         !self.is_fraction()
             && match self.network {
                 Network::Major => true,
-                Network::Regional => self.is_announced() || (!is_phone && self.label() != Label::Reference),
-                Network::Possible => !is_phone && self.is_announced(),
+                Network::Regional => self.is_announced() || (!is_other && self.label() != Label::Reference),
+                Network::Possible => !is_other && self.is_announced(),
                 Network::None => false,
             }
     }
@@ -101,23 +104,30 @@ impl Candidate<'_> {
             return self.stands_alone() && (is_plain || self.is_announced());
         }
         match self.network {
-            // One more group may be a PIN, a year or an amount. Two more, or the 9 that USPS
-            // numbers start with, make it a tracking number.
-            Network::Major | Network::Regional if continues => {
-                let start = scan.digits(first - self.left_groups().min(1));
-                let is_short = self.left_groups() + self.right_groups() == 1 && !start.starts_with('9');
-                let is_likely = self.network == Network::Major || self.left_groups() == 0;
-                (is_short && is_likely && self.label() != Label::Reference)
-                    || (self.left_groups() == 0 && self.is_announced())
-            }
+            Network::Major | Network::Regional if continues => self.is_card_among_groups(),
             Network::Major | Network::Regional => true,
             Network::Possible => {
-                let is_usual =
-                    self.digits.len() == 16 && self.is_uniform() && self.label() != Label::Reference;
+                let is_usual = (13..=16).contains(&self.digits.len())
+                    && self.is_uniform()
+                    && self.label() != Label::Reference;
                 !continues && self.stands_alone() && (is_usual || self.is_announced())
             }
             Network::None => false,
         }
+    }
+
+    /// A printed number with more groups of four beside it. One group may be a PIN, a year or an amount, and
+    /// several before it a phone number. A run that starts with 9, or goes on, is a tracking number.
+    fn is_card_among_groups(&self) -> bool {
+        let (left, right, label) = (self.left_groups(), self.right_groups(), self.label());
+        let is_usps = self.scan.digits(self.first - left).starts_with('9');
+        let ends_run = self.scan.digits(self.last + 1).is_empty() || self.has_expiry();
+        let is_likely = match (left, self.network) {
+            (0, _) => right == 1,
+            (_, Network::Major) => ends_run || left + right == 1,
+            _ => false,
+        };
+        (is_likely && !is_usps && label != Label::Reference) || label == Label::Card
     }
 
     /// Pairs, single digits, a missing or misplaced space, or a line that was wrapped.

@@ -8,7 +8,8 @@ const FEWEST_CHARACTERS: usize = 15;
 const MOST_CHARACTERS: usize = 34;
 
 /// Countries and territories that the `iban` crate's copy of the registry lacks, by length.
-const OTHER_COUNTRIES: [(usize, &str); 7] = [
+/// It has Brazil, but allows no letters in the bank code.
+const OTHER_COUNTRIES: [(usize, &str); 8] = [
     (18, "AX"),
     (22, "GG IM JE"),
     (24, "PK"),
@@ -16,6 +17,7 @@ const OTHER_COUNTRIES: [(usize, &str); 7] = [
     (26, "DZ IR"),
     (27, "BL CF CG CM GA GF GP GQ KM MF MG MQ NC PF PM RE TD TF WF YT"),
     (28, "BF BJ CI HN MA ML NE SN TG"),
+    (29, "BR"),
 ];
 
 /// The places of all IBANs.

@@ -63,7 +63,9 @@ fn is_date_or_time(scan: Scan<'_>, word: &Range<usize>) -> bool {
     let day_and_month = (small(0, 31) && small(1, 12)) || (small(0, 12) && small(1, 31));
     let is_hour = |at: usize| part(at).len() == 4 && part(at) <= "2400" && part(at).ends_with(['0', '5']);
     let is_clock = |at: usize| small(at, 24) && small(at + 1, 59) && scan.before(first + at + 1) == ".";
-    if scan.before(first).ends_with('+') {
+    let follows_country =
+        first > 0 && scan.before(first - 1).ends_with('+') && (1..=3).contains(&scan.digits(first - 1).len());
+    if scan.before(first).ends_with('+') || follows_country {
         return word.len() == 2 && scan.before(first + 1) == ":";
     }
     (first + 1..word.end).any(|at| scan.before(at) == ":")
