@@ -1,6 +1,6 @@
 apiVersion: v2
 name: holdfast
-description: A contact-center chat server in which no acknowledged message is lost and no conversation ends with a node
+description: A highly available contact-center chat server that never loses an acknowledged message
 type: application
 version: 0.1.0
 appVersion: "0.1.0"

@@ -1,15 +1,15 @@
-# A cluster of three nodes to try out, with one small Cassandra beside it:
+# A three-node demo cluster with a small Cassandra:
 #
 #   helm install holdfast . -f values-demo.yaml
 #
-# Kill any pod of the nodes while you chat. Never use this for customers: one Cassandra is no redundancy, its files go with
-# its pod, nothing between nodes is encrypted, and everybody knows the passwords.
+# Delete any node's pod while you chat. Do not use this in production: Cassandra has no replicas and no volume,
+# traffic between nodes is not encrypted, and the passwords are public.
 store: cassandra
 cassandra:
   contactPoints: [demo-cassandra]
   datacenter: datacenter1
   replication: "datacenter1:1"
-# Cassandra starts with this release, so nothing can be done in it before.
+# Cassandra is part of this release, so a pre-install hook could not reach it.
 schema: {hook: false}
 center: {demo: true}
 tls: {peer: {from: none}}

@@ -1,94 +1,127 @@
-# Every value of the chart. Without any change: one node on the embedded store, with a contact center to try.
-# The README explains them as a table; values.schema.json refuses what is not here.
+# All values of the chart. The defaults install one node with the embedded store and the demo configuration.
+# values.schema.json rejects unknown values.
 
-# Name of the objects; without it the release's name, with "holdfast" in it.
+# Base name of the objects. Default: the release name, with "-holdfast" appended unless it contains "holdfast".
 fullnameOverride: ""
-# The domain of the Kubernetes cluster, in which nodes find each other by name.
+# DNS domain of the Kubernetes cluster.
 clusterDomain: cluster.local
 
 image:
   repository: holdfast
-  # Without it the chart's appVersion.
+  # Default: the chart's appVersion.
   tag: ""
-  # Wins over the tag, for example sha256:...
+  # Overrides the tag, for example sha256:...
   digest: ""
   pullPolicy: IfNotPresent
   # Names of Secrets.
   pullSecrets: []
 
-# Where conversations are kept: "embedded", in the volume of one node; or "cassandra", in an Apache Cassandra of yours,
-# which every cluster of nodes needs. One does not become the other: conversations are not moved.
+# Where conversations are stored: "embedded" (the volume of a single node) or "cassandra" (your Apache
+# Cassandra, required for a cluster). Changing this value does not migrate data.
 store: embedded
 
 cassandra:
-  # Servers to ask first, host or host:port. Of cass-operator: <cluster>-<datacenter>-service.
+  # Initial servers, as host or host:port. With cass-operator: <cluster>-<datacenter>-service.
   contactPoints: []
   # As `nodetool status` shows it.
   datacenter: ""
   keyspace: holdfast
-  # Replicas of the keyspace, looked at when it has to be made, for example "dc1:3".
+  # Replication of the keyspace, used only when it is created, for example "dc1:3".
   replication: ""
-  # Secret with `username` and `password`, the shape that cass-operator makes.
+  # Secret with `username` and `password`, as cass-operator creates it.
   secretName: ""
   tls:
-    # Secret with `ca.crt`; TLS is on when it is set.
+    # Secret with `ca.crt`. Setting it enables TLS.
     secretName: ""
-    # Show the Secret's `tls.crt` and `tls.key` to the servers.
+    # Present the Secret's `tls.crt` and `tls.key` as a client certificate.
     clientCertificate: false
-    # Whether a server's certificate must name the address that was connected to.
+    # Whether a server's certificate must match its address.
     verifyHost: true
 
-# The Job that makes and upgrades the tables.
+# The Job that creates and upgrades the tables.
 schema:
   enabled: true
-  # Before anything else of an install or upgrade; false where Cassandra comes with this release.
+  # Run as a pre-install and pre-upgrade hook. Set to false if Cassandra is part of this release.
   hook: true
-  # Another Secret than Cassandra's above: a role that may change tables.
+  # Secret of a role that may alter tables. Default: cassandra.secretName.
   secretName: ""
-  # Seconds after which the Job is given up.
+  # Timeout in seconds.
   deadline: 600
 
-# The contact center to begin with: units, services, queues, agents. Looked at only while the store has none; later
-# changes go through `holdfast apply`.
+# The initial contact center configuration: units, services, queues, agents. It is read only while the store
+# has none; make later changes with `holdfast apply`.
 center:
   # Secret with the key `center.toml`.
   secretName: ""
-  # The demo, whose passwords everybody knows. null: on the embedded store, if no Secret is named.
+  # Use the demo configuration, whose passwords are public. null: on the embedded store without secretName.
   demo: null
 
-# Files that people send each other. By themselves they lie beside the embedded store, and on Cassandra in the store itself, up to 10 MiB each.
-# For more: `settings.files.url`, for example "s3://chat-files", and here the key of the bucket.
-files:
-  # Secret with the key `key`: two words, the name of the bucket's key and its secret.
+# Secrets that center.toml references as "file:KEY": bot keys, webhook secrets, SMTP passwords and so on.
+secrets:
+  # A Secret that is mounted into every node as secrets.directory. Changes apply without a restart.
   secretName: ""
 
-# Other settings of the process, by the names of docs/reference/settings.md.
+# Uploaded files. By default they are stored next to the embedded store, or in Cassandra (up to 10 MiB each).
+files:
+  # For a bucket, set settings.files.url, such as "s3://chat-files". This is the Secret with the key `key`:
+  # the access key id and the secret key, separated by a space. With an IAM role, use serviceAccount instead.
+  secretName: ""
+  # For a shared directory: a PersistentVolumeClaim that all nodes can mount (ReadWriteMany).
+  existingClaim: ""
+
+# Additional CA certificates for outbound TLS: bots, webhooks, SMTP, identity providers and S3.
+caBundle:
+  # A ConfigMap whose keys hold PEM certificates. They are trusted in addition to the public roots.
+  configMapName: ""
+
+# Forward proxy for outbound HTTP and HTTPS. SMTP, Cassandra and peer traffic do not use it.
+proxy:
+  # For example http://proxy.example.com:3128. If it needs a password, set HTTPS_PROXY in extraEnv instead.
+  url: ""
+  # Further hosts, domains and networks to reach directly. Cluster-internal names are always excluded.
+  noProxy: []
+
+# The ServiceAccount of nodes and learners.
+serviceAccount:
+  # An existing ServiceAccount to use instead of the chart's own.
+  name: ""
+  # Annotations of the chart's own, for example {eks.amazonaws.com/role-arn: "arn:aws:iam::..."}.
+  annotations: {}
+
+# Added to the pods of nodes and learners, in Kubernetes syntax. Edges have their own.
+extraEnv: []
+extraEnvFrom: []
+extraVolumes: []
+extraVolumeMounts: []
+
+# Other process settings, named as in docs/reference/settings.md.
 settings:
   create:
-    # Behind a proxy all customers have one address: limit there, or name the proxies in `listen.proxies` and limit here.
+    # Behind a proxy all customers share one address. Apply a rate limit there, or list the trusted proxies in
+    # `listen.proxies` and set a limit here.
     per_address: 0
 
-# How a pod ends, in seconds. Kubernetes waits for ten seconds more than the deadline.
+# Graceful shutdown, in seconds. The termination grace period is the deadline plus ten seconds.
 stop:
-  # From "not ready" to closed listeners: long enough for your load balancer to notice.
+  # Delay between failing readiness and closing the listeners. Your load balancer must react within it.
   notice: 5
-  # Until then every conversation is with another node.
+  # Time allowed for transferring all conversations to other nodes.
   deadline: 60
 
-# The nodes: they own conversations, and some of them vote on who owns what.
+# Nodes own conversations. Some of them are Raft voters.
 nodes:
   # null: 1 on the embedded store, 3 on Cassandra.
   replicas: null
-  # How many vote: 1, 3 or 5. The first pods do; others only in the place of one that is lost.
+  # Number of voters: 1, 3 or 5. The first pods vote; another one does only to replace a lost voter.
   votes: 3
-  # Take the pod of a node that the others have deposed, or of an edge that nobody hears, out of the Services at once: Kubernetes leaves a
-  # machine that hangs or is cut off there for the better part of a minute. Nodes get a ServiceAccount that may change the status of pods here, and nothing else.
+  # Remove the pod of an evicted node or a silent edge from the Services immediately. Kubernetes alone takes
+  # almost a minute when a machine hangs or is cut off. Requires a Role that may patch pods/status.
   dropDeposed: true
   persistence:
-    # Without volumes: the embedded store forgets everything when its pod goes.
+    # Without a volume, the embedded store loses all data when its pod is deleted.
     enabled: true
     size: 8Gi
-    # "": the cluster's default class.
+    # "": the default storage class.
     storageClass: ""
   resources:
     requests: {cpu: 250m, memory: 256Mi}
@@ -99,7 +132,7 @@ nodes:
   priorityClassName: ""
   podAnnotations: {}
 
-# More nodes that own conversations and have no vote: this pool may grow and shrink with the load. On Cassandra only.
+# Additional nodes that own conversations but do not vote, so they can be autoscaled. Requires Cassandra.
 learners:
   enabled: false
   replicas: 2
@@ -107,7 +140,7 @@ learners:
     enabled: false
     min: 2
     max: 10
-    # Percent of the requested CPU.
+    # Target utilization, in percent of the requested CPU.
     cpu: 60
   persistence:
     enabled: false
@@ -122,13 +155,13 @@ learners:
   priorityClassName: ""
   podAnnotations: {}
 
-# Edges: the public door alone, without store, shard or vote. On Cassandra only, and with TLS between nodes.
+# Edges run only the public listener, without store, shards or vote. Requires Cassandra and peer TLS.
 edges:
   enabled: false
   replicas: 2
-  # Secret with the key `secret`, at least 32 characters: what edges and nodes prove to each other.
+  # Secret with the key `secret`, at least 32 characters, with which edges and nodes authenticate each other.
   secretName: ""
-  # Whether the public Service leads to edges, as soon as there are any. false: to nodes, while you try edges out.
+  # Whether the public Service selects the edges. false keeps customers on the nodes while you test edges.
   takeCustomers: true
   autoscaling:
     enabled: false
@@ -143,33 +176,40 @@ edges:
   affinity: {}
   priorityClassName: ""
   podAnnotations: {}
+  extraEnv: []
+  extraEnvFrom: []
+  extraVolumes: []
+  extraVolumeMounts: []
 
-# The doors, each a Service of its own. `type` is ClusterIP, NodePort or LoadBalancer.
+# One Service per listener. Each has these values:
+#   type                    ClusterIP, NodePort or LoadBalancer
+#   sessionAffinity         None or ClientIP. CometD long polling must keep reaching the same pod.
+#   externalTrafficPolicy   Cluster or Local, for NodePort and LoadBalancer. Local preserves client addresses.
 services:
   # Customers, port 7080.
-  public: {type: ClusterIP, annotations: {}}
+  public: {type: ClusterIP, annotations: {}, sessionAffinity: "", externalTrafficPolicy: ""}
   # Agents and supervisors, port 7081.
-  staff: {type: ClusterIP, annotations: {}}
+  staff: {type: ClusterIP, annotations: {}, sessionAffinity: "", externalTrafficPolicy: ""}
   # Operators, port 7082.
-  ops: {type: ClusterIP, annotations: {}}
+  ops: {type: ClusterIP, annotations: {}, sessionAffinity: "", externalTrafficPolicy: ""}
 
 tls:
-  # Between nodes, both sides with certificates; looked at on Cassandra.
+  # Mutual TLS between nodes. Used only with Cassandra.
   peer:
     # "certManager", "secret" or "none".
     from: certManager
-    # For "secret": a Secret with ca.crt, tls.crt and tls.key; the README says for which name.
+    # For "secret": a Secret with ca.crt, tls.crt and tls.key. The README gives the required name.
     secretName: ""
-    # The same for edges, good for clients alone.
+    # The same for edges, with a certificate for client authentication only.
     edgeSecretName: ""
-  # Who signs the certificates of doors that have `names`: {name, kind, group} of cert-manager.
+  # The cert-manager issuer for listeners that have `names`: {name, kind, group}.
   issuerRef: {}
-  # TLS of a door is on when it has a Secret (tls.crt, tls.key), or names to have a certificate made for.
+  # A listener uses TLS if it has a Secret (tls.crt, tls.key), or names for which to issue a certificate.
   public: {secretName: "", names: []}
   staff: {secretName: "", names: []}
   ops: {secretName: "", names: []}
 
-# Gateway API: an HTTPRoute for each door that has hostnames.
+# Gateway API: one HTTPRoute for each listener that has hostnames.
 gateway:
   enabled: false
   # The Gateways, for example [{name: web, namespace: gateways}].
@@ -178,22 +218,25 @@ gateway:
   public: {hostnames: []}
   staff: {hostnames: []}
 
-# The same by an Ingress.
+# One Ingress for each listener that has a host.
 ingress:
   enabled: false
   className: ""
+  # Largest request body that ingress-nginx forwards; its own default of 1m blocks most uploads. It must be
+  # above every service's `files.largest`. "" sets no annotation.
+  maxBodySize: 100m
   annotations: {}
-  # `tls` names the Secret of the host's certificate.
+  # `tls` is the name of the Secret with the host's certificate.
   public: {host: "", tls: ""}
   staff: {host: "", tls: ""}
 
-# Who may connect. Nodes and edges of this release always may, to the peer port, and nobody else there.
+# Who may connect. Only the nodes and edges of this release can reach the peer port.
 networkPolicy:
   enabled: true
-  # Lists of NetworkPolicy peers; an empty list is everybody.
+  # Lists of NetworkPolicy peers. An empty list allows all sources.
   public: []
   staff: []
-  # Pods of this Kubernetes cluster.
+  # All pods of this Kubernetes cluster.
   ops: [{namespaceSelector: {}}]
 
 # Objects for the Prometheus operator and for Grafana.
@@ -201,40 +244,40 @@ monitoring:
   serviceMonitor:
     enabled: false
     interval: 15s
-    # What your Prometheus selects by, for example {release: prometheus}.
+    # Labels that your Prometheus selects, for example {release: prometheus}.
     labels: {}
   rules:
     enabled: false
     labels: {}
-    # Names of alerts that you do not want.
+    # Names of alerts to omit.
     disabled: []
-    # Where your people read docs/ of this repository: what stands before the runbook's path in each alert.
+    # URL prefix for the runbook path in each alert: where you host the docs/ folder of this repository.
     runbooks: ""
   dashboards:
     enabled: false
-    # What Grafana's sidecar selects by.
+    # Labels that Grafana's sidecar selects.
     labels: {grafana_dashboard: "1"}
     annotations: {}
 
-# `helm test`: conversations through the Services, played by `holdfast load`.
+# `helm test` runs conversations through the Services with `holdfast load`.
 tests:
   enabled: true
-  # Secret with the key `agents`: a sign-in name and a password on each line. The demo has its own.
+  # Secret with the key `agents`: one sign-in name and password per line. Not needed for the demo.
   agentsSecretName: ""
-  # A service of your contact center that these agents serve, and a disposition that it knows.
+  # A service that these agents serve, and one of its dispositions.
   service: support
   disposition: resolved
 
-# Failover drills: `holdfast drill` breaks something on purpose and measures what people notice. docs/runbook/drills.md tells how to begin.
+# Failover drills: `holdfast drill` injects a fault and measures its effect. See docs/runbook/drills.md.
 drill:
   enabled: false
-  # When, as cron knows it, for example "0 10 * * 2". "": when somebody starts one:
+  # A cron schedule, for example "0 10 * * 2". With "", start a drill manually:
   # kubectl create job --from=cronjob/holdfast-drill drill-1
   schedule: ""
   scenarios: [kill, drain]
   rounds: 1
-  # Secret with `key`, an admin's API key, and `password`, of the agents that `holdfast drill --canaries` asks for.
+  # Secret with `key` (an admin's API key) and `password` (of the agents from `holdfast drill --canaries`).
   secretName: ""
 
-# More objects of yours, as maps or as text; values and templates may stand in them.
+# Additional objects, as maps or strings. They are rendered as templates.
 extraObjects: []

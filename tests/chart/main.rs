@@ -3,6 +3,7 @@
 
 mod support;
 
+mod corporate;
 mod monitoring;
 mod pods;
 mod process;

@@ -40,7 +40,9 @@ fn environment(pod: &Pod<'_>, root: &Path) -> BTreeMap<String, String> {
             None => "somebody".to_owned(),
         };
         let path = value.starts_with('/').then(|| root.join(value.trim_start_matches('/')));
-        if let Some(path) = path.as_ref().filter(|_| value.starts_with("/etc/")) {
+        if set["name"] == "HOLDFAST_SECRETS__DIRECTORY" {
+            std::fs::create_dir_all(path.as_ref().expect("a path")).expect("made");
+        } else if let Some(path) = path.as_ref().filter(|_| value.starts_with("/etc/")) {
             std::fs::create_dir_all(path.parent().expect("a folder")).expect("made");
             std::fs::write(path, format!("a secret of 32 characters: {value}")).expect("written");
         }
@@ -123,7 +125,8 @@ fn every_setting_of_the_program_can_be_reached_and_none_twice() {
     let mut made = BTreeSet::new();
     for_each_shape(|shape| {
         for pod in tools.render(shape).pods().iter().filter(|pod| pod.is_ours()) {
-            made.extend(each(&pod.container()["env"], "name").into_iter().map(ToOwned::to_owned));
+            let names = each(&pod.container()["env"], "name").into_iter();
+            made.extend(names.filter(|name| name.starts_with("HOLDFAST_")).map(ToOwned::to_owned));
         }
     });
     // The program does not look at variables that it does not know.

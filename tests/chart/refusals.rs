@@ -6,14 +6,14 @@ const CLUSTER: &str =
     "store=cassandra,cassandra.contactPoints={db},cassandra.datacenter=dc1,center.secretName=center";
 
 /// Values on top of a cluster's, and what the refusal says.
-const OF_A_CLUSTER: [(&str, &str); 18] = [
+const OF_A_CLUSTER: [(&str, &str); 23] = [
     ("cassandra.contactPoints=null", "cassandra.contactPoints is missing"),
     ("cassandra.datacenter=", "nodetool status"),
     ("center.secretName=", "kubectl create secret generic holdfast-center --from-file=center.toml"),
     ("center.demo=true", "either demo or secretName"),
     ("stop.notice=60", "stop.notice must be shorter"),
     ("edges.enabled=true", "openssl rand -hex 32"),
-    ("edges.enabled=true,edges.secretName=edge,tls.peer.from=none", "over TLS only"),
+    ("edges.enabled=true,edges.secretName=edge,tls.peer.from=none", "edges require TLS"),
     (
         "edges.enabled=true,edges.secretName=edge,tls.peer.from=secret,tls.peer.secretName=a",
         "tls.peer.edgeSecretName",
@@ -26,18 +26,26 @@ const OF_A_CLUSTER: [(&str, &str); 18] = [
     ("nodes.persistence.size=8G", "size"),
     ("settings.stop.deadline=3s", "stop"),
     ("drill.enabled=true", "kubectl create secret generic holdfast-drill"),
-    ("drill.enabled=true,drill.secretName=drill,tls.ops.secretName=ops", "speak no TLS"),
+    ("drill.enabled=true,drill.secretName=drill,tls.ops.secretName=ops", "does not support TLS"),
     ("drill.scenarios={drown}", "scenarios"),
+    ("settings.files.url=/var/lib/holdfast/files", "a directory inside each pod"),
+    (
+        "settings.files.url=/srv2,extraVolumes[0].name=a,extraVolumeMounts[0].name=a,extraVolumeMounts[0].mountPath=/srv",
+        "a directory inside each pod",
+    ),
+    ("settings.files.url=s3://a,files.existingClaim=b", "either files.existingClaim or"),
+    ("services.public.externalTrafficPolicy=Local", "requires the type NodePort or LoadBalancer"),
+    ("serviceAccount.name=a,serviceAccount.annotations.b=c", "either name or annotations"),
 ];
 
 /// Values on top of the defaults, and what the refusal says.
 const ALONE: [(&str, &str); 10] = [
-    ("nodes.replicas=3", "the embedded store is of one node"),
+    ("nodes.replicas=3", "the embedded store supports only one node"),
     ("learners.enabled=true", "need a cluster of nodes"),
-    ("drill.enabled=true,drill.secretName=drill", "nobody to take over"),
+    ("drill.enabled=true,drill.secretName=drill", "failover requires several nodes"),
     ("cassandra.contactPoints={db}", "store is embedded"),
-    ("services.public.type=LoadBalancer", "the demo's passwords are known to everybody"),
-    ("ingress.enabled=true", "the demo's passwords are known to everybody"),
+    ("services.public.type=LoadBalancer", "the demo's passwords are public"),
+    ("ingress.enabled=true", "the demo's passwords are public"),
     ("replicas=3", "replicas"),
     ("image.digest=latest", "digest"),
     ("store=postgres", "store"),

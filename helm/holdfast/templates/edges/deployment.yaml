@@ -4,6 +4,7 @@
 {{- $doors := dict "public" 7080 "ops" 7082 }}
 {{- $folders := include "holdfast.folders" (dict "root" . "doors" $doors) | fromYaml }}
 {{- $_ := set $folders "peer" (include "holdfast.edgePeerSecret" .) }}
+{{- $outbound := dict "root" . "extra" $edges }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -14,7 +15,7 @@ spec:
   {{- if not $edges.autoscaling.enabled }}
   replicas: {{ $edges.replicas }}
   {{- end }}
-  # A new one serves before an old one ends.
+  # A new pod is ready before an old one stops.
   strategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}
   selector:
     matchLabels:
@@ -40,6 +41,10 @@ spec:
           env:
             {{- include "holdfast.env.common" (dict "root" . "doors" $doors "without" "^(store|listen.staff|files)[.]") | trim | nindent 12 }}
             {{- include "holdfast.env" (list "cluster.join" (printf "%s:7083" (include "holdfast.peers" .))) | trim | nindent 12 }}
+            {{- with include "holdfast.outbound.env" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
+          {{- with $edges.extraEnvFrom }}
+          envFrom: {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             {{- range $door, $port := $doors }}
             - {name: {{ $door }}, containerPort: {{ $port }}}
@@ -47,11 +52,13 @@ spec:
           {{- include "holdfast.probes" . | nindent 10 }}
           resources: {{- toYaml $edges.resources | nindent 12 }}
           volumeMounts:
-            # Its addresses; it keeps nothing else.
+            # Holds only addresses.json.
             - {name: data, mountPath: /var/lib/holdfast}
             {{- with include "holdfast.mounts" $folders | trim }}{{ . | nindent 12 }}{{ end }}
+            {{- with include "holdfast.outbound.mounts" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
       volumes:
         - name: data
           emptyDir: {sizeLimit: 1Mi}
         {{- with include "holdfast.volumes" $folders | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- with include "holdfast.outbound.volumes" $outbound | trim }}{{ . | nindent 8 }}{{ end }}
 {{- end }}

@@ -1,47 +1,47 @@
-{{/* Whether the values make sense together. Each refusal says what to do. */}}
+{{/* Validates combinations of values. Each error says what to do. */}}
 {{- define "holdfast.checks" -}}
 {{- $found := list -}}
 {{- $values := .Values -}}
 {{- if eq .Values.store "embedded" -}}
 {{- if gt (int (include "holdfast.replicas" .)) 1 -}}
-{{- $found = append $found "nodes.replicas: the embedded store is of one node. Set store to cassandra for more." -}}
+{{- $found = append $found "nodes.replicas: the embedded store supports only one node. Set store to cassandra for more." -}}
 {{- end -}}
 {{- if or .Values.learners.enabled .Values.edges.enabled -}}
 {{- $found = append $found "learners and edges need a cluster of nodes. Set store to cassandra." -}}
 {{- end -}}
 {{- if .Values.cassandra.contactPoints -}}
-{{- $found = append $found "cassandra.contactPoints is set, but store is embedded. Set store to cassandra, or leave them out." -}}
+{{- $found = append $found "cassandra.contactPoints is set, but store is embedded. Set store to cassandra, or remove the contact points." -}}
 {{- end -}}
 {{- else -}}
 {{- if not .Values.cassandra.contactPoints -}}
-{{- $found = append $found "cassandra.contactPoints is missing: name the servers to ask first, for example {demo-dc1-service}." -}}
+{{- $found = append $found "cassandra.contactPoints is missing: list the initial servers, for example {demo-dc1-service}." -}}
 {{- end -}}
 {{- if not .Values.cassandra.datacenter -}}
 {{- $found = append $found "cassandra.datacenter is missing: `nodetool status` shows its name." -}}
 {{- end -}}
 {{- if not (or .Values.center.secretName (include "holdfast.demo" .)) -}}
-{{- $found = append $found "center.secretName is missing: without a contact center nobody could sign in to make one. Write center.toml (config/center.example.toml explains it), then: kubectl create secret generic holdfast-center --from-file=center.toml" -}}
+{{- $found = append $found "center.secretName is missing: without an initial configuration no admin can sign in. Write center.toml (config/center.example.toml explains it), then: kubectl create secret generic holdfast-center --from-file=center.toml" -}}
 {{- end -}}
 {{- end -}}
 {{- if and (include "holdfast.demo" .) (include "holdfast.exposed" .) -}}
-{{- $found = append $found "the demo's passwords are known to everybody, and gateway, ingress or a Service would let strangers in. Set center.secretName to a contact center of yours." -}}
+{{- $found = append $found "the demo's passwords are public, and gateway, ingress or a Service would expose it. Set center.secretName to your own configuration." -}}
 {{- end -}}
 {{- if and .Values.center.demo .Values.center.secretName -}}
-{{- $found = append $found "center: either demo or secretName." -}}
+{{- $found = append $found "center: set either demo or secretName." -}}
 {{- end -}}
 {{- if ge (int .Values.stop.notice) (int .Values.stop.deadline) -}}
-{{- $found = append $found "stop.notice must be shorter than stop.deadline, or nothing is left for the hand-over." -}}
+{{- $found = append $found "stop.notice must be shorter than stop.deadline, to leave time for transferring conversations." -}}
 {{- end -}}
 {{- if .Values.drill.enabled -}}
 {{- if eq .Values.store "embedded" -}}
-{{- $found = append $found "drill: one node has nobody to take over. Set store to cassandra." -}}
+{{- $found = append $found "drill: failover requires several nodes. Set store to cassandra." -}}
 {{- end -}}
 {{- if not .Values.drill.secretName -}}
 {{- $found = append $found "drill.secretName is missing: kubectl create secret generic holdfast-drill --from-literal=key=$HOLDFAST_KEY --from-literal=password=$HOLDFAST_DRILL_PASSWORD" -}}
 {{- end -}}
 {{- range $door := list "public" "staff" "ops" -}}
 {{- if include "holdfast.doorSecret" (dict "root" $ "door" $door) -}}
-{{- $found = append $found (printf "drill: its conversations speak no TLS, and tls.%s is on. Run holdfast drill yourself, with --url and --staff-url." $door) -}}
+{{- $found = append $found (printf "drill: the CronJob does not support TLS, and tls.%s is enabled. Run holdfast drill yourself, with --url and --staff-url." $door) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -50,13 +50,46 @@
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "holdfast.name" .) -}}
 {{- $wanted := int (include "holdfast.replicas" $) -}}
 {{- if and (lt $wanted (int .spec.replicas)) (lt $wanted (int $majority)) -}}
-{{- $found = append $found (printf "nodes.replicas: %d of %d nodes vote, so %d must stay, or nobody could agree on who owns what." (int $values.nodes.votes) (int .spec.replicas) $majority) -}}
+{{- $found = append $found (printf "nodes.replicas: %d of %d nodes vote, so at least %d must remain for a quorum." (int $values.nodes.votes) (int .spec.replicas) $majority) -}}
 {{- end -}}
 {{- end -}}
+{{- range $door, $service := .Values.services -}}
+{{- if and $service.externalTrafficPolicy (eq $service.type "ClusterIP") -}}
+{{- $found = append $found (printf "services.%s.externalTrafficPolicy requires the type NodePort or LoadBalancer." $door) -}}
+{{- end -}}
+{{- end -}}
+{{- if and (.Values.serviceAccount).name (.Values.serviceAccount).annotations -}}
+{{- $found = append $found "serviceAccount: set either name or annotations. The chart does not change an existing ServiceAccount." -}}
+{{- end -}}
+{{- $found = concat $found (include "holdfast.checks.files" . | fromYamlArray) -}}
 {{- $found = concat $found (include "holdfast.checks.tls" . | fromYamlArray) -}}
 {{- if $found -}}
 {{- fail (printf "\n\n  - %s\n" (join "\n  - " $found)) -}}
 {{- end -}}
+{{- end }}
+
+{{/* Errors in the storage for uploads, as a YAML list. Every node must see every file. */}}
+{{- define "holdfast.checks.files" -}}
+{{- $found := list -}}
+{{- $url := ((.Values.settings).files).url | default "" | trim -}}
+{{- $isDirectory := and $url (not (has $url (list "store" "off"))) (not (hasPrefix "s3://" $url)) -}}
+{{- $severalNodes := or (gt (int (include "holdfast.replicas" .)) 1) .Values.learners.enabled -}}
+{{- if and $url .Values.files.existingClaim -}}
+{{- $found = append $found "files: set either files.existingClaim or settings.files.url." -}}
+{{- else if and $isDirectory $severalNodes -}}
+{{- $path := printf "%s/" (trimPrefix "file://" $url | clean) -}}
+{{- $isShared := false -}}
+{{- range $mount := .Values.extraVolumeMounts -}}
+{{- range $volume := $.Values.extraVolumes -}}
+{{- $isPerPod := or (hasKey $volume "emptyDir") (hasKey $volume "ephemeral") -}}
+{{- if and (eq $volume.name $mount.name) (not $isPerPod) (hasPrefix (printf "%s/" (clean $mount.mountPath)) $path) }}{{ $isShared = true }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- if not $isShared -}}
+{{- $found = append $found "settings.files.url is a directory inside each pod, so a node could not serve another node's files. Use files.existingClaim, a shared volume in extraVolumes, or an s3:// URL." -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $found -}}
 {{- end }}
 
 {{/* Whether somebody from outside of the Kubernetes cluster gets in by this release's own objects: "true" or nothing. */}}
@@ -71,13 +104,13 @@
 {{- $peer := .Values.tls.peer -}}
 {{- if .Values.edges.enabled -}}
 {{- if not .Values.edges.secretName -}}
-{{- $found = append $found "edges.secretName is missing: edges and nodes prove a secret to each other. kubectl create secret generic holdfast-edge --from-literal=secret=$(openssl rand -hex 32)" -}}
+{{- $found = append $found "edges.secretName is missing: edges and nodes authenticate with a shared secret. Create it with: kubectl create secret generic holdfast-edge --from-literal=secret=$(openssl rand -hex 32)" -}}
 {{- end -}}
 {{- if eq $peer.from "none" -}}
-{{- $found = append $found "tls.peer.from is none, but what nodes tell edges goes over TLS only. Set it to certManager or secret." -}}
+{{- $found = append $found "tls.peer.from is none, but edges require TLS. Set it to certManager or secret." -}}
 {{- end -}}
 {{- if and (eq $peer.from "secret") (not $peer.edgeSecretName) -}}
-{{- $found = append $found "tls.peer.edgeSecretName is missing: edges show a certificate that is good for clients alone." -}}
+{{- $found = append $found "tls.peer.edgeSecretName is missing: edges need a certificate for client authentication only." -}}
 {{- end -}}
 {{- end -}}
 {{- if and (eq $peer.from "secret") (not $peer.secretName) -}}
@@ -88,17 +121,17 @@
 {{- if and .names (not .secretName) }}{{ $made = true }}{{ end -}}
 {{- end -}}
 {{- if and $made (not .Values.tls.issuerRef) -}}
-{{- $found = append $found "tls.issuerRef is missing: say which Issuer of cert-manager signs for the names of doors." -}}
+{{- $found = append $found "tls.issuerRef is missing: name the cert-manager Issuer for the listeners' certificates." -}}
 {{- end -}}
 {{- if and .Values.gateway.enabled (not .Values.gateway.parentRefs) -}}
-{{- $found = append $found "gateway.parentRefs is missing: name the Gateway that listens, for example [{name: web, namespace: gateways}]." -}}
+{{- $found = append $found "gateway.parentRefs is missing: name the Gateway, for example [{name: web, namespace: gateways}]." -}}
 {{- end -}}
 {{- /* Only a Kubernetes that was asked names kinds; `helm template` knows of groups alone. */ -}}
 {{- if .Capabilities.APIVersions.Has "v1/Pod" -}}
 {{- $needs := dict
-  "cert-manager.io/v1/Certificate" (list (or $made (and (include "holdfast.mutual" .) (eq $peer.from "certManager"))) "cert-manager is not installed here. Install it; or set tls.peer.from to secret, and to none where nobody else is on the network")
-  "monitoring.coreos.com/v1/ServiceMonitor" (list (or .Values.monitoring.serviceMonitor.enabled .Values.monitoring.rules.enabled) "monitoring needs the Prometheus operator, which is not installed here")
-  "gateway.networking.k8s.io/v1/HTTPRoute" (list .Values.gateway.enabled "gateway needs the Gateway API, which is not installed here")
+  "cert-manager.io/v1/Certificate" (list (or $made (and (include "holdfast.mutual" .) (eq $peer.from "certManager"))) "cert-manager is not installed. Install it, or set tls.peer.from to secret (or to none on a trusted network)")
+  "monitoring.coreos.com/v1/ServiceMonitor" (list (or .Values.monitoring.serviceMonitor.enabled .Values.monitoring.rules.enabled) "monitoring needs the Prometheus operator, which is not installed")
+  "gateway.networking.k8s.io/v1/HTTPRoute" (list .Values.gateway.enabled "gateway needs the Gateway API, which is not installed")
 -}}
 {{- range $kind, $need := $needs -}}
 {{- if and (index $need 0) (not ($.Capabilities.APIVersions.Has $kind)) }}{{ $found = append $found (index $need 1) }}{{ end -}}

@@ -109,9 +109,18 @@ edge: {{ $root.Values.edges.secretName }}
 {{- end -}}
 {{- end }}
 
-{{/* What a node shows the API server: only where it has something to tell it. */}}
+{{/* Whether nodes call the API server to remove failed pods from the Services: "true" or nothing. */}}
+{{- define "holdfast.dropsPods" -}}
+{{- if and (eq .Values.store "cassandra") .Values.nodes.dropDeposed }}true{{ end -}}
+{{- end }}
+
+{{/* The ServiceAccount of nodes, or nothing if they need none. */}}
 {{- define "holdfast.account" -}}
-{{- if and (eq .Values.store "cassandra") .Values.nodes.dropDeposed }}{{ include "holdfast.name" . }}-node{{ end -}}
+{{- if (.Values.serviceAccount).name -}}
+{{ .Values.serviceAccount.name }}
+{{- else if or (include "holdfast.dropsPods" .) (.Values.serviceAccount).annotations -}}
+{{ include "holdfast.name" . }}-node
+{{- end -}}
 {{- end }}
 
 {{/* The folders of whoever speaks to Cassandra. */}}

@@ -1,29 +1,36 @@
-{{/* Whoever leads says that the pod of a deposed node, or of a silent edge, is not ready. It may do that, and nothing else. */}}
-{{- with include "holdfast.account" . }}
+{{/* The Role lets the leader mark the pod of an evicted node or a silent edge as not ready, and nothing else. */}}
+{{- $account := include "holdfast.account" . }}
+{{- $role := printf "%s-node" (include "holdfast.name" .) }}
+{{- if and $account (not (.Values.serviceAccount).name) }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ . }}
-  namespace: {{ $.Release.Namespace }}
-  labels: {{- include "holdfast.labels" $ | nindent 4 }}
+  name: {{ $account }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
+  {{- with (.Values.serviceAccount).annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false
+{{- end }}
+{{- if include "holdfast.dropsPods" . }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ . }}
-  namespace: {{ $.Release.Namespace }}
-  labels: {{- include "holdfast.labels" $ | nindent 4 }}
+  name: {{ $role }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
 rules:
   - {apiGroups: [""], resources: [pods/status], verbs: [patch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ . }}
-  namespace: {{ $.Release.Namespace }}
-  labels: {{- include "holdfast.labels" $ | nindent 4 }}
-roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ . }}}
+  name: {{ $role }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- include "holdfast.labels" . | nindent 4 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $role }}}
 subjects:
-  - {kind: ServiceAccount, name: {{ . }}, namespace: {{ $.Release.Namespace }}}
+  - {kind: ServiceAccount, name: {{ $account }}, namespace: {{ .Release.Namespace }}}
 {{- end }}

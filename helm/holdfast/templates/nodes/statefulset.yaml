@@ -1,4 +1,4 @@
-{{/* The nodes, and the learners: the same process, but that no learner is among those who found the cluster and vote. */}}
+{{/* Nodes and learners run the same process. Learners neither bootstrap the cluster nor vote. */}}
 {{- include "holdfast.checks" . }}
 {{- $doors := dict "public" 7080 "staff" 7081 "ops" 7082 }}
 {{- $isCluster := eq .Values.store "cassandra" }}
@@ -13,6 +13,9 @@
 {{- if include "holdfast.mutual" . }}{{ $_ := set $folders "peer" (include "holdfast.peerSecret" .) }}{{ end }}
 {{- with .Values.center.secretName }}{{ $_ := set $folders "center" . }}{{ end }}
 {{- with .Values.files.secretName }}{{ $_ := set $folders "files" . }}{{ end }}
+{{- with (.Values.secrets).secretName }}{{ $_ := set $folders "secrets" . }}{{ end }}
+{{- $outbound := dict "root" . "extra" .Values }}
+{{- $extraVolumes := include "holdfast.outbound.volumes" $outbound | trim }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -29,11 +32,11 @@ spec:
   replicas: {{ $values.replicas }}
   {{- end }}
   serviceName: {{ $name }}-peers
-  # Nodes that wait for each other would wait for ever if they were started one after the other. Learners leave one by one.
+  # Nodes wait for a quorum, so they must start in parallel. Learners leave one at a time.
   podManagementPolicy: {{ eq $pool "nodes" | ternary "Parallel" "OrderedReady" }}
   updateStrategy: {type: RollingUpdate}
-  # Time for a node to get its share of conversations before the next one ends. Many releases of Kubernetes do not heed it beside Parallel:
-  # there a node is ready only when it has been for some seconds, see its probe.
+  # Lets a node take over its shards before the next one stops. Many Kubernetes releases ignore this with
+  # Parallel, so the readiness probe also has a success threshold.
   minReadySeconds: {{ $isCluster | ternary 5 0 }}
   selector:
     matchLabels:
@@ -71,10 +74,20 @@ spec:
             {{- if .Values.files.secretName }}
             {{- include "holdfast.env" (list "files.key_file" "/etc/holdfast/files/key") | trim | nindent 12 }}
             {{- end }}
+            {{- if .Values.files.existingClaim }}
+            {{- include "holdfast.env" (list "files.url" "/var/lib/holdfast-files") | trim | nindent 12 }}
+            {{- end }}
+            {{- if (.Values.secrets).secretName }}
+            {{- include "holdfast.env" (list "secrets.directory" "/etc/holdfast/secrets") | trim | nindent 12 }}
+            {{- end }}
             {{- if $isCluster }}
             {{- include "holdfast.env.cassandra" (dict "root" . "secretName" .Values.cassandra.secretName) | trim | nindent 12 }}
             {{- include "holdfast.env.member" . | trim | nindent 12 }}
             {{- end }}
+            {{- with include "holdfast.outbound.env" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
+          {{- with .Values.extraEnvFrom }}
+          envFrom: {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             {{- range $door, $port := $isCluster | ternary (merge (dict "peer" 7083) $doors) $doors }}
             - {name: {{ $door }}, containerPort: {{ $port }}}
@@ -83,14 +96,18 @@ spec:
           resources: {{- toYaml $values.resources | nindent 12 }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/holdfast}
-            {{- if include "holdfast.account" . }}
+            {{- if include "holdfast.dropsPods" . }}
             - {name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true}
             {{- end }}
             {{- with include "holdfast.mounts" $folders | trim }}{{ . | nindent 12 }}{{ end }}
-      {{- if or $folders (not $values.persistence.enabled) (include "holdfast.account" .) }}
+            {{- if .Values.files.existingClaim }}
+            - {name: shared-files, mountPath: /var/lib/holdfast-files}
+            {{- end }}
+            {{- with include "holdfast.outbound.mounts" $outbound | trim }}{{ . | nindent 12 }}{{ end }}
+      {{- if or $folders $extraVolumes .Values.files.existingClaim (not $values.persistence.enabled) (include "holdfast.dropsPods" .) }}
       volumes:
-        {{- if include "holdfast.account" . }}
-        # As Kubernetes would mount it into each pod, but for this one alone.
+        {{- if include "holdfast.dropsPods" . }}
+        # The token that Kubernetes would automount, for this pod only.
         - name: account
           projected:
             defaultMode: 0440
@@ -104,9 +121,14 @@ spec:
           emptyDir: {}
         {{- end }}
         {{- with include "holdfast.volumes" $folders | trim }}{{ . | nindent 8 }}{{ end }}
+        {{- with .Values.files.existingClaim }}
+        - name: shared-files
+          persistentVolumeClaim: {claimName: {{ . }}}
+        {{- end }}
+        {{- with $extraVolumes }}{{ . | nindent 8 }}{{ end }}
       {{- end }}
   {{- if $values.persistence.enabled }}
-  # Volumes stay when pods go: a node that comes back is the member that it was.
+  # Volumes outlive pods, so a node returns as the same Raft member.
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   volumeClaimTemplates:
     - apiVersion: v1

@@ -1,4 +1,8 @@
 {{- if .Values.ingress.enabled }}
+{{- $annotations := deepCopy (.Values.ingress.annotations | default dict) }}
+{{- $size := hasKey .Values.ingress "maxBodySize" | ternary .Values.ingress.maxBodySize "100m" }}
+{{- if not (kindIs "string" $size) }}{{ $size = toString (int64 $size) }}{{ end }}
+{{- if $size }}{{ $annotations = merge $annotations (dict "nginx.ingress.kubernetes.io/proxy-body-size" $size) }}{{ end }}
 {{- range $door := list "public" "staff" }}
 {{- $to := index $.Values.ingress $door }}
 {{- if $to.host }}
@@ -9,7 +13,7 @@ metadata:
   name: {{ include "holdfast.name" $ }}-{{ $door }}
   namespace: {{ $.Release.Namespace }}
   labels: {{- include "holdfast.labels" $ | nindent 4 }}
-  {{- with $.Values.ingress.annotations }}
+  {{- with $annotations }}
   annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:

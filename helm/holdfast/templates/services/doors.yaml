@@ -1,4 +1,4 @@
-{{/* A Service for each door. It leads to pods that are ready. */}}
+{{/* One Service per listener. */}}
 {{- $edges := and .Values.edges.enabled .Values.edges.takeCustomers }}
 {{- range $door, $port := dict "public" 7080 "staff" 7081 "ops" 7082 }}
 {{- $service := index $.Values.services $door }}
@@ -14,6 +14,12 @@ metadata:
   {{- end }}
 spec:
   type: {{ $service.type }}
+  {{- with $service.sessionAffinity }}
+  sessionAffinity: {{ . }}
+  {{- end }}
+  {{- with $service.externalTrafficPolicy }}
+  externalTrafficPolicy: {{ . }}
+  {{- end }}
   selector:
     {{- include "holdfast.selector" $ | nindent 4 }}
     app.kubernetes.io/component: {{ and $edges (eq $door "public") | ternary "edge" "node" }}

@@ -184,6 +184,8 @@ impl Pods {
 
 fn client(authorities: &[u8]) -> anyhow::Result<reqwest::Client> {
     let client = reqwest::Client::builder()
+        // The API server is inside the cluster, whatever HTTPS_PROXY says.
+        .no_proxy()
         .tls_certs_only(reqwest::Certificate::from_pem_bundle(authorities)?)
         .timeout(Duration::from_millis(limits::KUBERNETES_WITHIN));
     Ok(client.build()?)
