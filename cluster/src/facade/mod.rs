@@ -125,7 +125,7 @@ impl Cluster {
         self.core.net().tasks.track_future(async move {
             match place {
                 Ok(_place) => serve(core, from, pipe).await,
-                Err(_) => tracing::warn!("a pipe of a peer was refused: there are too many"),
+                Err(_) => tracing::warn!("a Raft connection was rejected: too many are open"),
             }
         })
     }

@@ -174,14 +174,14 @@ impl Cluster {
         let Some(change) = next(&facts) else { return self.hand_on(successor(&facts)).await };
         let told = self.core.set_voters(change.voters.clone(), change.drop_others).await;
         if told != Told::Done {
-            tracing::warn!(?told, voters = ?change.voters, "who votes was not changed; it is tried again");
+            tracing::warn!(?told, voters = ?change.voters, "the voters could not be changed; retrying");
         }
     }
 
     async fn hand_on(&self, to: Option<&NodeName>) {
         let Some(node) = to else { return };
         if let Err(error) = self.transfer_leader(node, limits::POLICY_EVERY).await {
-            tracing::warn!(%error, %node, "the lead was not handed on; it is tried again");
+            tracing::warn!(%error, %node, "the leadership transfer failed; retrying");
         }
     }
 }

@@ -177,9 +177,9 @@ impl Port {
         });
         let address = from.ip();
         if matches!(error, HelloError::Secret | HelloError::Tls(_)) && self.is_worth_a_line() {
-            tracing::warn!(listener = "peer", %address, %error, "a hello was refused");
+            tracing::warn!(listener = "peer", %address, %error, "a peer handshake was rejected");
         } else {
-            tracing::debug!(listener = "peer", %address, %error, "a hello failed");
+            tracing::debug!(listener = "peer", %address, %error, "a peer handshake failed");
         }
     }
 

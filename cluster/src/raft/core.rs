@@ -101,6 +101,8 @@ impl Core {
         let raft = raft.map_err(|error| raft_error(&error))?;
         // Before it has answered once, it says that it knows no members, whatever its log holds.
         raft.is_initialized().await.map_err(|error| raft_error(&error))?;
+        let failure = net.stop.clone().run_until_cancelled_owned(super::watching::log_failure(raft.clone()));
+        net.tasks.spawn_on(failure, &net.home);
         let (me, identity, changing) = (identity.member, Mutex::new(identity), tokio::sync::Mutex::default());
         Ok(Arc::new(Self { raft, net, shown, me, peer, dir, identity, changing }))
     }

@@ -2,11 +2,28 @@
 
 use openraft::Instant;
 use openraft::async_runtime::WatchReceiver;
+use openraft::errors::Fatal;
 use openraft::raft::TransferLeaderRequest;
 
 use super::core::Core;
+use super::types::Raft;
 use crate::facade::Status;
 use crate::transport::Peer;
+
+/// Logs the error that stops Raft. The module of openraft that would log it is filtered out as too noisy.
+pub(super) async fn log_failure(raft: Raft) {
+    let mut metrics = raft.metrics();
+    // The task ends with the sender, so it must not keep Raft alive.
+    drop(raft);
+    while metrics.changed().await.is_ok() {
+        let state = metrics.borrow_watched().running_state.clone();
+        match state {
+            Ok(()) => {}
+            Err(Fatal::Stopped) => return,
+            Err(error) => return tracing::error!(%error, "Raft has stopped on this node; restart it"),
+        }
+    }
+}
 
 impl Core {
     /// Ends when somebody leads whom `is` accepts.

@@ -6,6 +6,7 @@ mod calls;
 mod detector;
 mod edges;
 mod hello;
+mod outages;
 mod pipes;
 mod pool;
 mod streams;

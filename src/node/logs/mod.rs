@@ -16,10 +16,13 @@ use super::config::{LogFormat, Settings};
 
 pub use traces::{TraceError, Traces};
 
-/// Libraries whose chatter helps nobody, below what the operator asked for.
-/// The agreement's tells of each vote, and of a dead node every 40 ms; what operators need of it this program says itself.
-const QUIET: &str =
-    "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=warn,scylla=warn,openraft=error";
+/// Default levels for libraries, which `log.level` can override by naming the same target.
+///
+/// Three modules of openraft log every failed heartbeat, replication and vote request, many times a second while a peer
+/// is down. They stay off even with `openraft=warn`. The failure detector logs the outage once, and the cluster crate
+/// logs a fatal Raft error.
+const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=warn,scylla=warn,openraft=error,\
+                     openraft::core::heartbeat=off,openraft::core::raft_core=off,openraft::replication=off";
 
 /// Logs as the settings say, from now to the end of the process. Keep the answer until the end: it sends what is left.
 pub fn start(settings: &Settings) -> Result<Traces, TraceError> {
@@ -67,6 +70,24 @@ mod tests {
         let hint = |level| Filter::<Registry>::max_level_hint(&heard(level));
         assert_eq!(hint("info"), Some(LevelFilter::INFO));
         assert_eq!(hint("warn,holdfast=debug"), Some(LevelFilter::DEBUG));
+    }
+
+    #[test]
+    fn failed_raft_requests_are_logged_only_when_their_module_is_named() {
+        let logged = |level| {
+            let lines = tracing_subscriber::fmt::layer().with_writer(std::io::sink).with_filter(heard(level));
+            tracing::subscriber::with_default(Registry::default().with(lines), || {
+                [
+                    tracing::enabled!(target: "openraft::core::heartbeat::worker", Level::WARN),
+                    tracing::enabled!(target: "openraft::core::raft_core", Level::ERROR),
+                    tracing::enabled!(target: "openraft::replication", Level::WARN),
+                    tracing::enabled!(target: "openraft::storage::helper", Level::ERROR),
+                ]
+            })
+        };
+        assert_eq!(logged("info"), [false, false, false, true]);
+        assert_eq!(logged("info,openraft=warn"), [false, false, false, true]);
+        assert_eq!(logged("info,openraft::replication=warn"), [false, false, true, true]);
     }
 
     #[test]

@@ -14,8 +14,8 @@ use super::tls;
 use crate::bench::machine::{now, pause};
 use crate::cassandra::{Process, State};
 
-/// What is logged: the libraries of the agreement and of the store tell too much of each step.
-const LEVEL: &str = "info,openraft=warn,scylla=warn";
+/// The default level, so that drills see the log that operators see.
+const LEVEL: &str = "info";
 /// Longest wait for a node that was asked to stop: its own deadline, and a little.
 const POLITENESS: Duration = Duration::from_secs(70);
 /// Longest wait until the kernel has taken a killed process apart, or stopped it.

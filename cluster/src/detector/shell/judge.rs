@@ -1,7 +1,7 @@
 //! The one place where beats, link changes and ticks meet: asks [`Suspicion`] under a short lock and publishes what it
 //! says. Never waits.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -12,6 +12,9 @@ use tokio::time::Instant;
 
 use crate::detector::suspicion::{Finding, Reason, Suspicion};
 use crate::link::{LinkState, PeerId};
+
+/// Unreachable peers whose return is logged.
+const REMEMBERED_OUTAGES: usize = 1_024;
 
 /// The lives that should be deposed, by incarnation.
 pub type Verdicts = Arc<BTreeMap<u64, (PeerId, Reason)>>;
@@ -56,6 +59,8 @@ pub(super) struct DetectorTask {
     suspicion: Mutex<Suspicion>,
     verdicts: watch::Sender<Verdicts>,
     counts: Counts,
+    /// The peers that were logged as unreachable. By name, because a peer usually returns as a new incarnation.
+    unreachable: Mutex<BTreeSet<Arc<str>>>,
 }
 
 impl DetectorTask {
@@ -65,6 +70,7 @@ impl DetectorTask {
             suspicion: Mutex::new(Suspicion::new()),
             verdicts: watch::Sender::new(Verdicts::default()),
             counts: Counts::default(),
+            unreachable: Mutex::default(),
         }
     }
 
@@ -83,6 +89,9 @@ impl DetectorTask {
         let mut suspicion = self.suspicion.lock();
         let found = suspicion.beat(peer, self.began.elapsed());
         self.note(&suspicion, found);
+        if !self.verdicts.borrow().contains_key(&peer.incarnation) {
+            self.log_reachable(peer);
+        }
     }
 
     pub(super) fn sent(&self) {
@@ -137,13 +146,30 @@ impl DetectorTask {
     fn count(&self, finding: &Finding) {
         match finding {
             Finding::Depose { peer, reason } => {
-                tracing::warn!(node = %peer, why = reason.word(), "a node is suspected");
+                self.log_unreachable(peer, *reason);
                 self.counts.named[place(*reason)].fetch_add(1, Ordering::Relaxed);
             }
             Finding::Withdraw { peer } => {
-                tracing::info!(node = %peer, "a suspected node is heard again");
+                self.log_reachable(peer);
                 self.counts.withdrawn.fetch_add(1, Ordering::Relaxed);
             }
+        }
+    }
+
+    fn log_unreachable(&self, peer: &PeerId, reason: Reason) {
+        let mut unreachable = self.unreachable.lock();
+        // Peers that never return must not accumulate.
+        if unreachable.len() >= REMEMBERED_OUTAGES {
+            unreachable.pop_first();
+        }
+        if unreachable.insert(peer.name.clone()) {
+            tracing::warn!(peer = %peer.name, node = %peer, why = reason.word(), "a peer is unreachable");
+        }
+    }
+
+    fn log_reachable(&self, peer: &PeerId) {
+        if self.unreachable.lock().remove(&peer.name) {
+            tracing::info!(peer = %peer.name, node = %peer, "a peer is reachable again");
         }
     }
 

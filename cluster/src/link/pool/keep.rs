@@ -159,10 +159,11 @@ impl Kept {
     }
 
     fn missed(&self, error: &DialError, backoff: &mut Backoff) -> Duration {
+        let is_new = self.state() != LinkState::of(error);
         self.change(LinkState::of(error));
         let held_back = self.dialer.held_back(&self.addr, &self.addressee(), self.lane());
-        if held_back.is_some() {
-            tracing::warn!(node = %self.name, address = %self.addr, %error, "there is no hello with a peer");
+        if is_new && held_back.is_some() {
+            tracing::warn!(node = %self.name, address = %self.addr, %error, "the handshake with a peer failed");
         }
         held_back.unwrap_or_default().max(backoff.failed())
     }
@@ -170,7 +171,7 @@ impl Kept {
     fn change(&self, state: LinkState) {
         let _telling = self.telling.lock();
         if self.state.send_replace(state) != state {
-            tracing::info!(node = %self.name, address = %self.addr, phase = state.word(), "a link changed");
+            tracing::info!(node = %self.name, address = %self.addr, phase = state.word(), "a peer link changed state");
             (self.observer)(&self.id(), state);
         }
     }
