@@ -41,7 +41,7 @@ impl fmt::Display for Change {
             Difference::Removed => write!(f, "- {path}"),
             Difference::SecretChanged => write!(f, "~ {path}: changed (not shown)"),
             Difference::Changed { from, to } => {
-                let show = |value: &Option<String>| value.clone().unwrap_or_else(|| "(nothing)".into());
+                let show = |value: &Option<String>| value.clone().unwrap_or_else(|| "(not set)".into());
                 write!(f, "~ {path}: {} -> {}", show(from), show(to))
             }
         }
@@ -80,7 +80,7 @@ fn find<'a>(entry: &'a Entry, key: &str) -> Option<&'a Written> {
 }
 
 fn how(from: Option<&Written>, to: Option<&Written>) -> Difference {
-    if from.or(to).is_some_and(|value| value.secret) {
+    if from.into_iter().chain(to).any(|value| value.secret) {
         return Difference::SecretChanged;
     }
     Difference::Changed { from: from.map(|value| value.toml.clone()), to: to.map(|value| value.toml.clone()) }

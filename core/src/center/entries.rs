@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 
 use super::file::{AT_CLOSING, MONITORING, PASSWORDS, ROLES};
 use super::flow::{file as flow, outside};
+use super::secret::REFERENCE;
 use super::service::files::SCAN;
 use super::service::gms::REPEATS;
 use super::service::masks::LIVE;
@@ -13,11 +14,11 @@ use super::sign_in::{EMAIL_VERIFIED, EmailVerified};
 use super::written::{write_duration, write_open, write_size};
 use super::{
     Agent, ApiKey, AtClosing, Center, FIELD_KINDS, Files, FormField, Gms, Group, Hours, Label, Monitoring,
-    Pattern, Queue, Rate, Service, SignIn, StaffRole, Texts, Timers, Unit,
+    Pattern, Queue, Rate, Secret, Service, SignIn, StaffRole, Texts, Timers, Unit,
 };
 
 /// A value as it is written, and whether people may be shown it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(super) struct Written {
     pub(super) toml: String,
     pub(super) secret: bool,
@@ -26,11 +27,22 @@ pub(super) struct Written {
 /// Keys with values, in the order in which they are written.
 pub(super) type Entry = Vec<(&'static str, Written)>;
 
+/// The first line of an export.
+const HEADER: &str = "# Holdfast export. Passwords and API keys are hashed. Other secrets are plain text or file: references.\n";
+/// The first line that release 0.2.0 wrote, which is false.
+const OLD_HEADER: &str = "# Holdfast contact center, as exported. Passwords and keys are hashes.\n";
+
+/// A stored text, with the header of an earlier release replaced.
+#[must_use]
+pub fn with_current_header(text: &str) -> String {
+    text.strip_prefix(OLD_HEADER).map_or_else(|| text.to_owned(), |rest| format!("{HEADER}{rest}"))
+}
+
 /// The whole as TOML, always the same text for the same configuration; parsed again it is the same configuration (its version
 /// apart, which is not written).
 #[must_use]
 pub fn export(center: &Center) -> String {
-    let mut text = String::from("# Holdfast contact center, as exported. Passwords and keys are hashes.\n");
+    let mut text = String::from(HEADER);
     for ((kind, name), entry) in entries(center) {
         if kind == FLOW {
             continue;
@@ -211,7 +223,7 @@ fn of_agent(agent: &Agent) -> Entry {
         ("capacity", plain(agent.capacity)),
     ];
     if !agent.password.is_empty() {
-        entry.push(("password_hash", secret(&agent.password)));
+        entry.push(("password_hash", hash(&agent.password)));
     }
     entry
 }
@@ -272,7 +284,7 @@ fn of_mask(mask: &Pattern) -> Entry {
 }
 
 fn of_key(key: &ApiKey) -> Entry {
-    vec![("key_sha256", secret(&key.hash)), ("roles", roles(&key.roles)), ("units", list(&key.units))]
+    vec![("key_sha256", hash(&key.hash)), ("roles", roles(&key.roles)), ("units", list(&key.units))]
 }
 
 fn form(fields: &[FormField]) -> Written {
@@ -346,8 +358,21 @@ pub(super) fn text(value: &str) -> Written {
     written(string(value))
 }
 
-pub(super) fn secret(value: &str) -> Written {
+fn hash(value: &str) -> Written {
     Written { toml: string(value), secret: true }
+}
+
+/// A diff shows a reference, and hides a literal value.
+pub(super) fn secret(value: &Secret) -> Written {
+    secret_if(value, true)
+}
+
+/// The same, but a literal value is hidden only if it is confidential.
+pub(super) fn secret_if(value: &Secret, is_confidential: bool) -> Written {
+    match value.file() {
+        Some(name) => text(&format!("{REFERENCE}{name}")),
+        None => Written { toml: string(value), secret: is_confidential },
+    }
 }
 
 pub(super) fn plain(value: impl ToString) -> Written {

@@ -10,12 +10,12 @@ use super::flow::file::{self as flow, Placed};
 use super::flow::outside;
 use super::flow::steps::Flow;
 use super::form::form;
-use super::hours::hours;
 use super::problem::{Origin, Problem};
 use super::refer::{self, Kind, Reference};
 use super::service::files::files;
 use super::service::gms;
-use super::service::{masks, texts, timers};
+use super::service::hours::hours;
+use super::service::{self, masks, texts, timers};
 use super::sign_in::{EMAIL_VERIFIED, is_sign_in_name};
 use super::written::{is_agent, is_name, no_name, syntax};
 use super::{
@@ -26,7 +26,7 @@ use crate::limits;
 use crate::words::AgentId;
 
 /// One file.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct Source<'a> {
     /// As problems should name it.
     pub name: &'a str,
@@ -35,7 +35,7 @@ pub struct Source<'a> {
 }
 
 /// A valid configuration.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub struct Parsed {
     /// Its value, as version 0.
     pub center: Center,
@@ -179,7 +179,7 @@ impl Whole {
         });
         if let Some((gms, named)) = fields.table("gms", gms::gms) {
             if self.center.gms.replace(gms).is_some() {
-                fields.note("gms", "is defined already in another file");
+                fields.note("gms", "is already defined in another file");
             }
             self.refer_all(Kind::Service, named);
         }
@@ -236,7 +236,7 @@ impl Whole {
             return false;
         }
         if let Some(first) = self.seen.get(&place.key) {
-            let message = format!("is defined already in {} line {}", first.file, first.line);
+            let message = format!("is already defined in {} line {}", first.file, first.line);
             fields.skip(place, message);
             return false;
         }
@@ -272,7 +272,7 @@ impl Whole {
             timers: fields.table("timers", timers::read).unwrap_or_default(),
             texts: fields.table("texts", texts::read).unwrap_or_default(),
             rate: fields.table("limits", rate).unwrap_or_default(),
-            identity_key: fields.text("identity_key", limits::SAID_MAX).map(|(text, _)| text),
+            identity_key: service::identity_key(fields),
             fields: form(fields),
             files: fields.table("files", files),
             gms: fields.table("gms", gms::upstream).flatten(),
@@ -295,11 +295,11 @@ impl Whole {
     fn agent(&mut self, fields: &mut Fields<'_, '_, '_>) -> Agent {
         let (units, queues) = (fields.names("units"), fields.names("queues"));
         if units.is_empty() {
-            fields.note("units", "wants at least one unit; the first is their home");
+            fields.note("units", "must list at least one unit; the first is the home unit");
         }
         let most = limits::AGENT_QUEUES_MAX;
         if queues.len() > most {
-            fields.note("queues", format!("wants at most {most} queues"));
+            fields.note("queues", format!("must list at most {most} queues"));
         }
         let capacity = fields.number("capacity", 0..=i64::from(limits::AGENT_CAPACITY_MAX), 1);
         let (roles, is_bot) = agent_roles(fields);
@@ -325,10 +325,8 @@ impl Whole {
     fn sign_in(&mut self, fields: &mut Fields<'_, '_, '_>) -> SignIn {
         let issuer = fields.needed("issuer", limits::SAID_MAX).unwrap_or_default_text();
         if !issuer.is_empty() && !is_provider(&issuer) {
-            fields.note(
-                "issuer",
-                "wants the provider's address, `https://…`; without TLS on this machine only",
-            );
+            fields
+                .note("issuer", "must be the provider's https:// URL; http:// is allowed only for localhost");
         }
         let usual = |found: Option<(String, Place)>, usual: &str| {
             found.map_or_else(|| usual.to_owned(), |(text, _)| text)
@@ -337,7 +335,7 @@ impl Whole {
             title: title(fields),
             issuer,
             client: fields.needed("client", limits::SAID_MAX).unwrap_or_default_text(),
-            secret: fields.text("secret", limits::SAID_MAX).map(|(text, _)| text),
+            secret: fields.secret("secret", limits::SAID_MAX, |_| Ok(())).map(|(secret, _)| secret),
             name: usual(fields.text("name", limits::TITLE_MAX), "email"),
             groups: usual(fields.text("groups", limits::TITLE_MAX), "groups"),
             scope: usual(fields.text("scope", limits::SAID_MAX), "openid profile email"),
@@ -348,7 +346,7 @@ impl Whole {
         fields.each("group", |name, _, fields| {
             let (units, queues) = (fields.names("units"), fields.names("queues"));
             if units.is_empty() {
-                fields.note("units", "wants at least one unit; the first is their home");
+                fields.note("units", "must list at least one unit; the first is the home unit");
             }
             let capacity = fields.number("capacity", 0..=i64::from(limits::AGENT_CAPACITY_MAX), 1);
             let group = Group {
@@ -367,7 +365,7 @@ impl Whole {
         let hash = fields.needed("key_sha256", limits::TITLE_MAX).unwrap_or_default_text();
         let hexadecimal = hash.len() == 64 && hash.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'));
         if !hash.is_empty() && !hexadecimal {
-            fields.note("key_sha256", "wants the SHA-256 of the key, 64 digits 0-9 a-f");
+            fields.note("key_sha256", "must be the SHA-256 of the key as 64 lowercase hexadecimal digits");
         }
         ApiKey { hash, roles: roles(fields), units: self.refer_all(Kind::Unit, units) }
     }
@@ -403,14 +401,14 @@ fn agent_roles(fields: &mut Fields<'_, '_, '_>) -> (Vec<StaffRole>, bool) {
     let named = fields.choices("roles", &allowed);
     let is_bot = named.contains(&None);
     if is_bot && named.iter().any(Option::is_some) {
-        fields.note("roles", "has other roles beside `bot`: write roles = [\"bot\"]");
+        fields.note("roles", "cannot combine `bot` with other roles: write roles = [\"bot\"]");
     }
     (at_least_one(fields, named.into_iter().map(|role| role.unwrap_or(StaffRole::Agent)).collect()), is_bot)
 }
 
 fn at_least_one(fields: &mut Fields<'_, '_, '_>, mut roles: Vec<StaffRole>) -> Vec<StaffRole> {
     if roles.is_empty() {
-        fields.note("roles", "wants at least one of agent, supervisor, admin");
+        fields.note("roles", "must list at least one of agent, supervisor, admin");
     }
     roles.sort_unstable();
     roles.dedup();
@@ -436,7 +434,7 @@ fn codes(fields: &mut Fields<'_, '_, '_>, key: &'static str) -> Vec<String> {
         if fits && !codes.contains(&code) {
             codes.push(code);
         } else {
-            fields.refuse(&place, "wants different codes of 1 to 64 characters".into());
+            fields.refuse(&place, "must be distinct codes of 1 to 64 characters".into());
         }
     }
     codes
@@ -449,7 +447,7 @@ fn password(fields: &mut Fields<'_, '_, '_>) -> String {
     if !hash.is_empty() && !fits {
         fields.note(
             "password_hash",
-            "wants an argon2id hash in PHC form, `$argon2id$v=19$m=…`, never a password; make one with `holdfast hash-password`",
+            "must be an argon2id hash in PHC format (`$argon2id$v=19$m=…`), not a password; generate one with `holdfast hash-password`",
         );
     }
     hash

@@ -83,7 +83,7 @@ pub(super) fn form(fields: &mut Fields<'_, '_, '_>) -> Vec<FormField> {
     fields.items("fields", FIELDS_MAX, |fields| {
         let name = fields.needed("name", limits::NAME_CHARS).map(|(name, _)| name).unwrap_or_default();
         if !name.is_empty() && (!is_name(&name) || form.iter().any(|known| known.name == name)) {
-            fields.note("name", "wants a name of its own, of 1 to 64 characters a-z, 0-9, -");
+            fields.note("name", "must be a unique name of 1 to 64 characters a-z, 0-9, -");
         }
         let usual = match name.as_str() {
             "email" => FieldKind::Email,
@@ -95,7 +95,9 @@ pub(super) fn form(fields: &mut Fields<'_, '_, '_>) -> Vec<FormField> {
         if (kind == FieldKind::Choice) != (1..=CHOICES_MAX).contains(&choices.len()) {
             fields.note(
                 "choices",
-                format!("wants 1 to {CHOICES_MAX} texts for the kind `choice`, and none for others"),
+                format!(
+                    "must have 1 to {CHOICES_MAX} entries for the kind `choice`, and none for other kinds"
+                ),
             );
         }
         let mut label = Label(fields.words("label", limits::TITLE_MAX));

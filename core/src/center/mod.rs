@@ -8,10 +8,10 @@ mod fields;
 mod file;
 pub mod flow;
 mod form;
-mod hours;
 pub mod level;
 mod problem;
 mod refer;
+mod secret;
 mod service;
 pub mod sign_in;
 #[cfg(test)]
@@ -19,10 +19,11 @@ mod tests;
 mod written;
 
 pub use diff::{Change, Difference, diff};
-pub use entries::export;
+pub use entries::{export, with_current_header};
 pub use file::{Parsed, Source, parse, read};
 pub use form::{FIELD_KINDS, FieldKind, FormField, Label};
 pub use problem::{Origin, Problem};
+pub use secret::{Secret, SecretFiles, is_secret_file_name};
 pub use service::files::{FileRefusal, Files, FilesSent, Scan};
 pub use service::gms::{Gms, Repeats, Upstream};
 pub use service::texts::{ServiceText, Texts};
@@ -142,7 +143,7 @@ pub struct Service {
     /// How fast each party may write.
     pub rate: Rate,
     /// Key that verifies signed identities (HS256 secret or ES256 public key in PEM); `None` refuses identities.
-    pub identity_key: Option<String>,
+    pub identity_key: Option<Secret>,
     /// What customers are asked before a conversation.
     pub fields: Vec<FormField>,
     /// Which files may be sent. Where it is left out, the usual ones, and programs may name files that lie elsewhere.

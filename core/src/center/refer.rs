@@ -3,6 +3,7 @@
 use super::Center;
 use super::fields::Place;
 use super::problem::Problem;
+use crate::limits;
 use crate::masking;
 use crate::words::typed::hint;
 
@@ -34,43 +35,52 @@ pub(super) struct Reference {
     pub(super) place: Place,
 }
 
-/// A problem for every name that points nowhere.
+/// A problem for each of the first [`limits::PROBLEMS_MAX`] references that do not resolve. A hint compares a name
+/// with all defined ones, so describing every problem would take quadratic time.
 pub(super) fn check(center: &Center, references: &[Reference]) -> Vec<Problem> {
-    references.iter().filter_map(|reference| missing(center, reference)).collect()
+    let mut broken: Vec<_> = references.iter().filter(|reference| !resolves(center, reference)).collect();
+    broken.sort_by(|a, b| (&a.place.file, a.place.line).cmp(&(&b.place.file, b.place.line)));
+    broken.truncate(limits::PROBLEMS_MAX);
+    broken.into_iter().map(|reference| reference.place.problem(describe(center, reference))).collect()
 }
 
-fn missing(center: &Center, reference: &Reference) -> Option<Problem> {
-    let Reference { kind, name, place } = reference;
-    if *kind == Kind::Password {
-        return center.sign_in.is_empty().then(|| place.problem("is missing"));
+fn resolves(center: &Center, Reference { kind, name, .. }: &Reference) -> bool {
+    match kind {
+        Kind::Unit => center.units.contains_key(name),
+        Kind::Queue => center.queues.contains_key(name),
+        Kind::Hours => center.hours.contains_key(name),
+        Kind::Service => center.services.contains_key(name),
+        Kind::Flow => center.flows.contains_key(name),
+        Kind::Bot => center.bots.contains_key(name),
+        Kind::Webhook => center.webhooks.contains_key(name),
+        Kind::Mail => center.mail.is_some(),
+        Kind::Mask => center.masks.contains_key(name) || masking::known_names().any(|known| known == name),
+        Kind::OwnMask => center.uses_mask(name),
+        Kind::Password => !center.sign_in.is_empty(),
     }
-    if *kind == Kind::Mail {
-        let wants = "wants a table [mail] with smtp and from, by which letters are sent";
-        return center.mail.is_none().then(|| place.problem(wants));
-    }
-    if *kind == Kind::OwnMask {
-        let message = format!(
-            "hides nothing: name it in `masks` of a service, such as masks = [\"card\", \"iban\", \"{name}\"]"
-        );
-        return (!center.uses_mask(name)).then(|| place.problem(message));
-    }
+}
+
+fn describe(center: &Center, Reference { kind, name, .. }: &Reference) -> String {
     let (known, word): (Vec<&str>, _) = match kind {
         Kind::Unit => (center.units.keys().map(String::as_str).collect(), "unit"),
         Kind::Queue => (center.queues.keys().map(String::as_str).collect(), "queue"),
+        Kind::Hours => (center.hours.keys().map(String::as_str).collect(), "hours"),
         Kind::Service => (center.services.keys().map(String::as_str).collect(), "service"),
+        Kind::Flow => (center.flows.keys().map(String::as_str).collect(), "flow"),
         Kind::Bot => (center.bots.keys().map(String::as_str).collect(), "bot"),
         Kind::Webhook => (center.webhooks.keys().map(String::as_str).collect(), "webhook"),
-        Kind::Flow => (center.flows.keys().map(String::as_str).collect(), "flow"),
+        Kind::Mail => return "requires a [mail] table with `smtp` and `from`".to_owned(),
         Kind::Mask => {
             let own = center.masks.keys().map(String::as_str);
             (own.chain(masking::known_names().map(|name| name as &str)).collect(), "mask")
         }
-        Kind::OwnMask | Kind::Mail | Kind::Password => (Vec::new(), ""),
-        Kind::Hours => (center.hours.keys().map(String::as_str).collect(), "hours"),
+        Kind::OwnMask => {
+            return format!(
+                "is not used: add it to `masks` of a service, such as masks = [\"card\", \"iban\", \"{name}\"]"
+            );
+        }
+        Kind::Password => return "is missing".to_owned(),
     };
-    if known.contains(&name.as_str()) {
-        return None;
-    }
     let hint = hint(name, known.iter().copied());
     let listed: Vec<_> = known.iter().copied().take(10).collect();
     let more = if known.len() > listed.len() { ", …" } else { "" };
@@ -79,5 +89,5 @@ fn missing(center: &Center, reference: &Reference) -> Option<Problem> {
     } else {
         format!("defined: {}{more}", listed.join(", "))
     };
-    Some(place.problem(format!("there is no {word} `{name}`{hint} ({there})")))
+    format!("there is no {word} `{name}`{hint} ({there})")
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Agent, Center, StaffRole};
+use super::{Agent, Center, Secret, StaffRole};
 use crate::words::{AgentId, Time};
 
 /// An identity provider that speaks OpenID Connect.
@@ -15,7 +15,7 @@ pub struct SignIn {
     /// As whom Holdfast is known there.
     pub client: String,
     /// The client's secret; `None` for a public client.
-    pub secret: Option<String>,
+    pub secret: Option<Secret>,
     /// The claim that is the sign-in name.
     pub name: String,
     /// The claim that lists a person's groups.

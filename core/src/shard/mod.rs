@@ -35,6 +35,7 @@ mod tests;
 pub mod wire;
 mod worker;
 
+pub use config::secrets::read_secret_files;
 pub use history::records::is_cursor;
 pub use start::cluster::{Many, NodeIdentity, Ports, start_many};
 pub use start::edge::start_edge;

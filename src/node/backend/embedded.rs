@@ -24,7 +24,8 @@ pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> an
     let rows = FaultyStore::around(store.clone(), runtime.clone());
     let outside = Arc::new(Outbound::new(runtime.clone()));
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
-    let shards = shard::start_reaching(runtime.clone(), rows.clone(), pace, outside);
+    let secrets = settings.secrets.directory.clone();
+    let shards = shard::start_reaching(runtime.clone(), rows.clone(), pace, outside, secrets);
     let shards = shards.await.context("the shards do not start")?;
     let (runtime, router) = (runtime.clone(), shards.router.clone());
     let stop = Box::new(move |deadline| -> Pending<()> { Box::pin(shards.stop(deadline)) });

@@ -8,11 +8,37 @@ use anyhow::{Context as _, bail};
 use super::super::exit::Exit;
 use super::remote::{CONFIG, Node, block_on};
 use super::{Apply, Diff, Export, Wrong};
-use crate::center::{self, Center, Origin, Parsed, Source};
+use crate::center::{self, Center, Origin, Parsed, Problem, Source};
+use crate::limits;
 use crate::words::saved;
 
-/// Reads files as one configuration: the value and its text in one piece, or one line for each finding.
+/// Reads files as one configuration and prints its warnings: the value and its text in one piece, or one line for
+/// each error.
 pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
+    let (center, text, warnings) = read_files(files)?;
+    print_warnings(&warnings);
+    if text.len() > limits::CENTER_BYTES {
+        eprintln!(
+            "warning: `holdfast apply` accepts at most {} bytes, not {}",
+            limits::CENTER_BYTES,
+            text.len()
+        );
+    }
+    Ok((center, text))
+}
+
+/// The same without warnings, for a node: its stderr is its log, where they appear when the version is activated.
+pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
+    read_files(files).map(|(center, text, _)| (center, text))
+}
+
+fn print_warnings(warnings: &[Problem]) {
+    warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
+}
+
+type Read = Result<(Center, String, Vec<Problem>), Vec<String>>;
+
+fn read_files(files: &[PathBuf]) -> Read {
     let mut texts = Vec::new();
     let mut unread = Vec::new();
     for file in files {
@@ -34,16 +60,26 @@ pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     Ok(read)
 }
 
-fn parse(texts: &[(String, String)], origin: Origin) -> Result<(Center, String), Vec<String>> {
+fn parse(texts: &[(String, String)], origin: Origin) -> Read {
     let sources: Vec<Source<'_>> = texts.iter().map(|(name, text)| Source { name, text }).collect();
     let Parsed { center, texts: mut plain, warnings, .. } = center::read(&sources, origin)
         .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<String>>())?;
-    if origin == Origin::New {
-        warnings.iter().for_each(|warning| eprintln!("warning: {warning}"));
-    }
     // Text that stands alone keeps its comments; several files become one in the canonical form.
     let text = plain.pop().filter(|_| plain.is_empty()).unwrap_or_else(|| center::export(&center));
-    Ok((center, text))
+    Ok((center, text, warnings))
+}
+
+/// A stored version that is applied again must pass today's rules, which may be stricter.
+fn check_rollback(version: u64, text: String) -> Result<String, Wrong> {
+    let (_, text, warnings) = parse(&[(format!("version {version}"), text)], Origin::New).map_err(|errors| {
+        Wrong(format!(
+            "version {version} cannot be applied again, because this release checks it more strictly:\n{}\n\
+             Save it with `holdfast export --version {version} > center.toml`, correct the file and apply that.",
+            errors.join("\n")
+        ))
+    })?;
+    print_warnings(&warnings);
+    Ok(text)
 }
 
 /// Applies files, or an older version.
@@ -58,10 +94,13 @@ pub fn apply(options: &Apply) -> anyhow::Result<Exit> {
         let base = options.base.unwrap_or(current);
         let text = match files {
             Some(text) => text,
-            None => node.fetch(CONFIG, options.version).await?.1,
+            None => {
+                let (version, text) = node.fetch(CONFIG, options.version).await?;
+                check_rollback(version, text)?
+            }
         };
         let version = node.apply(CONFIG, base, text).await?;
-        println!("version {version} is in force");
+        println!("version {version} is active");
         Ok(Exit::Stopped)
     })
 }
@@ -71,9 +110,9 @@ pub fn diff(options: &Diff) -> anyhow::Result<Exit> {
     let node = Node::of(&options.node)?;
     let (new, _) = read(&options.files).map_err(|findings| Wrong(findings.join("\n")))?;
     let (version, text) = block_on(node.fetch(CONFIG, None))?;
-    let (old, _) = parse(&[(format!("version {version}"), text)], Origin::Stored)
+    let (old, ..) = parse(&[(format!("version {version}"), text)], Origin::Stored)
         .map_err(|findings| anyhow::anyhow!(findings.join("\n")))
-        .context("the node's configuration cannot be read by this release")?;
+        .context("this release cannot read the node's configuration")?;
     let changes = center::diff(&old, &new);
     for change in &changes {
         println!("{change}");
@@ -93,6 +132,6 @@ pub fn export(options: &Export) -> anyhow::Result<Exit> {
         bail!("the node has no configuration yet");
     }
     eprintln!("version {version}");
-    print!("{text}");
+    print!("{}", center::with_current_header(&text));
     Ok(Exit::Stopped)
 }

@@ -1,39 +1,64 @@
 //! `config check`, `config keys` and `version`. Prints; never starts or changes anything.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
-use super::super::config::{KEYS, Sources, load, strangers};
+use super::super::config::{Flags, KEYS, Sources, load, unknown_variables};
 use super::super::exit::Exit;
 use super::center;
+use crate::center::Center;
+use crate::shard::read_secret_files;
 
-/// Checks everything and prints each finding on a line of its own.
+/// Checks the settings and the given files. Prints one error per line; warnings go to stderr.
 pub fn check(config: Option<PathBuf>, files: &[PathBuf]) -> anyhow::Result<Exit> {
-    let sources = Sources::of_process(config, super::super::config::Flags::new());
-    let mut findings = load(&sources).err().map(|findings| findings.0).unwrap_or_default();
-    findings.extend(strangers(&sources.environment));
-    findings.iter().for_each(|finding| println!("{finding}"));
-    let mut wrong = findings.len();
-    if !files.is_empty() {
-        match center::read(files) {
-            Ok((center, _)) => println!(
+    let sources = Sources::of_process(config, Flags::new());
+    let settings = load(&sources);
+    let mut errors: Vec<String> =
+        settings.as_ref().err().iter().flat_map(|found| &found.0).map(ToString::to_string).collect();
+    for unknown in unknown_variables(&sources.environment) {
+        if unknown.is_near_miss {
+            errors.push(unknown.finding.to_string());
+        } else {
+            eprintln!("warning: {}", unknown.finding);
+        }
+    }
+    match (!files.is_empty()).then(|| center::read(files)) {
+        None => {}
+        Some(Err(found)) => errors.extend(found),
+        Some(Ok((center, _))) => {
+            println!(
                 "contact center: {} services, {} queues, {} agents, {} keys",
                 center.services.len(),
                 center.queues.len(),
                 center.agents.len(),
                 center.keys.len()
-            ),
-            Err(findings) => {
-                wrong += findings.len();
-                println!("{}", findings.join("\n"));
+            );
+            if let Ok(settings) = &settings {
+                errors.extend(check_secrets(center, settings.secrets.directory.as_deref()));
             }
         }
     }
-    match wrong {
+    errors.iter().for_each(|error| println!("{error}"));
+    match errors.len() {
         0 => println!("ok"),
         1 => println!("1 finding"),
         more => println!("{more} findings"),
     }
-    Ok(if wrong == 0 { Exit::Stopped } else { Exit::Usage })
+    Ok(if errors.is_empty() { Exit::Stopped } else { Exit::Usage })
+}
+
+/// Without a directory the references are left to the node, so that a pipeline without secrets can run the check.
+fn check_secrets(mut center: Center, directory: Option<&Path>) -> Vec<String> {
+    let names = center.secret_files();
+    let Some(directory) = directory else {
+        if !names.is_empty() {
+            eprintln!(
+                "warning: secrets.directory is not set, so the referenced secret files were not checked"
+            );
+        }
+        return Vec::new();
+    };
+    let errors = center.resolve_secrets(&read_secret_files(directory, &names));
+    errors.iter().map(|(key, why)| format!("{key}: {why}")).collect()
 }
 
 /// Prints the table of keys.

@@ -2,7 +2,7 @@
 
 use super::super::addresses::Addresses;
 use super::super::assembly::{self, Build, RunError};
-use super::super::config::{Flags, Role, Settings, Sources, load, strangers};
+use super::super::config::{Flags, Role, Settings, Sources, load, unknown_variables};
 use super::super::exit::Exit;
 use super::super::listeners::Files;
 use super::super::logs;
@@ -15,14 +15,15 @@ pub fn serve(
 ) -> anyhow::Result<Exit> {
     let sources = Sources::of_process(options.config.clone(), flags(options));
     let mut settings =
-        load(&sources).map_err(|findings| Wrong(format!("the configuration is wrong\n{findings}")))?;
+        load(&sources).map_err(|findings| Wrong(format!("the settings are invalid\n{findings}")))?;
     if settings.node.role == Role::Edge && (options.demo || !options.center.is_empty()) {
-        let why = "--demo and --center are not for edges: the contact center is the cluster's";
+        let why =
+            "--demo and --center are not allowed on an edge, which receives its configuration from the nodes";
         return Err(Wrong(why.to_owned()).into());
     }
     let initial = initial(options)?;
     assembly::prepare(&settings.store.directory).map_err(|error| {
-        Wrong(format!("store.directory: {} cannot be made: {error}", settings.store.directory.display()))
+        Wrong(format!("store.directory: {} cannot be created: {error}", settings.store.directory.display()))
     })?;
     let traces = logs::start(&settings).map_err(|error| Wrong(error.to_string()))?;
     let files = Files::raise(&mut settings);
@@ -30,8 +31,8 @@ pub fn serve(
         let runbook = "docs/runbook/node.md#open_files";
         tracing::warn!(code = "open_files", runbook, "{files}");
     }
-    for finding in strangers(&sources.environment) {
-        tracing::warn!(error = %finding, "a variable of the environment is not understood");
+    for unknown in unknown_variables(&sources.environment) {
+        tracing::warn!(error = %unknown.finding, "unknown environment variable");
     }
     let runtime = runtime(&settings)?;
     let ready = |addresses: &Addresses| {
@@ -66,7 +67,7 @@ fn initial(options: &Serve) -> anyhow::Result<Option<String>> {
     if options.center.is_empty() {
         return Ok(None);
     }
-    let (_, text) = center::read(&options.center).map_err(|findings| Wrong(findings.join("\n")))?;
+    let (_, text) = center::read_quietly(&options.center).map_err(|findings| Wrong(findings.join("\n")))?;
     Ok(Some(text))
 }
 

@@ -23,7 +23,7 @@ pub struct Cassandra {
     pub username: Option<String>,
     /// File that holds the password.
     pub password_file: Option<PathBuf>,
-    /// Certificates of the authorities that the servers' certificates come from; TLS is on when it is set.
+    /// Certificates of the authorities that the servers' certificates come from; tls_ca enables TLS.
     pub tls_ca: Option<PathBuf>,
     /// Certificate that this node shows.
     pub tls_certificate: Option<PathBuf>,
@@ -78,10 +78,11 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     let given = &settings.store.cassandra;
     points(settings, problems);
     if !is_keyspace(&given.keyspace) {
-        problems.push(("store.cassandra.keyspace", format!("{:?} is no keyspace", given.keyspace)));
+        problems
+            .push(("store.cassandra.keyspace", format!("{:?} is not a valid keyspace name", given.keyspace)));
     }
     if given.datacenter.as_deref().is_some_and(|name| name.is_empty() || name.len() > 128) {
-        problems.push(("store.cassandra.datacenter", "is no name of a data centre".to_owned()));
+        problems.push(("store.cassandra.datacenter", "is not a valid datacenter name".to_owned()));
     }
     sign_in(settings, problems);
     tls(given, problems);
@@ -92,7 +93,7 @@ fn points(settings: &Settings, problems: &mut Vec<Problem>) {
     let key = "store.cassandra.contact_points";
     let given = &settings.store.cassandra;
     for point in given.contact_points.0.iter().filter(|point| !super::points::is_point(point)) {
-        problems.push((key, format!("{point:?} is no address")));
+        problems.push((key, format!("{point:?} is not a valid address")));
     }
     if settings.store.kind != StoreKind::Cassandra {
         return;
@@ -101,7 +102,8 @@ fn points(settings: &Settings, problems: &mut Vec<Problem>) {
         problems.push((key, "is missing, but store.kind is \"cassandra\"".to_owned()));
     }
     if given.datacenter.is_none() {
-        let why = "is missing: quorums of two data centres do not meet, so one must be named";
+        let why =
+            "is missing: quorums in different datacenters do not overlap, so all nodes must use the same one";
         problems.push(("store.cassandra.datacenter", why.to_owned()));
     }
 }
@@ -132,7 +134,7 @@ fn tls(given: &Cassandra, problems: &mut Vec<Problem>) {
         (Some(_), None) => problems.push((key, "is missing, but the certificate is set".to_owned())),
         (None, Some(_)) => problems.push((certificate, "is missing, but the key is set".to_owned())),
         (Some(_), Some(_)) if given.tls_ca.is_none() => {
-            problems.push((ca, "is missing, but a certificate is set: TLS is on when it is set".to_owned()));
+            problems.push((ca, "is missing, but a certificate is set: tls_ca enables TLS".to_owned()));
         }
         _ => {}
     }

@@ -7,7 +7,7 @@ use figment::value::{Dict, Value};
 use super::finding::{Finding, Place};
 use super::keys::{KEYS, Key};
 use super::layers::SECRETS;
-use crate::words::typed::{fold, nearest};
+use crate::words::typed::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
 pub const OTHERS: [&str; 36] = [
@@ -51,26 +51,42 @@ pub const OTHERS: [&str; 36] = [
 
 const PREFIX: &str = "HOLDFAST_";
 
-/// A finding for every variable that looks like a setting and is none. A process starts all the same: earlier releases did.
+/// A variable that begins with `HOLDFAST_` and is not a setting.
+#[derive(Clone, Debug)]
+pub struct UnknownVariable {
+    /// What to report.
+    pub finding: Finding,
+    /// Whether it is almost certainly a misspelled setting. Other names, such as `HOLDFAST_VERSION`, are often the
+    /// operator's own.
+    pub is_near_miss: bool,
+}
+
+/// Every unknown variable. None of them prevents a start.
 #[must_use]
-pub fn strangers(environment: &BTreeMap<String, String>) -> Vec<Finding> {
+pub fn unknown_variables(environment: &BTreeMap<String, String>) -> Vec<UnknownVariable> {
     let known: Vec<String> =
         KEYS.iter().map(Key::variable).chain(SECRETS.map(|(variable, _)| variable.to_owned())).collect();
     let ours = environment.iter().filter(|(name, _)| name.to_ascii_uppercase().starts_with(PREFIX));
-    let strange = ours.filter(|(name, value)| {
+    let unknown = ours.filter(|(name, value)| {
         let rest = name.strip_prefix(PREFIX).unwrap_or_default();
         !known.contains(name) && !OTHERS.contains(&rest) && !is_of_kubernetes(rest, value)
     });
-    strange.map(|(name, _)| stranger(name, &known)).collect()
+    unknown.map(|(name, _)| unknown_variable(name, &known)).collect()
 }
 
-fn stranger(name: &str, known: &[String]) -> Finding {
-    let near = nearest(&name.to_ascii_uppercase(), known.iter().map(String::as_str));
+fn unknown_variable(name: &str, known: &[String]) -> UnknownVariable {
+    // The shared prefix would make every short name look similar to a setting.
+    let letters = |name: &str| name.to_ascii_uppercase().replacen(PREFIX, "", 1).replace(['_', '.', '-'], "");
+    let typed = letters(name);
+    let allowed_edits = if typed.len() < 10 { 1 } else { 2 };
+    let nearest = known.iter().map(|known| (distance(&typed, &letters(known)), known)).min();
+    let near = nearest.filter(|(edits, _)| *edits <= allowed_edits);
     let problem = match near {
-        Some(near) => format!("sets nothing; did you mean {near}?"),
-        None => "sets nothing; `holdfast config keys` shows what does".to_owned(),
+        Some((_, near)) => format!("is not a setting; did you mean {near}?"),
+        None => "is not a setting and is ignored; `holdfast config keys` lists the settings".to_owned(),
     };
-    Finding { place: Place::Variable(name.to_owned()), key: String::new(), problem }
+    let finding = Finding { place: Place::Variable(name.to_owned()), key: String::new(), problem };
+    UnknownVariable { finding, is_near_miss: near.is_some() }
 }
 
 /// Whether Kubernetes has put it there by itself, for a Service whose name begins with `holdfast`.

@@ -77,19 +77,19 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
     let files = &settings.files;
     match settings.files_at() {
         FilesAt::Bucket(name) if name.is_empty() || name.contains('/') => {
-            problems.push(("files.url", "names no bucket: write s3://NAME".to_owned()));
+            problems.push(("files.url", "has no valid bucket name: write s3://NAME".to_owned()));
         }
         FilesAt::Directory(path) if path.to_string_lossy().contains("://") => {
-            problems.push(("files.url", format!("{} is of no kind that is known", path.display())));
+            problems.push(("files.url", format!("{} has an unsupported scheme", path.display())));
         }
         _ => {}
     }
     let is_web = |url: &String| url.starts_with("https://") || url.starts_with("http://");
     if files.endpoint.as_ref().is_some_and(|url| !is_web(url)) {
-        problems.push(("files.endpoint", "is no URL".to_owned()));
+        problems.push(("files.endpoint", "is not a valid URL".to_owned()));
     }
     if settings.files_key.is_some() && settings.bucket_key().is_none() {
-        let why = "does not hold two words: the name of the key, and its secret";
+        let why = "must contain two words: the access key id and the secret key";
         problems.push(("files.key_file", why.to_owned()));
     }
     let is_place = |at: &String| at.starts_with('/') || super::points::is_point(at);

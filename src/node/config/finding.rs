@@ -77,7 +77,8 @@ impl Lines {
         let (table, errors) = DeTable::parse_recoverable(text);
         if errors.is_empty() {
             let mut lines = BTreeMap::new();
-            walk(text, "", table.get_ref(), &mut lines);
+            let line_ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
+            walk(&line_ends, "", table.get_ref(), &mut lines);
             return Ok(Self(lines));
         }
         Err(explain(text, &errors))
@@ -108,17 +109,13 @@ impl Lines {
     }
 }
 
-fn walk(text: &str, prefix: &str, table: &DeTable<'_>, lines: &mut BTreeMap<String, usize>) {
+fn walk(line_ends: &[usize], prefix: &str, table: &DeTable<'_>, lines: &mut BTreeMap<String, usize>) {
     for (key, value) in table {
         let path =
             if prefix.is_empty() { key.get_ref().to_string() } else { format!("{prefix}.{}", key.get_ref()) };
-        lines.insert(path.clone(), line(text, key.span().start));
+        lines.insert(path.clone(), 1 + line_ends.partition_point(|end| *end < key.span().start));
         if let DeValue::Table(inner) = value.get_ref() {
-            walk(text, &path, inner, lines);
+            walk(line_ends, &path, inner, lines);
         }
     }
-}
-
-fn line(text: &str, offset: usize) -> usize {
-    text.as_bytes().iter().take(offset).filter(|byte| **byte == b'\n').count() + 1
 }

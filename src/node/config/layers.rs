@@ -290,6 +290,7 @@ impl Reading {
         let (node, store, log) = (self.section("node"), self.section("store"), self.section("log"));
         let (create, files) = (self.section("create"), self.section("files"));
         let (traces, stop, cluster) = (self.section("traces"), self.section("stop"), self.section("cluster"));
+        let secrets = self.section("secrets");
         let (public, staff, ops, peer) = (doors.0?, doors.1?, doors.2?, doors.3?);
         let listen = Listen { host: host?, proxies: proxies?, public, staff, ops, peer };
         Some(Settings {
@@ -302,6 +303,7 @@ impl Reading {
             stop: stop?,
             cluster: cluster?,
             files: files?,
+            secrets: secrets?,
             files_key: None,
             secret: None,
             edge_secret: None,
@@ -348,7 +350,8 @@ fn siblings(key: &str) -> String {
         .map(|known| known.path)
         .collect();
     if near.is_empty() {
-        return "the tables node, store, listen, create, log, traces, stop, cluster, files".to_owned();
+        return "the tables node, store, listen, create, log, traces, stop, cluster, files, secrets"
+            .to_owned();
     }
     near.join(", ")
 }

@@ -21,7 +21,7 @@ use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 
 pub use cassandra::Cassandra;
-pub use environment::{OTHERS, strangers};
+pub use environment::{OTHERS, UnknownVariable, unknown_variables};
 pub use files::{Files, FilesAt};
 pub use finding::{Finding, Findings, Lines, Place};
 pub use keys::{KEYS, Key, table};
@@ -52,6 +52,9 @@ pub struct Settings {
     /// Where files lie that people send each other.
     #[serde(default)]
     pub files: Files,
+    /// Where the secrets of the contact center configuration are.
+    #[serde(default)]
+    pub secrets: Secrets,
     /// The key of their bucket, from `files.key_file` or `HOLDFAST_FILES__KEY`. Never printed.
     #[serde(skip)]
     pub files_key: Option<SecretString>,
@@ -65,6 +68,14 @@ pub struct Settings {
     /// printed.
     #[serde(skip)]
     pub cassandra_password: Option<SecretString>,
+}
+
+/// Where the secrets of the contact center configuration are.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Secrets {
+    /// The directory in which `file:NAME` references are resolved.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub directory: Option<PathBuf>,
 }
 
 /// Who this process is.

@@ -27,17 +27,20 @@ pub(super) fn forbidden(key: &str) -> Option<&'static str> {
         // It holds `addresses.json` and nothing else.
         "store.directory" => None,
         "cluster.secret_file" => {
-            Some("is not for edges: whoever has it can speak as a node; set cluster.edge_secret_file")
+            Some("is not allowed on an edge, which could then act as a node; set cluster.edge_secret_file")
         }
-        "cluster.found" => Some("is not for edges: they join no cluster"),
-        "cluster.pods" => Some("is not for edges: they depose nobody"),
-        "cluster.voters" | "cluster.electorate" => Some("is not for edges: they have no vote"),
+        "cluster.found" => Some("is not allowed on an edge, which is not a cluster member"),
+        "cluster.pods" => Some("is not allowed on an edge, which does not evict nodes"),
+        "cluster.voters" | "cluster.electorate" => Some("is not allowed on an edge, which does not vote"),
         "cluster.advertise" | "cluster.ip" | "listen.peer.address" | "listen.peer.connections" => {
-            Some("is not for edges: nobody connects to their peer side")
+            Some("is not allowed on an edge, which has no peer listener")
         }
-        key if key.starts_with("store.") => Some("is not for edges: they have no store"),
-        key if key.starts_with("files.") => Some("is not for edges: they have no place for files"),
-        key if key.starts_with("listen.staff.") => Some("is not for edges: they serve customers alone"),
+        key if key.starts_with("store.") => Some("is not allowed on an edge, which has no store"),
+        key if key.starts_with("files.") => Some("is not allowed on an edge, which stores no files"),
+        "secrets.directory" => Some("is not allowed on an edge, which receives identity keys from the nodes"),
+        key if key.starts_with("listen.staff.") => {
+            Some("is not allowed on an edge, which serves only customers")
+        }
         _ => None,
     }
 }
@@ -49,15 +52,15 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
         problems.push((SECRET, "the secret is shorter than 32 characters".to_owned()));
     }
     if secret.is_some() && secret == settings.secret.as_ref().map(|secret| secret.expose_secret()) {
-        problems.push((SECRET, "is the cluster's secret: an edge could speak as a node".to_owned()));
+        problems
+            .push((SECRET, "must differ from the cluster secret, or an edge could act as a node".to_owned()));
     }
     if settings.node.role == Role::Edge {
         edge(settings, problems);
     }
     let has_to_do_with_edges = secret.is_some() || settings.node.role == Role::Edge;
     if has_to_do_with_edges && settings.listen.peer_tls().is_none() && !stays_here(settings) {
-        let why =
-            "is missing: what nodes tell edges, keys among it, goes over TLS only, except on one machine";
+        let why = "is missing: nodes send keys to edges, so TLS is required except on loopback";
         problems.push(("listen.peer.tls_certificate", why.to_owned()));
     }
 }
@@ -69,7 +72,8 @@ fn edge(settings: &Settings, problems: &mut Vec<Problem>) {
         problems.push((SECRET, "is missing, and HOLDFAST_CLUSTER__EDGE_SECRET is not set".to_owned()));
     }
     if settings.cluster.join.is_empty() {
-        problems.push(("cluster.join", "is missing: an edge must know whom to ask first".to_owned()));
+        problems
+            .push(("cluster.join", "is missing: an edge needs the address of at least one node".to_owned()));
     }
 }
 

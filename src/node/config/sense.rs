@@ -31,28 +31,27 @@ pub fn check(settings: &Settings) -> Vec<Problem> {
 
 fn cluster(settings: &Settings, problems: &mut Vec<Problem>) {
     for point in settings.cluster.join.0.iter().filter(|point| !is_point(point)) {
-        problems.push(("cluster.join", format!("{point:?} is no address")));
+        problems.push(("cluster.join", format!("{point:?} is not a valid address")));
     }
     let is_node = settings.node.role == Role::Node;
     if is_node && !settings.cluster.join.is_empty() && settings.store.kind == StoreKind::Embedded {
         problems.push((
             "cluster.join",
-            "is set, but the embedded store is of one node: set store.kind".to_owned(),
+            "is set, but the embedded store supports only one node: set store.kind".to_owned(),
         ));
     }
     if is_node && settings.cluster.found == Found::Once && settings.cluster.join.is_empty() {
-        let why =
-            "is missing, but cluster.found is once: name the nodes that found together, this one among them";
+        let why = "is missing, but cluster.found is once: list the nodes that bootstrap the cluster, including this one";
         problems.push(("cluster.join", why.to_owned()));
     }
     if !matches!(settings.cluster.voters, 1 | 3 | 5) {
         problems.push(("cluster.voters", format!("{} is not 1, 3 or 5", settings.cluster.voters)));
     }
     for chosen in settings.cluster.electorate.iter().filter(|chosen| !name(chosen)) {
-        problems.push(("cluster.electorate", format!("{chosen:?} is no name of a node")));
+        problems.push(("cluster.electorate", format!("{chosen:?} is not a valid node name")));
     }
     if settings.cluster.advertise.as_deref().is_some_and(|point| !is_point(point)) {
-        problems.push(("cluster.advertise", "is no address".to_owned()));
+        problems.push(("cluster.advertise", "is not a valid address".to_owned()));
     }
     authorities(&settings.listen.peer, problems);
     if settings.node.zone.len() > 64 {
@@ -66,14 +65,14 @@ fn authorities(peer: &Door, problems: &mut Vec<Problem>) {
     match (&peer.tls_ca, &peer.tls_certificate) {
         (Some(file), Some(_)) => missing(ca, file, problems),
         (Some(_), None) => {
-            let why = "is missing, but tls_ca is set: each node shows a certificate of its own";
+            let why = "is missing, but tls_ca is set: each node must present a certificate";
             problems.push(("listen.peer.tls_certificate", why.to_owned()));
         }
         (None, Some(_)) => {
-            problems.push((ca, "is missing: nodes must know whose certificates they believe".to_owned()));
+            problems.push((ca, "is missing: nodes need a CA to verify each other".to_owned()));
         }
         (None, None) if peer.tls_name.is_some() => {
-            problems.push((name, "is set, but TLS between nodes is not on: set tls_ca".to_owned()));
+            problems.push((name, "is set, but TLS between nodes is not enabled: set tls_ca".to_owned()));
         }
         (None, None) => {}
     }
@@ -90,15 +89,15 @@ fn name(text: &str) -> bool {
 fn names(settings: &Settings, problems: &mut Vec<Problem>) {
     for (key, text) in [("node.name", &settings.node.name), ("cluster.name", &settings.cluster.name)] {
         if !name(text) {
-            problems.push((key, format!("{text:?} is no name")));
+            problems.push((key, format!("{text:?} is not a valid name")));
         }
     }
     if EnvFilter::try_new(&settings.log.level).is_err() {
-        problems.push(("log.level", format!("{:?} is no level", settings.log.level)));
+        problems.push(("log.level", format!("{:?} is not a valid log level", settings.log.level)));
     }
     let endpoint = settings.traces.endpoint.as_deref().unwrap_or("http://none");
     if !endpoint.starts_with("http://") && !endpoint.starts_with("https://") {
-        problems.push(("traces.endpoint", "is no URL".to_owned()));
+        problems.push(("traces.endpoint", "is not a valid URL".to_owned()));
     }
 }
 
@@ -147,7 +146,10 @@ fn doors(settings: &Settings, problems: &mut Vec<Problem>) {
     for (at, (_, door)) in all.iter().enumerate() {
         let earlier = all.iter().take(at).find(|(_, other)| other.address == door.address);
         if let (Some((other, _)), true) = (earlier, door.address.port() != 0) {
-            problems.push((DOOR_KEYS[at][3], format!("{} is already the {other} listener's", door.address)));
+            problems.push((
+                DOOR_KEYS[at][3],
+                format!("{} is already used by the {other} listener", door.address),
+            ));
         }
     }
 }
@@ -170,11 +172,14 @@ fn one_door(door: &Door, [connections, certificate, key, _]: [&'static str; 4], 
 /// Finds that a file which a key names is not there.
 pub(super) fn missing(key: &'static str, file: &Path, problems: &mut Vec<Problem>) {
     if !file.is_file() {
-        problems.push((key, format!("{} is no file", file.display())));
+        problems.push((key, format!("{} is not a file", file.display())));
     }
 }
 
 fn secret(settings: &Settings, problems: &mut Vec<Problem>) {
+    if let Some(directory) = settings.secrets.directory.as_ref().filter(|directory| !directory.is_dir()) {
+        problems.push(("secrets.directory", format!("{} is not a directory", directory.display())));
+    }
     let short = settings.secret.as_ref().is_some_and(|secret| secret.expose_secret().chars().count() < 32);
     if short {
         problems.push(("cluster.secret_file", "the secret is shorter than 32 characters".to_owned()));

@@ -129,7 +129,7 @@ fn values_out_of_range_are_found_together() {
 #[test]
 fn two_listeners_on_one_address_are_refused() {
     let findings = wrong("[listen.staff]\naddress = \"127.0.0.1:7080\"\n");
-    assert!(findings[0].contains("already the public listener's"), "{findings:?}");
+    assert!(findings[0].contains("already used by the public listener"), "{findings:?}");
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn cassandra_is_reached_by_a_list_or_by_a_variable() {
     let text = "store.kind = \"cassandra\"\n[store.cassandra]\ncontact_points = [\"a\", \"10.0.0.1:9043\", \"[::1]\", \"::1\"]\ndatacenter = \"dc1\"\n";
     let found = load_given(&Given { text, environment: &[], flags: &[] }).expect_err("one is wrong");
     assert_eq!(found.len(), 1, "{found:?}");
-    assert!(found[0].contains("contact_points: \"::1:9042\" is no address"), "{found:?}");
+    assert!(found[0].contains("contact_points: \"::1:9042\" is not a valid address"), "{found:?}");
     let environment = &[
         ("HOLDFAST_STORE__KIND", "cassandra"),
         ("HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS", "a, 10.0.0.1:9043,[::1]"),
@@ -236,9 +236,9 @@ fn nodes_speak_tls_with_certificate_key_and_authorities_or_not_at_all() {
     let found = wrong("[listen.peer]\ntls_ca = \"/nowhere\"\n");
     assert!(found[0].contains("tls_certificate: is missing, but tls_ca is set"), "{found:?}");
     let found = wrong("[listen.peer]\ntls_name = \"peer.holdfast\"\n");
-    assert!(found[0].contains("tls_name: is set, but TLS between nodes is not on"), "{found:?}");
+    assert!(found[0].contains("tls_name: is set, but TLS between nodes is not enabled"), "{found:?}");
     let found = wrong("[listen.peer]\ntls_certificate = \"/nowhere\"\ntls_key = \"/nowhere\"\n");
-    assert!(found.iter().any(|line| line.contains("tls_ca: is missing: nodes must know")), "{found:?}");
+    assert!(found.iter().any(|line| line.contains("tls_ca: is missing: nodes need a CA")), "{found:?}");
     let found = wrong("[listen.public]\ntls_ca = \"/nowhere\"\n");
     assert!(found[0].contains("listen.public.tls_ca: unknown key"), "{found:?}");
 }
@@ -263,7 +263,10 @@ fn an_edge_needs_its_secret_somebody_to_ask_and_tls_but_on_one_machine() {
     assert!(found.iter().any(|line| line.contains("cluster.join: is missing")), "{found:?}");
     let found =
         edge(&[EDGE_SECRET], &[("cluster.join", "127.0.0.1,10.0.0.1")]).expect_err("it leaves the machine");
-    assert!(found[0].contains("listen.peer.tls_certificate: is missing: what nodes tell edges"), "{found:?}");
+    assert!(
+        found[0].contains("listen.peer.tls_certificate: is missing: nodes send keys to edges"),
+        "{found:?}"
+    );
     let flags = &[("listen.peer.address", "10.0.0.1:7083")];
     let found =
         load_given(&Given { text: "", environment: &[EDGE_SECRET], flags }).expect_err("a node as well");
@@ -301,7 +304,7 @@ fn an_edge_is_given_nothing_of_a_node() {
     ];
     assert_eq!(keys, expected, "{found:?}");
     assert!(
-        found.iter().all(|line| line.contains("not for edges") && !line.contains("hunter2")),
+        found.iter().all(|line| line.contains("not allowed on an edge") && !line.contains("hunter2")),
         "{found:?}"
     );
     assert!(found[0].starts_with("command line: ") && found[1].starts_with("environment "), "{found:?}");
@@ -328,7 +331,7 @@ fn the_secret_of_edges_is_another_one() {
         ("HOLDFAST_CLUSTER__EDGE_SECRET", "one secret for both, 32 characters long"),
     ];
     let found = load_given(&Given { text: "", environment, flags: &[] }).expect_err("one for both");
-    assert!(found[0].contains("an edge could speak as a node") && !found[0].contains(same), "{found:?}");
+    assert!(found[0].contains("an edge could act as a node") && !found[0].contains(same), "{found:?}");
     let short = &[("HOLDFAST_CLUSTER__EDGE_SECRET", "hunter2")];
     let found = load_given(&Given { text: "", environment: short, flags: &[] }).expect_err("too short");
     assert!(found[0].contains("shorter than 32") && !found[0].contains("hunter2"), "{found:?}");
@@ -342,7 +345,7 @@ fn the_electorate_is_a_list_of_names() {
     assert_eq!(settings.cluster.electorate, ["chat-0", "chat-1", "chat-2"]);
     let found = wrong("cluster.electorate = [\"chat-0\", \"Chat 1\"]\n");
     assert!(
-        found[0].contains("cluster.electorate") && found[0].contains("is no name of a node"),
+        found[0].contains("cluster.electorate") && found[0].contains("is not a valid node name"),
         "{found:?}"
     );
 }

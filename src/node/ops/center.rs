@@ -86,22 +86,24 @@ pub(super) fn base(headers: &HeaderMap) -> Result<u64, Problem> {
         Some(Err(_)) => Err(Problem::new(
             StatusCode::BAD_REQUEST,
             "if_match",
-            "If-Match is the number of the version that this one was made from",
+            "If-Match must be the number of the version on which this one is based",
         )),
         None => Err(Problem::new(
             StatusCode::PRECONDITION_REQUIRED,
             "if_match",
-            "say in If-Match which version this one was made from; 0 for the first",
+            "the If-Match header is required: the version on which this one is based, or 0 for the first",
         )),
     }
 }
 
 pub(super) fn refused(error: ApplyError) -> Problem {
     match error {
-        ApplyError::Invalid(findings) => {
-            Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid_config", "nothing was applied")
-                .findings(findings)
-        }
+        ApplyError::Invalid(findings) => Problem::new(
+            StatusCode::UNPROCESSABLE_ENTITY,
+            "invalid_config",
+            "the configuration is invalid; nothing was applied",
+        )
+        .findings(findings),
         ApplyError::Conflict { current } => {
             let detail = ApplyError::Conflict { current }.to_string();
             Problem::new(StatusCode::PRECONDITION_FAILED, "version_conflict", detail).version(current)

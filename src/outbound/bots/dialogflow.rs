@@ -69,7 +69,7 @@ pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
 
 fn token(agent: &Dialogflow, now: Time) -> jsonwebtoken::errors::Result<String> {
     let mut header = Header::new(Algorithm::RS256);
-    header.kid = Some(agent.private_key_id.clone());
+    header.kid = Some(agent.private_key_id.to_string());
     let (account, now) = (&agent.client_email, now.0 / 1_000);
     let claims = json!({
         "iss": account, "sub": account, "aud": "https://dialogflow.googleapis.com/",

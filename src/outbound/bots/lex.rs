@@ -34,7 +34,7 @@ impl BotAdapter for Adapter<'_> {
             context.shared.aws_credentials.get(&lex.region).await?
         } else {
             Arc::new(AwsCredential {
-                key_id: lex.access_key_id.clone(),
+                key_id: lex.access_key_id.to_string(),
                 secret_key: String::from(&*lex.secret_access_key),
                 token: lex.session_token.as_deref().map(str::to_owned),
             })

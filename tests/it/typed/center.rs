@@ -34,13 +34,13 @@ async fn a_new_service_is_there_without_a_restart_and_gone_after_rolling_back() 
 
     let applied = node.command_line(&["apply", "more.toml"]).await;
     assert!(applied.status.success(), "{}", said(&applied));
-    assert!(said(&applied).contains("version 2 is in force"), "{}", said(&applied));
+    assert!(said(&applied).contains("version 2 is active"), "{}", said(&applied));
     assert!(reachable(&node, "claims").await);
     let same = node.command_line(&["diff", "more.toml"]).await;
     assert_eq!(same.status.code(), Some(0), "{}", said(&same));
 
     let back = node.command_line(&["apply", "--version", "1"]).await;
-    assert!(said(&back).contains("version 3 is in force"), "{}", said(&back));
+    assert!(said(&back).contains("version 3 is active"), "{}", said(&back));
     assert!(!reachable(&node, "claims").await);
 }
 

@@ -64,7 +64,7 @@ async fn a_variable_that_sets_nothing_is_named_and_keeps_no_node_from_starting()
         let (output, code) = check(name, "x").await;
         assert_eq!(code, Some(2), "{name}: {output}");
         assert!(
-            output.contains(&format!("environment {name}: sets nothing; did you mean {near}?")),
+            output.contains(&format!("environment {name}: is not a setting; did you mean {near}?")),
             "{output}"
         );
     }
@@ -73,10 +73,19 @@ async fn a_variable_that_sets_nothing_is_named_and_keeps_no_node_from_starting()
         ("HOLDFAST_SERVICE_PORT_HTTP", "7080"),
         ("HOLDFAST_PUBLIC_PORT_7080_TCP_ADDR", "10.1.2.3"),
         ("HOLDFAST_KEY", "hk_1"),
+        ("HOLDFAST_VERSION", "1"),
+        ("HOLDFAST_HOME", "/opt/holdfast"),
+        ("HOLDFAST_NODE", "a"),
+        ("HOLDFAST_LOG_DIR", "/var/log"),
+        ("HOLDFAST_CLUSTER_SIZE", "3"),
         ("HOLDFAST_STOP__DEADLINE", "\"10 sec\""),
     ] {
         assert_eq!(check(name, value).await.1, Some(0), "{name}");
     }
+    let mut command = holdfast();
+    command.args(["config", "check"]).env("HOLDFAST_VERSION", "1").current_dir(directory.path());
+    let warning = String::from_utf8_lossy(&run(command).await.stderr).into_owned();
+    assert!(warning.starts_with("warning: environment HOLDFAST_VERSION: is not a setting"), "{warning}");
     let node = crate::support::node::Plan::new().set("HOLDFAST_LOG_LEVEL", "debug").start().await;
-    assert!(node.log().contains("HOLDFAST_LOG_LEVEL: sets nothing"), "{}", node.log());
+    assert!(node.log().contains("HOLDFAST_LOG_LEVEL: is not a setting"), "{}", node.log());
 }

@@ -78,7 +78,7 @@ async fn a_rule_of_ones_own_is_tried_before_it_is_applied() {
     write("center.toml", &format!("{}{own}", center()));
     let unused = mask(&["--center", "center.toml", "--service", "claims", "said.txt"]).await;
     let why = String::from_utf8_lossy(&unused.stderr).into_owned();
-    assert!(unused.status.code() == Some(2) && why.contains("hides nothing"), "{why}");
+    assert!(unused.status.code() == Some(2) && why.contains("is not used"), "{why}");
 
     write("center.toml", &format!("{}{own}masks = [\"customer-number\"]\n", center()));
     write("wanted.txt", "I am [customer number]\nmy card is 4111 1111 1111 1111\n");

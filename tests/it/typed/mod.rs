@@ -5,3 +5,5 @@ mod config;
 mod deploy;
 mod documents;
 mod masks;
+mod secrets;
+mod versions;

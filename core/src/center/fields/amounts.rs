@@ -19,7 +19,7 @@ impl Fields<'_, '_, '_> {
             let (from, to) = (write_duration(*range.start()), write_duration(*range.end()));
             let shown = self.shown(&place);
             let message = format!(
-                "wants a duration from {from} to {to}, such as \"30s\", \"5m\", \"24h\" or \"1h30m\", not {shown}"
+                "must be a duration from {from} to {to}, such as \"30s\", \"5m\", \"24h\" or \"1h30m\", not {shown}"
             );
             self.reading.note(&place, message);
             return otherwise;
@@ -54,7 +54,7 @@ impl Fields<'_, '_, '_> {
         let Some(bytes) = read_size(text).filter(|bytes| range.contains(bytes)) else {
             let (from, to) = (write_size(*range.start()), write_size(*range.end()));
             let shown = self.shown(&place);
-            let message = format!("wants a size from {from} to {to}, such as \"10MiB\", not {shown}");
+            let message = format!("must be a size from {from} to {to}, such as \"10MiB\", not {shown}");
             self.reading.note(&place, message);
             return otherwise;
         };

@@ -4,6 +4,7 @@
 
 mod amounts;
 mod compatibility;
+mod secrets;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Range, RangeInclusive};
@@ -81,7 +82,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     }
 
     fn wants(&mut self, place: &Place, wanted: &str, found: &DeValue<'_>) {
-        self.reading.note(place, format!("wants {wanted}, not {}", article(found.type_str())));
+        self.reading.note(place, format!("must be {wanted}, not {}", article(found.type_str())));
     }
 
     /// A value as it was written, for messages about what is no secret.
@@ -95,12 +96,12 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     pub(super) fn text(&mut self, key: &'static str, limit: usize) -> Option<(String, Place)> {
         let (value, place) = self.take(key)?;
         let Some(text) = value.get_ref().as_str() else {
-            self.wants(&place, "a text in quotes", value.get_ref());
+            self.wants(&place, "a string", value.get_ref());
             return None;
         };
         if text.trim().is_empty() || text.len() > limit {
             let is = if text.len() > limit { format!(", not {}", text.len()) } else { String::new() };
-            self.reading.note(&place, format!("wants 1 to {limit} bytes of text{is}"));
+            self.reading.note(&place, format!("must be 1 to {limit} bytes long{is}"));
             return None;
         }
         // It may be said to customers.
@@ -146,7 +147,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
                 Some(text) => {
                     aliases.push((theirs.get_ref().to_string(), self.plain_name((text.to_owned(), place))));
                 }
-                None => self.wants(&place, "a text in quotes", ours.get_ref()),
+                None => self.wants(&place, "a string", ours.get_ref()),
             }
         }
         aliases
@@ -176,7 +177,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
         };
         let Some(number) = number.filter(|number| range.contains(number)) else {
             let (from, to) = (range.start(), range.end());
-            let message = format!("wants a whole number from {from} to {to}, not {}", self.shown(&place));
+            let message = format!("must be an integer from {from} to {to}, not {}", self.shown(&place));
             self.reading.note(&place, message);
             return otherwise;
         };
@@ -214,11 +215,11 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
             return vec![(one.to_owned(), place)];
         }
         let Some(items) = value.get_ref().as_array() else {
-            self.wants(&place, "a list of texts, such as [\"one\", \"two\"]", value.get_ref());
+            self.wants(&place, "a list of strings, such as [\"one\", \"two\"]", value.get_ref());
             return Vec::new();
         };
         if items.len() > limits::CONFIG_LIST_MAX {
-            self.reading.note(&place, format!("wants at most {} entries", limits::CONFIG_LIST_MAX));
+            self.reading.note(&place, format!("must have at most {} entries", limits::CONFIG_LIST_MAX));
             return Vec::new();
         }
         let mut list = Vec::new();
@@ -227,7 +228,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
             match item.get_ref() {
                 DeValue::String(text) => list.push((text.to_string(), place)),
                 DeValue::Datetime(date) => list.push((date.to_string(), place)),
-                other => self.wants(&place, "texts in the list", other),
+                other => self.wants(&place, "a string in each entry", other),
             }
         }
         list
@@ -252,7 +253,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
         let Some((name, choice)) = allowed.iter().find(|(name, _)| *name == fold(&word)) else {
             let names: Vec<_> = allowed.iter().map(|(name, _)| *name).collect();
             let hint = hint(&word, names.iter().copied());
-            self.reading.note(&place, format!("allows only {}, not `{word}`{hint}", names.join(", ")));
+            self.reading.note(&place, format!("must be one of {}, not `{word}`{hint}", names.join(", ")));
             return None;
         };
         if *name != word {
@@ -271,7 +272,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
                 table.iter().map(|(name, value)| (name.get_ref().to_ascii_lowercase(), text(value))).collect()
             }
             other => {
-                self.wants(&place, "a text in quotes, or one for each language", other);
+                self.wants(&place, "a string, or a table with one for each language", other);
                 return BTreeMap::new();
             }
         };
@@ -282,7 +283,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
             .collect();
         if read.len() != by_language.len() || read.is_empty() {
             let message = format!(
-                "wants 1 to {limit} bytes of text, or so much for each language, such as {{ en = \"Name\" }}"
+                "must be a string of 1 to {limit} bytes, or one for each language, such as {{ en = \"Name\" }}"
             );
             self.reading.note(&place, message);
         }
@@ -391,13 +392,13 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
             DeValue::String(text) => lines(text).into_owned(),
             DeValue::Integer(_) | DeValue::Float(_) | DeValue::Boolean(_) => self.shown(place),
             other => {
-                self.wants(place, "a text in quotes", other);
+                self.wants(place, "a string", other);
                 return None;
             }
         };
         let fits = text.len() <= limit;
         if !fits {
-            self.reading.note(place, format!("wants at most {limit} bytes of text, not {}", text.len()));
+            self.reading.note(place, format!("must be at most {limit} bytes long, not {}", text.len()));
         }
         fits.then_some(text)
     }

@@ -3,8 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::center::entries::{Entry, duration, list, pairs, plain, secret, text};
-use crate::center::fields::{Fields, Place};
+use super::credentials::{
+    check_line, check_private_key, check_signing_secret, check_smtp_url, check_token, check_url,
+    has_password, smtp_tls,
+};
+use crate::center::Secret;
+use crate::center::entries::{Entry, Written, duration, list, pairs, plain, secret, secret_if, text};
+use crate::center::fields::Fields;
 use crate::limits;
 
 /// Default time for a bot's response, in milliseconds.
@@ -44,9 +49,9 @@ pub struct Dialogflow {
     /// The service account.
     pub client_email: String,
     /// The id of its signing key.
-    pub private_key_id: String,
+    pub private_key_id: Secret,
     /// That key, in PEM.
-    pub private_key: String,
+    pub private_key: Secret,
 }
 
 /// An Amazon Lex V2 bot.
@@ -55,11 +60,11 @@ pub struct Lex {
     /// The AWS region.
     pub region: String,
     /// Empty if the credentials come from the node's environment.
-    pub access_key_id: String,
+    pub access_key_id: Secret,
     /// Empty if `access_key_id` is.
-    pub secret_access_key: String,
+    pub secret_access_key: Secret,
     /// Set for temporary credentials.
-    pub session_token: Option<String>,
+    pub session_token: Option<Secret>,
     /// The intents that end the step, with their results. If empty, any fulfilled intent gives `solved`.
     pub ends: BTreeMap<String, String>,
 }
@@ -72,7 +77,7 @@ pub struct Llm {
     /// The system prompt.
     pub prompt: String,
     /// The API key; empty if none is needed.
-    pub key: String,
+    pub key: Secret,
     /// The header that carries the key; by default it follows from the URL.
     pub key_header: Option<String>,
     /// Words with which a customer asks for an agent.
@@ -91,7 +96,7 @@ pub struct Bot {
     /// Its API.
     pub protocol: BotProtocol,
     /// Where turns are sent.
-    pub url: String,
+    pub url: Secret,
     /// Empty unless the protocol is [`BotProtocol::Webhook`].
     pub secrets: SigningSecrets,
     /// The name that customers see.
@@ -106,7 +111,7 @@ pub struct Bot {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Webhook {
     /// Where calls are sent.
-    pub url: String,
+    pub url: Secret,
     /// What signs them.
     pub secrets: SigningSecrets,
 }
@@ -115,22 +120,22 @@ pub struct Webhook {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SigningSecrets {
     /// Signs every request.
-    pub current: String,
+    pub current: Secret,
     /// Adds a second signature during a rotation.
-    pub previous: Option<String>,
+    pub previous: Option<Secret>,
 }
 
 /// How email is sent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Mail {
     /// The server's `smtp://` or `smtps://` URL, which may contain credentials.
-    pub smtp: String,
+    pub smtp: Secret,
     /// The sender.
     pub from: String,
     /// Overrides the user in the URL.
     pub username: Option<String>,
     /// Overrides the password in the URL.
-    pub password: Option<String>,
+    pub password: Option<Secret>,
     /// Authenticates with XOAUTH2 instead of a password.
     pub oauth: Option<OAuthClient>,
     /// Maximum concurrent connections per node.
@@ -145,7 +150,7 @@ pub struct OAuthClient {
     /// The client's id.
     pub client_id: String,
     /// The client's secret.
-    pub client_secret: String,
+    pub client_secret: Secret,
     /// The requested scope.
     pub scope: String,
 }
@@ -153,7 +158,7 @@ pub struct OAuthClient {
 pub(in crate::center) fn bot(fields: &mut Fields<'_, '_, '_>, name: &str) -> Bot {
     let kinds = [("webhook", 0), ("llm", 1), ("rasa", 2), ("dialogflow", 3), ("lex", 4)];
     let kind = fields.choice("kind", &kinds).unwrap_or_default();
-    let url = url(fields, "url");
+    let url = url(fields);
     let protocol = match kind {
         1 => BotProtocol::Llm(llm(fields)),
         2 => BotProtocol::Rasa,
@@ -187,14 +192,11 @@ fn llm(fields: &mut Fields<'_, '_, '_>) -> Llm {
     let (model, prompt) = (text("model", limits::TITLE_MAX), text("prompt", limits::SAID_MAX));
     let list = |found: Vec<(String, _)>| found.into_iter().map(|(text, _)| text).collect::<Vec<_>>();
     let words = list(fields.list("words"));
-    let key = fields.text("key", KEY_BYTES).map(|(key, place)| {
+    let key = fields.secret("key", KEY_BYTES, check_line).map(|(key, place)| {
         if key.len() > limits::TITLE_MAX {
             fields.require_level_3(&place);
         }
-        if key.trim().contains(char::is_control) {
-            fields.reject_if_new(&place, "must be a single line, as the provider issued it");
-        }
-        key.trim().to_owned()
+        key.trimmed()
     });
     let key_header = fields.text("key_header", limits::TITLE_MAX).map(|(name, place)| {
         if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte)) {
@@ -220,20 +222,13 @@ fn dialogflow(fields: &mut Fields<'_, '_, '_>, url: &str) -> Dialogflow {
             "`url` names no environment, so customers talk to the agent's draft; append /environments/ID";
         fields.warn(&fields.here(), advice);
     }
-    let private_key = fields.needed("private_key", KEY_BYTES).map(|(key, place)| {
-        if !key.contains("PRIVATE KEY-----\n") {
-            let message =
-                "must be the `private_key` value of the service account's JSON file, in double quotes";
-            fields.refuse(&place, message.into());
-        }
-        key
-    });
+    let private_key = fields.needed_secret("private_key", KEY_BYTES, check_private_key);
     let languages: Vec<String> = fields.list("languages").into_iter().map(|(code, _)| code).collect();
     Dialogflow {
         languages: if languages.is_empty() { vec!["en".into()] } else { languages },
         client_email: token(fields, "client_email", limits::TITLE_MAX),
-        private_key_id: token(fields, "private_key_id", limits::TITLE_MAX),
-        private_key: private_key.unwrap_or_default(),
+        private_key_id: key_id(fields, "private_key_id"),
+        private_key,
     }
 }
 
@@ -242,9 +237,11 @@ fn lex(fields: &mut Fields<'_, '_, '_>) -> Lex {
     let [id, key, session] =
         ["access_key_id", "secret_access_key", "session_token"].map(|key| fields.absent(key).is_none());
     if id || key || session {
-        lex.access_key_id = token(fields, "access_key_id", limits::TITLE_MAX);
-        lex.secret_access_key = token(fields, "secret_access_key", limits::TITLE_MAX);
-        lex.session_token = session.then(|| token(fields, "session_token", KEY_BYTES));
+        lex.access_key_id = key_id(fields, "access_key_id");
+        lex.secret_access_key =
+            fields.needed_secret("secret_access_key", limits::TITLE_MAX, check_token).trimmed();
+        lex.session_token =
+            session.then(|| fields.needed_secret("session_token", KEY_BYTES, check_token).trimmed());
     } else {
         fields.require_level_3(&fields.here());
     }
@@ -262,19 +259,27 @@ fn lex(fields: &mut Fields<'_, '_, '_>) -> Lex {
     lex
 }
 
-/// A required identifier or key that a provider issued. It becomes part of a header.
+/// A required identifier that a provider issued. It becomes part of a header.
 fn token(fields: &mut Fields<'_, '_, '_>, key: &'static str, limit: usize) -> String {
     let Some((token, place)) = fields.needed(key, limit) else { return String::new() };
-    if !token.trim().bytes().all(|byte| byte.is_ascii_graphic()) {
-        fields.refuse(&place, "must be ASCII without spaces, as the provider issued it".into());
+    if let Err(expected) = check_token(&token) {
+        fields.refuse(&place, expected.into());
     }
     token.trim().to_owned()
 }
 
+/// The id of a key. It is not confidential, but it may be a reference, because it is rotated with the key.
+fn key_id(fields: &mut Fields<'_, '_, '_>, key: &'static str) -> Secret {
+    let found = fields.needed(key, limits::TITLE_MAX);
+    found.map(|found| fields.secret_from(found, check_token, |_| false).0.trimmed()).unwrap_or_default()
+}
+
 pub(in crate::center) fn mail(fields: &mut Fields<'_, '_, '_>) -> Mail {
     let smtp = fields.needed("smtp", limits::URL_BYTES).map(|(url, place)| {
-        check_smtp_url(fields, &url, &place);
-        url
+        if smtp_tls(&url) == Some("none") {
+            fields.require_level_3(&place);
+        }
+        fields.secret_from((url, place), check_smtp_url, |url| url.contains('@')).0
     });
     let from = fields.needed("from", limits::TITLE_MAX).map(|(from, place)| {
         if !from.contains('@') {
@@ -282,7 +287,7 @@ pub(in crate::center) fn mail(fields: &mut Fields<'_, '_, '_>) -> Mail {
         }
         from
     });
-    let password = fields.text("password", KEY_BYTES).map(|(password, _)| password);
+    let password = fields.secret("password", KEY_BYTES, check_line).map(|(password, _)| password);
     let oauth = oauth_client(fields);
     if password.is_some() && oauth.is_some() {
         fields.note("password", "cannot be combined with `oauth_client_id`; remove one of them");
@@ -297,72 +302,50 @@ pub(in crate::center) fn mail(fields: &mut Fields<'_, '_, '_>) -> Mail {
     }
 }
 
-fn check_smtp_url(fields: &mut Fields<'_, '_, '_>, url: &str, place: &Place) {
-    if !["smtps://", "smtp://"].iter().any(|scheme| url.len() > scheme.len() && url.starts_with(scheme)) {
-        return fields.refuse(place, "must be an SMTP URL, such as \"smtp://mail.example.com:587\"".into());
-    }
-    let query = url.strip_prefix("smtp://").and_then(|rest| rest.split_once('?'));
-    match query.and_then(|(_, query)| query.split('&').find_map(|pair| pair.strip_prefix("tls="))) {
-        None | Some("required" | "opportunistic") => {}
-        Some("none") => fields.require_level_3(place),
-        Some(_) => fields.reject_if_new(place, "`tls` must be required, opportunistic or none"),
-    }
-}
-
 fn oauth_client(fields: &mut Fields<'_, '_, '_>) -> Option<OAuthClient> {
     let keys = ["oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope"];
     let present = keys.map(|key| fields.absent(key).is_none());
     present.contains(&true).then(|| OAuthClient {
-        token_url: url(fields, "oauth_token_url"),
+        token_url: token_url(fields),
         client_id: token(fields, "oauth_client_id", limits::URL_BYTES),
-        client_secret: token(fields, "oauth_client_secret", KEY_BYTES),
+        client_secret: fields.needed_secret("oauth_client_secret", KEY_BYTES, check_token).trimmed(),
         scope: fields.text("oauth_scope", limits::URL_BYTES).map_or(OAUTH_SCOPE.into(), |(scope, _)| scope),
     })
 }
 
 pub(in crate::center) fn webhook(fields: &mut Fields<'_, '_, '_>) -> Webhook {
-    Webhook { url: url(fields, "url"), secrets: signing_secrets(fields) }
+    Webhook { url: url(fields), secrets: signing_secrets(fields) }
 }
 
 /// A complete URL. It is no template, so a conversation cannot influence where a request goes.
-fn url(fields: &mut Fields<'_, '_, '_>, key: &'static str) -> String {
-    let Some((url, place)) = fields.needed(key, limits::URL_BYTES) else { return String::new() };
-    let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
-    let is_absolute = rest.is_some_and(|rest| !rest.is_empty() && !rest.starts_with('/'));
-    if !is_absolute || url.contains(|c: char| c.is_whitespace() || c.is_control()) || url.contains("{{") {
-        fields.refuse(&place, "must be an absolute URL, such as \"https://example.com/holdfast\"".into());
+fn url(fields: &mut Fields<'_, '_, '_>) -> Secret {
+    let found = fields.needed("url", limits::URL_BYTES);
+    found.map(|found| fields.secret_from(found, check_url, has_password).0).unwrap_or_default()
+}
+
+fn token_url(fields: &mut Fields<'_, '_, '_>) -> String {
+    let Some((url, place)) = fields.needed("oauth_token_url", limits::URL_BYTES) else {
+        return String::new();
+    };
+    if let Err(expected) = check_url(&url) {
+        fields.refuse(&place, expected.into());
     }
     url
 }
 
 fn signing_secrets(fields: &mut Fields<'_, '_, '_>) -> SigningSecrets {
-    let current = fields.needed("secret", limits::TITLE_MAX);
-    let previous = fields.text("previous_secret", limits::TITLE_MAX);
-    for (secret, place) in current.iter().chain(&previous) {
-        check_signing_secret(fields, secret, place);
-    }
-    SigningSecrets {
-        current: current.map(|(secret, _)| secret).unwrap_or_default(),
-        previous: previous.map(|(secret, _)| secret),
-    }
+    let current = fields.needed_secret("secret", limits::TITLE_MAX, check_signing_secret);
+    let previous = fields.secret("previous_secret", limits::TITLE_MAX, check_signing_secret);
+    SigningSecrets { current, previous: previous.map(|(secret, _)| secret) }
 }
 
-fn check_signing_secret(fields: &mut Fields<'_, '_, '_>, secret: &str, place: &Place) {
-    const EXPECTED: &str = "must be `whsec_` followed by 24 to 64 random bytes in Base64; generate one with: \
-                            echo whsec_$(openssl rand -base64 24)";
-    let key = secret.strip_prefix("whsec_").unwrap_or_default();
-    let digits = key.trim_end_matches('=');
-    let is_base64 = key.len().is_multiple_of(4)
-        && digits.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/".contains(&byte));
-    if key.len() < 32 || !is_base64 {
-        fields.refuse(place, EXPECTED.into());
-    } else if key.len() - digits.len() > 2 {
-        fields.reject_if_new(place, EXPECTED);
-    }
+/// A query may hold a token, so a diff hides it too.
+fn of_url(url: &Secret) -> (&'static str, Written) {
+    ("url", secret_if(url, url.contains(['@', '?'])))
 }
 
 pub(in crate::center) fn of_bot(bot: &Bot) -> Entry {
-    let mut entry = vec![("url", text(&bot.url))];
+    let mut entry = vec![of_url(&bot.url)];
     entry.extend(match &bot.protocol {
         BotProtocol::Webhook => of_signing_secrets(&bot.secrets),
         BotProtocol::Rasa => vec![("kind", text("rasa"))],
@@ -370,7 +353,7 @@ pub(in crate::center) fn of_bot(bot: &Bot) -> Entry {
             ("kind", text("dialogflow")),
             ("languages", list(&agent.languages)),
             ("client_email", text(&agent.client_email)),
-            ("private_key_id", text(&agent.private_key_id)),
+            ("private_key_id", secret_if(&agent.private_key_id, false)),
             ("private_key", secret(&agent.private_key)),
         ],
         BotProtocol::Lex(lex) => of_lex(lex),
@@ -386,8 +369,8 @@ pub(in crate::center) fn of_bot(bot: &Bot) -> Entry {
 
 fn of_lex(lex: &Lex) -> Entry {
     let mut entry = vec![("kind", text("lex")), ("region", text(&lex.region))];
-    if !lex.access_key_id.is_empty() {
-        entry.push(("access_key_id", text(&lex.access_key_id)));
+    if lex.access_key_id.is_set() {
+        entry.push(("access_key_id", secret_if(&lex.access_key_id, false)));
         entry.push(("secret_access_key", secret(&lex.secret_access_key)));
     }
     entry.extend(lex.session_token.iter().map(|token| ("session_token", secret(token))));
@@ -397,7 +380,7 @@ fn of_lex(lex: &Lex) -> Entry {
 
 fn of_llm(llm: &Llm) -> Entry {
     let mut entry = vec![("kind", text("llm")), ("model", text(&llm.model)), ("prompt", text(&llm.prompt))];
-    entry.extend((!llm.key.is_empty()).then(|| ("key", secret(&llm.key))));
+    entry.extend(llm.key.is_set().then(|| ("key", secret(&llm.key))));
     entry.extend(llm.key_header.iter().map(|name| ("key_header", text(name))));
     entry.extend([("words", list(&llm.words)), ("turns", plain(llm.turns))]);
     entry.extend((!llm.show.is_empty()).then(|| ("show", list(&llm.show))));
@@ -428,7 +411,7 @@ pub(in crate::center) fn of_mail(mail: &Mail) -> Entry {
 }
 
 pub(in crate::center) fn of_webhook(webhook: &Webhook) -> Entry {
-    let mut entry = vec![("url", text(&webhook.url))];
+    let mut entry = vec![of_url(&webhook.url)];
     entry.extend(of_signing_secrets(&webhook.secrets));
     entry
 }

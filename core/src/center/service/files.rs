@@ -75,31 +75,31 @@ impl Default for Files {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FileRefusal {
     /// Files are not allowed here.
-    #[error("no files can be sent here")]
+    #[error("this service does not accept files")]
     Off,
     /// Customers have sent as many as they may.
-    #[error("there are {limit} files already")]
+    #[error("the limit of {limit} files is reached")]
     TooMany {
         /// How many there may be.
         limit: u64,
     },
     /// It is too large.
-    #[error("a file may have {limit} bytes")]
+    #[error("a file must be at most {limit} bytes")]
     TooLarge {
         /// Bytes of the largest.
         limit: u64,
     },
     /// All together would be too large.
-    #[error("all files together may have {limit} bytes")]
+    #[error("all files together must be at most {limit} bytes")]
     Together {
         /// Bytes of all.
         limit: u64,
     },
     /// Its type is not among those that are allowed.
-    #[error("files of this type are not taken")]
+    #[error("this file type is not allowed")]
     Type,
     /// No agent is there yet.
-    #[error("files can be sent once an agent is there")]
+    #[error("files can be sent after an agent has joined")]
     NoAgent,
 }
 
@@ -175,7 +175,7 @@ pub(in crate::center) fn files(fields: &mut Fields<'_, '_, '_>) -> Files {
         keep: fields.optional_duration("keep", 3_600_000..=limits::FILE_KEEP_MAX),
     };
     if files.together < files.largest {
-        fields.note("together", "is less than `largest`: a file of that size could never be sent");
+        fields.note("together", "must be at least `largest`");
     }
     files
 }
@@ -196,7 +196,7 @@ fn types(fields: &mut Fields<'_, '_, '_>) -> Option<Vec<String>> {
         if is_type {
             types.push(plain);
         } else {
-            let message = "wants media types such as \"image/*\", \"application/pdf\" or \"*/*\" for all";
+            let message = "must be media types such as \"image/*\", \"application/pdf\" or \"*/*\" for all";
             fields.refuse(&place, message.to_owned());
         }
     }

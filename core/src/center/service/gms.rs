@@ -54,8 +54,7 @@ pub(in crate::center) fn gms(fields: &mut Fields<'_, '_, '_>) -> (Gms, Vec<(Stri
     if let Some((prefix, place)) = fields.text("prefix", limits::NAME_CHARS) {
         let fits = prefix.bytes().all(|b| b.is_ascii_alphanumeric() || b"-_.".contains(&b));
         if !fits || ["v1", "chat", "pages", ".", ".."].contains(&prefix.as_str()) {
-            let wants =
-                "wants one part of a path, of letters, digits and -, such as \"genesys\"; v1 is taken";
+            let wants = "must be one path segment of letters, digits and -, such as \"genesys\"; v1, chat and pages are reserved";
             fields.refuse(&place, wants.into());
         }
         gms.prefix = prefix;
@@ -82,7 +81,7 @@ pub(in crate::center) fn upstream(fields: &mut Fields<'_, '_, '_>) -> Option<Ups
     if !fits {
         fields.refuse(
             &place,
-            "wants the address of the old server, such as \"https://gms.example.com/genesys\"".into(),
+            "must be the URL of the existing GMS server, such as \"https://gms.example.com/genesys\"".into(),
         );
     }
     Some(Upstream { url: url.trim_end_matches('/').to_owned(), share: u32::try_from(share).unwrap_or(100) })

@@ -26,10 +26,10 @@ pub(in crate::center) fn read(fields: &mut Fields<'_, '_, '_>) -> Timers {
         post_max: read("post_max", usual.post_max),
     };
     if timers.leave_after <= timers.absent_after {
-        fields.note("leave_after", "wants to be longer than absent_after");
+        fields.note("leave_after", "must be longer than absent_after");
     }
     if timers.post_max < timers.wrap_up_max {
-        fields.note("post_max", "wants to be at least wrap_up_max");
+        fields.note("post_max", "must be at least wrap_up_max");
     }
     timers
 }

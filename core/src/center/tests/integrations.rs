@@ -4,7 +4,7 @@ use super::super::level::required;
 use super::super::{Origin, Parsed, Source, export, read};
 use super::{good, mistakes};
 
-const BASE: &str = "[unit.shop]\n[queue.desk]\nunit = \"shop\"\n";
+const BASE: &str = "[unit.shop]\ntitle = \"Shop\"\n[queue.desk]\nunit = \"shop\"\n";
 const SECRET: &str = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
 const LLM: &str = "[bot.b]\nkind = \"llm\"\nurl = \"https://example.com\"\nmodel = \"m\"\nprompt = \"p\"\n";
 const LEX: &str = "[bot.b]\nkind = \"lex\"\nurl = \"https://example.com\"\nregion = \"eu-central-1\"\n";

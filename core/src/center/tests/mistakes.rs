@@ -6,7 +6,7 @@ use crate::limits;
 #[test]
 fn a_file_that_is_not_toml() {
     let found = mistakes("[unit.shop]\ntitle = \"Shop\n");
-    assert!(found.starts_with("c.toml:2: this is not TOML: "), "{found}");
+    assert!(found.starts_with("c.toml:2: invalid TOML: "), "{found}");
 }
 
 #[test]
@@ -51,18 +51,18 @@ burst = 1000001
 ";
     assert_eq!(
         mistakes(text),
-        "c.toml:3: queue.q.offer_timeout: wants a duration from 1s to 1h, such as \"30s\", \"5m\", \"24h\" or \"1h30m\", not \"30 parsecs\"\n\
-         c.toml:4: queue.q.limit: wants a whole number from 1 to 100000, not 0\n\
-         c.toml:5: queue.q.priority: wants a whole number from -1000000 to 1000000, not \"high\"\n\
-         c.toml:6: queue.q.unit: wants a text in quotes, not an integer\n\
-         c.toml:9: hours.office.zone: wants an IANA time zone such as \"Europe/Berlin\" or \"UTC\", not \"Europe/Berlim\"\n\
-         c.toml:10: hours.office.open: wants texts in the list, not an integer\n\
-         c.toml:10: hours.office.open: \"mon-fri 9-5\" may mean 05:00 or 17:00: write which; wants ranges such as \"mon-fri 09:00-17:30\"\n\
-         c.toml:11: hours.office.closed: \"2026-02-30\" is no date: write year, month and day, such as \"2026-12-25\"\n\
+        "c.toml:3: queue.q.offer_timeout: must be a duration from 1s to 1h, such as \"30s\", \"5m\", \"24h\" or \"1h30m\", not \"30 parsecs\"\n\
+         c.toml:4: queue.q.limit: must be an integer from 1 to 100000, not 0\n\
+         c.toml:5: queue.q.priority: must be an integer from -1000000 to 1000000, not \"high\"\n\
+         c.toml:6: queue.q.unit: must be a string, not an integer\n\
+         c.toml:9: hours.office.zone: must be an IANA time zone such as \"Europe/Berlin\" or \"UTC\", not \"Europe/Berlim\"\n\
+         c.toml:10: hours.office.open: must be a string in each entry, not an integer\n\
+         c.toml:10: hours.office.open: \"mon-fri 9-5\" may mean 05:00 or 17:00: use the 24-hour clock; expected ranges such as \"mon-fri 09:00-17:30\"\n\
+         c.toml:11: hours.office.closed: \"2026-02-30\" is not a date: write year, month and day, such as \"2026-12-25\"\n\
          c.toml:13: service.s.unit: is missing\n\
          c.toml:13: service.s.queue: is missing\n\
-         c.toml:15: service.s.timers.leave_after: wants to be longer than absent_after\n\
-         c.toml:17: service.s.limits.burst: wants a whole number from 0 to 1000000, not 1000001"
+         c.toml:15: service.s.timers.leave_after: must be longer than absent_after\n\
+         c.toml:17: service.s.limits.burst: must be an integer from 0 to 1000000, not 1000001"
     );
 }
 
@@ -73,11 +73,11 @@ fn an_agent_with_everything_wrong_and_no_secret_repeated() {
     assert!(!found.contains("hunter2"));
     assert_eq!(
         found,
-        "c.toml:1: agent.ann.units: wants at least one unit; the first is their home\n\
-         c.toml:2: agent.ann.nick: wants 1 to 128 bytes of text\n\
-         c.toml:3: agent.ann.roles: allows only agent, supervisor, admin, bot, not `agnet`; did you mean `agent`?\n\
-         c.toml:3: agent.ann.roles: wants at least one of agent, supervisor, admin\n\
-         c.toml:4: agent.ann.password_hash: wants an argon2id hash in PHC form, `$argon2id$v=19$m=…`, never a password; make one with `holdfast hash-password`\n\
+        "c.toml:1: agent.ann.units: must list at least one unit; the first is the home unit\n\
+         c.toml:2: agent.ann.nick: must be 1 to 128 bytes long\n\
+         c.toml:3: agent.ann.roles: must be one of agent, supervisor, admin, bot, not `agnet`; did you mean `agent`?\n\
+         c.toml:3: agent.ann.roles: must list at least one of agent, supervisor, admin\n\
+         c.toml:4: agent.ann.password_hash: must be an argon2id hash in PHC format (`$argon2id$v=19$m=…`), not a password; generate one with `holdfast hash-password`\n\
          c.toml:5: agent.ann.password: unknown key. Allowed: capacity, nick, password_hash, queues, roles, units"
     );
 }
@@ -87,8 +87,8 @@ fn names_have_one_form() {
     let found = mistakes("[unit.\"Shop 1\"]\ntitle = \"x\"\n[agent.\"Ann\"]\nnick = \"x\"\n");
     assert_eq!(
         found,
-        "c.toml:1: unit.Shop 1: wants a name of 1 to 64 characters a-z, 0-9, -, such as shop-1\n\
-         c.toml:3: agent.Ann: wants a name of 1 to 64 characters a-z, 0-9, - and . _ @, such as ann"
+        "c.toml:1: unit.Shop 1: must be a name of 1 to 64 characters a-z, 0-9, -, such as shop-1\n\
+         c.toml:3: agent.Ann: must be a name of 1 to 64 characters a-z, 0-9, - and . _ @, such as ann"
     );
 }
 
@@ -100,7 +100,7 @@ fn several_files_are_one_configuration_and_nothing_is_defined_twice() {
     assert_eq!(center.queues["web"].unit, "shop");
     let again = Source { name: "more.toml", text: "\n[unit.shop]\ntitle = \"Shop\"\n" };
     let found = parse(&[one, again]).unwrap_err();
-    assert_eq!(found[0].to_string(), "more.toml:2: unit.shop: is defined already in units.toml line 1");
+    assert_eq!(found[0].to_string(), "more.toml:2: unit.shop: is already defined in units.toml line 1");
 }
 
 #[test]
@@ -126,11 +126,11 @@ fn a_form_that_nobody_could_fill_in_is_refused() {
     };
     for (wrong, said) in [
         ("[{ label = \"Order\" }]", "service.s.fields.1.name: is missing"),
-        ("[{ name = \"a\" }, { name = \"a\" }]", "service.s.fields.2.name: wants a name of its own"),
+        ("[{ name = \"a\" }, { name = \"a\" }]", "service.s.fields.2.name: must be a unique name"),
         ("[{ name = \"a\", kind = \"chioce\" }]", "did you mean `choice`?"),
-        ("[{ name = \"a\", kind = \"choice\" }]", "wants 1 to 100 texts for the kind `choice`"),
+        ("[{ name = \"a\", kind = \"choice\" }]", "must have 1 to 100 entries for the kind `choice`"),
         ("[{ name = \"a\", label = { en = 1 } }]", "for each language"),
-        ("\"order\"", "wants a list of at most 30 tables"),
+        ("\"order\"", "must be a list of at most 30 tables"),
     ] {
         let found = mistakes(&form(wrong));
         assert!(found.contains(said), "{wrong}: {found}");

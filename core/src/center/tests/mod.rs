@@ -9,6 +9,7 @@ mod mistakes;
 mod opening;
 mod people;
 mod round_trip;
+mod secrets;
 
 use super::{Center, Source, parse};
 

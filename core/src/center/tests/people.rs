@@ -78,6 +78,6 @@ fn several_mistakes_of_syntax_are_told_at_once() {
     assert_eq!(
         mistakes("[a]\nb = “c”\n[d]\ne = f\n"),
         "c.toml:2: column 5: “ (U+201C) is a typographic quotation mark: write \"\n\
-         c.toml:4: text stands in quotes: write e = \"f\""
+         c.toml:4: a string must be in quotes: write e = \"…\""
     );
 }

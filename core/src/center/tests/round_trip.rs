@@ -103,7 +103,7 @@ fn way() -> impl Strategy<Value = SignIn> {
     (text(), prop::option::of(text()), groups).prop_map(|(client, secret, group)| SignIn {
         issuer: "https://login.example.com".into(),
         client,
-        secret,
+        secret: secret.map(Into::into),
         name: "email".into(),
         groups: "groups".into(),
         scope: "openid".into(),
@@ -163,7 +163,7 @@ prop_compose! {
             let (title, fields) = (title.clone(), fields.clone());
             let masks = hides.then(|| vec!["iban".to_owned(), "own".to_owned()]);
             let files = anonymous.then(|| Files { count: rate.burst % 200, keep: Some(7_200_000), scan: Some(Scan::Try), ..Files::default() });
-            (name, Service { flow: None, title, fields, unit, queue, greeting: greeting.as_deref().map(Label::from), hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key, files, gms: upstream.clone() })
+            (name, Service { flow: None, title, fields, unit, queue, greeting: greeting.as_deref().map(Label::from), hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key: identity_key.map(Into::into), files, gms: upstream.clone() })
         }).collect::<std::collections::BTreeMap<_, _>>();
         let gms = gms.map(|gms: Gms| Gms { later: services.keys().next().cloned(), ..gms });
         let agents = agents.into_iter().map(|(id, (nick, roles, capacity))| {

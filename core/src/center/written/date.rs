@@ -41,8 +41,8 @@ pub(in crate::center) fn read_date(text: &str) -> Result<String, String> {
     dates.dedup();
     match dates[..] {
         [date] => Ok(date.to_string()),
-        [one, two] => Err(format!("\"{text}\" may be {one} or {two}: write which")),
-        _ => Err(format!("\"{text}\" is no date: write year, month and day, such as \"2026-12-25\"")),
+        [one, two] => Err(format!("\"{text}\" is ambiguous: write {one} or {two}")),
+        _ => Err(format!("\"{text}\" is not a date: write year, month and day, such as \"2026-12-25\"")),
     }
 }
 
@@ -86,10 +86,13 @@ mod tests {
     fn what_may_be_two_dates_or_none_says_what_to_write() {
         assert_eq!(
             read_date("03/04/2027").unwrap_err(),
-            "\"03/04/2027\" may be 2027-04-03 or 2027-03-04: write which"
+            "\"03/04/2027\" is ambiguous: write 2027-04-03 or 2027-03-04"
         );
         for text in ["", "2027-02-30", "17.05.", "Whitsun", "2027"] {
-            assert!(read_date(text).unwrap_err().contains("is no date: write year, month and day"), "{text}");
+            assert!(
+                read_date(text).unwrap_err().contains("is not a date: write year, month and day"),
+                "{text}"
+            );
         }
     }
 }

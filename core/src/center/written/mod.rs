@@ -33,7 +33,7 @@ pub fn is_agent(text: &str) -> bool {
 /// What is wrong with a name that is not `allowed`, and what to write.
 pub(super) fn no_name(name: &str, allowed: fn(&str) -> bool) -> String {
     let more = if allowed("@") { " and . _ @" } else { "" };
-    let wants = format!("wants a name of 1 to 64 characters a-z, 0-9, -{more}");
+    let wants = format!("must be a name of 1 to 64 characters a-z, 0-9, -{more}");
     if let Some(wrong) = Lookalike::within(name) {
         return format!("{wants}; {wrong}");
     }

@@ -197,8 +197,8 @@ fn days(rest: &mut &[Token]) -> Result<Vec<(u8, u8)>, String> {
             }
             [Token::And, ..] => *rest = &rest[1..],
             [Token::At(_), ..] if !days.is_empty() => return Ok(days),
-            [Token::At(_), ..] => return Err("says no day".to_owned()),
-            [Token::To, ..] | [] => return Err("says no time".to_owned()),
+            [Token::At(_), ..] => return Err("has no day".to_owned()),
+            [Token::To, ..] | [] => return Err("has no time".to_owned()),
         }
     }
 }
@@ -214,7 +214,7 @@ fn times(rest: &mut &[Token]) -> Result<Vec<(u16, u16)>, String> {
             }
             [Token::And, ..] => *rest = &rest[1..],
             [] | [Token::Day(_) | Token::Every, ..] => return Ok(times),
-            [Token::At(_) | Token::To, ..] => return Err("wants a time from and a time to".to_owned()),
+            [Token::At(_) | Token::To, ..] => return Err("needs a start time and an end time".to_owned()),
         }
     }
 }
@@ -231,7 +231,7 @@ fn between(from: Time, to: Time) -> Result<(u16, u16), String> {
     if afternoon || later {
         let unclear = clock(if afternoon { end } else { begin });
         let other = clock(if afternoon { end } else { begin } + noon);
-        return Err(format!("may mean {unclear} or {other}: write which"));
+        return Err(format!("may mean {unclear} or {other}: use the 24-hour clock"));
     }
     if begin == end { Err("ends when it begins".to_owned()) } else { Ok((begin, end)) }
 }
@@ -280,12 +280,12 @@ mod tests {
     #[test]
     fn what_is_unclear_says_what_to_write() {
         for (text, why) in [
-            ("mon 8-5", "may mean 05:00 or 17:00: write which"),
-            ("mon 9am-5", "may mean 05:00 or 17:00: write which"),
-            ("mon 2-6pm", "may mean 02:00 or 14:00: write which"),
-            ("9:00-17:00", "says no day"),
-            ("mon", "says no time"),
-            ("mon 8:00", "wants a time from and a time to"),
+            ("mon 8-5", "may mean 05:00 or 17:00: use the 24-hour clock"),
+            ("mon 9am-5", "may mean 05:00 or 17:00: use the 24-hour clock"),
+            ("mon 2-6pm", "may mean 02:00 or 14:00: use the 24-hour clock"),
+            ("9:00-17:00", "has no day"),
+            ("mon", "has no time"),
+            ("mon 8:00", "needs a start time and an end time"),
             ("mon 8:75-17:00", "`8:75` is no time"),
             ("mon 8-25", "`25` is no time"),
             ("mon 13pm-17pm", "`13pm` is no time"),

@@ -1,5 +1,7 @@
-//! What is wrong with a text that is not TOML, in words for whoever wrote it: the parser knows where it stopped, and this says what stands
-//! there. Never changes a text.
+//! Explains TOML syntax errors. A line that does not parse may hold a secret, so a message never repeats a value other
+//! than a date or a Boolean.
+
+use std::collections::BTreeSet;
 
 use toml::de::Error;
 
@@ -7,18 +9,26 @@ use super::read_date;
 use crate::limits;
 use crate::words::lookalike::Lookalike;
 
-/// Every mistake with its line, at most one for each line.
+/// The first [`limits::PROBLEMS_MAX`] errors with their lines, at most one for each line.
 #[must_use]
 pub fn explain(text: &str, errors: &[Error]) -> Vec<(usize, String)> {
-    let mut told: Vec<(usize, String)> = Vec::new();
-    // Locating an error takes time in proportion to the text.
-    for error in errors.iter().take(limits::PROBLEMS_MAX) {
-        let at = Spot::of(text, error.span().map_or(0, |span| span.start));
-        if told.iter().all(|(line, _)| *line != at.number) {
-            told.push((at.number, at.why(text, error.message())));
-        }
+    if errors.is_empty() {
+        return Vec::new();
     }
-    told
+    // An unterminated value is reported at the end of the text, which counts as its last line.
+    let body = text.strip_suffix('\n').unwrap_or(text);
+    let starts: Vec<usize> = [0].into_iter().chain(body.match_indices('\n').map(|(at, _)| at + 1)).collect();
+    let mut seen = BTreeSet::new();
+    let lines = errors.iter().filter_map(|error| {
+        let at = error.span().map_or(0, |span| span.start);
+        let number = starts.partition_point(|start| *start <= at);
+        seen.insert(number).then_some((number, error))
+    });
+    let explained = lines.take(limits::PROBLEMS_MAX).map(|(number, error)| {
+        let line = text[starts[number - 1]..].lines().next().unwrap_or_default();
+        (number, Spot { number, line }.why(text, error.message()))
+    });
+    explained.collect()
 }
 
 /// The line on which a parser stopped.
@@ -27,19 +37,10 @@ struct Spot<'a> {
     line: &'a str,
 }
 
-impl<'a> Spot<'a> {
-    fn of(text: &'a str, at: usize) -> Self {
-        let before = text.get(..at).unwrap_or(text);
-        // What never ended is noticed where the next line begins.
-        let before = before.strip_suffix('\n').filter(|_| at == text.len()).unwrap_or(before);
-        let begin = before.rfind('\n').map_or(0, |end| end + 1);
-        let line = text[begin..].lines().next().unwrap_or_default();
-        Self { number: 1 + before.matches('\n').count(), line }
-    }
-
+impl Spot<'_> {
     fn why(&self, text: &str, message: &str) -> String {
         let found = self.lookalike().or_else(|| self.twice(text, message)).or_else(|| self.escape(message));
-        found.or_else(|| self.value()).unwrap_or_else(|| format!("this is not TOML: {message}"))
+        found.or_else(|| self.value()).unwrap_or_else(|| format!("invalid TOML: {message}"))
     }
 
     /// A character outside of quotes that looks like a plain one; or a quotation mark that was to end them.
@@ -77,48 +78,49 @@ impl<'a> Spot<'a> {
             let table = before.clone().filter(|(_, line)| line.trim_start().starts_with('[')).last();
             before.clone().skip(table.map_or(0, |(number, _)| number)).find(|(_, line)| key_of(line) == own)
         };
-        let first =
-            first.map_or_else(String::new, |(number, _)| format!("; the first stands in line {number}"));
-        Some(format!("duplicate key: {own} is defined already{first}"))
+        let first = first.map_or_else(String::new, |(number, _)| format!(" in line {number}"));
+        Some(format!("duplicate key: {} is already defined{first}", shown(own)))
     }
 
     fn escape(&self, message: &str) -> Option<String> {
-        let told =
-            "in double quotes \\ begins an escape: write / instead, or put the text in 'single quotes'";
+        let told = "a backslash in double quotes starts an escape sequence: use / or 'single quotes'";
         (message.contains("escape") && self.line.contains('\\')).then(|| told.to_owned())
     }
 
     /// What people write for a value without knowing of quotes.
     fn value(&self) -> Option<String> {
         if self.line.trim_start().starts_with("```") {
-            return Some("``` belongs to the page that this was copied from: delete the line".to_owned());
+            return Some("``` is a Markdown code fence: delete the line".to_owned());
         }
         let Some((key, value)) = self.line.split_once('=') else {
-            let (key, value) =
-                self.line.split_once(':').filter(|(key, _)| !key.trim_start().starts_with('['))?;
-            return Some(format!(
-                "between a key and its value stands `=`: write {} = {}",
-                key.trim(),
-                value.trim()
-            ));
+            let (key, _) = self.line.split_once(':').filter(|(key, _)| !key.trim_start().starts_with('['))?;
+            return Some(format!("expected `=` between key and value: write {} = …", shown(key)));
         };
         let items = value.trim().trim_start_matches('[').trim_end_matches(']').split(',');
         for item in items.map(str::trim).filter(|item| !item.starts_with(['"', '\'', '#', '{'])) {
             if let (true, Ok(date)) = (item.contains(['.', '/', '-']), read_date(item)) {
-                return Some(format!("the date {item} is written {date}"));
+                return Some(format!("write the date {item} as {date}"));
             }
             match item.to_lowercase().as_str() {
                 word @ ("true" | "false") if word != item => {
-                    return Some(format!("{item} is written {word}"));
+                    return Some(format!("write {item} as {word}"));
                 }
                 _ if item.starts_with(|c: char| c.is_alphabetic()) => {
-                    return Some(format!("text stands in quotes: write {} = \"{item}\"", key.trim()));
+                    return Some(format!("a string must be in quotes: write {} = \"…\"", shown(key)));
                 }
                 _ => {}
             }
         }
-        value.trim().is_empty().then(|| format!("{} has no value", key.trim()))
+        value.trim().is_empty().then(|| format!("{} has no value", shown(key)))
     }
+}
+
+/// A key or table header, if it looks like one. A pasted line of Base64 also has text before its `=`.
+fn shown(key: &str) -> &str {
+    let key = key.trim();
+    let is_header = key.starts_with('[') && key.ends_with(']');
+    let is_key = key.len() <= 32 && key.bytes().all(|b| b.is_ascii_lowercase() || b"_.".contains(&b));
+    if is_header || is_key || key == "key_sha256" { key } else { "KEY" }
 }
 
 fn key_of(line: &str) -> &str {
@@ -142,21 +144,17 @@ mod tests {
         told("[a]\nb = \"c”\n", 2, "column 7: ” (U+201D) is a typographic quotation mark: write \"");
         told("[a]\nb\u{a0}= 1\n", 2, "column 2: (U+00A0) is a no-break space: write a plain space");
         told("[a]\nс = 1\n", 2, "column 1: с (U+0441) is a Cyrillic letter: write c");
-        told(
-            "[a]\nb = 1\n[c]\nb = 1\nd = 2\nb = 3\n",
-            6,
-            "duplicate key: b is defined already; the first stands in line 4",
-        );
-        told("[a]\n[b]\n[a]\n", 3, "duplicate key: [a] is defined already; the first stands in line 1");
-        told("[a]\nb = [17.05.2027]\n", 2, "the date 17.05.2027 is written 2027-05-17");
-        told("b = False\n", 1, "False is written false");
-        told("b = Shop\n", 1, "text stands in quotes: write b = \"Shop\"");
-        told("b: 3\n", 1, "between a key and its value stands `=`: write b = 3");
+        told("[a]\nb = 1\n[c]\nb = 1\nd = 2\nb = 3\n", 6, "duplicate key: b is already defined in line 4");
+        told("[a]\n[b]\n[a]\n", 3, "duplicate key: [a] is already defined in line 1");
+        told("[a]\nb = [17.05.2027]\n", 2, "write the date 17.05.2027 as 2027-05-17");
+        told("b = False\n", 1, "write False as false");
+        told("b = Shop\n", 1, "a string must be in quotes: write b = \"…\"");
+        told("b: 3\n", 1, "expected `=` between key and value: write b = …");
         told("b =\n", 1, "b has no value");
         told(
             "b = \"C:\\certs\\pem\"\n",
             1,
-            "in double quotes \\ begins an escape: write / instead, or put the text in 'single quotes'",
+            "a backslash in double quotes starts an escape sequence: use / or 'single quotes'",
         );
     }
 }

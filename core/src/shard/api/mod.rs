@@ -404,9 +404,6 @@ pub trait StaffRouter: SessionRouter + access::Accounts {
     /// Checks and stores a new version of the configuration; `base` is the version it was made from.
     fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>>;
 
-    /// Every version of the configuration, the one in force last: what there was once is still named by records.
-    fn centers(&self) -> Vec<Arc<Center>>;
-
     /// The text of one version of the configuration, the one in force for `None`.
     fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>>;
 

@@ -1,5 +1,5 @@
-//! The configuration on this node: the version in force, and those before it for what it has no place for. Never parses and
-//! never stores.
+//! The configuration on this node: the active version with its secrets resolved, and a summary of earlier versions.
+//! Never parses and never stores.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,16 +7,23 @@ use std::sync::Arc;
 use arc_swap::ArcSwap;
 use parking_lot::Mutex;
 
-use crate::center::{Center, Person, Queue, Service};
+use super::former::{Former, Wanted};
+use super::secrets::SecretDirectory;
+use crate::center::{Center, Person, Queue, SecretFiles, Service};
 use crate::masking::Masks;
 use crate::runtime::watch;
 use crate::shard::api::Document;
 use crate::words::{AgentId, Time};
 
-/// All versions that this node knows.
+/// The configuration as this node knows it.
 #[derive(Debug)]
 pub struct Centers {
     known: ArcSwap<Known>,
+    /// Serializes changes of `known`.
+    writing: Mutex<()>,
+    /// Held while an earlier version is read, so that each is parsed once.
+    pub(super) reading_former: futures_util::lock::Mutex<()>,
+    secret_directory: SecretDirectory,
     /// The standard responses in force.
     responses: ArcSwap<Document>,
     /// The version in force, for whoever waits for another.
@@ -25,12 +32,18 @@ pub struct Centers {
     hours: Mutex<BTreeMap<String, Seen>>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug, Default)]
 struct Known {
+    /// The active version as it was parsed.
+    declared: Arc<Center>,
+    /// The same with its secrets resolved and the people who signed in through a provider.
     current: Arc<Center>,
-    versions: BTreeMap<u64, Arc<Center>>,
-    /// What each service hides, as the newest version has it that knows the service.
+    secret_files: Arc<SecretFiles>,
+    /// Why a secret is unavailable, by key.
+    secret_errors: Arc<BTreeMap<String, String>>,
+    /// The masks of each service of the active version.
     masks: Arc<BTreeMap<String, Arc<ServiceMasks>>>,
+    former: Arc<Former>,
     people: Arc<BTreeMap<AgentId, Person>>,
     /// The newest change of people that is among them.
     people_seen: u64,
@@ -38,20 +51,48 @@ struct Known {
 
 /// What a service hides from everybody, and what more from bots.
 #[derive(Debug, Default)]
-struct ServiceMasks {
+pub(super) struct ServiceMasks {
     all: Masks,
     bots: Masks,
 }
 
-impl Known {
-    /// The newest version, with those who are known by their groups.
-    fn settled(mut self) -> Self {
-        if let Some((_, newest)) = self.versions.last_key_value() {
-            let has_people = !newest.sign_in.is_empty() && !self.people.is_empty();
-            self.current =
-                if has_people { Arc::new(newest.with_people(&self.people)) } else { newest.clone() };
+impl ServiceMasks {
+    pub(super) fn of(center: &Center, service: &Service) -> Self {
+        // Below level 2 nothing could say that something was hidden.
+        if center.level < 2 {
+            return Self::default();
         }
-        self
+        Self { all: center.masks_of(service), bots: center.bot_masks_of(service) }
+    }
+}
+
+impl Known {
+    /// Derives `current`.
+    fn settle(&mut self) {
+        let mut current = self.declared.with_people(&self.people);
+        self.secret_errors = Arc::new(current.resolve_secrets(&self.secret_files));
+        self.current = Arc::new(current);
+    }
+
+    /// Logs each secret that has become unavailable, and when all are available again.
+    fn log_secrets(&self, before: &Self) {
+        let (errors, before) = (&self.secret_errors, &before.secret_errors);
+        for (key, why) in errors.iter().filter(|(key, why)| before.get(*key) != Some(*why)) {
+            tracing::error!(
+                error = format!("{key}: {why}"),
+                runbook = "docs/guides/secrets.md#when-a-file-is-unavailable",
+                "a secret is unavailable; the feature that uses it is disabled on this node"
+            );
+        }
+        if errors.is_empty() && !before.is_empty() {
+            tracing::info!("all secrets are available again");
+        }
+    }
+
+    fn knew(&self, agent: &AgentId) -> bool {
+        self.people.contains_key(agent)
+            || self.declared.agents.contains_key(agent)
+            || self.former.agents.contains(agent)
     }
 }
 
@@ -78,32 +119,34 @@ pub struct Place {
 impl Centers {
     /// With the empty configuration only.
     #[must_use]
-    pub fn empty() -> Self {
-        let current = Arc::new(Center::default());
-        let versions = BTreeMap::from([(0, current.clone())]);
-        let known =
-            Known { versions, current, masks: Arc::default(), people: Arc::default(), people_seen: 0 };
-        let responses = ArcSwap::default();
+    pub fn new(secret_directory: SecretDirectory) -> Self {
         Self {
-            known: ArcSwap::from_pointee(known),
-            responses,
+            known: ArcSwap::default(),
+            writing: Mutex::default(),
+            reading_former: futures_util::lock::Mutex::default(),
+            secret_directory,
+            responses: ArcSwap::default(),
             renewed: watch::channel(0).0,
             hours: Mutex::default(),
         }
+    }
+
+    fn change<R>(&self, change: impl FnOnce(&mut Known) -> R) -> R {
+        let _writing = self.writing.lock();
+        let before = self.known.load_full();
+        let mut known = Known::clone(&before);
+        let result = change(&mut known);
+        let (version, known) = (known.current.version, Arc::new(known));
+        self.known.store(known.clone());
+        known.log_secrets(&before);
+        self.renewed.send_if_modified(|active| std::mem::replace(active, version) != version);
+        result
     }
 
     /// The version in force.
     #[must_use]
     pub fn current(&self) -> Arc<Center> {
         self.known.load().current.clone()
-    }
-
-    /// Every version, the one in force last.
-    #[must_use]
-    pub fn all(&self) -> Vec<Arc<Center>> {
-        let known = self.known.load();
-        let before = known.versions.values().rev().skip(1).rev().cloned();
-        before.chain([known.current.clone()]).collect()
     }
 
     /// The standard responses in force.
@@ -118,39 +161,85 @@ impl Centers {
         self.responses.rcu(|known| if known.version < new.version { new.clone() } else { known.clone() });
     }
 
-    /// Adds a version; the highest is in force.
-    pub fn add(&self, center: Center) {
+    /// Activates a version with the files that it references. Returns false if it is not newer than the active one.
+    pub fn add(&self, center: Center, secret_files: SecretFiles) -> bool {
         center.queues.keys().for_each(|queue| crate::metrics::shard().knows(queue));
-        // Below level 2 nothing could say that something was hidden.
-        let of = |service| {
-            if center.level < 2 {
-                ServiceMasks::default()
-            } else {
-                ServiceMasks { all: center.masks_of(service), bots: center.bot_masks_of(service) }
+        let masks = center.services.iter();
+        let masks = masks.map(|(name, service)| (name.clone(), Arc::new(ServiceMasks::of(&center, service))));
+        let masks = Arc::new(masks.collect());
+        self.change(|known| {
+            if center.version <= known.declared.version {
+                return false;
             }
+            let former = Arc::make_mut(&mut known.former);
+            former.absorb(&known.declared, &center);
+            if center.version > known.declared.version + 1 {
+                former.unread_below = center.version;
+            }
+            (known.declared, known.masks) = (Arc::new(center), masks);
+            known.secret_files = Arc::new(secret_files);
+            known.settle();
+            true
+        })
+    }
+
+    /// If an earlier version that is not read yet may have what is wanted: the bound below which to read next.
+    #[must_use]
+    pub fn unread_for(&self, wanted: &Wanted) -> Option<u64> {
+        let known = self.known.load();
+        let below = known.former.unread_below;
+        let may_have = match wanted {
+            Wanted::Service(name, began_in) => {
+                *began_in < below
+                    && !known.declared.services.contains_key(name)
+                    && !known.former.services.contains_key(name)
+            }
+            Wanted::Agent(agent) => !known.knew(agent),
         };
-        let masks: Vec<_> =
-            center.services.iter().map(|(name, service)| (name.clone(), Arc::new(of(service)))).collect();
-        self.known.rcu(|known| {
-            let (mut versions, mut all) = (known.versions.clone(), BTreeMap::clone(&known.masks));
-            versions.insert(center.version, Arc::new(center.clone()));
-            all.extend(masks.iter().cloned());
-            let (current, people) = (known.current.clone(), known.people.clone());
-            Known { current, versions, masks: Arc::new(all), people, people_seen: known.people_seen }
-                .settled()
+        (may_have && below > 1).then_some(below)
+    }
+
+    /// Records that the versions from `version` to below `below` are read. `center` is that version, if it is
+    /// readable.
+    pub(super) fn add_former(&self, (version, below): (u64, u64), center: Option<&Center>) {
+        self.change(|known| {
+            let former = Arc::make_mut(&mut known.former);
+            if let Some(center) = center {
+                former.absorb(center, &known.declared);
+            }
+            if former.unread_below == below {
+                former.unread_below = version;
+            }
         });
-        self.renewed.send_replace(self.current().version);
+    }
+
+    pub(super) const fn secret_directory(&self) -> &SecretDirectory {
+        &self.secret_directory
+    }
+
+    /// The active version and the files that it references.
+    pub(super) fn secret_files(&self) -> (u64, Arc<SecretFiles>) {
+        let known = self.known.load();
+        (known.declared.version, known.secret_files.clone())
+    }
+
+    /// Replaces the files, unless another version has become active since they were read.
+    pub(super) fn set_secret_files(&self, version: u64, files: SecretFiles) {
+        self.change(|known| {
+            if known.declared.version == version {
+                known.secret_files = Arc::new(files);
+                known.settle();
+                tracing::info!(version, "secret files changed and were reloaded");
+            }
+        });
     }
 
     /// Adds what has changed of people, up to a number.
     pub fn add_people(&self, seen: u64, changed: Vec<(AgentId, Person)>) {
-        self.known.rcu(|known| {
-            let mut people = BTreeMap::clone(&known.people);
-            people.extend(changed.iter().cloned());
-            let (current, versions, masks) =
-                (known.current.clone(), known.versions.clone(), known.masks.clone());
-            let people_seen = known.people_seen.max(seen);
-            Known { current, versions, masks, people: Arc::new(people), people_seen }.settled()
+        self.change(|known| {
+            Arc::make_mut(&mut known.people).extend(changed);
+            known.people_seen = known.people_seen.max(seen);
+            known.settle();
         });
     }
 
@@ -163,8 +252,7 @@ impl Centers {
     /// Whether an agent stands in no file.
     #[must_use]
     pub fn is_person(&self, agent: &AgentId) -> bool {
-        let known = self.known.load();
-        known.versions.last_key_value().is_none_or(|(_, newest)| !newest.agents.contains_key(agent))
+        !self.known.load().declared.agents.contains_key(agent)
     }
 
     /// Somebody who signed in by an identity provider.
@@ -184,29 +272,32 @@ impl Centers {
         }
     }
 
-    /// Whether any version had this agent.
+    /// Whether any version that was read had this agent. See [`Self::unread_for`].
     #[must_use]
     pub fn knew(&self, agent: &AgentId) -> bool {
-        let known = self.known.load();
-        known.people.contains_key(agent)
-            || known.versions.values().any(|center| center.agents.contains_key(agent))
+        self.known.load().knew(agent)
     }
 
     /// A service as those see it who are in it: in the version in force. One that is gone is seen as the latest version had it: an open
-    /// interaction must always find rules to end by. `None` when no version ever had the service, or, for whoever begins, when it is gone.
+    /// interaction must always find rules to end by. `None` when no version that was read had the service, or, for whoever begins, when it is gone.
     #[must_use]
     pub fn place(&self, service: &str, begins: bool, now: Time) -> Option<Place> {
         let known = self.known.load();
-        let has = |center: &&Arc<Center>| {
+        let has = |center: &Center| {
             center.services.get(service).is_some_and(|found| center.queues.contains_key(&found.queue))
         };
-        let before = || known.versions.values().rev().find(has).filter(|_| !begins);
-        let center = Some(&known.current).filter(has).or_else(before)?;
+        let (center, masks) = if has(&known.current) {
+            (&known.current, known.masks.get(service)?)
+        } else {
+            let removed =
+                known.former.services.get(service).filter(|removed| !begins && has(&removed.center))?;
+            (&removed.center, &removed.masks)
+        };
         Some(Place {
             of: center.clone(),
             current: known.current.clone(),
             service: service.to_owned(),
-            masks: known.masks.get(service).cloned().unwrap_or_default(),
+            masks: masks.clone(),
             seen: self.look(center, service, now),
         })
     }

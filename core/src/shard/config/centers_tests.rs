@@ -1,8 +1,9 @@
 //! Which configuration a session lives by, and when its service closed.
 
 use super::centers::Centers;
+use super::secrets::SecretDirectory;
 use crate::center::Center;
-use crate::center::{Source, parse};
+use crate::center::{SecretFiles, Source, parse};
 use crate::words::AgentId;
 use crate::words::Time;
 
@@ -19,9 +20,9 @@ fn version(version: u64, nick: &str, limit: u32, more: &str) -> Center {
 
 #[test]
 fn everybody_lives_by_the_version_in_force() {
-    let centers = Centers::empty();
-    centers.add(version(1, "Ann", 5, ""));
-    centers.add(version(2, "Anna", 9, "[queue.new]\nunit = \"u\"\n"));
+    let centers = Centers::new(SecretDirectory::default());
+    centers.add(version(1, "Ann", 5, ""), SecretFiles::new());
+    centers.add(version(2, "Anna", 9, "[queue.new]\nunit = \"u\"\n"), SecretFiles::new());
     let place = centers.place("s", false, Time(0)).expect("a place");
     assert_eq!((place.queue().limit, place.service().rate.burst), (9, 9));
     assert_eq!(place.center().agents[&AgentId("ann".into())].nick, "Anna");
@@ -29,10 +30,10 @@ fn everybody_lives_by_the_version_in_force() {
 
 #[test]
 fn a_service_that_is_gone_is_as_it_was_last_for_those_who_are_in_it() {
-    let centers = Centers::empty();
-    centers.add(version(2, "Ann", 4, ""));
-    centers.add(version(3, "Ann", 5, ""));
-    centers.add(Center { version: 4, ..Center::default() });
+    let centers = Centers::new(SecretDirectory::default());
+    centers.add(version(2, "Ann", 4, ""), SecretFiles::new());
+    centers.add(version(3, "Ann", 5, ""), SecretFiles::new());
+    centers.add(Center { version: 4, ..Center::default() }, SecretFiles::new());
     assert_eq!(centers.place("s", false, Time(0)).expect("a place").queue().limit, 5);
     assert!(centers.place("s", true, Time(0)).is_none(), "nobody begins what is not offered any more");
 }
@@ -46,9 +47,9 @@ fn the_moment_of_closing_is_known_whoever_closes_it() {
         center.services.get_mut("s").expect("it is there").hours = hours;
         center
     };
-    let centers = Centers::empty();
+    let centers = Centers::new(SecretDirectory::default());
     // 1970 began on a Thursday.
-    centers.add(with(1, "thu"));
+    centers.add(with(1, "thu"), SecretFiles::new());
     let at = |millis| {
         let place = centers.place("s", false, Time(millis)).expect("a place");
         (place.open(), place.closed_at(0))
@@ -57,6 +58,6 @@ fn the_moment_of_closing_is_known_whoever_closes_it() {
     assert_eq!(at(120_500), (false, Time(120_500)), "by the clock");
     assert_eq!(at(600_000), (false, Time(120_500)));
     assert_eq!(at(7 * 86_400_000), (true, Time(0)));
-    centers.add(with(2, "mon"));
+    centers.add(with(2, "mon"), SecretFiles::new());
     assert_eq!(at(7 * 86_400_000 + 5), (false, Time(7 * 86_400_000 + 5)), "by an admin");
 }

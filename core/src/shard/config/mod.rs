@@ -4,7 +4,21 @@ pub mod accounts;
 pub mod centers;
 #[cfg(test)]
 mod centers_tests;
+pub mod former;
 pub mod levels;
 pub mod people;
 pub mod responses;
+pub mod secrets;
 pub mod versions;
+
+use crate::runtime::{Runtime, oneshot};
+
+/// Runs blocking work on its own thread. `None` if the runtime dropped it.
+async fn off_thread<T: Send + 'static>(
+    runtime: &dyn Runtime,
+    work: impl FnOnce() -> T + Send + 'static,
+) -> Option<T> {
+    let (done, result) = oneshot::channel();
+    runtime.beside(Box::new(move || drop(done.send(work()))));
+    result.await.ok()
+}

@@ -4,36 +4,98 @@
 use bytes::Bytes;
 
 use crate::center::{self, Center, Origin, Parsed, Source, StaffRole, level};
+use crate::limits;
+use crate::runtime::Runtime;
 use crate::shard::api::{ApplyError, RequestError};
 use crate::shard::config::centers::Centers;
+use crate::shard::config::former::Wanted;
 use crate::shard::config::levels::{Levels, TooEarly};
-use crate::shard::config::people;
+use crate::shard::config::{off_thread, people};
 use crate::store::journal::keys::number;
 use crate::store::reading;
-use crate::store::rows::{ReadError, Rows, Slice, Swap, Table, WriteError};
+use crate::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 
 /// The kind of configuration that a contact center is.
 const KIND: &[u8] = b"center";
 
-/// Reads every version above the newest that is known, and puts it in force.
+/// Activates the versions above the active one. A node that has none reads only the newest, so that its startup time
+/// does not depend on the number of versions.
 ///
 /// # Errors
-/// When the store gives no answer, or holds a version that this release cannot read.
+/// When the store does not respond, or holds a version that this release cannot read.
 pub async fn load(rows: &dyn Rows, centers: &Centers) -> Result<u64, ReadError> {
-    let newest = centers.current().version;
-    for row in reading::partition(rows, Table::Config, Bytes::from_static(KIND), key(newest + 1)).await? {
-        let version = number(&row.clustering);
-        let text = std::str::from_utf8(&row.value).map_err(|e| ReadError(e.to_string()))?;
-        let (text, level) = level::applied(text);
-        let Parsed { mut center, .. } = read(&text, Origin::Stored)
-            .map_err(|found| ReadError(format!("configuration {version}: {}", found.join("; "))))?;
-        (center.version, center.level) = (version, level);
-        centers.add(center);
+    let newer = match centers.current().version {
+        0 => last(rows, 1, None).await?.into_iter().collect(),
+        active => reading::partition(rows, Table::Config, Bytes::from_static(KIND), key(active + 1)).await?,
+    };
+    for row in newer {
+        let Parsed { mut center, warnings, .. } = decode(&row)?;
+        let (version, files) = (center.version, center.secret_files());
+        let files = centers.secret_directory().read(&files).await;
+        if centers.add(center, files) {
+            warnings
+                .iter()
+                .for_each(|warning| tracing::warn!(version, error = %warning, "configuration warning"));
+        }
     }
     if !centers.current().sign_in.is_empty() {
         people::load(rows, centers).await?;
     }
     Ok(centers.current().version)
+}
+
+/// Reads earlier versions, newest first, until one has what is wanted or none is left.
+///
+/// # Errors
+/// When the store does not respond. The next call continues where this one stopped.
+pub async fn load_former(
+    (rows, runtime): (&dyn Rows, &dyn Runtime),
+    centers: &Centers,
+    wanted: &Wanted,
+) -> Result<(), ReadError> {
+    while centers.unread_for(wanted).is_some() {
+        let _turn = centers.reading_former.lock().await;
+        let Some(below) = centers.unread_for(wanted) else { break };
+        let Some(row) = last(rows, 1, Some(below)).await? else {
+            centers.add_former((0, below), None);
+            continue;
+        };
+        let version = number(&row.clustering);
+        let parsed = off_thread(runtime, move || decode(&row)).await;
+        let parsed = parsed.ok_or_else(|| ReadError("the node is stopping".to_owned()))?;
+        if let Err(error) = &parsed {
+            tracing::warn!(version, %error, "an earlier configuration version cannot be read and is skipped");
+        }
+        centers.add_former((version, below), parsed.as_ref().ok().map(|parsed| &parsed.center));
+    }
+    Ok(())
+}
+
+/// The highest stored version from `from` to below `to`.
+async fn last(rows: &dyn Rows, from: u64, to: Option<u64>) -> Result<Option<Row>, ReadError> {
+    let slice = Slice {
+        table: Table::Config,
+        partition: Bytes::from_static(KIND),
+        from: key(from),
+        to: to.map(key),
+        limit: 1,
+        bytes: usize::MAX,
+        reverse: true,
+    };
+    Ok(rows.read(slice).await?.rows.pop())
+}
+
+fn decode(row: &Row) -> Result<Parsed, ReadError> {
+    let version = number(&row.clustering);
+    let text = std::str::from_utf8(&row.value).map_err(|e| ReadError(e.to_string()))?;
+    let (text, level) = level::applied(text);
+    let mut parsed = read(&text, Origin::Stored)
+        .map_err(|found| ReadError(format!("configuration {version}: {}", found.join("; "))))?;
+    (parsed.center.version, parsed.center.level) = (version, level);
+    if level < 3 {
+        parsed.center.treat_references_as_literals();
+    }
+    Ok(parsed)
 }
 
 /// Stores a new version made from `base`, if nobody was faster.
@@ -53,9 +115,10 @@ pub async fn apply(
         return Err(ApplyError::Conflict { current });
     }
     if has_admin(&centers.current()) && !has_admin(new) {
-        let why = "nobody would have the role admin, and then nobody could change the configuration again";
+        let why = "at least one agent, key or group must keep the admin role, which is required to apply a configuration";
         return Err(ApplyError::Invalid(vec![why.to_owned()]));
     }
+    check_secrets(centers, new.clone()).await?;
     let level = level_for(&centers.current(), level::required(&parsed), levels).await?;
     let (at, text) = ((Bytes::from_static(KIND), key(base + 1)), level::stored(&text, new, level));
     let won = rows.compare_and_set(Table::Config, at, None, Bytes::from(text.clone())).await;
@@ -95,7 +158,7 @@ async fn level_for(
     }
     let Some(level::Requirement { cause, .. }) = required else { return Ok(now) };
     Err(ApplyError::Invalid(vec![format!(
-        "{cause} needs a release that these nodes do not have yet: {}. Upgrade them first, or remove nodes \
+        "{cause} requires a newer release than these nodes run: {}. Upgrade them first, or remove nodes \
          that will not return with `holdfast cluster remove`",
         older.join(", ")
     )]))
@@ -106,17 +169,19 @@ async fn level_for(
 /// # Errors
 /// When the store gives no answer.
 pub async fn text(rows: &dyn Rows, version: u64) -> Result<Option<String>, ReadError> {
-    let slice = Slice {
-        table: Table::Config,
-        partition: Bytes::from_static(KIND),
-        from: key(version),
-        to: Some(key(version + 1)),
-        limit: 1,
-        bytes: usize::MAX,
-        reverse: false,
-    };
-    let page = rows.read(slice).await?;
-    Ok(page.rows.first().map(|row| level::applied(&String::from_utf8_lossy(&row.value)).0))
+    let row = last(rows, version, version.checked_add(1)).await?;
+    Ok(row.map(|row| level::applied(&String::from_utf8_lossy(&row.value)).0))
+}
+
+/// Rejects a configuration with a reference that this node cannot resolve.
+async fn check_secrets(centers: &Centers, mut center: Center) -> Result<(), ApplyError> {
+    let files = centers.secret_directory().read(&center.secret_files()).await;
+    let errors = center.resolve_secrets(&files);
+    if errors.is_empty() {
+        return Ok(());
+    }
+    let errors = errors.iter().take(limits::PROBLEMS_MAX).map(|(key, why)| format!("{key}: {why}"));
+    Err(ApplyError::Invalid(errors.collect()))
 }
 
 /// Whether somebody may change the configuration.

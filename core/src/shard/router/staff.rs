@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::center::{Center, Person};
+use crate::center::Person;
 use crate::runtime::watch;
 use crate::shard::api::overview::Seen;
 use crate::shard::api::queues::QueueNow;
@@ -46,10 +46,6 @@ impl<R: NodeRouter> StaffRouter for R {
 
     fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
         self.services().apply_center(base, text)
-    }
-
-    fn centers(&self) -> Vec<Arc<Center>> {
-        self.services().centers.all()
     }
 
     fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>> {

@@ -15,13 +15,14 @@ use crate::shard::api::overview::Overviews;
 use crate::shard::api::queues::QueueStats;
 use crate::shard::api::{ApplyError, RecordPage, RecordQuery, RequestError, Wait, Who};
 use crate::shard::config::centers::Centers;
+use crate::shard::config::former::Wanted;
 use crate::shard::config::levels::Levels;
 use crate::shard::config::{people, responses, versions};
 use crate::shard::history::records;
 use crate::shard::services::local::LocalShards;
 use crate::shard::services::recovery::RecoveryQueue;
 use crate::shard::takeovers::TakeoverLog;
-use crate::store::rows::Rows;
+use crate::store::rows::{ReadError, Rows};
 use crate::words::AgentId;
 
 /// What a node has whatever it owns.
@@ -70,6 +71,12 @@ impl NodeServices {
     pub fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {
         let (rows, centers, levels) = (self.rows.clone(), self.centers.clone(), self.levels.clone());
         Box::pin(async move { versions::apply(&*rows, (&centers, &levels), (base, text)).await })
+    }
+
+    /// Reads earlier versions of the configuration until one has what is wanted.
+    pub fn load_former(&self, wanted: Wanted) -> Wait<Result<(), ReadError>> {
+        let (rows, runtime, centers) = (self.rows.clone(), self.runtime.clone(), self.centers.clone());
+        Box::pin(async move { versions::load_former((&*rows, &*runtime), &centers, &wanted).await })
     }
 
     /// A new version of the standard responses.

@@ -1,6 +1,7 @@
 //! Starts a node of a cluster: a router over all nodes, what serves the others, and a tenure that joins the map and works the
 //! shards that it is granted. Never owns a shard before the map says so.
 
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -39,6 +40,8 @@ pub struct Ports {
     pub takeover_log: Arc<TakeoverLog>,
     /// The way to systems outside.
     pub outside: Arc<dyn Outside>,
+    /// Where `file:NAME` references are resolved.
+    pub secret_directory: Option<PathBuf>,
 }
 
 /// What a node of a cluster is told.
@@ -82,7 +85,8 @@ pub async fn start_many(
     let owners = MapOwners::new(ports.ownership_log.clone(), &member.me.node.0);
     let seen: Arc<MapOwners> = owners.clone();
     let away = PeerShards::new(runtime.clone(), member.shards, (Arc::new(seen.clone()), ports.peers.clone()));
-    let services = services((runtime.clone(), rows), (member.shards, member.secret), Arc::new(away)).await?;
+    let cluster = (member.shards, member.secret);
+    let services = services((runtime.clone(), rows), cluster, Arc::new(away), ports.secret_directory).await?;
     let levels = Levels::of(services.runtime.clone(), ports.ownership_log.clone());
     let services =
         NodeServices { takeover_log: ports.takeover_log, outside: ports.outside, levels, ..services };

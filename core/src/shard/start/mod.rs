@@ -5,6 +5,7 @@ pub mod cluster;
 pub mod edge;
 mod gather;
 
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -19,6 +20,7 @@ use crate::shard::api::overview::Overviews;
 use crate::shard::config::accounts::revocations;
 use crate::shard::config::centers::Centers;
 use crate::shard::config::levels::Levels;
+use crate::shard::config::secrets::{self, SecretDirectory};
 use crate::shard::config::{responses, versions};
 use crate::shard::fence::{CheckPace, FenceChecks};
 use crate::shard::generation::{self, GenerationError};
@@ -88,10 +90,10 @@ pub async fn start_with(
     rows: Arc<dyn Rows>,
     options: Options,
 ) -> Result<Shards, StartError> {
-    start_reaching(runtime, rows, options, Arc::new(NobodyOutside)).await
+    start_reaching(runtime, rows, options, Arc::new(NobodyOutside), None).await
 }
 
-/// The same with a way to systems outside.
+/// The same with access to external systems and a directory of secrets.
 ///
 /// # Errors
 /// When the store gives no certain answer or belongs to a differently configured cluster.
@@ -100,13 +102,14 @@ pub async fn start_reaching(
     rows: Arc<dyn Rows>,
     options: Options,
     outside: Arc<dyn Outside>,
+    secret_directory: Option<PathBuf>,
 ) -> Result<Shards, StartError> {
     let shards = options.shards;
     let secret = [runtime.random().to_be_bytes(), runtime.random().to_be_bytes()].concat();
     let secret: [u8; 32] = secret.try_into().expect("twice 16 bytes are 32");
     let cluster = generation::generation(&*rows, shards, secret).await?;
-    let services =
-        services((runtime.clone(), rows.clone()), (shards, cluster.secret), Arc::new(NoRemoteShards)).await?;
+    let (ports, away) = ((runtime.clone(), rows.clone()), Arc::new(NoRemoteShards));
+    let services = services(ports, (shards, cluster.secret), away, secret_directory).await?;
     let services = NodeServices { outside, ..services };
     let incarnation = FenceKey { generation: cluster.generation, number: INCARNATION };
     let fence_checks = FenceChecks::start(&runtime, rows, incarnation, options.fence_checks);
@@ -141,12 +144,14 @@ pub async fn services(
     (runtime, rows): (Arc<dyn Runtime>, Arc<dyn Rows>),
     (shards, secret): (u16, [u8; 32]),
     away: Arc<dyn RemoteShards>,
+    secret_directory: Option<PathBuf>,
 ) -> Result<NodeServices, StartError> {
-    let centers = Arc::new(Centers::empty());
+    let centers = Arc::new(Centers::new(SecretDirectory::new(secret_directory, &runtime)));
     versions::load(&*rows, &centers).await.map_err(StartError::Config)?;
     responses::load(&*rows, &centers).await.map_err(StartError::Config)?;
     let access = Arc::new(Access::default());
     revocations::load(&*rows, &access).await.map_err(StartError::Config)?;
+    secrets::watch(&centers);
     let local_shards = LocalShards::open(shards, away);
     let takeover_log = TakeoverLog::new(runtime.clone());
     let recovery = RecoveryQueue::new(runtime.clone());

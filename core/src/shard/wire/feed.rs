@@ -5,7 +5,7 @@ use bytes::Bytes;
 
 use super::parts::frame::{Chunks, chunk, message};
 use super::parts::offered::{get_gms, get_service, put_gms, put_service};
-use crate::center::{FormField, Gms, Hours, Upstream};
+use crate::center::{FormField, Gms, Hours, Secret, Upstream};
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
 
 const KIND: u64 = 1;
@@ -76,7 +76,7 @@ pub struct PublicService {
     /// Whether anonymous customers may create sessions.
     pub anonymous: bool,
     /// What verifies signed identities.
-    pub identity_key: Option<String>,
+    pub identity_key: Option<Secret>,
     /// Shown to people.
     pub title: Option<String>,
     /// Said at the start.

@@ -148,7 +148,13 @@ impl Cluster {
     fn ports(&self, name: &str, (process, seat): (&Arc<Process>, &Arc<Seat>)) -> Ports {
         let peers = Ways::new(&self.0.net, &self.0.nodes, name);
         let outside = Arc::new(NobodyOutside);
-        Ports { ownership_log: seat.clone(), peers, takeover_log: TakeoverLog::new(process.clone()), outside }
+        Ports {
+            ownership_log: seat.clone(),
+            peers,
+            takeover_log: TakeoverLog::new(process.clone()),
+            outside,
+            secret_directory: None,
+        }
     }
 
     /// A process ends in the middle of whatever it does.

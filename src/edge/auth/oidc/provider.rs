@@ -144,6 +144,9 @@ impl Providers {
     }
 
     async fn tokens(&self, way: &SignIn, discovery: &Discovery, back: &Return) -> Result<Tokens, Failure> {
+        if way.secret.as_deref() == Some("") {
+            return Err(Failure::Unavailable("the file of the client secret is unavailable".into()));
+        }
         let mut form = vec![
             ("grant_type", "authorization_code"),
             ("code", &back.code),

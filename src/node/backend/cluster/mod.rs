@@ -147,7 +147,8 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         runtime: ground.runtime.clone(),
     });
     let outside = Arc::new(Outbound::new(ground.runtime.clone()));
-    let ports = Ports { ownership_log, peers, takeover_log, outside };
+    let secret_directory = settings.secrets.directory.clone();
+    let ports = Ports { ownership_log, peers, takeover_log, outside, secret_directory };
     let many = start_many((ground.runtime.clone(), ground.rows), ports, member).await?;
     wires.served.serves(many.serve.clone(), None);
     wires

@@ -4,6 +4,7 @@
 mod bots;
 mod email;
 mod parsers;
+mod secrets;
 mod smtp_server;
 mod webhooks;
 

@@ -200,8 +200,13 @@ async fn node_by(
     let runtime: Arc<dyn Runtime> = Real::start();
     let takeover_log = TakeoverLog::new(runtime.clone());
     let ownership_log: Arc<dyn OwnershipLog> = ownership_log.clone();
-    let ports =
-        Ports { ownership_log, peers, takeover_log: takeover_log.clone(), outside: Arc::new(NobodyOutside) };
+    let ports = Ports {
+        ownership_log,
+        peers,
+        takeover_log: takeover_log.clone(),
+        outside: Arc::new(NobodyOutside),
+        secret_directory: None,
+    };
     let addresses = Addresses::default();
     let me = Join { node: name.into(), addresses, zone: String::new(), level: NEWEST, nonce: Nonce(0) };
     let member = NodeIdentity {

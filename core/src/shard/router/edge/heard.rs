@@ -22,6 +22,9 @@ use crate::shard::membership::Isolated;
 use crate::shard::router::CenterSource;
 use crate::shard::wire::{Feed, OwnerTable, PublicCenter};
 
+/// A node and the number of one connection to it.
+type Source = (Arc<str>, u64);
+
 /// What an edge knows.
 pub struct EdgeView {
     runtime: Arc<dyn Runtime>,
@@ -29,6 +32,8 @@ pub struct EdgeView {
     center: ArcSwap<Center>,
     /// Who is heard, and whether each of them is isolated itself; the number is that of the listening.
     voices: Mutex<BTreeMap<(Arc<str>, u64), bool>>,
+    /// The last configuration from each connected node, the most recently received last.
+    centers: Mutex<Vec<(Source, PublicCenter)>>,
     /// Grows with each map.
     charts: watch::Sender<u64>,
     key: watch::Sender<Option<[u8; 32]>>,
@@ -46,6 +51,7 @@ impl EdgeView {
             chart: ArcSwap::default(),
             center: ArcSwap::default(),
             voices: Mutex::default(),
+            centers: Mutex::default(),
             charts: watch::channel(0).0,
             key: watch::channel(None).0,
             company: watch::channel(false).0,
@@ -72,7 +78,7 @@ impl EdgeView {
             };
             match feed {
                 Ok(Feed::Chart(chart)) => self.charted(chart, voice.is_alone()),
-                Ok(Feed::Center(digest)) => self.configured(&digest, voice.is_alone()),
+                Ok(Feed::Center(digest)) => self.configured((voice.of.clone(), digest), voice.is_alone()),
                 Ok(Feed::Key(key)) => self.keyed(key),
                 Ok(Feed::Beat { isolated }) => voice.beats(isolated),
                 // A later release may tell more than this one understands.
@@ -138,9 +144,36 @@ impl EdgeView {
         }
     }
 
-    fn configured(&self, digest: &PublicCenter, alone: bool) {
-        let new = Arc::new(center(digest));
-        self.center.rcu(|old| if alone || new.version > old.version { new.clone() } else { old.clone() });
+    fn configured(&self, (source, digest): (Source, PublicCenter), alone: bool) {
+        let mut centers = self.centers.lock();
+        centers.retain(|(known, _)| *known != source);
+        centers.push((source, digest));
+        self.merge(&centers, alone);
+    }
+
+    /// Nodes resolve secret files on their own, so one version can arrive with different identity keys. For each
+    /// service the most recently received key counts; a node that cannot read its file does not erase it.
+    fn merge(&self, centers: &[(Source, PublicCenter)], alone: bool) {
+        let active = self.center.load().version;
+        let mut newest_first = centers.iter().rev().map(|(_, digest)| digest);
+        let Some(latest) = newest_first.find(|digest| alone || digest.version >= active) else { return };
+        let mut new = center(latest);
+        for other in
+            newest_first.filter(|other| other.version == latest.version).flat_map(|other| &other.services)
+        {
+            if let Some(service) = new.services.get_mut(&other.name).filter(|own| own.identity_key.is_none())
+            {
+                service.identity_key.clone_from(&other.identity_key);
+            }
+        }
+        self.center.store(Arc::new(new));
+    }
+
+    /// Drops a key that only the disconnected node had.
+    fn disconnected(&self, source: &Source) {
+        let mut centers = self.centers.lock();
+        centers.retain(|(known, _)| known != source);
+        self.merge(&centers, false);
     }
 
     fn keyed(&self, key: [u8; 32]) {
@@ -204,6 +237,7 @@ impl FeedSource<'_> {
 impl Drop for FeedSource<'_> {
     fn drop(&mut self) {
         self.falls_silent();
+        self.heard.disconnected(&self.of);
     }
 }
 

@@ -31,15 +31,18 @@ impl EdgeFeed {
     /// Tells one edge, until it does not listen any more.
     pub async fn tell(&self, to: mpsc::Sender<Bytes>) {
         let (mut changed, mut isolated) = (self.ownership_log.changed(), self.isolated.clone());
-        let (mut version, mut applied) = (None, None);
+        let (mut seen, mut sent, mut applied) = (None::<Arc<Center>>, None, None);
         let mut news = vec![Feed::Key(self.customers)];
         loop {
             changed.mark_unchanged();
             // First of all that it is there: what it tells counts by who else is heard.
             news.insert(0, Feed::Beat { isolated: *isolated.borrow_and_update() });
             let (center, view) = (self.centers.current(), self.ownership_log.view());
-            if version.replace(center.version) != Some(center.version) {
-                news.push(Feed::Center(digest(&center)));
+            // A reloaded secret changes the configuration without a new version.
+            if !seen.replace(center.clone()).is_some_and(|seen| Arc::ptr_eq(&seen, &center)) {
+                let digest = digest(&center);
+                news.extend((sent.as_ref() != Some(&digest)).then(|| Feed::Center(digest.clone())));
+                sent = Some(digest);
             }
             if applied.replace(view.applied) != Some(view.applied) {
                 news.push(Feed::Chart(chart(&view.map, view.applied)));
@@ -83,7 +86,7 @@ fn digest(center: &Center) -> PublicCenter {
     let services = center.services.iter().map(|(name, service)| PublicService {
         name: name.clone(),
         anonymous: service.anonymous,
-        identity_key: service.identity_key.clone(),
+        identity_key: service.identity_key.as_deref().map(Into::into),
         title: service.title.clone(),
         greeting: service.greeting.clone(),
         hours: service.hours.as_ref().and_then(|hours| center.hours.get(hours)).cloned(),

@@ -288,6 +288,10 @@ pub struct Fleet {
     secret: [u8; 32],
     /// The way of all nodes to systems outside.
     pub outside: Arc<dyn Outside>,
+    /// The level of the next node that joins.
+    pub level: u32,
+    /// The secret directory of the next node that joins.
+    pub secret_directory: Option<std::path::PathBuf>,
 }
 
 impl Fleet {
@@ -298,7 +302,8 @@ impl Fleet {
         let table = Arc::new(Table { now: Mutex::new(view), changed: watch::channel(0).0 });
         let found = Command::Found { generation: born.generation, shards: SHARDS };
         table.propose(&found).expect("founded");
-        Self { store, table, nodes: Arc::default(), secret: born.secret, outside: Arc::new(NobodyOutside) }
+        let (outside, nodes, secret) = (Arc::new(NobodyOutside), Arc::default(), born.secret);
+        Self { store, table, nodes, secret, outside, level: NEWEST, secret_directory: None }
     }
 
     /// A node joins.
@@ -311,7 +316,7 @@ impl Fleet {
             node: NodeName::from(name),
             addresses: Addresses::default(),
             zone: String::new(),
-            level: NEWEST,
+            level: self.level,
             nonce: Nonce(0),
         };
         let peers = Arc::new(Ways {
@@ -324,8 +329,8 @@ impl Fleet {
         let member =
             NodeIdentity { shards: SHARDS, secret: self.secret, customers: [9; 32], me, fence_checks };
         let takeover_log = TakeoverLog::new(runtime.clone());
-        let outside = self.outside.clone();
-        let ports = Ports { ownership_log: seat, peers, takeover_log, outside };
+        let (outside, secret_directory) = (self.outside.clone(), self.secret_directory.clone());
+        let ports = Ports { ownership_log: seat, peers, takeover_log, outside, secret_directory };
         let strait = Strait::new(self.store.clone());
         let many = start_many((runtime.clone(), strait.clone()), ports, member).await;
         let many = many.expect("the node starts");

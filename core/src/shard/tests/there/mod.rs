@@ -2,3 +2,4 @@
 
 mod center;
 mod clock;
+mod former;

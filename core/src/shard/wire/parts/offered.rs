@@ -47,7 +47,7 @@ pub fn get_service(row: &Fields<'_>) -> Result<PublicService, DecodeError> {
     Ok(PublicService {
         name: row.str(NAME)?,
         anonymous: row.flag(ANONYMOUS)?,
-        identity_key: row.opt_str(IDENTITY_KEY)?,
+        identity_key: row.opt_str(IDENTITY_KEY)?.map(Into::into),
         title: row.opt_str(TITLE)?,
         greeting: greetings.or(row.opt_str(GREETING)?.as_deref().map(Label::from)),
         hours: row.opt_nested(HOURS)?.map(|row| get_hours(&row)).transpose()?,

@@ -29,7 +29,7 @@ fn offered() -> impl Strategy<Value = PublicService> {
         |(name, anonymous, identity_key, title)| PublicService {
             name,
             anonymous,
-            identity_key,
+            identity_key: identity_key.map(Into::into),
             title,
             ..PublicService::default()
         },

@@ -16,6 +16,7 @@ use crate::limits;
 use crate::session::event::{By, Event, What};
 use crate::session::{Presence, Session};
 use crate::shard::api::RequestError;
+use crate::shard::config::former::Wanted;
 use crate::shard::history::reading::{self, HeldBefore, Opened};
 use crate::shard::services::recovery::RecoveryPermit;
 use crate::shard::worker::archive::Projection;
@@ -134,7 +135,7 @@ impl Worker {
             None => Vec::new(),
         };
         match result {
-            Ok(Opened::Journal(id, read, held)) => self.adopt(id, &read, held, waiting),
+            Ok(Opened::Journal(id, read, held)) => self.adopt((id, listed), &read, held, waiting),
             Ok(Opened::Record(id, proof, remove)) => self.closed(id, proof, remove, waiting),
             Err(error) => {
                 tracing::warn!(shard = self.shard, error = %error, "a journal could not be read; trying again");
@@ -151,7 +152,38 @@ impl Worker {
         self.open_more();
     }
 
-    fn adopt(&mut self, id: JournalId, read: &Read, held: HeldBefore, waiting: Vec<PendingInput>) {
+    /// What a journal refers to that only an unread earlier version of the configuration may define.
+    fn unread_configuration(&self, journal: &OpenJournal) -> Option<Wanted> {
+        let wanted = match &journal.machine {
+            Machine::Session(session, _) if session.config() > 0 => {
+                Wanted::Service(session.service().to_owned(), session.config())
+            }
+            Machine::Agent(day, _) if !day.signed_in().is_empty() => Wanted::Agent(day.agent().clone()),
+            Machine::Session(..) | Machine::Agent(..) => return None,
+        };
+        self.shared.centers.unread_for(&wanted).map(|_| wanted)
+    }
+
+    /// Reads earlier versions of the configuration, then the journal again.
+    fn reopen_with(&mut self, wanted: Wanted, key: Key, listed: Option<JournalId>) {
+        let (rows, loading) = (self.shared.rows.clone(), self.shared.load_former(wanted));
+        self.opening += 1;
+        self.wait(async move {
+            let read = match loading.await {
+                Ok(()) => read(&*rows, &key, listed.clone()).await,
+                Err(error) => Err(error),
+            };
+            Done::Opened(key, listed, read)
+        });
+    }
+
+    fn adopt(
+        &mut self,
+        (id, listed): (JournalId, Option<JournalId>),
+        read: &Read,
+        held: HeldBefore,
+        waiting: Vec<PendingInput>,
+    ) {
         let key = key_of(&id);
         let mut journal = match adopt(read, self.epoch) {
             Verdict::Deposed => {
@@ -172,6 +204,11 @@ impl Worker {
             }
             Verdict::Adopted(adopted) => self.replay(id, read, adopted),
         };
+        // Nothing was written or shown yet, so the journal can be dropped and read again.
+        if let Some(wanted) = self.unread_configuration(&journal) {
+            self.slots.insert(key.clone(), JournalState::Loading(waiting));
+            return self.reopen_with(wanted, key, listed);
+        }
         match &read.damage {
             // What was read may lack something, so it is no ground for a claim: only what is final is shown.
             Some(why) => {

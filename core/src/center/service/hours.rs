@@ -4,10 +4,10 @@ use jiff::civil::{Date, Weekday};
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _, Zoned};
 
-use super::Hours;
-use super::entries::string;
-use super::fields::Fields;
-use super::written::{Range, read_date, read_open};
+use crate::center::Hours;
+use crate::center::entries::string;
+use crate::center::fields::Fields;
+use crate::center::written::{Range, read_date, read_open};
 use crate::limits;
 use crate::words::Time;
 use crate::words::typed::fold;
@@ -93,7 +93,7 @@ fn number(weekday: Weekday) -> u8 {
 }
 
 /// Reads `[hours.NAME]`.
-pub(super) fn hours(fields: &mut Fields<'_, '_, '_>) -> Hours {
+pub(in crate::center) fn hours(fields: &mut Fields<'_, '_, '_>) -> Hours {
     let mut open = Vec::new();
     for (written, place) in fields.list("open") {
         match read_open(&written) {
@@ -106,7 +106,7 @@ pub(super) fn hours(fields: &mut Fields<'_, '_, '_>) -> Hours {
                 open.extend(ranges.into_iter().flat_map(Range::open));
             }
             Err(why) => {
-                let wants = "wants ranges such as \"mon-fri 09:00-17:30\"";
+                let wants = "expected ranges such as \"mon-fri 09:00-17:30\"";
                 fields.refuse(&place, format!("\"{written}\" {why}; {wants}"));
             }
         }
@@ -119,7 +119,7 @@ pub(super) fn hours(fields: &mut Fields<'_, '_, '_>) -> Hours {
 fn zone(fields: &mut Fields<'_, '_, '_>) -> String {
     let Some((written, place)) = fields.needed("zone", limits::TITLE_MAX) else { return String::new() };
     let Some(zone) = read_zone(&written) else {
-        let wants = "wants an IANA time zone such as \"Europe/Berlin\" or \"UTC\"";
+        let wants = "must be an IANA time zone such as \"Europe/Berlin\" or \"UTC\"";
         fields.refuse(&place, format!("{wants}, not \"{written}\""));
         return written;
     };

@@ -1,0 +1,109 @@
+#!/usr/bin/env python3
+"""Measures how validation grows with the size of a configuration, and startup with the number of versions.
+
+Usage: benches/configuration.py [PATH_OF_HOLDFAST]
+
+Prints the minimum CPU time of several runs, and exits with 1 if ten times the agents take more than 15 times as
+long to check, or if 100 versions take more than twice as long to start as one.
+"""
+
+import hashlib
+import resource
+import subprocess
+import sys
+import tempfile
+import time
+import urllib.request
+from json import loads
+from pathlib import Path
+
+BINARY = str(Path(sys.argv[1] if len(sys.argv) > 1 else "target/release/holdfast").resolve())
+RUNS = 3
+KEY = "hk_" + "0" * 64
+HASH = "$argon2id$v=19$m=19456,t=2,p=1$" + "A" * 22 + "$" + "A" * 43
+
+
+def center(agents, nick='"Agent"', queue="q"):
+    """One queue for every ten agents."""
+    digest = hashlib.sha256(KEY.encode()).hexdigest()
+    tables = [f'[unit.u]\ntitle = "U"\n[key.admin]\nkey_sha256 = "{digest}"\nroles = ["admin"]\nunits = ["u"]\n']
+    tables += [f'[queue.q{n}]\nunit = "u"\n' for n in range(agents // 10)]
+    tables += [
+        f'[agent."first.last{n}@example.com"]\nnick = {nick}\nunits = ["u"]\nroles = ["agent"]\n'
+        f'queues = ["{queue}{n // 10}"]\npassword_hash = "{HASH}"\n'
+        for n in range(agents)
+    ]
+    return "".join(tables)
+
+
+def cpu_ms(run):
+    """CPU time is less sensitive to other load than elapsed time."""
+
+    def used():
+        usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+        return usage.ru_utime + usage.ru_stime
+
+    times = []
+    for _ in range(RUNS):
+        before = used()
+        run()
+        times.append(1000 * (used() - before))
+    return min(times)
+
+
+def check_ms(folder, text, code):
+    (folder / "check.toml").write_text(text)
+
+    def check():
+        done = subprocess.run([BINARY, "config", "check", "check.toml"], cwd=folder, capture_output=True, check=False)
+        assert done.returncode == code, done
+
+    return cpu_ms(check)
+
+
+def serve(folder, work=lambda ops: None):
+    """Starts a node, calls `work` once it is ready, and stops it."""
+    addresses = folder / "data" / "addresses.json"
+    addresses.unlink(missing_ok=True)
+    ports = [word for name in ("public", "staff", "ops", "peer") for word in (f"--{name}", "127.0.0.1:0")]
+    command = [BINARY, "serve", "--data", "data", "--center", "center.toml", "--log-level", "error", *ports]
+    node = subprocess.Popen(command, cwd=folder)
+    try:
+        while not addresses.exists():
+            assert node.poll() is None, "the node exited"
+            time.sleep(0.005)
+        work(loads(addresses.read_text())["ops"])
+    finally:
+        node.terminate()
+        node.wait()
+
+
+def apply_versions(ops, text, last):
+    for base in range(1, last):
+        headers = {"authorization": f"Bearer {KEY}", "if-match": str(base)}
+        request = urllib.request.Request(f"{ops}/v1/config", text.encode(), headers, method="PUT")
+        urllib.request.urlopen(request).close()
+
+
+def report(what, small, large, limit):
+    print(f"{what}: {small:.0f} ms and {large:.0f} ms, ratio {large / small:.1f} (limit {limit})")
+    return large <= limit * small
+
+
+def main(folder):
+    passed = []
+    kinds = [("valid", {}, 0), ("a syntax error each", {"nick": "Agent"}, 2), ("an unknown queue each", {"queue": "x"}, 2)]
+    for name, options, code in kinds:
+        small, large = (check_ms(folder, center(agents, **options), code) for agents in (500, 5000))
+        passed.append(report(f"check of 500 and 5,000 agents, {name}", small, large, 15))
+    text = center(200)
+    (folder / "center.toml").write_text(text)
+    serve(folder)
+    one = cpu_ms(lambda: serve(folder))
+    serve(folder, lambda ops: apply_versions(ops, text, 100))
+    passed.append(report("start and stop with 1 and 100 versions of 200 agents", one, cpu_ms(lambda: serve(folder)), 2))
+    return all(passed)
+
+
+with tempfile.TemporaryDirectory() as directory:
+    sys.exit(0 if main(Path(directory)) else 1)

@@ -1,0 +1,61 @@
+//! The formats of credentials and URLs of external systems. The same checks apply to literal values and to the content
+//! of secret files, and no error contains the value.
+
+type Checked = Result<(), &'static str>;
+
+const fn require(valid: bool, expected: &'static str) -> Checked {
+    if valid { Ok(()) } else { Err(expected) }
+}
+
+pub(super) fn check_line(value: &str) -> Checked {
+    require(!value.trim().contains(char::is_control), "must be a single line, as the provider issued it")
+}
+
+pub(super) fn check_token(value: &str) -> Checked {
+    let valid = value.trim().bytes().all(|byte| byte.is_ascii_graphic());
+    require(valid, "must be ASCII without spaces, as the provider issued it")
+}
+
+pub(super) fn check_private_key(key: &str) -> Checked {
+    let expected =
+        "must be the `private_key` value of the service account's JSON file: a PEM key with line breaks";
+    require(key.contains("PRIVATE KEY-----\n"), expected)
+}
+
+pub(super) fn check_signing_secret(secret: &str) -> Checked {
+    let expected = "must be `whsec_` followed by 24 to 64 random bytes in Base64; generate one with: \
+                    echo whsec_$(openssl rand -base64 24)";
+    let key = secret.strip_prefix("whsec_").unwrap_or_default();
+    let digits = key.trim_end_matches('=');
+    let is_base64 = key.len().is_multiple_of(4)
+        && key.len() - digits.len() <= 2
+        && digits.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/".contains(&byte));
+    require(key.len() >= 32 && is_base64, expected)
+}
+
+pub(super) fn check_url(url: &str) -> Checked {
+    let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
+    let valid = rest.is_some_and(|rest| !rest.is_empty() && !rest.starts_with('/'))
+        && !url.contains(|c: char| c.is_whitespace() || c.is_control())
+        && !url.contains("{{");
+    require(valid, "must be an absolute URL, such as \"https://example.com/holdfast\"")
+}
+
+/// Whether a URL has the form `scheme://user:password@host`.
+pub(super) fn has_password(url: &str) -> bool {
+    url.split('/').nth(2).is_some_and(|authority| authority.contains('@'))
+}
+
+pub(super) fn check_smtp_url(url: &str) -> Checked {
+    let valid =
+        ["smtps://", "smtp://"].iter().any(|scheme| url.len() > scheme.len() && url.starts_with(scheme));
+    require(valid, "must be an SMTP URL, such as \"smtp://mail.example.com:587\"")?;
+    let valid = matches!(smtp_tls(url), None | Some("required" | "opportunistic" | "none"));
+    require(valid, "has an invalid query: `tls` must be required, opportunistic or none")
+}
+
+/// The `tls` parameter of an `smtp://` URL.
+pub(super) fn smtp_tls(url: &str) -> Option<&str> {
+    let (_, query) = url.strip_prefix("smtp://")?.split_once('?')?;
+    query.split('&').find_map(|pair| pair.strip_prefix("tls="))
+}

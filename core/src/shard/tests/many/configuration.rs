@@ -1,0 +1,107 @@
+//! A configuration in a cluster: the level at which it is stored, and secret files on nodes and edges.
+
+use std::time::Duration;
+
+use super::super::life::center;
+use super::fleet::{Fleet, Ship};
+use super::{play, store};
+use crate::shard::api::ApplyError;
+
+const SERVICE: &str = "[service.support]\n";
+
+fn with_service_key(line: &str) -> String {
+    center().replace(SERVICE, &format!("{SERVICE}{line}\n"))
+}
+
+/// The level of the new version. A node's view of the membership lags, so tests of levels apply through the node
+/// that joined last.
+async fn apply(ship: &Ship, text: String) -> Result<u32, ApplyError> {
+    ship.router.apply_center(ship.router.center().version, text).await?;
+    Ok(ship.router.center().level)
+}
+
+/// Adds a node, with its own directory that holds `key` if there is one.
+async fn join(fleet: &mut Fleet, name: &str, key: Option<&str>) -> (Ship, tempfile::TempDir) {
+    let directory = tempfile::tempdir().unwrap();
+    key.iter().for_each(|key| std::fs::write(directory.path().join("key"), key).unwrap());
+    fleet.secret_directory = Some(directory.path().to_owned());
+    let ship = fleet.join(name).await;
+    fleet.until(|shares| shares.contains_key(name)).await;
+    (ship, directory)
+}
+
+async fn until(is_so: impl Fn() -> bool) {
+    let mut ticks = tokio::time::interval(Duration::from_millis(5));
+    while !is_so() {
+        ticks.tick().await;
+    }
+}
+
+#[test]
+fn a_first_configuration_gets_the_highest_common_level() {
+    for oldest in 1..=3 {
+        play(async {
+            let mut fleet = Fleet::found(store()).await;
+            fleet.level = oldest;
+            let _old = join(&mut fleet, "old", None).await;
+            fleet.level = 3;
+            let new = join(&mut fleet, "new", None).await;
+            assert_eq!(apply(&new.0, center()).await, Ok(oldest));
+        });
+    }
+}
+
+#[test]
+fn level_3_is_used_only_when_required_and_when_no_older_node_is_a_member() {
+    play(async {
+        let mut fleet = Fleet::found(store()).await;
+        fleet.level = 2;
+        let old = join(&mut fleet, "old", None).await;
+        fleet.level = 3;
+        let (new, _directory) = join(&mut fleet, "new", Some("one")).await;
+        assert_eq!(apply(&new, center()).await, Ok(2));
+        let reference = with_service_key("identity_key = \"file:key\"");
+        let Err(ApplyError::Invalid(errors)) = apply(&new, reference.clone()).await else {
+            panic!("accepted")
+        };
+        assert!(
+            errors[0].contains("`service.support.identity_key`") && errors[0].contains(": old."),
+            "{errors:?}"
+        );
+
+        drop(old);
+        fleet.depose("old");
+        fleet.until(|shares| !shares.contains_key("old")).await;
+        let _upgraded = join(&mut fleet, "old", Some("one")).await;
+        let (new, _directory) = join(&mut fleet, "newest", Some("one")).await;
+        assert_eq!(
+            apply(&new, with_service_key("masks = [\"card\"]")).await,
+            Ok(2),
+            "a rollback stays possible"
+        );
+        assert_eq!(apply(&new, reference).await, Ok(3));
+        assert_eq!(apply(&new, center()).await, Ok(3), "a level is never lowered");
+    });
+}
+
+#[test]
+fn an_edge_follows_a_rotated_key_although_one_node_lacks_the_file() {
+    play(async {
+        let mut fleet = Fleet::found(store()).await;
+        let (a, directory) = join(&mut fleet, "a", Some("one")).await;
+        let (b, _empty) = join(&mut fleet, "b", None).await;
+        let edge = fleet.edge("dmz").await;
+        let text = with_service_key("identity_key = \"file:key\"");
+        assert!(matches!(apply(&b, text.clone()).await, Err(ApplyError::Invalid(_))));
+        apply(&a, text).await.unwrap();
+        let edge_key =
+            || Some(edge.router.center().services.get("support")?.identity_key.as_ref()?.to_string());
+        until(|| b.router.center().version == 1 && edge_key().as_deref() == Some("one")).await;
+        assert_eq!(b.router.center().services["support"].identity_key, None);
+
+        std::fs::write(directory.path().join("key"), "two\n").unwrap();
+        until(|| edge_key().as_deref() == Some("two")).await;
+        std::fs::remove_file(directory.path().join("key")).unwrap();
+        until(|| edge_key().is_none()).await;
+    });
+}

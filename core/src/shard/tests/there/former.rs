@@ -1,0 +1,67 @@
+//! A node starts with the newest configuration version only, and reads earlier ones when something needs them.
+
+use super::super::life::{Clock, Node, accepted, auditor, center, customer, live, session};
+use crate::session::input::Act;
+use crate::store::rows::embedded::tests::disk::Disk;
+
+/// Applies `text` twice, so that the version before the newest does not differ from it either.
+async fn apply(node: &Node, text: &str) {
+    for _ in 0..2 {
+        node.router.apply_center(node.router.center().version, text.to_owned()).await.unwrap();
+    }
+}
+
+#[test]
+fn a_session_of_a_removed_service_continues_after_a_restart_with_the_last_rules() {
+    let (disk, clock) = (Disk::new(), Clock::new());
+    live(async {
+        let node = Node::start(&disk, &clock).await.unwrap();
+        accepted(&node.create(session(1)).await);
+        apply(
+            &node,
+            &center().replace("[service.support]\n", "[service.support]\ndispositions = [\"sold\"]\n"),
+        )
+        .await;
+        apply(&node, &center().replace("[service.support]", "[service.other]")).await;
+    });
+    disk.kill();
+    live(async {
+        let node = Node::start(&disk, &clock).await.unwrap();
+        accepted(&node.say(&customer(), session(1), ("m", None, "still here")).await);
+        let dispose = |code: &str| Act::Disposition { code: code.into() };
+        node.serve("ann", session(1)).await;
+        assert!(node.ask(&auditor(), session(1), ("d1", None, dispose("other"))).await.is_err());
+        accepted(&node.ask(&auditor(), session(1), ("d2", None, dispose("sold"))).await);
+        assert!(node.create(session(2)).await.is_err(), "no new session starts in a removed service");
+    });
+}
+
+#[test]
+fn an_agent_who_was_removed_while_the_node_was_down_is_signed_out() {
+    use crate::shard::config::centers::Centers;
+    use crate::shard::config::levels::Levels;
+    use crate::shard::config::secrets::SecretDirectory;
+    use crate::shard::config::versions;
+    use crate::store::rows::embedded::{Options, open_at};
+
+    let (disk, clock) = (Disk::new(), Clock::new());
+    live(async {
+        let node = Node::start(&disk, &clock).await.unwrap();
+        accepted(&node.create(session(1)).await);
+        node.serve("ann", session(1)).await;
+    });
+    disk.kill();
+    live(async {
+        let options =
+            Options { reserve_bytes: 0, die: std::sync::Arc::new(|_| ()), ..Options::new("unused") };
+        let store = open_at(Box::new(disk.clone()), options).unwrap();
+        let (centers, levels) = (Centers::new(SecretDirectory::default()), Levels::single(clock.runtime()));
+        let text = center().replace("[agent.ann]", "[agent.anna]");
+        versions::apply(&*store, (&centers, &levels), (1, text)).await.unwrap();
+
+        let node = Node::on(store, &clock).await.unwrap();
+        let transferred =
+            tokio::time::timeout(std::time::Duration::from_secs(10), node.serve("ben", session(1)));
+        transferred.await.expect("the customer is offered to the next agent");
+    });
+}
