@@ -63,7 +63,9 @@ impl Traces {
 }
 
 fn exporter(endpoint: &str) -> Result<opentelemetry_otlp::SpanExporter, TraceError> {
-    let client = reqwest::blocking::Client::builder().build();
+    // An http:// collector needs no root certificates, so a system without them can still export.
+    let builder = reqwest::blocking::Client::builder;
+    let client = builder().build().or_else(|_| builder().tls_certs_only([]).build());
     let client = client.map_err(|error| TraceError(error.to_string()))?;
     opentelemetry_otlp::SpanExporter::builder()
         .with_http()

@@ -1,7 +1,10 @@
 //! What each kind of bot is sent, and what happens when it fails.
 
+use std::process::Stdio;
+
 use axum::response::{IntoResponse as _, Response};
 use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt as _, BufReader};
 
 use super::{
     Mock, SECRET, assert_logged_once, chat, message, plan, post_as_key, reply, result, service, upload,
@@ -162,4 +165,23 @@ async fn lex_signs_with_a_session_token_or_with_a_role_from_the_environment() {
         assert!(authorization.contains("x-amz-security-token"), "{authorization}");
         assert_eq!(request.header("x-amz-security-token"), format!("t-{key_id}"));
     }
+}
+
+#[tokio::test]
+async fn the_example_bot_of_the_guide_answers_the_opening_question() {
+    let guide = include_str!("../../../../docs/guides/bots.md");
+    let example = guide.split("```python\n").nth(1).unwrap().split("if __name__").next().unwrap();
+    let serve = "server = ThreadingHTTPServer(('127.0.0.1', 0), Bot)\n\
+                 print(server.server_port, flush=True)\nserver.serve_forever()";
+    let mut python = tokio::process::Command::new("python3");
+    python.args(["-c", &format!("{example}{serve}")]).env("BOT_SECRET", SECRET);
+    let mut python = python.stdout(Stdio::piped()).stderr(Stdio::null()).kill_on_drop(true).spawn().unwrap();
+    let port = BufReader::new(python.stdout.take().unwrap()).lines().next_line().await.unwrap().unwrap();
+
+    let tables = [bot("faq", &format!("http://127.0.0.1:{port}"), &format!("secret = \"{SECRET}\""))];
+    let node = plan(&tables).start().await;
+    let customer = chat(&node, "faq", "When are you open?").await;
+    message(&customer, "We are open").await;
+    customer.send("bye", "Thanks").await.good();
+    assert_eq!(result(&customer).await, "solved");
 }
