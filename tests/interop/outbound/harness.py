@@ -13,6 +13,7 @@ from pathlib import Path
 
 CENTER = """
 [unit.shop]
+title = "Shop"
 [queue.desk]
 unit = "shop"
 [service.help]
@@ -67,8 +68,9 @@ def node(tables, steps, **environment):
         for listener in ("--staff", "--ops", "--peer"):
             command += [listener, "127.0.0.1:0"]
         variables = os.environ | {"HOLDFAST_LOG__LEVEL": "warn"} | environment
-        with process(command, cwd=directory, env=variables, stdout=subprocess.DEVNULL):
-            until("the node", lambda: request(f"http://{public}/v1/services/help"))
+        with process(command, cwd=directory, env=variables, stdout=subprocess.DEVNULL) as child:
+            until("the node", lambda: child.poll() or request(f"http://{public}/v1/services/help"))
+            assert child.poll() is None, "the node did not start"
             yield f"http://{public}"
 
 
