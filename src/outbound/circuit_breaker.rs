@@ -28,8 +28,8 @@ impl CircuitBreaker {
         self.0.lock().failures = 0;
     }
 
-    /// Returns whether this failure opened the circuit. Requests that fail while it is open were sent earlier and
-    /// do not count.
+    /// Returns whether this failure opened the circuit. Requests that fail while it is open were sent earlier
+    /// and do not count.
     pub(super) fn record_failure(&self, now: Duration) -> bool {
         let mut state = self.0.lock();
         state.failures += u32::from(now >= state.open_until);

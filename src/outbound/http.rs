@@ -109,8 +109,8 @@ async fn read_body(response: &mut reqwest::Response) -> reqwest::Result<Option<V
     Ok(Some(body))
 }
 
-/// The service's error code. Error messages quote keys and prompts, so only an identifier that does not occur in
-/// the request is taken.
+/// The service's error code. Error messages quote keys and prompts, so only an identifier that does not occur
+/// in the request is taken.
 fn error_code(post: &Post, headers: &HeaderMap, body: &[u8]) -> Option<String> {
     let json: Value = serde_json::from_slice(body).unwrap_or_default();
     let amazon = headers.get("x-amzn-errortype").and_then(|value| value.to_str().ok()?.split(':').next());

@@ -49,8 +49,8 @@ impl Destination {
 }
 
 impl Context<'_> {
-    /// Runs `attempt` until it succeeds, fails permanently, or the deadline passes. An attempt gets the remaining
-    /// time, up to `attempt_max`.
+    /// Runs `attempt` until it succeeds, fails permanently, or the deadline passes. An attempt gets the
+    /// remaining time, up to `attempt_max`.
     pub(super) async fn retry<T, F>(
         &self,
         attempt_max: Duration,
@@ -95,8 +95,8 @@ impl Context<'_> {
     }
 }
 
-/// Waits as long as the destination asks, or else as long as the request has taken so far. Jitter adds up to half
-/// of that, but never uses up the time for the next attempt.
+/// Waits as long as the destination asks, or else as long as the request has taken so far. Jitter adds up to
+/// half of that, but never uses up the time for the next attempt.
 fn backoff(elapsed: Duration, retry_after: Option<Duration>, remaining: Duration, random: u128) -> Duration {
     let base = retry_after.unwrap_or(elapsed.min(BACKOFF_MAX)).max(BACKOFF_MIN).min(remaining);
     let jitter_max = base.min(remaining - base) / 2;

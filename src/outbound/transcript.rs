@@ -1,5 +1,5 @@
-//! Transcript entries as plain text, for readers that cannot show structure: email and language models. Adds no
-//! words, so the result is in the conversation's language.
+//! Transcript entries as plain text, for readers that cannot show structure: email and language models. Adds
+//! no words, so the result is in the conversation's language.
 
 use crate::session::content::{Item, Rich};
 use crate::session::outside::{EntryKind, TranscriptEntry};

@@ -1,5 +1,5 @@
-//! A session's requests to external systems. A request is self-contained and derived from the state, so the next
-//! owner sends the same one. Never sends anything.
+//! A session's requests to external systems. A request is self-contained and derived from the state, so the
+//! next owner sends the same one. Never sends anything.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -131,7 +131,8 @@ impl TranscriptEntry {
 }
 
 impl Turn {
-    /// The message to respond to. At the invitation, that is the customer's last message unless it has a reply.
+    /// The message to respond to. At the invitation, that is the customer's last message unless it has a
+    /// reply.
     #[must_use]
     pub fn message(&self) -> Option<&TranscriptEntry> {
         let is_automatic = |entry: &TranscriptEntry| matches!(entry.role, Role::Flow | Role::System);
@@ -168,8 +169,8 @@ impl Session {
         name.map(String::as_str).or_else(|| own.request.contains_key(MAIL).then_some("mail"))
     }
 
-    /// The request without its transcript, and the milliseconds until its deadline; `None` if the destination is no
-    /// longer configured.
+    /// The request without its transcript, and the milliseconds until its deadline; `None` if the destination
+    /// is no longer configured.
     #[must_use]
     pub fn outbound_request(
         &self,

@@ -50,7 +50,9 @@ impl Node {
                 .ok()
                 .context("no key: set HOLDFAST_KEY to an API key or admin token, or use --key-file")?,
         };
-        let client = reqwest::Client::builder().timeout(std::time::Duration::from_secs(30)).build()?;
+        let client = crate::outbound::http_client::build(|builder| {
+            builder.timeout(std::time::Duration::from_secs(30))
+        })?;
         let url = options.ops.trim_end_matches('/').to_owned();
         Ok(Self { client, url, key: SecretString::from(key.trim().to_owned()) })
     }

@@ -54,8 +54,8 @@ impl BotAdapter for Adapter<'_> {
     }
 }
 
-/// The credential sources that an S3 bucket has: `AWS_*` variables, a web identity, or a container or instance
-/// role. There is one provider per region, and it caches and renews its credentials.
+/// The credential sources that an S3 bucket has: `AWS_*` variables, a web identity, or a container or
+/// instance role. There is one provider per region, and it caches and renews its credentials.
 #[derive(Default)]
 pub(in crate::outbound) struct EnvironmentCredentials(Mutex<HashMap<String, AwsCredentialProvider>>);
 

@@ -52,7 +52,8 @@ fn default_key_header(url: &Url) -> &'static str {
     if url.query_pairs().any(|(name, _)| name == "api-version") { "api-key" } else { "authorization" }
 }
 
-/// Hands over if the customer asks for an agent or the model has used up its turns, and ignores staff messages.
+/// Hands over if the customer asks for an agent or the model has used up its turns, and ignores staff
+/// messages.
 pub(super) fn answer_without_model(llm: &Llm, turn: &Turn, message: &TranscriptEntry) -> Option<Answer> {
     if message.role != Role::Customer {
         return Some(Answer::Turn(Vec::new(), None));
@@ -71,8 +72,8 @@ fn padded_words(text: &str) -> String {
     format!(" {} ", words.join(" "))
 }
 
-/// Many chat templates require that roles alternate, starting and ending with the user. So neighbors of one role
-/// are merged, and a greeting moves into the system message.
+/// Many chat templates require that roles alternate, starting and ending with the user. So neighbors of one
+/// role are merged, and a greeting moves into the system message.
 fn messages(llm: &Llm, turn: &Turn) -> Vec<Value> {
     let mut history = recent_history(turn, llm.context_chars as usize);
     history.dedup_by(|(role, text), (earlier_role, earlier)| {

@@ -81,7 +81,8 @@ fn utterance(message: &TranscriptEntry, max_chars: usize) -> String {
     pressed.unwrap_or_else(|| transcript::plain_text(message)).chars().take(max_chars).collect()
 }
 
-/// The files and URLs that customers shared since their previous message, for bots that receive no transcript.
+/// The files and URLs that customers shared since their previous message, for bots that receive no
+/// transcript.
 fn attachments(turn: &Turn, message: &TranscriptEntry) -> Option<Value> {
     let of_customers = turn.transcript.iter().rev().filter(|entry| entry.role == Role::Customer);
     let recent = of_customers.filter(|entry| entry.seq != message.seq);

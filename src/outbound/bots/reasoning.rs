@@ -13,8 +13,8 @@ const DELIMITERS: [(&str, &str); 9] = [
     ("<|channel|>analysis", "<|channel|>final<|message|>"),
 ];
 
-/// The text outside all reasoning blocks. A chat template may supply the opening delimiter, and a token limit may
-/// cut off the closing one, so either alone is enough.
+/// The text outside all reasoning blocks. A chat template may supply the opening delimiter, and a token limit
+/// may cut off the closing one, so either alone is enough.
 pub(super) fn strip(text: &str) -> String {
     DELIMITERS.iter().fold(text.to_owned(), |text, (open, close)| strip_blocks(&text, open, close))
 }

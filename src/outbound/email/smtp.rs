@@ -1,5 +1,5 @@
-//! One SMTP exchange on a connection of its own. The retry loop bounds its duration, and cancelling it closes the
-//! connection.
+//! One SMTP exchange on a connection of its own. The retry loop bounds its duration, and cancelling it closes
+//! the connection.
 
 use std::error::Error as _;
 use std::time::Duration;

@@ -12,7 +12,8 @@ pub const READERS: [(&str, Reader); 1] = [("bot-responses", |bytes| {
     let _ = webhook::parse(bytes).is_ok();
     let ends = BTreeMap::from([("Goodbye".to_owned(), "solved".to_owned())]);
     // As the model's text, the input reaches the reasoning filter without having to be JSON.
-    let completion = serde_json::json!({ "choices": [{ "message": { "content": String::from_utf8_lossy(bytes) } }] });
+    let completion =
+        serde_json::json!({ "choices": [{ "message": { "content": String::from_utf8_lossy(bytes) } }] });
     let outcomes: [Result<Answer, Failure>; 5] = [
         llm::parse(bytes),
         llm::parse(completion.to_string().as_bytes()),

@@ -1,5 +1,6 @@
 //! The readers, by name. Each takes any bytes, never panics, and holds that what it has read is written and read the same again.
 
+mod bots;
 mod edge;
 mod gms;
 mod peers;
@@ -11,7 +12,7 @@ pub type Reader = fn(&[u8]);
 
 /// All of them.
 pub fn all() -> impl Iterator<Item = (&'static str, Reader)> {
-    let ours = store::READERS.iter().chain(&peers::READERS).chain(&edge::READERS);
+    let ours = store::READERS.iter().chain(&peers::READERS).chain(&edge::READERS).chain(&bots::READERS);
     ours.chain(&gms::READERS).chain(&templates::READERS).chain(&holdfast_cluster::fuzzed::READERS).copied()
 }
 

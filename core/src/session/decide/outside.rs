@@ -1,5 +1,5 @@
-//! What systems outside have answered. An answer to anything but the open step, or to the bot's present turn, changes nothing: it was given
-//! before, or came too late. All that follows from one is in one decision.
+//! What systems outside have answered. An answer to anything but the open step, or to the bot's present turn,
+//! changes nothing: it was given before, or came too late. All that follows from one is in one decision.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,8 @@ use crate::words::{Audience, PartyId, Seq, Time};
 const FAILED: &str = "failed";
 
 impl Session {
-    /// When the bot must have answered: at once if the configuration has lost it, or it has left too much open.
+    /// When the bot must have answered: at once if the configuration has lost it, or it has left too much
+    /// open.
     pub(super) fn bot_due(&self, rules: &Rules<'_>) -> Option<Time> {
         let bot = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?.bot.as_ref()?;
         let known = rules.center.bots.get(&bot.name).filter(|_| bot.turns.len() <= BOT_TURNS);
@@ -44,8 +45,8 @@ impl Session {
         done.map_or(Ok(()), |done| check::name("done", done, limits::NICK_CHARS))
     }
 
-    /// Why the clock is about to fail the bot, unless the failure of the request itself reports that. `deferred`
-    /// is the turn that the bot accepted with status 202.
+    /// Why the clock is about to fail the bot, unless the failure of the request itself reports that.
+    /// `deferred` is the turn that the bot accepted with status 202.
     pub(crate) fn bot_overdue(
         &self,
         deferred: Option<Asked>,
@@ -107,7 +108,8 @@ impl Case<'_> {
             return Ok(());
         }
         let checked = self.state.check_turn(acts, done);
-        // A refusal of what came as the answer to our request would reach nobody, and the customer would wait for nothing.
+        // A refusal of what came as the answer to our request would reach nobody, and the customer would wait
+        // for nothing.
         if done == Some(FAILED) || (checked.is_err() && caller.by == By::System) {
             self.bot_fails();
             return Ok(());
@@ -136,7 +138,8 @@ impl Case<'_> {
         self.end_bot(FAILED);
     }
 
-    /// The bot's part is over, and with it its step. Who waits in line stays there without it, unless the step names the result.
+    /// The bot's part is over, and with it its step. Who waits in line stays there without it, unless the
+    /// step names the result.
     fn end_bot(&mut self, result: &str) {
         let step = self.state.own_step(self.rules);
         if step.is_some_and(|step| matches!(step.verb, Verb::Queue(_)) && !step.on.contains_key(result)) {

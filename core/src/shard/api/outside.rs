@@ -1,5 +1,5 @@
-//! The port to external systems. An implementation retries a request with the same id and content until it gets a
-//! response or the deadline passes, and logs a failure. It never decides what follows.
+//! The port to external systems. An implementation retries a request with the same id and content until it
+//! gets a response or the deadline passes, and logs a failure. It never decides what follows.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,13 +9,13 @@ use crate::session::outside::OutboundRequest;
 use crate::store::rows::Pending;
 use crate::words::SessionId;
 
-/// The way out.
+/// Sends requests to external systems.
 pub trait Outside: Send + Sync + 'static {
-    /// Asks for something, and answers when that is decided.
+    /// Sends a request and returns its outcome.
     fn ask(&self, request: Request) -> Pending<Answer>;
 }
 
-/// Nobody is there: what is asked is refused.
+/// Rejects every request.
 #[derive(Clone, Copy, Debug)]
 pub struct NobodyOutside;
 
@@ -25,10 +25,10 @@ impl Outside for NobodyOutside {
     }
 }
 
-/// Something that is asked.
+/// A request with its id and deadline.
 #[derive(Clone, Debug)]
 pub struct Request {
-    /// The same in every repeat, whoever asks.
+    /// The same in every retry, on every node.
     pub id: String,
     /// The conversation.
     pub session: SessionId,
@@ -40,17 +40,17 @@ pub struct Request {
     pub what: OutboundRequest,
 }
 
-/// What came of it.
+/// The outcome of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
     /// Done, with userdata to keep.
     Done(BTreeMap<String, String>),
     /// What a bot does in its turn, and with which result its part is over.
     Turn(Vec<BotAct>, Option<String>),
-    /// The answer comes by another way.
+    /// The bot will respond through the API.
     Later,
-    /// It will not be done.
+    /// It failed permanently.
     Refused,
-    /// Nobody knows: there was no answer in time.
+    /// No success before the deadline; the outcome is unknown.
     Timeout,
 }

@@ -1,5 +1,5 @@
-//! Sends a session's outbound request once the event that caused it is published; the next owner sends it again
-//! under the same id. The response is an ordinary input. Retries belong to the port.
+//! Sends a session's outbound request once the event that caused it is published; the next owner sends it
+//! again under the same id. The response is an ordinary input. Retries belong to the port.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -145,7 +145,8 @@ impl TranscriptBuilder {
         let past = session.past.iter().map(|past| (past.id, (past.role, String::new())));
         let present = session.parties().map(|(party, _)| (party.id, (party.role, party.nick.clone())));
         let authors: BTreeMap<_, _> = past.chain(present).collect();
-        // An email is for the customer whose chat this is, who must not get an invited guest's direct messages.
+        // An email is for the customer whose chat this is, who must not get an invited guest's direct
+        // messages.
         let customer = authors.iter().find(|(_, (role, _))| *role == Role::Customer).map(|(id, _)| *id);
         Self { authors, reader: customer.filter(|_| matches!(request, OutboundRequest::Email(_))) }
     }
