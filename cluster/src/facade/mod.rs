@@ -53,7 +53,7 @@ pub enum BootstrapError {
     #[error(transparent)]
     Open(#[from] OpenError),
     /// The directory holds a log of a cluster that is founded already.
-    #[error("this node belongs to a cluster already")]
+    #[error("this node already belongs to a cluster")]
     Member,
     /// The first command.
     #[error(transparent)]

@@ -26,7 +26,7 @@ pub(super) async fn start(settings: &Settings, runtime: &Arc<dyn Runtime>) -> an
     let pace = shard::Options { shards: limits::SHARDS, fence_checks: CheckPace::default() };
     let secrets = settings.secrets.directory.clone();
     let shards = shard::start_reaching(runtime.clone(), rows.clone(), pace, outside, secrets);
-    let shards = shards.await.context("the shards do not start")?;
+    let shards = shards.await.context("cannot start the shards")?;
     let (runtime, router) = (runtime.clone(), shards.router.clone());
     let stop = Box::new(move |deadline| -> Pending<()> { Box::pin(shards.stop(deadline)) });
     Ok(Running {
@@ -58,13 +58,13 @@ async fn beside<T: Send + 'static>(
         // Whoever asked may be gone by now.
         let _ = done.send(work());
     }));
-    result.await.context("the work was given up")
+    result.await.context("the operation was canceled")
 }
 
 fn close(runtime: Arc<dyn Runtime>, store: Arc<Embedded>) -> Pending<()> {
     Box::pin(async move {
         if let Err(error) = beside(&runtime, move || store.close()).await {
-            tracing::error!(error = %error, "the store was not closed in order; the next start repairs it");
+            tracing::error!(error = %error, "the store was not closed cleanly; the next start will recover it");
         }
     })
 }

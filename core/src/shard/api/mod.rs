@@ -52,10 +52,10 @@ pub enum RequestError {
     #[error(transparent)]
     AgentRefused(#[from] crate::agent::AgentRefusal),
     /// No answer within the deadline: it may be stored now, later or never. Ask again under the same id.
-    #[error("outcome unknown; ask again under the same id")]
+    #[error("outcome unknown; retry with the same id")]
     Unknown,
     /// Not accepted, because a bound is reached.
-    #[error("too much is waiting; try again in {retry_ms} ms")]
+    #[error("overloaded; retry in {retry_ms} ms")]
     Busy {
         /// When to try again.
         retry_ms: u64,
@@ -64,7 +64,7 @@ pub enum RequestError {
     #[error("the store is full")]
     Full,
     /// Too far behind to attach; page first.
-    #[error("page up to the present first")]
+    #[error("the reader is behind; page through the earlier events first")]
     Behind,
     /// The session's machine failed; its published events can still be read.
     #[error("this session is quarantined")]
@@ -459,7 +459,7 @@ pub enum ApplyError {
     #[error("{}", .0.join("\n"))]
     Invalid(Vec<String>),
     /// Somebody applied another version in between.
-    #[error("version {current} is in force now: fetch it, compare, and apply again")]
+    #[error("version {current} is now active: fetch it, compare, and apply again")]
     Conflict {
         /// The version in force.
         current: u64,

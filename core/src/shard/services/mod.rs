@@ -59,7 +59,10 @@ impl NodeServices {
     pub fn records(&self, who: Who, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
         let (rows, now) = (self.rows.clone(), self.runtime.now());
         if query.cursor.as_deref().is_some_and(|cursor| !records::is_cursor(cursor)) {
-            let refusal = Refusal::Malformed { field: "cursor", wants: "is none that a page ended with" };
+            let refusal = Refusal::Malformed {
+                field: "cursor",
+                wants: "is invalid: use the value returned with the previous page",
+            };
             return Box::pin(std::future::ready(Err(refusal.into())));
         }
         Box::pin(

@@ -155,14 +155,14 @@ async fn keep_center(services: NodeServices) {
     loop {
         services.runtime.sleep(Duration::from_millis(limits::CENTER_EVERY)).await;
         if let Err(error) = versions::load(&*services.rows, &services.centers).await {
-            tracing::debug!(%error, "the configuration could not be read; what is known stays in force");
+            tracing::debug!(%error, "could not read the configuration; keeping the active version");
         }
         services.access.note_people(services.centers.people_seen());
         if let Err(error) = revocations::load(&*services.rows, &services.access).await {
             tracing::debug!(%error, "cannot read revocations; the known ones stay active");
         }
         if let Err(error) = responses::load(&*services.rows, &services.centers).await {
-            tracing::debug!(%error, "the standard responses could not be read; what is known stays in force");
+            tracing::debug!(%error, "could not read the standard responses; keeping the active version");
         }
     }
 }

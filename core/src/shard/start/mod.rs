@@ -124,14 +124,14 @@ pub async fn start_reaching(
         while let Some(ended) = ends.recv().await {
             match ended.how {
                 Some(End::Stopped) => {}
-                Some(End::UsedUp) => node.give_up("the list counter of a shard is used up"),
-                Some(End::Deposed) => node.give_up("it is deposed"),
-                None => node.give_up("the worker of a shard failed"),
+                Some(End::UsedUp) => node.give_up("a shard's list counter is exhausted"),
+                Some(End::Deposed) => node.give_up("the node was evicted"),
+                None => node.give_up("a shard worker failed"),
             }
         }
     }));
     runtime.spawn(Box::pin(keep_overview(services.clone(), None)));
-    tracing::info!(generation = cluster.generation, shards, "the shards start");
+    tracing::info!(generation = cluster.generation, shards, "starting shards");
     let router = Arc::new(SingleNodeRouter::new(services));
     Ok(Shards { router, count: shards, generation: cluster.generation, workers })
 }

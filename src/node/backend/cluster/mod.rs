@@ -95,15 +95,15 @@ struct Wires {
 pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     let settings = ground.settings;
     let Peering { socket, tls } = ground.peer;
-    let socket = socket.context("a node has a peer port")?;
-    let here = socket.local_addr().context("the peer port")?;
+    let socket = socket.context("the node has no peer port")?;
+    let here = socket.local_addr().context("cannot read the address of the peer port")?;
     let address = settings.cluster.advertise.clone().unwrap_or_else(|| here.to_string());
     let (life, runtime, rows) = (ground.life, ground.runtime, ground.rows.clone());
     let within = ground.join_within;
     let founding = Founding { settings, address: &address, life, runtime, rows, within };
     let stored = founding.stored().await?;
     let secret = stored.row.secret;
-    let apart = Apart::start(&**ground.runtime).context("the thread of the agreement")?;
+    let apart = Apart::start(&**ground.runtime).context("cannot start the Raft thread")?;
     let wires = wires((settings, apart), &secret, tls.as_deref())?;
     wires.port.serve(socket);
     let directory: PathBuf = settings.store.directory.join("raft");
@@ -179,7 +179,8 @@ fn wires(
     };
     let counters = Arc::<LinkCounters>::default();
     let dialer = Dialer::new(identity.clone(), tls.map(Mutual::outward), counters.clone());
-    let detector = Arc::new(Detector::start(dialer.clone()).context("the failure detector's thread")?);
+    let detector =
+        Arc::new(Detector::start(dialer.clone()).context("cannot start the failure detector thread")?);
     let (served, served_edges) = (Arc::<Served>::default(), Arc::<Served>::default());
     let pipes = Arc::new(Pipes::new(apart));
     let observed = Arc::<watching::Observed>::default();

@@ -195,10 +195,10 @@ impl EdgeView {
                 let _ = company.wait_for(|company| *company).await;
                 continue;
             }
-            tracing::warn!("no node is heard: clients are sent elsewhere");
+            tracing::warn!("no heartbeat from any node; turning clients away");
             self.isolated.send_replace(true);
             let _ = company.wait_for(|company| *company).await;
-            tracing::info!("a node is heard again: clients may stay");
+            tracing::info!("node heartbeats resumed; accepting clients");
             self.isolated.send_replace(false);
         }
     }

@@ -138,7 +138,7 @@ impl Worker {
             Ok(Opened::Journal(id, read, held)) => self.adopt((id, listed), &read, held, waiting),
             Ok(Opened::Record(id, proof, remove)) => self.closed(id, proof, remove, waiting),
             Err(error) => {
-                tracing::warn!(shard = self.shard, error = %error, "a journal could not be read; trying again");
+                tracing::warn!(shard = self.shard, error = %error, "could not read a journal; retrying");
                 self.slots.insert(key.clone(), JournalState::Loading(waiting));
                 let (rows, turns) = (self.shared.rows.clone(), self.shared.recovery.clone());
                 self.opening += 1;
@@ -187,7 +187,10 @@ impl Worker {
         let key = key_of(&id);
         let mut journal = match adopt(read, self.epoch) {
             Verdict::Deposed => {
-                tracing::error!(shard = self.shard, "a later owner has written here: this node is deposed");
+                tracing::error!(
+                    shard = self.shard,
+                    "a newer owner wrote to this journal: this node was evicted"
+                );
                 self.deposed = true;
                 return;
             }
@@ -196,7 +199,7 @@ impl Worker {
             }
             Verdict::Damaged { last, promised } => {
                 tracing::error!(journal = %name(&id), last = last.0, promised = promised.0,
-                    "the store has forgotten published events: the session is quarantined");
+                    "published events are missing from the store; quarantining the session");
                 let mut journal =
                     OpenJournal::new(id, Window::open(last, last, true), (self.now(), self.set));
                 journal.gauge.quarantine();
@@ -250,7 +253,7 @@ impl Worker {
         match outcome {
             Ok(Ok(())) => {}
             Ok(Err(error)) => self.quarantine(&mut journal, &error),
-            Err(_) => self.quarantine(&mut journal, &"the machine panicked on replay"),
+            Err(_) => self.quarantine(&mut journal, &"the state machine panicked on replay"),
         }
         journal.projection = Projection::adopted(&journal, &adopted, self.epoch);
         journal.chain = adopted.chain.clone();
