@@ -20,7 +20,7 @@ use crate::words::SessionId;
 
 type Shares = State<Arc<ApiState>>;
 
-/// Which files may be sent here, and what was sent already
+/// Get file limits and usage
 #[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files", params(("session" = String, Path)),
     security(("bearer" = [])), responses((status = 200, body = FileLimits)))]
 pub async fn limits(State(shared): Shares, caller: Customer) -> Result<Json<FileLimits>, Problem> {
@@ -29,15 +29,15 @@ pub async fn limits(State(shared): Shares, caller: Customer) -> Result<Json<File
 
 /// Send a file
 ///
-/// The body is the file, byte for byte. Answered when the file is stored and the notice that names it is published; nobody sees it before. Repeat
-/// an unanswered one under the same id: it adds nothing.
+/// The body is the raw file. The response is sent once the file is stored and its notice is published; it is
+/// not visible before that. Retrying with the same ID is safe.
 #[utoipa::path(post, path = "/v1/sessions/{session}/files", tag = "files", security(("bearer" = [])),
     params(("session" = String, Path), ("name" = String, Query), ("id" = Option<String>, Query),
         ("after" = Option<u64>, Query), ("to" = Option<u32>, Query), ("audience" = Option<String>, Query)),
     request_body(content = Vec<u8>, content_type = "application/octet-stream"),
     responses((status = 200, body = Written), (status = 413, description = "file_too_large, too_many_files, files_full"),
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
-        (status = 503, description = "unknown: repeat it")))]
+        (status = 503, description = "unknown: retry the request")))]
 pub async fn upload(
     State(shared): Shares,
     caller: Customer,
@@ -49,16 +49,16 @@ pub async fn upload(
     take(&shared, (caller.who(), caller.session), (&key, &params, &headers), body).await
 }
 
-/// A link to a file, good for five minutes
+/// Get a file link, valid for five minutes
 #[utoipa::path(get, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
-    params(("session" = String, Path), ("seq" = u64, Path, description = "the event that shared it")),
+    params(("session" = String, Path), ("seq" = u64, Path, description = "Seq of the event that shared the file")),
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
 pub async fn link(State(shared): Shares, caller: Customer, Event(seq): Event) -> Result<Json<Link>, Problem> {
     files::link(&shared, caller.who(), caller.session, seq).await.map(Json)
 }
 
-/// Delete a file that one has sent
+/// Delete one of the caller's files
 #[utoipa::path(delete, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
     params(("session" = String, Path), ("seq" = u64, Path)),
     responses((status = 204), (status = 403, description = "not_allowed"), (status = 404, description = "no_file")))]
@@ -73,9 +73,10 @@ pub async fn remove(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// The bytes of a file, by its link
+/// Download a file by its link
 ///
-/// Ranges are served. Pictures of four safe types are shown in place unless `download` is given; everything else is saved.
+/// Supports range requests. PNG, JPEG, GIF and WebP images are displayed inline unless `download` is set;
+/// other files are downloaded.
 #[utoipa::path(get, path = "/v1/files/{link}", tag = "files",
     params(("link" = String, Path), ("download" = Option<String>, Query), ("Range" = Option<String>, Header)),
     responses((status = 200, content_type = "application/octet-stream", body = Vec<u8>), (status = 206), (status = 416),

@@ -20,41 +20,41 @@ use crate::edge::wire::time::Moment;
 /// A service as customers see it.
 #[derive(Serialize, ToSchema)]
 pub struct ServiceShown<'a> {
-    /// Its name, as `POST /v1/sessions` takes it.
+    /// The service name, as used in `POST /v1/sessions`.
     service: &'a str,
-    /// Shown to people.
+    /// Display title.
     title: &'a str,
-    /// What to ask before the conversation.
+    /// Fields of the pre-chat form.
     fields: Vec<FieldShown<'a>>,
     /// Whether it is within the opening hours.
     open: bool,
     /// When it opens next, while it is closed.
     #[schema(value_type = Option<String>)]
     opens_at: Option<Moment>,
-    /// What the service says first.
+    /// The greeting message.
     greeting: Option<String>,
-    /// Whether only customers with a signed identity may come.
+    /// Whether a signed identity is required.
     identity: bool,
 }
 
 /// One field of the form.
 #[derive(Serialize, ToSchema)]
 pub struct FieldShown<'a> {
-    /// `name`, `email` and `phone` belong into `contact`, others into `data` as `customer.NAME`.
+    /// Send `name`, `email` and `phone` in `contact`, and others in `data` as `customer.NAME`.
     name: &'a str,
-    /// What people read.
+    /// The displayed title.
     label: &'a str,
     /// `text`, `email`, `phone`, `choice` or `long`.
     kind: &'static str,
-    /// Whether it must be filled in.
+    /// Whether the field is required.
     required: bool,
-    /// What can be chosen, for `choice`.
+    /// Options of a `choice` field.
     choices: &'a [String],
 }
 
-/// What a page shows of a service
+/// Get a service's form, greeting and opening status
 ///
-/// Labels come in the first of `language` (such as `de-AT`) or `Accept-Language` that there are texts for.
+/// Labels use the first available language from `language` (such as `de-AT`) or `Accept-Language`.
 #[utoipa::path(get, path = "/v1/services/{service}", tag = "sessions",
     params(("service" = String, Path), ("language" = Option<String>, Query)),
     responses((status = 200, body = ServiceShown), (status = 404, description = "no_service")))]

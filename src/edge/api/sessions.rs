@@ -25,12 +25,12 @@ use crate::shard::api::{Receipt, RequestError, Who};
 use crate::words::typed::{line, lines};
 use crate::words::{Audience, MessageId, PartyId, Role, Seq, SessionId};
 
-/// Create a session and enter it as its customer
+/// Create a session and join it as the customer
 ///
-/// With an `Idempotency-Key` a repeated create answers the first session, and a token again. Without one, creation is not
+/// With an `Idempotency-Key`, a retry returns the same session and a token. Without one, creation is not
 /// idempotent. Anonymous callers need a key of 22 to 128 characters made from at least 16 random bytes.
 #[utoipa::path(post, path = "/v1/sessions", tag = "sessions", request_body = bodies::Create,
-    params(("Idempotency-Key" = Option<String>, Header, description = "The creation key")),
+    params(("Idempotency-Key" = Option<String>, Header, description = "Idempotency key for session creation")),
     responses((status = 201, body = Entered), (status = 409, description = "creation_key_reused"),
         (status = 429, description = "too_many_sessions")))]
 pub async fn create(
@@ -137,8 +137,8 @@ fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt) -> Response
 
 /// Join a session as its customer, with an invitation
 ///
-/// An invitation is for one person: the first who uses it. With the same `Idempotency-Key` they come back to the same party; for everybody else
-/// it is used.
+/// An invitation can be used once. A retry with the same `Idempotency-Key` returns the same party; other
+/// requests are rejected.
 #[utoipa::path(post, path = "/v1/sessions/{session}/join", tag = "sessions", request_body = bodies::Join,
     params(("session" = String, Path), ("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = Entered), (status = 401, description = "token_bad, token_expired"),
@@ -199,7 +199,7 @@ async fn is_called(
     Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
 }
 
-/// How the session stands
+/// Get the session status
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions", params(("session" = String, Path)),
     security(("bearer" = [])),
     responses((status = 200, body = Object, description = "session, state, seq, service, parties, queue")))]
@@ -208,9 +208,9 @@ pub async fn show(State(shared): State<Arc<ApiState>>, caller: Customer) -> Resu
     Ok(Json(answer::summary(caller.session, &summary, false)).into_response())
 }
 
-/// A new token for the same party
+/// Renew the customer token
 ///
-/// Conversations may last for weeks; a token is renewed while the old one is still good.
+/// Conversations can last for weeks. Renew the token before it expires.
 #[utoipa::path(post, path = "/v1/sessions/{session}/token", tag = "sessions", params(("session" = String, Path)),
     security(("bearer" = [])), responses((status = 201, body = Entered)))]
 pub async fn renew(State(shared): State<Arc<ApiState>>, caller: Customer) -> Result<Response, Problem> {

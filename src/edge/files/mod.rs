@@ -22,24 +22,24 @@ use crate::session::RecordState;
 use crate::shard::api::{Summary, Who};
 use crate::words::{Role, SessionId};
 
-/// Which files may be sent in a conversation, and how many its customers have sent.
+/// File limits of a conversation, and its customers' usage so far.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct FileLimits {
-    /// Whether files can be sent here at all.
+    /// Whether uploads are enabled.
     pub allowed: bool,
-    /// How many a conversation's customers may send.
+    /// Maximum number of customer uploads.
     pub count: u32,
-    /// Bytes of the largest.
+    /// Maximum size of one file, in bytes.
     pub largest: u64,
-    /// Bytes of all that customers send.
+    /// Maximum total size of customer uploads, in bytes.
     pub together: u64,
-    /// Media types: whole ones, or `image/*`.
+    /// Allowed media types, exact or as a pattern such as `image/*`.
     pub types: Vec<String>,
-    /// Whether customers may only send files while an agent is there.
+    /// Whether customers can upload only while an agent is present.
     pub with_agent: bool,
-    /// How many they have sent, without those that were deleted.
+    /// Number of customer uploads so far, excluding deleted files.
     pub sent_count: u32,
-    /// Bytes of those.
+    /// Total size of those files, in bytes.
     pub sent_bytes: u64,
 }
 

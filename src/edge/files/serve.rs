@@ -29,23 +29,23 @@ use crate::shard::api::{RequestError, Who};
 use crate::words::file::FileId;
 use crate::words::{MessageId, Seq, SessionId};
 
-/// Where the bytes of a file are for a few minutes.
+/// A short-lived download link.
 #[derive(Clone, Debug, Serialize, ToSchema)]
 pub struct Link {
-    /// A path on this listener, of every node.
+    /// A path on this listener, valid on every node.
     pub url: String,
-    /// When it ends.
+    /// When the link expires.
     #[schema(value_type = String)]
     pub expires_at: Moment,
     /// The file's name.
     pub name: String,
-    /// Its media type, as its bytes say.
+    /// Media type, detected from the content.
     pub mime: String,
-    /// Its size.
+    /// Size in bytes.
     pub bytes: u64,
-    /// Whether a browser may show it in place.
+    /// Whether a browser may display it inline.
     pub shown: bool,
-    /// Whether a scanner has seen it.
+    /// Whether the file was scanned for viruses.
     pub scanned: bool,
 }
 

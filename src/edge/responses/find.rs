@@ -24,12 +24,12 @@ pub struct Found {
     /// Its category, such as `orders/refunds`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub category: Option<String>,
-    /// The text, filled in, in the customer's language.
+    /// The rendered text, in the customer's language.
     pub text: String,
-    /// What is shown beside the text.
+    /// Structured content shown with the text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub content: Option<ContentJson>,
-    /// The name of the file that goes with it: `POST /v1/sessions/{session}/response-files` sends it.
+    /// Name of the attached file, which `POST /v1/sessions/{session}/response-files` sends.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
 }

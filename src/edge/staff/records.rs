@@ -207,7 +207,7 @@ fn csv_whole(list: List, first: RecordPage, mark: &'static [u8], separator: u8) 
     (AS_CSV, Body::from_stream(mark.chain(pages))).into_response()
 }
 
-/// One record's head
+/// Get a record's summary
 #[utoipa::path(get, path = "/v1/records/{session}", tag = "records", security(("bearer" = [])),
     params(("session" = String, Path), ("through" = Option<String>, Query)),
     responses((status = 200, body = Object), (status = 404)))]
@@ -221,7 +221,7 @@ pub async fn show(
     Ok(Json(HeadJson::new(session, &head)).into_response())
 }
 
-/// One record's transcript, JSON or XML
+/// Get a record's transcript as JSON or XML
 #[utoipa::path(get, path = "/v1/records/{session}/transcript", tag = "records", security(("bearer" = [])),
     params(("session" = String, Path), ("format" = Option<String>, Query), ("through" = Option<String>, Query)),
     responses((status = 200, body = Object, description = "session, state, events")))]

@@ -30,7 +30,8 @@ use crate::words::typed::line;
 
 /// Create a session for a customer who joins later
 ///
-/// Answers an invitation unless `invite` is false. With an `Idempotency-Key` a repeated create answers the first session.
+/// Returns an invitation unless `invite` is false. With an `Idempotency-Key`, a retry returns the same
+/// session.
 #[utoipa::path(post, path = "/v1/sessions", tag = "sessions", security(("bearer" = [])),
     request_body = bodies::StaffCreate, params(("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = Invited)))]
@@ -100,7 +101,7 @@ pub async fn invite(
     }
 }
 
-/// Enter a session: to serve, to coach, or silently
+/// Join a session to handle, coach or monitor it
 #[utoipa::path(post, path = "/v1/sessions/{session}/join", tag = "sessions", security(("bearer" = [])),
     request_body = bodies::StaffJoin, params(("session" = String, Path)),
     responses((status = 200, body = Written), (status = 403, description = "not_allowed")))]
@@ -117,7 +118,7 @@ pub async fn join(
     ops::write(&shared, caller.who.clone(), session, (id, None), act).await
 }
 
-/// How a session stands
+/// Get a session's status
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions", security(("bearer" = [])),
     params(("session" = String, Path)),
     responses((status = 200, body = Object, description = "session, state, seq, service, parties, queue, head")))]

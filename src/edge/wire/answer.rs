@@ -15,23 +15,23 @@ use crate::session::{Head, Phase};
 use crate::shard::api::{EventPage, Receipt, Summary};
 use crate::words::{MessageId, Role, SessionId, Time};
 
-/// What a write came to.
+/// The acknowledgement of a write.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct Written<'a> {
-    /// The id, the caller's or one that was drawn.
+    /// The caller's ID, or a generated one.
     pub id: &'a str,
-    /// The session, on sockets that serve many.
+    /// The session, on sockets that carry several.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub session: Option<Shown<SessionId>>,
-    /// Position of its first event.
+    /// Seq of its first event.
     pub seq: u64,
     /// That event's time.
     #[schema(value_type = String)]
     pub at: Moment,
-    /// Whether it had been accepted before.
+    /// Whether this write is a duplicate of an accepted one.
     pub repeated: bool,
-    /// The party that a join made.
+    /// The party created by a join.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub party: Option<u32>,
     /// In how many places card numbers or other sensitive data were masked. Absent if there were none.
@@ -70,7 +70,7 @@ impl<T: std::fmt::Display> Serialize for Shown<T> {
     }
 }
 
-/// What a create or join came to.
+/// The result of creating or joining a session.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct Entered {
     /// The session's id.
@@ -79,12 +79,12 @@ pub struct Entered {
     pub party: u32,
     /// The customer's token for this session.
     pub token: String,
-    /// Position of the create's or join's first event.
+    /// Seq of the first event that the request produced.
     pub seq: u64,
     /// When the token expires.
     #[schema(value_type = String)]
     pub expires_at: Moment,
-    /// Whether the same create or join had been accepted before.
+    /// Whether this request is a duplicate of an accepted one.
     pub repeated: bool,
     /// In how many places card numbers or other sensitive data were masked. Absent if there were none.
     #[serde(skip_serializing_if = "is_zero")]
@@ -97,14 +97,14 @@ pub struct Entered {
 pub struct Invited {
     /// The session's id.
     pub session: String,
-    /// What the customer joins with.
+    /// The token that the customer joins with.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub invitation: Option<String>,
     /// When the invitation expires.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub expires_at: Option<Moment>,
-    /// Whether the same create had been accepted before.
+    /// Whether this request is a duplicate of an accepted one.
     pub repeated: bool,
     /// In how many places card numbers or other sensitive data were masked. Absent if there were none.
     #[serde(skip_serializing_if = "is_zero")]
@@ -201,7 +201,7 @@ pub struct HeadJson<'a> {
     pub session: String,
     /// `new`, `open`, `offline` or `closed`.
     pub state: &'static str,
-    /// The named entry point.
+    /// The service name.
     pub service: &'a str,
     /// The part of the company.
     pub unit: &'a str,
@@ -261,7 +261,7 @@ pub fn phase_after(before: Phase, events: &[Arc<Event>]) -> Phase {
     })
 }
 
-/// A sign-in's answer.
+/// The response to a sign-in.
 #[derive(Serialize, ToSchema)]
 pub struct SignedIn {
     /// The token.

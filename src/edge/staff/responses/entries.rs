@@ -32,7 +32,7 @@ pub struct ResponseEntries {
 pub struct ResponseEntry {
     name: String,
     wording: Wording,
-    /// Whether something is shown beside its text.
+    /// Whether it has structured content.
     has_content: bool,
     /// The name of the file that is sent with it.
     file: Option<String>,
