@@ -51,7 +51,8 @@ macro_rules! metrics {
 
 metrics! {
     REQUESTS = Counter "holdfast_requests_total" ["surface", "outcome"] "requests"
-        "Completed requests, by surface and outcome: ok, refused, unknown (retry with the same id), failed.";
+        "Completed requests, by surface and outcome: `ok`, `refused`, `unknown` (retry with the same id), \
+         `failed`.";
     REQUEST_SECONDS = Histogram "holdfast_request_seconds" ["surface"] "seconds"
         "Request latency, excluding long polls and streams.";
     SHED = Counter "holdfast_shed_total" ["reason"] "requests"
@@ -69,8 +70,8 @@ metrics! {
     SENDS_ACKNOWLEDGED = Counter "holdfast_sends_acknowledged_total" [] "changes"
         "Changes that were stored durably, published and acknowledged to their sender.";
     SEND_SECONDS = Histogram "holdfast_send_seconds" ["outcome"] "seconds"
-        "Send latency at the receiving process (HTTP or WebSocket), including forwarding to the owner, by \
-         outcome: ok, refused, unknown (also when the client disconnected first), failed.";
+        "Send latency, including forwarding to the owner, by outcome: `ok`, `refused`, `unknown` (also if \
+         the client disconnected first), `failed`.";
     SESSIONS_ACTIVE = Gauge "holdfast_sessions_active" [] "sessions"
         "Sessions loaded in memory.";
     SESSIONS_QUARANTINED = Gauge "holdfast_sessions_quarantined" [] "sessions"
@@ -101,8 +102,8 @@ metrics! {
     MAP_APPLIED = Gauge "holdfast_map_applied" [] "entries"
         "Index of the last Raft log entry applied to this node's ownership map.";
     PROPOSALS = Gauge "holdfast_proposals" ["outcome"] "proposals"
-        "Ownership map changes proposed by this node since it started, by outcome: answered, refused, \
-         unknown, unsent, busy.";
+        "Ownership map changes proposed by this node since it started, by outcome: `answered`, `refused`, \
+         `unknown`, `unsent`, `busy`.";
     NODES_UP = Gauge "holdfast_nodes_up" [] "nodes"
         "Nodes that are up in this node's ownership map.";
     BEAT_GAP = Gauge "holdfast_beat_gap_microseconds" [] "microseconds"
@@ -112,37 +113,36 @@ metrics! {
     SUSPECT_AFTER = Gauge "holdfast_suspect_after_milliseconds" [] "milliseconds"
         "Current heartbeat timeout, after which a peer is evicted.";
     LINKS = Gauge "holdfast_links" ["state"] "links"
-        "Links to other nodes, by state: connected, resetting, refused, unreachable, silent, turned_away.";
+        "Links to other nodes, by state: `connected`, `resetting`, `refused`, `unreachable`, `silent`, \
+         `turned_away`.";
     PEER_HELLOS = Gauge "holdfast_peer_hellos" ["outcome"] "handshakes"
-        "Peer handshakes since the start. Inbound: welcomed, secret, named, tls (three reasons for \
-         rejection), broken, crowded_out. Outbound: dialed, refused_there, failed_there.";
+        "Peer handshakes. Inbound: welcomed, broken, crowded_out, or rejected for secret, named or tls. \
+         Outbound: dialed, refused_there, failed_there.";
     EDGES = Gauge "holdfast_edges" [] "edges"
         "Edges (`serve --role edge`) connected to this node.";
     EDGE_DENIED = Counter "holdfast_edge_denied_total" ["what"] "requests"
-        "Edge requests denied by this node, by kind. act (a customer lacked permission) and service \
-         (unknown, or closed to anonymous clients) are normal. who, agent, note, queues, recovered and \
-         store suggest a compromised edge.";
+        "Edge requests denied by this node. act and service are normal; who, agent, note, queues, \
+         recovered and store suggest a compromised edge.";
     NODES_HEARD = Gauge "holdfast_edge_nodes_heard" [] "nodes"
         "Nodes from which this edge receives heartbeats. 0 on a node, and on an edge that is turning \
          clients away.";
     HANDED_OVER = Counter "holdfast_shards_handed_over_total" [] "shards"
         "Shards that this node handed over gracefully to another node.";
     TAKEOVER_SECONDS = Histogram "holdfast_takeover_seconds" ["phase"] "seconds"
-        "Failover time from failure detection to each phase: deposed (new owners assigned), fenced (fences \
-         stored), read (active lists read), acknowledged (first acknowledgement). handed_over: from a \
-         graceful release to the first acknowledgement.";
+        "Failover time until each phase: `deposed` (evicted), `fenced`, `read`, `acknowledged`; \
+         `handed_over` is a graceful handover. See docs/runbook/cluster.md.";
     SHARDS_OWNED = Gauge "holdfast_shards_owned" [] "shards"
         "Shards owned by this node.";
     LIVES_ENDED = Counter "holdfast_lives_ended_total" ["why"] "incarnations"
-        "Incarnations of this node that ended, by reason: cut (only this node lost the store), deposed \
-         (evicted), fenced, failed, stopped.";
+        "Incarnations of this node that ended, by reason: `cut` (only this node lost the store), `deposed` \
+         (evicted), `fenced`, `failed`, `stopped`.";
     QUEUE_WAITING = Gauge "holdfast_queue_waiting" ["queue"] "sessions"
         "Sessions waiting for an agent.";
     QUEUE_WAIT = Waits "holdfast_queue_wait_seconds" ["queue", "outcome"] "seconds"
         "Time in queue until an agent accepted (answered) or the chat ended without one (abandoned).";
     OUTSIDE_SECONDS = Histogram "holdfast_outside_seconds" ["to", "result"] "seconds"
-        "Duration of calls to external systems, including retries, by configured bot or webhook name (mail \
-         for email) and result: ok, refused, timeout.";
+        "Duration of calls to external systems, including retries, by bot or webhook name (`mail` for \
+         email) and result: `ok`, `refused`, `timeout`.";
     FLOW_STEPS = Counter "holdfast_flow_steps_total" ["flow", "step"] "steps"
         "Steps entered in custom flows.";
     TEMPLATE_FAILURES = Counter "holdfast_template_failures_total" ["source"] "failures"
@@ -196,9 +196,8 @@ metrics! {
     STORE_FULL = Gauge "holdfast_store_full" [] "0 or 1"
         "1 while new messages are rejected because free space is below the reserve.";
     CASSANDRA_REQUESTS = Counter "holdfast_cassandra_requests_total" ["kind", "outcome"] "requests"
-        "Cassandra requests by kind (write, read, look, claim, pulse) and outcome (ok, timeout, \
-         unavailable, overloaded, connection, failure, other). look is a fence check; pulse is a health \
-         probe.";
+        "Requests by kind (write, read, look = fence check, claim, pulse = probe) and outcome (ok, \
+         timeout, unavailable, overloaded, connection, failure, other).";
     CASSANDRA_SECONDS = Histogram "holdfast_cassandra_request_seconds" ["kind"] "seconds"
         "Latency of successful Cassandra requests.";
     CASSANDRA_IN_FLIGHT = Gauge "holdfast_cassandra_in_flight" ["kind"] "requests"
