@@ -15,7 +15,7 @@ use crate::words::saved;
 /// Reads files as one configuration and prints its warnings: the value and its text in one piece, or one line for
 /// each error.
 pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
-    let (center, text, warnings) = read_files(files)?;
+    let (center, text, warnings) = read_files(files, Origin::New)?;
     print_warnings(&warnings);
     if text.len() > limits::CENTER_BYTES {
         eprintln!(
@@ -29,7 +29,9 @@ pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
 
 /// The same without warnings, for a node: its stderr is its log, where they appear when the version is activated.
 pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
-    read_files(files).map(|(center, text, _)| (center, text))
+    // A file that an earlier release accepted must not keep an upgraded node from starting. It is used only
+    // if the store is empty, and applying it then checks the current rules.
+    read_files(files, Origin::Stored).map(|(center, text, _)| (center, text))
 }
 
 fn print_warnings(warnings: &[Problem]) {
@@ -38,7 +40,7 @@ fn print_warnings(warnings: &[Problem]) {
 
 type Read = Result<(Center, String, Vec<Problem>), Vec<String>>;
 
-fn read_files(files: &[PathBuf]) -> Read {
+fn read_files(files: &[PathBuf], origin: Origin) -> Read {
     let mut texts = Vec::new();
     let mut unread = Vec::new();
     for file in files {
@@ -52,7 +54,7 @@ fn read_files(files: &[PathBuf]) -> Read {
     if !unread.is_empty() {
         return Err(unread);
     }
-    let read = parse(&texts, Origin::New)?;
+    let read = parse(&texts, origin)?;
     if read.0 == Center::default() {
         let names: Vec<&str> = texts.iter().map(|(name, _)| name.as_str()).collect();
         return Err(vec![format!("{}: defines nothing: is the file empty?", names.join(", "))]);

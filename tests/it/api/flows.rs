@@ -51,3 +51,13 @@ async fn a_flow_template_that_fails_is_logged_and_counted() {
     until("the log line", || async { node.log().contains("flow.shop.broken").then_some(()) }).await;
     assert!(!node.log().contains("private"));
 }
+
+#[tokio::test]
+async fn a_node_restarts_with_an_initial_file_that_only_an_earlier_release_accepts() {
+    let mut node = start().await;
+    node.kill();
+    let earlier = FLOW.replace("Bye.", "{{ 'x' * 1500000 }}");
+    std::fs::write(node.scratch().join("center.toml"), center() + &earlier).expect("written");
+    node.start_again().await;
+    assert!(texts(&Customer::create(&node, "shop").await.events().await).contains(&"Bye.".to_owned()));
+}
