@@ -48,8 +48,8 @@ pub fn bayeux(bytes: &[u8]) {
             continue;
         };
         let Ok(messages) = protocol::messages(&envelope.text) else { continue };
-        let _ = (protocol::sender(&messages), protocol::begins(&messages));
-        for message in &messages {
+        let _ = (protocol::sender(&messages.list), protocol::begins(&messages.list));
+        for message in &messages.list {
             assert!(message.is_object(), "every message is an object");
             let _ = Form::of_data(&message["data"]).map(|form| (form.position(), form.kept_data()));
         }

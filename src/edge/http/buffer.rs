@@ -117,8 +117,7 @@ impl Buffer {
             let grown = needed.max(most.min(2 * capacity));
             let charge = grown.saturating_sub(capacity.max(UNMETERED_BYTES));
             if charge > 0 {
-                let permit = u32::try_from(charge).ok().and_then(|bytes| budget.try_acquire_many(bytes).ok());
-                self.permits.push(permit.ok_or_else(busy)?);
+                self.permits.push(acquire(budget, charge)?);
             }
             self.data.reserve_exact(grown - self.data.len());
         }
@@ -127,7 +126,17 @@ impl Buffer {
     }
 }
 
-fn busy() -> Problem {
-    meter::shed("bodies");
-    Problem::later(Code::Busy, REPEAT_AFTER)
+/// Counts memory that is derived from a body against the same budget, for as long as the permit is held.
+///
+/// # Errors
+/// The budget is exhausted.
+pub fn reserve(bytes: usize) -> Result<SemaphorePermit<'static>, Problem> {
+    acquire(&REQUESTS, bytes.saturating_sub(UNMETERED_BYTES))
+}
+
+fn acquire(budget: &'static Semaphore, bytes: usize) -> Result<SemaphorePermit<'static>, Problem> {
+    u32::try_from(bytes).ok().and_then(|bytes| budget.try_acquire_many(bytes).ok()).ok_or_else(|| {
+        meter::shed("bodies");
+        Problem::later(Code::Busy, REPEAT_AFTER)
+    })
 }

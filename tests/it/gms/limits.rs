@@ -164,3 +164,17 @@ async fn a_cometd_client_that_never_polls_cannot_queue_unlimited_data() {
     };
     until("the session to end", is_ended).await;
 }
+
+#[tokio::test]
+async fn parsed_messages_count_against_the_budget_while_they_wait() {
+    let silent = std::net::TcpListener::bind("127.0.0.1:0").expect("a port");
+    let upstream = format!("http://{}/old", silent.local_addr().expect("an address"));
+    let more = format!("\n[gms]\n[service.support.gms]\nupstream = \"{upstream}\"\n");
+    let node = Plan::new().center(&(center() + &more)).start().await;
+    let client = Client::begin(&node).await;
+    // 63 KB of text, and 7 MB once it is parsed.
+    let ext = vec![json!({"": 0}); 9_000];
+    let message = json!({"channel": "/service/chatV2/support", "clientId": client.id, "ext": ext});
+    let requests = (0..12).map(|_| Box::pin(ask("POST", &client.url).json(&message).send()));
+    assert_eq!(futures_util::future::select_all(requests).await.0.code(), "busy");
+}

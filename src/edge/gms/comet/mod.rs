@@ -20,10 +20,9 @@ use axum::extract::ws::WebSocketUpgrade;
 use axum::http::header;
 use axum::http::request::Parts;
 use axum::response::Response;
-use serde_json::Value;
 
 use self::clients::Client;
-use self::protocol::{Caller, Poll, Reply};
+use self::protocol::{Caller, Messages, Poll, Reply};
 use super::upstream;
 use crate::center::Center;
 use crate::edge::ApiState;
@@ -60,14 +59,14 @@ pub async fn answer(
     let envelope = envelope::open(&parts, &body)?;
     // Parsed messages are much larger than their text, so they are dropped before every long wait.
     let mut messages = protocol::messages(&envelope.text)?;
-    let begins = protocol::begins(&messages);
-    let is_foreign = !begins && protocol::sender(&messages).is_some_and(|id| !Clients::is_ours(id));
+    let begins = protocol::begins(&messages.list);
+    let is_foreign = !begins && protocol::sender(&messages.list).is_some_and(|id| !Clients::is_ours(id));
     // A session that the upstream server issued itself stays there, until it needs one of our chats.
-    if let Some(old) = old.filter(|_| is_foreign && !bridge::has_local_key(shared, &messages)) {
+    if let Some(old) = old.filter(|_| is_foreign && !bridge::has_local_key(shared, &messages.list)) {
         drop(messages);
         return upstream::forward(old, rest, &parts, body).await;
     }
-    if let Some(request) = relay::Request::of(shared, &messages, address) {
+    if let Some(request) = relay::Request::of(shared, &messages.list, address) {
         drop(messages);
         if let Some(answers) = request.send(shared).await {
             return Ok(envelope::seal(&answers, envelope.callback, None));
@@ -91,15 +90,16 @@ async fn upgrade(
 }
 
 /// The replies to the messages of a request. If one of them is a poll, waits for news.
-async fn hear(shared: &Arc<ApiState>, messages: Vec<Value>, caller: Caller<'_>) -> Vec<String> {
+async fn hear(shared: &Arc<ApiState>, messages: Messages, caller: Caller<'_>) -> Vec<String> {
     let mut answers: Vec<String> = Vec::new();
     let mut poll = None;
-    for message in messages {
-        match protocol::hear(shared, &message, caller).await {
+    for message in &messages.list {
+        match protocol::hear(shared, message, caller).await {
             Reply::Now(answer) => answers.push(answer.to_string()),
             Reply::Poll(asked) => poll = Some(asked),
         }
     }
+    drop(messages);
     if let Some(poll) = poll {
         wait(shared, poll, !answers.is_empty(), &mut answers).await;
     }
@@ -155,7 +155,7 @@ mod tests {
 
     #[test]
     fn messages_are_objects_alone_or_in_a_list() {
-        assert!(protocol::messages(b"{\"channel\":\"/meta/connect\"}").is_ok_and(|one| one.len() == 1));
+        assert!(protocol::messages(b"{\"channel\":\"/meta/connect\"}").is_ok_and(|one| one.list.len() == 1));
         assert!(protocol::messages(b"[1]").is_err());
     }
 }

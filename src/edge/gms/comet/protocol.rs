@@ -6,12 +6,14 @@ use std::sync::Arc;
 
 use axum::http::HeaderMap;
 use serde_json::{Map, Value, json};
+use tokio::sync::SemaphorePermit;
 
 use super::bridge;
 use super::chats::{self, Line};
 use super::clients::Client;
 use crate::edge::ApiState;
 use crate::edge::gms::form::json;
+use crate::edge::http::buffer;
 use crate::edge::refusals::{Code, Problem};
 use crate::limits::POLL_SECONDS;
 
@@ -30,6 +32,14 @@ pub struct Caller<'a> {
     pub address: Option<IpAddr>,
     /// The request's headers, if an upstream server may need them.
     pub headers: Option<&'a HeaderMap>,
+}
+
+/// Parsed messages, which count against the budget of request bodies while they are held.
+pub struct Messages {
+    /// The messages.
+    pub list: Vec<Value>,
+    /// From [`reserve`].
+    pub _memory: SemaphorePermit<'static>,
 }
 
 /// What a message comes to.
@@ -68,15 +78,21 @@ fn advice() -> Value {
     json!({"reconnect": "retry", "interval": 0, "timeout": POLL_SECONDS * 1_000})
 }
 
+/// Reserves the memory that parsing this text takes.
+pub fn reserve(text: &[u8]) -> Result<SemaphorePermit<'static>, Problem> {
+    buffer::reserve(json::check_size("body", text)?)
+}
+
 /// The messages of a request: a list, or one alone.
-pub fn messages(text: &[u8]) -> Result<Vec<Value>, Problem> {
-    json::check_size("body", text)?;
+pub fn messages(text: &[u8]) -> Result<Messages, Problem> {
+    let memory = reserve(text)?;
     let messages = match serde_json::from_slice(text) {
         Ok(Value::Array(messages)) => Some(messages),
         Ok(one) => Some(vec![one]),
         Err(_) => None,
     };
-    messages.filter(|all| all.len() <= MESSAGES && all.iter().all(Value::is_object)).ok_or_else(|| {
+    let messages = messages.filter(|all| all.len() <= MESSAGES && all.iter().all(Value::is_object));
+    messages.map(|list| Messages { list, _memory: memory }).ok_or_else(|| {
         let detail =
             format!("The body must be a Bayeux message or a JSON array of at most {MESSAGES} of them.");
         Problem { detail: detail.into(), ..Code::MalformedJson.into() }

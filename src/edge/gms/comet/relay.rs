@@ -9,7 +9,7 @@ use bytes::Bytes;
 use serde_json::Value;
 
 use super::clients::prefix_of;
-use super::protocol::{self, Caller};
+use super::protocol::{self, Caller, Messages};
 use crate::edge::ApiState;
 use crate::limits::POLL_SECONDS;
 use crate::shard::api::Wait;
@@ -59,7 +59,9 @@ impl Request {
 
 /// Answers what another node has relayed.
 pub async fn answer_relayed(shared: &Arc<ApiState>, request: &[u8]) -> Option<Bytes> {
-    let (messages, address): (Vec<Value>, Option<IpAddr>) = serde_json::from_slice(request).ok()?;
+    let memory = protocol::reserve(request).ok()?;
+    let (list, address): (Vec<Value>, Option<IpAddr>) = serde_json::from_slice(request).ok()?;
+    let messages = Messages { list, _memory: memory };
     serde_json::to_vec(&super::hear(shared, messages, Caller { address, headers: None }).await)
         .ok()
         .map(Bytes::from)

@@ -12,6 +12,7 @@ use super::clients::Client;
 use super::protocol::{self, Caller, Poll, Reply};
 use crate::edge::ApiState;
 use crate::edge::live::socket::{self, End};
+use crate::edge::refusals::{Code, Problem};
 use crate::limits::{POLL_SECONDS, SILENT_AFTER};
 use crate::runtime::watch;
 
@@ -36,9 +37,8 @@ pub async fn serve(shared: Arc<ApiState>, mut wire: WebSocket, address: Option<I
         tokio::select! {
             frame = wire.next() => match frame {
                 Some(Ok(Message::Text(text))) => {
-                    let Ok(messages) = protocol::messages(text.as_bytes()) else { break End::Protocol };
-                    for message in &messages {
-                        state.hear(&shared, protocol::hear(&shared, message, caller).await, &mut frames);
+                    if let Err(problem) = state.receive(&shared, &text, caller, &mut frames).await {
+                        break if problem.code == Code::Busy { End::Resume } else { End::Protocol };
                     }
                 }
                 Some(Ok(Message::Close(_)) | Err(_)) | None => break End::Gone,
@@ -81,6 +81,21 @@ fn list(messages: &[String]) -> Message {
 }
 
 impl Socket {
+    /// Handles the messages of one frame.
+    async fn receive(
+        &mut self,
+        shared: &Arc<ApiState>,
+        text: &str,
+        caller: Caller<'_>,
+        frames: &mut Vec<Message>,
+    ) -> Result<(), Problem> {
+        let messages = protocol::messages(text.as_bytes())?;
+        for message in &messages.list {
+            self.hear(shared, protocol::hear(shared, message, caller).await, frames);
+        }
+        Ok(())
+    }
+
     /// Takes what a message came to.
     fn hear(&mut self, shared: &ApiState, reply: Reply, frames: &mut Vec<Message>) {
         match reply {

@@ -6,18 +6,22 @@ use crate::edge::refusals::{Code, Problem};
 /// Values in one document: more than fit into the largest text that a conversation stores.
 const MAX_VALUES: usize = 20_000;
 
-/// Rejects a text that contains too many values. Does not check that it is valid JSON.
-pub fn check_size(field: &'static str, text: &[u8]) -> Result<(), Problem> {
-    if text.len() <= MAX_VALUES {
-        return Ok(());
-    }
-    let (mut values, mut in_string, mut escaped) = (0, false, false);
+/// Bytes of a parsed value, with the spare capacity of its array.
+const VALUE_BYTES: usize = 64;
+/// Bytes of a parsed object: one node of a B-tree.
+const OBJECT_BYTES: usize = 640;
+
+/// Rejects a text that contains too many values, and otherwise estimates the bytes of its tree. Does not check
+/// that it is valid JSON.
+pub fn check_size(field: &'static str, text: &[u8]) -> Result<usize, Problem> {
+    let (mut values, mut objects, mut in_string, mut escaped) = (0, 0, false, false);
     for byte in text {
         match byte {
             _ if escaped => escaped = false,
             b'\\' => escaped = in_string,
             b'"' => in_string = !in_string,
-            b',' | b'[' | b'{' if !in_string => values += 1,
+            b',' | b'[' if !in_string => values += 1,
+            b'{' if !in_string => (values, objects) = (values + 1, objects + 1),
             _ => {}
         }
         if values > MAX_VALUES {
@@ -28,5 +32,5 @@ pub fn check_size(field: &'static str, text: &[u8]) -> Result<(), Problem> {
             });
         }
     }
-    Ok(())
+    Ok(text.len() + values * VALUE_BYTES + objects * OBJECT_BYTES)
 }
