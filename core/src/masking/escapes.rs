@@ -1,4 +1,5 @@
-//! Reads through percent encoding and backslash escapes, so that rules see the characters that they stand for.
+//! Reads through percent encoding and backslash escapes, so that rules see the characters that they stand
+//! for.
 
 use std::ops::Range;
 

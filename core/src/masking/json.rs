@@ -1,5 +1,5 @@
-//! Masks the decoded strings, keys and numbers of a JSON text. The result is valid JSON, and everything that no
-//! rule matches stays byte for byte, which parsing and serializing the document would not guarantee.
+//! Masks the decoded strings, keys and numbers of a JSON text. The result is valid JSON, and everything that
+//! no rule matches stays byte for byte, which parsing and serializing the document would not guarantee.
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
@@ -172,7 +172,8 @@ impl Masks {
         Masked { text: Cow::Owned(shown + rest), hits, live: has_live.then(|| live + rest) }
     }
 
-    /// Matches of custom patterns that include JSON syntax, such as `"pin":\d+`, in order and not overlapping.
+    /// Matches of custom patterns that include JSON syntax, such as `"pin":\d+`, in order and not
+    /// overlapping.
     fn spanning_hits(&self, text: &str) -> Vec<Hit> {
         if !self.has_own() {
             return Vec::new();

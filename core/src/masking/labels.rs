@@ -1,4 +1,5 @@
-//! What the words before a number call it. A label only settles numbers whose digits and grouping are ambiguous.
+//! What the words before a number call it. A label only settles numbers whose digits and grouping are
+//! ambiguous.
 
 /// Bytes before a number that are searched for a label.
 const WINDOW_BYTES: usize = 48;

@@ -1,5 +1,6 @@
-//! Masks what a contact center must not store: card numbers, IBANs, national IDs, email addresses, phone numbers
-//! and matches of custom patterns. Pure and linear in the text. What no rule matches stays byte for byte.
+//! Masks what a contact center must not store: card numbers, IBANs, national IDs, email addresses, phone
+//! numbers and matches of custom patterns. Pure and linear in the text. What no rule matches stays byte for
+//! byte.
 //!
 //! | module | purpose |
 //! |---|---|

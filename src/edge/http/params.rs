@@ -1,5 +1,5 @@
-//! Query parameters. Unknown names are ignored and listed in a response header, because clients and proxies add
-//! their own. A misspelled parameter is an error, because an ignored filter would return everything.
+//! Query parameters. Unknown names are ignored and listed in a response header, because clients and proxies
+//! add their own. A misspelled parameter is an error, because an ignored filter would return everything.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
@@ -232,8 +232,8 @@ fn resolve(known: &[String], name: &str) -> Option<String> {
     })
 }
 
-/// The parameter that a name is a typo of. Short names such as `t`, `ts` and `v` are cache busters and versions,
-/// although they are one edit away from `to`.
+/// The parameter that a name is a typo of. Short names such as `t`, `ts` and `v` are cache busters and
+/// versions, although they are one edit away from `to`.
 fn near_miss<'a>(known: &'a [String], name: &str) -> Option<&'a str> {
     if name.starts_with('_') || name.len() > SHOWN_CHARS {
         return None;

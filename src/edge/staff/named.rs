@@ -1,5 +1,5 @@
-//! Resolves the target of a transfer, ignoring case and surrounding spaces. An unknown name is rejected with the
-//! nearest name in the caller's own units.
+//! Resolves the target of a transfer, ignoring case and surrounding spaces. An unknown name is rejected with
+//! the nearest name in the caller's own units.
 
 use crate::center::{Center, meant};
 use crate::edge::refusals::{Code, Problem};

@@ -43,13 +43,14 @@ const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), 
 
 /// List records, newest first
 ///
-/// A record must match all filters: `from` and `to` (start time; a date means the whole day), `agent`, `service`,
-/// `queue`, `disposition`, `state` (`new`, `open`, `offline`, `closed`; comma-separated) and `contact.KEY=VALUE`.
-/// An empty `agent`, `service` or `contact.KEY` is still a filter. `cursor` continues after a page.
+/// A record must match all filters: `from` and `to` (start time; a date means the whole day), `agent`,
+/// `service`, `queue`, `disposition`, `state` (`new`, `open`, `offline`, `closed`; comma-separated) and
+/// `contact.KEY=VALUE`. An empty `agent`, `service` or `contact.KEY` is still a filter. `cursor` continues
+/// after a page.
 ///
-/// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then in the
-/// `x-next-cursor` header. `separator` is `comma`, `semicolon` or `tab`. `bom=true` adds the byte order mark that
-/// spreadsheets need to recognize UTF-8.
+/// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then
+/// in the `x-next-cursor` header. `separator` is `comma`, `semicolon` or `tab`. `bom=true` adds the byte
+/// order mark that spreadsheets need to recognize UTF-8.
 ///
 /// `through` names a conversation that the caller holds or is offered, and lists the same customer's others.
 #[utoipa::path(get, path = "/v1/records", tag = "records", security(("bearer" = [])),

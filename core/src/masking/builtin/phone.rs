@@ -1,5 +1,5 @@
-//! Finds phone numbers: international, with a trunk prefix 0, North American, or labeled as one. Dates, times,
-//! decimals, amounts and parts of longer codes are not phone numbers.
+//! Finds phone numbers: international, with a trunk prefix 0, North American, or labeled as one. Dates,
+//! times, decimals, amounts and parts of longer codes are not phone numbers.
 
 use std::ops::Range;
 

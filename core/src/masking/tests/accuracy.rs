@@ -1,5 +1,6 @@
 //! Precision and recall on a seeded, generated set. `--nocapture` prints the figures of the masking guide.
-//! The set was written together with the rules, so it guards against regressions and is not an independent measure.
+//! The set was written together with the rules, so it guards against regressions and is not an independent
+//! measure.
 
 use super::*;
 

@@ -1,5 +1,6 @@
-//! Normalizes every act before it is checked. Text that people read gets uniform line breaks and loses control
-//! characters. Data for programs is kept byte for byte, unless it contains a character that cannot be stored.
+//! Normalizes every act before it is checked. Text that people read gets uniform line breaks and loses
+//! control characters. Data for programs is kept byte for byte, unless it contains a character that cannot be
+//! stored.
 
 use std::collections::BTreeMap;
 

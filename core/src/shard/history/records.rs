@@ -16,7 +16,8 @@ use crate::store::rows::{ReadError, Row, Rows, Slice, Table};
 use crate::words::typed::fold;
 use crate::words::{JournalId, SessionId, Time};
 
-/// No record is older than this. Without a floor, a `from` far in the past would read hundreds of empty months.
+/// No record is older than this. Without a floor, a `from` far in the past would read hundreds of empty
+/// months.
 const FIRST_MONTH: Date = jiff::civil::date(2020, 1, 1);
 
 /// The indexes under which a record is found.
