@@ -3,7 +3,7 @@
 
 Usage: benches/configuration.py [PATH_OF_HOLDFAST]
 
-Prints the minimum CPU time of several runs, and exits with 1 if ten times the agents take more than 15 times as
+Prints the minimum CPU time of several runs. Exits with 1 if ten times the agents take more than 15 times as
 long to check, or if 100 versions take more than twice as long to start as one.
 """
 
@@ -26,7 +26,9 @@ HASH = "$argon2id$v=19$m=19456,t=2,p=1$" + "A" * 22 + "$" + "A" * 43
 def center(agents, nick='"Agent"', queue="q"):
     """One queue for every ten agents."""
     digest = hashlib.sha256(KEY.encode()).hexdigest()
-    tables = [f'[unit.u]\ntitle = "U"\n[key.admin]\nkey_sha256 = "{digest}"\nroles = ["admin"]\nunits = ["u"]\n']
+    tables = [
+        f'[unit.u]\ntitle = "U"\n[key.admin]\nkey_sha256 = "{digest}"\nroles = ["admin"]\nunits = ["u"]\n'
+    ]
     tables += [f'[queue.q{n}]\nunit = "u"\n' for n in range(agents // 10)]
     tables += [
         f'[agent."first.last{n}@example.com"]\nnick = {nick}\nunits = ["u"]\nroles = ["agent"]\n'
@@ -55,7 +57,9 @@ def check_ms(folder, text, code):
     (folder / "check.toml").write_text(text)
 
     def check():
-        done = subprocess.run([BINARY, "config", "check", "check.toml"], cwd=folder, capture_output=True, check=False)
+        done = subprocess.run(
+            [BINARY, "config", "check", "check.toml"], cwd=folder, capture_output=True, check=False
+        )
         assert done.returncode == code, done
 
     return cpu_ms(check)
@@ -92,7 +96,11 @@ def report(what, small, large, limit):
 
 def main(folder):
     passed = []
-    kinds = [("valid", {}, 0), ("a syntax error each", {"nick": "Agent"}, 2), ("an unknown queue each", {"queue": "x"}, 2)]
+    kinds = [
+        ("valid", {}, 0),
+        ("a syntax error each", {"nick": "Agent"}, 2),
+        ("an unknown queue each", {"queue": "x"}, 2),
+    ]
     for name, options, code in kinds:
         small, large = (check_ms(folder, center(agents, **options), code) for agents in (500, 5000))
         passed.append(report(f"check of 500 and 5,000 agents, {name}", small, large, 15))
@@ -101,7 +109,9 @@ def main(folder):
     serve(folder)
     one = cpu_ms(lambda: serve(folder))
     serve(folder, lambda ops: apply_versions(ops, text, 100))
-    passed.append(report("start and stop with 1 and 100 versions of 200 agents", one, cpu_ms(lambda: serve(folder)), 2))
+    passed.append(
+        report("start and stop with 1 and 100 versions of 200 agents", one, cpu_ms(lambda: serve(folder)), 2)
+    )
     return all(passed)
 
 

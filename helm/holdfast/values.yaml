@@ -1,7 +1,7 @@
 # All values of the chart. The defaults install one node with the embedded store and the demo configuration.
 # values.schema.json rejects unknown values.
 
-# Base name of the objects. Default: the release name, with "-holdfast" appended unless it contains "holdfast".
+# Base name of the objects. Default: the release name, plus "-holdfast" unless it contains "holdfast".
 fullnameOverride: ""
 # DNS domain of the Kubernetes cluster.
 clusterDomain: cluster.local

@@ -1,4 +1,5 @@
-//! Values for corporate networks: secret files, a company CA, a proxy, an IAM role, shared volumes and uploads.
+//! Values for corporate networks: secret files, a company CA, a proxy, an IAM role, shared volumes and
+//! uploads.
 
 use serde_json::Value;
 

@@ -35,8 +35,8 @@ pub(super) struct Reference {
     pub(super) place: Place,
 }
 
-/// A problem for each of the first [`limits::PROBLEMS_MAX`] references that do not resolve. A hint compares a name
-/// with all defined ones, so describing every problem would take quadratic time.
+/// A problem for each of the first [`limits::PROBLEMS_MAX`] references that do not resolve. A hint compares a
+/// name with all defined ones, so describing every problem would take quadratic time.
 pub(super) fn check(center: &Center, references: &[Reference]) -> Vec<Problem> {
     let mut broken: Vec<_> = references.iter().filter(|reference| !resolves(center, reference)).collect();
     broken.sort_by(|a, b| (&a.place.file, a.place.line).cmp(&(&b.place.file, b.place.line)));

@@ -95,8 +95,8 @@ impl fmt::Debug for Secret {
     }
 }
 
-/// Whether `name` is a valid name of a secret file: the characters of a Kubernetes Secret key, so no path separator,
-/// and no leading dot, which excludes `..` and the `..data` link of Kubernetes.
+/// Whether `name` is a valid name of a secret file: the characters of a Kubernetes Secret key, so no path
+/// separator, and no leading dot, which excludes `..` and the `..data` link of Kubernetes.
 #[must_use]
 pub fn is_secret_file_name(name: &str) -> bool {
     (1..=253).contains(&name.len())
@@ -115,8 +115,8 @@ impl Center {
         names
     }
 
-    /// Resolves all references and returns the error for each key that cannot be resolved. Such a key fails closed:
-    /// see [`Self::retain_secrets`].
+    /// Resolves all references and returns the error for each key that cannot be resolved. Such a key fails
+    /// closed: see [`Self::retain_secrets`].
     pub fn resolve_secrets(&mut self, files: &SecretFiles) -> BTreeMap<String, String> {
         let mut errors = BTreeMap::new();
         self.retain_secrets(|key, secret| {
@@ -125,7 +125,8 @@ impl Center {
         errors
     }
 
-    /// For a version stored below level 3: `file:NAME` was a literal value when it was applied, and remains one.
+    /// For a version stored below level 3: `file:NAME` was a literal value when it was applied, and remains
+    /// one.
     pub fn treat_references_as_literals(&mut self) {
         self.retain_secrets(|_, secret| {
             if let Some(name) = secret.file() {
@@ -135,13 +136,14 @@ impl Center {
         });
     }
 
-    /// Visits every secret with its key. When `usable` returns false, whatever depends on the secret is disabled.
+    /// Visits every secret with its key. When `usable` returns false, whatever depends on the secret is
+    /// disabled.
     fn retain_secrets(&mut self, mut usable: impl FnMut(String, &mut Secret) -> bool) {
         for (name, service) in &mut self.services {
             service.identity_key.take_if(|key| !usable(format!("service.{name}.identity_key"), key));
         }
-        // The provider stays, because removing it would lift `passwords = "admins"`. Its secret stays empty, so the
-        // code exchange fails.
+        // The provider stays, because removing it would lift `passwords = "admins"`. Its secret stays empty,
+        // so the code exchange fails.
         for (name, provider) in &mut self.sign_in {
             if let Some(secret) = &mut provider.secret {
                 usable(format!("sign_in.{name}.secret"), secret);

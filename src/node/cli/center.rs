@@ -12,8 +12,8 @@ use crate::center::{self, Center, Origin, Parsed, Problem, Source};
 use crate::limits;
 use crate::words::saved;
 
-/// Reads files as one configuration and prints its warnings: the value and its text in one piece, or one line for
-/// each error.
+/// Reads files as one configuration and prints its warnings: the value and its text in one piece, or one line
+/// for each error.
 pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     let (center, text, warnings) = read_files(files, Origin::New)?;
     print_warnings(&warnings);
@@ -27,7 +27,8 @@ pub fn read(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     Ok((center, text))
 }
 
-/// The same without warnings, for a node: its stderr is its log, where they appear when the version is activated.
+/// The same without warnings, for a node: its stderr is its log, where they appear when the version is
+/// activated.
 pub fn read_quietly(files: &[PathBuf]) -> Result<(Center, String), Vec<String>> {
     // A file that an earlier release accepted must not keep an upgraded node from starting. It is used only
     // if the store is empty, and applying it then checks the current rules.

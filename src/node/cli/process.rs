@@ -46,7 +46,8 @@ pub fn check(config: Option<PathBuf>, files: &[PathBuf]) -> anyhow::Result<Exit>
     Ok(if errors.is_empty() { Exit::Stopped } else { Exit::Usage })
 }
 
-/// Without a directory the references are left to the node, so that a pipeline without secrets can run the check.
+/// Without a directory the references are left to the node, so that a pipeline without secrets can run the
+/// check.
 fn check_secrets(mut center: Center, directory: Option<&Path>) -> Vec<String> {
     let names = center.secret_files();
     let Some(directory) = directory else {

@@ -56,8 +56,8 @@ const PREFIX: &str = "HOLDFAST_";
 pub struct UnknownVariable {
     /// What to report.
     pub finding: Finding,
-    /// Whether it is almost certainly a misspelled setting. Other names, such as `HOLDFAST_VERSION`, are often the
-    /// operator's own.
+    /// Whether it is almost certainly a misspelled setting. Other names, such as `HOLDFAST_VERSION`, are
+    /// often the operator's own.
     pub is_near_miss: bool,
 }
 

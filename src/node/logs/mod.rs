@@ -18,9 +18,9 @@ pub use traces::{TraceError, Traces};
 
 /// Default levels for libraries, which `log.level` can override by naming the same target.
 ///
-/// Three modules of openraft log every failed heartbeat, replication and vote request, many times a second while a peer
-/// is down. They stay off even with `openraft=warn`. The failure detector logs the outage once, and the cluster crate
-/// logs a fatal Raft error.
+/// Three modules of openraft log every failed heartbeat, replication and vote request, many times a second
+/// while a peer is down. They stay off even with `openraft=warn`. The failure detector logs the outage once,
+/// and the cluster crate logs a fatal Raft error.
 const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=warn,scylla=warn,openraft=error,\
                      openraft::core::heartbeat=off,openraft::core::raft_core=off,openraft::replication=off";
 

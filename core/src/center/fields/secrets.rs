@@ -26,8 +26,8 @@ impl Fields<'_, '_, '_> {
         found.map(|found| self.secret_from(found, check, |_| true).0).unwrap_or_default()
     }
 
-    /// Interprets a string that was read as a secret. Not every such value is confidential, for example a URL:
-    /// `is_confidential` decides whether a literal gets a warning.
+    /// Interprets a string that was read as a secret. Not every such value is confidential, for example a
+    /// URL: `is_confidential` decides whether a literal gets a warning.
     pub(in crate::center) fn secret_from(
         &mut self,
         (text, place): (String, Place),

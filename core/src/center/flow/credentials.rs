@@ -1,5 +1,5 @@
-//! The formats of credentials and URLs of external systems. The same checks apply to literal values and to the content
-//! of secret files, and no error contains the value.
+//! The formats of credentials and URLs of external systems. The same checks apply to literal values and to
+//! the content of secret files, and no error contains the value.
 
 type Checked = Result<(), &'static str>;
 

@@ -1,5 +1,5 @@
-//! Explains TOML syntax errors. A line that does not parse may hold a secret, so a message never repeats a value other
-//! than a date or a Boolean.
+//! Explains TOML syntax errors. A line that does not parse may hold a secret, so a message never repeats a
+//! value other than a date or a Boolean.
 
 use std::collections::BTreeSet;
 

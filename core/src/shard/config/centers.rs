@@ -1,5 +1,5 @@
-//! The configuration on this node: the active version with its secrets resolved, and a summary of earlier versions.
-//! Never parses and never stores.
+//! The configuration on this node: the active version with its secrets resolved, and a summary of earlier
+//! versions. Never parses and never stores.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -161,7 +161,8 @@ impl Centers {
         self.responses.rcu(|known| if known.version < new.version { new.clone() } else { known.clone() });
     }
 
-    /// Activates a version with the files that it references. Returns false if it is not newer than the active one.
+    /// Activates a version with the files that it references. Returns false if it is not newer than the
+    /// active one.
     pub fn add(&self, center: Center, secret_files: SecretFiles) -> bool {
         center.queues.keys().for_each(|queue| crate::metrics::shard().knows(queue));
         let masks = center.services.iter();
@@ -183,7 +184,8 @@ impl Centers {
         })
     }
 
-    /// If an earlier version that is not read yet may have what is wanted: the bound below which to read next.
+    /// If an earlier version that is not read yet may have what is wanted: the bound below which to read
+    /// next.
     #[must_use]
     pub fn unread_for(&self, wanted: &Wanted) -> Option<u64> {
         let known = self.known.load();
@@ -279,7 +281,8 @@ impl Centers {
     }
 
     /// A service as those see it who are in it: in the version in force. One that is gone is seen as the latest version had it: an open
-    /// interaction must always find rules to end by. `None` when no version that was read had the service, or, for whoever begins, when it is gone.
+    /// interaction must always find rules to end by. `None` when no version that was read had the service,
+    /// or, for whoever begins, when it is gone.
     #[must_use]
     pub fn place(&self, service: &str, begins: bool, now: Time) -> Option<Place> {
         let known = self.known.load();

@@ -15,8 +15,8 @@ use crate::words::saved;
 
 /// The largest secret file, in bytes.
 const FILE_BYTES: u64 = 16 * 1024;
-/// How often the files are read. Polling also works where change notifications do not: on network file systems, and
-/// when Kubernetes swaps a symlink above the file.
+/// How often the files are read. Polling also works where change notifications do not: on network file
+/// systems, and when Kubernetes swaps a symlink above the file.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The `secrets.directory` of a node, if it has one.
@@ -60,7 +60,8 @@ async fn reload(centers: Arc<Centers>, runtime: Arc<dyn Runtime>) {
         runtime.sleep(POLL_INTERVAL).await;
         let (version, active) = centers.secret_files();
         let read = centers.secret_directory().read(&active.keys().cloned().collect()).await;
-        // A change counts when two reads agree, so that a file that is being rewritten is not used half-written.
+        // A change counts when two reads agree, so that a file that is being rewritten is not used
+        // half-written.
         let mut stable = SecretFiles::clone(&active);
         let agreed = read.iter().filter(|(name, content)| previous.get(*name) == Some(content));
         stable.extend(agreed.map(|(name, content)| (name.clone(), content.clone())));

@@ -18,8 +18,8 @@ use crate::store::rows::{ReadError, Row, Rows, Slice, Swap, Table, WriteError};
 /// The kind of configuration that a contact center is.
 const KIND: &[u8] = b"center";
 
-/// Activates the versions above the active one. A node that has none reads only the newest, so that its startup time
-/// does not depend on the number of versions.
+/// Activates the versions above the active one. A node that has none reads only the newest, so that its
+/// startup time does not depend on the number of versions.
 ///
 /// # Errors
 /// When the store does not respond, or holds a version that this release cannot read.

@@ -151,8 +151,9 @@ impl EdgeView {
         self.merge(&centers, alone);
     }
 
-    /// Nodes resolve secret files on their own, so one version can arrive with different identity keys. For each
-    /// service the most recently received key counts; a node that cannot read its file does not erase it.
+    /// Nodes resolve secret files on their own, so one version can arrive with different identity keys. For
+    /// each service the most recently received key counts; a node that cannot read its file does not erase
+    /// it.
     fn merge(&self, centers: &[(Source, PublicCenter)], alone: bool) {
         let active = self.center.load().version;
         let mut newest_first = centers.iter().rev().map(|(_, digest)| digest);

@@ -13,8 +13,8 @@ fn with_service_key(line: &str) -> String {
     center().replace(SERVICE, &format!("{SERVICE}{line}\n"))
 }
 
-/// The level of the new version. A node's view of the membership lags, so tests of levels apply through the node
-/// that joined last.
+/// The level of the new version. A node's view of the membership lags, so tests of levels apply through the
+/// node that joined last.
 async fn apply(ship: &Ship, text: String) -> Result<u32, ApplyError> {
     ship.router.apply_center(ship.router.center().version, text).await?;
     Ok(ship.router.center().level)

@@ -1,4 +1,5 @@
-//! A node starts with the newest configuration version only, and reads earlier ones when something needs them.
+//! A node starts with the newest configuration version only, and reads earlier ones when something needs
+//! them.
 
 use super::super::life::{Clock, Node, accepted, auditor, center, customer, live, session};
 use crate::session::input::Act;
