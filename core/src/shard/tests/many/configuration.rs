@@ -69,7 +69,7 @@ fn level_3_is_used_only_when_required_and_when_no_older_node_is_a_member() {
             "{errors:?}"
         );
 
-        drop(old);
+        old.0.kill();
         fleet.depose("old");
         fleet.until(|shares| !shares.contains_key("old")).await;
         let _upgraded = join(&mut fleet, "old", Some("one")).await;
