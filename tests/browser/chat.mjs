@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
-import { embed } from "./embed.mjs";
+import { embed } from "./support/embed.mjs";
 import { Node, until } from "./support/node.mjs";
 import { Agent, Customer } from "./support/pages.mjs";
 

@@ -1,10 +1,10 @@
 // policy.mjs: opens every page of both listeners in a real browser and fails on anything that its security policy stops,
-// on script errors, and on pages whose script did not run. Run: node policy.mjs path/to/holdfast
+// on script errors, and on pages whose script did not run. Run: node support/policy.mjs path/to/holdfast
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { chromium } from "playwright-core";
-import { Node } from "./support/node.mjs";
+import { Node } from "./node.mjs";
 
 const BINARY = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
 const CHROMIUM = process.env.CHROMIUM ?? "/usr/bin/chromium";
