@@ -174,12 +174,12 @@ impl Rich {
             return Err(Refusal::TooLarge { field, limit: limits::CONTENT_BYTES as u64 });
         }
         if hidden {
-            return Err(Refusal::Malformed { field, wants: "has characters that nobody can see" });
+            return Err(Refusal::Malformed { field, wants: "contains control characters" });
         }
         match self {
             Self::Content(content) => content.check(),
             Self::Answer(answer) if answer.picked.is_empty() && answer.values.is_empty() => {
-                Err(Refusal::Malformed { field, wants: "says neither what was `picked` nor `values`" })
+                Err(Refusal::Malformed { field, wants: "must have `picked` or `values`" })
             }
             Self::Answer(answer) if answer.picked.len().max(answer.values.len()) > limits::CONTENT_ITEMS => {
                 Err(Refusal::TooLarge { field, limit: limits::CONTENT_ITEMS as u64 })
@@ -229,7 +229,7 @@ impl Content {
             self.items.iter().map(|item| &item.id).chain(actions).filter(|id| !id.is_empty()).collect();
         ids.sort_unstable();
         if ids.windows(2).any(|pair| pair[0] == pair[1]) {
-            return Err(wrong("has an `id` twice"));
+            return Err(wrong("has a duplicate `id`"));
         }
         Ok(())
     }
@@ -277,11 +277,11 @@ impl Item {
         match kind {
             Kind::Link if self.url.is_none() => Err(wrong("is a link without `url`")),
             Kind::Media if self.url.is_none() && self.file.is_none() => {
-                Err(wrong("is a medium without `url` and without `file`"))
+                Err(wrong("is a media item without `url` or `file`"))
             }
             Kind::Time if self.at.is_none() => Err(wrong("has a time without `at`")),
             Kind::Form if self.input == Some(FieldInput::Choice) && self.choices.is_empty() => {
-                Err(wrong("has a field that lets choose and has no `choices`"))
+                Err(wrong("has a choice field without `choices`"))
             }
             _ if self.actions.len() > limits::CARD_ACTIONS => Err(wrong("has a card with over 5 `actions`")),
             _ if self.actions.iter().any(|action| action.title.trim().is_empty()) => {
@@ -319,11 +319,11 @@ impl Question {
         let wants = if !answer.picked.iter().all(known) {
             "picks something that the question does not offer"
         } else if !self.multiple && answer.picked.len() > 1 {
-            "picks several where one is asked for"
+            "picks several options, but only one is allowed"
         } else if !answer.values.iter().all(|(id, _)| self.fields.iter().any(|(field, _)| field == id)) {
             "fills in a field that the form does not have"
         } else if !self.fields.iter().all(|(id, required)| !required || filled(id)) {
-            "leaves out a field that must be filled in"
+            "omits a required field"
         } else {
             return Ok(());
         };

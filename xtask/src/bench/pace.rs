@@ -55,7 +55,7 @@ pub fn run(args: &Args) -> anyhow::Result<Report> {
     let said = outcome(client)?;
     let screen = said.lines().find(|line| line.starts_with("send to delivery")).context("no latencies")?;
     report.note(said.lines().last().unwrap_or_default());
-    report.figure("conversations at once", f64::from(args.sessions), "");
+    report.figure("concurrent conversations", f64::from(args.sessions), "");
     report.headline("acknowledged sends", after(&said, "acknowledged sends per second ")?, "1/s");
     report.headline("send to delivery, p50", after(screen, "p50 ")?, "ms");
     report.headline("send to delivery, p99", after(screen, "p99 ")?, "ms");

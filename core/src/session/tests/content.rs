@@ -124,7 +124,7 @@ fn a_form_is_filled_in_as_it_asks() {
     };
     assert_eq!(answer(&[("size", "L")]), Ok(()));
     let wants = |wants| Err(Refusal::Malformed { field: "answer", wants });
-    assert_eq!(answer(&[("mail", "a@b.c")]), wants("leaves out a field that must be filled in"));
+    assert_eq!(answer(&[("mail", "a@b.c")]), wants("omits a required field"));
     assert_eq!(answer(&[("size", "L"), ("age", "7")]), wants("fills in a field that the form does not have"));
 }
 
@@ -143,8 +143,8 @@ fn what_is_no_content_is_refused_with_what_is_wrong() {
         (content(Kind::List, Vec::new()), "has no `items`"),
         (content(Kind::List, vec![item("", "x")]), "has an item without `id`"),
         (content(Kind::List, vec![item("a", " ")]), "has an item without `title`"),
-        (content(Kind::List, vec![item("a", "x"), item("a", "y")]), "has an `id` twice"),
-        (content(Kind::List, vec![item("a", "\u{7}")]), "has characters that nobody can see"),
+        (content(Kind::List, vec![item("a", "x"), item("a", "y")]), "has a duplicate `id`"),
+        (content(Kind::List, vec![item("a", "\u{7}")]), "contains control characters"),
         (link("http://example.org"), "has an address that does not begin with https://"),
         (link("javascript:alert(1)"), "has an address that does not begin with https://"),
         (content(Kind::Link, vec![item("", "x")]), "is a link without `url`"),
