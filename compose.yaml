@@ -20,7 +20,7 @@ x-settings: &settings
   HOLDFAST_STORE__KIND: cassandra
   HOLDFAST_STORE__CASSANDRA__CONTACT_POINTS: cassandra:9042
   HOLDFAST_STORE__CASSANDRA__DATACENTER: datacenter1
-  # Whichever is first founds the cluster, and the others join it.
+  # The first node to start bootstraps the cluster, and the others join it.
   HOLDFAST_CLUSTER__JOIN: n1:7083,n2:7083,n3:7083
   HOLDFAST_CLUSTER__FOUND: once
   HOLDFAST_CLUSTER__SECRET: ${HOLDFAST_CLUSTER__SECRET:-a secret for a trial that never leaves one machine}

@@ -1,47 +1,43 @@
 //! # Holdfast
 //!
-//! A highly available contact-center chat server: *an acknowledged message is never lost, never duplicated and never reordered, and no
-//! person has to do anything for a conversation to go on.*
+//! A highly available contact-center chat server: *an acknowledged message is never lost, duplicated or
+//! reordered, and failover is automatic.*
 //!
-//! `docs/architecture.md` has the picture, a takeover, where to find what, and how to add something; `docs/protocol.md` the rules by
-//! which one owner follows the other.
+//! `docs/architecture.md` explains the design and how to extend it, `docs/protocol.md` defines the ownership
+//! protocol, and `docs/promises.md` lists the guarantees with their tests.
 //!
 //! ## Modules, in reading order
 //!
-//! | module | what it is | what it never does |
-//! |---|---|---|
-//! | [`words`] | the nouns that all modules share | behave |
-//! | [`limits`], [`metrics`] | bounds and metrics | decide |
-//! | [`center`] | what the contact center is: units, services, queues, agents, hours | read a file or the store |
-//! | [`flow`] | what a service does with a conversation, step by step | IO, clock, chance; it knows the center only |
-//! | [`session`] | the conversation: `decide` and `apply` | IO, clock, chance, async |
-//! | [`agent`] | an agent's working day, as a journal of its own | as above |
-//! | [`routing`] | who is offered what: the matchmaker | as above; it stores nothing |
-//! | [`runtime`] | the one way to clock, chance, tasks and waiting | decide anything |
-//! | [`store`] | `rows`, the port, with the embedded store; `journal`, the protocol's rules; `codec`, bytes | know chat (rows), do IO (journal) |
-//! | [`shard`] | one worker for each shard; the router to whichever node owns a journal; a node's membership | know a client's wire format |
-//! | [`cassandra`] | the port `rows` on Apache Cassandra | know a rule of the protocol |
-//! | [`files`] | the bytes of files that people send each other: where they lie, scanning, sweeping | decide who may have one |
-//! | [`json`] | JSON types shared by the API and outbound requests | check more than the shape |
-//! | [`outbound`] | requests to bots, webhooks and the SMTP server | decide what follows from a response |
-//! | [`edge`] | HTTP, WebSocket, tokens, refusals, pages | keep anything that matters |
-//! | [`node`] | a process: configuration, listeners, start and stop, operations | know chat |
-//! | [`tools`] | `load`, `check`, `drill`: the proof that people run | reach inside: they use the public API |
+//! | Module | Purpose |
+//! |---|---|
+//! | [`words`], [`limits`], [`metrics`] | Shared types, limits and metrics |
+//! | [`masking`] | Finds sensitive values in text |
+//! | [`center`] | The contact center's configuration: units, services, queues, agents, hours |
+//! | [`flow`] | The steps that a service runs for a conversation |
+//! | [`session`] | The conversation's state machine: `decide` and `apply` |
+//! | [`agent`] | An agent's working day, as its own journal |
+//! | [`routing`] | The matchmaker, which offers conversations to agents |
+//! | [`runtime`] | The only source of time, randomness and tasks |
+//! | [`store`] | The storage trait, the embedded store, the journal protocol and codecs |
+//! | [`shard`] | Shard workers, the router to a journal's owner, and cluster membership |
+//! | [`cassandra`] | The storage trait on Apache Cassandra |
+//! | [`files`] | Storage, virus scanning and expiry of uploaded files |
+//! | [`json`] | JSON types that the API and outbound requests share |
+//! | [`outbound`] | Bots, webhooks and email |
+//! | [`edge`] | The API: HTTP, WebSocket, tokens, errors and pages |
+//! | [`node`] | The process: settings, listeners, startup, shutdown and operations |
+//! | [`tools`] | `load`, `check` and `drill`, which use only the public API |
 //!
-//! Each uses only what stands above it; `tests/tidy/arrows.rs` checks that. All above [`cassandra`] is a crate of its own, `holdfast-core`: whoever changes a
-//! page or a setting does not wait for it to be built again. Who owns which shard is agreed in `holdfast-cluster`, which knows nothing of chat.
+//! A module imports only those above it, which `tests/tidy/arrows.rs` enforces. [`masking`] to [`routing`] are
+//! pure: no I/O, clock, randomness or async. Everything above [`cassandra`] is the crate `holdfast-core`, so
+//! that changing a page or a setting does not rebuild it. `holdfast-cluster` replicates shard ownership.
 //!
-//! ## A message, from a customer to an agent's screen
+//! ## The path of a message
 //!
-//! A handler of [`edge`] gives it to the [`shard::api::SessionRouter`], which asks the owner of the session's shard, on this node or another, and the next one if
-//! that is gone. The owner's worker lets [`session`] decide, writes the event through [`store::rows`], makes sure that no later owner is there ([`shard::fence`]), and only
-//! then answers the customer and shows the event to everybody who follows.
-//!
-//! ## The promises
-//!
-//! P1 acked means durable · P2 total order, no gaps · P3 exactly once · P4 no ghosts · P5 one owner acks · P6 nobody
-//! must act · P7 visibility holds on every path · P8 masked is masked · P9 capacity is a promise · P10 replay is
-//! truth · P11 everything is bounded · P12 deploys are silent. `docs/promises.md` names the tests that try to break them.
+//! A handler in [`edge`] passes it to the [`shard::api::SessionRouter`], which sends it to the owner of the
+//! session's shard and retries at the next owner after a failover. The owner's worker lets [`session`] decide,
+//! writes the event through [`store::rows`], and checks that it has not been evicted ([`shard::fence`]). Only
+//! then does it acknowledge the message and publish the event.
 
 pub mod cassandra;
 pub mod edge;

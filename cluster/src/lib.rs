@@ -1,17 +1,18 @@
-//! # Which node owns which shard, since which epoch
+//! # Shard ownership
 //!
-//! The crate speaks of shards, nodes and epochs, never of chat, and no type of its Raft library leaves it.
+//! Replicates which node owns which shard in which epoch. It knows nothing of chat, and exposes no type of its
+//! Raft library.
 //!
-//! | module | what it is | what it never does |
-//! |---|---|---|
-//! | [`ownership`] | the map and its one transition, `apply(map, command)`: a crate of its own, for whoever needs nothing else | IO, clock, randomness |
-//! | `detector` | who is silent and since when: heartbeats, adaptive suspicion, limits | depose: it only says whom |
-//! | `link` | the peer port: hello with the cluster's secret, TLS, frames, calls | know what a frame means |
-//! | `log` | the Raft log and vote on disk, with group commit | know what an entry means |
-//! | `raft` | openraft glue: its types stay here | decide who owns what |
-//! | `transport` | the pipes that `raft` needs, for the link to plug into | know what a frame means |
-//! | `contract` | what whoever agrees on the map must keep, as checks | know which one it checks |
-//! | `facade` | the one door: [`Cluster`] | let a type of openraft through |
+//! | Module | Purpose |
+//! |---|---|
+//! | [`ownership`] | The map and its pure state machine, `apply(map, command)`; a separate crate |
+//! | `detector` | Adaptive failure detection by heartbeats; it reports suspects and does not evict them |
+//! | `link` | The peer port: authenticated handshake, TLS, opaque frames and calls |
+//! | `log` | The Raft log and vote on disk, with group commit |
+//! | `raft` | The openraft integration |
+//! | `transport` | The connections that `raft` needs, which `link` provides |
+//! | `contract` | Checks that any implementation of the replicated map must pass |
+//! | `facade` | The public entry point: [`Cluster`] |
 //!
 //! ## Use
 //!
@@ -21,16 +22,16 @@
 //! # async fn start(link: Arc<dyn Transport>, join: Join, seeds: Vec<Peer>, generation: Option<u32>) -> Result<(), Box<dyn std::error::Error>> {
 //! # let (wait, next_pipe) = (Duration::from_secs(10), || -> Option<Box<dyn Pipe>> { None });
 //! let cluster = Cluster::open(Path::new("raft"), Config::new("n1", "n1.peers:7000"), link).await?;
-//! // Pipes that peers make go to `serve`, from the first moment on.
+//! // Pass incoming peer connections to `serve` from the start.
 //! while let Some(pipe) = next_pipe() { tokio::spawn(cluster.serve(None, pipe)); }
 //! match generation {
-//!     Some(generation) => cluster.bootstrap(generation, 256, wait).await?, // the one node that founds the cluster
-//!     None => cluster.join(&seeds, wait).await?,                          // every other one, at every start
+//!     Some(generation) => cluster.bootstrap(generation, 256, wait).await?, // the first node only
+//!     None => cluster.join(&seeds, wait).await?,                          // all others, at every start
 //! }
 //! let mut changed = cluster.changed();
-//! cluster.propose(Command::Join(join), wait).await?; // begins a life: its incarnation owns shards
+//! cluster.propose(Command::Join(join), wait).await?; // starts an incarnation, which owns shards
 //! while changed.changed().await.is_ok() {
-//!     let view = cluster.map(); // start and end workers by what it says
+//!     let view = cluster.map(); // start and stop workers to match it
 //! }
 //! # Ok(()) }
 //! ```

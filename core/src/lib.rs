@@ -1,10 +1,10 @@
 //! # The conversation core
 //!
-//! What Holdfast exists for: sessions, agents, routing, the journal and its shards. The map with all modules, and why they are as
-//! they are, stands in the crate `holdfast`, which makes a server of this.
+//! Sessions, agents, routing, the journal and its shards. The crate `holdfast` builds a server from this and
+//! documents all modules.
 //!
-//! Never knows a client's wire format, a configuration file of a process, or a server far away: whoever stores, agrees on the
-//! map or asks from outside comes through a port ([`store::rows::Rows`], [`shard::membership`], [`shard::api`]).
+//! This crate knows no client wire format, process settings or remote server. Storage, consensus and requests
+//! reach it through traits: [`store::rows::Rows`], [`shard::membership`] and [`shard::api`].
 
 pub mod agent;
 pub mod center;

@@ -1,6 +1,5 @@
-//! What people noticed of a fault: read from the history that `holdfast load` wrote, by the pauses between what was meant to be said
-//! and its acknowledgement. `holdfast drill` and the drills of the workspace share it. Never judges whether a message is there:
-//! that is `holdfast check`'s part.
+//! Failover pauses: the time from a message's scheduled send to its acknowledgement, computed from the history
+//! that `holdfast load` writes. `holdfast drill` and xtask share it. `holdfast check` verifies delivery.
 
 pub mod history;
 pub mod picture;

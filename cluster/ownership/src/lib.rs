@@ -1,10 +1,10 @@
-//! Who owns which shard: the [`Map`] and its one transition, [`apply()`]. Pure: no IO, no clock, no chance, ordered
-//! collections only, so that every node that applies the same log holds the same map. Never decides that a node is dead:
-//! it is told so by [`Command::Depose`].
+//! The shard ownership [`Map`] and its state machine, [`apply()`]. It is deterministic (no I/O, clock or
+//! randomness, and ordered collections only), so every node that applies the same log holds the same map. It
+//! does not detect failures: [`Command::Depose`] reports them.
 //!
-//! The rules are 1 to 3 and 13 of the ownership protocol. *A shard leaves a living incarnation only by a release that the
-//! incarnation itself proposed* (trace F5), *and every change of owner raises the shard's epoch*, also back to the same
-//! node. Applying a command twice adds nothing, because the outcome of a proposal may be unknown and it is sent again.
+//! It implements rules 1 to 3 and 13 of the ownership protocol. A shard leaves a live incarnation only through
+//! a release that the incarnation proposed (trace F5), and every change of owner raises the shard's epoch, even
+//! back to the same node. Commands are idempotent, because a proposal with an unknown outcome is retried.
 
 mod apply;
 mod command;
