@@ -41,7 +41,8 @@ pub enum Verdict {
     Clean,
     /// It is harmful; the signature's name is for the log.
     Harmful(String),
-    /// It exceeds the named limit of clamd. Reported only with `AlertExceedsMax yes`; otherwise clamd says `OK`.
+    /// It exceeds the named limit of clamd. Reported only with `AlertExceedsMax yes`; otherwise clamd says
+    /// `OK`.
     Skipped(String),
 }
 

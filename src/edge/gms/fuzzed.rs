@@ -1,5 +1,5 @@
-//! Entry points for fuzzing the GMS and Bayeux parsers. Each accepts any bytes and panics only if a property is
-//! violated. Never used by the server.
+//! Entry points for fuzzing the GMS and Bayeux parsers. Each accepts any bytes and panics only if a property
+//! is violated. Never used by the server.
 
 use std::convert::Infallible;
 

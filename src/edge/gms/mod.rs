@@ -1,6 +1,6 @@
 //! The Genesys Mobile Services (GMS) chat API, version 2, so that existing clients work unchanged. Every
-//! operation maps to one of the public API, and nothing is kept here that another node would need. Never sends
-//! an event type that those clients do not know.
+//! operation maps to one of the public API, and nothing is kept here that another node would need. Never
+//! sends an event type that those clients do not know.
 
 mod answer;
 mod attributes;

@@ -1,8 +1,9 @@
 //! Receives the body of a REST request. Only an upload may be larger than an ordinary request, and it is
 //! streamed as soon as its `secureKey` has been verified.
 //!
-//! Clients may put the key after the file. Such a form cannot be authenticated or routed before it ends, so it
-//! is buffered, within a budget of its own. So is an upload for the upstream server, whose keys are opaque.
+//! Clients may put the key after the file. Such a form cannot be authenticated or routed before it ends, so
+//! it is buffered, within a budget of its own. So is an upload for the upstream server, whose keys are
+//! opaque.
 
 use axum::body::{Body, Bytes};
 use axum::http::HeaderMap;

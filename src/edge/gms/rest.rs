@@ -125,11 +125,15 @@ pub async fn answer(
         Err(problem) if problem.code == Code::MediaType => return problem.into_response(),
         Err(problem) => return rejected(&route, &Form::default(), &problem),
     };
+    // An edge rejects an invalid key itself, instead of sending a node the whole file first.
+    let is_relayed = shared.file_relay.get().is_some()
+        && route.is_of_files()
+        && Chat::open(shared, form.get("secureKey")).is_ok();
     let forwarded = match (old, payload) {
         (Some(old), Payload::Buffered(body)) if is_there(shared, old, (&route, &form)) => {
             upstream::forward(old, rest, &parts, body).await
         }
-        (_, payload) if shared.file_relay.get().is_some() && route.is_of_files() => {
+        (_, payload) if is_relayed => {
             relay::forward(shared, Request::from_parts(parts, payload.into())).await
         }
         (_, payload) => return answer_here(shared, (&route, &form), parts, payload.into()).await,

@@ -1,5 +1,5 @@
-//! Detects a file's media type from its content. The name only chooses between formats that the content allows,
-//! and the type that a client declares is ignored. Never holds more than the beginning of a file.
+//! Detects a file's media type from its content. The name only chooses between formats that the content
+//! allows, and the type that a client declares is ignored. Never holds more than the beginning of a file.
 
 mod compound;
 mod media;

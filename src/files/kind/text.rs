@@ -21,8 +21,8 @@ const SCRIPTS: [&str; 12] =
 /// Extensions of plain text and tables.
 const PLAIN: [&str; 4] = ["txt", "log", "csv", "tsv"];
 
-/// The type of a file that is named as plain text and is plain text, whatever magic number its first characters
-/// resemble: a table may start with `MZ-100` or `BMW`, and a log may quote HTML.
+/// The type of a file that is named as plain text and is plain text, whatever magic number its first
+/// characters resemble: a table may start with `MZ-100` or `BMW`, and a log may quote HTML.
 pub fn plain(head: &[u8], extension: &str) -> Option<&'static str> {
     if !PLAIN.contains(&extension) {
         return None;
@@ -67,7 +67,8 @@ fn is_text(head: &[u8]) -> bool {
     has_mark || !head.iter().any(|byte| is_control((*byte).into()))
 }
 
-/// Exports and terminal logs have a stray control character now and then, or end with padding or a DOS EOF mark.
+/// Exports and terminal logs have a stray control character now and then, or end with padding or a DOS EOF
+/// mark.
 fn is_nearly_text(head: &[u8]) -> bool {
     let text = &head[..head.iter().rposition(|byte| !matches!(byte, 0 | 0x1a)).map_or(0, |last| last + 1)];
     let controls = text.iter().filter(|byte| is_control((**byte).into())).count();

@@ -1,4 +1,5 @@
-//! Authenticates a request before a large body is read. Handlers check the role again, with their own audit line.
+//! Authenticates a request before a large body is read. Handlers check the role again, with their own audit
+//! line.
 
 use axum::body::HttpBody as _;
 use axum::extract::{Request, State};

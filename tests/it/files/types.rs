@@ -1,4 +1,5 @@
-//! Files of the default types are accepted as programs save them, and programs are not accepted under their names.
+//! Files of the default types are accepted as programs save them, and programs are not accepted under their
+//! names.
 
 use crate::support::Customer;
 use crate::support::node::{Plan, center};

@@ -1,5 +1,5 @@
-//! Rejects deeply nested TOML before it is parsed. The parser has a depth limit too, but it tokenizes the whole
-//! text first, which takes far longer and many times the text's size in memory.
+//! Rejects deeply nested TOML before it is parsed. The parser has a depth limit too, but it tokenizes the
+//! whole text first, which takes far longer and many times the text's size in memory.
 
 use toml_parser::Source;
 use toml_parser::lexer::TokenKind;

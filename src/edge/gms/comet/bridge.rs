@@ -1,9 +1,9 @@
 //! Connects a CometD client to the upstream GMS server during a migration.
 //!
 //! A handshake does not reveal which chat a client will resume, so every Bayeux session is held here and each
-//! message is routed by its `secureKey`. For the first message that belongs upstream, the bridge opens a session
-//! there on the client's behalf and passes on whatever that session receives. If it fails, the client's own
-//! session ends too, and the client resumes as after a node failure. Never retries a publish.
+//! message is routed by its `secureKey`. For the first message that belongs upstream, the bridge opens a
+//! session there on the client's behalf and passes on whatever that session receives. If it fails, the
+//! client's own session ends too, and the client resumes as after a node failure. Never retries a publish.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -103,8 +103,8 @@ pub async fn forward(
     Ok(reply)
 }
 
-/// Opens the upstream session in advance. Version 1 of the API pushes to the user that a handshake names in its
-/// `gms_user` header, without any publish.
+/// Opens the upstream session in advance. Version 1 of the API pushes to the user that a handshake names in
+/// its `gms_user` header, without any publish.
 pub fn open_for_user(shared: &Arc<ApiState>, client: &Arc<Client>) {
     let Some(url) = upstream::of(&shared.router.center(), None).map(|old| old.url.clone()) else { return };
     let (own, client) = (Arc::clone(shared), Arc::clone(client));
@@ -173,8 +173,8 @@ impl Session {
         Ok(Self { url: url.to_owned(), headers, client_id, _permit: permit })
     }
 
-    /// Sends one message and delivers the messages that come with the reply. Returns the reply, and whether there
-    /// were any.
+    /// Sends one message and delivers the messages that come with the reply. Returns the reply, and whether
+    /// there were any.
     async fn exchange(&self, client: &Client, mut message: Value) -> Result<(Value, bool), Problem> {
         message["clientId"] = self.client_id.as_str().into();
         let (_, received) = upstream::send_bayeux(&self.url, &self.headers, &message).await?;

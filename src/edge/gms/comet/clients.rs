@@ -186,7 +186,8 @@ impl Waiting {
 }
 
 impl Client {
-    /// Queues a message. If there is no room the session ends, and nothing later is queued, so there is no gap.
+    /// Queues a message. If there is no room the session ends, and nothing later is queued, so there is no
+    /// gap.
     pub fn say(&self, message: String) {
         let mut waiting = self.waiting.lock();
         let is_open = !waiting.has_ended && waiting.messages.len() < WAITING;

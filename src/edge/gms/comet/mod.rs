@@ -1,6 +1,6 @@
 //! CometD: pushes conversation events to clients by long polling, callback polling or WebSocket. A client's
-//! Bayeux session lives on one node and may be lost with it; the client then repeats the handshake and resumes
-//! its conversations from its last position.
+//! Bayeux session lives on one node and may be lost with it; the client then repeats the handshake and
+//! resumes its conversations from its last position.
 
 mod bridge;
 mod chats;

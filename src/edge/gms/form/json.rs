@@ -1,5 +1,6 @@
-//! Bounds JSON that is about to be parsed into a tree. A tree of tiny objects takes a hundred times the size of
-//! its text, so the size of the body is not enough of a limit. The parser itself limits nesting to 128 levels.
+//! Bounds JSON that is about to be parsed into a tree. A tree of tiny objects takes a hundred times the size
+//! of its text, so the size of the body is not enough of a limit. The parser itself limits nesting to 128
+//! levels.
 
 use crate::edge::refusals::{Code, Problem};
 
@@ -11,8 +12,8 @@ const VALUE_BYTES: usize = 64;
 /// Bytes of a parsed object: one node of a B-tree.
 const OBJECT_BYTES: usize = 640;
 
-/// Rejects a text that contains too many values, and otherwise estimates the bytes of its tree. Does not check
-/// that it is valid JSON.
+/// Rejects a text that contains too many values, and otherwise estimates the bytes of its tree. Does not
+/// check that it is valid JSON.
 pub fn check_size(field: &'static str, text: &[u8]) -> Result<usize, Problem> {
     let (mut values, mut objects, mut in_string, mut escaped) = (0, 0, false, false);
     for byte in text {
