@@ -5,7 +5,8 @@ use std::sync::LazyLock;
 
 use minijinja::machinery::{self, CodeGenerator, Instruction, Instructions};
 use minijinja::syntax::SyntaxConfig;
-use minijinja::{AutoEscape, Environment, Error, ErrorKind, UndefinedBehavior, Value};
+use minijinja::value::{Rest, ValueOrKwargs};
+use minijinja::{AutoEscape, Environment, Error, ErrorKind, State, UndefinedBehavior, Value};
 
 use super::{Budget, Context, OUTPUT_BYTES_MAX, TemplateError, syntax, url, values};
 use crate::words::lookalike::Lookalike;
@@ -33,6 +34,11 @@ impl Environments {
             text.remove_global("debug");
             text.add_filter(BOUNDED, values::bounded);
             text.add_filter(BOUNDED_MEMBER, values::bounded_member);
+            for (name, checked) in values::MULTIPLYING_FILTERS {
+                text.add_filter(checked, move |state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>| {
+                    values::apply_multiplying(state, name, arguments)
+                });
+            }
             text.add_filter("urlencode", |value: Value| url::encode(&value.to_string()));
             let mut url = text.clone();
             url.add_filter("urlencode", |value: Value| url::encode(&url::decode(&value.to_string())));
@@ -152,6 +158,11 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
         Instruction::SetAttr(_) => {
             vec![Instruction::Swap, filter(BOUNDED_MEMBER), Instruction::Swap, instruction]
         }
+        Instruction::ApplyFilter(name, arguments, id) => {
+            let checked = values::MULTIPLYING_FILTERS.iter().find(|(known, _)| *known == name);
+            let name = checked.map_or(name, |(_, checked)| *checked);
+            vec![Instruction::ApplyFilter(name, arguments, id), filter(BOUNDED)]
+        }
         Instruction::BuildList(_)
         | Instruction::BuildTuple(_)
         | Instruction::BuildMap(_)
@@ -160,7 +171,6 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
         | Instruction::StringConcat
         | Instruction::Slice
         | Instruction::EndCapture
-        | Instruction::ApplyFilter(..)
         | Instruction::CallFunction(..)
         | Instruction::CallMethod(..)
         | Instruction::CallObject(_) => vec![instruction, filter(BOUNDED)],

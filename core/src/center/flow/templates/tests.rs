@@ -90,6 +90,11 @@ fn output_and_intermediate_values_are_bounded() {
         "{{ '%999999999s' | format('x') }}",
         "{{ [1] | batch(9999, ['x' * 9999]) | string }}",
         "{{ [1] | slice(99999999) }}",
+        "{{ ('%(a)s' * 2999) | format({'a': 'x' * 2999}) | length }}",
+        "{{ (('x' * 9999) | trim('y' * 9999 ~ 'x')) | length }}",
+        "{{ ['x' * 9999] | map('trim', 'y' * 9999 ~ 'x') | length }}",
+        "{{ ('x' * 999) | sort(attribute='a,' * 9999) | length }}",
+        "{{ ('x' * 999) | groupby('a', default='y' * 9999) | length }}",
         "{% for a in range(999) %}{% for b in range(999) %}{% endfor %}{% endfor %}",
         "{% set n = namespace() %}{% set n.a = n %}{{ n }}",
         "{% set n = namespace() %}{% set n.a = [n] %}{{ n }}",
@@ -120,6 +125,8 @@ fn the_checks_do_not_change_what_a_template_renders() {
     let engine = minijinja::Environment::new();
     for template in [
         "Hello{{ ' ' ~ nick if nick }}!\n",
+        "{{ '%s: %03d' | format(nick | trim('Z'), 7) }} {{ [2, 1] | sort(reverse=true) | map('string') | join(',') }}",
+        "{{ customer.missing | trim }}{{ [nick] | select('string') | join(*['-']) }}{{ [1, 2] | sum }}",
         "{% if nick | length > 9 %}a{% elif nick | upper == 'X' or [nick] + [1] %}b{% else %}c{% endif %}",
         "{% for k, v in customer | items if k != 'x' %}{{ loop.index }}.{{ k }}={{ v[:3] }} {% else %}-{% endfor %}",
         "{% set n = namespace(a=[]) %}{% for i in range(3) %}{% set n.a = n.a + [i * 2] %}{% endfor %}{{ n.a }}",

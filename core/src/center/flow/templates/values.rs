@@ -1,7 +1,7 @@
 //! Bounds the values that a template builds. The engine's fuel pays for each list once, but lists share their
 //! items: forty times `a = [a, a]` is cheap to build and has 2^40 items to print or compare.
 
-use minijinja::value::{Tuple, Value, ValueKind};
+use minijinja::value::{Rest, Tuple, Value, ValueKind, ValueOrKwargs};
 use minijinja::{Error, ErrorKind, State};
 
 /// Size of one value with all that it contains.
@@ -12,6 +12,48 @@ const ITEM_BYTES: usize = 32;
 const VALUE_DEPTH_MAX: usize = 8;
 /// The engine's exchange rate.
 const BYTES_PER_FUEL: usize = 64;
+
+/// Size of a filter's input times the size of its arguments.
+const PRODUCT_MAX: usize = 4 * 1024 * 1024;
+const PRODUCT_PER_FUEL: usize = 256;
+
+/// Filters that use an argument once for each part of their input, each with the name of its checked form.
+/// `('%(a)s' * 9999) | format({'a': 'x' * 99999})` would build a gigabyte before the engine charges for it.
+pub(super) const MULTIPLYING_FILTERS: [(&str, &str); 14] = [
+    ("format", "<format>"),
+    ("groupby", "<groupby>"),
+    ("join", "<join>"),
+    ("map", "<map>"),
+    ("max", "<max>"),
+    ("min", "<min>"),
+    ("reject", "<reject>"),
+    ("rejectattr", "<rejectattr>"),
+    ("select", "<select>"),
+    ("selectattr", "<selectattr>"),
+    ("sort", "<sort>"),
+    ("sum", "<sum>"),
+    ("trim", "<trim>"),
+    ("unique", "<unique>"),
+];
+
+/// Applies one of those filters, unless its input and arguments are too large together.
+pub(super) fn apply_multiplying(
+    state: &mut State<'_, '_>,
+    filter: &str,
+    arguments: Rest<ValueOrKwargs>,
+) -> Result<Value, Error> {
+    let arguments: Vec<Value> = arguments.0.into_iter().map(ValueOrKwargs::into_value).collect();
+    let (mut input, mut others) = (0, 0);
+    for (at, argument) in arguments.iter().enumerate() {
+        measure(argument, 0, if at == 0 { &mut input } else { &mut others })?;
+    }
+    let product = input.saturating_mul(others);
+    if product > PRODUCT_MAX {
+        return Err(limit(format!("the input and arguments of `{filter}` are too large")));
+    }
+    state.consume_fuel((product / PRODUCT_PER_FUEL + (input + others) / BYTES_PER_FUEL) as u64)?;
+    state.apply_filter(filter, &arguments)
+}
 
 /// Checks a new value and charges for its whole size.
 pub(super) fn bounded(state: &State<'_, '_>, value: Value) -> Result<Value, Error> {
