@@ -158,7 +158,7 @@ impl Port {
             let io = match self.tls.load_full() {
                 Some(_) if !wants_tls(&mut socket).await? => return Err(TlsFault::Plain.into()),
                 Some(tls) => Either::Right(
-                    TlsAcceptor::from(tls).accept(socket).await.map_err(TlsFault::broken_off)?.into(),
+                    TlsAcceptor::from(tls).accept(socket).await.map_err(handshake_error)?.into(),
                 ),
                 None => Either::Left(socket),
             };
@@ -283,4 +283,10 @@ impl std::fmt::Debug for Port {
 #[expect(clippy::disallowed_methods, reason = "the link is a shell with a clock of its own")]
 async fn pause() {
     tokio::time::sleep(limits::ACCEPT_PAUSE).await;
+}
+
+/// A connection that ends during the handshake is not a TLS rejection: a peer abandons one whenever the request
+/// that it was dialing for times out.
+fn handshake_error(error: std::io::Error) -> HelloError {
+    TlsFault::of(&error).map_or(HelloError::Io(error), HelloError::Tls)
 }

@@ -129,8 +129,21 @@ async fn whoever_has_no_certificate_of_the_authority_is_not_let_in() {
     // And a server of another authority is not believed.
     let dialer = tls_dialer("a", "secret", other.outward_of(Some(&authority)));
     assert_eq!(fault(&dialer, &addr).await, TlsFault::Issuer);
-    until("all are counted", || b.figures().refused_tls == 4).await;
+    // The last dialer may disconnect before its alert is read.
+    until("all are counted", || b.figures().refused_tls + b.figures().broken_hellos == 4).await;
+    assert!(b.figures().refused_tls >= 3);
     assert_eq!(b.figures().welcomed, 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_abandoned_handshake_is_not_a_tls_rejection() {
+    let b = Node::start_tls("b", Authority::new().inward()).await;
+    let mut stream = tokio::net::TcpStream::connect(b.addr).await.unwrap();
+    // The header of a handshake record whose body never follows.
+    tokio::io::AsyncWriteExt::write_all(&mut stream, &[0x16, 3, 1, 0, 100]).await.unwrap();
+    drop(stream);
+    until("it is counted", || b.figures().refused_tls + b.figures().broken_hellos == 1).await;
+    assert_eq!(b.figures().refused_tls, 0);
 }
 
 /// What TLS says of an attempt that must fail.

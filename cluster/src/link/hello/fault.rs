@@ -51,12 +51,6 @@ impl TlsFault {
         })
     }
 
-    /// What a handshake says that came to no end. Whoever does not believe a certificate may just go away.
-    pub(crate) fn broken_off(error: io::Error) -> Self {
-        Self::of(&error)
-            .unwrap_or_else(|| Self::Other(format!("the other side aborted the TLS handshake ({error})")))
-    }
-
     fn of_certificate(why: &CertificateError) -> Self {
         match why {
             // An authority of the same name with another key signs badly.

@@ -156,8 +156,7 @@ async fn members_agree_over_tls_and_their_certificates_are_replaced_meanwhile() 
             node.agrees(number as u128 + 10).await;
         }
     }
-    // Links that are made now are made by the new authority; nothing old is left that they could lean on. Whoever is given up in the
-    // middle of a handshake looks to the other side like one who believes nobody: what was refused is counted before.
+    // Reconnect, so that every link depends on the new authority alone.
     for node in &nodes {
         assert_eq!(node.wires.dialer.counters().figures().refused_tls, 0);
         node.knows(&[]);

@@ -78,6 +78,15 @@ pub fn judge(report: &mut Report, scenario: Scenario, (rounds, servers): (&[Noti
         }
     }
     report.figure(format!("{name}: pause, max"), pauses.max, "ms");
+    failures(report, scenario, rounds);
+    long(report, &name, rounds);
+    facts(report, &name, rounds);
+    phases(report, &name, rounds);
+}
+
+/// Adds lost sessions, failed requests and evictions.
+fn failures(report: &mut Report, scenario: Scenario, rounds: &[Noticed]) {
+    let (name, bounds) = (scenario.name(), scenario.bounds());
     let unanswered =
         rounds.iter().flat_map(|round| &round.pauses).filter(|pause| pause.is_infinite()).count();
     report.bounded(
@@ -90,9 +99,6 @@ pub fn judge(report: &mut Report, scenario: Scenario, (rounds, servers): (&[Noti
     report.bounded(format!("{name}: failed requests"), failed as f64, ("", none(bounds.no_failure)));
     let deposed: usize = rounds.iter().map(|round| round.depositions).sum();
     report.bounded(format!("{name}: evictions proposed"), deposed as f64, ("", none(bounds.no_deposition)));
-    long(report, &name, rounds);
-    facts(report, &name, rounds);
-    phases(report, &name, rounds);
 }
 
 /// What the pauses consisted of that people notice.
