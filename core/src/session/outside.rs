@@ -30,7 +30,7 @@ pub enum OutboundRequest {
         /// The webhook's configured name.
         name: String,
         /// The webhook.
-        to: Webhook,
+        to: Box<Webhook>,
         /// The data to send.
         data: BTreeMap<String, String>,
         /// Userdata keys, each with the path of its value in the response, such as `customer.tier`.
@@ -206,7 +206,7 @@ impl Session {
             return Some((OutboundRequest::Email(Box::new(email)), within));
         }
         let name = part(CALL);
-        let to = rules.center.webhooks.get(&name)?.clone();
+        let to = Box::new(rules.center.webhooks.get(&name)?.clone());
         let data = own
             .request
             .iter()

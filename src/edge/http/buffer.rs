@@ -102,7 +102,6 @@ impl Reader {
     }
 
     /// The body from its first byte, with the remainder streamed.
-    #[must_use]
     pub fn into_body(self) -> Body {
         let beginning = [Bytes::from_owner(self.buffer), self.unread];
         Body::from_stream(stream::iter(beginning.map(Ok)).chain(self.rest))

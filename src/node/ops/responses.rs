@@ -1,7 +1,7 @@
 //! The standard responses over HTTP: read a version, apply the next. For admins, as the configuration is; each change writes an audit line.
 
 use axum::Json;
-use axum::body::{Body, Bytes, to_bytes};
+use axum::body::{Body, Bytes};
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -11,6 +11,8 @@ use super::super::logs::audit;
 use super::admin::admin;
 use super::center::{base, closed, missing, refused};
 use super::{Ops, Problem};
+use crate::edge::http::buffer;
+use crate::edge::refusals::Code;
 use crate::edge::responses::{read_change, read_stored, removal_warning};
 use crate::limits;
 use crate::shard::api::{ApplyError, RequestError};
@@ -83,17 +85,29 @@ pub(super) async fn store_file(
         )
     };
     let files = inside.files.as_ref().ok_or_else(off)?;
-    let too_large = |_| {
-        Problem::new(
-            StatusCode::PAYLOAD_TOO_LARGE,
-            "file_too_large",
-            "the file of a response must be at most 10 MiB",
-        )
-    };
-    let bytes = to_bytes(body, limits::STORED_FILE_BYTES as usize).await.map_err(too_large)?;
+    let bytes =
+        buffer::read(body, limits::STORED_FILE_BYTES as usize).await.map_err(|why| unread(why.code))?;
     let id = files.add_to_library(bytes).await.map_err(|_| closed(RequestError::Unknown))?.to_string();
     audit(&person.name, "store a file of the standard responses", &id, "done");
     Ok(id)
+}
+
+fn unread(code: Code) -> Problem {
+    match code {
+        Code::TooLarge => Problem::new(
+            StatusCode::PAYLOAD_TOO_LARGE,
+            "file_too_large",
+            "the file of a response must be at most 10 MiB",
+        ),
+        Code::Busy => {
+            Problem::new(StatusCode::SERVICE_UNAVAILABLE, "busy", "the node is busy; retry").retry(1)
+        }
+        _ => Problem::new(
+            StatusCode::BAD_REQUEST,
+            "body_incomplete",
+            "the file did not arrive completely; retry",
+        ),
+    }
 }
 
 fn answer(version: u64, text: String) -> Response {

@@ -45,7 +45,7 @@ async fn attempt(context: &Context<'_>, server: &Server, message: &Message) -> R
             )
             .await
         }
-        Auth::OAuth { user, client } => {
+        Auth::Bearer { user, client } => {
             let token = shared.smtp_token.get(shared, client).await?;
             let login = login(&[Mechanism::Xoauth2], user, &token.value);
             let outcome = smtp::deliver(shared, server, login, message).await;

@@ -34,7 +34,7 @@ pub(super) enum Tls {
 pub(super) enum Auth {
     None,
     Password { user: String, password: String },
-    OAuth { user: String, client: OAuthClient },
+    Bearer { user: String, client: OAuthClient },
 }
 
 impl Server {
@@ -50,7 +50,7 @@ impl Server {
             (None, name) => decode(name)?,
         };
         let auth = match (&mail.oauth, mail.password.as_deref(), url.password()) {
-            (Some(client), _, _) => Auth::OAuth { user, client: client.clone() },
+            (Some(client), _, _) => Auth::Bearer { user, client: client.clone() },
             (None, Some(password), _) => Auth::Password { user, password: password.to_owned() },
             (None, None, Some(password)) => Auth::Password { user, password: decode(password)? },
             (None, None, None) => Auth::None,

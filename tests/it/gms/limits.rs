@@ -138,6 +138,7 @@ async fn stalled_bodies_block_nobody_and_time_out() {
         (Partial::start("POST", &format!("{}/genesys/cometd", node.public()), &[], 100).await, 408),
         (Partial::start("POST", &format!("{}/v1/sign-in", node.staff()), &[], 100).await, 408),
         (Partial::start("PUT", &format!("{}/v1/config", node.ops()), &admin, 100).await, 400),
+        (Partial::start("POST", &format!("{}/v1/response-files", node.ops()), &admin, 100).await, 400),
     ];
     let photo = send(&url, format!("{FILE}{}\r\n{key}{END}", content(300_000))).await;
     assert_eq!(photo["statusCode"], 0, "{photo}");

@@ -23,7 +23,7 @@ fn settings(server: &SmtpServer, url: &str, more: &str) -> String {
 /// A node that trusts the server's certificate.
 async fn start(server: &SmtpServer, url: &str, more: &str) -> Node {
     plan(&[settings(server, url, more)])
-        .set("SSL_CERT_FILE", server.certificate().to_str().unwrap())
+        .set("SSL_CERT_FILE", server.certificate().to_str().expect("a UTF-8 path"))
         .start()
         .await
 }
