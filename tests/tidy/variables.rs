@@ -11,7 +11,7 @@ const WRONG: [&str; 6] = [
     "src/node/config/",
     "tests/it/typed/config.rs",
     "tests/tidy/",
-    "docs/guides/configuration.md",
+    "docs/guides/process-settings.md",
     "CHANGELOG.md",
     "web/",
 ];

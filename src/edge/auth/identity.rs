@@ -48,7 +48,7 @@ pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem
         Problem::field(Code::IdentityBad, "identity", detail)
     };
     if now >= claims.exp + IDENTITY_LEEWAY {
-        return Err(by_clock("has expired for", now - claims.exp));
+        return Err(by_clock("has been expired for", now - claims.exp));
     }
     if let Some(nbf) = claims.nbf.filter(|nbf| *nbf > now + IDENTITY_LEEWAY) {
         return Err(by_clock("is not valid for another", nbf - now));

@@ -135,9 +135,9 @@ fn the_times_of_an_identity_are_read_as_its_standard_says() {
     good(serde_json::json!({"sub": "c", "exp": 1_000, "nbf": 101}), 100_000);
     good(serde_json::json!({"sub": "c", "exp": 100}), 159_999);
     let late = said(serde_json::json!({"sub": "c", "exp": 100.5}), 175_500).unwrap_err();
-    assert_eq!(late, "it has expired for 75 seconds by this server's clock");
+    assert_eq!(late, "the identity has been expired for 75 seconds by this server's clock");
     let early = said(serde_json::json!({"sub": "c", "exp": 1_000, "nbf": 200}), 100_000).unwrap_err();
-    assert_eq!(early, "it is not valid for another 100 seconds by this server's clock");
+    assert_eq!(early, "the identity is not valid for another 100 seconds by this server's clock");
 }
 
 #[tokio::test]

@@ -153,7 +153,9 @@ fn secrets_stay_secret() {
 
 #[test]
 fn the_table_of_keys_is_the_structure() {
-    let defaults = toml::Table::try_from(Settings::default()).expect("it serializes");
+    let mut defaults = toml::Table::try_from(Settings::default()).expect("it serializes");
+    // A section in which no key has a default.
+    defaults.retain(|_, section| section.as_table().is_none_or(|keys| !keys.is_empty()));
     let text = toml::to_string(&defaults).expect("it prints");
     let lines = Lines::of(&text).expect("it parses");
     let optional = |key: &&Key| !key.default.is_empty();

@@ -166,7 +166,8 @@ fn a_clock_that_is_behind_counts_as_the_last_event() {
 #[test]
 fn bad_names_are_refused_with_the_field() {
     let mut play = Play::opened();
-    let refused = "refused: Malformed { field: \"device\", wants: \"is empty, longer than 64 letters or has more than one line\" }";
+    let refused =
+        "refused: Malformed { field: \"device\", wants: \"must be one line of 1 to 64 characters\" }";
     for device in ["", "a\nb", &"x".repeat(65)] {
         assert_eq!(play.sign_in(device, 1), refused);
     }
