@@ -5,6 +5,7 @@ import { useEffect } from "preact/hooks";
 import { Button, CloseIcon, Face } from "../look/index.tsx";
 import { withoutMarkup } from "../talk/index.ts";
 import { day, daysBetween, say, time } from "../words/index.ts";
+import { titled } from "../words/names.ts";
 import { asked } from "./asked.ts";
 import { Conversation } from "./Conversation.tsx";
 import type { Chat } from "./chat.ts";
@@ -14,7 +15,7 @@ import { isShown, tellSite } from "./host.ts";
 import type { Service } from "./service.ts";
 
 export function Page({ chat, service: { value: service } }: { chat: Chat; service: Signal<Service | null> }) {
-  const title = asked.title || service?.title || capital(asked.service);
+  const title = asked.title || titled(asked.service, service?.title);
   const isForm = chat.view.value !== "talk";
   const unread = chat.unread.value;
   document.title = unread ? `(${unread}) ${title}` : title;
@@ -72,5 +73,3 @@ function opens(at: string | null | undefined): string {
   const isToday = daysBetween(Date.now(), at) === 0;
   return isToday ? say("form.opensToday", { time: time(at) }) : say("form.opens", { day: day(at), time: time(at) });
 }
-
-const capital = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);

@@ -5,6 +5,7 @@ import { Problem } from "../link/index.ts";
 import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../look/index.tsx";
 import { choices } from "../staff/choices.ts";
 import { isAdmin } from "../staff/me.ts";
+import { quoted } from "../words/names.ts";
 import { refusedStaff } from "../words/staff/refused.ts";
 import { Fields } from "./Fields.tsx";
 import { type Draft, type Library, NEW, type Wording } from "./library.ts";
@@ -13,7 +14,7 @@ import { sayResponses as say } from "./words.ts";
 /** Why something was not done; of a mistake in a template only the server knows more. */
 export function reason(problem: unknown): string {
   if (!(problem instanceof Problem)) throw problem;
-  return problem.code === "malformed_field" ? problem.message : refusedStaff(problem.refusal);
+  return problem.code === "malformed_field" ? quoted(problem.message) : refusedStaff(problem.refusal);
 }
 
 /** Without what was left empty. */

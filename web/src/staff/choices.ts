@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { call, Problem } from "../link/index.ts";
+import { titled } from "../words/names.ts";
 
 export interface Choices {
   version: number;
@@ -36,10 +37,3 @@ export const agentName = (agent: string): string => choices.value?.agents.find((
 
 /** What came of a conversation: "money_back" is the center's word, people read "Money back". */
 export const resultName = (code: string): string => titled(code);
-
-/** Without a title of its own the name stands for it, written as people write. */
-function titled(name: string, title = name): string {
-  if (title !== name) return title;
-  const words = name.replaceAll("_", " ").trim();
-  return words.charAt(0).toLocaleUpperCase() + words.slice(1);
-}

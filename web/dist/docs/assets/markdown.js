@@ -171,41 +171,41 @@ var y = ((e = "") => {
 	fencesBeginRegex: _((e) => RegExp(`^ {0,${e}}(?:\`{3,}(?=[^\`\\n]*(?:\\n|$))|~~~)`)),
 	headingBeginRegex: _((e) => RegExp(`^ {0,${e}}#{1,6}(?:[ \\t\\n]|$)`)),
 	pedanticHeadingBeginRegex: _((e) => RegExp(`^ {0,${e}}#`)),
-	htmlBeginRegex: _((e) => RegExp(`^ {0,${e}}(?:</?(?:${re})(?:[ \\t]+|\\n|$|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)`, "i")),
+	htmlBeginRegex: _((e) => RegExp(`^ {0,${e}}(?:</?(?:${ie})(?:[ \\t]+|\\n|$|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)`, "i")),
 	blockquoteBeginRegex: _((e) => RegExp(`^ {0,${e}}>`)),
 	nestedContainerMarkers: /^(?: {0,3}(?:(?:[*+-]|\d{1,9}[.)])[ \t]+|>[ \t]?))+/,
 	listTextInterrupt: /^(?:[><]|#{1,6}(?:[ \t]|$)|```|~~~|(?:[*+-]|\d{1,9}[.)])(?:[ \t]|$)|(?:=+|-+)[ \t]*$|(?:[-*_][ \t]*){3,}$)|\|/
-}, S = /^(?:[ \t]*(?:\n|$))+/, ee = /^((?: {4}| {0,3}\t)[^\n]+(?:\n(?:[ \t]*(?:\n|$))*)?)+/, te = /^ {0,3}(`{3,}(?=[^`\n]*(?:\n|$))|~{3,})([^\n]*)(?:\n|$)(?:|([\s\S]*?)(?:\n|$))(?: {0,3}(?:(?=`)\1`*|(?=~)\1~*)[ \t]*(?=\n|$)|$)/, C = /^ {0,3}((?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/, ne = /^ {0,3}(#{1,6})(?=[ \t\n]|$)(.*)(?:\n+|$)/, w = / {0,3}#{1,6}(?:[ \t\n]|$)/, T = / {0,3}(?:[*+-]|\d{1,9}[.)])/, re = "address|article|aside|base|basefont|blockquote|body|caption|center|col|colgroup|dd|details|dialog|dir|div|dl|dt|fieldset|figcaption|figure|footer|form|frame|frameset|h[1-6]|head|header|hr|html|iframe|legend|li|link|main|menu|menuitem|meta|nav|noframes|ol|optgroup|option|p|param|search|section|summary|table|tbody|td|tfoot|th|thead|title|tr|track|ul", E = v(" {0,3}(?:</?(?:tag)(?:[ \\t]+|\\n|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)").replace("tag", re).getRegex(), ie = /^(?!bull |blockCode|fences|blockquote|heading|html|table)((?:.|\n(?![ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html|table))+?)\n {0,3}(=+|-+)[ \t]*(?:\n+|$)/, ae = (e, t = x.listInterruptsParagraph) => v(ie).replace("listInterrupt", t).replace(/bull/g, T).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, e).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/\|table/g, "").replace(/html/g, E).getRegex(), oe = ae(w), se = v(ie).replace("listInterrupt", x.listInterruptsParagraph).replace(/bull/g, T).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, w).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/table/g, / {0,3}\|?(?:[:\- ]*\|)+[\:\- ]*\n/).replace(/html/g, E).getRegex(), ce = /^([^\n]+(?:\n(?!hr|heading|lheading|blockquote|fences|list|html|table|[ \t]+\n)[^\n]+)*)/, le = /^[^\n]+/, ue = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\\n]|\n(?![ \t]*\n))+/, de = v(/^ {0,3}\[(label)\]: *(?:\n[ \t]*)?([^<\s][^\s]*|<(?:\\.|[^\n<>\\])*>)(?:(?: +(?:\n[ \t]*)?| *\n[ \t]*)(title))? *(?:\n+|$)/).replace("label", ue).replace("title", /(?:"(?:\\[^\n]|\\(?=\n)|[^"\\\n]|\n(?![ \t]*\n))*"|'(?:\\[^\n]|\\(?=\n)|[^'\\\n]|\n(?![ \t]*\n))*'|\((?:\\[^\n]|\\(?=\n)|[^()\\\n]|\n(?![ \t]*\n))*\))/).getRegex(), et = v(/^(bull)([ \t][^\n]*?)?(?:\n|$)/).replace(/bull/g, T).getRegex(), tt = /<!--(?:-?>|[\s\S]*?(?:-->|$))/, nt = v("^ {0,3}(?:<(script|pre|style|textarea)(?:[\\s>]|$)[\\s\\S]*?(?:</(?:script|pre|style|textarea)>[^\\n]*\\n*|$)|comment[^\\n]*(\\n+|$)|<(?=\\?)[\\s\\S]*?(?:\\?>[^\\n]*\\n*|$)|<![A-Z][\\s\\S]*?(?:>[^\\n]*\\n*|$)|<!\\[CDATA\\[[\\s\\S]*?(?:\\]\\]>[^\\n]*\\n*|$)|</?(tag)(?:[ \\t]+|\\n|/?>|$)[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|<(?!(?:script|pre|style|textarea)(?![a-z0-9-]))([a-z][a-z0-9-]*)(?:attribute)*?[ \\t]*/?>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|</[a-z][a-z0-9-]*[ \\t]*>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$))", "i").replace("comment", tt).replace("tag", re).replace("attribute", /[ \t]+[a-zA-Z:_][\w.:-]*(?:[ \t]*=[ \t]*"[^"\n]*"|[ \t]*=[ \t]*'[^'\n]*'|[ \t]*=[ \t]*[^\s"'=<>`]+)?/).getRegex(), rt = (e, t = w) => v(ce).replace("hr", C).replace("heading", t).replace("|lheading", "").replace("|table", "").replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", e).replace("html", E).getRegex(), it = rt(x.listInterruptsParagraph), D = / {0,3}(?:[*+-]|\d{1,9}[.)])(?:[ \t]|\n|$)/, at = rt(D), ot = / {0,3}> ?(?:(?!blank)(paragraph)|[^\n]*)(?:\n|$)/, st = (e) => v(/^(first)(?:next)*/).replace("first", v(ot).replace("blank", /[ \t]*(?:\n|$)| {4}/).getRegex()).replace("next", v(ot).replace("blank", /[ \t]*(?:\n|$)/).getRegex()).replace(/paragraph/g, e).getRegex(), ct = {
-	blockquote: st(at),
-	code: ee,
-	def: de,
+}, ee = /^(?:[ \t]*(?:\n|$))+/, S = /^((?: {4}| {0,3}\t)[^\n]+(?:\n(?:[ \t]*(?:\n|$))*)?)+/, te = /^ {0,3}(`{3,}(?=[^`\n]*(?:\n|$))|~{3,})([^\n]*)(?:\n|$)(?:|([\s\S]*?)(?:\n|$))(?: {0,3}(?:(?=`)\1`*|(?=~)\1~*)[ \t]*(?=\n|$)|$)/, C = /^ {0,3}((?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/, ne = /^ {0,3}(#{1,6})(?=[ \t\n]|$)(.*)(?:\n+|$)/, w = / {0,3}#{1,6}(?:[ \t\n]|$)/, re = / {0,3}(?:[*+-]|\d{1,9}[.)])/, ie = "address|article|aside|base|basefont|blockquote|body|caption|center|col|colgroup|dd|details|dialog|dir|div|dl|dt|fieldset|figcaption|figure|footer|form|frame|frameset|h[1-6]|head|header|hr|html|iframe|legend|li|link|main|menu|menuitem|meta|nav|noframes|ol|optgroup|option|p|param|search|section|summary|table|tbody|td|tfoot|th|thead|title|tr|track|ul", T = v(" {0,3}(?:</?(?:tag)(?:[ \\t]+|\\n|/?>)|<(?:(?:script|pre|style|textarea)(?:[\\s>]|$)|!--)|<\\?|<![A-Za-z]|<!\\[CDATA\\[)").replace("tag", ie).getRegex(), ae = /^(?!bull |blockCode|fences|blockquote|heading|html|table)((?:.|\n(?![ \t]*\n|listInterrupt|fences|blockquote|heading|hr|html|table))+?)\n {0,3}(=+|-+)[ \t]*(?:\n+|$)/, oe = (e, t = x.listInterruptsParagraph) => v(ae).replace("listInterrupt", t).replace(/bull/g, re).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, e).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/\|table/g, "").replace(/html/g, T).getRegex(), se = oe(w), ce = v(ae).replace("listInterrupt", x.listInterruptsParagraph).replace(/bull/g, re).replace(/blockCode/g, /(?: {4}| {0,3}\t)/).replace(/fences/g, / {0,3}(?:`{3,}(?=[^`\n]*(?:\n|$))|~{3,})/).replace(/blockquote/g, / {0,3}>/).replace(/heading/g, w).replace(/hr/g, / {0,3}(?:(?:-[\t ]*){3,}|(?:_[ \t]*){3,}|(?:\*[ \t]*){3,})(?:\n+|$)/).replace(/table/g, / {0,3}\|?(?:[:\- ]*\|)+[\:\- ]*\n/).replace(/html/g, T).getRegex(), le = /^([^\n]+(?:\n(?!hr|heading|lheading|blockquote|fences|list|html|table|[ \t]+\n)[^\n]+)*)/, ue = /^[^\n]+/, de = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\\n]|\n(?![ \t]*\n))+/, et = v(/^ {0,3}\[(label)\]: *(?:\n[ \t]*)?([^<\s][^\s]*|<(?:\\.|[^\n<>\\])*>)(?:(?: +(?:\n[ \t]*)?| *\n[ \t]*)(title))? *(?:\n+|$)/).replace("label", de).replace("title", /(?:"(?:\\[^\n]|\\(?=\n)|[^"\\\n]|\n(?![ \t]*\n))*"|'(?:\\[^\n]|\\(?=\n)|[^'\\\n]|\n(?![ \t]*\n))*'|\((?:\\[^\n]|\\(?=\n)|[^()\\\n]|\n(?![ \t]*\n))*\))/).getRegex(), tt = v(/^(bull)([ \t][^\n]*?)?(?:\n|$)/).replace(/bull/g, re).getRegex(), nt = /<!--(?:-?>|[\s\S]*?(?:-->|$))/, rt = v("^ {0,3}(?:<(script|pre|style|textarea)(?:[\\s>]|$)[\\s\\S]*?(?:</(?:script|pre|style|textarea)>[^\\n]*\\n*|$)|comment[^\\n]*(\\n+|$)|<(?=\\?)[\\s\\S]*?(?:\\?>[^\\n]*\\n*|$)|<![A-Z][\\s\\S]*?(?:>[^\\n]*\\n*|$)|<!\\[CDATA\\[[\\s\\S]*?(?:\\]\\]>[^\\n]*\\n*|$)|</?(tag)(?:[ \\t]+|\\n|/?>|$)[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|<(?!(?:script|pre|style|textarea)(?![a-z0-9-]))([a-z][a-z0-9-]*)(?:attribute)*?[ \\t]*/?>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$)|</[a-z][a-z0-9-]*[ \\t]*>(?=[ \\t]*(?:\\n|$))[\\s\\S]*?(?:(?:\\n[ 	]*)+\\n|$))", "i").replace("comment", nt).replace("tag", ie).replace("attribute", /[ \t]+[a-zA-Z:_][\w.:-]*(?:[ \t]*=[ \t]*"[^"\n]*"|[ \t]*=[ \t]*'[^'\n]*'|[ \t]*=[ \t]*[^\s"'=<>`]+)?/).getRegex(), it = (e, t = w) => v(le).replace("hr", C).replace("heading", t).replace("|lheading", "").replace("|table", "").replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", e).replace("html", T).getRegex(), at = it(x.listInterruptsParagraph), E = / {0,3}(?:[*+-]|\d{1,9}[.)])(?:[ \t]|\n|$)/, ot = it(E), st = / {0,3}> ?(?:(?!blank)(paragraph)|[^\n]*)(?:\n|$)/, ct = (e) => v(/^(first)(?:next)*/).replace("first", v(st).replace("blank", /[ \t]*(?:\n|$)| {4}/).getRegex()).replace("next", v(st).replace("blank", /[ \t]*(?:\n|$)/).getRegex()).replace(/paragraph/g, e).getRegex(), D = {
+	blockquote: ct(ot),
+	code: S,
+	def: et,
 	fences: te,
 	heading: ne,
 	hr: C,
-	html: nt,
-	lheading: oe,
-	lheadingAfterDef: v(oe).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
-	list: et,
-	newline: S,
-	paragraph: it,
-	table: g,
-	text: le
-}, lt = v(b + "(?:\\n((?:(?! *\\n|hr|heading|blockquote|code|fences|list|html).*(?:\\n|$))*)\\n*|$)").replace("hr", C).replace("heading", w).replace("blockquote", " {0,3}>").replace("code", "(?: {4}| {0,3}	)[^\\n]").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", D).replace("html", E).getRegex(), ut = {
-	...ct,
+	html: rt,
 	lheading: se,
 	lheadingAfterDef: v(se).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
+	list: tt,
+	newline: ee,
+	paragraph: at,
+	table: g,
+	text: ue
+}, lt = v(b + "(?:\\n((?:(?! *\\n|hr|heading|blockquote|code|fences|list|html).*(?:\\n|$))*)\\n*|$)").replace("hr", C).replace("heading", w).replace("blockquote", " {0,3}>").replace("code", "(?: {4}| {0,3}	)[^\\n]").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", E).replace("html", T).getRegex(), ut = {
+	...D,
+	lheading: ce,
+	lheadingAfterDef: v(ce).replace("(?: {4}| {0,3}\\t)|", "").getRegex(),
 	table: lt,
-	paragraph: v(ce).replace("hr", C).replace("heading", w).replace("|lheading", "").replace("table", x.tableHeader).replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", x.listInterruptsParagraph).replace("html", E).getRegex()
-}, dt = / {0,3}#{1,6}(?:\s|$)/, en = ae(dt, /bull /), tn = {
-	...ct,
-	blockquote: st(rt(D, dt)),
-	html: v("^ *(?:comment(?: *\\n|\\s*$)|<(tag)[\\s\\S]+?</\\1>(?: *\\n{2,}|\\s*$)|<tag(?:\"[^\"]*\"|'[^']*'|\\s[^'\"/>\\s]*)*?/?>(?: *\\n{2,}|\\s*$))").replace("comment", tt).replace(/tag/g, "(?!(?:a|em|strong|small|s|cite|q|dfn|abbr|data|time|code|var|samp|kbd|sub|sup|i|b|u|mark|ruby|rt|rp|bdi|bdo|span|br|wbr|ins|del|img)\\b)\\w+(?!:|[^\\w\\s@]*@)\\b").getRegex(),
+	paragraph: v(le).replace("hr", C).replace("heading", w).replace("|lheading", "").replace("table", x.tableHeader).replace("blockquote", " {0,3}>").replace("fences", " {0,3}(?:`{3,}(?=[^`\\n]*(?:\\n|$))|~~~)[^\\n]*(?:\\n|$)").replace("list", x.listInterruptsParagraph).replace("html", T).getRegex()
+}, dt = / {0,3}#{1,6}(?:\s|$)/, en = oe(dt, /bull /), tn = {
+	...D,
+	blockquote: ct(it(E, dt)),
+	html: v("^ *(?:comment(?: *\\n|\\s*$)|<(tag)[\\s\\S]+?</\\1>(?: *\\n{2,}|\\s*$)|<tag(?:\"[^\"]*\"|'[^']*'|\\s[^'\"/>\\s]*)*?/?>(?: *\\n{2,}|\\s*$))").replace("comment", nt).replace(/tag/g, "(?!(?:a|em|strong|small|s|cite|q|dfn|abbr|data|time|code|var|samp|kbd|sub|sup|i|b|u|mark|ruby|rt|rp|bdi|bdo|span|br|wbr|ins|del|img)\\b)\\w+(?!:|[^\\w\\s@]*@)\\b").getRegex(),
 	def: /^ *\[([^\]]+)\]: *<?([^\s>]+)>?(?: +(["(][^\n]+[")]))? *(?:\n+|$)/,
 	heading: /^(#{1,6})(.*)(?:\n+|$)/,
 	fences: g,
 	lheading: /^(.+?)\n {0,3}(=+|-+) *(?:\n+|$)/,
-	paragraph: v(ce).replace("hr", C).replace("heading", " *#{1,6} *[^\n]").replace("|table", "").replace("blockquote", " {0,3}>").replace("|fences", "").replace("|list", "").replace("|html", "").replace("lheading", en).getRegex()
-}, nn = /^\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/, rn = /^(`+)([^`]|[^`][\s\S]*?[^`])\1(?!`)/, an = /^( {2,}|\\)\n(?!\s*$)[ \t]*/, on = /^(`+|[^`])(?:(?= {2,}\n)|[\s\S]*?(?:(?=[\\<!\[`*_]|\b_|$)|[^ ](?= {2,}\n)))/, O = /[\p{P}\p{S}]/u, k = /[\s\p{P}\p{S}]/u, A = /[^\s\p{P}\p{S}]/u, sn = v(/^((?![*_])punctSpace)/, "u").replace(/punctSpace/g, k).getRegex(), cn = /[\p{Pi}\p{Ps}"']/u, ln = /(?!~)[\p{P}\p{S}]/u, un = /(?!~)[\s\p{P}\p{S}]/u, dn = /(?:[^\s\p{P}\p{S}]|~)/u, er = v(/link|precode-code|html/, "g").replace("link", /\[(?:[^\[\]`]|(?<a>`+)[^`]+\k<a>(?!`))*?\]\((?:\\[\s\S]|[^\\\(\)]|\((?:\\[\s\S]|[^\\\(\)])*\))*\)/).replace("precode-", y ? "(?<!`)()" : "(^^|[^`])").replace("code", /(?<b>`+)[^`]+\k<b>(?!`)/).replace("html", /<(?! )(?:[^<>]*?>|(?=[^<>]*<))/).getRegex(), tr = /^(?:\*+(?:((?!\*)punct)|([^\s*]))?)|^_+(?:((?!_)punct)|([^\s_]))?/, nr = v(tr, "u").replace(/punct/g, O).getRegex(), rr = v(tr, "u").replace(/punct/g, ln).getRegex(), ir = v(/^(?:\*+(?:((?!\*)(?!openQuote)punct)|([^\s*]))?)|^_+(?:((?!_)(?!openQuote)punct)|([^\s_]))?/, "u").replace(/openQuote/g, cn).replace(/punct/g, O).getRegex(), ar = "^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)punctSpace(\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|notPunctSpace(\\*+)(?=notPunctSpace)", or = v(ar, "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), sr = v(ar, "gu").replace(/\(\?=\[\\s\]\|\$\)/g, "(?=~*(?:[\\s]|$))").replace(/\(\?=punctSpace\|\$\)/g, "(?=~*(?:punctSpace|$))").replace(/\(\?=notPunctSpace\)/g, `(?=~*${A.source})`).replace(/\(\?=punct\)/g, "(?=~*punct)").replace(/notPunctSpace/g, dn).replace(/punctSpace/g, un).replace(/punct/g, ln).getRegex(), cr = v("^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)[\\s](\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|(?:(?!\\*)punct|notPunctSpace)(\\*+)(?!\\*)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), lr = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)punctSpace(_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), ur = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)[\\s](_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)|(?:(?!_)punct|notPunctSpace)(_+)(?!_)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), dr = v(/^~~?(?:((?!~)punct)|[^\s~])/, "u").replace(/punct/g, O).getRegex(), ei = v("^[^~]+(?=[^~])|(?!~)punct(~~?)(?=[\\s]|$)|notPunctSpace(~~?)(?!~)(?=punctSpace|$)|(?!~)punctSpace(~~?)(?=notPunctSpace)|[\\s](~~?)(?!~)(?=punct)|(?!~)punct(~~?)(?!~)(?=punct)|notPunctSpace(~~?)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), ti = /\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/g, ni = v(/(`+)(?:[^`]|[^`][\s\S]*?[^`])\1(?!`)|`+|\\(punct)/, "gu").replace(/punct/g, O).getRegex(), ri = v(/^<(scheme:[^ \x00-\x1f<>]*|email)>/).replace("scheme", /[a-zA-Z][a-zA-Z0-9+.-]{1,31}/).replace("email", /[a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+(@)[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)+(?![-_])/).getRegex(), ii = v(tt).replace("(?:-->|$)", "-->").getRegex(), ai = v("^comment|^</[a-zA-Z][a-zA-Z0-9-]*\\s*>|^<[a-zA-Z][a-zA-Z0-9-]*(?:attribute)*?\\s*/?>|^<\\?[\\s\\S]*?\\?>|^<![a-zA-Z]+\\s[\\s\\S]*?>|^<!\\[CDATA\\[[\\s\\S]*?\\]\\]>").replace("comment", ii).replace("attribute", /\s+[a-zA-Z:_][\w.:-]*(?:\s*=\s*"[^"]*"|\s*=\s*'[^']*'|\s*=\s*[^\s"'=<>`]+)?/).getRegex(), oi = /\[(?:\\[\s\S]|[^\[\]\\])*\]/, j = v(/(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\])|[^\[\]\\`])*?/).replace("brackets", oi).getRegex(), M = /\\[^ \t\n\x00-\x1f]|\\(?=[ \t\n])|[^ \t\n\x00-\x1f\\()]/, si = v(/\((?:char)*\)/).replace("char", M).getRegex(), ci = v(/\((?:char|p1)*\)/).replace("char", M).replace("p1", si).getRegex(), li = v(/\((?:char|p2)*\)/).replace("char", M).replace("p2", ci).getRegex(), ui = v(/(?!<)(?:char|p3)+/).replace("char", M).replace("p3", li).getRegex(), di = v(/^!?\[(label)\]\([ \t\n]*(href)(?:(?:[ \t]+(?:\n[ \t]*)?|\n[ \t]*)(title))?[ \t\n]*\)/).replace("label", j).replace("href", v(/<(?:\\.|[^\n<>\\])*>|bareHref|(?=\))/).replace("bareHref", ui).getRegex()).replace("title", /"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\((?:\\[\s\S]|[^()\\])*\)/).getRegex(), ea = v(/^!?\[(label)\]\[(ref)\]/).replace("label", j).replace("ref", ue).getRegex(), ta = v(/^!?\[(ref)\](?:\[\])?/).replace("ref", ue).getRegex(), na = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\]){1,999}/, ra = v(/(?:[^\[\]\\`]*(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\]))){0,999}?[^\[\]\\`]*?/).replace("brackets", oi).getRegex(), ia = v("reflink|nolink(?!\\()", "g").replace("reflink", v(/^!?\[(label)\]\[(ref)\]/).replace("label", ra).replace("ref", na).getRegex()).replace("nolink", v(/^!?\[(ref)\](?:\[\])?/).replace("ref", na).getRegex()).getRegex(), N = /[hH][tT][tT][pP][sS]?|[fF][tT][pP]/, aa = /[a-zA-Z0-9-_]+(?:\.[a-zA-Z0-9-_]*[a-zA-Z0-9])+(?![\w-])/, oa = v(/[A-Za-z0-9._+-]+@domain/).replace("domain", aa).getRegex(), sa = v(/(?:mailto:email|xmpp:email(?:\/[A-Za-z0-9@.]+)?)/).replace(/email/g, oa).getRegex(), ca = {
+	paragraph: v(le).replace("hr", C).replace("heading", " *#{1,6} *[^\n]").replace("|table", "").replace("blockquote", " {0,3}>").replace("|fences", "").replace("|list", "").replace("|html", "").replace("lheading", en).getRegex()
+}, nn = /^\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/, rn = /^(`+)([^`]|[^`][\s\S]*?[^`])\1(?!`)/, an = /^( {2,}|\\)\n(?!\s*$)[ \t]*/, on = /^(`+|[^`])(?:(?= {2,}\n)|[\s\S]*?(?:(?=[\\<!\[`*_]|\b_|$)|[^ ](?= {2,}\n)))/, O = /[\p{P}\p{S}]/u, k = /[\s\p{P}\p{S}]/u, A = /[^\s\p{P}\p{S}]/u, sn = v(/^((?![*_])punctSpace)/, "u").replace(/punctSpace/g, k).getRegex(), cn = /[\p{Pi}\p{Ps}"']/u, ln = /(?!~)[\p{P}\p{S}]/u, un = /(?!~)[\s\p{P}\p{S}]/u, dn = /(?:[^\s\p{P}\p{S}]|~)/u, er = v(/link|precode-code|html/, "g").replace("link", /\[(?:[^\[\]`]|(?<a>`+)[^`]+\k<a>(?!`))*?\]\((?:\\[\s\S]|[^\\\(\)]|\((?:\\[\s\S]|[^\\\(\)])*\))*\)/).replace("precode-", y ? "(?<!`)()" : "(^^|[^`])").replace("code", /(?<b>`+)[^`]+\k<b>(?!`)/).replace("html", /<(?! )(?:[^<>]*?>|(?=[^<>]*<))/).getRegex(), tr = /^(?:\*+(?:((?!\*)punct)|([^\s*]))?)|^_+(?:((?!_)punct)|([^\s_]))?/, nr = v(tr, "u").replace(/punct/g, O).getRegex(), rr = v(tr, "u").replace(/punct/g, ln).getRegex(), ir = v(/^(?:\*+(?:((?!\*)(?!openQuote)punct)|([^\s*]))?)|^_+(?:((?!_)(?!openQuote)punct)|([^\s_]))?/, "u").replace(/openQuote/g, cn).replace(/punct/g, O).getRegex(), ar = "^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)punctSpace(\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|notPunctSpace(\\*+)(?=notPunctSpace)", or = v(ar, "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), sr = v(ar, "gu").replace(/\(\?=\[\\s\]\|\$\)/g, "(?=~*(?:[\\s]|$))").replace(/\(\?=punctSpace\|\$\)/g, "(?=~*(?:punctSpace|$))").replace(/\(\?=notPunctSpace\)/g, `(?=~*${A.source})`).replace(/\(\?=punct\)/g, "(?=~*punct)").replace(/notPunctSpace/g, dn).replace(/punctSpace/g, un).replace(/punct/g, ln).getRegex(), cr = v("^[^_*]*?__[^_*]*?\\*[^_*]*?(?=__)|[^*]+(?=[^*])|(?!\\*)punct(\\*+)(?=[\\s]|$)|notPunctSpace(\\*+)(?!\\*)(?=punctSpace|$)|(?!\\*)[\\s](\\*+)(?=notPunctSpace)|[\\s](\\*+)(?!\\*)(?=punct)|(?!\\*)punct(\\*+)(?!\\*)(?=punct)|(?:(?!\\*)punct|notPunctSpace)(\\*+)(?!\\*)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), lr = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)punctSpace(_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), ur = v("^[^_*]*?\\*\\*[^_*]*?_[^_*]*?(?=\\*\\*)|[^_]+(?=[^_])|(?!_)punct(_+)(?=[\\s]|$)|notPunctSpace(_+)(?!_)(?=punctSpace|$)|(?!_)[\\s](_+)(?=notPunctSpace)|[\\s](_+)(?!_)(?=punct)|(?!_)punct(_+)(?!_)(?=punct)|(?:(?!_)punct|notPunctSpace)(_+)(?!_)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), dr = v(/^~~?(?:((?!~)punct)|[^\s~])/, "u").replace(/punct/g, O).getRegex(), ei = v("^[^~]+(?=[^~])|(?!~)punct(~~?)(?=[\\s]|$)|notPunctSpace(~~?)(?!~)(?=punctSpace|$)|(?!~)punctSpace(~~?)(?=notPunctSpace)|[\\s](~~?)(?!~)(?=punct)|(?!~)punct(~~?)(?!~)(?=punct)|notPunctSpace(~~?)(?=notPunctSpace)", "gu").replace(/notPunctSpace/g, A).replace(/punctSpace/g, k).replace(/punct/g, O).getRegex(), ti = /\\([!"#$%&'()*+,\-./:;<=>?@\[\]\\^_`{|}~])/g, ni = v(/(`+)(?:[^`]|[^`][\s\S]*?[^`])\1(?!`)|`+|\\(punct)/, "gu").replace(/punct/g, O).getRegex(), ri = v(/^<(scheme:[^ \x00-\x1f<>]*|email)>/).replace("scheme", /[a-zA-Z][a-zA-Z0-9+.-]{1,31}/).replace("email", /[a-zA-Z0-9.!#$%&'*+/=?^_`{|}~-]+(@)[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?(?:\.[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?)+(?![-_])/).getRegex(), ii = v(nt).replace("(?:-->|$)", "-->").getRegex(), ai = v("^comment|^</[a-zA-Z][a-zA-Z0-9-]*\\s*>|^<[a-zA-Z][a-zA-Z0-9-]*(?:attribute)*?\\s*/?>|^<\\?[\\s\\S]*?\\?>|^<![a-zA-Z]+\\s[\\s\\S]*?>|^<!\\[CDATA\\[[\\s\\S]*?\\]\\]>").replace("comment", ii).replace("attribute", /\s+[a-zA-Z:_][\w.:-]*(?:\s*=\s*"[^"]*"|\s*=\s*'[^']*'|\s*=\s*[^\s"'=<>`]+)?/).getRegex(), oi = /\[(?:\\[\s\S]|[^\[\]\\])*\]/, j = v(/(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\])|[^\[\]\\`])*?/).replace("brackets", oi).getRegex(), M = /\\[^ \t\n\x00-\x1f]|\\(?=[ \t\n])|[^ \t\n\x00-\x1f\\()]/, si = v(/\((?:char)*\)/).replace("char", M).getRegex(), ci = v(/\((?:char|p1)*\)/).replace("char", M).replace("p1", si).getRegex(), li = v(/\((?:char|p2)*\)/).replace("char", M).replace("p2", ci).getRegex(), ui = v(/(?!<)(?:char|p3)+/).replace("char", M).replace("p3", li).getRegex(), di = v(/^!?\[(label)\]\([ \t\n]*(href)(?:(?:[ \t]+(?:\n[ \t]*)?|\n[ \t]*)(title))?[ \t\n]*\)/).replace("label", j).replace("href", v(/<(?:\\.|[^\n<>\\])*>|bareHref|(?=\))/).replace("bareHref", ui).getRegex()).replace("title", /"(?:\\[\s\S]|[^"\\])*"|'(?:\\[\s\S]|[^'\\])*'|\((?:\\[\s\S]|[^()\\])*\)/).getRegex(), ea = v(/^!?\[(label)\]\[(ref)\]/).replace("label", j).replace("ref", de).getRegex(), ta = v(/^!?\[(ref)\](?:\[\])?/).replace("ref", de).getRegex(), na = /(?!\s*\])(?:\\[\s\S]|[^\[\]\\]){1,999}/, ra = v(/(?:[^\[\]\\`]*(?:\[(?:brackets|\\[\s\S]|[^\[\]\\])*\]|\\[\s\S]|`+(?!`)[^`]*?`+(?!`)|``+(?=\]))){0,999}?[^\[\]\\`]*?/).replace("brackets", oi).getRegex(), ia = v("reflink|nolink(?!\\()", "g").replace("reflink", v(/^!?\[(label)\]\[(ref)\]/).replace("label", ra).replace("ref", na).getRegex()).replace("nolink", v(/^!?\[(ref)\](?:\[\])?/).replace("ref", na).getRegex()).getRegex(), aa = /[hH][tT][tT][pP][sS]?|[fF][tT][pP]/, oa = /[a-zA-Z0-9-_]+(?:\.[a-zA-Z0-9-_]*[a-zA-Z0-9])+(?![\w-])/, sa = v(/[A-Za-z0-9._+-]+@domain/).replace("domain", oa).getRegex(), ca = v(/(?:mailto:email|xmpp:email(?:\/[A-Za-z0-9@.]+)?)/).replace(/email/g, sa).getRegex(), la = {
 	_backpedal: g,
 	anyPunctuation: ti,
 	anyPunctuationOutsideCode: ni,
@@ -228,57 +228,57 @@ var y = ((e = "") => {
 	tag: ai,
 	text: on,
 	url: g
-}, la = {
-	...ca,
+}, ua = {
+	...la,
 	emStrongLDelim: ir,
 	emStrongRDelimAst: cr,
 	emStrongRDelimUnd: ur,
 	link: v(/^!?\[(label)\]\((.*?)\)/).replace("label", j).getRegex(),
 	reflink: v(/^!?\[(label)\]\s*\[([^\]]*)\]/).replace("label", j).getRegex()
 };
-function ua(e) {
-	return v(/^(?:emailHead[^a-zA-Z0-9](?=emailProtocol)|(`+|~+|[^`~])(?:(?=[`~])|(?= {2,}\n)|emailAhead[\s\S]*?(?:(?=[\\<!\[`*~_]|\b_|protocolStart(?:protocol):\/\/|wwwStart|$)|[^ ](?= {2,}\n)|[^a-zA-Z0-9](?=emailProtocol)emailTail)))/).replace("emailHead", e ? /[A-Za-z0-9.+-]+(?=@)|/ : "").replace("emailAhead", e ? /(?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)|/ : "").replace("emailTail", e ? /|[^a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-](?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)/ : "").replace("protocolStart", y ? "(?<![a-zA-Z])" : "").replace("protocol", N).replace(/emailProtocol/g, /(?:mailto|xmpp):/).replace("wwwStart", y ? "(?<![^\\s*_~(])www\\." : "www\\.").getRegex();
-}
 function da(e) {
+	return v(/^(?:emailHead[^a-zA-Z0-9](?=emailProtocol)|(`+|~+|[^`~])(?:(?=[`~])|(?= {2,}\n)|emailAhead[\s\S]*?(?:(?=[\\<!\[`*~_]|\b_|protocolStart(?:protocol):\/\/|wwwStart|$)|[^ ](?= {2,}\n)|[^a-zA-Z0-9](?=emailProtocol)emailTail)))/).replace("emailHead", e ? /[A-Za-z0-9.+-]+(?=@)|/ : "").replace("emailAhead", e ? /(?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)|/ : "").replace("emailTail", e ? /|[^a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-](?=[a-zA-Z0-9.!#$%&'*+\/=?_`{\|}~-]+@)/ : "").replace("protocolStart", y ? "(?<![a-zA-Z])" : "").replace("protocol", aa).replace(/emailProtocol/g, /(?:mailto|xmpp):/).replace("wwwStart", y ? "(?<![^\\s*_~(])www\\." : "www\\.").getRegex();
+}
+function eo(e) {
 	return v(e).replace("\\b_", "\\b_| {2,}\\n").replace(/\{2,\}/g, "*").getRegex();
 }
-var P = {
-	...ca,
+var N = {
+	...la,
 	emStrongRDelimAst: sr,
 	emStrongLDelim: rr,
 	delLDelim: dr,
 	delRDelim: ei,
-	url: v(/^emailProtocol|^((?:protocol):\/\/|www\.)(?:[a-zA-Z0-9\-]+\.?)+[^\s<]*|^email/).replace("emailProtocol", sa).replace("protocol", N).replace("email", v(oa).replace("@", "(@)").getRegex()).getRegex(),
+	url: v(/^emailProtocol|^((?:protocol):\/\/|www\.)(?:[a-zA-Z0-9\-]+\.?)+[^\s<]*|^email/).replace("emailProtocol", ca).replace("protocol", aa).replace("email", v(sa).replace("@", "(@)").getRegex()).getRegex(),
 	_backpedal: /(?:[^?!.,:;*_'"~()&]+|\([^)]*\)|&(?![a-zA-Z0-9]+;$)|[?!.,:;*_'"~)]+(?!$))+/,
 	del: /^(~~?)(?=[^\s~])((?:\\[\s\S]|[^\\])*?(?:\\[\s\S]|[^\s~\\]))\1(?=[^~]|$)/,
-	text: ua(!0)
-}, eo = {
-	...P,
-	br: v(an).replace("{2,}", "*").getRegex(),
-	text: da(P.text)
+	text: da(!0)
 }, to = {
-	bare: v(/(^|[^A-Za-z0-9._+-])[A-Za-z0-9._+-]+(?=@domain)/, "g").replace("domain", aa).getRegex(),
-	urlStart: v(/^(?:(?:protocol):\/\/|www\.[a-zA-Z0-9-]|(?:mailto|xmpp):)/).replace("protocol", N).getRegex(),
-	text: ua(!1)
+	...N,
+	br: v(an).replace("{2,}", "*").getRegex(),
+	text: eo(N.text)
+}, P = {
+	bare: v(/(^|[^A-Za-z0-9._+-])[A-Za-z0-9._+-]+(?=@domain)/, "g").replace("domain", oa).getRegex(),
+	urlStart: v(/^(?:(?:protocol):\/\/|www\.[a-zA-Z0-9-]|(?:mailto|xmpp):)/).replace("protocol", aa).getRegex(),
+	text: da(!1)
 }, no = {
-	...to,
-	text: da(to.text)
+	...P,
+	text: eo(P.text)
 };
 function ro(e) {
-	if (e.url === P.url) {
-		if (e.text === P.text) return to;
-		if (e.text === eo.text) return no;
+	if (e.url === N.url) {
+		if (e.text === N.text) return P;
+		if (e.text === to.text) return no;
 	}
 }
 var F = {
-	normal: ct,
+	normal: D,
 	gfm: ut,
 	pedantic: tn
 }, I = {
-	normal: ca,
-	gfm: P,
-	breaks: eo,
-	pedantic: la
+	normal: la,
+	gfm: N,
+	breaks: to,
+	pedantic: ua
 }, io = {
 	"&": "&amp;",
 	"<": "&lt;",
@@ -368,7 +368,7 @@ function es(e, t) {
 	return n > 0 ? -2 : -1;
 }
 var B = new WeakMap();
-function ts(e) {
+function V(e) {
 	let t = {
 		"*": -1,
 		_: -1
@@ -386,19 +386,19 @@ function ts(e) {
 		lastPossibleDelCloserIndex: n
 	};
 }
-function ns(e) {
+function ts(e) {
 	let t = B.get(e);
 	t && (t.pop(), t.length === 0 && B.delete(e));
 }
-function rs(e, t, n) {
+function ns(e, t, n) {
 	let r = B.get(e)?.at(-1);
-	return r && r.maskedSrc === t ? r.lastPossibleEmStrongCloserIndex[n] : ts(t).lastPossibleEmStrongCloserIndex[n];
+	return r && r.maskedSrc === t ? r.lastPossibleEmStrongCloserIndex[n] : V(t).lastPossibleEmStrongCloserIndex[n];
 }
-function is(e, t) {
+function rs(e, t) {
 	let n = B.get(e)?.at(-1);
-	return n && n.maskedSrc === t ? n.lastPossibleDelCloserIndex : ts(t).lastPossibleDelCloserIndex;
+	return n && n.maskedSrc === t ? n.lastPossibleDelCloserIndex : V(t).lastPossibleDelCloserIndex;
 }
-function V(e, t = 0) {
+function H(e, t = 0) {
 	let n = t, r = "";
 	for (let t of e) if (t === "	") {
 		let e = 4 - n % 4;
@@ -406,11 +406,11 @@ function V(e, t = 0) {
 	} else r += t, n++;
 	return r;
 }
-function as(e) {
+function is(e) {
 	let t, n = !1;
 	return e.map((e) => {
 		if (n) return e;
-		let { depth: r, expanded: i, keptIndent: a, content: o } = os(e, t?.depth ?? 1 / 0);
+		let { depth: r, expanded: i, keptIndent: a, content: o } = as(e, t?.depth ?? 1 / 0);
 		if (t?.depth !== r && (t = void 0), t) {
 			let e = x.blockquoteFenceClose.exec(o)?.[1];
 			return !e || e[0] !== t.marker[0] || e.length < t.marker.length ? a : (t = void 0, i);
@@ -423,11 +423,11 @@ function as(e) {
 		}), i;
 	}).join("\n");
 }
-function os(e, t) {
+function as(e, t) {
 	let n = 0, r = 0, i = 0, a = 0, o = "";
 	for (; i < t;) {
 		let t = n, s = r;
-		for (; e[t] === " " || e[t] === "	";) s += ss(e[t], s), t++;
+		for (; e[t] === " " || e[t] === "	";) s += os(e[t], s), t++;
 		if (e[t] !== ">" || s - a > 3) break;
 		o += " ".repeat(s - r) + ">", i++, n = t + 1, r = s + 1, a = e[n] === " " || e[n] === "	" ? r + 1 : r;
 	}
@@ -439,7 +439,7 @@ function os(e, t) {
 	};
 	let s = "", c = "";
 	for (; (e[n] === " " || e[n] === "	") && r < a + 4;) {
-		let t = ss(e[n], r);
+		let t = os(e[n], r);
 		s += " ".repeat(t), c += r < a && t > 1 ? " ".repeat(t) : e[n], r += t, n++;
 	}
 	let l = e.slice(n);
@@ -450,10 +450,10 @@ function os(e, t) {
 		content: " ".repeat(Math.max(0, r - a)) + l
 	};
 }
-function ss(e, t) {
+function os(e, t) {
 	return e === "	" ? 4 - t % 4 : 1;
 }
-function cs(e, t) {
+function ss(e, t) {
 	let n = "";
 	for (let r = 0; r < e.length; r++) {
 		if (e[r] === "`") {
@@ -467,8 +467,8 @@ function cs(e, t) {
 	}
 	return n;
 }
-function ls(e, t, n, r, i) {
-	let a = t.href, o = t.title || null, s = cs(e[1], i), c = e[0].charAt(0) === "!", l = r.state.inLink, u = r.state.linkEmitted, d = r.state.inRawBlock;
+function cs(e, t, n, r, i) {
+	let a = t.href, o = t.title || null, s = ss(e[1], i), c = e[0].charAt(0) === "!", l = r.state.inLink, u = r.state.linkEmitted, d = r.state.inRawBlock;
 	r.state.inLink = !0, r.state.linkEmitted = !1;
 	let f = r.inlineTokens(e[1]), p = r.state.linkEmitted;
 	if (r.state.linkEmitted = u, r.state.inLink = l, !c) {
@@ -487,7 +487,7 @@ function ls(e, t, n, r, i) {
 		tokens: f
 	};
 }
-function us(e, t, n, r) {
+function ls(e, t, n, r) {
 	let i = n.other.indentCodeCompensation.exec(e);
 	if (i === null) return t;
 	let a = i[1].length;
@@ -502,7 +502,7 @@ function us(e, t, n, r) {
 		return t.slice(Math.min(o.length, a));
 	}).join("\n");
 }
-function ds(e, t, n) {
+function us(e, t, n) {
 	if (e === "?") return e;
 	if (e) {
 		let r = n.other.blockquoteFenceClose.exec(t);
@@ -512,12 +512,12 @@ function ds(e, t, n) {
 	for (; r < 3 && t[r] === " ";) r++;
 	return t[r] === "<" || n.other.blockquoteStart.test(t) || n.other.blockquoteListItemStart.test(t) ? "?" : t[r] !== "`" && t[r] !== "~" ? "" : n.other.blockquoteFenceOpen.exec(t)?.[1] ?? "";
 }
-function ec(e, t, n) {
+function ds(e, t, n) {
 	let r = e, i;
 	for (; !t.test(r) && (i = n.other.nestedBlockMarker.exec(r));) r = r.slice(i[0].length);
 	return r;
 }
-function tc(e, t, n, r) {
+function ec(e, t, n, r) {
 	if (!t.includes("<")) return !1;
 	for (let i = 0; i < t.length; i++) {
 		if (t[i] === "\\") {
@@ -540,7 +540,7 @@ function tc(e, t, n, r) {
 	}
 	return !1;
 }
-var H = class {
+var U = class {
 	constructor(e) {
 		n(this, "options", void 0), n(this, "rules", void 0), n(this, "lexer", void 0), this.options = e || m;
 	}
@@ -567,7 +567,7 @@ var H = class {
 	fences(e) {
 		let t = this.rules.block.fences.exec(e);
 		if (t) {
-			let e = t[0], n = us(e, t[3] || "", this.rules, this.lexer.state.top && !this.lexer.state.inBlockquote);
+			let e = t[0], n = ls(e, t[3] || "", this.rules, this.lexer.state.top && !this.lexer.state.inBlockquote);
 			t[3] !== void 0 && (n === "" || n.endsWith("\n")) && (n += "\n");
 			let r = t[2];
 			if (r) {
@@ -618,7 +618,7 @@ var H = class {
 				else if (!t) a.push(e[o]);
 				else break;
 				e = e.slice(o);
-				let s = a.join("\n"), c = (this.lexer.state.top && !this.lexer.state.inBlockquote && s.includes("	") ? as(a) : s).replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + V(n, t.length)).replace(this.rules.other.blockquoteSetextReplace, "\n    $1").replace(this.rules.other.blockquoteSetextReplace2, "");
+				let s = a.join("\n"), c = (this.lexer.state.top && !this.lexer.state.inBlockquote && s.includes("	") ? is(a) : s).replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + H(n, t.length)).replace(this.rules.other.blockquoteSetextReplace, "\n    $1").replace(this.rules.other.blockquoteSetextReplace2, "");
 				n = n ? `${n}
 ${s}` : s, r = r ? `${r}
 ${c}` : c;
@@ -639,7 +639,7 @@ ${g.join("\n")}`), r = r.substring(0, r.length - m.length - t.text.length) + s.t
 					break;
 				}
 				if (p?.type === "list") {
-					let t = p, a = (e) => (e.includes("	") ? e.replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + V(n, t.length)) : e).replace(this.rules.other.blockquoteSetextReplace2, ""), o = t.raw + m + "\n" + a(e.join("\n"));
+					let t = p, a = (e) => (e.includes("	") ? e.replace(this.rules.other.blockquoteMarkerWhitespace, (e, t, n) => n.startsWith(" ") ? t + " " + n.slice(1) : t + H(n, t.length)) : e).replace(this.rules.other.blockquoteSetextReplace2, ""), o = t.raw + m + "\n" + a(e.join("\n"));
 					this.lexer.state.inBlockquote = !0, this.lexer.state.lastToken = i[f - 1];
 					let s = this.list(o);
 					this.lexer.state.top = l, this.lexer.state.inBlockquote = u, this.lexer.state.lastToken = d, i.splice(f, i.length - f, s);
@@ -680,7 +680,7 @@ ${a(t)}`;
 				if (!(t = s.exec(e)) || this.rules.block.hr.test(e)) break;
 				let l = r();
 				e = e.substring(t[0].length);
-				let u = t[2].split("\n", 1)[0], d = t[1].length, f = this.options.pedantic ? V(u, d) : u.replace(this.rules.other.leadingSpaceTab, (e) => V(e, d)), p = e.split("\n", 1)[0], m = this.rules.other.blankLine.test(f), h = 0;
+				let u = t[2].split("\n", 1)[0], d = t[1].length, f = this.options.pedantic ? H(u, d) : u.replace(this.rules.other.leadingSpaceTab, (e) => H(e, d)), p = e.split("\n", 1)[0], m = this.rules.other.blankLine.test(f), h = 0;
 				if (this.options.pedantic ? (h = 2, a = f.replace(this.rules.other.leadingSpaceTab, "")) : m ? h = d + 1 : (h = f.search(this.rules.other.nonSpaceChar), h = h > 4 ? 1 : h, a = f.slice(h), f = a, h += d), m && this.rules.other.blankLine.test(p)) {
 					do
 						e = e.substring(p.length + 1), p = e.split("\n", 1)[0];
@@ -691,12 +691,12 @@ ${a(t)}`;
 					let t = this.rules.other.nextBulletRegex(h), n = this.rules.other.hrRegex(h), r = this.rules.other.fencesBeginRegex(h), i = this.options.pedantic ? this.rules.other.pedanticHeadingBeginRegex(h) : this.rules.other.headingBeginRegex(h), o = this.rules.other.htmlBeginRegex(h), s = this.rules.other.blockquoteBeginRegex(h), c = !1, l = this.options.pedantic ? -2 : -1, u = 0, d = 0, g = "", _ = 0;
 					for (; e;) {
 						let v = e.split("\n", 1)[0], y;
-						if (p = v, this.options.pedantic ? (p = p.replace(this.rules.other.listReplaceNesting, "  "), y = p) : y = p.replace(this.rules.other.leadingSpaceTab, (e) => V(e)), r.test(p) || i.test(p) || o.test(p) || s.test(p) || t.test(p) || n.test(p)) break;
+						if (p = v, this.options.pedantic ? (p = p.replace(this.rules.other.listReplaceNesting, "  "), y = p) : y = p.replace(this.rules.other.leadingSpaceTab, (e) => H(e)), r.test(p) || i.test(p) || o.test(p) || s.test(p) || t.test(p) || n.test(p)) break;
 						if (y.search(this.rules.other.nonSpaceChar) >= h || this.rules.other.blankLine.test(p)) a += "\n" + y.slice(h), c = !1;
 						else {
 							if (m) break;
 							if (!this.options.pedantic && !c && g !== "?") {
-								for (let e of a.slice(_).split("\n")) g = ds(g, e, this.rules);
+								for (let e of a.slice(_).split("\n")) g = us(g, e, this.rules);
 								if (_ = a.length + 1, g && g !== "?") break;
 							}
 							if (l > -2 && d <= a.length) {
@@ -704,7 +704,7 @@ ${a(t)}`;
 									let t = e.search(this.rules.other.nonSpaceChar);
 									if (l >= 0 && t >= 0 && (t >= l + 4 || !this.rules.other.listTextInterrupt.test(e.slice(t)))) continue;
 									l = -1;
-									let r = e.includes("	") ? e : ec(e, n, this.rules), i = r.search(this.rules.other.nonSpaceChar);
+									let r = e.includes("	") ? e : ds(e, n, this.rules), i = r.search(this.rules.other.nonSpaceChar);
 									if (i < 0 || i > 3) continue;
 									let a = r.slice(i);
 									if (!this.rules.other.listTextInterrupt.test(a)) l = e.length - a.length, u = r === e ? l + 4 : 0;
@@ -716,7 +716,7 @@ ${a(t)}`;
 								d = a.length + 1;
 							}
 							let e = f;
-							if (!this.options.pedantic && !a.includes("\n") && !f.includes("	") && (e = ec(f, n, this.rules), this.rules.other.blankLine.test(e))) break;
+							if (!this.options.pedantic && !a.includes("\n") && !f.includes("	") && (e = ds(f, n, this.rules), this.rules.other.blankLine.test(e))) break;
 							let t = !c && e.replace(this.rules.other.tabCharGlobal, "    ").search(this.rules.other.nonSpaceChar) >= 4;
 							if (!c) {
 								if (t && l < 0 || r.test(e) || i.test(e) || o.test(e) || n.test(e)) break;
@@ -728,7 +728,7 @@ ${a(t)}`;
 							let s = !this.options.pedantic && this.rules.other.listSetextUnderline.test(p) && (t || c || !p.includes("	") && this.rules.block.lheading.test(`${f}
 ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !this.options.pedantic && !c && y.startsWith("    ") ? this.rules.block.list.exec(f) : null;
 							if (h?.[2]) {
-								let e = h[1].length, t = h[2].replace(this.rules.other.leadingSpaceTab, (t) => V(t, e)), n = t.search(this.rules.other.nonSpaceChar);
+								let e = h[1].length, t = h[2].replace(this.rules.other.leadingSpaceTab, (t) => H(t, e)), n = t.search(this.rules.other.nonSpaceChar);
 								n > 0 && n <= 4 && !this.rules.other.nestedBlockMarker.test(t.slice(n)) && y.search(this.rules.other.nonSpaceChar) >= e + n && this.rules.other.listInterruptsParagraph.test(y.slice(e + n)) && (s = `    ${y}`);
 							}
 							a += "\n" + s, d = a.length + 1, _ = d, c = !0;
@@ -915,7 +915,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		let n = this.rules.inline.link.exec(e);
 		if (n) {
 			let t = n[0].charAt(0) === "!" ? 2 : 1;
-			if (!this.options.pedantic && tc(e, n[1], t, this.rules)) return;
+			if (!this.options.pedantic && ec(e, n[1], t, this.rules)) return;
 			let r = n[2].trim();
 			if (!this.options.pedantic && this.rules.other.startAngleBracket.test(r)) {
 				if (!this.rules.other.endAngleBracket.test(r)) return;
@@ -936,7 +936,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 				let e = this.rules.other.pedanticHrefTitle.exec(a);
 				e && (a = e[1], o = e[3]);
 			} else o = n[3] ? n[3].slice(1, -1) : "";
-			return this.options.pedantic && (a = a.trim()), this.rules.other.startAngleBracket.test(a) && (a = this.options.pedantic && !this.rules.other.endAngleBracket.test(r) ? a.slice(1) : a.slice(1, -1)), ls(n, {
+			return this.options.pedantic && (a = a.trim()), this.rules.other.startAngleBracket.test(a) && (a = this.options.pedantic && !this.rules.other.endAngleBracket.test(r) ? a.slice(1) : a.slice(1, -1)), cs(n, {
 				href: a && a.replace(this.rules.inline.anyPunctuation, "$1"),
 				title: o && o.replace(this.rules.inline.anyPunctuation, "$1")
 			}, n[0], this.lexer, this.rules);
@@ -946,7 +946,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		let n = e.charCodeAt(0), r;
 		if ((n === 91 || n === 33) && ((r = this.rules.inline.reflink.exec(e)) || (r = this.rules.inline.nolink.exec(e)))) {
 			let n = r[0].charAt(0) === "!" ? 2 : 1;
-			if (!this.options.pedantic && tc(e, r[1], n, this.rules)) return;
+			if (!this.options.pedantic && ec(e, r[1], n, this.rules)) return;
 			let i = t[z(r[2] || r[1], this.options.pedantic)];
 			if (!i) {
 				let e = r[0].charAt(0);
@@ -956,7 +956,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 					text: e
 				};
 			}
-			return ls(r, i, r[0], this.lexer, this.rules);
+			return cs(r, i, r[0], this.lexer, this.rules);
 		}
 	}
 	emStrong(e, t, n = "") {
@@ -972,10 +972,10 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		if (!d || !n || u) {
 			let n = [...r[0]].length - 1, u, f, p = n, m = 0, h = 0, g = 0, _ = 0, v = i === "*" ? "_" : "*", y = o - s + n, b = !this.options.pedantic && !!c.trim() && (!!d || i === "*" && !l);
 			if (i !== "*" && i !== "_") return;
-			let x = i === "*" ? this.rules.inline.emStrongRDelimAst : this.rules.inline.emStrongRDelimUnd, S = rs(this, t, i), ee = t.length - e.length + n;
-			if (S < ee) return;
+			let x = i === "*" ? this.rules.inline.emStrongRDelimAst : this.rules.inline.emStrongRDelimUnd, ee = ns(this, t, i), S = t.length - e.length + n;
+			if (ee < S) return;
 			t = t.slice(-1 * e.length + n);
-			let te = S - ee;
+			let te = ee - S;
 			for (x.lastIndex = 0; (r = x.exec(t)) !== null && !(r.index > te);) {
 				if (!(u = r[1] || r[2] || r[3] || r[4] || r[5] || r[6])) continue;
 				f = [...u].length;
@@ -1041,7 +1041,7 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		if (e.charCodeAt(0) !== 126) return;
 		let r = this.rules.inline.delLDelim.exec(e);
 		if (r && (!r[1] || !n || this.rules.inline.punctuation.test(n))) {
-			let n = [...r[0]].length - 1, i, a, o = n, s = this.rules.inline.delRDelim, c = is(this, t), l = t.length - e.length + n;
+			let n = [...r[0]].length - 1, i, a, o = n, s = this.rules.inline.delRDelim, c = rs(this, t), l = t.length - e.length + n;
 			if (c < l) return;
 			t = t.slice(-1 * e.length + n);
 			let u = c - l;
@@ -1109,10 +1109,10 @@ ${p}`)) ? " ".repeat(t ? u : l >= 0 && !u ? 0 : 4) + p.trimStart() : p, h = !thi
 		}
 	}
 	inlineText(e) {
-		return nc(e, this.rules.inline.text, this.lexer.state.inRawBlock);
+		return tc(e, this.rules.inline.text, this.lexer.state.inRawBlock);
 	}
 };
-function nc(e, t, n) {
+function tc(e, t, n) {
 	let r = t.exec(e);
 	if (r) return {
 		type: "text",
@@ -1121,9 +1121,9 @@ function nc(e, t, n) {
 		escaped: n
 	};
 }
-var U = (l = new WeakSet(), class e {
+var W = (l = new WeakSet(), class e {
 	constructor(e) {
-		i(this, l), n(this, "tokens", void 0), n(this, "options", void 0), n(this, "state", void 0), n(this, "inlineQueue", void 0), n(this, "tokenizer", void 0), this.tokens = [], this.tokens.links = Object.create(null), this.options = e || m, this.options.tokenizer = this.options.tokenizer || new H(), this.tokenizer = this.options.tokenizer, this.tokenizer.options = this.options, this.tokenizer.lexer = this, this.inlineQueue = [], this.state = {
+		i(this, l), n(this, "tokens", void 0), n(this, "options", void 0), n(this, "state", void 0), n(this, "inlineQueue", void 0), n(this, "tokenizer", void 0), this.tokens = [], this.tokens.links = Object.create(null), this.options = e || m, this.options.tokenizer = this.options.tokenizer || new U(), this.tokenizer = this.options.tokenizer, this.tokenizer.options = this.options, this.tokenizer.lexer = this, this.inlineQueue = [], this.state = {
 			inLink: !1,
 			inRawBlock: !1,
 			linkEmitted: !1,
@@ -1163,11 +1163,11 @@ var U = (l = new WeakSet(), class e {
 		this.tokenizer.lexer = this;
 		let r = this.state.lastToken;
 		this.options.pedantic && (e = e.replace(x.tabCharGlobal, "    ").replace(x.spaceLine, ""));
-		let i = 1 / 0, o, s = this.options.gfm && !this.options.pedantic && this.tokenizer.paragraph === H.prototype.paragraph;
+		let i = 1 / 0, o, s = this.options.gfm && !this.options.pedantic && this.tokenizer.paragraph === U.prototype.paragraph;
 		for (; e;) {
 			if (e.length < i) i = e.length;
 			else {
-				a(l, this, W).call(this, e.charCodeAt(0));
+				a(l, this, G).call(this, e.charCodeAt(0));
 				break;
 			}
 			this.state.lastToken = t.at(-1);
@@ -1217,7 +1217,7 @@ var U = (l = new WeakSet(), class e {
 				let n = t.at(-1);
 				n?.type === "text" ? (n.raw += (n.raw.endsWith("\n") ? "" : "\n") + r.raw, n.text += "\n" + r.text, this.inlineQueue.pop(), this.inlineQueue.at(-1).src = n.text) : t.push(r);
 			} else if (e) {
-				a(l, this, W).call(this, e.charCodeAt(0));
+				a(l, this, G).call(this, e.charCodeAt(0));
 				break;
 			}
 		}
@@ -1234,41 +1234,41 @@ var U = (l = new WeakSet(), class e {
 		let n = this.state.linkParenPossible;
 		this.state.linkParenPossible = e.includes(")");
 		try {
-			return a(l, this, ic).call(this, e, t);
+			return a(l, this, rc).call(this, e, t);
 		} finally {
 			this.state.linkParenPossible = n;
 		}
 	}
 });
-function rc(e) {
+function nc(e) {
 	if (!e.includes("[")) return !1;
 	let t = this.tokenizer.rules.inline.link;
 	for (let n of e.matchAll(this.tokenizer.rules.inline.blockSkip)) if (t.test(n[0]) && e.charAt(n.index - 1) !== "!") return !0;
 	for (let t of e.matchAll(this.tokenizer.rules.inline.reflinkSearch)) {
 		let e = t[0], n = e.lastIndexOf("[");
-		if (e.charAt(0) !== "!" && Object.hasOwn(this.tokens.links, z(e.slice(n + 1, -1), this.options.pedantic)) && !(n > 1 && a(l, this, rc).call(this, e.slice(1, n - 1)))) return !0;
+		if (e.charAt(0) !== "!" && Object.hasOwn(this.tokens.links, z(e.slice(n + 1, -1), this.options.pedantic)) && !(n > 1 && a(l, this, nc).call(this, e.slice(1, n - 1)))) return !0;
 	}
 	return !1;
 }
-function ic(e, t) {
-	let n = e.includes("*") || e.includes("_") || e.includes("~"), r = n || this.options.hooks?.emStrongMask || this.tokenizer.emStrong !== H.prototype.emStrong || this.tokenizer.del !== H.prototype.del ? a(l, this, sc).call(this, e) : e;
-	if (!n) return a(l, this, ac).call(this, e, r, t);
+function rc(e, t) {
+	let n = e.includes("*") || e.includes("_") || e.includes("~"), r = n || this.options.hooks?.emStrongMask || this.tokenizer.emStrong !== U.prototype.emStrong || this.tokenizer.del !== U.prototype.del ? a(l, this, oc).call(this, e) : e;
+	if (!n) return a(l, this, ic).call(this, e, r, t);
 	{
-		let e = this.tokenizer, t = ts(r), n = B.get(e);
+		let e = this.tokenizer, t = V(r), n = B.get(e);
 		n ? n.push(t) : B.set(e, [t]);
 	}
 	try {
-		return a(l, this, ac).call(this, e, r, t);
+		return a(l, this, ic).call(this, e, r, t);
 	} finally {
-		ns(this.tokenizer);
+		ts(this.tokenizer);
 	}
 }
-function ac(e, t, n) {
-	let r = this.tokenizer.url === H.prototype.url && this.tokenizer.inlineText === H.prototype.inlineText && ro(this.tokenizer.rules.inline), i = e.length, o = r && e.includes("@") ? e.matchAll(r.bare) : void 0, s = o?.next().value, c = !1, u = "", d = 1 / 0;
+function ic(e, t, n) {
+	let r = this.tokenizer.url === U.prototype.url && this.tokenizer.inlineText === U.prototype.inlineText && ro(this.tokenizer.rules.inline), i = e.length, o = r && e.includes("@") ? e.matchAll(r.bare) : void 0, s = o?.next().value, c = !1, u = "", d = 1 / 0;
 	for (; e;) {
 		if (e.length < d) d = e.length;
 		else {
-			a(l, this, W).call(this, e.charCodeAt(0));
+			a(l, this, G).call(this, e.charCodeAt(0));
 			break;
 		}
 		c || (u = ""), c = !1;
@@ -1287,7 +1287,7 @@ function ac(e, t, n) {
 		let p = e[0];
 		if (p === "*" || p === "_") {
 			let r = t.length - e.length;
-			if (rs(this.tokenizer, t, p) <= r) {
+			if (ns(this.tokenizer, t, p) <= r) {
 				let t = 1;
 				for (; t < e.length && e.charCodeAt(t) === p.charCodeAt(0);) t++;
 				let r = e.substring(0, t), i = n.at(-1);
@@ -1301,7 +1301,7 @@ function ac(e, t, n) {
 			}
 		} else if (p === "~") {
 			let r = t.length - e.length;
-			if (is(this.tokenizer, t) <= r) {
+			if (rs(this.tokenizer, t) <= r) {
 				let t = 1;
 				for (; t < e.length && e.charCodeAt(t) === 126;) t++;
 				let r = e.substring(0, t), i = n.at(-1);
@@ -1335,7 +1335,7 @@ function ac(e, t, n) {
 				typeof (r = e.call({ lexer: this }, n)) == "number" && r >= 0 && (t = Math.min(t, r));
 			}), t < 1 / 0 && t >= 0 && (g = e.substring(0, t + 1));
 		}
-		if (m > 0 && h < g.length && (g = g.slice(0, m)), f = r ? nc(g, r.text, this.state.inRawBlock) : this.tokenizer.inlineText(g)) {
+		if (m > 0 && h < g.length && (g = g.slice(0, m)), f = r ? tc(g, r.text, this.state.inRawBlock) : this.tokenizer.inlineText(g)) {
 			if (e = e.substring(f.raw.length), f.raw.slice(-1) !== "_") {
 				let e = f.raw, t = e.charCodeAt(e.length - 1);
 				u = t >= 56320 && t <= 57343 && e.length >= 2 && e.charCodeAt(e.length - 2) >= 55296 && e.charCodeAt(e.length - 2) <= 56319 ? e.slice(-2) : e.slice(-1);
@@ -1344,13 +1344,13 @@ function ac(e, t, n) {
 			let t = n.at(-1);
 			t?.type === "text" ? (t.raw += f.raw, t.text += f.text) : n.push(f);
 		} else if (e) {
-			a(l, this, W).call(this, e.charCodeAt(0));
+			a(l, this, G).call(this, e.charCodeAt(0));
 			break;
 		}
 	}
 	return n;
 }
-function oc(e, t) {
+function ac(e, t) {
 	let { blockSkip: n, tag: r, autolink: i } = this.tokenizer.rules.inline, a = "", o = 0, s, c = t.lastIndexOf(">"), l;
 	for (n.lastIndex = 0; s = n.exec(e);) {
 		let u = s.index + (s[2] ? s[2].length : 0), d = s.index + s[0].length;
@@ -1374,7 +1374,7 @@ function oc(e, t) {
 	}
 	return a + e.slice(o);
 }
-function sc(e) {
+function oc(e) {
 	let t = e;
 	if (this.tokens.links && e.includes("[")) {
 		let e = this.tokenizer.rules.inline.reflinkSearch, n = (t) => {
@@ -1382,20 +1382,20 @@ function sc(e) {
 			if (!Object.hasOwn(this.tokens.links, z(t.slice(r + 1, -1), this.options.pedantic))) return t;
 			if (r > 1 && t.charAt(0) !== "!") {
 				let i = t.slice(1, r - 1);
-				if (a(l, this, rc).call(this, i)) return "[" + i.replace(e, n) + "][" + "a".repeat(t.length - r - 2) + "]";
+				if (a(l, this, nc).call(this, i)) return "[" + i.replace(e, n) + "][" + "a".repeat(t.length - r - 2) + "]";
 			}
 			return "[" + "a".repeat(t.length - 2) + "]";
 		};
 		t = t.replace(e, n);
 	}
-	return t = t.replace(this.tokenizer.rules.inline.anyPunctuationOutsideCode, (e, t, n) => n ? "+".repeat(e.length) : t ? t + e.slice(t.length, -t.length).replaceAll("`", "+") + t : e), t = a(l, this, oc).call(this, t, e), t = this.options.hooks?.emStrongMask?.call({ lexer: this }, t) ?? t;
+	return t = t.replace(this.tokenizer.rules.inline.anyPunctuationOutsideCode, (e, t, n) => n ? "+".repeat(e.length) : t ? t + e.slice(t.length, -t.length).replaceAll("`", "+") + t : e), t = a(l, this, ac).call(this, t, e), t = this.options.hooks?.emStrongMask?.call({ lexer: this }, t) ?? t;
 }
-function W(e) {
+function G(e) {
 	let t = "Infinite loop on byte: " + e;
 	if (this.options.silent) console.error(t);
 	else throw Error(t);
 }
-function G(e, t = !1) {
+function sc(e, t = !1) {
 	let n;
 	for (let r = 0; r < e.length; r++) {
 		let i = e[r], a = i;
@@ -1409,7 +1409,7 @@ function G(e, t = !1) {
 			let e = L(i.text, !0), t = i.tokens, n = t && (t.length === 1 && t[0].type === "text" && t[0].text === i.text ? e === i.text ? t : [{
 				...t[0],
 				text: e
-			}] : G(t, !0));
+			}] : sc(t, !0));
 			(e !== i.text || n !== t) && (a = n === t ? {
 				...i,
 				text: e
@@ -1419,7 +1419,7 @@ function G(e, t = !1) {
 				tokens: n
 			});
 		} else if ("tokens" in i && i.tokens) {
-			let e = G(i.tokens, t);
+			let e = sc(i.tokens, t);
 			e !== i.tokens && (a = {
 				...i,
 				tokens: e
@@ -1524,7 +1524,7 @@ ${e}</tr>
 		return t && (s += " title=\"" + L(t) + "\""), s += ">" + a + "</a>";
 	}
 	image({ href: e, title: t, text: n, tokens: r }) {
-		r && (n = this.parser.parseInline(G(r), this.parser.textRenderer));
+		r && (n = this.parser.parseInline(sc(r), this.parser.textRenderer));
 		let i = so(e);
 		if (i === null) return L(n);
 		e = i;
@@ -1735,7 +1735,7 @@ ${e}</tr>
 		return e;
 	}
 	provideLexer(e = this.block) {
-		return e ? U.lex : U.lexInline;
+		return e ? W.lex : W.lexInline;
 	}
 	provideParser(e = this.block) {
 		return e ? q.parse : q.parseInline;
@@ -1768,7 +1768,7 @@ function el(e) {
 		if (typeof t > "u" || t === null) return o(Error("marked(): input parameter is undefined or null"));
 		if (typeof t != "string") return o(Error("marked(): input parameter is of type " + Object.prototype.toString.call(t) + ", string expected"));
 		if (i.hooks && ((i.async || s(d, this) || i.hooks !== this.defaults.hooks) && Object.getPrototypeOf(i.hooks) === J.prototype && (i.hooks = Object.assign(Object.create(J.prototype), i.hooks)), i.hooks.options = i, i.hooks.block = e), i.async) return (async () => {
-			let n = i.hooks ? await i.hooks.preprocess(t) : t, r = await (i.hooks ? await i.hooks.provideLexer(e) : e ? U.lex : U.lexInline)(n, i), a = i.hooks ? await i.hooks.processAllTokens(r) : r;
+			let n = i.hooks ? await i.hooks.preprocess(t) : t, r = await (i.hooks ? await i.hooks.provideLexer(e) : e ? W.lex : W.lexInline)(n, i), a = i.hooks ? await i.hooks.processAllTokens(r) : r;
 			i.walkTokens && await Promise.all(this.walkTokensWithExtensions(a, i.walkTokens, i.extensions));
 			let o = await (i.hooks ? await i.hooks.provideParser(e) : e ? q.parse : q.parseInline)(a, i);
 			return i.hooks ? await i.hooks.postprocess(o) : o;
@@ -1777,7 +1777,7 @@ function el(e) {
 		try {
 			var u;
 			l && (c(d, this, (u = s(d, this), ++u)), t = l.preprocess(t));
-			let n = (i.hooks ? i.hooks.provideLexer(e) : e ? U.lex : U.lexInline)(t, i);
+			let n = (i.hooks ? i.hooks.provideLexer(e) : e ? W.lex : W.lexInline)(t, i);
 			i.hooks && (n = i.hooks.processAllTokens(n)), i.walkTokens && this.walkTokensWithExtensions(n, i.walkTokens, i.extensions);
 			let r = (i.hooks ? i.hooks.provideParser(e) : e ? q.parse : q.parseInline)(n, i);
 			return i.hooks && (r = i.hooks.postprocess(r)), r;
@@ -1805,7 +1805,7 @@ function tl(e, t) {
 }
 var X = new (d = new WeakMap(), f = new WeakSet(), class {
 	constructor(...e) {
-		i(this, f), o(this, d, 0), n(this, "defaults", p()), n(this, "options", this.setOptions), n(this, "parse", a(f, this, el).call(this, !0)), n(this, "parseInline", a(f, this, el).call(this, !1)), n(this, "Parser", q), n(this, "Renderer", K), n(this, "TextRenderer", cc), n(this, "Lexer", U), n(this, "Tokenizer", H), n(this, "Hooks", J), this.use(...e);
+		i(this, f), o(this, d, 0), n(this, "defaults", p()), n(this, "options", this.setOptions), n(this, "parse", a(f, this, el).call(this, !0)), n(this, "parseInline", a(f, this, el).call(this, !1)), n(this, "Parser", q), n(this, "Renderer", K), n(this, "TextRenderer", cc), n(this, "Lexer", W), n(this, "Tokenizer", U), n(this, "Hooks", J), this.use(...e);
 	}
 	walkTokens(e, t) {
 		return this.walkTokensWithExtensions(e, t, this.defaults.extensions);
@@ -1874,7 +1874,7 @@ var X = new (d = new WeakMap(), f = new WeakSet(), class {
 				n.renderer = t;
 			}
 			if (e.tokenizer) {
-				let t = this.defaults.tokenizer || new H(this.defaults);
+				let t = this.defaults.tokenizer || new U(this.defaults);
 				for (let n in e.tokenizer) {
 					if (!(n in t) || n in Object.prototype) throw Error(`tokenizer '${n}' does not exist`);
 					if (uc.has(n)) continue;
@@ -1939,7 +1939,7 @@ var X = new (d = new WeakMap(), f = new WeakSet(), class {
 		}, this;
 	}
 	lexer(e, t) {
-		return U.lex(e, t ?? this.defaults);
+		return W.lex(e, t ?? this.defaults);
 	}
 	parser(e, t) {
 		return q.parse(e, t ?? this.defaults);
@@ -1956,14 +1956,33 @@ Z.options = Z.setOptions = function(e) {
 	return X.walkTokens(e, t);
 }, Z.parseInline = function(e, t) {
 	return X.parseInline(e, t);
-}, Z.Parser = q, Z.parser = q.parse, Z.Renderer = K, Z.TextRenderer = cc, Z.Lexer = U, Z.lexer = U.lex, Z.Tokenizer = H, Z.Hooks = J, Z.parse = Z, Z.options, Z.setOptions, Z.walkTokens, Z.parseInline, q.parse, U.lex;
-// src/talk/text/markdown.ts
-var nl = 1e3, rl = 16, Q = () => void 0, il = class extends H {
+}, Z.Parser = q, Z.parser = q.parse, Z.Renderer = K, Z.TextRenderer = cc, Z.Lexer = W, Z.lexer = W.lex, Z.Tokenizer = U, Z.Hooks = J, Z.parse = Z, Z.options, Z.setOptions, Z.walkTokens, Z.parseInline, q.parse, W.lex;
+var nl = "ꚠ", rl = "ꚡ", il = /\*+(?:(?:[\p{Zs}\p{Pd}\t./_+@,()]{1,2}|%20)\*+)*/gu, al = 4, ol = /^(?:[.,;:!?)\]"'”»]*(?:\s|$)|[。、，）])/, sl = /(?:^|\s)["'“«([+]?$/, cl = /^\*{6}(?: \*{4}){2,} \*{3,6}$/, ll = (e) => e.replaceAll("*", "ꙮ");
+function ul(e, t, n) {
+	if (e === "*" && !t.trim()) return e;
+	if (cl.test(e)) return `**${ll(e.slice(2, -2))}**`;
+	let r = e.includes("*".repeat(al)), i = (t.replace(/^\s*\* /, "").match(/\*+/g)?.length ?? 0) % 2 == 1, a = !sl.test(t.slice(-2)) && (!r || i), o = !ol.test(n) && !(r && /^\p{Nd}/u.test(n)), s = a && /^\*{1,3}(?!\*)/.exec(e)?.[0] || "", c = o && /(?:^|[^*])(\*{1,3})$/.exec(e.slice(s.length))?.[1] || "", l = e.slice(s.length, e.length - c.length);
+	if (!r && (s || c) && (l.match(/\*+/g)?.length ?? 0) < 2) return e;
+	let u = !i && !s && /^[ .-]?\p{Nd}[\p{Nd} ]{2,3}\p{Nd}(\*{1,3})(?![*\p{L}\p{N}])/u.exec(n)?.[1] || "", d = l.startsWith(u + "*".repeat(al)) ? u : "";
+	return s + d + ll(l.slice(d.length)) + c;
+}
+function dl(e) {
+	let t = "";
+	for (let { 0: n, index: r } of e.matchAll(il)) t += e.slice(t.length, r), t += t.endsWith("\\") ? n : ul(n, t, e.slice(r + n.length));
+	return t + e.slice(t.length);
+}
+function eu(e) {
+	return tu(e) === e ? e.replace(/\b[A-Za-z]:\\\S*|¯\\_/g, (e) => e.replaceAll("\\", nl)).replace(/__[a-z]+__(?=\.[a-z]|\()/g, (e) => e.replaceAll("_", rl)).split("\n").map(dl).join("\n") : null;
+}
+var tu = (e) => e.replaceAll("ꙮ", "*").replaceAll(nl, "\\").replaceAll(rl, "_"), nu = 1e3, ru = 16, iu = RegExp("^(?:https?://|www\\.)[!#-;=?-_a-~ꙮ]+", "i"), Q = () => void 0, au = class extends U {
 	constructor(...e) {
-		super(...e), n(this, "code", Q), n(this, "hr", Q), n(this, "blockquote", Q), n(this, "html", Q), n(this, "def", Q), n(this, "table", Q), n(this, "lheading", Q), n(this, "tag", Q), n(this, "reflink", Q), n(this, "del", Q);
+		super(...e), n(this, "code", Q), n(this, "blockquote", Q), n(this, "html", Q), n(this, "def", Q), n(this, "table", Q), n(this, "lheading", Q), n(this, "tag", Q), n(this, "reflink", Q), n(this, "del", Q);
+	}
+	hr(e) {
+		return /^ {0,3}---/.test(e) ? super.hr(e) : void 0;
 	}
 	url(e) {
-		let t = /^(?:https?:\/\/|www\.)[!#-)+-;=?-_a-~]+/i.exec(e)?.[0];
+		let t = iu.exec(e)?.[0];
 		return t ? {
 			type: "link",
 			raw: t,
@@ -1984,22 +2003,30 @@ var nl = 1e3, rl = 16, Q = () => void 0, il = class extends H {
 	}
 };
 function $(e, t) {
-	if (t > rl) throw RangeError("Markdown is nested too deeply");
+	if (t > ru) throw RangeError("Markdown is nested too deeply");
 	let n = [];
-	for (let r of e.flatMap((e) => al(e, t + 1))) {
+	for (let r of e.flatMap((e) => su(e, t + 1))) {
 		let e = n.at(-1);
 		typeof r == "string" && typeof e == "string" ? n[n.length - 1] = e + r : n.push(r);
 	}
 	return n;
 }
-function al(e, t) {
+var ou = ({ title: e }) => e ? [` (${e})`] : [];
+function su(e, t) {
 	switch (e.type) {
 		case "space": return [];
 		case "paragraph": return [{
 			tag: "p",
 			children: $(e.tokens, t)
 		}];
-		case "heading": return [{
+		case "hr": return [{
+			tag: "hr",
+			children: []
+		}];
+		case "heading": return /^\s*# +\d+(?:\s|$)/.test(e.raw) ? [{
+			tag: "p",
+			children: [e.raw.trim()]
+		}] : [{
 			tag: "p",
 			children: e.text ? [{
 				tag: "strong",
@@ -2017,27 +2044,29 @@ function al(e, t) {
 		}];
 		case "code": return [{
 			tag: "pre",
-			children: [e.text]
+			children: [e.lang?.includes(" ") ? `${e.lang}
+${e.text}` : e.text]
 		}];
-		case "list": return [ol(e, t)];
+		case "list": return [lu(e, t)];
 		case "link": return e.href && e.text ? [{
 			tag: "a",
 			href: e.href,
 			children: $(e.tokens, t)
-		}] : [e.raw];
+		}, ...ou(e)] : [e.raw];
 		case "image": return [{
 			tag: "a",
 			href: e.href,
 			children: [e.text || e.href]
-		}];
+		}, ...ou(e)];
 		case "text": return e.tokens ? $(e.tokens, t) : [e.raw];
 		case "escape": return ["*_`[]()#+-.!".includes(e.text) ? e.text : e.raw];
 		case "br": return ["\n"];
 		default: return [e.raw];
 	}
 }
-function ol({ ordered: e, items: t, raw: n }, r) {
-	if (t.length === 1 && (!t[0]?.text || n.trimStart().startsWith("+"))) return {
+var cu = new RegExp(String.raw`^\s*(?:[-+] +[\p{Nd}\p{Sc}]|\+ +[(${"ꙮ"}])`, "u");
+function lu({ ordered: e, items: t, raw: n }, r) {
+	if (t.length === 1 && !t[0]?.text || t.every((e) => cu.test(e.raw) && (t.length === 1 || e.raw.trimStart().startsWith("+")))) return {
 		tag: "p",
 		children: [n]
 	};
@@ -2052,17 +2081,26 @@ function ol({ ordered: e, items: t, raw: n }, r) {
 		children: i
 	};
 }
-var sl = (e) => typeof e == "string" || e.tag === "p" && e.children.every((e) => typeof e == "string");
-function cl(e) {
-	if ((e.match(/[*_`[]|(?:[-+]|\d[.)])\s/g)?.length ?? 0) > nl) return null;
+var uu = (e) => typeof e == "string" || e.tag === "p" && e.children.every((e) => typeof e == "string");
+function du(e) {
+	return typeof e == "string" ? tu(e) : {
+		...e,
+		children: e.children.map(du),
+		...e.href ? { href: tu(e.href) } : {}
+	};
+}
+function ed(e) {
+	if ((e.match(/[*_`[]|(?:[-+]|\d[.)])\s/g)?.length ?? 0) > nu) return null;
+	let t = eu(e);
+	if (t === null || /^[\s-]*$/.test(e)) return null;
 	try {
-		let t = $(new U({
+		let e = $(new W({
 			gfm: !0,
-			tokenizer: new il()
-		}).lex(e), 0);
-		return t.every(sl) && !/\\[*_`[]/.test(e) ? null : t;
+			tokenizer: new au()
+		}).lex(t), 0);
+		return e.every(uu) && !/\\[*_`[]/.test(t) ? null : e.map(du);
 	} catch {
 		return null;
 	}
 }
-export { cl as parse };
+export { ed as parse };

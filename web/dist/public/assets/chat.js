@@ -262,10 +262,10 @@ e = { __e: function(e, t, n, r) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var A, j, de, et = Object.is, tt = 0, nt = [], rt = [], M = e, it = M.__r, at = M.diffed, ot = M.__c, st = M.unmount;
-function ct(e) {
+var A, j, de, fe = Object.is, pe = 0, me = [], he = [], M = e, ge = M.__r, _e = M.diffed, et = M.__c, tt = M.unmount;
+function nt(e) {
 	var t = A++;
-	M.__h && M.__h(j, t, tt || e), tt = 0;
+	M.__h && M.__h(j, t, pe || e), pe = 0;
 	var n = j.__H || (j.__H = {
 		__: [],
 		__h: []
@@ -273,80 +273,80 @@ function ct(e) {
 	return n.__[t] || (n.__[t] = {});
 }
 function N(e, t) {
-	var n = ct(3);
-	!M.__s && cn(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
+	var n = nt(3);
+	!M.__s && pt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
 }
-function lt(e, t) {
-	var n = ct(4);
-	!M.__s && cn(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+function rt(e, t) {
+	var n = nt(4);
+	!M.__s && pt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
 }
 function P(e) {
-	return tt = 5, ut(function() {
+	return pe = 5, it(function() {
 		return { current: e };
 	}, []);
 }
-function ut(e, t) {
-	var n = ct(7);
-	return cn(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function it(e, t) {
+	var n = nt(7);
+	return pt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function dt() {
-	for (var e = ct(11), t = j.__v; !e.__;) {
+function at() {
+	for (var e = nt(11), t = j.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function en(e) {
+function ot(e) {
 	for (var t, n = [], r = function() {
 		try {
-			on(t);
+			dt(t);
 		} catch (r) {
 			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = rt.shift();) r();
-	rt = n;
+	}; t = he.shift();) r();
+	he = n;
 }
-function tn() {
+function st() {
 	var e;
 	do
-		for (en(1); e = nt.shift();) {
+		for (ot(1); e = me.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(on), t.__h.some(sn), t.__h = [];
+				t.__h.some(dt), t.__h.some(ft), t.__h = [];
 			} catch (n) {
 				t.__h = [], M.__e(n, e.__v);
 			}
 		}
-	while (rt.length);
+	while (he.length);
 }
-M.__k = en, M.__r = function(e) {
-	it && it(e);
+M.__k = ot, M.__r = function(e) {
+	ge && ge(e);
 	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(on), n.__h.some(sn)), n.__h = [], n.__.some(function(e) {
+	n && (j == t ? t.__h = [] : (n.__h.some(dt), n.__h.some(ft)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
 	})), j = t, A = 0;
 }, M.diffed = function(e) {
-	at && at(e);
+	_e && _e(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && an(nt.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && ut(me.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
 	})), j = null;
 }, M.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(on), e.__h = e.__h.filter(function(e) {
-				return !e.__ || sn(e);
+			e.__h.some(dt), e.__h = e.__h.filter(function(e) {
+				return !e.__ || ft(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), ot && ot(e, t);
+	}), et && et(e, t);
 }, M.unmount = function(e) {
-	st && st(e);
+	tt && tt(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -355,52 +355,52 @@ M.__k = en, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, an(rt.push(r));
-			} else on(r);
+				r.__P = n, ut(he.push(r));
+			} else dt(r);
 		} catch (e) {
 			t = e;
 		}
 	}), r.__H = void 0, t && M.__e(t, r.__v));
 };
-var nn = typeof requestAnimationFrame == "function";
-function rn(e) {
+var ct = typeof requestAnimationFrame == "function";
+function lt(e) {
 	var t = function() {
-		clearTimeout(n), nn && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = nn && requestAnimationFrame(t);
+		clearTimeout(n), ct && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = ct && requestAnimationFrame(t);
 }
-function an(e) {
-	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || rn)(tn);
+function ut(e) {
+	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || lt)(st);
 }
-function on(e) {
+function dt(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function sn(e) {
+function ft(e) {
 	e.__c = e.__();
 }
-function cn(e, t) {
+function pt(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !et(t, e[n]);
+		return !fe(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var ln = Symbol.for("preact-signals");
-function un() {
+var mt = Symbol.for("preact-signals");
+function ht() {
 	if (I > 1) I--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = or;
-			for (or = void 0; e !== void 0;) {
+			var e = on;
+			for (on = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); nr !== void 0;) {
-			var n = nr;
-			for (nr = void 0, rr++; n !== void 0;) {
+		})(); tn !== void 0;) {
+			var n = tn;
+			for (tn = void 0, nn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && lr(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && ln(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -408,30 +408,30 @@ function un() {
 				n = r;
 			}
 		}
-		if (rr = 0, I--, t) throw e;
+		if (nn = 0, I--, t) throw e;
 	}
 }
-function dn(e) {
+function gt(e) {
 	if (I > 0) return e();
-	ar = ++ir, I++;
+	an = ++rn, I++;
 	try {
 		return e();
 	} finally {
-		un();
+		ht();
 	}
 }
-var er, F = void 0;
-function tr(e) {
-	var t = F, n = er;
-	er = F = void 0;
+var _t, F = void 0;
+function en(e) {
+	var t = F, n = _t;
+	_t = F = void 0;
 	try {
 		return e();
 	} finally {
-		F = t, er = n;
+		F = t, _t = n;
 	}
 }
-var nr = void 0, I = 0, rr = 0, ir = 0, ar = 0, or = void 0, sr = 0;
-function cr(e) {
+var tn = void 0, I = 0, nn = 0, rn = 0, an = 0, on = void 0, sn = 0;
+function cn(e) {
 	if (F !== void 0) {
 		var t = e.n;
 		if (t === void 0 || t.t !== F) return t = {
@@ -450,11 +450,11 @@ function cr(e) {
 function L(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-L.prototype.brand = ln, L.prototype.h = function() {
+L.prototype.brand = mt, L.prototype.h = function() {
 	return !0;
 }, L.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? tr(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? en(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
@@ -462,7 +462,7 @@ L.prototype.brand = ln, L.prototype.h = function() {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && tr(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && en(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
@@ -471,7 +471,7 @@ L.prototype.brand = ln, L.prototype.h = function() {
 	var t = this;
 	return B(function() {
 		var n = t.value;
-		tr(function() {
+		en(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
@@ -483,31 +483,31 @@ L.prototype.brand = ln, L.prototype.h = function() {
 	return this.value;
 }, L.prototype.peek = function() {
 	var e = this;
-	return tr(function() {
+	return en(function() {
 		return e.value;
 	});
 }, Object.defineProperty(L.prototype, "value", {
 	get: function() {
-		var e = cr(this);
+		var e = cn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (rr > 100) throw Error("Cycle detected");
+			if (nn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				I !== 0 && rr === 0 && e.l !== ar && (e.l = ar, or = {
+				I !== 0 && nn === 0 && e.l !== an && (e.l = an, on = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: or
+					o: on
 				});
 			}
-			this.v = e, this.i++, sr++, I++;
+			this.v = e, this.i++, sn++, I++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				un();
+				ht();
 			}
 		}
 	}
@@ -515,11 +515,11 @@ L.prototype.brand = ln, L.prototype.h = function() {
 function R(e, t) {
 	return new L(e, t);
 }
-function lr(e) {
+function ln(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function ur(e) {
+function un(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -528,7 +528,7 @@ function ur(e) {
 		}
 	}
 }
-function dr(e) {
+function dn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
@@ -536,21 +536,21 @@ function dr(e) {
 	e.s = n;
 }
 function z(e, t) {
-	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sr - 1, this.f = 4;
+	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sn - 1, this.f = 4;
 }
 z.prototype = new L(), z.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === sr)) return !0;
-	if (this.g = sr, this.f |= 1, this.i > 0 && !lr(this)) return this.f &= -2, !0;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === sn)) return !0;
+	if (this.g = sn, this.f |= 1, this.i > 0 && !ln(this)) return this.f &= -2, !0;
 	var e = F;
 	try {
-		ur(this), F = this;
+		un(this), F = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return F = e, dr(this), this.f &= -2, !0;
+	return F = e, dn(this), this.f &= -2, !0;
 }, z.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
@@ -569,14 +569,14 @@ z.prototype = new L(), z.prototype.h = function() {
 	}
 }, Object.defineProperty(z.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = cr(this);
+	var e = cn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function ei(e, t) {
+function fn(e, t) {
 	return new z(e, t);
 }
-function ti(e) {
+function pn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
 		I++;
@@ -585,29 +585,29 @@ function ti(e) {
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, ni(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, mn(e), t;
 		} finally {
-			F = n, un();
+			F = n, ht();
 		}
 	}
 }
-function ni(e) {
+function mn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, ti(e);
+	e.s = void 0, pn(e);
 }
-function ri(e) {
+function hn(e) {
 	if (F !== this) throw Error("Out-of-order effect");
-	dr(this), F = e, this.f &= -2;
+	dn(this), F = e, this.f &= -2;
 	try {
-		8 & this.f && ni(this);
+		8 & this.f && mn(this);
 	} finally {
-		un();
+		ht();
 	}
 }
-function ii(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, er && er.push(this);
+function gn(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, _t && _t.push(this);
 }
-ii.prototype.c = function() {
+gn.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -616,20 +616,20 @@ ii.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, ii.prototype.S = function() {
+}, gn.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, ti(this), ur(this), I++;
+	this.f |= 1, this.f &= -9, pn(this), un(this), I++;
 	var e = F;
-	return F = this, ri.bind(this, e);
-}, ii.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = nr, nr = this);
-}, ii.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || ni(this);
-}, ii.prototype.dispose = function() {
+	return F = this, hn.bind(this, e);
+}, gn.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = tn, tn = this);
+}, gn.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || mn(this);
+}, gn.prototype.dispose = function() {
 	this.d();
 };
 function B(e, t) {
-	var n = new ii(e, t);
+	var n = new gn(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -639,35 +639,35 @@ function B(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var ai, oi, si = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, ci = [];
+var _n, er, tr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, nr = [];
 B(function() {
-	ai = this.N;
+	_n = this.N;
 })();
 function V(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function li(e) {
-	if (oi) {
-		var t = oi;
-		oi = void 0, t();
+function rr(e) {
+	if (er) {
+		var t = er;
+		er = void 0, t();
 	}
-	oi = e && e.S();
+	er = e && e.S();
 }
-function ui(e) {
+function ir(e) {
 	var t = this, r = e.data, i = H(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = ut(function() {
+	var a = it(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = ei(function() {
+		var a = fn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = ei(function() {
+		}), o = fn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
 		}), s = B(function() {
-			if (this.N = na, o.value) {
+			if (this.N = cr, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -678,14 +678,14 @@ function ui(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ui.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
+ir.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ui
+		value: ir
 	},
 	props: {
 		configurable: !0,
@@ -701,7 +701,7 @@ ui.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		value: 1
 	}
 }), V("__b", function(e, t) {
-	if (li(), typeof t.type == "string") {
+	if (rr(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
@@ -711,7 +711,7 @@ ui.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 	e(t);
 }), V("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		li();
+		rr();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
@@ -721,14 +721,14 @@ ui.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		}(function(e) {
 			return function() {
 				var t;
-				si && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				tr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), li(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), rr(n);
 	}
 }), V("__e", function(e, t, n, r) {
-	li(), e(t, n, r);
+	rr(), e(t, n, r);
 }), V("diffed", function(e, t) {
-	li();
+	rr();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -738,19 +738,19 @@ ui.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = di(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = ar(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function di(e, t, n, r) {
+function ar(e, t, n, r) {
 	var i = t in e && e.ownerSVGElement === void 0, a = R(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
 		d: B(function() {
-			this.N = na;
+			this.N = cr;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
@@ -787,7 +787,7 @@ V("unmount", function(e, t) {
 	}
 	e(t);
 }), V("__k", function(e) {
-	return tr(e);
+	return en(e);
 }), V("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
@@ -803,57 +803,57 @@ V("unmount", function(e, t) {
 	return !1;
 };
 function H(e, t) {
-	return ut(function() {
+	return it(function() {
 		return R(e, t);
 	}, []);
 }
-var ea = function(e) {
+var or = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function ta() {
-	dn(function() {
-		for (var e; e = ci.shift();) ai.call(e);
+function sr() {
+	gt(function() {
+		for (var e; e = nr.shift();) _n.call(e);
 	});
 }
-function na() {
-	ci.push(this) === 1 && (e.requestAnimationFrame || ea)(ta);
+function cr() {
+	nr.push(this) === 1 && (e.requestAnimationFrame || or)(sr);
 }
 // src/link/base.ts
-var ra = import.meta.url, ia = new URL("..", ra);
-function aa() {
+var lr = import.meta.url, ur = new URL("..", lr);
+function dr() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var oa = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), sa = (e) => new Promise((t) => setTimeout(t, e)), ca = {
+var fr = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), pr = (e) => new Promise((t) => setTimeout(t, e)), mr = {
 	skew: 0,
 	note(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (ca.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (mr.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + ca.skew;
+		return Date.now() + mr.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - ca.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - mr.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function la(e) {
+function hr(e) {
 	"@babel/helpers - typeof";
-	return la = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return hr = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, la(e);
+	}, hr(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function ua(e, t) {
-	if (la(e) != "object" || !e) return e;
+function gr(e, t) {
+	if (hr(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (la(r) != "object") return r;
+		if (hr(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
@@ -861,8 +861,8 @@ function ua(e, t) {
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
 function U(e, t, n) {
 	return (t = function(e) {
-		var t = ua(e, "string");
-		return la(t) == "symbol" ? t : t + "";
+		var t = gr(e, "string");
+		return hr(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -871,19 +871,19 @@ function U(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/link/call.ts
-var da = (e) => e === 0 || e === 429 || e >= 500, W = class extends Error {
+var _r = (e) => e === 0 || e === 429 || e >= 500, W = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
 		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), U(this, "status", void 0), U(this, "code", void 0), U(this, "refusal", void 0), U(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get again() {
-		return da(this.status);
+		return _r(this.status);
 	}
 };
 async function G(e, t, n = {}) {
 	let { token: r, body: i, headers: a = {}, limit: o = 1e4 } = n, s, c;
 	try {
-		s = await fetch(new URL(t, ia), {
+		s = await fetch(new URL(t, ur), {
 			method: e,
 			headers: {
 				...i === void 0 ? {} : { "Content-Type": "application/json" },
@@ -896,7 +896,7 @@ async function G(e, t, n = {}) {
 	} catch {
 		throw new W(0);
 	}
-	ca.note(s.headers.get("Date"));
+	mr.note(s.headers.get("Date"));
 	let l = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -907,20 +907,20 @@ async function G(e, t, n = {}) {
 	if (s.ok) return l;
 	throw new W(s.status, l, s.headers.get("Retry-After"));
 }
-async function eo(e, t = () => {}) {
+async function ei(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
 		if (!(e instanceof W) || !e.again) throw e;
-		t(e), await sa(Math.max(e.retry, oa(n)));
+		t(e), await pr(Math.max(e.retry, fr(n)));
 	}
 }
 // src/link/thread.ts
-var to = 3e3, no = (e) => `${e.seq} ${e.at} ${e.type}`, ro = 0;
-function io() {
-	return ro = Math.max(ro + 1, Date.now() * 1e3);
+var ti = 3e3, ni = (e) => `${e.seq} ${e.at} ${e.type}`, ri = 0;
+function ii() {
+	return ri = Math.max(ri + 1, Date.now() * 1e3);
 }
-var ao = class {
+var ai = class {
 	constructor(e) {
 		U(this, "seq", 0), U(this, "outbox", void 0), U(this, "live", !1), U(this, "options", void 0), U(this, "known", void 0), U(this, "flying", null), U(this, "marks", new Map()), U(this, "unproved", !1), U(this, "doubts", !1), U(this, "proof", void 0), U(this, "slow", void 0), this.options = e;
 		let { name: t, store: n } = e;
@@ -933,22 +933,22 @@ var ao = class {
 		return this.doubts = !1, this.unproved = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	belongs(e) {
-		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === no(e));
+		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === ni(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.marks.set(e.seq, no(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
+		this.seq = e.seq, this.marks.set(e.seq, ni(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.settle(t);
 	}
 	post(e) {
 		let t = {
 			...e,
-			id: e.id ?? aa()
+			id: e.id ?? dr()
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.known);
 		let n = {
-			n: io(),
+			n: ii(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -958,7 +958,7 @@ var ao = class {
 	up() {
 		this.live = !0, clearTimeout(this.proof), this.proof = setTimeout(() => {
 			this.unproved && (this.doubts = !0, this.options.onDoubt());
-		}, to), this.pump();
+		}, ti), this.pump();
 	}
 	get busy() {
 		return this.live && this.flying !== null;
@@ -977,7 +977,7 @@ var ao = class {
 		this.landed(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		da(n) || r === "unknown" ? setTimeout(() => this.pump(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.keep(a) : this.drop(a), this.changed());
+		_r(n) || r === "unknown" ? setTimeout(() => this.pump(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.keep(a) : this.drop(a), this.changed());
 	}
 	rewind() {
 		this.down(), this.seq = 0, this.known = 0, this.unproved = !1, this.marks.clear(), this.options.store.remove(`${this.options.name}.seq`);
@@ -1010,7 +1010,7 @@ var ao = class {
 		this.options.onOutbox(this.outbox), this.pump();
 	}
 };
-function oo(e, t) {
+function oi(e, t) {
 	if (t.event && !e.belongs(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.answered(t.ack);
@@ -1019,24 +1019,24 @@ function oo(e, t) {
 	return !0;
 }
 // src/link/wire.ts
-var so = {
+var si = {
 	visible: 1500,
 	hidden: 25e3
-}, co = {
+}, ci = {
 	first: 2e3,
 	longest: 16e3
-}, lo = {
+}, li = {
 	after: 15e3,
 	longest: 3e3
-}, uo = class {
+}, ui = class {
 	constructor(e) {
-		U(this, "heard", 0), U(this, "options", void 0), U(this, "socket", null), U(this, "greeted", !1), U(this, "ended", !1), U(this, "attempt", 0), U(this, "said", Date.now()), U(this, "asked", 0), U(this, "answer", co.first), U(this, "beat", void 0), U(this, "limit", void 0), U(this, "again", null), U(this, "wake", () => {
+		U(this, "heard", 0), U(this, "options", void 0), U(this, "socket", null), U(this, "greeted", !1), U(this, "ended", !1), U(this, "attempt", 0), U(this, "said", Date.now()), U(this, "asked", 0), U(this, "answer", ci.first), U(this, "beat", void 0), U(this, "limit", void 0), U(this, "again", null), U(this, "wake", () => {
 			document.visibilityState === "visible" && this.check();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.beat = setInterval(() => {
-			this.open && !this.asked && Date.now() - this.heard > so[document.visibilityState] && this.check();
+			this.open && !this.asked && Date.now() - this.heard > si[document.visibilityState] && this.check();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1053,7 +1053,7 @@ var so = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.asked = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(co.longest, this.answer * 2), this.drop());
+			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(ci.longest, this.answer * 2), this.drop());
 		}, this.answer);
 	}
 	renew() {
@@ -1061,7 +1061,7 @@ var so = {
 	}
 	connect() {
 		this.again && clearTimeout(this.again), this.again = null;
-		let e = new URL(this.options.path(), ia);
+		let e = new URL(this.options.path(), ur);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
 		this.socket = n, this.greeted = !1;
@@ -1069,7 +1069,7 @@ var so = {
 		this.limit = setTimeout(() => void this.drop(), r), n.onopen = () => this.up(), n.onmessage = ({ data: e }) => this.hear(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	hear(e, t) {
-		this.heard = Date.now(), this.asked && this.heard - this.asked < co.first && (this.answer = co.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.heard = Date.now(), this.asked && this.heard - this.asked < ci.first && (this.answer = ci.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	move(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.move(e, t), 20) : (this.forget(), this.options.onDown(), this.connect()));
@@ -1086,25 +1086,25 @@ var so = {
 		return this.options.busy?.() ?? !1;
 	}
 	leisure() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > lo.after ? Math.random() * lo.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > li.after ? Math.random() * li.longest : 0;
 	}
 	async drop(e) {
 		let t = this.greeted;
 		if (this.forget(), this.greeted = !1, t && this.options.onDown(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.ended || this.socket || this.again || (this.again = setTimeout(() => this.connect(), oa(this.attempt) + this.leisure()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.ended || this.socket || this.again || (this.again = setTimeout(() => this.connect(), fr(this.attempt) + this.leisure()));
 	}
-}, es = {
+}, di = {
 	send: "messages",
 	notice: "notices",
 	typing: "typing",
 	data: "data",
 	leave: "leave",
 	close: "close"
-}, ts = class {
+}, fi = class {
 	constructor(e) {
 		U(this, "options", void 0), U(this, "path", void 0), U(this, "wire", void 0), U(this, "polling", !1), U(this, "ended", !1);
 		let { thread: t, onState: n, onEnd: r } = e;
-		this.options = e, this.path = `v1/sessions/${e.session}`, this.wire = new uo({
+		this.options = e, this.path = `v1/sessions/${e.session}`, this.wire = new ui({
 			path: () => `${this.path}/ws?from=${t.resume()}`,
 			token: e.token,
 			onFrame: (e) => this.frame(e),
@@ -1135,10 +1135,10 @@ var so = {
 		this.polling ? this.post(e) : this.wire.send(e);
 	}
 	frame(e) {
-		e.typing ? this.options.onTyping(e.typing) : oo(this.options.thread, e);
+		e.typing ? this.options.onTyping(e.typing) : oi(this.options.thread, e);
 	}
 	async lost(e) {
-		if (this.polling) return sa(3e4).then(() => !0);
+		if (this.polling) return pr(3e4).then(() => !0);
 		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
 		try {
 			await this.fetch(0);
@@ -1173,7 +1173,7 @@ var so = {
 				await this.fetch(20), e = 0;
 			} catch (n) {
 				if (this.refusedForGood(n)) return;
-				e += 1, t("reconnecting"), await sa(oa(e));
+				e += 1, t("reconnecting"), await pr(fr(e));
 			}
 			e === 0 && this.polling && t("connected");
 		}
@@ -1184,7 +1184,7 @@ var so = {
 			...a
 		};
 		try {
-			let e = await G("POST", `${this.path}/${es[r]}`, {
+			let e = await G("POST", `${this.path}/${di[r]}`, {
 				token: n,
 				body: o
 			});
@@ -1207,7 +1207,7 @@ var so = {
 	}
 };
 // src/link/store.ts
-function ns() {
+function pi() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1219,14 +1219,14 @@ function ns() {
 		}
 	};
 }
-var rs = class {
+var mi = class {
 	constructor(e, t) {
 		U(this, "prefix", void 0), U(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = ns();
+			n = pi();
 		}
 		this.area = n;
 	}
@@ -1248,36 +1248,36 @@ var rs = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, is = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function as(e) {
+}, hi = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function gi(e) {
 	let [t, n, r] = e.map((e) => {
 		let t = e / 255;
 		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
 	});
 	return .2126 * t + .7152 * n + .0722 * r;
 }
-function os(e, t) {
-	let [n, r] = [as(e), as(t)].sort((e, t) => t - e);
+function _i(e, t) {
+	let [n, r] = [gi(e), gi(t)].sort((e, t) => t - e);
 	return (n + .05) / (r + .05);
 }
-var ss = [
+var ea = [
 	255,
 	255,
 	255
-], cs = [
+], ta = [
 	0,
 	0,
 	0
-], ls = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
-function us(e, t) {
-	let n = as(t) > .4 ? cs : ss;
+], na = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
+function ra(e, t) {
+	let n = gi(t) > .4 ? ta : ea;
 	for (let r = 0; r < 1; r += .04) {
-		let i = ls(e, n, r);
-		if (os(i, t) >= 4.6) return i;
+		let i = na(e, n, r);
+		if (_i(i, t) >= 4.6) return i;
 	}
 	return n;
 }
-function ds(e, t) {
+function ia(e, t) {
 	let n = function(e) {
 		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
 		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
@@ -1287,17 +1287,17 @@ function ds(e, t) {
 		31,
 		41,
 		44
-	] : ss, i = us(n, r), a = us(n, ss), o = os(i, ss) >= 4.5 ? ss : cs;
+	] : ea, i = ra(n, r), a = ra(n, ea), o = _i(i, ea) >= 4.5 ? ea : ta;
 	return {
-		"--accent": is(i),
-		"--on-accent": is(o),
-		"--call": is(a),
-		"--on-call": is(ss),
-		"--mine": is(ls(n, r, .84))
+		"--accent": hi(i),
+		"--on-accent": hi(o),
+		"--call": hi(a),
+		"--on-call": hi(ea),
+		"--mine": hi(na(n, r, .84))
 	};
 }
 // src/words/customer/en.ts
-var ec = {
+var aa = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -1383,16 +1383,16 @@ var ec = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, K = R("en"), tc = [
+}, K = R("en"), oa = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], nc = [], rc = (e) => `⁨${e}⁩`;
-function ic(e, t, { count: n = 0 }) {
+], sa = [], ca = (e) => `⁨${e}⁩`;
+function la(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function ac(e, t) {
+function ua(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -1400,14 +1400,14 @@ function ac(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var oc = (function() {
+var da = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), sc = function(e, t) {
+})(), fa = function(e, t) {
 	return new URL(e, t).href;
-}, cc = {}, lc = {}, uc = function(e) {
+}, pa = {}, ma = {}, ha = function(e) {
 	return e.pathname.endsWith(".css");
-}, dc = function(e, t, n) {
+}, ga = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1434,9 +1434,9 @@ var oc = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = sc(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = uc(i);
-			return dc(cc, i.href, () => {
+			t = fa(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ha(i);
+			return ga(pa, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1448,12 +1448,12 @@ var oc = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? lc[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? ma[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : oc, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete lc[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : da, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ma[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (lc[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ma[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1468,7 +1468,7 @@ var oc = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, el = {
+}, _a = {
 	ar: () => q(() => import("./customer-ar.js"), [], import.meta.url),
 	de: () => q(() => import("./customer-de.js"), [], import.meta.url),
 	es: () => q(() => import("./customer-es.js"), [], import.meta.url),
@@ -1480,12 +1480,12 @@ var oc = (function() {
 	pt: () => q(() => import("./customer-pt.js"), [], import.meta.url),
 	tr: () => q(() => import("./customer-tr.js"), [], import.meta.url),
 	zh: () => q(() => import("./customer-zh.js"), [], import.meta.url)
-}, tl = ["en", ...Object.keys(el)], J = function(e, t = {}) {
+}, eo = ["en", ...Object.keys(_a)], J = function(e, t = {}) {
 	let n = R({
 		code: "en",
 		texts: e
 	});
-	return nc.push(async (r) => {
+	return sa.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1501,25 +1501,25 @@ var oc = (function() {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? ic(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? la(o, i, r) : String(o), r, i);
 	};
-}(ec, el), nl = [
+}(aa, _a), to = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function rl(e) {
+function no(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: nl[t] ?? "byte",
+		unit: to[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
 	return new Intl.NumberFormat(K.value, r).format(n);
 }
 // src/words/refused.ts
-var il = {
+var ro = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1544,26 +1544,26 @@ var il = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, al = ({ code: e = "", limit: t = 0 }) => J(il[e] ?? "refused.other", { size: rl(t) }), ol = new Map();
-function sl(e, t) {
-	let n = `${K.value} ${e}`, r = ol.get(n);
+}, io = ({ code: e = "", limit: t = 0 }) => J(ro[e] ?? "refused.other", { size: no(t) }), ao = new Map();
+function oo(e, t) {
+	let n = `${K.value} ${e}`, r = ao.get(n);
 	if (r) return r;
 	let i = new Intl.DateTimeFormat(K.value, t);
-	return ol.set(n, i), i;
+	return ao.set(n, i), i;
 }
-var Y = (e) => sl("time", {
+var Y = (e) => oo("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), cl = (e) => sl("full", {
+}).format(new Date(e)), so = (e) => oo("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function ll(e, t) {
+function co(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function ul(e, t = Date.now()) {
-	let n = ll(e, t);
+function lo(e, t = Date.now()) {
+	let n = co(e, t);
 	if (n === 0 || n === 1) {
 		let e = new Intl.RelativeTimeFormat(K.value, { numeric: "auto" }).format(-n, "day");
 		return e.charAt(0).toLocaleUpperCase(K.value) + e.slice(1);
@@ -1573,23 +1573,23 @@ function ul(e, t = Date.now()) {
 		day: "numeric",
 		month: "long"
 	};
-	return sl(r ? "day" : "year", r ? i : {
+	return oo(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
 // src/chat/asked.ts
-var dl = new URLSearchParams(location.search), eu = new URLSearchParams(location.hash.slice(1)), tu = eu.get("invitation"), nu = eu.get("session"), X = {
-	service: dl.get("service") || "support",
-	title: dl.get("title") ?? "",
-	language: dl.get("language") ?? "",
-	accent: dl.get("accent") ?? "",
-	theme: dl.get("theme") ?? "",
-	invited: tu && nu ? {
-		invitation: tu,
-		session: nu
+var uo = new URLSearchParams(location.search), fo = new URLSearchParams(location.hash.slice(1)), po = fo.get("invitation"), mo = fo.get("session"), X = {
+	service: uo.get("service") || "support",
+	title: uo.get("title") ?? "",
+	language: uo.get("language") ?? "",
+	accent: uo.get("accent") ?? "",
+	theme: uo.get("theme") ?? "",
+	invited: po && mo ? {
+		invitation: po,
+		session: mo
 	} : null
-}, ru = window.parent !== window, iu = Symbol.for("pv"), au = 0;
+}, ho = window.parent !== window, go = Symbol.for("pv"), _o = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1604,8 +1604,8 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: iu,
-		__v: --au,
+		constructor: go,
+		__v: --_o,
 		__i: -1,
 		__u: 0
 	};
@@ -1617,24 +1617,24 @@ var Q = (e) => ({ size: t, turn: n, class: r }) => Z("svg", {
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), ou = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), su = Q(() => Z("path", {
+}), es = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ts = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), cu = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), lu = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), uu = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), du = Q(() => Z(x, { children: [Z("circle", {
+})), ns = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), rs = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), is = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), as = Q(() => Z(x, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), ed = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), td = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), nd = Q(() => Z(x, { children: [Z("circle", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), os = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ss = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), cs = Q(() => Z(x, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), rd = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), id = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), ad = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), od = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), sd = Q(() => Z(x, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ls = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), us = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), ds = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), fs = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ps = Q(() => Z(x, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), cd = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), ld = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), ms = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), hs = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
 // src/look/index.tsx
 function $({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, ...s }) {
 	let c = [
@@ -1655,8 +1655,8 @@ function $({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function ud({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
-	let l = dt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function gs({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
+	let l = at(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1705,7 +1705,7 @@ function ud({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: 
 		]
 	});
 }
-function dd({ name: e, ours: t, icon: n, class: r }) {
+function _s({ name: e, ours: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1714,13 +1714,13 @@ function dd({ name: e, ours: t, icon: n, class: r }) {
 	});
 }
 // src/talk/composer/typing.ts
-var ef = 1e3, tf = 5e3, nf = class {
+var ec = 1e3, tc = 5e3, nc = class {
 	constructor(e) {
 		U(this, "tell", void 0), U(this, "last", -1e3), U(this, "isOn", !1), U(this, "off", void 0), U(this, "later", void 0), this.tell = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), tf), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + ef - performance.now()));
+		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), tc), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + ec - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
@@ -1728,14 +1728,14 @@ var ef = 1e3, tf = 5e3, nf = class {
 	say(e) {
 		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
 	}
-}, rf = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function af(e) {
+}, rc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function ic(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
 	l.current = r;
-	let u = ut(() => new nf((e, t) => l.current?.(e, t)), []), d = t.value;
-	lt(() => {
+	let u = it(() => new nc((e, t) => l.current?.(e, t)), []), d = t.value;
+	rt(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), rf || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), rc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
@@ -1774,41 +1774,41 @@ function af(e) {
 				type: "submit",
 				main: !0,
 				only: J("write.send"),
-				icon: od,
+				icon: fs,
 				class: "send"
 			})
 		]
 	});
 }
 // src/talk/composer/draft.ts
-var of = new Map(), sf = new rs("sessionStorage", "holdfast.tab.");
-function cf(e, t) {
-	let n = e.prefix + t, r = of.get(n);
+var ac = new Map(), oc = new mi("sessionStorage", "holdfast.tab.");
+function sc(e, t) {
+	let n = e.prefix + t, r = ac.get(n);
 	if (r) return r;
-	let i = R(sf.get(n) ?? e.get(t) ?? "");
+	let i = R(oc.get(n) ?? e.get(t) ?? "");
 	return B(() => {
-		sf.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), of.set(n, i), i;
+		oc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), ac.set(n, i), i;
 }
 // src/talk/content/answers.ts
-function lf({ type: e, items: t }) {
+function cc({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function uf(e, { picked: t = [], values: n = {} }) {
-	let r = lf(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function lc(e, { picked: t = [], values: n = {} }) {
+	let r = cc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function df(e, { items: t }) {
+function uc(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function ep(e, t) {
+function dc(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1817,24 +1817,26 @@ function ep(e, t) {
 	return n;
 }
 // src/talk/text/links.ts
-var tp = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, np = String.raw`\p{sc=Latin}\d`, rp = `[${np}-]{1,63}`, ip = String.raw`[${np}][${np}._%+'-]{0,63}@(?:${rp}\.){1,8}\p{sc=Latin}{2,24}`, ap = RegExp(`(${tp})|${ip}`, "giu"), op = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, sp = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${op}`, "iu"), cp = 200, lp = {
+var fc = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, pc = String.raw`\p{sc=Latin}\d`, mc = `[${pc}-]{1,63}`, hc = String.raw`[${pc}][${pc}._%+'-]{0,63}@(?:${mc}\.){1,8}\p{sc=Latin}{2,24}`, gc = RegExp(`(${fc})|${hc}`, "giu"), _c = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, el = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${_c}`, "iu"), tl = 200, nl = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function up(e) {
-	let t = sp.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = [];
+function rl(e) {
+	let t = el.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+	r >= 0 && (n = Math.min(n, r));
+	let i = [];
 	for (let t = 0; t < n; t += 1) {
-		let i = e.charAt(t);
-		"([{".includes(i) ? r.push({
-			bracket: i,
+		let r = e.charAt(t);
+		"([{".includes(r) ? i.push({
+			bracket: r,
 			at: t
-		}) : lp[i] && r.pop()?.bracket !== lp[i] && (n = t);
+		}) : nl[r] && i.pop()?.bracket !== nl[r] && (n = t);
 	}
-	for (n = Math.min(n, r[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
+	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function dp(e) {
+function il(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1846,34 +1848,41 @@ function dp(e) {
 		return null;
 	}
 }
-function em(e) {
+var al = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, ol = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, sl = (e) => new URL(il(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function cl(e, t) {
+	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
+	if (i && a.match(new RegExp(hc, "gu"))?.some((e) => e !== o)) return !0;
+	let s = sl(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && ll(a).some((e) => typeof e != "string" && sl(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(al) ?? []).some((e) => !ol.test(e) && !`.${s}`.endsWith(`.${sl(`https://${e}`)}`));
+}
+function ll(e) {
 	let t = [], n = 0;
-	ap.lastIndex = 0;
-	for (let r = 0; r < cp; r += 1) {
-		let r = ap.exec(e);
+	gc.lastIndex = 0;
+	for (let r = 0; r < tl; r += 1) {
+		let r = gc.exec(e);
 		if (!r) break;
-		let i = r[1] ? up(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : dp(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? rl(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : il(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, ap.lastIndex = n);
+		}), n = r.index + i.length, gc.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/talk/text/Text.tsx
-var tm = R(null), nm = 8, rm;
-async function im() {
-	for (let e = 0; e < nm && !tm.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ia).href;
+var ul = R(null), dl = 8, fl;
+async function pl() {
+	for (let e = 0; e < dl && !ul.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ur).href;
 		try {
-			tm.value = await import(t);
+			ul.value = await import(t);
 		} catch {
-			await sa(oa(e));
+			await pr(fr(e));
 		}
 	}
-	rm = void 0;
+	fl = void 0;
 }
-function am({ href: e, dir: t, children: n }) {
+function ml({ href: e, dir: t, children: n }) {
 	return Z("a", {
 		href: e,
 		title: e,
@@ -1883,45 +1892,52 @@ function am({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function om({ text: e }) {
-	return Z(x, { children: ut(() => em(e), [e]).map((e, t) => typeof e == "string" ? e : Z(am, {
+function hl({ text: e }) {
+	return Z(x, { children: it(() => ll(e), [e]).map((e, t) => typeof e == "string" ? e : Z(ml, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-var sm = (e) => new URL(e).host.replace(/^www\./, ""), cm = (e, t) => em(e).some((e) => typeof e != "string" && sm(e.href) !== sm(t));
-function lm(e, t = !1) {
-	if (typeof e == "string") return t ? e : Z(om, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? dp(e.href ?? "") : null;
-	if (a && cm(dm(e), a)) return [
-		dm(e),
-		" (",
-		Z(om, { text: a }, a),
-		")"
-	];
-	let o = r.map((e) => lm(e, t || a !== null));
-	return n === "a" ? a ? Z(am, {
+function gl(e, t = !1) {
+	if (typeof e == "string") return t ? e : Z(hl, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? il(e.href ?? "") : null;
+	if (n === "hr") return Z("hr", {});
+	if (a && cl(eu(e), a)) {
+		let t = Z(ml, {
+			href: a,
+			dir: "ltr",
+			children: a.replace(/^mailto:/, "")
+		});
+		return [
+			eu(e),
+			" (",
+			t,
+			")"
+		];
+	}
+	let o = r.map((e) => gl(e, t || a !== null));
+	return a ? Z(ml, {
 		href: a,
 		children: o
-	}) : o : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === eu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function um({ text: e, markdown: t }) {
-	let n = t ? tm.value?.parse : void 0;
+function _l({ text: e, markdown: t }) {
+	let n = t ? ul.value?.parse : void 0;
 	return Z("div", {
 		class: "text",
 		dir: "auto",
-		children: ut(() => n?.(e)?.map((e) => lm(e)) ?? Z(om, { text: e }), [e, n])
+		children: it(() => n?.(e)?.map((e) => gl(e)) ?? Z(hl, { text: e }), [e, n])
 	});
 }
-var dm = (e) => typeof e == "string" ? e : e.children.map(dm).join("") + ([
+var eu = (e) => typeof e == "string" ? e : e.children.map(eu).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), eh = (e) => tm.value?.parse(e)?.map(dm).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), tu = (e) => ul.value?.parse(e)?.map(eu).join("").trim() ?? e;
 // src/talk/content/Choices.tsx
-function th({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = ep(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
+function nu({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = dc(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -1937,7 +1953,7 @@ function th({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && ih(() => n({ picked: t }))(e);
+			t.length && au(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => Z("label", {
 			class: "reply",
@@ -1945,7 +1961,7 @@ function th({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Z(nh, { item: e })]
+			}), Z(ru, { item: e })]
 		}, e.id)), Z($, {
 			type: "submit",
 			main: !0,
@@ -1956,15 +1972,15 @@ function th({ content: e, given: t, pick: n }) {
 		children: c((e) => Z("button", {
 			type: "button",
 			class: "reply",
-			onClick: ih(() => n({ picked: [e.id ?? ""] })),
-			children: [Z(nh, { item: e }), Z(ed, { turn: !0 })]
+			onClick: au(() => n({ picked: [e.id ?? ""] })),
+			children: [Z(ru, { item: e }), Z(os, { turn: !0 })]
 		}, e.id))
-	}) : Z(x, { children: c((e) => Z(rh, {
+	}) : Z(x, { children: c((e) => Z(iu, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var nh = ({ item: { title: e, text: t } }) => Z("span", {
+var ru = ({ item: { title: e, text: t } }) => Z("span", {
 	class: "grow",
 	dir: "auto",
 	children: [Z("b", { children: e }), t && Z("span", {
@@ -1972,54 +1988,54 @@ var nh = ({ item: { title: e, text: t } }) => Z("span", {
 		children: t
 	})]
 });
-function rh({ item: e, isPicked: t }) {
+function iu({ item: e, isPicked: t }) {
 	return Z("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && Z(cu, { size: "small" }), e.title]
+		children: [t && Z(ns, { size: "small" }), e.title]
 	});
 }
-var ih = (e) => ({ currentTarget: t }) => {
+var au = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/talk/content/Links.tsx
-function ah({ content: e, pictures: t }) {
+function ou({ content: e, pictures: t }) {
 	return Z("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Z("div", {
 			class: "slide",
 			children: [
-				t && Z(lh, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Z(ch, {
+				t && Z(uu, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Z(lu, {
 					url: a,
-					title: n || sh(a)
-				}) : Z(oh, {
+					title: n || cu(a)
+				}) : Z(su, {
 					title: n,
 					file: o
 				}),
 				r && Z("span", {
 					class: "soft",
 					dir: "auto",
-					children: Z(om, { text: r })
+					children: Z(hl, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var oh = ({ title: e, file: t }) => Z("span", {
+var su = ({ title: e, file: t }) => Z("span", {
 	class: "row",
 	"data-file": t,
-	children: [Z(cd, {}), Z("b", {
+	children: [Z(ms, {}), Z("b", {
 		dir: "auto",
 		children: e
 	})]
-}), sh = (e) => {
-	let t = dp(e);
+}), cu = (e) => {
+	let t = il(e);
 	return t ? new URL(t).host : e;
 };
-function ch({ url: e, title: t }) {
+function lu({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? Z("a", {
 		class: "reply",
 		href: e,
@@ -2027,20 +2043,20 @@ function ch({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			Z(nd, { size: "small" }),
+			Z(cs, { size: "small" }),
 			Z("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			Z(ed, { turn: !0 })
+			Z(os, { turn: !0 })
 		]
 	}) : Z("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function lh({ url: e }) {
+function uu({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : Z("img", {
 		src: e,
 		alt: "",
@@ -2052,20 +2068,20 @@ function lh({ url: e }) {
 	});
 }
 // src/talk/content/Fields.tsx
-var uh = {
+var du = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, dh = {
+}, fu = {
 	email: "email",
 	phone: "tel"
-}, eg = ({ at: e = "", minutes: t }) => t ? `${Y(e)} – ${Y(Date.parse(e) + t * 6e4)}` : Y(e), tg = {
-	quick_replies: th,
-	list: th,
+}, pu = ({ at: e = "", minutes: t }) => t ? `${Y(e)} – ${Y(Date.parse(e) + t * 6e4)}` : Y(e), mu = {
+	quick_replies: nu,
+	list: nu,
 	time: function({ content: e, given: t, pick: n }) {
 		return Z("div", {
 			class: "rich",
-			children: ep(e.items, ({ at: e = "" }) => ul(e)).map(([e, r]) => Z("div", {
+			children: dc(e.items, ({ at: e = "" }) => lo(e)).map(([e, r]) => Z("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2075,11 +2091,11 @@ var uh = {
 				}), r.map((e) => n ? Z("button", {
 					type: "button",
 					class: "reply",
-					title: cl(e.at ?? ""),
-					onClick: ih(() => n({ picked: [e.id ?? ""] })),
-					children: eg(e)
-				}, e.id) : Z(rh, {
-					item: { title: eg(e) },
+					title: so(e.at ?? ""),
+					onClick: au(() => n({ picked: [e.id ?? ""] })),
+					children: pu(e)
+				}, e.id) : Z(iu, {
+					item: { title: pu(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -2093,7 +2109,7 @@ var uh = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Z("li", {
 				class: "slide",
 				children: [
-					r && Z(lh, { url: a }),
+					r && Z(uu, { url: a }),
 					Z("b", {
 						dir: "auto",
 						children: e
@@ -2101,17 +2117,17 @@ var uh = {
 					i && Z("span", {
 						class: "soft",
 						dir: "auto",
-						children: Z(om, { text: i })
+						children: Z(hl, { text: i })
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? Z(ch, {
+					o.map(({ id: e = "", title: r, url: i }) => i ? Z(lu, {
 						url: i,
 						title: r
 					}, r) : n ? Z("button", {
 						type: "button",
 						class: "reply",
-						onClick: ih(() => n({ picked: [e] })),
+						onClick: au(() => n({ picked: [e] })),
 						children: r
-					}, e) : Z(rh, {
+					}, e) : Z(iu, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2126,16 +2142,16 @@ var uh = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && ih(() => n({ values: r }))(e);
+				Object.keys(r).length && au(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(ud, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(gs, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : J("form.optional")),
 				required: i,
-				type: uh[r] ?? "text",
+				type: du[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: dh[r] ?? "on",
+				autocomplete: fu[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -2157,11 +2173,11 @@ var uh = {
 			})] }, e))
 		});
 	},
-	link: ah,
-	media: ah
+	link: ou,
+	media: ou
 };
-function ng({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = tg[e.type];
+function hu({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = mu[e.type];
 	return i ? Z(i, {
 		content: e,
 		given: t,
@@ -2169,11 +2185,11 @@ function ng({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function rg({ event: e, talk: t, customer: n }) {
+function gu({ event: e, talk: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Z(ng, {
+	if (!n) return Z(hu, {
 		content: r,
 		given: o
 	});
@@ -2182,10 +2198,10 @@ function rg({ event: e, talk: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Z(ng, {
+	].includes(r.type) ? null : Z(hu, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(uf(r, e), {
+		pick: s ? void 0 : (e) => n(lc(r, e), {
 			to: i,
 			...e
 		}),
@@ -2193,11 +2209,11 @@ function rg({ event: e, talk: t, customer: n }) {
 	});
 }
 // src/talk/files/Attach.tsx
-function ig({ talk: e, audience: t = "all", low: n = !1 }) {
+function _u({ talk: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
 	return o.current = t, N(() => void r?.ask(), [r]), N(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return og(e, (e) => r.add(e, o.current));
+		if (r && e && a) return td(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Z(x, { children: [Z("input", {
 		ref: i,
 		type: "file",
@@ -2212,15 +2228,15 @@ function ig({ talk: e, audience: t = "all", low: n = !1 }) {
 		low: n,
 		class: "attach",
 		only: J("file.send"),
-		icon: td,
+		icon: ss,
 		onClick: () => i.current?.click()
 	})] });
 }
-var ag = (e) => [...e?.files ?? []];
-function og(e, t) {
+var ed = (e) => [...e?.files ?? []];
+function td(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ag(e.clipboardData);
+		let n = ed(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2228,39 +2244,39 @@ function og(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ag(e.dataTransfer);
+		let n = ed(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/talk/files/Sendings.tsx
-var sg = [
+var nd = [
 	410,
 	413,
 	415,
 	422
 ];
-function cg({ talk: e }) {
+function rd({ talk: e }) {
 	let { files: t } = e;
 	return t?.sending.value.length ? Z("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": J("file.pending"),
-		children: t.sending.value.map((t) => Z(lg, {
+		children: t.sending.value.map((t) => Z(id, {
 			one: t,
 			talk: e
 		}, t.id))
 	}) : null;
 }
-function lg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
-	let o = rc(t.name), s = () => a.files?.drop(e);
+function id({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
+	let o = ca(t.name), s = () => a.files?.drop(e);
 	return Z("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [Z("div", {
 			class: "what file",
 			children: [
-				Z(cd, { size: "large" }),
+				Z(ms, { size: "large" }),
 				Z("span", {
 					class: "cut grow",
 					dir: "auto",
@@ -2271,7 +2287,7 @@ function lg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 					low: !0,
 					class: "drop",
 					only: J("file.cancel", { file: o }),
-					icon: id,
+					icon: us,
 					onClick: s
 				}),
 				!i && Z("progress", {
@@ -2284,8 +2300,8 @@ function lg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			class: "why",
 			role: "alert",
 			children: [
-				Z("p", { children: al(i) }),
-				!sg.includes(i.status ?? 0) && Z($, {
+				Z("p", { children: io(i) }),
+				!nd.includes(i.status ?? 0) && Z($, {
 					onClick: () => a.files?.again(e),
 					children: J("file.again")
 				}),
@@ -2298,18 +2314,18 @@ function lg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 		}) : Z("span", {
 			class: "at",
 			children: t.size > 0 && J("file.sent", {
-				sent: rl(n),
-				all: rl(t.size)
+				sent: no(n),
+				all: no(t.size)
 			})
 		})]
 	});
 }
 // src/talk/files/said.ts
-function ug(e) {
+function ad(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name ?? "" : null;
 }
 // src/talk/Pending.tsx
-function dg({ talk: e, onTakeBack: t, explain: n = al, nameOfWrite: r = () => "", acts: i, id: a }) {
+function od({ talk: e, onTakeBack: t, explain: n = io, nameOfWrite: r = () => "", acts: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Z("div", {
 		class: "pending",
@@ -2328,17 +2344,17 @@ function dg({ talk: e, onTakeBack: t, explain: n = al, nameOfWrite: r = () => ""
 						children: Z("p", {
 							class: "text",
 							dir: "auto",
-							children: Z(om, { text: a.frame.content ? df(o, a.frame.content) : o })
+							children: Z(hl, { text: a.frame.content ? uc(o, a.frame.content) : o })
 						})
 					}),
-					s ? Z(e_, {
+					s ? Z(sd, {
 						entry: a,
 						why: n(a.refusal ?? {}),
 						talk: e,
 						onTakeBack: t
 					}) : Z("span", {
 						class: "at state",
-						children: [Z(du, { size: "small" }), J("talk.sending")]
+						children: [Z(as, { size: "small" }), J("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2346,7 +2362,7 @@ function dg({ talk: e, onTakeBack: t, explain: n = al, nameOfWrite: r = () => ""
 		})
 	});
 }
-function e_({ entry: e, why: t, talk: n, onTakeBack: r }) {
+function sd({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	return Z("div", {
 		class: "why",
 		role: "alert",
@@ -2367,7 +2383,7 @@ function e_({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	});
 }
 // src/talk/files/files.ts
-var t_ = 4, n_ = 24e4, r_ = class {
+var cd = 4, ld = 24e4, ud = class {
 	constructor(e, t, n = "") {
 		U(this, "sending", R([])), U(this, "limits", R(null)), U(this, "through", void 0), U(this, "path", void 0), U(this, "token", void 0), U(this, "links", new Map()), U(this, "now", null), U(this, "isBusy", !1), this.through = n, this.path = `v1/sessions/${e}/files`, this.token = t;
 	}
@@ -2376,7 +2392,7 @@ var t_ = 4, n_ = 24e4, r_ = class {
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: aa(),
+			id: dr(),
 			file: e,
 			audience: t,
 			sent: 0,
@@ -2390,7 +2406,7 @@ var t_ = 4, n_ = 24e4, r_ = class {
 	}
 	addOfResponse(e, t) {
 		this.sending.value = [...this.sending.value, {
-			id: aa(),
+			id: dr(),
 			file: new File([], t),
 			audience: "all",
 			response: e,
@@ -2403,7 +2419,7 @@ var t_ = 4, n_ = 24e4, r_ = class {
 	again(e) {
 		this.change(e, ({ refusal: e, ...t }) => ({
 			...t,
-			id: aa(),
+			id: dr(),
 			sent: 0
 		})), this.run();
 	}
@@ -2412,11 +2428,11 @@ var t_ = 4, n_ = 24e4, r_ = class {
 		if (n && !t && Date.now() < n.until) return n.link;
 		let r = G("GET", `${this.path}/${e}${this.through && `?through=${this.through}`}`, { token: this.token() }).then((e) => ({
 			...e,
-			url: new URL(e.url.slice(1), ia).href
+			url: new URL(e.url.slice(1), ur).href
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + n_
+			until: Date.now() + ld
 		}), r;
 	}
 	remove(e) {
@@ -2431,11 +2447,11 @@ var t_ = 4, n_ = 24e4, r_ = class {
 			for (let e = 0;;) {
 				let t = this.sending.value.find((e) => !e.refusal);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= t_ && !!n?.status;
-				n && da(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= cd && !!n?.status;
+				n && _r(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await sa(Math.max(n.retry_ms ?? 0, oa(e))), e += 1) : (e = 0, n ? this.change(t.id, (e) => ({
+				})), await pr(Math.max(n.retry_ms ?? 0, fr(e))), e += 1) : (e = 0, n ? this.change(t.id, (e) => ({
 					...e,
 					refusal: n
 				})) : this.drop(t.id));
@@ -2446,14 +2462,14 @@ var t_ = 4, n_ = 24e4, r_ = class {
 	post({ id: e, file: t, audience: n, response: r }) {
 		return new Promise((i) => {
 			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`${s}&id=${e}`, new URL(this.path, ia))), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
+			a.open("POST", new URL(`${s}&id=${e}`, new URL(this.path, ur))), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
 				...e,
 				sent: t
 			})), a.onloadend = () => {
 				this.now = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...i_(t),
+					...dd(t),
 					status: e
 				});
 			}, this.now = {
@@ -2463,7 +2479,7 @@ var t_ = 4, n_ = 24e4, r_ = class {
 		});
 	}
 };
-function i_(e) {
+function dd(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2471,11 +2487,11 @@ function i_(e) {
 	}
 }
 // src/talk/talk.ts
-var a_ = 30, o_ = 8e3, s_ = 9e5, c_ = class {
+var fd = 30, pd = 8e3, md = 9e5, hd = class {
 	constructor(e) {
 		U(this, "session", void 0), U(this, "thread", void 0), U(this, "events", R([])), U(this, "parties", R(new Map())), U(this, "outbox", R([])), U(this, "writing", R(new Map())), U(this, "answers", R(new Map())), U(this, "originals", R(new Map())), U(this, "read", R(0)), U(this, "files", void 0), U(this, "options", void 0), U(this, "mine", new Set()), U(this, "list", []), U(this, "people", new Map()), U(this, "given", new Map()), U(this, "readUpTo", 0), U(this, "drawn", -30), U(this, "later", void 0), U(this, "typingOff", new Map()), U(this, "originalsOff", new Map()), U(this, "marked", 0);
 		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new r_(t, e.token, e.through) : null, this.thread = new ao({
+		this.options = e, this.session = t, this.files = e.token ? new ud(t, e.token, e.through) : null, this.thread = new ai({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2489,7 +2505,7 @@ var a_ = 30, o_ = 8e3, s_ = 9e5, c_ = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	hear(e) {
-		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || oo(this.thread, e);
+		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || oi(this.thread, e);
 	}
 	say(e, t = {}) {
 		return this.thread.post({
@@ -2513,17 +2529,17 @@ var a_ = 30, o_ = 8e3, s_ = 9e5, c_ = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingOff.set(e, setTimeout(() => this.typing({
 			party: e,
 			on: !1
-		}), o_))), (r.size || this.writing.value.size) && (this.writing.value = r);
+		}), pd))), (r.size || this.writing.value.size) && (this.writing.value = r);
 	}
 	original(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), s_);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), md);
 		r > 0 && (clearTimeout(this.originalsOff.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalsOff.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.list.findLast((e) => ug(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.list.findLast((e) => ad(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.marked || !this.thread.live || (this.marked = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2543,7 +2559,7 @@ var a_ = 30, o_ = 8e3, s_ = 9e5, c_ = class {
 		this.thread.erase();
 	}
 	happened(e) {
-		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), ug(e) !== null && e.by !== void 0 && this.typing({
+		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), ad(e) !== null && e.by !== void 0 && this.typing({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.given = new Map(this.given).set(e.answer.to, e.answer)), this.list.push(e), this.options.onEvent?.(e), this.changed();
@@ -2564,82 +2580,82 @@ var a_ = 30, o_ = 8e3, s_ = 9e5, c_ = class {
 	changed() {
 		if (this.later !== void 0) return;
 		let e = performance.now() - this.drawn;
-		e >= a_ ? this.show() : this.later = setTimeout(() => this.show(), a_ - e);
+		e >= fd ? this.show() : this.later = setTimeout(() => this.show(), fd - e);
 	}
 	show() {
-		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), dn(() => {
+		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), gt(() => {
 			this.parties.value = this.people, this.read.value = this.readUpTo, this.answers.value = this.given, (this.events.value.length !== this.list.length || this.list.length === 0) && (this.events.value = [...this.list]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, l_ = {
+}, gd = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function u_(e) {
-	return rc(e?.nick || J("talk.someone"));
+function _d(e) {
+	return ca(e?.nick || J("talk.someone"));
 }
-var d_ = (e, t) => {
+var ef = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : J(e, { name: u_(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : J(e, { name: _d(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return J(l_[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? J("talk.renamed", { name: rc(e.nick ?? "") }) : e.kind === "file" ? J("talk.file", {
-			name: u_(t.party(e.by)),
-			file: rc(e.name ?? "")
+		case "closed": return J(gd[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? J("talk.renamed", { name: ca(e.nick ?? "") }) : e.kind === "file" ? J("talk.file", {
+			name: _d(t.party(e.by)),
+			file: ca(e.name ?? "")
 		}) : null;
 		default: return null;
 	}
 };
 // src/talk/timeline/Author.tsx
-function e1({ label: e, by: t, talk: n }) {
+function tf({ label: e, by: t, talk: n }) {
 	return e ? Z("p", {
 		class: "author",
 		children: e
 	}) : Z("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? J("talk.you") : u_(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? J("talk.you") : _d(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/talk/files/SharedFile.tsx
-var t1 = [
+var nf = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function n1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+function rf({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
 	let { name: o = "", bytes: s = 0, mime: c = "", seq: l, by: u, at: d } = e, f = t.isMine(u), p = H(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
 		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = t1.includes(c) && !!t.files && !p.value;
+	}, () => p.value = !0), h = nf.includes(c) && !!t.files && !p.value;
 	return Z("div", {
 		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
 		"data-seq": l,
 		"data-id": e.id,
 		children: [
-			r && Z(lu, {}),
-			!r && !f && Z(dd, {
+			r && Z(rs, {}),
+			!r && !f && Z(_s, {
 				name: t.party(u)?.nick ?? "",
 				ours: !0
 			}),
 			Z("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? Z("b", { children: r }) : Z(e1, {
+					r ? Z("b", { children: r }) : Z(tf, {
 						label: i,
 						by: u,
 						talk: t
 					}),
 					n ? Z("p", {
 						class: "soft",
-						children: J("file.gone", { file: rc(o) })
-					}) : h ? Z(r1, {
+						children: J("file.gone", { file: ca(o) })
+					}) : h ? Z(af, {
 						seq: l,
 						name: o,
 						talk: t,
@@ -2650,7 +2666,7 @@ function n1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 						onClick: m,
 						disabled: !t.files,
 						children: [
-							Z(cd, { size: "large" }),
+							Z(ms, { size: "large" }),
 							Z("span", {
 								class: "cut",
 								dir: "auto",
@@ -2658,9 +2674,9 @@ function n1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 							}),
 							Z("span", {
 								class: "soft",
-								children: rl(s)
+								children: no(s)
 							}),
-							t.files && Z(rd, {}),
+							t.files && Z(ls, {}),
 							t.files && Z("span", {
 								class: "unseen",
 								children: J("file.save")
@@ -2675,20 +2691,20 @@ function n1({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 			}),
 			Z("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && Z(i1, {
+				children: [!n && t.files?.through === "" && (f || a) && Z(of, {
 					seq: l,
 					name: o,
 					talk: t
 				}), Z("time", {
 					dateTime: d,
-					title: cl(d),
+					title: so(d),
 					children: Y(d)
 				})]
 			})
 		]
 	});
 }
-function r1({ seq: e, name: t, talk: n, onTrouble: r }) {
+function af({ seq: e, name: t, talk: n, onTrouble: r }) {
 	let i = H(""), a = H(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	N(() => void o(!1), [e]);
 	let s = (t) => {
@@ -2707,7 +2723,7 @@ function r1({ seq: e, name: t, talk: n, onTrouble: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": J("file.open", { file: rc(t) }),
+		"aria-label": J("file.open", { file: ca(t) }),
 		children: Z("img", {
 			src: i.value || void 0,
 			alt: t,
@@ -2718,7 +2734,7 @@ function r1({ seq: e, name: t, talk: n, onTrouble: r }) {
 		})
 	});
 }
-function i1({ seq: e, name: t, talk: n }) {
+function of({ seq: e, name: t, talk: n }) {
 	let r = H(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
@@ -2732,26 +2748,26 @@ function i1({ seq: e, name: t, talk: n }) {
 		bare: !0,
 		low: !0,
 		class: "remove",
-		only: J("file.remove", { file: rc(t) }),
-		icon: id,
+		only: J("file.remove", { file: ca(t) }),
+		icon: us,
 		onClick: i
 	});
 }
 // src/talk/timeline/Day.tsx
-var a1 = R(Date.now());
+var sf = R(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(a1.value).getDate() && (a1.value = Date.now());
+	new Date().getDate() !== new Date(sf.value).getDate() && (sf.value = Date.now());
 }, 3e4);
-function o1({ at: e }) {
+function cf({ at: e }) {
 	return Z("p", {
 		class: "day",
-		children: ul(e, a1.value)
+		children: lo(e, sf.value)
 	});
 }
 // src/talk/timeline/Message.tsx
-function s1({ event: e, talk: t, original: n, shown: r = e.text }) {
+function lf({ event: e, talk: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Z(x, { children: [Z(um, {
+	return Z(x, { children: [Z(_l, {
 		text: i ? i.text : r,
 		markdown: o
 	}), i && Z("p", {
@@ -2759,20 +2775,20 @@ function s1({ event: e, talk: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var c1 = ({ at: e }) => Z("time", {
+var uf = ({ at: e }) => Z("time", {
 	dateTime: e,
-	title: cl(e),
+	title: so(e),
 	children: Y(e)
 });
-function l1({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
+function df({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Z(d1, {
+	if (r !== null) return Z(pf, {
 		event: o,
 		to: r,
 		talk: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(rg, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(gu, {
 		event: o,
 		talk: t,
 		customer: n
@@ -2782,24 +2798,24 @@ function l1({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? Z(dd, {
+			!s && (c ? Z(_s, {
 				name: l?.nick ?? "",
 				ours: !f,
-				...f ? { icon: sd } : {}
+				...f ? { icon: ps } : {}
 			}) : Z("span", { class: "face none" })),
 			Z("div", {
 				class: "what",
 				children: [
-					Z(e1, {
+					Z(tf, {
 						label: i,
 						by: o.by,
 						talk: t
 					}),
-					Z(s1, {
+					Z(lf, {
 						event: o,
 						talk: t,
 						original: a,
-						shown: u ? df(o.text, u) : o.text
+						shown: u ? uc(o.text, u) : o.text
 					}),
 					!n && d
 				]
@@ -2807,49 +2823,49 @@ function l1({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }
 			n && d,
 			Z("span", {
 				class: "at",
-				children: [s && Z(u1, {
+				children: [s && Z(ff, {
 					seq: o.seq,
 					talk: t
-				}), Z(c1, { at: o.at })]
+				}), Z(uf, { at: o.at })]
 			})
 		]
 	});
 }
-function u1({ seq: e, talk: t }) {
+function ff({ seq: e, talk: t }) {
 	let n = t.read.value >= e;
-	return Z(x, { children: [Z(n ? uu : cu, { size: "small" }), Z("span", {
+	return Z(x, { children: [Z(n ? is : ns, { size: "small" }), Z("span", {
 		class: "mark",
 		children: J(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function d1({ event: e, to: t, ...n }) {
+function pf({ event: e, to: t, ...n }) {
 	return Z("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			Z(lu, {}),
+			Z(rs, {}),
 			Z("div", {
 				class: "what",
-				children: [Z("b", { children: t }), Z(s1, {
+				children: [Z("b", { children: t }), Z(lf, {
 					event: e,
 					...n
 				})]
 			}),
 			Z("span", {
 				class: "at",
-				children: Z(c1, { at: e.at })
+				children: Z(uf, { at: e.at })
 			})
 		]
 	});
 }
-function e0({ event: e, talk: t }) {
+function mf({ event: e, talk: t }) {
 	let n = e.url ?? "";
 	return Z("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			J("talk.shared", { name: t.isMine(e.by) ? J("talk.you") : u_(t.parties.value.get(e.by ?? 0)) }),
+			J("talk.shared", { name: t.isMine(e.by) ? J("talk.you") : _d(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? Z("a", {
 				href: n,
@@ -2865,58 +2881,58 @@ function e0({ event: e, talk: t }) {
 	});
 }
 // src/talk/timeline/rows.ts
-var t0 = (e) => `e${e.seq}`;
-function n0(e, { talk: t, tell: n, unread: r }) {
+var hf = (e) => `e${e.seq}`;
+function gf(e, { talk: t, tell: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = r0(s, t, n, a);
-		e && (o && ll(o.at, s.at) === 0 || i.push({
+		let e = _f(s, t, n, a);
+		e && (o && co(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), i0(i.at(-1), e), i.push(e), o = s);
+		}), ep(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function r0(e, t, n, r) {
+function _f(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: t0(e),
+		key: hf(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: t0(e),
+		key: hf(e),
 		event: e
 	};
 	if (e.type === "notice" && e.here) return {
 		kind: "file",
-		key: t0(e),
+		key: hf(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: t0(e),
+		key: hf(e),
 		event: e,
 		text: i
 	};
 }
-function i0(e, t) {
+function ep(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/talk/timeline/Timeline.tsx
-var a0 = 120, o0 = 80;
-function s0({ talk: e, tell: t = d_, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = P(null), u = P(!0), d = P(0), f = P(0), p = H(a0), m = ut(() => ei(() => (e.parties.value, n0(e.events.value, {
+var tp = 120, np = 80;
+function rp({ talk: e, tell: t = ef, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = P(null), u = P(!0), d = P(0), f = P(0), p = H(tp), m = it(() => fn(() => (e.parties.value, gf(e.events.value, {
 		talk: e,
 		tell: (n) => t(n, e),
 		unread: o
@@ -2929,11 +2945,11 @@ function s0({ talk: e, tell: t = d_, whisper: n, author: r, original: i, custome
 		e && u.current && (e.scrollTop = e.scrollHeight);
 	}, v = () => {
 		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += a0);
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += tp);
 	};
-	return lt(() => {
+	return rt(() => {
 		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), lt(_), lt(() => void (tm.peek() ? Promise.resolve() : rm ??= im()), []), N(() => {
+	}, [p.value]), rt(_), rt(() => void (ul.peek() ? Promise.resolve() : fl ??= pl()), []), N(() => {
 		let { current: e } = l;
 		if (!e) return;
 		let t = new ResizeObserver(_);
@@ -2948,8 +2964,8 @@ function s0({ talk: e, tell: t = d_, whisper: n, author: r, original: i, custome
 			if (!e) return;
 			let t = e.scrollTop < d.current;
 			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < o0;
-			u.current = n || u.current && !t, e.scrollTop < o0 ? v() : u.current && p.value > a0 && (p.value = a0);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < np;
+			u.current = n || u.current && !t, e.scrollTop < np ? v() : u.current && p.value > tp && (p.value = tp);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -2969,7 +2985,7 @@ function s0({ talk: e, tell: t = d_, whisper: n, author: r, original: i, custome
 					role: "log",
 					"aria-label": J("talk.messages"),
 					"aria-relevant": "additions",
-					children: h.map((t) => Z(c0, {
+					children: h.map((t) => Z(ip, {
 						row: t,
 						talk: e,
 						whisper: n,
@@ -2983,9 +2999,9 @@ function s0({ talk: e, tell: t = d_, whisper: n, author: r, original: i, custome
 		})
 	});
 }
-function c0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
+function ip({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return Z(o1, { at: e.at });
+		case "day": return Z(cf, { at: e.at });
 		case "new": return Z("p", {
 			class: "fresh",
 			children: J("talk.new")
@@ -2995,11 +3011,11 @@ function c0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return Z(e0, {
+		case "link": return Z(mf, {
 			event: e.event,
 			talk: t
 		});
-		case "file": return Z(n1, {
+		case "file": return Z(rf, {
 			event: e.event,
 			isGone: e.isGone,
 			talk: t,
@@ -3007,7 +3023,7 @@ function c0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return Z(l1, {
+		case "message": return Z(df, {
 			row: e,
 			talk: t,
 			customer: a,
@@ -3018,21 +3034,21 @@ function c0({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 	}
 }
 // src/talk/Writing.tsx
-function l0({ talk: e }) {
+function ap({ talk: e }) {
 	return Z("div", {
 		class: "writing",
 		children: [...e.writing.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
 			return Z("div", {
 				class: "message theirs last",
-				children: [Z(dd, {
+				children: [Z(_s, {
 					name: r?.nick ?? "",
 					ours: r?.role !== "customer"
 				}), Z("div", {
 					class: "what",
 					children: [Z("span", {
 						class: "unseen",
-						children: J("talk.typing", { name: u_(r) })
+						children: J("talk.typing", { name: _d(r) })
 					}), n ? Z("span", {
 						class: "preview",
 						dir: "auto",
@@ -3052,49 +3068,49 @@ function l0({ talk: e }) {
 	});
 }
 // src/chat/host.ts
-var u0 = R(!ru), d0 = R({}), ev = R({});
-function tv(e, t = {}) {
-	ru && window.parent.postMessage({
+var op = R(!ho), sp = R({}), cp = R({});
+function lp(e, t = {}) {
+	ho && window.parent.postMessage({
 		holdfast: e,
 		service: X.service,
 		...t
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && ru && (t?.holdfast === "shown" && (u0.value = t.on), t?.holdfast === "identify" && (d0.value = {
-		...d0.value,
-		...nv(t.known)
-	}), t?.holdfast === "set" && (ev.value = {
-		...ev.value,
-		...nv(t.data)
+	e === window.parent && ho && (t?.holdfast === "shown" && (op.value = t.on), t?.holdfast === "identify" && (sp.value = {
+		...sp.value,
+		...up(t.known)
+	}), t?.holdfast === "set" && (cp.value = {
+		...cp.value,
+		...up(t.data)
 	}));
 });
-var nv = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), rv = new rs("localStorage", "holdfast."), iv = R(rv.get("sound") ?? !0);
-B(() => rv.set("sound", iv.value));
-var av = null;
-function ov() {
-	if (iv.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		av ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) sv(av, av.currentTime + e, t);
+var up = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), dp = new mi("localStorage", "holdfast."), fp = R(dp.get("sound") ?? !0);
+B(() => dp.set("sound", fp.value));
+var pp = null;
+function mp() {
+	if (fp.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		pp ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) hp(pp, pp.currentTime + e, t);
 	} catch {}
 }
-function sv(e, t, n) {
+function hp(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/visit.ts
-var cv = (e) => !!e?.session;
-function lv(e, t) {
+var gp = (e) => !!e?.session;
+function _p(e, t) {
 	let { nick: n, text: r, contact: i, data: a, identity: o, invitation: s, invited: c } = e;
 	return s ? {
 		path: `v1/sessions/${c}/join`,
-		body: uv({
+		body: em({
 			invitation: s,
 			nick: n
 		})
 	} : {
 		path: "v1/sessions",
-		body: uv({
+		body: em({
 			service: t,
 			nick: n,
 			text: r,
@@ -3104,7 +3120,7 @@ function lv(e, t) {
 		})
 	};
 }
-var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== void 0 && e !== "")), dv = class {
+var em = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== void 0 && e !== "")), tm = class {
 	constructor(e, t) {
 		U(this, "store", void 0), U(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
 	}
@@ -3113,7 +3129,7 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	}
 	begin(e) {
 		let t = {
-			key: aa(),
+			key: dr(),
 			...e
 		};
 		return this.store.set(this.name, t), t;
@@ -3130,7 +3146,7 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, ey = class {
+}, nm = class {
 	constructor() {
 		U(this, "number", R(null)), U(this, "timer", void 0), U(this, "turn", 0);
 	}
@@ -3147,35 +3163,35 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	over() {
 		this.turn += 1, clearTimeout(this.timer), this.number.value = null;
 	}
-}, ty = class {
+}, rm = class {
 	constructor() {
 		U(this, "left", R(null)), U(this, "timer", void 0);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = ca.secondsUntil(e);
+			this.left.value = mr.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, ny = [
+}, im = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
-], ry = 3, iy = new rs("localStorage", "holdfast."), ay = class {
+], am = 3, om = new mi("localStorage", "holdfast."), sm = class {
 	constructor() {
-		U(this, "view", R("form")), U(this, "talk", R(null)), U(this, "line", R("")), U(this, "ended", R("")), U(this, "asks", R(!1)), U(this, "trouble", R("")), U(this, "unread", R(0)), U(this, "peek", R(null)), U(this, "place", new ey()), U(this, "idle", new ty()), U(this, "question", cf(iy, `question.${X.service}`)), U(this, "text", cf(iy, `draft.${X.service}`)), U(this, "partner", ei(() => {
+		U(this, "view", R("form")), U(this, "talk", R(null)), U(this, "line", R("")), U(this, "ended", R("")), U(this, "asks", R(!1)), U(this, "trouble", R("")), U(this, "unread", R(0)), U(this, "peek", R(null)), U(this, "place", new nm()), U(this, "idle", new rm()), U(this, "question", sc(om, `question.${X.service}`)), U(this, "text", sc(om, `draft.${X.service}`)), U(this, "partner", fn(() => {
 			let { value: e } = this.talk;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		})), U(this, "visits", void 0), U(this, "visit", void 0), U(this, "link", null), U(this, "isInvited", X.invited !== null), this.visits = new dv(iy, X.invited ? `invited.${X.invited.session}` : X.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), cv(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
+		})), U(this, "visits", void 0), U(this, "visit", void 0), U(this, "link", null), U(this, "isInvited", X.invited !== null), this.visits = new tm(om, X.invited ? `invited.${X.invited.session}` : X.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), gp(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = d0.value, a = {
-			...ly({
+		let { token: t, name: n, email: r, phone: i } = sp.value, a = {
+			...dm({
 				name: n,
 				email: r,
 				phone: i
@@ -3183,10 +3199,10 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			...e.contact
 		}, o = {
 			"customer.language": K.value,
-			...uy(ev.value),
+			...fm(cp.value),
 			...e.data
 		}, s = {
-			...ly({
+			...dm({
 				nick: e.nick || n,
 				text: e.text,
 				identity: t
@@ -3219,13 +3235,13 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new dv(iy, X.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), cv(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new tm(om, X.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), gp(this.visit) && this.open(this.visit);
 	}
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
-		let { path: t, body: n } = lv(e, X.service), r = { "Idempotency-Key": e.key };
+		let { path: t, body: n } = _p(e, X.service), r = { "Idempotency-Key": e.key };
 		try {
-			let i = await eo(() => G("POST", t, {
+			let i = await ei(() => G("POST", t, {
 				body: n,
 				headers: r
 			}), () => this.line.value = "reconnecting");
@@ -3233,7 +3249,7 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			let { key: a, nick: o } = e, s = {
 				...i,
 				key: a,
-				...ly({ nick: o })
+				...dm({ nick: o })
 			};
 			this.visits.keep(s), this.question.value = "", this.open(s), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
@@ -3241,15 +3257,15 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 		}
 	}
 	notCreated(e, t) {
-		this.visits.forget(e), this.visit = null, dn(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = oy(e, t), this.view.value = "form", this.line.value = "";
+		this.visits.forget(e), this.visit = null, gt(() => {
+			this.question.value ||= e.text ?? "", this.trouble.value = cm(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new c_({
+		let { session: t, party: n } = e, r = new hd({
 			session: t,
-			store: iy,
+			store: om,
 			isMe: (e) => e.party === n,
 			carry: (e) => this.link?.carry(e),
 			renew: () => this.link?.renew(),
@@ -3257,12 +3273,12 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			token: () => e.token,
 			onEvent: (t) => this.happened(t, e)
 		});
-		this.connect(e, r), dn(() => {
+		this.connect(e, r), gt(() => {
 			this.talk.value = r, this.ended.value = "", this.view.value = "talk";
 		}), this.renew(e);
 	}
 	connect(e, t) {
-		this.link = new ts({
+		this.link = new fi({
 			session: e.session,
 			token: e.token,
 			thread: t.thread,
@@ -3276,7 +3292,7 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 		}), this.link.start();
 	}
 	async renew(e) {
-		if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > ry * 864e5) return;
+		if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > am * 864e5) return;
 		let t = await G("POST", `v1/sessions/${e.session}/token`, {
 			token: e.token,
 			body: {}
@@ -3285,80 +3301,88 @@ var uv = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 	}
 	happened(e, t) {
 		let n = this.talk.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && cy(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
-		let r = ug(e);
-		r === null || e.by === t.party || ca.now() - Date.parse(e.at) > 6e4 || (sy() || (this.unread.value += 1, u0.value || (this.peek.value = {
+		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && um(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
+		let r = ad(e);
+		r === null || e.by === t.party || mr.now() - Date.parse(e.at) > 6e4 || (lm() || (this.unread.value += 1, op.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), ov()), queueMicrotask(() => this.looked()));
+		}), mp()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
 		this.place.over(), this.idle.over(), e === "token" && this.link?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
-		this.place.over(), this.idle.over(), this.link?.stop(), this.talk.value?.erase(), this.link = null, this.visit = null, dn(() => {
+		this.place.over(), this.idle.over(), this.link?.stop(), this.talk.value?.erase(), this.link = null, this.visit = null, gt(() => {
 			this.talk.value = null, this.asks.value = !1, this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
 	elsewhere(e) {
-		cv(e) && this.view.value === "form" && this.open(e);
+		gp(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		u0.value && sy() && (this.unread.value = 0, this.peek.value = null, this.talk.value?.markRead());
+		op.value && lm() && (this.unread.value = 0, this.peek.value = null, this.talk.value?.markRead());
 	}
 };
-function oy(e, t) {
+function cm(e, t) {
 	return t instanceof W ? e.invitation && [
 		401,
 		403,
 		404,
 		410
-	].includes(t.status) ? J("refused.invitation") : al(t.refusal) : al({});
+	].includes(t.status) ? J("refused.invitation") : io(t.refusal) : io({});
 }
-var sy = () => u0.peek() && document.visibilityState === "visible" && (document.hasFocus() || !u0.peek());
-function cy(e, t) {
-	return e.type === "message" ? ny.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? !["nick", "read"].includes(e.kind) : e.type === "closed";
+var lm = () => op.peek() && document.visibilityState === "visible" && (document.hasFocus() || !op.peek());
+function um(e, t) {
+	return e.type === "message" ? im.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? !["nick", "read"].includes(e.kind) : e.type === "closed";
 }
-var ly = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), uy = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t])), dy = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function e2(e) {
+var dm = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), fm = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
+// src/words/names.ts
+function pm(e, t = e) {
+	if (t && t !== e) return t;
+	let n = e.replaceAll("_", " ").trim();
+	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
+}
+// src/chat/copy.ts
+var mm = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function hm(e) {
 	let t = (t) => e.isMine(t) ? J("talk.you") : e.party(t)?.nick || J("talk.someone");
 	return e.events.value.flatMap((n) => {
 		if (n.type === "message") return [`${Y(n.at)} ${t(n.by)}: ${n.text}`];
 		if (n.type === "notice" && n.kind === "url") return [`${Y(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = d_(n, e);
-		return r ? [`${Y(n.at)} ${dy(r)}`] : [];
+		let r = ef(n, e);
+		return r ? [`${Y(n.at)} ${mm(r)}`] : [];
 	});
 }
-function t2(e, t) {
+function gm(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		cl(n),
+		so(n),
 		"",
-		...e2(e),
+		...hm(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${J("copy.title", { day: dy(ul(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${J("copy.title", { day: mm(lo(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
-function n2({ chat: e, title: t }) {
+function _m({ chat: e, title: t }) {
 	let n = e.talk.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value;
 	return Z("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && Z(s0, {
+			n && Z(rp, {
 				talk: n,
 				id: "log",
 				customer: i ? "over" : (e, t) => n.say(e, { answer: t }),
 				children: [
-					Z(l0, { talk: n }),
-					Z(dg, {
+					Z(ap, { talk: n }),
+					Z(od, {
 						talk: n,
 						id: "pending",
-						onTakeBack: (t) => e.text.value = i2(e.text.value, t)
+						onTakeBack: (t) => e.text.value = th(e.text.value, t)
 					}),
-					Z(cg, { talk: n }),
+					Z(rd, { talk: n }),
 					e.ended.value === "token" && Z("p", {
 						class: "event",
 						children: J("refused.gone")
@@ -3375,13 +3399,13 @@ function n2({ chat: e, title: t }) {
 					children: J("wait.more")
 				})]
 			}),
-			Z(r2, { chat: e }),
-			n && !i && Z(af, {
+			Z(eh, { chat: e }),
+			n && !i && Z(ic, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: Z(ig, { talk: n }),
+				before: Z(_u, { talk: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
@@ -3391,19 +3415,19 @@ function n2({ chat: e, title: t }) {
 				children: [Z($, {
 					main: !0,
 					id: "again",
-					icon: ad,
+					icon: ds,
 					onClick: () => e.again(),
 					children: J("menu.new")
 				}), Z($, {
-					icon: rd,
-					onClick: () => n && t2(n, t),
+					icon: ls,
+					onClick: () => n && gm(n, t),
 					children: J("menu.save")
 				})]
 			})
 		]
 	});
 }
-function r2({ chat: e }) {
+function eh({ chat: e }) {
 	let t = e.idle.left.value;
 	return Z(x, { children: [Z("p", {
 		id: "idle",
@@ -3418,29 +3442,29 @@ function r2({ chat: e }) {
 		children: J("line.reconnecting")
 	})] });
 }
-var i2 = (e, t) => e.trim() ? `${t}
-${e}` : t, a2 = new rs("localStorage", "holdfast."), o2 = [
+var th = (e, t) => e.trim() ? `${t}
+${e}` : t, nh = new mi("localStorage", "holdfast."), rh = [
 	"name",
 	"email",
 	"phone"
-], s2 = {
+], ih = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, c2 = {
+}, ah = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, l2 = () => [{
+}, oh = () => [{
 	name: "name",
 	label: J("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
 }];
-function u2(e, t) {
+function sh(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
@@ -3448,8 +3472,8 @@ function u2(e, t) {
 	}
 	return n;
 }
-function d2({ chat: e, service: t, hidden: n }) {
-	let r = H({}), i = t?.fields.length ? t.fields : l2(), a = e.view.value === "starting";
+function ch({ chat: e, service: t, hidden: n }) {
+	let r = H({}), i = t?.fields.length ? t.fields : oh(), a = e.view.value === "starting";
 	return Z("form", {
 		id: "welcome",
 		class: "form",
@@ -3457,20 +3481,20 @@ function d2({ chat: e, service: t, hidden: n }) {
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = u2(i, c);
+			e.question.value = l, r.value = sh(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => o2.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !o2.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => rh.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !rh.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			Z(ud, {
+			Z(gs, {
 				label: J("form.question"),
 				id: "first",
 				name: "first",
@@ -3480,7 +3504,7 @@ function d2({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => Z(e4, {
+			i.map((e) => Z(lh, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3499,15 +3523,15 @@ function d2({ chat: e, service: t, hidden: n }) {
 		]
 	});
 }
-function e4({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = cf(a2, `field.${n}`), c = d0.value[n];
-	return Z(ud, {
+function lh({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = sc(nh, `field.${n}`), c = sp.value[n];
+	return Z(gs, {
 		label: r,
 		hint: a ? "" : J("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: s2[i],
-		autocomplete: c2[n] ?? "off",
+		type: ih[i],
+		autocomplete: ah[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
 		trouble: t,
@@ -3526,10 +3550,10 @@ function e4({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Header.tsx
-function t4({ chat: e, title: t }) {
+function uh({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
 	return Z("header", { children: [
-		n && Z(dd, {
+		n && Z(_s, {
 			name: n.nick ?? "",
 			ours: !0
 		}),
@@ -3548,19 +3572,19 @@ function t4({ chat: e, title: t }) {
 				children: r === "connected" && n ? `${t}, ${J("line.here")}` : r && r !== "reconnecting" ? J(`line.${r}`) : ""
 			})]
 		}),
-		e.talk.value && Z(n4, {
+		e.talk.value && Z(dh, {
 			chat: e,
 			title: t
 		}),
-		ru && Z($, {
+		ho && Z($, {
 			bare: !0,
 			only: J("menu.close"),
-			icon: ou,
-			onClick: () => tv("close")
+			icon: es,
+			onClick: () => lp("close")
 		})
 	] });
 }
-function n4({ chat: e, title: t }) {
+function dh({ chat: e, title: t }) {
 	let n = H(!1), r = P(null), i = e.talk.value;
 	N(() => {
 		let e = (e) => {
@@ -3582,7 +3606,7 @@ function n4({ chat: e, title: t }) {
 		children: [Z($, {
 			bare: !0,
 			only: J("menu.open"),
-			icon: su,
+			icon: ts,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
@@ -3593,28 +3617,28 @@ function n4({ chat: e, title: t }) {
 			children: [
 				Z($, {
 					bare: !0,
-					icon: rd,
-					onClick: a(() => i && t2(i, t)),
+					icon: ls,
+					onClick: a(() => i && gm(i, t)),
 					children: J("menu.save")
 				}),
 				Z($, {
 					bare: !0,
-					icon: ld,
-					"aria-pressed": iv.value,
+					icon: hs,
+					"aria-pressed": fp.value,
 					onClick: () => {
-						iv.value = !iv.value;
+						fp.value = !fp.value;
 					},
-					children: [J("menu.sound"), iv.value ? Z(cu, {}) : null]
+					children: [J("menu.sound"), fp.value ? Z(ns, {}) : null]
 				}),
 				e.ended.value ? Z($, {
 					bare: !0,
-					icon: ad,
+					icon: ds,
 					onClick: a(() => e.again()),
 					children: J("menu.new")
 				}) : Z($, {
 					bare: !0,
 					id: "end",
-					icon: id,
+					icon: us,
 					onClick: a(() => e.end()),
 					children: J("menu.end")
 				})
@@ -3622,11 +3646,11 @@ function n4({ chat: e, title: t }) {
 		})]
 	});
 }
-function r4({ name: e, text: t, onClose: n }) {
+function fh({ name: e, text: t, onClose: n }) {
 	return Z("div", {
 		class: "peek",
 		children: [
-			Z(dd, {
+			Z(_s, {
 				name: e,
 				ours: !0
 			}),
@@ -3634,32 +3658,32 @@ function r4({ name: e, text: t, onClose: n }) {
 				type: "button",
 				class: "said",
 				"aria-label": J("peek.open"),
-				onClick: () => tv("open"),
+				onClick: () => lp("open"),
 				children: [Z("b", {
 					dir: "auto",
 					children: e
 				}), Z("span", {
 					dir: "auto",
-					children: eh(t)
+					children: tu(t)
 				})]
 			}),
 			Z($, {
 				bare: !0,
 				only: J("menu.close"),
-				icon: id,
+				icon: us,
 				onClick: n
 			})
 		]
 	});
 }
-function i4({ service: e }) {
+function ph({ service: e }) {
 	var t;
 	let n = e?.open === !1;
 	return Z("div", {
 		class: "hello",
 		children: [
-			Z("h2", { children: n ? (t = e.opens_at) ? ll(Date.now(), t) === 0 ? J("form.opensToday", { time: Y(t) }) : J("form.opens", {
-				day: ul(t),
+			Z("h2", { children: n ? (t = e.opens_at) ? co(Date.now(), t) === 0 ? J("form.opensToday", { time: Y(t) }) : J("form.opens", {
+				day: lo(t),
 				time: Y(t)
 			}) : J("form.closed") : J("form.hello") }),
 			e?.greeting && !n && Z("p", {
@@ -3676,64 +3700,65 @@ function i4({ service: e }) {
 		]
 	});
 }
-var a4 = (e) => e.charAt(0).toUpperCase() + e.slice(1), o4 = document.documentElement;
-o4.classList.toggle("framed", ru), ["light", "dark"].includes(X.theme) && o4.classList.add(X.theme);
-function s4() {
-	let e = X.theme ? X.theme === "dark" : c4.matches;
-	for (let [t, n] of Object.entries(ds(X.accent, e) ?? {})) o4.style.setProperty(t, n);
+// src/chat/main.tsx
+var mh = document.documentElement;
+mh.classList.toggle("framed", ho), ["light", "dark"].includes(X.theme) && mh.classList.add(X.theme);
+function hh() {
+	let e = X.theme ? X.theme === "dark" : gh.matches;
+	for (let [t, n] of Object.entries(ia(X.accent, e) ?? {})) mh.style.setProperty(t, n);
 }
-var c4 = matchMedia("(prefers-color-scheme: dark)");
-c4.addEventListener("change", s4), s4();
-var l4 = document.getElementById("page"), u4 = new ay(), d4 = R(null), e3 = async function(e, t) {
-	let n = ac(e, t);
+var gh = matchMedia("(prefers-color-scheme: dark)");
+gh.addEventListener("change", hh), hh();
+var _h = document.getElementById("page"), eg = new sm(), tg = R(null), ng = async function(e, t) {
+	let n = ua(e, t);
 	try {
-		await Promise.all(nc.map((e) => e(n)));
+		await Promise.all(sa.map((e) => e(n)));
 	} catch {
-		await Promise.all(nc.map((e) => e("en")));
+		await Promise.all(sa.map((e) => e("en")));
 	}
-	K.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = K.value, document.documentElement.dir = tc.includes(n) ? "rtl" : "ltr";
-}([X.language, ...navigator.languages].filter(Boolean), tl), t3 = async function(e) {
+	K.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = K.value, document.documentElement.dir = oa.includes(n) ? "rtl" : "ltr";
+}([X.language, ...navigator.languages].filter(Boolean), eo), rg = async function(e) {
 	let t = `v1/services/${encodeURIComponent(e)}?language=${encodeURIComponent(X.language || navigator.language)}`;
 	try {
-		return await eo(() => G("GET", t));
+		return await ei(() => G("GET", t));
 	} catch (e) {
 		if (e instanceof W) return null;
 		throw e;
 	}
 }(X.service).then((e) => {
-	d4.value = e;
+	tg.value = e;
 });
-o4.classList.add("early"), Promise.race([Promise.all([e3, t3]), sa(500)]).then(() => o4.classList.remove("early")), l4 && function(t, n) {
+mh.classList.add("early"), Promise.race([Promise.all([ng, rg]), pr(500)]).then(() => mh.classList.remove("early")), _h && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
 }(Z(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = X.title || t?.title || a4(X.service), r = e.view.value !== "talk", i = e.unread.value;
+		let n = X.title || pm(X.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = u0.value ? null : e.peek.value;
-		return N(() => tv("unread", { count: i }), [i]), N(() => {
-			document.documentElement.classList.toggle("peeks", !!a), tv("peek", { on: !!a });
-		}, [!!a]), a ? Z(r4, {
+		let a = op.value ? null : e.peek.value;
+		return N(() => lp("unread", { count: i }), [i]), N(() => {
+			document.documentElement.classList.toggle("peeks", !!a), lp("peek", { on: !!a });
+		}, [!!a]), a ? Z(fh, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : Z("main", {
 			class: r ? "chat greets" : "chat",
 			onKeyDown: (e) => {
-				e.key === "Escape" && tv("close");
+				e.key === "Escape" && lp("close");
 			},
 			children: [
-				Z(t4, {
+				Z(uh, {
 					chat: e,
 					title: n
 				}),
-				r && Z(i4, { service: t }),
-				Z(d2, {
+				r && Z(ph, { service: t }),
+				Z(ch, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				Z(n2, {
+				Z(_m, {
 					chat: e,
 					title: n
 				})
@@ -3741,11 +3766,11 @@ o4.classList.add("early"), Promise.race([Promise.all([e3, t3]), sa(500)]).then((
 		});
 	},
 	{
-		chat: u4,
-		service: d4
+		chat: eg,
+		service: tg
 	}
-), l4), tv("ready");
-var n3 = () => {
+), _h), lp("ready");
+var ig = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", n3), n3(), B(() => tv("talking", { on: !!u4.talk.value && !u4.ended.value }));
+window.addEventListener("focus", ig), ig(), B(() => lp("talking", { on: !!eg.talk.value && !eg.ended.value }));

@@ -1,6 +1,6 @@
-import { D as e, G as t, Jt as n, Q as r, Qt as i, Rt as a, T as o, Ut as s, an as c, k as l, n as u, nt as d, rn as f } from "./shared.js";
+import { $ as e, $t as t, D as n, K as r, T as i, Wt as a, Yt as o, in as s, k as c, n as l, on as u, rt as d, zt as f } from "./shared.js";
 // src/watch/words.ts
-var p = i({
+var p = t({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -133,7 +133,7 @@ var p = i({
 	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are on the desk.",
 	"wall.title": "Wallboard",
 	"wall.everything": "All units"
-}, { de: () => n(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => o(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -150,10 +150,10 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = o(s).split(/\s+/).filter(Boolean);
+function g(e, { state: t = "", unit: n = "", queue: r = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = i(s).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let s = t === "late" ? e.state === "waiting" && Date.parse(e.since) <= c : !t || e.state === t, f = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), p = o([
+		let s = t === "late" ? e.state === "waiting" && Date.parse(e.since) <= c : !t || e.state === t, f = (!r || e.queue === r) && (!a || e.service === a) && (!o || e.agent === o), p = i([
 			e.nick,
 			e.queue,
 			e.service,
@@ -188,8 +188,8 @@ var y = [
 	300,
 	600,
 	1800
-], b = new r("localStorage", "holdfast.watch."), x = c(b.get("limit") ?? 120), S = f(() => {
-	let e = Number(u.value.limit);
+], b = new e("localStorage", "holdfast.watch."), x = u(b.get("limit") ?? 120), S = s(() => {
+	let e = Number(l.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
@@ -201,13 +201,13 @@ function w(e) {
 		part: 0,
 		heat: ""
 	};
-	let n = Math.max(0, Math.floor((t.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((r.value - Date.parse(e)) / 1e3));
 	return {
-		seconds: n,
-		part: Math.min(1, n / S.value),
+		seconds: t,
+		part: Math.min(1, t / S.value),
 		heat: function(e, t) {
 			return e >= t ? "hot" : e >= t * 2 / 3 ? "warm" : "";
-		}(n, S.value)
+		}(t, S.value)
 	};
 }
 var T = 6e4;
@@ -228,70 +228,70 @@ function D(e, t, n) {
 }
 var O = class {
 	constructor(e) {
-		d(this, "trend", c({})), d(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+		d(this, "trend", u({})), d(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: e, trend: n }) {
-	let { queues: r, agents: i, open: o, more: c } = e, u = r.reduce((e, t) => e + t.waiting, 0), d = r.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = w(d?.longest_since), m = i.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = r.map(({ queue: e }) => D(n, e, t.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return a("dl", {
+function k({ board: e, trend: t }) {
+	let { queues: n, agents: i, open: o, more: s } = e, l = n.reduce((e, t) => e + t.waiting, 0), u = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], d = w(u?.longest_since), m = i.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = n.map(({ queue: e }) => D(t, e, r.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return f("dl", {
 		class: "card tiles",
 		children: [
-			a(A, {
+			f(A, {
 				name: p("tile.line"),
-				value: String(u),
+				value: String(l),
 				more: v === void 0 ? "" : p("tile.hourAgo", { count: v })
 			}),
-			a(A, {
+			f(A, {
 				name: p("tile.longest"),
-				value: d ? s(f.seconds) : "–",
-				more: d ? p("tile.where", {
-					queue: l(d.queue),
-					time: s(S.value)
+				value: u ? a(d.seconds) : "–",
+				more: u ? p("tile.where", {
+					queue: c(u.queue),
+					time: a(S.value)
 				}) : p("tile.nobody"),
-				heat: f.heat
+				heat: d.heat
 			}),
-			a(A, {
+			f(A, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
-				heat: u > 0 && h.length === 0 ? "hot" : ""
+				heat: l > 0 && h.length === 0 ? "hot" : ""
 			}),
-			a(A, {
+			f(A, {
 				name: p("tile.open"),
-				value: String(o.length + c.open),
+				value: String(o.length + s.open),
 				more: p("tile.more", { count: g })
 			})
 		]
 	});
 }
 function A({ name: e, value: t, more: n, heat: r = "" }) {
-	return a("div", {
+	return f("div", {
 		class: `tile ${r}`,
 		children: [
-			a("dt", { children: e }),
-			a("dd", {
+			f("dt", { children: e }),
+			f("dd", {
 				class: "figure",
 				children: t
 			}),
-			a("dd", { children: n })
+			f("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
-function j(t, n) {
-	let r = e.value;
-	if (!n || !r) return t;
-	let i = new Set(r.queues.filter((e) => e.unit === n).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === n).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(n)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+function j(e, t) {
+	let r = n.value;
+	if (!t || !r) return e;
+	let i = new Set(r.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
-		...t,
-		queues: t.queues.filter(({ queue: e }) => i.has(e)),
-		agents: t.agents.filter(({ agent: e }) => o.has(e)),
-		waiting: t.waiting.filter(s),
-		open: t.open.filter(s)
+		...e,
+		queues: e.queues.filter(({ queue: e }) => i.has(e)),
+		agents: e.agents.filter(({ agent: e }) => o.has(e)),
+		waiting: e.waiting.filter(s),
+		open: e.open.filter(s)
 	};
 }
 export { y as a, w as c, h as d, m as f, D as i, g as l, k as n, S as o, p, O as r, C as s, j as t, _ as u };

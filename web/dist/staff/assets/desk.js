@@ -1,12 +1,12 @@
-import { $ as e, $t as t, A as n, At as r, Bt as i, C as a, Ct as o, D as s, Dt as c, E as l, Et as u, F as d, Ft as f, G as p, Gt as m, H as h, Ht as g, I as _, It as v, Jt as ee, K as y, Kt as b, L as te, Lt as ne, M as re, Mt as ie, N as ae, Nt as oe, O as se, Ot as ce, P as le, Pt as ue, Q as x, Qt as de, Rt as S, S as et, T as tt, Tt as nt, U as rt, Ut as C, Vt as w, X as it, Y as T, Yt as E, Zt as at, _ as ot, _t as D, a as O, an as k, b as st, c as ct, cn as A, ct as j, d as lt, dn as ut, dt, en, et as M, f as tn, ft as nn, g as rn, gt as an, h as on, i as sn, in as N, j as P, jt as cn, k as F, kt as ln, l as un, ln as I, lt as dn, m as er, mt as tr, nn as nr, nt as L, o as rr, on as R, ot as ir, p as ar, pt as or, qt as sr, r as cr, rn as z, rt as lr, s as ur, sn as dr, tn as ei, tt as ti, u as ni, un as B, ut as ri, v as ii, vt as ai, w as oi, wt as si, x as ci, xt as li, y as ui, z as di, zt as ea } from "./shared.js";
+import { $ as e, $t as t, A as n, At as r, B as i, Bt as a, C as o, D as s, Dt as c, E as l, Et as u, Ft as d, Ht as f, I as p, It as m, Jt as h, K as g, Kt as _, L as ee, Lt as v, M as y, Mt as b, N as te, Nt as ne, O as re, Ot as ie, P as ae, Pt as oe, Qt as se, R as ce, Rt as le, S as ue, St as de, T as et, Tt as tt, U as nt, Ut as rt, Vt as it, W as at, Wt as x, X as S, Xt as C, Yt as ot, Z as st, _ as ct, _t as lt, a as w, an as T, b as ut, c as dt, cn as en, d as tn, dn as E, dt as nn, en as D, et as rn, f as an, fn as on, ft as sn, g as cn, h as ln, ht as un, i as dn, in as O, it as er, j as k, jt as tr, k as A, kt as nr, l as rr, ln as j, lt as M, m as ir, mt as ar, nn as or, nt as sr, o as cr, on as N, p as lr, pt as ur, q as P, qt as dr, r as ei, rn as ti, rt as F, s as ni, sn as I, st as ri, tn as ii, tt as L, u as ai, un as R, ut as oi, v as si, vt as z, w as ci, wt as li, x as ui, y as di, yt as ea, zt as B } from "./shared.js";
 // src/desk/state/focus.ts
-var V = k(document.hasFocus()), ta = () => {
+var V = N(document.hasFocus()), ta = () => {
 	V.value = document.hasFocus();
 };
 for (let e of ["focus", "blur"]) window.addEventListener(e, ta);
 document.addEventListener("visibilitychange", ta);
 // src/desk/words.ts
-var H = de({
+var H = t({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -180,7 +180,7 @@ var H = de({
 	"keys.taken": "{key} is already in use.",
 	"keys.bare": "{key} is needed for typing. Combine it with Ctrl or Alt.",
 	"keys.close": "Close"
-}, { de: () => ee(() => import("./desk-de.js"), [], import.meta.url) }), U = (e = "") => e || H("customer.unknown"), na = 3, ra = 120, ia = [[659, 0], [880, .16]], aa = k(!1), W = null;
+}, { de: () => ot(() => import("./desk-de.js"), [], import.meta.url) }), U = (e = "") => e || H("customer.unknown"), na = 3, ra = 120, ia = [[659, 0], [880, .16]], aa = N(!1), W = null;
 function oa() {
 	if (!(W ??= typeof AudioContext > "u" ? null : new AudioContext()) || W.state === "running") return;
 	let { state: e } = W;
@@ -205,7 +205,7 @@ function la(e) {
 	oa(), sa(W?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var ua = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${ne}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, da = {
+var ua = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${le}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, da = {
 	calm: ua("#0b5f74", "#fff"),
 	unread: ua("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
 	rings: ua("#d23a2b", "#fff")
@@ -218,7 +218,7 @@ function eo(e, t) {
 // src/desk/alarm/tabs.ts
 var to = class {
 	constructor(e) {
-		L(this, "isFirst", !navigator.locks), L(this, "id", ir()), L(this, "looked", new Set()), L(this, "channel", void 0), L(this, "ended", new AbortController());
+		F(this, "isFirst", !navigator.locks), F(this, "id", ri()), F(this, "looked", new Set()), F(this, "channel", void 0), F(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -240,11 +240,11 @@ var to = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, no = 1e4, ro = new x("localStorage", "holdfast.desk."), G = {
+}, no = 1e4, ro = new e("localStorage", "holdfast.desk."), G = {
 	off: 0,
 	low: .06,
 	full: .25
-}, K = k(ro.get("loudness") ?? "full");
+}, K = N(ro.get("loudness") ?? "full");
 function io() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
@@ -256,14 +256,14 @@ function ao(e) {
 		return () => {
 			i(), a?.close();
 		};
-	}, a = N(() => {
+	}, a = T(() => {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = z(() => [...e.conversations.value.values()].filter((t) => !V.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, 0)), s = o.peek(), c = 0, l = N(() => {
+	}), o = O(() => [...e.conversations.value.values()].filter((t) => !V.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, 0)), s = o.peek(), c = 0, l = T(() => {
 		let n = o.value;
 		n > s && e.isSettled && t.isFirst && Date.now() - c > no && (c = Date.now(), la(G[K.peek()])), s = n;
-	}), u = N(() => {
+	}), u = T(() => {
 		let [t] = e.offers.value;
 		if (t) return eo("rings", H("title.offer", { name: U(t.nick) }));
 		let n = o.value;
@@ -281,7 +281,7 @@ function ao(e) {
 }
 function oo({ nick: e, queue: t, service: n, reservation: r }) {
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = H("notify.offer", { name: E(U(e)) });
+	let i = H("notify.offer", { name: C(U(e)) });
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -313,7 +313,7 @@ var q = {
 	"nth",
 	"part",
 	"write"
-], co = new x("localStorage", "holdfast.desk."), J = k(co.get("keys") ?? {}), Y = (e) => J.value[e] ?? q[e];
+], co = new e("localStorage", "holdfast.desk."), J = N(co.get("keys") ?? {}), Y = (e) => J.value[e] ?? q[e];
 function lo(e, t) {
 	let n = Object.keys(q);
 	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
@@ -368,10 +368,10 @@ function rs(e) {
 var is = () => s.value?.reasons.length ? s.value.reasons : ns;
 function as({ desk: e, onCommands: t }) {
 	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.line.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? H("own.ready") : H("own.notReady")}${!i && n?.reason && !r ? `: ${rs(n.reason)}` : ""}`;
-	return S("header", { children: [
-		S("span", {
+	return B("header", { children: [
+		B("span", {
 			class: "own",
-			children: [S(j, {
+			children: [B(M, {
 				id: "ready",
 				low: !0,
 				"aria-pressed": i,
@@ -379,18 +379,18 @@ function as({ desk: e, onCommands: t }) {
 				onClick: () => {
 					io(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [S("span", { class: `dot ${i && a ? "on" : ""}` }), S("span", {
+				children: [B("span", { class: `dot ${i && a ? "on" : ""}` }), B("span", {
 					class: "cut",
-					children: a || !n ? S("b", { children: o }) : H("own.unsure", { state: o })
+					children: a || !n ? B("b", { children: o }) : H("own.unsure", { state: o })
 				})]
-			}), S(re, {
+			}), B(y, {
 				label: H("own.menu"),
-				icon: ai,
-				children: [S(j, {
+				icon: ea,
+				children: [B(M, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
 					children: H("own.ready")
-				}), is().map((t) => S(j, {
+				}), is().map((t) => B(M, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
@@ -401,17 +401,17 @@ function as({ desk: e, onCommands: t }) {
 				}, t))]
 			})]
 		}),
-		S("span", { class: "grow" }),
-		S(j, {
+		B("span", { class: "grow" }),
+		B(M, {
 			bare: !0,
 			low: !0,
 			class: "commands",
-			icon: cn,
+			icon: b,
 			onClick: t,
-			children: [S("span", {
+			children: [B("span", {
 				class: "unseen",
 				children: H("commands.title")
-			}), S("kbd", { children: Y("commands") })]
+			}), B("kbd", { children: Y("commands") })]
 		})
 	] });
 }
@@ -422,50 +422,50 @@ function cs() {
 	if (!e) return [];
 	let t = e.queues.map(({ queue: e }) => ({
 		value: ss + e,
-		label: F(e),
+		label: A(e),
 		group: H("transfer.queue")
-	})), n = e.agents.filter(({ agent: e }) => e !== T.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
+	})), n = e.agents.filter(({ agent: e }) => e !== S.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
 		value: os + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(F).join(", ")].filter(Boolean).join(" · "),
+		hint: [t && t !== e && e, n.map(A).join(", ")].filter(Boolean).join(" · "),
 		group: H("transfer.colleague")
 	}));
 	return [...t, ...n];
 }
 var ls = "transfer";
 function us({ one: e }) {
-	let n = t(""), r = t(""), i = e.draft("transfer"), o = cs(), c = (t) => {
-		let a = new FormData(t), s = String(a.get("target") ?? "").trim(), c = oi(o, s) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
-		if (o.length && !c) {
-			let e = o.map(({ label: e }) => E(e)).slice(0, 8);
-			r.value = H("transfer.unknown", {
-				name: E(s),
+	let t = D(""), n = D(""), r = e.draft("transfer"), i = cs(), a = (a) => {
+		let o = new FormData(a), s = String(o.get("target") ?? "").trim(), c = ci(i, s) ?? i.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
+		if (i.length && !c) {
+			let e = i.map(({ label: e }) => C(e)).slice(0, 8);
+			n.value = H("transfer.unknown", {
+				name: C(s),
 				names: e.join(", ")
 			});
 			return;
 		}
-		let l = c?.value ?? `${a.get("kind")} ${s}`, u = l.startsWith(os) ? { agent: l.slice(6) } : { queue: l.slice(6) };
-		e.forget("transfer"), i.value.trim() && e.talk.thread.post({
+		let l = c?.value ?? `${o.get("kind")} ${s}`, u = l.startsWith(os) ? { agent: l.slice(6) } : { queue: l.slice(6) };
+		e.forget("transfer"), r.value.trim() && e.talk.thread.post({
 			op: "note",
-			text: i.value.trim()
+			text: r.value.trim()
 		}), e.talk.thread.post({
 			op: "transfer",
 			...u
-		}), i.value = "", n.value = "", r.value = "", t.closest("[popover]")?.hidePopover();
+		}), r.value = "", t.value = "", n.value = "", a.closest("[popover]")?.hidePopover();
 	};
-	return S(re, {
+	return B(y, {
 		id: ls,
 		label: H("transfer.go"),
-		icon: ue,
+		icon: d,
 		worded: !0,
 		form: !0,
-		children: S("form", {
+		children: B("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), c(e.currentTarget);
+				e.preventDefault(), a(e.currentTarget);
 			},
 			children: [
-				!s.value && S(ri, {
+				!s.value && B(nn, {
 					label: H("transfer.kind"),
 					name: "kind",
 					choices: [{
@@ -476,24 +476,24 @@ function us({ one: e }) {
 						label: H("transfer.colleague")
 					}]
 				}),
-				S(a, {
+				B(o, {
 					name: "target",
 					label: H(s.value ? "transfer.to" : "transfer.name"),
-					choices: o,
-					text: n.value,
+					choices: i,
+					text: t.value,
 					onText: (e) => {
-						n.value = e, r.value = "";
+						t.value = e, n.value = "";
 					},
-					trouble: r.value
+					trouble: n.value
 				}),
-				S(ri, {
+				B(nn, {
 					label: H("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: i.value,
-					onInput: ({ currentTarget: e }) => i.value = e.value
+					value: r.value,
+					onInput: ({ currentTarget: e }) => r.value = e.value
 				}),
-				S(j, {
+				B(M, {
 					type: "submit",
 					main: !0,
 					children: H("transfer.go")
@@ -504,65 +504,65 @@ function us({ one: e }) {
 }
 // src/desk/side/Finish.tsx
 var X = "finish";
-function ds({ one: e, hidden: r }) {
-	let { service: i, disposition: o } = e.facts.value, c = t(""), l = function(e) {
+function ds({ one: e, hidden: t }) {
+	let { service: r, disposition: i } = e.facts.value, a = D(""), c = function(e) {
 		return (s.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
 			label: n(e)
 		}));
-	}(i), u = e.draft("result"), d = e.draft("finish"), f = e.talk.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), p = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = oi(l, n);
-		if (n && l.length && !r) {
-			let e = l.map(({ label: e }) => E(e)).slice(0, 8);
-			c.value = H("finish.unknown", {
-				name: E(n),
+	}(r), l = e.draft("result"), u = e.draft("finish"), d = e.talk.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), f = (t) => {
+		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ci(c, n);
+		if (n && c.length && !r) {
+			let e = c.map(({ label: e }) => C(e)).slice(0, 8);
+			a.value = H("finish.unknown", {
+				name: C(n),
 				names: e.join(", ")
 			});
 			return;
 		}
 		e.forget("conclude");
-		let i = r?.value ?? n, a = String(new FormData(t).get("note") ?? "").trim();
+		let i = r?.value ?? n, o = String(new FormData(t).get("note") ?? "").trim();
 		e.talk.thread.post({
 			op: "conclude",
 			...i ? { disposition: i } : {},
-			...a ? { note: a } : {}
+			...o ? { note: o } : {}
 		});
 	};
-	return S("section", {
-		hidden: r,
-		children: [S("h2", { children: H("finish.title") }), S("form", {
+	return B("section", {
+		hidden: t,
+		children: [B("h2", { children: H("finish.title") }), B("form", {
 			id: X,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), p(e.currentTarget);
+				e.preventDefault(), f(e.currentTarget);
 			},
 			children: [
-				S(a, {
+				B(o, {
 					name: "disposition",
 					label: H("finish.result"),
-					choices: l,
-					text: u.value,
-					hint: o && n(o),
+					choices: c,
+					text: l.value,
+					hint: i && n(i),
 					onText: (e) => {
-						u.value = e, c.value = "";
+						l.value = e, a.value = "";
 					},
-					trouble: c.value
+					trouble: a.value
 				}),
-				S(ri, {
+				B(nn, {
 					label: H("finish.note"),
 					name: "note",
 					lines: 2,
-					value: d.value,
-					onInput: ({ currentTarget: e }) => d.value = e.value
+					value: u.value,
+					onInput: ({ currentTarget: e }) => u.value = e.value
 				}),
-				S(j, {
+				B(M, {
 					type: "submit",
-					icon: tr,
-					disabled: f,
+					icon: un,
+					disabled: d,
 					children: [
-						f ? sr("talk.sending") : H("finish.go"),
+						d ? h("talk.sending") : H("finish.go"),
 						" ",
-						S("kbd", { children: Y("finish") })
+						B("kbd", { children: Y("finish") })
 					]
 				})
 			]
@@ -581,29 +581,29 @@ function tc(e, t) {
 function nc(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
-	let { phase: i, audience: a } = n.facts.value, s = i === "open" && a === "all";
+	let { phase: r, audience: i } = n.facts.value, a = r === "open" && i === "all";
 	return [
-		s && {
+		a && {
 			group: "here",
 			label: H("transfer.long"),
-			icon: ue,
+			icon: d,
 			key: "transfer",
-			run: () => ae("transfer")
+			run: () => te("transfer")
 		},
-		s && {
+		a && {
 			group: "here",
 			label: H("write.toColleagues"),
-			icon: o,
+			icon: li,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
 				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), ec();
 			}(e)
 		},
-		(s || i === "wrap-up") && {
+		(a || r === "wrap-up") && {
 			group: "here",
 			label: H("finish.long"),
-			icon: tr,
+			icon: un,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
@@ -611,29 +611,29 @@ function nc(e, t) {
 				n ? document.querySelector(`#${X}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		s && {
+		a && {
 			group: "here",
 			label: H("more.close"),
-			icon: D,
+			icon: z,
 			run: () => n.talk.thread.post({ op: "close" })
 		},
-		i === "open" && {
+		r === "open" && {
 			group: "here",
-			label: H(s ? "more.leave" : "more.leaveCoaching"),
-			icon: dt,
+			label: H(a ? "more.leave" : "more.leaveCoaching"),
+			icon: sn,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
 			label: H("person.long"),
-			icon: r,
+			icon: tr,
 			key: "person",
 			run: () => t.showPerson()
 		},
-		i === "done" && {
+		r === "done" && {
 			group: "here",
 			label: H("done.close"),
-			icon: D,
+			icon: z,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
@@ -644,21 +644,21 @@ function rc(e, t) {
 		n !== void 0 && {
 			group: "self",
 			label: H("offer.acceptWhom", { name: r }),
-			icon: tr,
+			icon: un,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
 			label: H("offer.declineWhom", { name: r }),
-			icon: D,
+			icon: z,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
 			label: H("own.toggle"),
-			icon: an,
+			icon: lt,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
@@ -667,13 +667,13 @@ function rc(e, t) {
 		...is().map((t) => ({
 			group: "self",
 			label: `${H("own.notReady")}: ${rs(t)}`,
-			icon: an,
+			icon: lt,
 			run: () => void e.go("not_ready", t)
 		})),
 		...Object.keys(G).filter((e) => e !== K.value).map((e) => ({
 			group: "self",
 			label: H(`sound.${e}`),
-			icon: nn,
+			icon: ur,
 			run: () => function(e) {
 				K.value = e, ro.set("loudness", e), la(G[e]);
 			}(e)
@@ -681,15 +681,15 @@ function rc(e, t) {
 		{
 			group: "self",
 			label: H("keys.title"),
-			icon: si,
+			icon: tt,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
 			label: H("own.signOut"),
-			icon: ie,
-			run: () => void it()
+			icon: ne,
+			run: () => void st()
 		}
 	].filter((e) => e !== !1);
 }
@@ -710,14 +710,14 @@ function ic(e) {
 		{
 			group: "others",
 			label: H("keys.next"),
-			icon: ai,
+			icon: ea,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
 			label: H("keys.previous"),
-			icon: f,
+			icon: m,
 			key: "previous",
 			run: t(-1)
 		},
@@ -765,8 +765,8 @@ var sc = {
 	write: "keys.write"
 };
 function cc({ onClose: e }) {
-	let n = t(null), r = t(""), i = (e, t) => {
-		if (n.value !== t || [
+	let t = D(null), n = D(""), r = (e, r) => {
+		if (t.value !== r || [
 			"Control",
 			"Alt",
 			"Shift",
@@ -775,36 +775,36 @@ function cc({ onClose: e }) {
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
 		let i = e.key === "Escape" ? null : es(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		r.value = a && lo(t, i) ? "" : H(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), n.value = null;
+		n.value = a && lo(r, i) ? "" : H(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return S(et, {
+	return B(ue, {
 		label: H("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			S("h2", { children: H("keys.title") }),
-			S("dl", { children: Object.keys(q).map((e) => S("div", { children: [S("dt", { children: H(sc[e]) }), S("dd", { children: so.includes(e) ? S("kbd", { children: Y(e) }) : S("button", {
+			B("h2", { children: H("keys.title") }),
+			B("dl", { children: Object.keys(q).map((e) => B("div", { children: [B("dt", { children: H(sc[e]) }), B("dd", { children: so.includes(e) ? B("kbd", { children: Y(e) }) : B("button", {
 				type: "button",
 				"aria-label": H("keys.change", {
 					command: H(sc[e]),
 					key: Y(e)
 				}),
-				onClick: () => n.value = e,
-				onKeyDown: (t) => i(t, e),
-				onBlur: () => n.value = null,
-				children: S("kbd", { children: n.value === e ? H("keys.press") : Y(e) })
+				onClick: () => t.value = e,
+				onKeyDown: (t) => r(t, e),
+				onBlur: () => t.value = null,
+				children: B("kbd", { children: t.value === e ? H("keys.press") : Y(e) })
 			}) })] }, e)) }),
-			S("p", {
+			B("p", {
 				class: "trouble",
 				role: "alert",
-				children: r.value
+				children: n.value
 			}),
-			S("div", {
+			B("div", {
 				class: "row",
-				children: [S("span", {
+				children: [B("span", {
 					class: "grow small-text soft",
 					children: H("keys.how")
-				}), S(j, {
+				}), B(M, {
 					onClick: e,
 					children: H("keys.close")
 				})]
@@ -822,102 +822,102 @@ var lc = [
 	found: 12
 };
 function dc(e, t) {
-	let n = tt(t).split(/\s+/).filter(Boolean);
+	let n = et(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = tt(e).split(/[^\p{L}\p{N}]+/u);
+		let t = et(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function el({ all: e, customer: n, onClose: r }) {
-	let i = t(""), a = t(0), o = A(null), s = dc(e, i.value), c = lc.map((e) => ({
+function el({ all: e, customer: t, onClose: n }) {
+	let r = D(""), i = D(0), a = j(null), o = dc(e, r.value), s = lc.map((e) => ({
 		group: e,
-		rows: s.filter((t) => t.group === e).slice(0, i.value ? uc.found : uc.all)
-	})).filter(({ rows: e }) => e.length), l = c.flatMap((e) => e.rows), u = (e) => {
-		e && (r(), setTimeout(e.run));
+		rows: o.filter((t) => t.group === e).slice(0, r.value ? uc.found : uc.all)
+	})).filter(({ rows: e }) => e.length), c = s.flatMap((e) => e.rows), l = (e) => {
+		e && (n(), setTimeout(e.run));
 	};
-	return I(() => o.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a.value]), S(et, {
+	return R(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [i.value]), B(ue, {
 		label: H("commands.title"),
 		class: "palette",
-		onClose: r,
+		onClose: n,
 		children: [
-			S("div", {
+			B("div", {
 				class: "ask",
 				children: [
-					S(cn, {}),
-					S("input", {
+					B(b, {}),
+					B("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": l.length ? `command-${a.value}` : void 0,
+						"aria-activedescendant": c.length ? `command-${i.value}` : void 0,
 						"aria-label": H("commands.find"),
 						placeholder: H("commands.find"),
 						onInput: ({ currentTarget: e }) => {
-							i.value = e.value, a.value = 0;
+							r.value = e.value, i.value = 0;
 						},
 						onKeyDown: (e) => {
 							let t = {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) a.value = (a.value + t + l.length) % Math.max(1, l.length);
-							else if (e.key === "Enter" && !e.isComposing) u(l[a.value]);
+							if (t) i.value = (i.value + t + c.length) % Math.max(1, c.length);
+							else if (e.key === "Enter" && !e.isComposing) l(c[i.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					S("kbd", { children: "Esc" })
+					B("kbd", { children: "Esc" })
 				]
 			}),
-			S("div", {
+			B("div", {
 				id: "commands",
-				ref: o,
+				ref: a,
 				role: "listbox",
 				"aria-label": H("commands.title"),
 				class: "found",
-				children: [c.map(({ group: e, rows: t }) => S("div", {
+				children: [s.map(({ group: e, rows: n }) => B("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [S("p", {
+					children: [B("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? H("commands.here", { name: n }) : H(`commands.${e}`)
-					}), t.map((e) => {
-						let t = l.indexOf(e), { icon: n, key: r, label: i } = e;
-						return S("div", {
+						children: e === "here" ? H("commands.here", { name: t }) : H(`commands.${e}`)
+					}), n.map((e) => {
+						let t = c.indexOf(e), { icon: n, key: r, label: a } = e;
+						return B("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
-							"aria-selected": t === a.value,
-							onPointerMove: () => a.value = t,
-							onClick: () => u(e),
+							"aria-selected": t === i.value,
+							onPointerMove: () => i.value = t,
+							onClick: () => l(e),
 							children: [
-								S(n, {}),
-								S("span", {
+								B(n, {}),
+								B("span", {
 									class: "grow cut",
 									dir: "auto",
-									children: i
+									children: a
 								}),
-								r && S("kbd", { children: Y(r) })
+								r && B("kbd", { children: Y(r) })
 							]
-						}, i);
+						}, a);
 					})]
-				}, e)), l.length === 0 && S("p", {
+				}, e)), c.length === 0 && B("p", {
 					class: "group",
 					children: H("commands.none")
 				})]
 			}),
-			S("p", {
+			B("p", {
 				class: "how",
-				children: [S("span", { children: [
-					S("kbd", { children: "↑" }),
+				children: [B("span", { children: [
+					B("kbd", { children: "↑" }),
 					" ",
-					S("kbd", { children: "↓" }),
+					B("kbd", { children: "↓" }),
 					" ",
 					H("commands.choose")
-				] }), S("span", { children: [
-					S("kbd", { children: "Enter" }),
+				] }), B("span", { children: [
+					B("kbd", { children: "Enter" }),
 					" ",
 					H("commands.do")
 				] })]
@@ -952,7 +952,7 @@ function rl(e) {
 }
 function il(e) {
 	let t;
-	return z(() => {
+	return O(() => {
 		let n = e();
 		return t = t && Z.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
@@ -969,15 +969,15 @@ function al(e, t) {
 // src/desk/list/Line.tsx
 var ol = 300;
 function sl({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: c } = e.facts.value, { value: l } = e.unread, u = U(i), d = e.talk.writing.value.has(c), f = a?.by === e.facts.value.customer, p = R(() => !a || f ? a?.text ?? "" : rn(a.text), [a, f]), m = t || s === "done" ? "" : e.unsent, h = m || (d ? H("line.writes") : s === "taking" ? H("line.taking") : p), g = S("span", {
+	let { nick: i, last: a, since: o, phase: s, customer: c } = e.facts.value, { value: l } = e.unread, u = U(i), d = e.talk.writing.value.has(c), f = a?.by === e.facts.value.customer, p = I(() => !a || f ? a?.text ?? "" : cn(a.text), [a, f]), m = t || s === "done" ? "" : e.unsent, h = m || (d ? H("line.writes") : s === "taking" ? H("line.taking") : p), g = B("span", {
 		class: `last cut ${d ? "writes" : ""}`,
 		dir: "auto",
-		children: [m && S("b", {
+		children: [m && B("b", {
 			class: "draft",
 			children: [H("line.draft"), " "]
 		}), h]
-	}), _ = o && !n ? y(o) : 0;
-	return S("li", { children: S("button", {
+	}), _ = o && !n ? P(o) : 0;
+	return B("li", { children: B("button", {
 		type: "button",
 		class: `line ${n ? "brief" : `tide ${_ >= ol ? "hot" : _ >= ol * 2 / 3 ? "warm" : ""}`} ${l ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
@@ -985,18 +985,18 @@ function sl({ one: e, isHere: t, brief: n, onOpen: r }) {
 		style: { "--t": _ / ol },
 		onClick: () => r(e.session),
 		children: [
-			S(v, {}),
-			S("span", {
+			B(v, {}),
+			B("span", {
 				class: "name",
 				children: [
-					S("b", {
+					B("b", {
 						class: "cut",
 						dir: "auto",
 						children: u
 					}),
-					l > 0 && S("span", {
+					l > 0 && B("span", {
 						class: "count",
-						children: [l, S("span", {
+						children: [l, B("span", {
 							class: "unseen",
 							children: [" ", H("line.unread", { count: l })]
 						})]
@@ -1004,111 +1004,111 @@ function sl({ one: e, isHere: t, brief: n, onOpen: r }) {
 					n && g
 				]
 			}),
-			S("span", {
+			B("span", {
 				class: "time",
-				children: o && !n ? C(_) : a && S(cl, { at: a.at })
+				children: o && !n ? x(_) : a && B(cl, { at: a.at })
 			}),
 			!n && g
 		]
 	}) });
 }
 function cl({ at: e }) {
-	let t = Math.floor(y(e) / 60);
-	return t < 1 ? S(B, { children: H("line.now") }) : t < 60 ? S(B, { children: H("line.minutes", { minutes: t }) }) : S(B, { children: g(e, p.value) === 0 ? b(e) : w(e, p.value) });
+	let t = Math.floor(P(e) / 60);
+	return t < 1 ? B(E, { children: H("line.now") }) : t < 60 ? B(E, { children: H("line.minutes", { minutes: t }) }) : B(E, { children: rt(e, g.value) === 0 ? dr(e) : f(e, g.value) });
 }
 // src/desk/list/Offer.tsx
 function ll({ offer: e, rings: t, onAccept: n, onDecline: r }) {
-	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: u = [], deadline: d, heard: f } = e, m = e.summary || e.first, h = Date.parse(d), g = Math.max(0, Math.ceil((h - p.value) / 1e3)), _ = U(i), ee = [a && P(a), F(o)].filter((e, t, n) => e && n.indexOf(e) === t), b = u.map(l).join(", "), te = S("span", {
+	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: u = [], deadline: d, heard: f } = e, p = e.summary || e.first, m = Date.parse(d), h = Math.max(0, Math.ceil((m - g.value) / 1e3)), _ = U(i), ee = [a && k(a), A(o)].filter((e, t, n) => e && n.indexOf(e) === t), y = u.map(l).join(", "), b = B("span", {
 		class: "left",
-		children: [g, S("span", {
+		children: [h, B("span", {
 			class: "unseen",
 			children: [" ", H("offer.left")]
 		})]
-	}), ne = S("div", {
+	}), te = B("div", {
 		class: "tide",
-		style: { "--t": (h - p.value) / Math.max(1, h - f) }
+		style: { "--t": (m - g.value) / Math.max(1, m - f) }
 	});
-	return t ? S("li", {
+	return t ? B("li", {
 		class: "offer rings",
 		"data-reservation": e.reservation,
 		children: [
-			S("div", {
+			B("div", {
 				class: "row",
-				children: [S("div", {
+				children: [B("div", {
 					class: "grow",
-					children: [S("b", {
+					children: [B("b", {
 						dir: "auto",
 						children: _
-					}), S("p", {
+					}), B("p", {
 						class: "row small-text soft",
-						children: [S(v, { size: "small" }), S("span", {
+						children: [B(v, { size: "small" }), B("span", {
 							class: "cut",
 							children: ee.join(", ")
 						})]
 					})]
-				}), te]
+				}), b]
 			}),
-			m && S("p", {
+			p && B("p", {
 				class: "first",
 				dir: "auto",
-				title: m,
-				children: m
+				title: p,
+				children: p
 			}),
-			c && S("p", {
+			c && B("p", {
 				class: "small-text",
 				children: H("offer.afterwards")
 			}),
-			!c && (s || b) && S("p", {
+			!c && (s || y) && B("p", {
 				class: "small-text soft",
 				children: [
-					s && H("offer.waits", { time: C(y(s)) }),
+					s && H("offer.waits", { time: x(P(s)) }),
 					" ",
-					b && H("offer.before", { names: E(b) })
+					y && H("offer.before", { names: C(y) })
 				]
 			}),
-			S("div", {
+			B("div", {
 				class: "row",
-				children: [S(j, {
+				children: [B(M, {
 					main: !0,
 					class: "grow",
 					onClick: n,
 					children: [
 						H("offer.accept"),
 						" ",
-						S("kbd", { children: Y("accept") })
+						B("kbd", { children: Y("accept") })
 					]
-				}), S(j, {
+				}), B(M, {
 					onClick: r,
 					children: H("offer.decline")
 				})]
 			}),
-			ne
+			te
 		]
-	}) : S("li", {
+	}) : B("li", {
 		class: "offer brief",
 		"data-reservation": e.reservation,
 		children: [
-			S("b", {
+			B("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [ee.join(", "), m].filter(Boolean).join("\n"),
+				title: [ee.join(", "), p].filter(Boolean).join("\n"),
 				children: _
 			}),
-			te,
-			S(j, {
+			b,
+			B(M, {
 				low: !0,
 				"aria-label": H("offer.acceptWhom", { name: _ }),
 				onClick: n,
 				children: H("offer.accept")
 			}),
-			S(j, {
+			B(M, {
 				bare: !0,
 				low: !0,
 				only: H("offer.declineWhom", { name: _ }),
-				icon: D,
+				icon: z,
 				onClick: r
 			}),
-			ne
+			te
 		]
 	});
 }
@@ -1121,40 +1121,40 @@ var ul = 8e3, dl = {
 };
 function eu({ desk: e, onCommands: t, onOpen: n }) {
 	let { order: r, onPointer: i, onRest: a } = nu(e), { value: o } = e.offers;
-	return S("aside", {
+	return B("aside", {
 		class: "lines",
 		"aria-label": H("list.title"),
 		children: [
-			S("h1", {
+			B("h1", {
 				class: "unseen",
 				children: H("list.title")
 			}),
-			S(as, {
+			B(as, {
 				desk: e,
 				onCommands: t
 			}),
-			S("p", {
+			B("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && H("notify.offer", { name: E(U(o[0].nick)) })
+				children: o[0] && H("notify.offer", { name: C(U(o[0].nick)) })
 			}),
-			S("ul", {
+			B("ul", {
 				class: "offers",
 				"aria-label": H("offer.title"),
-				children: o.map((t, n) => S(ll, {
+				children: o.map((t, n) => B(ll, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			S("div", {
+			B("div", {
 				class: "scroll",
 				onPointerMove: i,
 				onPointerLeave: a,
 				onFocusIn: i,
 				onFocusOut: a,
-				children: Z.map((t) => (t === "waiting" || r[t].length > 0) && S(tu, {
+				children: Z.map((t) => (t === "waiting" || r[t].length > 0) && B(tu, {
 					part: t,
 					order: r,
 					desk: e,
@@ -1166,21 +1166,21 @@ function eu({ desk: e, onCommands: t, onOpen: n }) {
 }
 function tu({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return S("section", {
+	return B("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [S("h2", { children: [
-			S("b", {
+		children: [B("h2", { children: [
+			B("b", {
 				id: i,
 				children: H(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && S("span", { children: H(dl[e]) })
-		] }), S("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && B("span", { children: H(dl[e]) })
+		] }), B("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? S(sl, {
+			return i ? B(sl, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -1190,45 +1190,45 @@ function tu({ part: e, order: t, desk: n, onOpen: r }) {
 	});
 }
 function nu(e) {
-	let n = t(!1), r = A(e.order.peek()), i = A(void 0), { value: a } = e.order;
-	r.current = n.value ? al(r.current, a) : a;
-	let o = () => {
-		clearTimeout(i.current), n.value = !1;
+	let t = D(!1), n = j(e.order.peek()), r = j(void 0), { value: i } = e.order;
+	n.current = t.value ? al(n.current, i) : i;
+	let a = () => {
+		clearTimeout(r.current), t.value = !1;
 	};
-	return I(() => o, []), {
-		order: r.current,
+	return R(() => a, []), {
+		order: n.current,
 		onPointer: () => {
-			clearTimeout(i.current), i.current = setTimeout(o, ul), n.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, ul), t.value = !0;
 		},
-		onRest: o
+		onRest: a
 	};
 }
 // src/desk/Status.tsx
 var ru = 2, iu = ({ frame: e }) => e.op === "send" || e.op === "note";
 function au({ desk: e }) {
 	let { value: t } = e.own, n = [...e.conversations.value.values()].reduce((e, { talk: t }) => e + t.outbox.value.filter(iu).length, 0), r = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ru);
-	return S(B, { children: [
-		t && S("span", { children: [
-			S("b", { children: t.busy ?? 0 }),
+	return B(E, { children: [
+		t && B("span", { children: [
+			B("b", { children: t.busy ?? 0 }),
 			" ",
 			H("status.room", { capacity: t.capacity ?? 0 })
 		] }),
-		r.map(({ queue: e, waiting: t, longest_since: n }) => S("span", { children: [
-			F(e),
+		r.map(({ queue: e, waiting: t, longest_since: n }) => B("span", { children: [
+			A(e),
 			":",
 			" ",
 			t ? H("status.line", {
 				count: t,
-				time: n ? C(y(n)) : ""
+				time: n ? x(P(n)) : ""
 			}) : H("status.nobody")
 		] }, e)),
-		!rt.value && S(B, { children: [n > 0 && S("span", { children: H("status.unsent", { count: n }) }), S("button", {
+		!at.value && B(E, { children: [n > 0 && B("span", { children: H("status.unsent", { count: n }) }), B("button", {
 			type: "button",
 			class: "keys",
 			onClick: () => e.line.check(),
 			children: H("status.try")
 		})] }),
-		aa.value && K.value !== "off" && S("span", {
+		aa.value && K.value !== "off" && B("span", {
 			class: "mute",
 			children: H("status.mute")
 		})
@@ -1237,27 +1237,27 @@ function au({ desk: e }) {
 // src/desk/sheet/Empty.tsx
 function ou({ desk: e }) {
 	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0], [r] = e.offers.value;
-	return r ? S("section", {
+	return r ? B("section", {
 		class: "sheet wide",
 		"aria-label": H("empty.title"),
-		children: S("div", {
+		children: B("div", {
 			class: "empty",
 			children: [
-				S(su, {}),
-				S("h2", { children: H("title.offer", { name: E(U(r.nick)) }) }),
-				S("p", { children: H("empty.offer", { key: Y("accept") }) })
+				B(su, {}),
+				B("h2", { children: H("title.offer", { name: C(U(r.nick)) }) }),
+				B("p", { children: H("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : S("section", {
+	}) : B("section", {
 		class: "sheet wide",
 		"aria-label": H("empty.title"),
-		children: S("div", {
+		children: B("div", {
 			class: "empty",
 			children: [
-				S(su, {}),
-				S("h2", { children: H(n ? "empty.some" : "empty.nobody") }),
-				S("p", { children: H(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && S(j, {
+				B(su, {}),
+				B("h2", { children: H(n ? "empty.some" : "empty.nobody") }),
+				B("p", { children: H(t ? "empty.ready" : "empty.notReady") }),
+				!t && e.own.value && B(M, {
 					main: !0,
 					onClick: () => {
 						io(), e.go("ready");
@@ -1268,30 +1268,30 @@ function ou({ desk: e }) {
 		})
 	});
 }
-var su = () => S("svg", {
+var su = () => B("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		S("path", {
+		B("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		S("path", {
+		B("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		S("path", {
+		B("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		S("path", {
+		B("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		S("path", {
+		B("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
@@ -1300,46 +1300,46 @@ var su = () => S("svg", {
 // src/desk/sheet/Done.tsx
 function cu({ desk: e, one: t, name: n, onFinish: r }) {
 	let { phase: i, disposition: a } = t.facts.value;
-	return i === "taking" ? S("p", {
+	return i === "taking" ? B("p", {
 		class: "done",
-		children: H("done.taking", { name: E(n) })
-	}) : i === "wrap-up" ? S("div", {
+		children: H("done.taking", { name: C(n) })
+	}) : i === "wrap-up" ? B("div", {
 		class: "done row",
-		children: [S("span", {
+		children: [B("span", {
 			class: "grow",
 			children: H("done.file")
-		}), S(j, {
+		}), B(M, {
 			main: !0,
 			class: "fold",
 			onClick: r,
 			children: H("finish.go")
 		})]
-	}) : S(lu, {
+	}) : B(lu, {
 		desk: e,
 		disposition: a,
 		session: t.session
 	});
 }
 function lu({ desk: e, disposition: t, session: r }) {
-	let i = A(null);
-	I(() => {
+	let i = j(null);
+	R(() => {
 		document.activeElement === document.body && i.current?.querySelector("button")?.focus();
 	}, []);
 	let a = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return S("div", {
+	return B("div", {
 		ref: i,
 		class: "done row",
 		children: [
-			S("span", {
+			B("span", {
 				class: "grow",
-				children: t ? H("done.as", { result: E(n(t)) }) : H("done.done")
+				children: t ? H("done.as", { result: C(n(t)) }) : H("done.done")
 			}),
-			a && S(j, {
+			a && B(M, {
 				main: !0,
 				onClick: () => e.choose(a.session),
-				children: H("done.next", { name: E(U(a.facts.value.nick)) })
+				children: H("done.next", { name: C(U(a.facts.value.nick)) })
 			}),
-			S(j, {
+			B(M, {
 				onClick: () => e.close(r),
 				children: H("done.close")
 			})
@@ -1348,14 +1348,14 @@ function lu({ desk: e, disposition: t, session: r }) {
 }
 // src/desk/sheet/More.tsx
 function uu({ one: e, isServing: t }) {
-	return S(re, {
+	return B(y, {
 		label: H("more.title"),
-		icon: nt,
-		children: [t && S(j, {
+		icon: u,
+		children: [t && B(M, {
 			bare: !0,
 			onClick: () => e.talk.thread.post({ op: "close" }),
 			children: H("more.close")
-		}), S(j, {
+		}), B(M, {
 			bare: !0,
 			onClick: () => e.leave(),
 			children: H(t ? "more.leave" : "more.leaveCoaching")
@@ -1370,49 +1370,49 @@ var du = (e, t) => {
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : O(e, t);
+		case "joined": return e.party.role === "customer" ? null : w(e, t);
 		case "assigned":
-		case "concluded": return e.agent === T.value?.agent ? null : O(e, t);
-		case "disposition": return O({
+		case "concluded": return e.agent === S.value?.agent ? null : w(e, t);
+		case "disposition": return w({
 			...e,
 			code: n(e.code)
 		}, t);
-		default: return O(e, t);
+		default: return w(e, t);
 	}
 };
 // src/desk/sheet/Past.tsx
-function ed({ one: n, past: r }) {
-	let i = t(null), a = t("");
-	return I(() => (cr(r.session, n.session).then((e) => i.value = e, (t) => a.value = t instanceof e ? d(t.refusal) : String(t)), () => i.peek()?.erase()), [r.session]), S(B, { children: [S("p", {
+function ed({ one: e, past: t }) {
+	let n = D(null), r = D("");
+	return R(() => (ei(t.session, e.session).then((e) => n.value = e, (e) => r.value = e instanceof rn ? p(e.refusal) : String(e)), () => n.peek()?.erase()), [t.session]), B(E, { children: [B("p", {
 		class: "notice quiet",
-		children: [S("span", {
+		children: [B("span", {
 			class: "grow",
 			children: H("past.title", {
-				service: P(r.service),
-				day: w(r.started)
+				service: k(t.service),
+				day: f(t.started)
 			})
-		}), S(j, {
+		}), B(M, {
 			low: !0,
-			onClick: () => n.past.value = null,
+			onClick: () => e.past.value = null,
 			children: H("past.back")
 		})]
-	}), i.value ? S(un, {
-		talk: i.value,
+	}), n.value ? B(rr, {
+		talk: n.value,
 		tell: du,
-		author: sn,
-		whisper: (e, t) => ur(e.event, t)
-	}) : S("p", {
+		author: dn,
+		whisper: (e, t) => ni(e.event, t)
+	}) : B("p", {
 		class: "roll waits",
 		role: "status",
-		children: a.value || H("past.loads")
+		children: r.value || H("past.loads")
 	})] });
 }
 // src/desk/responses/Attached.tsx
 var td = (e) => JSON.parse(e);
 function nd({ name: e }) {
-	return S("p", {
+	return B("p", {
 		class: "row grow",
-		children: [S(li, {}), S("span", {
+		children: [B(de, {}), B("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
@@ -1420,13 +1420,13 @@ function nd({ name: e }) {
 	});
 }
 function rd({ file: e }) {
-	return e.value ? S("div", {
+	return e.value ? B("div", {
 		class: "row attached",
-		children: [S(nd, { name: td(e.value)[1] }), S(j, {
+		children: [B(nd, { name: td(e.value)[1] }), B(M, {
 			bare: !0,
 			low: !0,
 			only: H("responses.noFile"),
-			icon: D,
+			icon: z,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
@@ -1450,9 +1450,9 @@ function ad(e, t) {
 // src/desk/responses/Beside.tsx
 function od({ shown: e, lines: t, isOpen: n }) {
 	let r = ad(e.value, t.value);
-	return !r && !n.value ? null : S("div", {
+	return !r && !n.value ? null : B("div", {
 		class: "beside",
-		children: [e.value && r ? S(ar, { content: r }) : S("textarea", {
+		children: [e.value && r ? B(lr, { content: r }) : B("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
@@ -1466,11 +1466,11 @@ function od({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), S(j, {
+		}), B(M, {
 			bare: !0,
 			low: !0,
 			only: H("choices.drop"),
-			icon: D,
+			icon: z,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
 			}
@@ -1480,18 +1480,18 @@ function od({ shown: e, lines: t, isOpen: n }) {
 // src/desk/responses/Responses.tsx
 var $ = "responses";
 function sd({ finder: e, customer: t, onTake: n }) {
-	let r = A(null), i = e.found.value, a = e.at.value;
-	if (I(() => r.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a]), !i) return null;
+	let r = j(null), i = e.found.value, a = e.at.value;
+	if (R(() => r.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a]), !i) return null;
 	let o = i[a];
-	return S("div", {
+	return B("div", {
 		class: "responses",
-		children: [S("div", {
+		children: [B("div", {
 			id: $,
 			ref: r,
 			role: "listbox",
 			"aria-label": H("responses.title"),
 			class: "found",
-			children: [i.map((t, r) => S("div", {
+			children: [i.map((t, r) => B("div", {
 				id: `${$}-${r}`,
 				class: "response",
 				role: "option",
@@ -1500,57 +1500,57 @@ function sd({ finder: e, customer: t, onTake: n }) {
 				onPointerMove: () => e.at.value = r,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: n,
-				children: [S("b", {
+				children: [B("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), S("span", {
+				}), B("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !i.length && S("p", {
+			}, t.name)), !i.length && B("p", {
 				class: "soft",
 				children: H("responses.none")
 			})]
-		}), o && S(cd, {
+		}), o && B(cd, {
 			one: o,
 			customer: t
 		})]
 	});
 }
 function cd({ one: { text: e, content: t, file: n }, customer: r }) {
-	return S("div", {
+	return B("div", {
 		class: "preview",
 		children: [
-			S("p", {
+			B("p", {
 				class: "small-text soft",
 				children: H("responses.seen", { name: r })
 			}),
-			S("div", {
+			B("div", {
 				class: "message mine last",
-				children: S("div", {
+				children: B("div", {
 					class: "what",
 					children: [
-						S(on, {
-							text: t ? ot(e, t) : e,
+						B(ln, {
+							text: t ? ct(e, t) : e,
 							markdown: !0
 						}),
-						t && S(ar, { content: t }),
-						n && S(nd, { name: n })
+						t && B(lr, { content: t }),
+						n && B(nd, { name: n })
 					]
 				})
 			}),
-			S("p", {
+			B("p", {
 				class: "small-text soft how",
 				children: [
-					S("kbd", { children: "↑" }),
+					B("kbd", { children: "↑" }),
 					" ",
-					S("kbd", { children: "↓" }),
+					B("kbd", { children: "↓" }),
 					" ",
 					H("commands.choose"),
 					" ",
-					S("kbd", { children: "Enter" }),
+					B("kbd", { children: "Enter" }),
 					" ",
 					H("responses.take")
 				]
@@ -1561,7 +1561,7 @@ function cd({ one: { text: e, content: t, file: n }, customer: r }) {
 // src/desk/responses/finder.ts
 var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.replace(/\/[^\n/]*$/, () => t), dd = class {
 	constructor(e) {
-		L(this, "found", k(null)), L(this, "at", k(0)), L(this, "session", void 0), L(this, "typed", null), L(this, "answer", Promise.resolve()), this.session = e;
+		F(this, "found", N(null)), F(this, "at", N(0)), F(this, "session", void 0), F(this, "typed", null), F(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1574,14 +1574,14 @@ var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let t = `v1/responses?session=${this.session}&q=${encodeURIComponent(e)}`, { responses: n } = await M("GET", t, { token: T.peek()?.token ?? "" }).catch(() => ({ responses: [] }));
+		let t = `v1/responses?session=${this.session}&q=${encodeURIComponent(e)}`, { responses: n } = await L("GET", t, { token: S.peek()?.token ?? "" }).catch(() => ({ responses: [] }));
 		e === this.typed && (this.found.value = n);
 	}
 };
 // src/desk/responses/search.ts
 function ef(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = R(() => new dd(e), [e]), o = i ? ld(t.value) : null;
-	return I(() => a.look(o), [a, o]), R(() => {
+	let a = I(() => new dd(e), [e]), o = i ? ld(t.value) : null;
+	return R(() => a.look(o), [a, o]), I(() => {
 		let e = !1, o = !1, s = async () => {
 			e = !0, a.look(ld(t.peek()));
 			let i = await a.take();
@@ -1598,7 +1598,7 @@ function ef(e, { text: t, shown: n, file: r, isOn: i }) {
 					ArrowUp: -1
 				}[n.key];
 				if (c) a.move(c);
-				else if (ci(n)) e ? o = !0 : s();
+				else if (ui(n)) e ? o = !0 : s();
 				else return !1;
 				return n.preventDefault(), !0;
 			}
@@ -1612,126 +1612,126 @@ function ef(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function tf({ desk: e, one: n, name: r }) {
-	let { audience: i } = n.facts.value, a = i !== "all", o = a ? "staff" : n.to.value, s = o === "staff", c = E(r), l = t(!1), u = n.draft(o), [d, f, p] = [
-		n.draft("content"),
-		n.draft("choices"),
-		n.draft("file")
-	], { finder: m, take: h, onKey: g } = ef(n.session, {
-		text: u,
-		shown: d,
-		file: p,
-		isOn: !s
-	}), _ = m.found.value;
-	return S("div", {
+function tf({ desk: e, one: t, name: n }) {
+	let { audience: r } = t.facts.value, i = r !== "all", a = i ? "staff" : t.to.value, o = a === "staff", s = C(n), c = D(!1), l = t.draft(a), [u, d, f] = [
+		t.draft("content"),
+		t.draft("choices"),
+		t.draft("file")
+	], { finder: p, take: m, onKey: g } = ef(t.session, {
+		text: l,
+		shown: u,
+		file: f,
+		isOn: !o
+	}), _ = p.found.value;
+	return B("div", {
 		class: "writes",
-		children: [_ && S(sd, {
-			finder: m,
-			customer: c,
-			onTake: () => void h()
-		}), S(st, {
+		children: [_ && B(sd, {
+			finder: p,
+			customer: s,
+			onTake: () => void m()
+		}), B(ut, {
 			id: "write",
-			class: s ? "whispers" : "",
-			draft: u,
+			class: o ? "whispers" : "",
+			draft: l,
 			onKey: g,
 			list: _?.length ? {
 				id: $,
-				row: `${$}-${m.at.value}`
+				row: `${$}-${p.at.value}`
 			} : void 0,
 			focus: e.wantsToWrite,
-			hint: s ? H("write.whisperHint", { name: c }) : sr("write.hint"),
+			hint: o ? H("write.whisperHint", { name: s }) : h("write.hint"),
 			onSend: (e) => {
-				n.fresh.value = void 0;
-				let t = s ? void 0 : ad(d.value, f.value);
-				n.talk.say(function(e, t) {
-					return !t || !["quick_replies", "list"].includes(t.type) || ot(e, t) !== e ? e : `${e}
-${ii(t.items.map(({ title: e = "" }) => e))}`;
-				}(e, t), {
-					audience: o,
-					...t ? { content: t } : {}
-				}), s || (p.value && n.talk.files?.addOfResponse(...td(p.value)), p.value = "", d.value = "", f.value = "", l.value = !1);
+				t.fresh.value = void 0;
+				let n = o ? void 0 : ad(u.value, d.value);
+				t.talk.say(function(e, t) {
+					return !t || !["quick_replies", "list"].includes(t.type) || ct(e, t) !== e ? e : `${e}
+${si(t.items.map(({ title: e = "" }) => e))}`;
+				}(e, n), {
+					audience: a,
+					...n ? { content: n } : {}
+				}), o || (f.value && t.talk.files?.addOfResponse(...td(f.value)), f.value = "", u.value = "", d.value = "", c.value = !1);
 			},
-			onTyping: (t) => {
-				s || e.line.send({
+			onTyping: (n) => {
+				o || e.line.send({
 					op: "typing",
-					session: n.session,
-					on: t
+					session: t.session,
+					on: n
 				});
 			},
-			before: S("div", {
+			before: B("div", {
 				class: "row",
 				children: [
-					S("fieldset", {
+					B("fieldset", {
 						class: "switch",
 						children: [
-							S("legend", {
+							B("legend", {
 								class: "unseen",
 								children: H("write.to")
 							}),
-							!a && S(nf, {
-								one: n,
+							!i && B(nf, {
+								one: t,
 								to: "all",
-								label: H("write.toCustomer", { name: c })
+								label: H("write.toCustomer", { name: s })
 							}),
-							S(nf, {
-								one: n,
+							B(nf, {
+								one: t,
 								to: "staff",
 								label: H("write.toColleagues"),
-								isOnly: a
+								isOnly: i
 							})
 						]
 					}),
-					S("span", { class: "grow" }),
-					s && S("span", {
+					B("span", { class: "grow" }),
+					o && B("span", {
 						class: "small-text soft cut",
-						children: H("write.unseen", { name: c })
+						children: H("write.unseen", { name: s })
 					})
 				]
 			}),
-			after: S(B, { children: [
-				!s && S(od, {
-					shown: d,
-					lines: f,
-					isOpen: l
+			after: B(E, { children: [
+				!o && B(od, {
+					shown: u,
+					lines: d,
+					isOpen: c
 				}),
-				!s && S(rd, { file: p }),
-				S("div", {
+				!o && B(rd, { file: f }),
+				B("div", {
 					class: "row",
 					children: [
-						S(tn, {
-							talk: n.talk,
-							audience: o,
+						B(an, {
+							talk: t.talk,
+							audience: a,
 							low: !0
 						}),
-						!s && S(B, { children: [S(j, {
+						!o && B(E, { children: [B(M, {
 							bare: !0,
 							low: !0,
 							icon: oe,
 							onClick: () => {
-								_ || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+								_ || (l.value += l.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 							},
 							children: H("responses.open")
-						}), S(j, {
+						}), B(M, {
 							bare: !0,
 							low: !0,
 							only: H("choices.open"),
-							icon: si,
-							"aria-pressed": l.value,
-							onClick: () => l.value = !l.value
+							icon: tt,
+							"aria-pressed": c.value,
+							onClick: () => c.value = !c.value
 						})] }),
-						S("span", {
+						B("span", {
 							class: "grow small-text soft cut key-hint",
-							children: H(s ? "write.back" : "write.how", { key: Y("whisper") })
+							children: H(o ? "write.back" : "write.how", { key: Y("whisper") })
 						}),
-						S(j, {
+						B(M, {
 							type: "submit",
 							main: !0,
 							low: !0,
 							class: "send",
 							children: [
-								s ? H("write.whisper") : sr("write.send"),
+								o ? H("write.whisper") : h("write.send"),
 								" ",
-								S(ie, { turn: !0 })
+								B(ne, { turn: !0 })
 							]
 						})
 					]
@@ -1741,16 +1741,16 @@ ${ii(t.items.map(({ title: e = "" }) => e))}`;
 	});
 }
 function nf({ one: e, to: t, label: n, isOnly: r }) {
-	return S("label", { children: [
-		S("input", {
+	return B("label", { children: [
+		B("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && S(o, { size: "small" }),
-		S("span", {
+		t === "staff" && B(li, { size: "small" }),
+		B("span", {
 			class: "cut",
 			children: n
 		})
@@ -1765,80 +1765,80 @@ var rf = {
 	note: "notes.title"
 };
 function af({ desk: e, one: t, onList: n, onPerson: i }) {
-	let { talk: a } = t, { nick: o, service: s, queue: c, phase: l, audience: u } = t.facts.value, f = U(o), p = l === "open" && u === "all", m = e.order.value.waiting.length, h = [s && P(s), c && F(c)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return S("section", {
+	let { talk: a } = t, { nick: o, service: s, queue: c, phase: l, audience: u } = t.facts.value, d = U(o), f = l === "open" && u === "all", m = e.order.value.waiting.length, h = [s && k(s), c && A(c)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return B("section", {
 		class: "sheet",
-		"aria-label": H("sheet.title", { name: f }),
+		"aria-label": H("sheet.title", { name: d }),
 		children: [
-			S("header", { children: [
-				S(j, {
+			B("header", { children: [
+				B(M, {
 					bare: !0,
 					low: !0,
 					class: "back",
 					"aria-label": H("sheet.back", { count: m }),
 					onClick: n,
 					children: [
-						S(ln, { class: "back-arrow" }),
+						B(r, { class: "back-arrow" }),
 						" ",
 						m || ""
 					]
 				}),
-				S("h2", {
+				B("h2", {
 					class: "cut",
 					dir: "auto",
-					children: f
+					children: d
 				}),
-				S("span", {
+				B("span", {
 					class: "soft cut grow",
 					children: h.join(", ")
 				}),
-				p && S(us, { one: t }),
-				l === "open" && S(uu, {
+				f && B(us, { one: t }),
+				l === "open" && B(uu, {
 					one: t,
-					isServing: p
+					isServing: f
 				}),
-				S(j, {
+				B(M, {
 					low: !0,
 					class: "fold",
-					icon: r,
+					icon: tr,
 					onClick: i,
 					children: H("person.title")
 				})
 			] }),
-			t.past.value ? S(ed, {
+			t.past.value ? B(ed, {
 				one: t,
 				past: t.past.value
-			}) : S(un, {
+			}) : B(rr, {
 				talk: a,
 				tell: du,
-				author: sn,
-				whisper: (e, t) => ur(e.event, t),
-				original: rr,
+				author: dn,
+				whisper: (e, t) => ni(e.event, t),
+				original: cr,
 				unread: t.fresh.value,
 				children: [
-					S(ct, { talk: a }),
-					S(ni, {
+					B(dt, { talk: a }),
+					B(ai, {
 						talk: a,
-						explain: d,
+						explain: p,
 						nameOfWrite: ({ frame: e }) => rf[e.op] ? H(rf[e.op]) : e.op,
 						onTakeBack: (e, n) => t.writeAgain(e, n),
-						acts: (e) => S(sf, {
+						acts: (e) => B(sf, {
 							one: t,
 							entry: e
 						})
 					}),
-					S(lt, { talk: a })
+					B(tn, { talk: a })
 				]
 			}),
-			S(cf, { one: t }),
-			l === "open" ? S(tf, {
+			B(cf, { one: t }),
+			l === "open" ? B(tf, {
 				desk: e,
 				one: t,
-				name: f
-			}) : S(cu, {
+				name: d
+			}) : B(cu, {
 				desk: e,
 				one: t,
-				name: f,
+				name: d,
 				onFinish: i
 			})
 		]
@@ -1851,11 +1851,11 @@ var of = [
 ];
 function sf({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !of.includes(a?.status ?? 0) ? S(j, {
+	return i.op === "send" ? n === "refused" && !of.includes(a?.status ?? 0) ? B(M, {
 		low: !0,
 		onClick: () => e.talk.sayAgain(t),
 		children: H("pending.again")
-	}) : n !== "sending" || r ? null : S(j, {
+	}) : n !== "sending" || r ? null : B(M, {
 		bare: !0,
 		low: !0,
 		onClick: () => e.writeAgain(e.talk.takeBack(t), t),
@@ -1863,131 +1863,131 @@ function sf({ one: e, entry: t }) {
 	}) : null;
 }
 function cf({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: a, nick: s } = e.facts.value, c = t ? Math.max(0, (Date.parse(t) - p.value) / 1e3) : 0;
-	return rt.value ? n === "open" ? t ? S("p", {
+	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - g.value) / 1e3) : 0;
+	return at.value ? n === "open" ? t ? B("p", {
 		class: "notice",
-		children: H("sheet.closes", { time: C(c) })
-	}) : r.get(a)?.away ? S("p", {
+		children: H("sheet.closes", { time: x(o) })
+	}) : r.get(i)?.away ? B("p", {
 		class: "notice quiet",
-		children: [S(o, {}), H("sheet.away", { name: E(U(s)) })]
-	}) : null : null : S("p", {
+		children: [B(li, {}), H("sheet.away", { name: C(U(a)) })]
+	}) : null : null : B("p", {
 		class: "notice",
 		role: "status",
-		children: [S(u, {}), S("span", { children: [
-			S("b", { children: H("lost.since", { time: i(h.value) }) }),
+		children: [B(c, {}), B("span", { children: [
+			B("b", { children: H("lost.since", { time: it(nt.value) }) }),
 			" ",
 			H("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/state/past.ts
-var lf = () => T.peek()?.token ?? "", uf = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+var lf = () => S.peek()?.token ?? "", uf = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
 async function df(e, t) {
-	let { records: n } = await M("GET", `v1/records?through=${e}&limit=50`, { token: lf() });
+	let { records: n } = await L("GET", `v1/records?through=${e}&limit=50`, { token: lf() });
 	return n.filter((n) => n.session !== e && uf(t, n));
 }
 // src/desk/side/Earlier.tsx
 var ep = 5;
 function tp({ one: e }) {
-	let r = t([]), i = t(!1), { session: a } = e;
-	if (en(() => {
-		let { contact: t, identity: n } = e.facts.value;
-		!s.value || !n && Object.keys(t).every((e) => e === "name") || r.peek().length || df(a, {
-			contact: t,
-			identity: n
+	let t = D([]), r = D(!1), { session: i } = e;
+	if (ii(() => {
+		let { contact: n, identity: r } = e.facts.value;
+		!s.value || !r && Object.keys(n).every((e) => e === "name") || t.peek().length || df(i, {
+			contact: n,
+			identity: r
 		}).then((e) => {
-			r.value = e;
+			t.value = e;
 		}).catch(() => {});
-	}), r.value.length === 0) return null;
-	let o = i.value ? r.value : r.value.slice(0, ep);
-	return S("section", { children: [
-		S("h2", { children: [
+	}), t.value.length === 0) return null;
+	let a = r.value ? t.value : t.value.slice(0, ep);
+	return B("section", { children: [
+		B("h2", { children: [
 			H("earlier.title"),
 			" ",
-			S("span", {
+			B("span", {
 				class: "small-text soft",
-				children: r.value.length
+				children: t.value.length
 			})
 		] }),
-		S("ul", {
+		B("ul", {
 			class: "past",
-			children: o.map((t) => S("li", { children: S("button", {
+			children: a.map((t) => B("li", { children: B("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					S(v, { size: "small" }),
-					S("span", {
+					B(v, { size: "small" }),
+					B("span", {
 						class: "cut",
-						children: [P(t.service), t.disposition && n(t.disposition)].filter(Boolean).join(", ")
+						children: [k(t.service), t.disposition && n(t.disposition)].filter(Boolean).join(", ")
 					}),
-					S("time", {
+					B("time", {
 						dateTime: t.started,
-						children: w(t.started)
+						children: f(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		o.length < r.value.length && S(j, {
+		a.length < t.value.length && B(M, {
 			bare: !0,
 			low: !0,
-			onClick: () => i.value = !0,
-			children: H("earlier.all", { count: r.value.length })
+			onClick: () => r.value = !0,
+			children: H("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
 var np = ({ by: e, by_staff: t }, { talk: n }) => n.isMine(e) ? H("people.you") : n.party(e)?.nick || (t ? l(t) : "");
 function rp({ one: e }) {
-	let { notes: n, phase: r } = e.facts.value, i = t(!1), a = e.draft("note"), o = r === "open" || r === "wrap-up";
-	return !o && n.length === 0 ? null : S("section", { children: [
-		S("h2", { children: [H("notes.title"), o && !i.value && S(j, {
+	let { notes: t, phase: n } = e.facts.value, r = D(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : B("section", { children: [
+		B("h2", { children: [H("notes.title"), a && !r.value && B(M, {
 			bare: !0,
 			low: !0,
-			icon: c,
-			onClick: () => i.value = !0,
+			icon: ie,
+			onClick: () => r.value = !0,
 			children: H("notes.add")
 		})] }),
-		n.map((t) => S("div", {
+		t.map((t) => B("div", {
 			class: "saved-note",
-			children: [S(on, {
+			children: [B(ln, {
 				text: t.text,
 				markdown: !0
-			}), S("span", {
+			}), B("span", {
 				class: "small-text soft",
 				children: [
 					np(t, e),
 					" ",
-					b(t.at)
+					dr(t.at)
 				]
 			})]
 		}, t.seq)),
-		i.value && S("form", {
+		r.value && B("form", {
 			class: "new-note",
 			onSubmit: (t) => {
-				t.preventDefault(), a.value.trim() && e.talk.thread.post({
+				t.preventDefault(), i.value.trim() && e.talk.thread.post({
 					op: "note",
-					text: a.value.trim()
-				}), a.value = "", i.value = !1;
+					text: i.value.trim()
+				}), i.value = "", r.value = !1;
 			},
-			children: [S("textarea", {
+			children: [B("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
 				"aria-label": H("notes.text"),
-				value: a.value,
+				value: i.value,
 				ref: (e) => e?.focus(),
-				onInput: ({ currentTarget: e }) => a.value = e.value
-			}), S("div", {
+				onInput: ({ currentTarget: e }) => i.value = e.value
+			}), B("div", {
 				class: "row",
-				children: [S(j, {
+				children: [B(M, {
 					type: "submit",
 					low: !0,
 					children: H("notes.save")
-				}), S(j, {
+				}), B(M, {
 					bare: !0,
 					low: !0,
-					onClick: () => i.value = !1,
+					onClick: () => r.value = !1,
 					children: H("notes.later")
 				})]
 			})]
@@ -1997,22 +1997,22 @@ function rp({ one: e }) {
 // src/desk/side/People.tsx
 function ip({ one: e }) {
 	let { here: t, me: n } = e.facts.value, r = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return r.length === 0 ? null : S("section", { children: [S("h2", { children: H("people.title") }), S("ul", {
+	return r.length === 0 ? null : B("section", { children: [B("h2", { children: H("people.title") }), B("ul", {
 		class: "people",
-		children: r.map((t) => S("li", {
+		children: r.map((t) => B("li", {
 			class: ap(t) ? "unseen-by-customer" : "",
 			children: [
-				S(dn, {
+				B(oi, {
 					name: t.nick ?? "",
 					ours: t.party === n,
-					...t.role === "bot" ? { icon: or } : {}
+					...t.role === "bot" ? { icon: ar } : {}
 				}),
-				S("span", {
+				B("span", {
 					class: "grow cut",
 					dir: "auto",
 					children: t.party === n ? H("people.you") : U(t.nick)
 				}),
-				S("span", {
+				B("span", {
 					class: "small-text soft",
 					children: op(t, e)
 				})
@@ -2039,58 +2039,58 @@ function cp(e) {
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 function lp({ one: e }) {
-	let { nick: t, identity: n, contact: i, data: a } = e.facts.value, o = U(t), s = [...Object.entries(i).filter(([e, n]) => e !== "name" || n !== t), ...Object.entries(a)];
-	return S("section", { children: [S("div", {
+	let { nick: t, identity: n, contact: r, data: i } = e.facts.value, a = U(t), o = [...Object.entries(r).filter(([e, n]) => e !== "name" || n !== t), ...Object.entries(i)];
+	return B("section", { children: [B("div", {
 		class: "row who",
-		children: [S(dn, {
-			name: o,
+		children: [B(oi, {
+			name: a,
 			class: "big"
-		}), S("div", {
+		}), B("div", {
 			class: "grow",
-			children: [S("h2", {
+			children: [B("h2", {
 				dir: "auto",
-				children: o
-			}), S("p", {
+				children: a
+			}), B("p", {
 				class: "small-text soft row",
-				children: [n ? S(ce, {
+				children: [n ? B(nr, {
 					size: "small",
 					class: "proved"
-				}) : S(r, { size: "small" }), S("span", {
+				}) : B(tr, { size: "small" }), B("span", {
 					class: "cut",
-					children: n ? H("person.proved", { identity: E(n) }) : H("person.said")
+					children: n ? H("person.proved", { identity: C(n) }) : H("person.said")
 				})]
 			})]
 		})]
-	}), s.length > 0 && S("dl", {
+	}), o.length > 0 && B("dl", {
 		class: "facts",
-		children: s.map(([e, t]) => S("div", { children: [S("dt", { children: cp(e) }), S("dd", {
+		children: o.map(([e, t]) => B("div", { children: [B("dt", { children: cp(e) }), B("dd", {
 			class: e === "system.summary" ? "" : "cut",
 			dir: "auto",
 			title: t,
-			children: /(^|\.)language$/.test(e) ? m(t) : S(er, { text: t })
+			children: /(^|\.)language$/.test(e) ? _(t) : B(ir, { text: t })
 		})] }, e))
 	})] });
 }
 // src/desk/side/Side.tsx
 function up({ one: e, isOpen: t, onClose: n }) {
 	let { phase: r, audience: i } = e.facts.value;
-	return S("aside", {
+	return B("aside", {
 		class: `side ${t ? "open" : ""}`,
 		"aria-label": H("person.title"),
 		children: [
-			S(j, {
+			B(M, {
 				bare: !0,
 				low: !0,
 				class: "fold",
-				icon: D,
+				icon: z,
 				only: H("person.close"),
 				onClick: n
 			}),
-			S(lp, { one: e }),
-			S(tp, { one: e }, e.session),
-			S(rp, { one: e }),
-			S(ip, { one: e }),
-			i === "all" && S(ds, {
+			B(lp, { one: e }),
+			B(tp, { one: e }, e.session),
+			B(rp, { one: e }),
+			B(ip, { one: e }),
+			i === "all" && B(ds, {
 				one: e,
 				hidden: r === "done" || r === "taking"
 			})
@@ -2099,7 +2099,7 @@ function up({ one: e, isOpen: t, onClose: n }) {
 }
 // src/desk/state/board.ts
 async function dp(e, t) {
-	await se(t) && e.send({
+	await re(t) && e.send({
 		op: "follow",
 		what: "board"
 	});
@@ -2282,17 +2282,17 @@ function lm(e, t = {}, n = []) {
 // src/desk/state/conversation.ts
 var um = class {
 	constructor(e, t, n) {
-		L(this, "session", void 0), L(this, "talk", void 0), L(this, "facts", void 0), L(this, "unread", void 0), L(this, "to", k("all")), L(this, "fresh", k(void 0)), L(this, "past", k(null)), L(this, "store", void 0), L(this, "seen", k(0)), L(this, "next", em), this.session = e, this.store = t.store, this.talk = t.line.open(e, {
+		F(this, "session", void 0), F(this, "talk", void 0), F(this, "facts", void 0), F(this, "unread", void 0), F(this, "to", N("all")), F(this, "fresh", N(void 0)), F(this, "past", N(null)), F(this, "store", void 0), F(this, "seen", N(0)), F(this, "next", em), this.session = e, this.store = t.store, this.talk = t.line.open(e, {
 			isBegun: n,
 			onEvent: (e) => {
 				this.next = tm(this.next, e, t.agent);
 			}
-		}), this.facts = z(() => this.talk.events.value.length ? this.next : em), N(() => {
+		}), this.facts = O(() => this.talk.events.value.length ? this.next : em), T(() => {
 			if (this.facts.value.phase === "done") for (let e of ["finish", "result"]) this.draft(e).value = "";
-		}), this.unread = z(() => this.news().length);
+		}), this.unread = O(() => this.news().length);
 	}
 	draft(e) {
-		return ui(this.store, `session.${this.session}.draft.${e}`);
+		return di(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -2324,21 +2324,21 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		for (let t = r.length - 1; t >= 0; --t) {
 			let a = r[t];
 			if (!a || a.seq <= n) break;
-			te(a) !== null && a.by === e && i.push(a.seq);
+			ce(a) !== null && a.by === e && i.push(a.seq);
 		}
 		return i;
 	}
 }, dm = 2e3, eh = class {
 	constructor() {
-		L(this, "all", k([])), L(this, "told", new Set());
+		F(this, "all", N([])), F(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? lr.now()
+			heard: t?.heard ?? er.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - lr.now() + dm);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - er.now() + dm);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -2366,8 +2366,8 @@ function rh(e, t) {
 }
 // src/desk/state/desk.ts
 var ih = 10, ah = 3e3, oh = 300, sh = class {
-	constructor(e, t) {
-		L(this, "agent", void 0), L(this, "line", void 0), L(this, "store", void 0), L(this, "conversations", k(new Map())), L(this, "own", k(null)), L(this, "wanted", k(null)), L(this, "board", k(null)), L(this, "trouble", k("")), L(this, "tab", void 0), L(this, "chosen", k(null)), L(this, "current", z(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), L(this, "order", void 0), L(this, "offered", new eh()), L(this, "offers", this.offered.all), L(this, "token", void 0), L(this, "since", Date.now()), L(this, "reading", void 0), L(this, "ends", []), L(this, "wantsToWrite", !1), this.agent = e.agent, this.token = t, this.store = new x("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new x("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = this.tab.get("chosen"), this.line = new _(e, {
+	constructor(t, n) {
+		F(this, "agent", void 0), F(this, "line", void 0), F(this, "store", void 0), F(this, "conversations", N(new Map())), F(this, "own", N(null)), F(this, "wanted", N(null)), F(this, "board", N(null)), F(this, "trouble", N("")), F(this, "tab", void 0), F(this, "chosen", N(null)), F(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), F(this, "order", void 0), F(this, "offered", new eh()), F(this, "offers", this.offered.all), F(this, "token", void 0), F(this, "since", Date.now()), F(this, "reading", void 0), F(this, "ends", []), F(this, "wantsToWrite", !1), this.agent = t.agent, this.token = n, this.store = new e("localStorage", `holdfast.desk.${t.agent}.`), this.tab = new e("sessionStorage", `holdfast.desk.${t.agent}.`), this.chosen.value = this.tab.get("chosen"), this.line = new ee(t, {
 			store: this.store,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up()
@@ -2376,8 +2376,8 @@ var ih = 10, ah = 3e3, oh = 300, sh = class {
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(N(() => this.tab.set("chosen", this.chosen.value)), N(() => this.keepFinished(this.order.value.finished)), N(() => this.read()), N(() => {
-			V.value && ei(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(T(() => this.tab.set("chosen", this.chosen.value)), T(() => this.keepFinished(this.order.value.finished)), T(() => this.read()), T(() => {
+			V.value && or(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
@@ -2389,13 +2389,13 @@ var ih = 10, ah = 3e3, oh = 300, sh = class {
 		this.line.stop();
 	}
 	time() {
-		return lr.now();
+		return er.now();
 	}
 	get isSettled() {
 		return Date.now() - this.since > ah;
 	}
 	choose(e, t = !0) {
-		this.wantsToWrite = t, nr(() => {
+		this.wantsToWrite = t, ti(() => {
 			this.chosen.value = e, this.current.value?.open();
 		});
 	}
@@ -2420,27 +2420,27 @@ var ih = 10, ah = 3e3, oh = 300, sh = class {
 			id: `decline-${e}`
 		}) && this.offered.end(e);
 	}
-	async go(t, n = "") {
-		let r = {
-			id: ir(),
-			state: t,
-			...n ? { reason: n } : {}
+	async go(e, t = "") {
+		let n = {
+			id: ri(),
+			state: e,
+			...t ? { reason: t } : {}
 		};
-		this.wanted.value = t;
+		this.wanted.value = e;
 		try {
-			await ti(() => M("POST", "v1/agents/me/state", {
+			await sr(() => L("POST", "v1/agents/me/state", {
 				token: this.token(),
-				body: r
+				body: n
 			}));
-		} catch (t) {
-			t instanceof e && (this.trouble.value = d(t.refusal));
+		} catch (e) {
+			e instanceof rn && (this.trouble.value = p(e.refusal));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), nr(() => {
+		t.delete(e), ti(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
 		}), this.line.shut(e);
 	}
@@ -2455,10 +2455,10 @@ var ih = 10, ah = 3e3, oh = 300, sh = class {
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, talk: t }) {
-		let n = N(() => {
+		let n = T(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = d(r.refusal ?? {}), t.takeBack(r), t.events.value.length === 0 && this.close(e));
+				n(), r && (this.trouble.value = p(r.refusal ?? {}), t.takeBack(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
@@ -2489,87 +2489,87 @@ var ih = 10, ah = 3e3, oh = 300, sh = class {
 	}
 };
 function ch({ desk: e }) {
-	let n = t(null), r = t(!1), i = t(!1), a = t(!0), { value: o } = e.current, s = R(() => ({
-		showCommands: () => n.value = n.value ? null : tc(e, s),
-		showKeys: () => r.value = !0,
-		showPerson: (e) => i.value = e ?? !i.value
-	}), [e]), c = dr((t) => {
+	let t = D(null), n = D(!1), r = D(!1), a = D(!0), { value: o } = e.current, s = I(() => ({
+		showCommands: () => t.value = t.value ? null : tc(e, s),
+		showKeys: () => n.value = !0,
+		showPerson: (e) => r.value = e ?? !r.value
+	}), [e]), c = en((t) => {
 		e.choose(t), a.value = !1;
 	}, [e]);
-	return I(() => {
+	return R(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ts(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (i.value = !1), ac(r, e, s) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), i = t.defaultPrevented || t.isComposing ? null : ts(t);
+			!i || i.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || i.name === "commands") && (i.name === "write" && (r.value = !1), ac(i, e, s) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), I(() => {
-		i.value = !1, a.value = o === null;
-	}, [o]), S(di, {
+	}, [e]), R(() => {
+		r.value = !1, a.value = o === null;
+	}, [o]), B(i, {
 		page: "",
 		line: e.line,
-		status: S(au, { desk: e }),
+		status: B(au, { desk: e }),
 		onKeys: s.showKeys,
 		class: "desk",
 		children: [
-			S("main", {
+			B("main", {
 				class: a.value ? "shows-list" : "",
 				children: [
-					S(eu, {
+					B(eu, {
 						desk: e,
 						onCommands: s.showCommands,
 						onOpen: c
 					}),
-					o ? S("div", {
+					o ? B("div", {
 						class: "panel",
 						"data-phase": o.facts.value.phase,
 						"data-session": o.session,
-						children: [S(af, {
+						children: [B(af, {
 							desk: e,
 							one: o,
 							onList: () => a.value = !0,
 							onPerson: () => s.showPerson()
-						}), S(up, {
+						}), B(up, {
 							one: o,
-							isOpen: i.value,
-							onClose: () => i.value = !1
+							isOpen: r.value,
+							onClose: () => r.value = !1
 						})]
-					}, o.session) : S(ou, { desk: e }),
-					e.trouble.value && S("p", {
+					}, o.session) : B(ou, { desk: e }),
+					e.trouble.value && B("p", {
 						class: "toast",
 						role: "alert",
-						children: [e.trouble.value, S(j, {
+						children: [e.trouble.value, B(M, {
 							bare: !0,
 							low: !0,
-							icon: D,
+							icon: z,
 							only: H("trouble.close"),
 							onClick: () => e.trouble.value = ""
 						})]
 					})
 				]
 			}),
-			n.value && S(el, {
-				all: n.value,
+			t.value && B(el, {
+				all: t.value,
 				customer: o?.facts.value.nick ?? "",
-				onClose: () => n.value = null
+				onClose: () => t.value = null
 			}),
-			r.value && S(cc, { onClose: () => r.value = !1 })
+			n.value && B(cc, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
 var lh = document.getElementById("page");
-await at(navigator.languages, ea), lh && ut(S(
+await se(navigator.languages, a), lh && on(B(
 	// src/desk/Page.tsx
 	function() {
-		let e = T.value?.agent, t = R(() => T.value ? new sh(T.value, () => T.peek()?.token ?? "") : null, [e]);
-		return I(() => {
+		let e = S.value?.agent, t = I(() => S.value ? new sh(S.value, () => S.peek()?.token ?? "") : null, [e]);
+		return R(() => {
 			if (!t) return;
 			t.start();
 			let e = ao(t);
 			return () => {
 				e(), t.stop();
 			};
-		}, [t]), t ? S(ch, { desk: t }, e) : S(le, {});
+		}, [t]), t ? B(ch, { desk: t }, e) : B(ae, {});
 	},
 	{}
 ), lh);

@@ -1,4 +1,4 @@
-import { $ as e, $t as t, A as n, Bt as r, C as i, D as a, Dt as o, E as s, Ht as c, I as l, J as u, Jt as d, Kt as f, L as p, M as m, O as h, P as g, Q as ee, Qt as _, Rt as v, Ut as y, Vt as b, Wt as te, Xt as x, Y as S, Yt as C, Z as ne, Zt as re, _t as ie, a as ae, an as w, at as oe, cn as se, ct as T, dn as ce, en as le, et as E, i as ue, j as D, jt as de, k as O, kt as et, l as tt, ln as k, n as A, nt as j, on as nt, r as rt, s as it, st as at, t as M, tt as N, un as P, ut as F, w as ot, yt as I, z as st, zt as ct } from "./shared.js";
+import { $ as e, $t as t, A as n, At as r, B as i, Bt as a, C as o, D as s, E as c, Gt as l, Ht as u, L as d, M as f, Mt as p, O as m, Ot as ee, P as h, Q as te, Qt as g, R as ne, Ut as re, Vt as ie, Wt as _, X as v, Xt as y, Y as ae, Yt as oe, Zt as b, a as se, bt as ce, ct as le, dn as x, dt as S, en as C, et as w, fn as ue, i as de, j as T, k as E, l as et, ln as tt, lt as D, n as O, nt, on as k, ot as rt, qt as A, r as it, rt as j, s as at, sn as M, t as N, tn as ot, tt as P, un as F, vt as st, w as ct, zt as I } from "./shared.js";
 // src/history/search.ts
 var L = [
 	"from",
@@ -57,7 +57,7 @@ function U({ from: e, to: t }) {
 	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(R.test(t) && t === e);
 }
 // src/history/words.ts
-var W = _({
+var W = t({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -129,7 +129,7 @@ var W = _({
 	"sum.messages": "Messages",
 	"sum.person": "Contact",
 	"status.zone": "Times in {zone}"
-}, { de: () => d(() => import("./history-de.js"), [], import.meta.url) }), G = (e, t) => {
+}, { de: () => oe(() => import("./history-de.js"), [], import.meta.url) }), G = (e, t) => {
 	let n = V(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
@@ -137,15 +137,15 @@ var W = _({
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(x.value, i).format(r);
+	return new Intl.DateTimeFormat(b.value, i).format(r);
 };
 function tn(e, t) {
 	switch (e) {
 		case "from": return W("filter.fromIs", { day: G("from", t) });
 		case "to": return W("filter.toIs", { day: G("to", t) });
-		case "agent": return s(t);
-		case "queue": return O(t);
-		case "service": return D(t);
+		case "agent": return c(t);
+		case "queue": return E(t);
+		case "service": return T(t);
 		case "state": return [
 			"new",
 			"open",
@@ -157,113 +157,113 @@ function tn(e, t) {
 	}
 }
 function nn() {
-	let e = A.value;
-	return v(P, { children: L.filter((t) => t !== "contact" && e[t]).map((t) => {
-		let n = tn(t, e[t] ?? ""), r = W("filter.away", { filter: `${W(`filter.${t}`)} ${C(n)}` });
-		return v("button", {
+	let e = O.value;
+	return I(x, { children: L.filter((t) => t !== "contact" && e[t]).map((t) => {
+		let n = tn(t, e[t] ?? ""), r = W("filter.away", { filter: `${W(`filter.${t}`)} ${y(n)}` });
+		return I("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": r,
 			title: r,
-			onClick: () => M({ [t]: "" }, { step: !0 }),
-			children: [v("span", {
+			onClick: () => N({ [t]: "" }, { step: !0 }),
+			children: [I("span", {
 				dir: "auto",
 				children: n
-			}), v(ie, { size: "small" })]
+			}), I(st, { size: "small" })]
 		}, t);
 	}) });
 }
 // src/history/finder/Filters.tsx
 function rn() {
-	return v(m, {
+	return I(f, {
 		label: W("filter.add"),
-		icon: o,
+		icon: ee,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: v(an, { held: A.value }, JSON.stringify(A.value))
+		children: I(an, { held: O.value }, JSON.stringify(O.value))
 	});
 }
 function an({ held: e }) {
-	let r = t(e.agent ? s(e.agent) : ""), i = t(""), o = a.value, c = (o?.agents ?? []).map(({ agent: e, nick: t }) => ({
+	let t = C(e.agent ? c(e.agent) : ""), r = C(""), i = s.value, a = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), l = [...new Set(o?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), d = W("filter.any"), f = (e) => {
-		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), r = n("agent"), a = ot(c, r);
-		if (r && c.length && !a) {
-			i.value = W("filter.unknown", { name: C(r) });
+	})), o = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), l = W("filter.any"), u = (e) => {
+		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), o = ct(a, i);
+		if (i && a.length && !o) {
+			r.value = W("filter.unknown", { name: y(i) });
 			return;
 		}
 		e.closest("[popover]")?.hidePopover();
-		let o = [
+		let s = [
 			"queue",
 			"service",
 			"state",
 			"disposition"
 		].map((e) => [e, n(e)]);
-		M({
-			...Object.fromEntries(o),
+		N({
+			...Object.fromEntries(s),
 			from: B("from", n("from")),
 			to: B("to", n("to")),
-			agent: a?.value ?? r,
+			agent: o?.value ?? i,
 			session: ""
 		}, { step: !0 });
 	};
-	return v("form", {
+	return I("form", {
 		"aria-label": W("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), f(e.currentTarget);
+			e.preventDefault(), u(e.currentTarget);
 		},
 		children: [
-			v("div", {
+			I("div", {
 				class: "two",
-				children: [v(F, {
+				children: [I(S, {
 					label: W("filter.from"),
 					name: "from",
 					type: "date",
 					defaultValue: V("from", e.from ?? "")
-				}), v(F, {
+				}), I(S, {
 					label: W("filter.to"),
 					name: "to",
 					type: "date",
 					defaultValue: V("to", e.to ?? "")
 				})]
 			}),
-			u.value && v(on, {
-				agents: c,
-				text: r,
-				trouble: i
+			ae.value && I(on, {
+				agents: a,
+				text: t,
+				trouble: r
 			}),
-			v("div", {
+			I("div", {
 				class: "two",
 				children: [
-					v(K, {
+					I(K, {
 						name: "queue",
 						held: e,
-						any: d,
-						all: o?.queues.map(({ queue: e }) => [e, O(e)])
+						any: l,
+						all: i?.queues.map(({ queue: e }) => [e, E(e)])
 					}),
-					v(K, {
+					I(K, {
 						name: "service",
 						held: e,
-						any: d,
-						all: o?.services.map(({ service: e }) => [e, D(e)])
+						any: l,
+						all: i?.services.map(({ service: e }) => [e, T(e)])
 					}),
-					v(K, {
+					I(K, {
 						name: "state",
 						held: e,
-						any: d,
+						any: l,
 						all: lt.map((e) => [e, W(`state.${e}`)])
 					}),
-					v(K, {
+					I(K, {
 						name: "disposition",
 						held: e,
-						any: d,
-						all: l.length ? l.map((e) => [e, n(e)]) : void 0
+						any: l,
+						all: o.length ? o.map((e) => [e, n(e)]) : void 0
 					})
 				]
 			}),
-			v(T, {
+			I(D, {
 				type: "submit",
 				main: !0,
 				children: W("filter.go")
@@ -272,7 +272,7 @@ function an({ held: e }) {
 	});
 }
 function on({ agents: e, text: t, trouble: n }) {
-	return v(i, {
+	return I(o, {
 		name: "agent",
 		label: W("filter.agent"),
 		choices: e,
@@ -285,7 +285,7 @@ function on({ agents: e, text: t, trouble: n }) {
 }
 function K({ name: e, held: t, any: n, all: r }) {
 	let i = t[e] ?? "", a = W(`filter.${e}`);
-	if (!r) return v(F, {
+	if (!r) return I(S, {
 		label: a,
 		name: e,
 		defaultValue: i
@@ -297,7 +297,7 @@ function K({ name: e, held: t, any: n, all: r }) {
 	return i && !o.some((e) => e.value === i) && o.push({
 		value: i,
 		label: i
-	}), v(F, {
+	}), I(S, {
 		label: a,
 		name: e,
 		choices: o,
@@ -308,16 +308,16 @@ function K({ name: e, held: t, any: n, all: r }) {
 // src/history/opening.ts
 var sn = 20, cn = 5, ln = 3, un = 200;
 function q(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => p(e) && t.some(({ party: t }) => t === e.by));
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => ne(e) && t.some(({ party: t }) => t === e.by));
 	return {
 		nick: t[0]?.nick ?? "",
-		text: ((n && p(n)) ?? "").slice(0, un)
+		text: ((n && ne(n)) ?? "").slice(0, un)
 	};
 }
 async function dn(e, t) {
 	let n = [];
 	for (let r = 0, i = 0; r < cn && t(); r += 1) {
-		let t = `v1/sessions/${e}/events?from=${i}&limit=${sn}&wait=0`, r = await E("GET", t, { token: S.peek()?.token ?? "" });
+		let t = `v1/sessions/${e}/events?from=${i}&limit=${sn}&wait=0`, r = await P("GET", t, { token: v.peek()?.token ?? "" });
 		if (n.push(...r.events), !r.more || q(n).text) break;
 		i = r.next;
 	}
@@ -329,69 +329,69 @@ var J = [], Y = ({ contact: e, identity: t }, n = "") => e.name || n || e.email 
 	"offline"
 ];
 function tr({ head: e }) {
-	let { session: r, service: i, queue: a, agents: o, disposition: l, started: u, messages: d, state: p } = e, m = t(null);
-	k(() => {
+	let { session: t, service: r, queue: i, agents: a, disposition: o, started: s, messages: d, state: f } = e, p = C(null);
+	F(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (J.length < ln ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => N(() => dn(e, t))).catch(() => null);
+			let n = (J.length < ln ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => nt(() => dn(e, t))).catch(() => null);
 			return J.push(n), n;
-		}(r, () => e).then((t) => {
-			e && t && (m.value = t);
+		}(t, () => e).then((t) => {
+			e && t && (p.value = t);
 		}), () => {
 			e = !1;
 		};
-	}, [r, d]);
-	let h = A.value.session === r, g = `?${new URLSearchParams({
-		...A.value,
-		session: r
-	})}`, ee = a ? O(a) : D(i), _ = l && n(l) || (er.includes(p) ? W(`state.${p}`) : ""), y = c(u, Date.now()) < 2;
-	return v("li", { children: v("a", {
+	}, [t, d]);
+	let m = O.value.session === t, ee = `?${new URLSearchParams({
+		...O.value,
+		session: t
+	})}`, h = i ? E(i) : T(r), te = o && n(o) || (er.includes(f) ? W(`state.${f}`) : ""), g = re(s, Date.now()) < 2;
+	return I("li", { children: I("a", {
 		class: "hit",
-		href: g,
-		"aria-current": h ? "true" : void 0,
+		href: ee,
+		"aria-current": m ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), M({ session: r }, { step: !A.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), N({ session: t }, { step: !O.value.session }));
 		},
 		children: [
-			v("b", {
+			I("b", {
 				class: "cut",
 				dir: "auto",
-				children: Y(e, m.value?.nick) || W("finds.customer")
+				children: Y(e, p.value?.nick) || W("finds.customer")
 			}),
-			v("time", {
-				dateTime: u,
-				title: te(u),
-				children: y ? `${b(u)}, ${f(u)}` : b(u)
+			I("time", {
+				dateTime: s,
+				title: l(s),
+				children: g ? `${u(s)}, ${A(s)}` : u(s)
 			}),
-			v("span", {
+			I("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: m.value?.text
+				children: p.value?.text
 			}),
-			v("span", {
+			I("span", {
 				class: "cut",
-				children: [ee, o.map(s).join(", ")].filter(Boolean).join(", ")
+				children: [h, a.map(c).join(", ")].filter(Boolean).join(", ")
 			}),
-			v("span", {
+			I("span", {
 				class: "end",
 				dir: "auto",
-				children: _ || W("finds.messages", { count: d })
+				children: te || W("finds.messages", { count: d })
 			})
 		]
 	}) });
 }
 // src/history/save.ts
-var nr = 500, rr = 1e6, X = w(null);
-async function Z(t) {
-	for (let n = 1;; n += 1) {
-		let r = { Authorization: `Bearer ${S.peek()?.token ?? ""}` }, i = await fetch(new URL(t, oe), { headers: r }).catch(() => null);
-		if (i?.ok) return i;
-		if (i && i.status < 500 && i.status !== 429) throw new e(i.status, await i.json().catch(() => null));
-		if (n === 8) throw new e(i?.status ?? 0);
-		await at(250 * 2 ** n);
+var nr = 500, rr = 1e6, X = k(null);
+async function Z(e) {
+	for (let t = 1;; t += 1) {
+		let n = { Authorization: `Bearer ${v.peek()?.token ?? ""}` }, r = await fetch(new URL(e, rt), { headers: n }).catch(() => null);
+		if (r?.ok) return r;
+		if (r && r.status < 500 && r.status !== 429) throw new w(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new w(r?.status ?? 0);
+		await le(250 * 2 ** t);
 	}
 }
-var ir = (t) => Z(`${t}&bom=true`).catch((n) => n instanceof e && !n.again ? Z(t) : Promise.reject(n));
+var ir = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof w && !t.again ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -434,32 +434,32 @@ async function cr(e, t) {
 }
 // src/history/finder/SaveList.tsx
 function lr() {
-	let e = t(!1), n = (t) => {
-		e.value = !1, sr(A.value, t).catch(() => e.value = !0);
+	let e = C(!1), t = (t) => {
+		e.value = !1, sr(O.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? v("span", {
+	return X.value ? I("span", {
 		class: "row",
 		role: "status",
-		children: [W("save.goes", { count: X.value.rows }), v(T, {
+		children: [W("save.goes", { count: X.value.rows }), I(D, {
 			bare: !0,
 			low: !0,
 			onClick: () => X.value = null,
 			children: W("save.stop")
 		})]
-	}) : v(P, { children: [e.value && v("span", {
+	}) : I(x, { children: [e.value && I("span", {
 		role: "alert",
 		children: W("save.failed")
-	}), v(m, {
+	}), I(f, {
 		label: W("save.title"),
-		icon: I,
+		icon: ce,
 		worded: !0,
-		children: [v(T, {
+		children: [I(D, {
 			bare: !0,
-			onClick: () => n("csv"),
+			onClick: () => t("csv"),
 			children: W("save.csv")
-		}), v(T, {
+		}), I(D, {
 			bare: !0,
-			onClick: () => n("json"),
+			onClick: () => t("json"),
 			children: W("save.json")
 		})]
 	})] });
@@ -467,51 +467,51 @@ function lr() {
 // src/history/finder/Finder.tsx
 function ur({ finds: e }) {
 	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
-	return v("section", {
+	return I("section", {
 		class: "finder",
 		"aria-label": W("finds.title"),
 		children: [
-			v(dr, {}),
-			v("div", {
+			I(dr, {}),
+			I("div", {
 				class: "chips",
-				children: [v(nn, {}), v(rn, {})]
+				children: [I(nn, {}), I(rn, {})]
 			}),
-			v("div", {
+			I("div", {
 				class: "count-line",
-				children: [v("span", {
+				children: [I("span", {
 					role: "status",
 					children: [r && t.length > 0 && W(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && W(e.isSlow.value ? "finds.slow" : "finds.asks")]
-				}), t.length > 0 && v(lr, {})]
+				}), t.length > 0 && I(lr, {})]
 			}),
-			v("div", {
+			I("div", {
 				class: "roll-list",
 				children: [
-					v(ei, { finds: e }),
-					v("ul", { children: t.map((e) => v(tr, { head: e }, e.session)) }),
-					n === "more" && v(ti, { finds: e })
+					I(ei, { finds: e }),
+					I("ul", { children: t.map((e) => I(tr, { head: e }, e.session)) }),
+					n === "more" && I(ti, { finds: e })
 				]
 			})
 		]
 	});
 }
 function dr() {
-	let e = se(null), t = A.value.contact ?? "";
-	k(() => {
+	let e = tt(null), t = O.value.contact ?? "";
+	F(() => {
 		e.current && e.current.value !== t && (e.current.value = t);
 	}, [t]);
-	let n = () => M({
+	let n = () => N({
 		contact: e.current?.value.trim() ?? "",
 		session: ""
 	}, { step: !0 });
-	return v("form", {
+	return I("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
 			e.preventDefault(), n();
 		},
 		children: [
-			v(de, {}),
-			v("input", {
+			I(p, {}),
+			I("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
@@ -521,7 +521,7 @@ function dr() {
 					!e.value && t && n();
 				}
 			}),
-			v(T, {
+			I(D, {
 				type: "submit",
 				bare: !0,
 				low: !0,
@@ -531,18 +531,18 @@ function dr() {
 	});
 }
 function ei({ finds: e }) {
-	let t = L.some((e) => A.value[e]), n = t && v(T, {
-		onClick: () => M(Object.fromEntries(L.map((e) => [e, ""])), { step: !0 }),
+	let t = L.some((e) => O.value[e]), n = t && I(D, {
+		onClick: () => N(Object.fromEntries(L.map((e) => [e, ""])), { step: !0 }),
 		children: W("filter.allAway")
 	});
-	if (U(A.value)) return v($, {
+	if (U(O.value)) return I($, {
 		title: W("finds.backwards"),
 		how: W("finds.backwardsHow"),
 		more: n
 	});
 	if (e.state.value === "refused") {
-		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = W("finds.refusedHow", { detail: C((t || r).replace(/\.$/, "")) });
-		return v($, {
+		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = W("finds.refusedHow", { detail: y((t || r).replace(/\.$/, "")) });
+		return I($, {
 			title: W("finds.refused"),
 			how: i,
 			more: n
@@ -550,35 +550,35 @@ function ei({ finds: e }) {
 	}
 	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
 	let r = t ? "none" : "empty";
-	return v($, {
+	return I($, {
 		title: W(`finds.${r}`),
 		how: W(`finds.${r}How`),
 		more: n
 	});
 }
 function $({ title: e, how: t, more: n }) {
-	return v("div", {
+	return I("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			v("p", { children: v("b", { children: e }) }),
-			v("p", { children: t }),
+			I("p", { children: I("b", { children: e }) }),
+			I("p", { children: t }),
 			n
 		]
 	});
 }
 function ti({ finds: e }) {
-	let t = se(null);
-	return k(() => {
+	let t = tt(null);
+	return F(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
 		return n.observe(t.current), () => n.disconnect();
-	}, []), v("div", {
+	}, []), I("div", {
 		ref: t,
 		class: "more",
-		children: v(T, {
+		children: I(D, {
 			bare: !0,
 			onClick: () => void e.more(),
 			children: W("finds.more")
@@ -588,7 +588,7 @@ function ti({ finds: e }) {
 // src/history/finds.ts
 var ni = 50, ri = class {
 	constructor() {
-		j(this, "heads", w([])), j(this, "state", w("asks")), j(this, "refusal", w(null)), j(this, "isSlow", w(!1)), j(this, "asked", ""), j(this, "cursor", null), j(this, "turn", 0);
+		j(this, "heads", k([])), j(this, "state", k("asks")), j(this, "refusal", k(null)), j(this, "isSlow", k(!1)), j(this, "asked", ""), j(this, "cursor", null), j(this, "turn", 0);
 	}
 	async search(e) {
 		let t = H(e).toString();
@@ -599,26 +599,26 @@ var ni = 50, ri = class {
 	}
 	async load() {
 		this.turn += 1;
-		let { turn: t, cursor: n } = this;
+		let { turn: e, cursor: t } = this;
 		this.state.value = "asks";
-		let r = `v1/records?${new URLSearchParams([
+		let n = `v1/records?${new URLSearchParams([
 			...new URLSearchParams(this.asked),
 			["limit", String(ni)],
-			...n ? [["cursor", n]] : []
+			...t ? [["cursor", t]] : []
 		])}`;
 		try {
-			let i = await N(() => E("GET", r, { token: S.peek()?.token ?? "" }), () => {
-				if (t === this.turn) this.isSlow.value = !0;
-				else throw new e(499);
+			let r = await nt(() => P("GET", n, { token: v.peek()?.token ?? "" }), () => {
+				if (e === this.turn) this.isSlow.value = !0;
+				else throw new w(499);
 			});
-			if (t !== this.turn) return;
-			let a = new Set(n ? this.heads.peek().map(({ session: e }) => e) : []);
-			this.heads.value = [...n ? this.heads.peek() : [], ...i.records.filter(({ session: e }) => !a.has(e))], this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
-		} catch (n) {
-			if (!(n instanceof e) || t !== this.turn) return;
-			n.status === 401 && ne(n.code), this.refusal.value = n.refusal, this.heads.value = [], this.state.value = "refused";
+			if (e !== this.turn) return;
+			let i = new Set(t ? this.heads.peek().map(({ session: e }) => e) : []);
+			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
+		} catch (t) {
+			if (!(t instanceof w) || e !== this.turn) return;
+			t.status === 401 && te(t.code), this.refusal.value = t.refusal, this.heads.value = [], this.state.value = "refused";
 		} finally {
-			t === this.turn && (this.isSlow.value = !1);
+			e === this.turn && (this.isSlow.value = !1);
 		}
 	}
 }, ii = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
@@ -645,45 +645,45 @@ function ai(e) {
 	return n && (t.waited = ii(n, r || o)), r && (t.talked = ii(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function oi({ session: n }) {
-	let r = t(null), i = t(null), a = t(0);
-	k(() => {
-		let t = n !== "";
-		i.value = null, r.peek()?.head.session !== n && (r.value = null);
-		let a = S.peek()?.token ?? "";
-		return t && Promise.all([E("GET", `v1/records/${n}`, { token: a }), rt(n)]).then(([e, n]) => {
-			t && (r.value = {
+function oi({ session: e }) {
+	let t = C(null), n = C(null), r = C(0);
+	F(() => {
+		let r = e !== "";
+		n.value = null, t.peek()?.head.session !== e && (t.value = null);
+		let i = v.peek()?.token ?? "";
+		return r && Promise.all([P("GET", `v1/records/${e}`, { token: i }), it(e)]).then(([e, n]) => {
+			r && (t.value = {
 				head: e,
 				talk: n,
 				at: Date.now()
 			});
-		}, (n) => {
-			let r = !(n instanceof e) || n.again;
-			t && (i.value = r ? "silent" : "gone");
+		}, (e) => {
+			let t = !(e instanceof w) || e.again;
+			r && (n.value = t ? "silent" : "gone");
 		}), () => {
-			t = !1;
+			r = !1;
 		};
-	}, [n, a.value]);
-	let o = () => a.value += 1, { value: s } = r;
-	return v("section", {
+	}, [e, r.value]);
+	let i = () => r.value += 1, { value: a } = t;
+	return I("section", {
 		class: "sheet",
 		"aria-label": W("sheet.title"),
-		children: s ? v(si, {
-			read: s,
-			onAgain: o
-		}, s.at) : v("div", {
+		children: a ? I(si, {
+			read: a,
+			onAgain: i
+		}, a.at) : I("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				n && v(T, {
+				e && I(D, {
 					bare: !0,
 					class: "back",
-					onClick: () => M({ session: "" }),
+					onClick: () => N({ session: "" }),
 					children: W("sheet.back")
 				}),
-				v("p", { children: W(i.value ? `sheet.${i.value}` : n ? "sheet.loads" : "sheet.choose") }),
-				i.value === "silent" && v(T, {
-					onClick: o,
+				I("p", { children: W(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && I(D, {
+					onClick: i,
 					children: W("sheet.again")
 				})
 			]
@@ -691,120 +691,120 @@ function oi({ session: n }) {
 	});
 }
 function si({ read: { head: e, talk: t, at: n }, onAgain: i }) {
-	let { session: a, started: o, queue: s, service: c, state: l } = e, u = ai(t.events.value), d = Y(e, u.nick) || W("finds.customer"), p = s ? O(s) : D(c);
-	return v(P, { children: [
-		v("header", { children: [
-			v(T, {
+	let { session: a, started: o, queue: s, service: c, state: l } = e, d = ai(t.events.value), p = Y(e, d.nick) || W("finds.customer"), m = s ? E(s) : T(c);
+	return I(x, { children: [
+		I("header", { children: [
+			I(D, {
 				bare: !0,
 				low: !0,
 				class: "back",
 				only: W("sheet.back"),
-				onClick: () => M({ session: "" }),
-				children: v(et, { class: "back-arrow" })
+				onClick: () => N({ session: "" }),
+				children: I(r, { class: "back-arrow" })
 			}),
-			v("h2", {
+			I("h2", {
 				class: "cut",
 				dir: "auto",
-				children: d
+				children: p
 			}),
-			v("span", {
+			I("span", {
 				class: "soft cut grow",
 				children: [
-					p,
-					b(o),
-					f(o)
+					m,
+					u(o),
+					A(o)
 				].join(", ")
 			}),
-			v(m, {
+			I(f, {
 				label: W("save.title"),
-				icon: I,
+				icon: ce,
 				worded: !0,
-				children: ["json", "xml"].map((e) => v(T, {
+				children: ["json", "xml"].map((e) => I(D, {
 					bare: !0,
 					onClick: () => void cr(a, e).catch(i),
 					children: W("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		v(ci, {
+		I(ci, {
 			head: e,
-			all: u
+			all: d
 		}),
-		l !== "closed" && v("p", {
+		l !== "closed" && I("p", {
 			class: "notice",
-			children: [v("span", {
+			children: [I("span", {
 				class: "grow",
-				children: W("sheet.open", { time: r(n) })
-			}), v(T, {
+				children: W("sheet.open", { time: ie(n) })
+			}), I(D, {
 				low: !0,
 				onClick: i,
 				children: W("sheet.reread")
 			})]
 		}),
-		v(tt, {
+		I(et, {
 			talk: t,
-			tell: ae,
-			author: ue,
-			whisper: (e, t) => it(e.event, t)
+			tell: se,
+			author: de,
+			whisper: (e, t) => at(e.event, t)
 		})
 	] });
 }
 function ci({ head: e, all: t }) {
-	let r = (e) => e.map((e) => C(s(e))).join(", "), i = t.coaches.length ? W("sum.coached", {
+	let r = (e) => e.map((e) => y(c(e))).join(", "), i = t.coaches.length ? W("sum.coached", {
 		agents: r(t.agents),
 		coaches: r(t.coaches)
 	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
-		["sum.waited", t.waited === null ? "" : y(t.waited)],
-		["sum.talked", t.talked === null ? "" : y(t.talked)],
+		["sum.waited", t.waited === null ? "" : _(t.waited)],
+		["sum.talked", t.talked === null ? "" : _(t.talked)],
 		["sum.result", n(e.disposition ?? t.result)],
 		["sum.by", i],
-		["sum.person", a.map(([, e]) => C(e)).join(", ")]
+		["sum.person", a.map(([, e]) => y(e)).join(", ")]
 	];
-	return v("dl", {
+	return o.every(([, e]) => !e) ? null : I("dl", {
 		class: "figures",
-		children: o.filter(([, e]) => e).map(([e, t]) => v("div", { children: [v("dt", { children: W(e) }), v("dd", {
+		children: o.filter(([, e]) => e).map(([e, t]) => I("div", { children: [I("dt", { children: W(e) }), I("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function li({ who: e }) {
-	let t = nt(() => new l(e, {
-		store: new ee("sessionStorage", "holdfast.history."),
+function li({ who: t }) {
+	let n = M(() => new d(t, {
+		store: new e("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onUp: () => void h(S.peek()?.token ?? "")
-	}), []), n = nt(() => new ri(), []);
-	k(() => (t.start(), () => t.stop()), []), le(() => {
-		U(A.value) || n.search(A.value);
+		onUp: () => void m(v.peek()?.token ?? "")
+	}), []), r = M(() => new ri(), []);
+	F(() => (n.start(), () => n.stop()), []), ot(() => {
+		U(O.value) || r.search(O.value);
 	});
-	let r = A.value.session ?? "";
-	return v(st, {
+	let a = O.value.session ?? "";
+	return I(i, {
 		page: "history",
-		line: t,
-		status: v("span", { children: W("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(x.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
+		line: n,
+		status: I("span", { children: W("status.zone", { zone: function() {
+			let e = new Intl.DateTimeFormat(b.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
 			return n === t ? t : `${n} (${t})`;
 		}() }) }),
-		children: v("main", {
-			class: `past ${r ? "reads" : ""}`,
+		children: I("main", {
+			class: `past ${a ? "reads" : ""}`,
 			children: [
-				v("h1", {
+				I("h1", {
 					class: "unseen",
 					children: W("title")
 				}),
-				v(ur, { finds: n }),
-				v(oi, { session: r })
+				I(ur, { finds: r }),
+				I(oi, { session: a })
 			]
 		})
 	});
 }
 // src/history/main.tsx
 var ui = document.getElementById("page");
-await re(navigator.languages, ct), ui && ce(v(
+await g(navigator.languages, a), ui && ue(I(
 	// src/history/History.tsx
 	function() {
-		let e = S.value;
-		return e ? v(li, { who: e }, e.agent) : v(g, {});
+		let e = v.value;
+		return e ? I(li, { who: e }, e.agent) : I(h, {});
 	},
 	{}
 ), ui);

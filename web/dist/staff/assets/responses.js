@@ -1,6 +1,6 @@
-import { $ as e, $t as t, D as n, Dt as r, F as i, I as a, Jt as o, O as s, P as c, Q as l, Qt as u, Rt as d, T as f, Xt as p, Y as m, Zt as h, _t as g, an as _, ct as v, dn as y, et as b, ht as x, it as S, ln as C, nt as w, on as T, q as E, st as D, un as ee, ut as O, wt as k, z as A, zt as j } from "./shared.js";
+import { $ as e, $t as t, B as n, Bt as r, D as i, F as a, I as o, J as s, L as c, O as l, Ot as u, P as d, Qt as f, T as p, Tt as m, X as h, Yt as g, Zt as _, at as v, ct as y, dn as b, dt as x, en as S, et as C, fn as w, gt as T, lt as E, on as D, rt as O, sn as k, tt as A, un as j, vt as M, zt as N } from "./shared.js";
 // src/responses/words.ts
-var M = u({
+var P = t({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var M = u({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => o(() => import("./responses-de.js"), [], import.meta.url) }), N = [
+}, { de: () => g(() => import("./responses-de.js"), [], import.meta.url) }), F = [
 	"ar",
 	"de",
 	"en",
@@ -46,154 +46,154 @@ var M = u({
 	"tr",
 	"zh"
 ];
-function P(e) {
+function I(e) {
 	try {
-		return new Intl.DisplayNames(p.value, { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames(_.value, { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-function F({ wording: e, onChange: t }) {
+function ee({ wording: e, onChange: t }) {
 	let n = (n, r) => t({ text: {
 		...e.text,
 		[n]: r
 	} });
-	return d(ee, { children: [
-		Object.entries(e.text).map(([e, t]) => d(O, {
+	return N(b, { children: [
+		Object.entries(e.text).map(([e, t]) => N(x, {
 			lines: 4,
-			label: e ? M("text.in", { language: P(e) }) : M("text"),
+			label: e ? P("text.in", { language: I(e) }) : P("text"),
 			value: t,
 			onInput: ({ currentTarget: t }) => n(e, t.value)
 		}, e)),
-		d("div", {
+		N("div", {
 			class: "row wraps",
-			children: [d("select", {
+			children: [N("select", {
 				class: "field",
-				"aria-label": M("language.add"),
+				"aria-label": P("language.add"),
 				value: "",
 				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
-				children: [d("option", {
+				children: [N("option", {
 					value: "",
-					children: M("language.add")
-				}), N.filter((t) => !(t in e.text)).map((e) => d("option", {
+					children: P("language.add")
+				}), F.filter((t) => !(t in e.text)).map((e) => N("option", {
 					value: e,
-					children: P(e)
+					children: I(e)
 				}, e))]
-			}), d("p", {
+			}), N("p", {
 				class: "soft small-text grow",
-				children: M("names", {
+				children: P("names", {
 					nick: "{{ nick }}",
 					agent: "{{ agent }}"
 				})
 			})]
 		}),
-		d("div", {
+		N("div", {
 			class: "pair",
-			children: [d(O, {
-				label: M("shortcut"),
-				hint: M("shortcut.hint"),
+			children: [N(x, {
+				label: P("shortcut"),
+				hint: P("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), d(O, {
-				label: M("category"),
-				hint: M("optional"),
+			}), N(x, {
+				label: P("category"),
+				hint: P("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		d(I, {
+		N(L, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function I({ wording: { units: e }, onChange: t }) {
-	let r = new Map(n.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return d("fieldset", { children: [d("legend", { children: [
-		d("b", { children: M("units") }),
+function L({ wording: { units: e }, onChange: t }) {
+	let n = new Map(i.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return N("fieldset", { children: [N("legend", { children: [
+		N("b", { children: P("units") }),
 		" ",
-		E.value && d("span", {
+		s.value && N("span", {
 			class: "soft",
-			children: M("units.all")
+			children: P("units.all")
 		})
-	] }), d("div", {
+	] }), N("div", {
 		class: "row wraps",
-		children: [...new Set([...r.keys(), ...e])].map((t) => d("label", {
+		children: [...new Set([...n.keys(), ...e])].map((t) => N("label", {
 			class: "row",
-			children: [d("input", {
+			children: [N("input", {
 				type: "checkbox",
 				checked: e.includes(t),
-				onChange: () => i(t)
-			}), r.get(t) || t]
+				onChange: () => r(t)
+			}), n.get(t) || t]
 		}, t))
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function L(e, t) {
+function R(e, t) {
 	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function R(e, t) {
-	L(e, t), t.add(e);
+function z(e, t) {
+	R(e, t), t.add(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
-function z(e, t, n) {
-	L(e, t), t.set(e, n);
+function B(e, t, n) {
+	R(e, t), t.set(e, n);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
-function B(e, t, n) {
+function V(e, t, n) {
 	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
 	throw TypeError("Private element is not present on this object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
-function V(e, t, n) {
-	return e.set(B(e, t), n), n;
+function H(e, t, n) {
+	return e.set(V(e, t), n), n;
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
-function H(e, t) {
-	return e.get(B(e, t));
+function U(e, t) {
+	return e.get(V(e, t));
 }
 // src/responses/library.ts
-var U = "v1/responses/entries", W = 6, G = (e) => JSON.stringify(e && [
+var W = "v1/responses/entries", G = 6, K = (e) => JSON.stringify(e && [
 	e.shortcut,
 	e.category,
 	e.units,
 	Object.entries(e.text).sort()
-]), K = () => m.peek()?.token ?? "", q = new WeakMap(), J = new WeakSet(), Y = class {
-	constructor(e) {
-		R(this, J), w(this, "entries", _(null)), w(this, "drafts", _(new Map())), z(this, q, void 0), V(q, this, new l("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(q, this).get("drafts"));
+]), q = () => h.peek()?.token ?? "", J = new WeakMap(), Y = new WeakSet(), X = class {
+	constructor(t) {
+		z(this, Y), O(this, "entries", D(null)), O(this, "drafts", D(new Map())), B(this, J, void 0), H(J, this, new e("sessionStorage", `holdfast.responses.${t}.`)), this.drafts.value = new Map(U(J, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
 	}
 	keep(e, t) {
 		let n = new Map(this.drafts.value);
-		t ? n.set(e, t) : n.delete(e), H(q, this).set("drafts", [...n]), this.drafts.value = n;
+		t ? n.set(e, t) : n.delete(e), U(J, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await b("GET", U, { token: K() });
+		let e = await A("GET", W, { token: q() });
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
-	async change(t, n, r) {
-		for (let i = 0;; i += 1) try {
+	async change(e, t, n) {
+		for (let r = 0;; r += 1) try {
 			await this.load();
-			let e = G(this.entry(t)?.wording ?? null);
-			return e === G(r) || e === G(n) && (await B(J, this, X).call(this, t, r), !0);
-		} catch (t) {
-			if (!(t instanceof e && (t.again || t.code === "version_conflict")) || i + 1 >= W) throw t;
-			await D(S(i));
+			let r = K(this.entry(e)?.wording ?? null);
+			return r === K(n) || r === K(t) && (await V(Y, this, Z).call(this, e, n), !0);
+		} catch (e) {
+			if (!(e instanceof C && (e.again || e.code === "version_conflict")) || r + 1 >= G) throw e;
+			await y(v(r));
 		}
 	}
 };
-async function X(e, t) {
+async function Z(e, t) {
 	let { version: n, responses: r } = this.entries.value ?? {
 		version: 0,
 		responses: []
 	}, i = {
-		token: K(),
+		token: q(),
 		headers: { "If-Match": String(n) },
 		body: t ?? void 0
-	}, { version: a } = await b(t ? "PUT" : "DELETE", `${U}?${new URLSearchParams({ name: e })}`, i), o = t ? [{
+	}, { version: a } = await A(t ? "PUT" : "DELETE", `${W}?${new URLSearchParams({ name: e })}`, i), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -207,253 +207,253 @@ async function X(e, t) {
 	};
 }
 // src/responses/Editor.tsx
-function Z(t) {
-	if (!(t instanceof e)) throw t;
-	return t.code === "malformed_field" ? t.message : i(t.refusal);
+function Q(e) {
+	if (!(e instanceof C)) throw e;
+	return e.code === "malformed_field" ? a(e.message) : o(e.refusal);
 }
-var Q = ({ shortcut: e, category: t, units: n, text: r }) => ({
+var te = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
 	category: t?.trim() || null,
 	units: n,
 	text: Object.fromEntries(Object.entries(r).filter(([, e]) => e.trim()))
-}), te = () => ({
+}), ne = () => ({
 	shortcut: null,
 	category: null,
-	units: n.value?.units.map(({ unit: e }) => e) ?? [],
+	units: i.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function ne({ library: e, name: t, open: n, saved: r }, i, a) {
-	if (a && Object.keys(a.text).length === 0) return M("text.needed");
-	if (a?.units.length === 0 && !E.value) return M("units.needed");
+async function re({ library: e, name: t, open: n, saved: r }, i, a) {
+	if (a && Object.keys(a.text).length === 0) return P("text.needed");
+	if (a?.units.length === 0 && !s.value) return P("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
-	if (t === "") return M("name.taken", { name: o });
-	let s = e.entry(t)?.wording ?? null;
+	if (t === "") return P("name.taken", { name: o });
+	let c = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
 		...i,
-		from: s
-	}), s ? M("changed", { text: Object.values(s.text).join(" · ") }) : M("deleted");
+		from: c
+	}), c ? P("changed", { text: Object.values(c.text).join(" · ") }) : P("deleted");
 }
-function re(e) {
-	let { library: n, name: r, open: i, saved: a } = e, [o, s] = [n.entry(r), n.drafts.value.get(r)], c = s ?? {
-		name: r,
-		wording: o?.wording ?? te(),
-		from: o?.wording ?? null
-	}, [l, u, f] = [
-		t(""),
-		t(!1),
-		t(!1)
-	], p = (e) => {
-		l.value = "", a.value = null, n.keep(r, e);
-	}, m = async (t) => {
-		u.value ||= (u.value = !0, l.value = await ne(e, c, t).catch(Z), !1);
-	}, h = () => {
-		f.value && m(null), f.value = !f.value;
-	}, _ = o?.editable === !1;
-	return d("form", {
-		"aria-busy": u,
+function ie(e) {
+	let { library: t, name: n, open: r, saved: i } = e, [a, o] = [t.entry(n), t.drafts.value.get(n)], s = o ?? {
+		name: n,
+		wording: a?.wording ?? ne(),
+		from: a?.wording ?? null
+	}, [c, l, u] = [
+		S(""),
+		S(!1),
+		S(!1)
+	], d = (e) => {
+		c.value = "", i.value = null, t.keep(n, e);
+	}, f = async (t) => {
+		l.value ||= (l.value = !0, c.value = await re(e, s, t).catch(Q), !1);
+	}, p = () => {
+		u.value && f(null), u.value = !u.value;
+	}, h = a?.editable === !1;
+	return N("form", {
+		"aria-busy": l,
 		onSubmit: (e) => {
-			e.preventDefault(), m(Q(c.wording));
+			e.preventDefault(), f(te(s.wording));
 		},
 		children: [
-			d("div", {
+			N("div", {
 				class: "row",
 				children: [
-					d("h2", {
+					N("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: r || M("new")
+						children: n || P("new")
 					}),
-					o?.has_content && d("span", {
+					a?.has_content && N("span", {
 						class: "chip",
-						children: [d(k, {}), M("content")]
+						children: [N(m, {}), P("content")]
 					}),
-					o?.file && d("span", {
+					a?.file && N("span", {
 						class: "chip",
-						children: [d(x, {}), o.file]
+						children: [N(T, {}), a.file]
 					}),
-					d(v, {
+					N(E, {
 						bare: !0,
-						icon: g,
-						only: M("back"),
+						icon: M,
+						only: P("back"),
 						onClick: () => {
-							i.value = null;
+							r.value = null;
 						}
 					})
 				]
 			}),
-			d("fieldset", {
-				disabled: _ || u.value,
-				children: [r === "" && d(O, {
-					label: M("name"),
+			N("fieldset", {
+				disabled: h || l.value,
+				children: [n === "" && N(x, {
+					label: P("name"),
 					required: !0,
-					value: c.name,
-					onInput: ({ currentTarget: e }) => p({
-						...c,
+					value: s.name,
+					onInput: ({ currentTarget: e }) => d({
+						...s,
 						name: e.value
 					})
-				}), d(F, {
-					wording: c.wording,
-					onChange: (e) => p({
-						...c,
+				}), N(ee, {
+					wording: s.wording,
+					onChange: (e) => d({
+						...s,
 						wording: {
-							...c.wording,
+							...s.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			l.value && d("p", {
+			c.value && N("p", {
 				class: "refusal",
 				role: "alert",
-				children: l
+				children: c
 			}),
-			_ ? d("p", {
+			h ? N("p", {
 				class: "soft",
-				children: M("foreign")
-			}) : d("div", {
+				children: P("foreign")
+			}) : N("div", {
 				class: "row wraps",
 				children: [
-					d(v, {
+					N(E, {
 						main: !0,
 						type: "submit",
-						children: M("save")
+						children: P("save")
 					}),
-					s && d(v, {
+					o && N(E, {
 						bare: !0,
-						onClick: () => p(null),
-						children: M("discard")
+						onClick: () => d(null),
+						children: P("discard")
 					}),
-					d("span", {
+					N("span", {
 						class: "grow soft",
 						role: "status",
-						children: a.value === r && M("saved")
+						children: i.value === n && P("saved")
 					}),
-					o && d(v, {
-						bare: !f.value,
-						onClick: h,
-						children: M(f.value ? "delete.sure" : "delete")
+					a && N(E, {
+						bare: !u.value,
+						onClick: p,
+						children: P(u.value ? "delete.sure" : "delete")
 					})
 				]
 			})
 		]
 	});
 }
-function ie({ who: e }) {
-	let n = T(() => new Y(e.agent), []), r = t([...n.drafts.peek().keys()].at(-1) ?? null), i = t(null), o = t(""), c = async () => {
-		await s(m.peek()?.token ?? ""), o.value = await n.load().then(() => "", Z);
-	}, u = T(() => new a(e, {
-		store: new l("sessionStorage", "holdfast.responses."),
+function ae({ who: t }) {
+	let r = k(() => new X(t.agent), []), i = S([...r.drafts.peek().keys()].at(-1) ?? null), a = S(null), o = S(""), s = async () => {
+		await l(h.peek()?.token ?? ""), o.value = await r.load().then(() => "", Q);
+	}, u = k(() => new c(t, {
+		store: new e("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onUp: () => void c()
+		onUp: () => void s()
 	}), []);
-	C(() => (u.start(), () => u.stop()), []);
-	let f = n.entries.value;
-	return d(A, {
+	j(() => (u.start(), () => u.stop()), []);
+	let d = r.entries.value;
+	return N(n, {
 		page: "responses",
 		line: u,
-		status: f && d("span", { children: M("version", { version: f.version }) }),
-		children: d("main", {
-			class: `library ${r.value === null ? "" : "edits"}`,
+		status: d && N("span", { children: P("version", { version: d.version }) }),
+		children: N("main", {
+			class: `library ${i.value === null ? "" : "edits"}`,
 			children: [
-				d("h1", {
+				N("h1", {
 					class: "unseen",
-					children: M("title")
+					children: P("title")
 				}),
-				f ? d(se, {
-					library: n,
-					open: r
-				}) : d("p", {
+				d ? N(ce, {
+					library: r,
+					open: i
+				}) : N("p", {
 					class: "empty",
 					role: "alert",
 					children: o
 				}),
-				d("div", {
+				N("div", {
 					class: "leaf",
-					children: f && (r.value === null ? d("p", {
+					children: d && (i.value === null ? N("p", {
 						class: "empty",
-						children: M("choose")
-					}) : d(re, {
-						library: n,
-						name: r.value,
-						open: r,
-						saved: i
-					}, r.value))
+						children: P("choose")
+					}) : N(ie, {
+						library: r,
+						name: i.value,
+						open: i,
+						saved: a
+					}, i.value))
 				})
 			]
 		})
 	});
 }
-var ae = ({ name: e, wording: t }) => f([
+var oe = ({ name: e, wording: t }) => p([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
-].join(" ")), oe = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function se({ library: e, open: n }) {
-	let i = t(""), a = f(i.value), o = (e.entries.value?.responses ?? []).filter((e) => ae(e).includes(a)).sort(oe);
-	return d("div", {
+].join(" ")), se = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
+function ce({ library: e, open: t }) {
+	let n = S(""), r = p(n.value), i = (e.entries.value?.responses ?? []).filter((e) => oe(e).includes(r)).sort(se);
+	return N("div", {
 		class: "entries",
 		children: [
-			d("div", {
+			N("div", {
 				class: "row",
-				children: [d("input", {
+				children: [N("input", {
 					type: "search",
 					class: "field",
-					"aria-label": M("find"),
-					placeholder: M("find"),
+					"aria-label": P("find"),
+					placeholder: P("find"),
 					onInput: ({ currentTarget: e }) => {
-						i.value = e.value;
+						n.value = e.value;
 					}
-				}), d(v, {
-					icon: r,
+				}), N(E, {
+					icon: u,
 					onClick: () => {
-						n.value = "";
+						t.value = "";
 					},
-					children: M("new")
+					children: P("new")
 				})]
 			}),
-			o.length === 0 && d("p", {
+			i.length === 0 && N("p", {
 				class: "empty",
-				children: M("none")
+				children: P("none")
 			}),
-			d("ul", { children: o.map(({ name: t, wording: r }) => d("li", { children: d("button", {
+			N("ul", { children: i.map(({ name: n, wording: r }) => N("li", { children: N("button", {
 				type: "button",
-				"aria-current": n.value === t || void 0,
+				"aria-current": t.value === n || void 0,
 				onClick: () => {
-					n.value = t;
+					t.value = n;
 				},
-				children: [d("span", {
+				children: [N("span", {
 					class: "row",
 					children: [
-						d("b", {
+						N("b", {
 							class: "cut",
 							dir: "auto",
-							children: t
+							children: n
 						}),
-						r.shortcut && d("kbd", { children: ["/", r.shortcut] }),
-						d("span", { class: "grow" }),
-						d("span", {
+						r.shortcut && N("kbd", { children: ["/", r.shortcut] }),
+						N("span", { class: "grow" }),
+						N("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(t) ? M("unsaved") : r.category
+							children: e.drafts.value.has(n) ? P("unsaved") : r.category
 						})
 					]
-				}), d("span", {
+				}), N("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
 				})]
-			}) }, t)) })
+			}) }, n)) })
 		]
 	});
 }
 // src/responses/main.tsx
 var $ = document.getElementById("page");
-await h(navigator.languages, j), $ && y(d(
+await f(navigator.languages, r), $ && w(N(
 	// src/responses/Responses.tsx
 	function() {
-		let e = m.value;
-		return e ? d(ie, { who: e }, e.agent) : d(c, {});
+		let e = h.value;
+		return e ? N(ae, { who: e }, e.agent) : N(d, {});
 	},
 	{}
 ), $);

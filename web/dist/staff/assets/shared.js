@@ -2222,15 +2222,20 @@ function nd(e) {
 	let t = td[e.code ?? ""];
 	return t ? H(t) : ra(e);
 }
-// src/staff/sso/flow.ts
-var rd = 45e3, id = 1e3, ad = () => Z("GET", "v1/sign-in", { limit: rd });
-async function od(e) {
+// src/words/names.ts
+function rd(e, t = e) {
+	if (t && t !== e) return t;
+	let n = e.replaceAll("_", " ").trim();
+	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
+}
+var id = (e) => e.replace(/`([^`]*)`/g, "“$1”"), ad = 45e3, od = 1e3, sd = () => Z("GET", "v1/sign-in", { limit: ad });
+async function cd(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function sd(e) {
+async function ld(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	let t = await ad().catch(() => null);
+	let t = await sd().catch(() => null);
 	if (!t) return { reason: "silent" };
 	let n = t.providers.find((t) => t.provider === e);
 	if (!n?.authorize || !/^https?:\/\/[^/]/.test(n.authorize)) return { reason: "unavailable" };
@@ -2254,26 +2259,26 @@ async function sd(e) {
 		scope: n.scope,
 		state: r,
 		nonce: i,
-		code_challenge: await od(a),
+		code_challenge: await cd(a),
 		code_challenge_method: "S256",
 		..._c.get("signedOut") ? { max_age: "0" } : {}
 	};
 	for (let [e, t] of Object.entries(s)) o.searchParams.set(e, t);
 	return location.assign(o), null;
 }
-async function cd() {
+async function ud() {
 	let e = new URLSearchParams(location.search), t = Q.get("sso");
 	Q.remove("sso"), history.replaceState(null, "", t?.page ?? K.href);
-	let n = await ld(e, t);
+	let n = await dd(e, t);
 	n && Q.set("ssoFailure", n), location.reload();
 }
-async function ld(e, t) {
+async function dd(e, t) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: n, issuer: r, verifier: i, nonce: a } = t, [o, s] = [e.get("iss"), e.get("code")];
 	if (o && r && o.replace(/\/+$/, "") !== r.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!s) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, id)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, od)
 	};
 	try {
 		return al(await Z("POST", "v1/sign-in", {
@@ -2285,17 +2290,17 @@ async function ld(e, t) {
 				redirect: K.href,
 				device: rl()
 			},
-			limit: rd
+			limit: ad
 		})), _c.remove("signedOut"), null;
 	} catch (e) {
 		return !(e instanceof X) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: e.message
+			detail: id(e.message)
 		};
 	}
 }
 // src/staff/sso/words.ts
-var ud = {
+var fd = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2308,7 +2313,7 @@ var ud = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, dd = {
+}, pd = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2321,11 +2326,11 @@ var ud = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, fd = si(ud, { de: async () => ({ default: dd }) }), pd = (e) => e && {
-	text: fd(e.reason),
+}, md = si(fd, { de: async () => ({ default: pd }) }), hd = (e) => e && {
+	text: md(e.reason),
 	detail: e.detail
 };
-function md() {
+function gd() {
 	return U("main", {
 		class: "sign-in",
 		children: U("div", {
@@ -2333,34 +2338,34 @@ function md() {
 			children: [
 				U(eo, { class: "mark" }),
 				U("h1", { children: H("signIn.title") }),
-				U(hd, {})
+				U(_d, {})
 			]
 		})
 	});
 }
-function hd() {
+function _d() {
 	let { value: e } = L(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
 	return j(() => {
-		e && cd();
+		e && ud();
 	}, [e]), e ? U("p", {
 		role: "status",
-		children: fd("finishing")
-	}) : U(gd, {});
+		children: md("finishing")
+	}) : U(ef, {});
 }
-function gd() {
+function ef() {
 	let e = L(_c.get("methods")), t = L(null);
 	j(() => {
-		t.value = pd(function() {
+		t.value = hd(function() {
 			let e = Q.get("ssoFailure");
 			return Q.remove("ssoFailure"), e;
-		}()), ic(ad).then((t) => {
+		}()), ic(sd).then((t) => {
 			_c.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = nl.value, i = r && (r === "sign_out_unconfirmed" ? fd("unconfirmed") : nd({ code: r })), a = U(_d, {
+	let n = e.value?.providers ?? [], r = nl.value, i = r && (r === "sign_out_unconfirmed" ? md("unconfirmed") : nd({ code: r })), a = U(tf, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
@@ -2375,20 +2380,20 @@ function gd() {
 		}),
 		n.map(({ provider: e, title: n }, r) => U(G, {
 			main: r === 0,
-			onClick: async () => t.value = pd(await sd(e)),
-			children: fd("continue", { title: n })
+			onClick: async () => t.value = hd(await ld(e)),
+			children: md("continue", { title: n })
 		}, e)),
 		n.length > 0 && !o && U("p", {
 			class: "or soft",
-			children: fd("or")
+			children: md("or")
 		}),
 		o ? U("details", { children: [U("summary", {
 			class: "soft",
-			children: fd("admins")
+			children: md("admins")
 		}), a] }) : a
 	] });
 }
-function _d({ isMain: e, onTrouble: t }) {
+function tf({ isMain: e, onTrouble: t }) {
 	let n = L(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
@@ -2432,13 +2437,13 @@ function _d({ isMain: e, onTrouble: t }) {
 	});
 }
 // src/staff/parts/Menu.tsx
-var ef = 4, tf = 8;
-function nf({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+var nf = 4, rf = 8;
+function af({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
 	let s = lt(), c = i ?? `menu-${s}`, l = M(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + ef;
-		e.style.left = `${Math.max(tf, Math.min(i, innerWidth - n - tf))}px`, e.style.top = `${a + r > innerHeight - tf ? Math.max(tf, t.top - ef - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + nf;
+		e.style.left = `${Math.max(rf, Math.min(i, innerWidth - n - rf))}px`, e.style.top = `${a + r > innerHeight - rf ? Math.max(rf, t.top - nf - r) : a}px`;
 	};
 	return U(x, { children: [U("span", {
 		ref: l,
@@ -2463,7 +2468,7 @@ function nf({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), rf(t));
+			t.matches(":popover-open") && (u(t), of(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2476,29 +2481,22 @@ function nf({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function rf(e) {
+function of(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var af = (e) => {
+var sf = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && rf(t);
-}, of = I(null);
-async function sf(e) {
+	t?.togglePopover() && of(t);
+}, cf = I(null);
+async function lf(e) {
 	try {
-		of.value = await Z("GET", "v1/choices", { token: e });
+		cf.value = await Z("GET", "v1/choices", { token: e });
 	} catch (e) {
-		e instanceof X && e.status === 404 && (of.value = null);
+		e instanceof X && e.status === 404 && (cf.value = null);
 	}
-	return of.value !== null;
+	return cf.value !== null;
 }
-var cf = (e) => ff(e, of.value?.queues.find((t) => t.queue === e)?.title), lf = (e) => ff(e, of.value?.services.find((t) => t.service === e)?.title), uf = (e) => of.value?.agents.find((t) => t.agent === e)?.nick || e, df = (e) => ff(e);
-function ff(e, t = e) {
-	if (t !== e) return t;
-	let n = e.replaceAll("_", " ").trim();
-	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
-}
-// src/words/fold.ts
-var pf = {
+var uf = (e) => rd(e, cf.value?.queues.find((t) => t.queue === e)?.title), df = (e) => rd(e, cf.value?.services.find((t) => t.service === e)?.title), ff = (e) => cf.value?.agents.find((t) => t.agent === e)?.nick || e, pf = (e) => rd(e), mf = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2507,19 +2505,19 @@ var pf = {
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, mf = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => pf[e] ?? e).trim(), hf = 50;
-function gf(e, t) {
-	let n = mf(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = mf(`${e} ${t} ${r}`);
+}, hf = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => mf[e] ?? e).trim(), gf = 50;
+function _f(e, t) {
+	let n = hf(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = hf(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = mf(t), o = ({ label: e }) => mf(e) === a ? 0 : 1, s = ({ label: e }) => +!mf(e).startsWith(i);
+	}), [i = ""] = n, a = hf(t), o = ({ label: e }) => hf(e) === a ? 0 : 1, s = ({ label: e }) => +!hf(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var _f = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => mf(e) === mf(t)));
-function ep({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = lt(), c = M(null), l = M(null), u = L(!1), d = L(0), f = L(!1), p = !f.value && _f(n, r) !== void 0, m = gf(n, p ? "" : r).slice(0, hf), h = (e) => {
+var ep = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => hf(e) === hf(t)));
+function tp({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = lt(), c = M(null), l = M(null), u = L(!1), d = L(0), f = L(!1), p = !f.value && ep(n, r) !== void 0, m = _f(n, p ? "" : r).slice(0, gf), h = (e) => {
 		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : gf(n, e)[0], _ = (e) => {
+	}, g = (e) => e === r ? m[d.value] : _f(n, e)[0], _ = (e) => {
 		e && i(e.label), f.value = !1, u.value = !1;
 	};
 	return st(() => {
@@ -2617,7 +2615,7 @@ function ep({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 	});
 }
 // src/staff/parts/Dialog.tsx
-function tp({ label: e, class: t, onClose: n, children: r }) {
+function np({ label: e, class: t, onClose: n, children: r }) {
 	let i = M(null);
 	return j(() => (i.current?.showModal(), () => i.current?.close()), []), U("dialog", {
 		ref: i,
@@ -2631,17 +2629,17 @@ function tp({ label: e, class: t, onClose: n, children: r }) {
 	});
 }
 // src/talk/composer/keys.ts
-function np(e) {
+function rp(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
 // src/talk/composer/typing.ts
-var rp = 1e3, ip = 5e3, ap = class {
+var ip = 1e3, ap = 5e3, op = class {
 	constructor(e) {
 		Y(this, "tell", void 0), Y(this, "last", -1e3), Y(this, "isOn", !1), Y(this, "off", void 0), Y(this, "later", void 0), this.tell = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), ip), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + rp - performance.now()));
+		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), ap), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + ip - performance.now()));
 	}
 	stop() {
 		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
@@ -2649,14 +2647,14 @@ var rp = 1e3, ip = 5e3, ap = class {
 	say(e) {
 		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
 	}
-}, op = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function sp(e) {
+}, sp = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function cp(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = M(null), l = M(r);
 	l.current = r;
-	let u = N(() => new ap((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = N(() => new op((e, t) => l.current?.(e, t)), []), d = t.value;
 	st(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), op || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), sp || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), j(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
@@ -2688,7 +2686,7 @@ function sp(e) {
 					t.value = e.value, u.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && np(e) && (e.preventDefault(), f());
+					!i?.(e) && rp(e) && (e.preventDefault(), f());
 				}
 			}),
 			o ?? U(G, {
@@ -2702,35 +2700,35 @@ function sp(e) {
 	});
 }
 // src/talk/composer/draft.ts
-var cp = new Map(), lp = new gc("sessionStorage", "holdfast.tab.");
-function up(e, t) {
-	let n = e.prefix + t, r = cp.get(n);
+var lp = new Map(), up = new gc("sessionStorage", "holdfast.tab.");
+function dp(e, t) {
+	let n = e.prefix + t, r = lp.get(n);
 	if (r) return r;
-	let i = I(lp.get(n) ?? e.get(t) ?? "");
+	let i = I(up.get(n) ?? e.get(t) ?? "");
 	return ar(() => {
-		lp.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), cp.set(n, i), i;
+		up.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), lp.set(n, i), i;
 }
 // src/talk/content/answers.ts
-function dp({ type: e, items: t }) {
+function fp({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function fp(e, { picked: t = [], values: n = {} }) {
-	let r = dp(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function pp(e, { picked: t = [], values: n = {} }) {
+	let r = fp(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var pp = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function mp(e, { items: t }) {
+var mp = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function hp(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function hp(e, t) {
+function gp(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -2739,24 +2737,26 @@ function hp(e, t) {
 	return n;
 }
 // src/talk/text/links.ts
-var gp = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, _p = String.raw`\p{sc=Latin}\d`, em = `[${_p}-]{1,63}`, tm = String.raw`[${_p}][${_p}._%+'-]{0,63}@(?:${em}\.){1,8}\p{sc=Latin}{2,24}`, nm = RegExp(`(${gp})|${tm}`, "giu"), rm = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, im = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${rm}`, "iu"), am = 200, om = {
+var _p = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, em = String.raw`\p{sc=Latin}\d`, tm = `[${em}-]{1,63}`, nm = String.raw`[${em}][${em}._%+'-]{0,63}@(?:${tm}\.){1,8}\p{sc=Latin}{2,24}`, rm = RegExp(`(${_p})|${nm}`, "giu"), im = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, am = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${im}`, "iu"), om = 200, sm = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function sm(e) {
-	let t = im.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = [];
+function cm(e) {
+	let t = am.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+	r >= 0 && (n = Math.min(n, r));
+	let i = [];
 	for (let t = 0; t < n; t += 1) {
-		let i = e.charAt(t);
-		"([{".includes(i) ? r.push({
-			bracket: i,
+		let r = e.charAt(t);
+		"([{".includes(r) ? i.push({
+			bracket: r,
 			at: t
-		}) : om[i] && r.pop()?.bracket !== om[i] && (n = t);
+		}) : sm[r] && i.pop()?.bracket !== sm[r] && (n = t);
 	}
-	for (n = Math.min(n, r[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
+	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function cm(e) {
+function lm(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -2768,34 +2768,41 @@ function cm(e) {
 		return null;
 	}
 }
-function lm(e) {
+var um = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, dm = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, fm = (e) => new URL(lm(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function pm(e, t) {
+	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
+	if (i && a.match(new RegExp(nm, "gu"))?.some((e) => e !== o)) return !0;
+	let s = fm(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && mm(a).some((e) => typeof e != "string" && fm(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(um) ?? []).some((e) => !dm.test(e) && !`.${s}`.endsWith(`.${fm(`https://${e}`)}`));
+}
+function mm(e) {
 	let t = [], n = 0;
-	nm.lastIndex = 0;
-	for (let r = 0; r < am; r += 1) {
-		let r = nm.exec(e);
+	rm.lastIndex = 0;
+	for (let r = 0; r < om; r += 1) {
+		let r = rm.exec(e);
 		if (!r) break;
-		let i = r[1] ? sm(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : cm(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? cm(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : lm(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, nm.lastIndex = n);
+		}), n = r.index + i.length, rm.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
 // src/talk/text/Text.tsx
-var um = I(null), dm = 8, fm;
-async function pm() {
-	for (let e = 0; e < dm && !um.peek(); e += 1) {
+var hm = I(null), gm = 8, _m;
+async function eh() {
+	for (let e = 0; e < gm && !hm.peek(); e += 1) {
 		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, K).href;
 		try {
-			um.value = await import(t);
+			hm.value = await import(t);
 		} catch {
 			await ec(_s(e));
 		}
 	}
-	fm = void 0;
+	_m = void 0;
 }
-function mm({ href: e, dir: t, children: n }) {
+function th({ href: e, dir: t, children: n }) {
 	return U("a", {
 		href: e,
 		title: e,
@@ -2805,45 +2812,52 @@ function mm({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function hm({ text: e }) {
-	return U(x, { children: N(() => lm(e), [e]).map((e, t) => typeof e == "string" ? e : U(mm, {
+function nh({ text: e }) {
+	return U(x, { children: N(() => mm(e), [e]).map((e, t) => typeof e == "string" ? e : U(th, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-var gm = (e) => new URL(e).host.replace(/^www\./, ""), _m = (e, t) => lm(e).some((e) => typeof e != "string" && gm(e.href) !== gm(t));
-function eh(e, t = !1) {
-	if (typeof e == "string") return t ? e : U(hm, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? cm(e.href ?? "") : null;
-	if (a && _m(nh(e), a)) return [
-		nh(e),
-		" (",
-		U(hm, { text: a }, a),
-		")"
-	];
-	let o = r.map((e) => eh(e, t || a !== null));
-	return n === "a" ? a ? U(mm, {
+function rh(e, t = !1) {
+	if (typeof e == "string") return t ? e : U(nh, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? lm(e.href ?? "") : null;
+	if (n === "hr") return U("hr", {});
+	if (a && pm(ah(e), a)) {
+		let t = U(th, {
+			href: a,
+			dir: "ltr",
+			children: a.replace(/^mailto:/, "")
+		});
+		return [
+			ah(e),
+			" (",
+			t,
+			")"
+		];
+	}
+	let o = r.map((e) => rh(e, t || a !== null));
+	return a ? U(th, {
 		href: a,
 		children: o
-	}) : o : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === ah(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function th({ text: e, markdown: t }) {
-	let n = t ? um.value?.parse : void 0;
+function ih({ text: e, markdown: t }) {
+	let n = t ? hm.value?.parse : void 0;
 	return U("div", {
 		class: "text",
 		dir: "auto",
-		children: N(() => n?.(e)?.map((e) => eh(e)) ?? U(hm, { text: e }), [e, n])
+		children: N(() => n?.(e)?.map((e) => rh(e)) ?? U(nh, { text: e }), [e, n])
 	});
 }
-var nh = (e) => typeof e == "string" ? e : e.children.map(nh).join("") + ([
+var ah = (e) => typeof e == "string" ? e : e.children.map(ah).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), rh = (e) => um.value?.parse(e)?.map(nh).join("").trim() ?? e;
+].includes(e.tag) ? " " : ""), oh = (e) => hm.value?.parse(e)?.map(ah).join("").trim() ?? e;
 // src/talk/content/Choices.tsx
-function ih({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = hp(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => U("div", {
+function sh({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = gp(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => U("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -2859,7 +2873,7 @@ function ih({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && sh(() => n({ picked: t }))(e);
+			t.length && uh(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => U("label", {
 			class: "reply",
@@ -2867,7 +2881,7 @@ function ih({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), U(ah, { item: e })]
+			}), U(ch, { item: e })]
 		}, e.id)), U(G, {
 			type: "submit",
 			main: !0,
@@ -2878,15 +2892,15 @@ function ih({ content: e, given: t, pick: n }) {
 		children: c((e) => U("button", {
 			type: "button",
 			class: "reply",
-			onClick: sh(() => n({ picked: [e.id ?? ""] })),
-			children: [U(ah, { item: e }), U(es, { turn: !0 })]
+			onClick: uh(() => n({ picked: [e.id ?? ""] })),
+			children: [U(ch, { item: e }), U(es, { turn: !0 })]
 		}, e.id))
-	}) : U(x, { children: c((e) => U(oh, {
+	}) : U(x, { children: c((e) => U(lh, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var ah = ({ item: { title: e, text: t } }) => U("span", {
+var ch = ({ item: { title: e, text: t } }) => U("span", {
 	class: "grow",
 	dir: "auto",
 	children: [U("b", { children: e }), t && U("span", {
@@ -2894,7 +2908,7 @@ var ah = ({ item: { title: e, text: t } }) => U("span", {
 		children: t
 	})]
 });
-function oh({ item: e, isPicked: t }) {
+function lh({ item: e, isPicked: t }) {
 	return U("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
@@ -2902,46 +2916,46 @@ function oh({ item: e, isPicked: t }) {
 		children: [t && U(fo, { size: "small" }), e.title]
 	});
 }
-var sh = (e) => ({ currentTarget: t }) => {
+var uh = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
 // src/talk/content/Links.tsx
-function ch({ content: e, pictures: t }) {
+function dh({ content: e, pictures: t }) {
 	return U("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => U("div", {
 			class: "slide",
 			children: [
-				t && U(fh, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? U(dh, {
+				t && U(hh, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? U(mh, {
 					url: a,
-					title: n || uh(a)
-				}) : U(lh, {
+					title: n || ph(a)
+				}) : U(fh, {
 					title: n,
 					file: o
 				}),
 				r && U("span", {
 					class: "soft",
 					dir: "auto",
-					children: U(hm, { text: r })
+					children: U(nh, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var lh = ({ title: e, file: t }) => U("span", {
+var fh = ({ title: e, file: t }) => U("span", {
 	class: "row",
 	"data-file": t,
 	children: [U(fs, {}), U("b", {
 		dir: "auto",
 		children: e
 	})]
-}), uh = (e) => {
-	let t = cm(e);
+}), ph = (e) => {
+	let t = lm(e);
 	return t ? new URL(t).host : e;
 };
-function dh({ url: e, title: t }) {
+function mh({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? U("a", {
 		class: "reply",
 		href: e,
@@ -2962,7 +2976,7 @@ function dh({ url: e, title: t }) {
 		children: t
 	});
 }
-function fh({ url: e }) {
+function hh({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : U("img", {
 		src: e,
 		alt: "",
@@ -2974,20 +2988,20 @@ function fh({ url: e }) {
 	});
 }
 // src/talk/content/Fields.tsx
-var ph = {
+var gh = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, mh = {
+}, _h = {
 	email: "email",
 	phone: "tel"
-}, hh = ({ at: e = "", minutes: t }) => t ? `${sa(e)} – ${sa(Date.parse(e) + t * 6e4)}` : sa(e), gh = {
-	quick_replies: ih,
-	list: ih,
+}, eg = ({ at: e = "", minutes: t }) => t ? `${sa(e)} – ${sa(Date.parse(e) + t * 6e4)}` : sa(e), tg = {
+	quick_replies: sh,
+	list: sh,
 	time: function({ content: e, given: t, pick: n }) {
 		return U("div", {
 			class: "rich",
-			children: hp(e.items, ({ at: e = "" }) => da(e)).map(([e, r]) => U("div", {
+			children: gp(e.items, ({ at: e = "" }) => da(e)).map(([e, r]) => U("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2998,10 +3012,10 @@ var ph = {
 					type: "button",
 					class: "reply",
 					title: la(e.at ?? ""),
-					onClick: sh(() => n({ picked: [e.id ?? ""] })),
-					children: hh(e)
-				}, e.id) : U(oh, {
-					item: { title: hh(e) },
+					onClick: uh(() => n({ picked: [e.id ?? ""] })),
+					children: eg(e)
+				}, e.id) : U(lh, {
+					item: { title: eg(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
@@ -3015,7 +3029,7 @@ var ph = {
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => U("li", {
 				class: "slide",
 				children: [
-					r && U(fh, { url: a }),
+					r && U(hh, { url: a }),
 					U("b", {
 						dir: "auto",
 						children: e
@@ -3023,17 +3037,17 @@ var ph = {
 					i && U("span", {
 						class: "soft",
 						dir: "auto",
-						children: U(hm, { text: i })
+						children: U(nh, { text: i })
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? U(dh, {
+					o.map(({ id: e = "", title: r, url: i }) => i ? U(mh, {
 						url: i,
 						title: r
 					}, r) : n ? U("button", {
 						type: "button",
 						class: "reply",
-						onClick: sh(() => n({ picked: [e] })),
+						onClick: uh(() => n({ picked: [e] })),
 						children: r
-					}, e) : U(oh, {
+					}, e) : U(lh, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -3048,16 +3062,16 @@ var ph = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && sh(() => n({ values: r }))(e);
+				Object.keys(r).length && uh(() => n({ values: r }))(e);
 			},
 			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => U(ms, {
 				name: e,
 				label: t,
 				hint: n ?? (i ? void 0 : V("form.optional")),
 				required: i,
-				type: ph[r] ?? "text",
+				type: gh[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: mh[r] ?? "on",
+				autocomplete: _h[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
@@ -3079,11 +3093,11 @@ var ph = {
 			})] }, e))
 		});
 	},
-	link: ch,
-	media: ch
+	link: dh,
+	media: dh
 };
-function _h({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = gh[e.type];
+function ng({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = tg[e.type];
 	return i ? U(i, {
 		content: e,
 		given: t,
@@ -3091,11 +3105,11 @@ function _h({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function eg({ event: e, talk: t, customer: n }) {
+function rg({ event: e, talk: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return U(_h, {
+	if (!n) return U(ng, {
 		content: r,
 		given: o
 	});
@@ -3104,10 +3118,10 @@ function eg({ event: e, talk: t, customer: n }) {
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : U(_h, {
+	].includes(r.type) ? null : U(ng, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(fp(r, e), {
+		pick: s ? void 0 : (e) => n(pp(r, e), {
 			to: i,
 			...e
 		}),
@@ -3115,11 +3129,11 @@ function eg({ event: e, talk: t, customer: n }) {
 	});
 }
 // src/talk/files/Attach.tsx
-function tg({ talk: e, audience: t = "all", low: n = !1 }) {
+function ig({ talk: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = M(null), a = !!r?.limits.value?.allowed, o = M(t);
 	return o.current = t, j(() => void r?.ask(), [r]), j(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return rg(e, (e) => r.add(e, o.current));
+		if (r && e && a) return og(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : U(x, { children: [U("input", {
 		ref: i,
 		type: "file",
@@ -3138,11 +3152,11 @@ function tg({ talk: e, audience: t = "all", low: n = !1 }) {
 		onClick: () => i.current?.click()
 	})] });
 }
-var ng = (e) => [...e?.files ?? []];
-function rg(e, t) {
+var ag = (e) => [...e?.files ?? []];
+function og(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ng(e.clipboardData);
+		let n = ag(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -3150,32 +3164,32 @@ function rg(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ng(e.dataTransfer);
+		let n = ag(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
 // src/talk/files/Sendings.tsx
-var ig = [
+var sg = [
 	410,
 	413,
 	415,
 	422
 ];
-function ag({ talk: e }) {
+function cg({ talk: e }) {
 	let { files: t } = e;
 	return t?.sending.value.length ? U("div", {
 		class: "pending files",
 		role: "group",
 		"aria-label": V("file.pending"),
-		children: t.sending.value.map((t) => U(og, {
+		children: t.sending.value.map((t) => U(lg, {
 			one: t,
 			talk: e
 		}, t.id))
 	}) : null;
 }
-function og({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
+function lg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
 	let o = z(t.name), s = () => a.files?.drop(e);
 	return U("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
@@ -3207,7 +3221,7 @@ function og({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 			role: "alert",
 			children: [
 				U("p", { children: ra(i) }),
-				!ig.includes(i.status ?? 0) && U(G, {
+				!sg.includes(i.status ?? 0) && U(G, {
 					onClick: () => a.files?.again(e),
 					children: V("file.again")
 				}),
@@ -3227,7 +3241,7 @@ function og({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 	});
 }
 // src/talk/Pending.tsx
-function sg({ talk: e, onTakeBack: t, explain: n = ra, nameOfWrite: r = () => "", acts: i, id: a }) {
+function ug({ talk: e, onTakeBack: t, explain: n = ra, nameOfWrite: r = () => "", acts: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return U("div", {
 		class: "pending",
@@ -3246,10 +3260,10 @@ function sg({ talk: e, onTakeBack: t, explain: n = ra, nameOfWrite: r = () => ""
 						children: U("p", {
 							class: "text",
 							dir: "auto",
-							children: U(hm, { text: a.frame.content ? mp(o, a.frame.content) : o })
+							children: U(nh, { text: a.frame.content ? hp(o, a.frame.content) : o })
 						})
 					}),
-					s ? U(cg, {
+					s ? U(dg, {
 						entry: a,
 						why: n(a.refusal ?? {}),
 						talk: e,
@@ -3264,7 +3278,7 @@ function sg({ talk: e, onTakeBack: t, explain: n = ra, nameOfWrite: r = () => ""
 		})
 	});
 }
-function cg({ entry: e, why: t, talk: n, onTakeBack: r }) {
+function dg({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	return U("div", {
 		class: "why",
 		role: "alert",
@@ -3285,53 +3299,53 @@ function cg({ entry: e, why: t, talk: n, onTakeBack: r }) {
 	});
 }
 // src/talk/timeline/tell.ts
-var lg = {
+var fg = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function ug(e) {
+function pg(e) {
 	return z(e?.nick || V("talk.someone"));
 }
-var dg = (e, t) => {
+var mg = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : V(e, { name: ug(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : V(e, { name: pg(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return V(lg[e.why] ?? "talk.ended");
+		case "closed": return V(fg[e.why] ?? "talk.ended");
 		case "notice": return e.kind === "nick" ? V("talk.renamed", { name: z(e.nick ?? "") }) : e.kind === "file" ? V("talk.file", {
-			name: ug(t.party(e.by)),
+			name: pg(t.party(e.by)),
 			file: z(e.name ?? "")
 		}) : null;
 		default: return null;
 	}
 };
 // src/talk/timeline/Author.tsx
-function fg({ label: e, by: t, talk: n }) {
+function hg({ label: e, by: t, talk: n }) {
 	return e ? U("p", {
 		class: "author",
 		children: e
 	}) : U("span", {
 		class: "unseen",
-		children: [n.isMine(t) ? V("talk.you") : ug(n.parties.value.get(t ?? 0)), ": "]
+		children: [n.isMine(t) ? V("talk.you") : pg(n.parties.value.get(t ?? 0)), ": "]
 	});
 }
 // src/talk/files/SharedFile.tsx
-var pg = [
+var gg = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function mg({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+function _g({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
 	let { name: o = "", bytes: s = 0, mime: c = "", seq: l, by: u, at: d } = e, f = t.isMine(u), p = L(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
 		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = pg.includes(c) && !!t.files && !p.value;
+	}, () => p.value = !0), h = gg.includes(c) && !!t.files && !p.value;
 	return U("div", {
 		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
 		"data-seq": l,
@@ -3345,7 +3359,7 @@ function mg({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 			U("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? U("b", { children: r }) : U(fg, {
+					r ? U("b", { children: r }) : U(hg, {
 						label: i,
 						by: u,
 						talk: t
@@ -3353,7 +3367,7 @@ function mg({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 					n ? U("p", {
 						class: "soft",
 						children: V("file.gone", { file: z(o) })
-					}) : h ? U(hg, {
+					}) : h ? U(e_, {
 						seq: l,
 						name: o,
 						talk: t,
@@ -3389,7 +3403,7 @@ function mg({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 			}),
 			U("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && U(gg, {
+				children: [!n && t.files?.through === "" && (f || a) && U(t_, {
 					seq: l,
 					name: o,
 					talk: t
@@ -3402,7 +3416,7 @@ function mg({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a })
 		]
 	});
 }
-function hg({ seq: e, name: t, talk: n, onTrouble: r }) {
+function e_({ seq: e, name: t, talk: n, onTrouble: r }) {
 	let i = L(""), a = L(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	j(() => void o(!1), [e]);
 	let s = (t) => {
@@ -3432,7 +3446,7 @@ function hg({ seq: e, name: t, talk: n, onTrouble: r }) {
 		})
 	});
 }
-function gg({ seq: e, name: t, talk: n }) {
+function t_({ seq: e, name: t, talk: n }) {
 	let r = L(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
@@ -3452,20 +3466,20 @@ function gg({ seq: e, name: t, talk: n }) {
 	});
 }
 // src/talk/timeline/Day.tsx
-var _g = I(Date.now());
+var n_ = I(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(_g.value).getDate() && (_g.value = Date.now());
+	new Date().getDate() !== new Date(n_.value).getDate() && (n_.value = Date.now());
 }, 3e4);
-function e_({ at: e }) {
+function r_({ at: e }) {
 	return U("p", {
 		class: "day",
-		children: da(e, _g.value)
+		children: da(e, n_.value)
 	});
 }
 // src/talk/timeline/Message.tsx
-function t_({ event: e, talk: t, original: n, shown: r = e.text }) {
+function i_({ event: e, talk: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return U(x, { children: [U(th, {
+	return U(x, { children: [U(ih, {
 		text: i ? i.text : r,
 		markdown: o
 	}), i && U("p", {
@@ -3473,20 +3487,20 @@ function t_({ event: e, talk: t, original: n, shown: r = e.text }) {
 		children: n(i.until)
 	})] });
 }
-var n_ = ({ at: e }) => U("time", {
+var a_ = ({ at: e }) => U("time", {
 	dateTime: e,
 	title: la(e),
 	children: sa(e)
 });
-function r_({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
+function o_({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return U(a_, {
+	if (r !== null) return U(c_, {
 		event: o,
 		to: r,
 		talk: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && U(eg, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && U(rg, {
 		event: o,
 		talk: t,
 		customer: n
@@ -3504,16 +3518,16 @@ function r_({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }
 			U("div", {
 				class: "what",
 				children: [
-					U(fg, {
+					U(hg, {
 						label: i,
 						by: o.by,
 						talk: t
 					}),
-					U(t_, {
+					U(i_, {
 						event: o,
 						talk: t,
 						original: a,
-						shown: u ? mp(o.text, u) : o.text
+						shown: u ? hp(o.text, u) : o.text
 					}),
 					!n && d
 				]
@@ -3521,22 +3535,22 @@ function r_({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }
 			n && d,
 			U("span", {
 				class: "at",
-				children: [s && U(i_, {
+				children: [s && U(s_, {
 					seq: o.seq,
 					talk: t
-				}), U(n_, { at: o.at })]
+				}), U(a_, { at: o.at })]
 			})
 		]
 	});
 }
-function i_({ seq: e, talk: t }) {
+function s_({ seq: e, talk: t }) {
 	let n = t.read.value >= e;
 	return U(x, { children: [U(n ? ho : fo, { size: "small" }), U("span", {
 		class: "mark",
 		children: V(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function a_({ event: e, to: t, ...n }) {
+function c_({ event: e, to: t, ...n }) {
 	return U("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
@@ -3545,25 +3559,25 @@ function a_({ event: e, to: t, ...n }) {
 			U(po, {}),
 			U("div", {
 				class: "what",
-				children: [U("b", { children: t }), U(t_, {
+				children: [U("b", { children: t }), U(i_, {
 					event: e,
 					...n
 				})]
 			}),
 			U("span", {
 				class: "at",
-				children: U(n_, { at: e.at })
+				children: U(a_, { at: e.at })
 			})
 		]
 	});
 }
-function o_({ event: e, talk: t }) {
+function l_({ event: e, talk: t }) {
 	let n = e.url ?? "";
 	return U("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			V("talk.shared", { name: t.isMine(e.by) ? V("talk.you") : ug(t.parties.value.get(e.by ?? 0)) }),
+			V("talk.shared", { name: t.isMine(e.by) ? V("talk.you") : pg(t.parties.value.get(e.by ?? 0)) }),
 			" ",
 			/^https?:\/\//i.test(n) ? U("a", {
 				href: n,
@@ -3579,11 +3593,11 @@ function o_({ event: e, talk: t }) {
 	});
 }
 // src/talk/timeline/rows.ts
-var s_ = (e) => `e${e.seq}`;
-function c_(e, { talk: t, tell: n, unread: r }) {
+var u_ = (e) => `e${e.seq}`;
+function d_(e, { talk: t, tell: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = l_(s, t, n, a);
+		let e = f_(s, t, n, a);
 		e && (o && ua(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
@@ -3591,46 +3605,46 @@ function c_(e, { talk: t, tell: n, unread: r }) {
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), u_(i.at(-1), e), i.push(e), o = s);
+		}), p_(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function l_(e, t, n, r) {
+function f_(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: s_(e),
+		key: u_(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: s_(e),
+		key: u_(e),
 		event: e
 	};
 	if (e.type === "notice" && e.here) return {
 		kind: "file",
-		key: s_(e),
+		key: u_(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: s_(e),
+		key: u_(e),
 		event: e,
 		text: i
 	};
 }
-function u_(e, t) {
+function p_(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
 // src/talk/timeline/Timeline.tsx
-var d_ = 120, f_ = 80;
-function p_({ talk: e, tell: t = dg, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = M(null), u = M(!0), d = M(0), f = M(0), p = L(d_), m = N(() => er(() => (e.parties.value, c_(e.events.value, {
+var m_ = 120, h_ = 80;
+function g_({ talk: e, tell: t = mg, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = M(null), u = M(!0), d = M(0), f = M(0), p = L(m_), m = N(() => er(() => (e.parties.value, d_(e.events.value, {
 		talk: e,
 		tell: (n) => t(n, e),
 		unread: o
@@ -3643,11 +3657,11 @@ function p_({ talk: e, tell: t = dg, whisper: n, author: r, original: i, custome
 		e && u.current && (e.scrollTop = e.scrollHeight);
 	}, v = () => {
 		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += d_);
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += m_);
 	};
 	return st(() => {
 		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), st(_), st(() => void (um.peek() ? Promise.resolve() : fm ??= pm()), []), j(() => {
+	}, [p.value]), st(_), st(() => void (hm.peek() ? Promise.resolve() : _m ??= eh()), []), j(() => {
 		let { current: e } = l;
 		if (!e) return;
 		let t = new ResizeObserver(_);
@@ -3662,8 +3676,8 @@ function p_({ talk: e, tell: t = dg, whisper: n, author: r, original: i, custome
 			if (!e) return;
 			let t = e.scrollTop < d.current;
 			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < f_;
-			u.current = n || u.current && !t, e.scrollTop < f_ ? v() : u.current && p.value > d_ && (p.value = d_);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < h_;
+			u.current = n || u.current && !t, e.scrollTop < h_ ? v() : u.current && p.value > m_ && (p.value = m_);
 		},
 		tabIndex: 0,
 		role: "group",
@@ -3683,7 +3697,7 @@ function p_({ talk: e, tell: t = dg, whisper: n, author: r, original: i, custome
 					role: "log",
 					"aria-label": V("talk.messages"),
 					"aria-relevant": "additions",
-					children: h.map((t) => U(m_, {
+					children: h.map((t) => U(__, {
 						row: t,
 						talk: e,
 						whisper: n,
@@ -3697,9 +3711,9 @@ function p_({ talk: e, tell: t = dg, whisper: n, author: r, original: i, custome
 		})
 	});
 }
-function m_({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
+function __({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return U(e_, { at: e.at });
+		case "day": return U(r_, { at: e.at });
 		case "new": return U("p", {
 			class: "fresh",
 			children: V("talk.new")
@@ -3709,11 +3723,11 @@ function m_({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return U(o_, {
+		case "link": return U(l_, {
 			event: e.event,
 			talk: t
 		});
-		case "file": return U(mg, {
+		case "file": return U(_g, {
 			event: e.event,
 			isGone: e.isGone,
 			talk: t,
@@ -3721,7 +3735,7 @@ function m_({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return U(r_, {
+		case "message": return U(o_, {
 			row: e,
 			talk: t,
 			customer: a,
@@ -3732,7 +3746,7 @@ function m_({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 	}
 }
 // src/talk/Writing.tsx
-function h_({ talk: e }) {
+function e1({ talk: e }) {
 	return U("div", {
 		class: "writing",
 		children: [...e.writing.value].map(([t, n]) => {
@@ -3746,7 +3760,7 @@ function h_({ talk: e }) {
 					class: "what",
 					children: [U("span", {
 						class: "unseen",
-						children: V("talk.typing", { name: ug(r) })
+						children: V("talk.typing", { name: pg(r) })
 					}), n ? U("span", {
 						class: "preview",
 						dir: "auto",
@@ -3766,7 +3780,7 @@ function h_({ talk: e }) {
 	});
 }
 // src/talk/staff.ts
-var g_ = (e, t) => {
+var t1 = (e, t) => {
 	switch (e.type) {
 		case "queued": return H("event.queued", { queue: e.queue });
 		case "offered": return H("event.offered", { agent: e.agent });
@@ -3774,53 +3788,53 @@ var g_ = (e, t) => {
 		case "concluded": return H("event.concluded", { agent: e.agent });
 		case "transferred": return H("event.transferred", { to: e.to?.agent ?? e.to?.queue ?? "" });
 		case "disposition": return H("event.disposition", { code: e.code });
-		case "data": return H("event.data", { data: __(e.set) });
+		case "data": return H("event.data", { data: n1(e.set) });
 		case "idle_alert": return H("event.idle");
 		case "stopped": return H("event.stopped");
-		default: return dg(e, t);
+		default: return mg(e, t);
 	}
-}, __ = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${z(String(t))}`).join(", "), e1 = (e) => H("talk.original", { time: sa(e) });
-function t1(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? z(r) : ug(n);
+}, n1 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${z(String(t))}`).join(", "), r1 = (e) => H("talk.original", { time: sa(e) });
+function i1(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? z(r) : pg(n);
 	return e.type === "note" ? n || r ? H("event.noteFrom", { name: i }) : H("event.note") : typeof e.audience == "object" ? H("event.toOne", {
 		name: i,
-		only: ug(t.party(e.audience.only))
+		only: pg(t.party(e.audience.only))
 	}) : e.audience === "staff" ? H("event.toColleagues", { name: i }) : e.audience === "supervisors" ? H("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/tell.ts
-function n1(e) {
+function a1(e) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: cf(e.queue)
+			queue: uf(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: uf(e.agent)
+			agent: ff(e.agent)
 		};
 		case "transferred": {
 			let { agent: t, queue: n } = e.to;
 			return {
 				...e,
-				to: t ? { agent: uf(t) } : { queue: cf(n ?? "") }
+				to: t ? { agent: ff(t) } : { queue: uf(n ?? "") }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: df(e.code)
+			code: pf(e.code)
 		};
 		default: return e;
 	}
 }
-var r1 = ["offered", "assigned"], i1 = (e, t) => r1.includes(e.type) ? null : g_(n1(e), t);
-function a1({ by: e, by_staff: t, by_integration: n }, r) {
-	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? uf(t) : n);
+var o1 = ["offered", "assigned"], s1 = (e, t) => o1.includes(e.type) ? null : t1(a1(e), t);
+function c1({ by: e, by_staff: t, by_integration: n }, r) {
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? ff(t) : n);
 	return [a !== "flow" && o && z(o), H(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/record.ts
-async function o1(e, t = "") {
+async function l1(e, t = "") {
 	let { events: n } = await Z("GET", `v1/records/${e}/transcript${t && `?through=${t}`}`, {
 		token: $.peek()?.token ?? "",
 		limit: 6e4
@@ -3837,17 +3851,17 @@ async function o1(e, t = "") {
 	return r;
 }
 // src/staff/address.ts
-function s1() {
+function u1() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var c1 = I(s1());
-addEventListener("popstate", () => c1.value = s1());
-function l1(e, { step: t = !1 } = {}) {
+var d1 = I(u1());
+addEventListener("popstate", () => d1.value = u1());
+function f1(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...c1.peek(),
+		...d1.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), c1.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), d1.value = Object.fromEntries(n);
 }
-export { X as $, L as $t, df as A, as as At, eu as B, ca as Bt, ep as C, po as Ct, of as D, os as Dt, uf as E, _o as Et, nd as F, us as Ft, fl as G, oa as Gt, ml as H, ua as Ht, ed as I, oo as It, el as J, B as Jt, gl as K, sa as Kt, du as L, _a as Lt, nf as M, is as Mt, af as N, ts as Nt, sf as O, uo as Ot, md as P, co as Pt, gc as Q, si as Qt, au as R, U as Rt, tp as S, no as St, mf as T, lo as Tt, pl as U, fa as Ut, ru as V, da as Vt, hl as W, la as Wt, ul as X, R as Xt, $ as Y, z as Yt, sl as Z, ui as Zt, mp as _, ls as _t, i1 as a, I as an, K as at, sp as b, mo as bt, h_ as c, M as cn, G as ct, ag as d, pe as dn, so as dt, ii as en, Z as et, tg as f, ps as ft, rh as g, go as gt, th as h, ns as ht, a1 as i, ar as in, _s as it, lf as j, ao as jt, cf as k, es as kt, p_ as l, j as ln, hs as lt, hm as m, fo as mt, c1 as n, nn, Y as nt, e1 as o, N as on, q as ot, _h as p, ds as pt, tl as q, V as qt, o1 as r, er as rn, J as rt, t1 as s, ct as sn, ec as st, l1 as t, an as tn, ic as tt, sg as u, x as un, ms as ut, pp as v, io as vt, _f as w, rs as wt, np as x, fs as xt, up as y, cs as yt, iu as z, ma as zt };
+export { gc as $, si as $t, pf as A, es as At, iu as B, ma as Bt, tp as C, no as Ct, cf as D, _o as Dt, ff as E, lo as Et, id as F, co as Ft, hl as G, la as Gt, ru as H, da as Ht, nd as I, us as It, tl as J, V as Jt, fl as K, oa as Kt, ed as L, oo as Lt, af as M, ao as Mt, sf as N, is as Nt, lf as O, os as Ot, gd as P, ts as Pt, sl as Q, ui as Qt, du as R, _a as Rt, np as S, fs as St, hf as T, rs as Tt, ml as U, ua as Ut, eu as V, ca as Vt, pl as W, fa as Wt, $ as X, z as Xt, el as Y, B as Yt, ul as Z, R as Zt, hp as _, go as _t, s1 as a, ar as an, _s as at, cp as b, cs as bt, e1 as c, ct as cn, ec as ct, cg as d, x as dn, ms as dt, L as en, X as et, ig as f, pe as fn, so as ft, oh as g, ns as gt, ih as h, fo as ht, c1 as i, er as in, J as it, df as j, as as jt, uf as k, uo as kt, g_ as l, M as ln, G as lt, nh as m, ds as mt, d1 as n, an as nn, ic as nt, r1 as o, I as on, K as ot, ng as p, ps as pt, gl as q, sa as qt, l1 as r, nn as rn, Y as rt, i1 as s, N as sn, q as st, f1 as t, ii as tn, Z as tt, ug as u, j as un, hs as ut, mp as v, ls as vt, ep as w, po as wt, rp as x, mo as xt, dp as y, io as yt, au as z, U as zt };

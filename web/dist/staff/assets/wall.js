@@ -1,31 +1,31 @@
-import { $t as e, D as t, I as n, O as r, P as i, Q as a, R as o, Rt as s, U as c, Ut as l, W as u, Y as d, Zt as f, dn as p, et as m, k as h, ln as g, n as _, on as v, ot as y, un as b, zt as x } from "./shared.js";
+import { $ as e, Bt as t, D as n, G as r, L as i, O as a, P as o, Qt as s, W as c, Wt as l, X as u, dn as d, en as f, fn as p, k as m, n as h, sn as g, st as _, tt as v, un as y, z as b, zt as x } from "./shared.js";
 import { c as S, f as C, n as w, p as T, t as E } from "./board.js";
 // src/watch/wall/nightly.ts
 var D = 4, O = 432e5, k = (e, t) => t.getHours() === D && t.getTime() - e > O, A = 8;
-function j({ who: i }) {
-	let l = e(null), f = v(() => {
-		let e = new n(i, {
-			store: new a("sessionStorage", "holdfast.wall."),
+function j({ who: t }) {
+	let o = f(null), s = g(() => {
+		let n = new i(t, {
+			store: new e("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (l.value = e.board);
+				e.board && (o.value = e.board);
 			},
 			onUp: () => {
-				r(d.peek()?.token ?? ""), e.send({
+				a(u.peek()?.token ?? ""), n.send({
 					op: "follow",
-					id: y(),
+					id: _(),
 					what: "board"
 				});
 			}
 		});
-		return e;
+		return n;
 	}, []);
-	g(() => {
-		f.start();
+	y(() => {
+		s.start();
 		let e = [
-			u(() => f.heard),
+			r(() => s.heard),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					k(e, new Date()) && await m("GET", "v1/agents/me", { token: d.peek()?.token ?? "" }).then(() => !0, () => !1) && location.reload();
+					k(e, new Date()) && await v("GET", "v1/agents/me", { token: u.peek()?.token ?? "" }).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -37,83 +37,83 @@ function j({ who: i }) {
 			}()
 		];
 		return () => {
-			f.stop();
+			s.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let p = _.value.unit ?? "", h = t.value?.units.find((e) => e.unit === p)?.title || p;
-	return s("main", {
+	let l = h.value.unit ?? "", d = n.value?.units.find((e) => e.unit === l)?.title || l;
+	return x("main", {
 		class: `wall ${c.value ? "" : "lost"}`,
 		children: [
-			s("h1", {
+			x("h1", {
 				class: "unseen",
 				children: T("wall.title")
 			}),
-			l.value ? s(M, { board: E(l.value, p) }) : s("p", {
+			o.value ? x(M, { board: E(o.value, l) }) : x("p", {
 				role: "status",
 				children: T("board.waits")
 			}),
-			s("footer", { children: [
-				s(o, {}),
-				s("span", { class: "grow" }),
-				s("span", { children: h || T("wall.everything") })
+			x("footer", { children: [
+				x(b, {}),
+				x("span", { class: "grow" }),
+				x("span", { children: d || T("wall.everything") })
 			] })
 		]
 	});
 }
 function M({ board: e }) {
-	return s(b, { children: [s(w, {
+	return x(d, { children: [x(w, {
 		board: e,
 		trend: {}
-	}), s("section", {
+	}), x("section", {
 		class: "card",
-		children: s("table", { children: [s("thead", { children: s("tr", { children: [
-			s("th", {
+		children: x("table", { children: [x("thead", { children: x("tr", { children: [
+			x("th", {
 				scope: "col",
 				children: T("queues.name")
 			}),
-			s("th", {
+			x("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.line")
 			}),
-			s("th", {
+			x("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.longest")
 			}),
-			s("th", {
+			x("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.room")
 			})
-		] }) }), s("tbody", { children: C(e.queues).slice(0, A).map((e) => s(N, { row: e }, e.queue)) })] })
+		] }) }), x("tbody", { children: C(e.queues).slice(0, A).map((e) => x(N, { row: e }, e.queue)) })] })
 	})] });
 }
 function N({ row: { queue: e, waiting: t, longest_since: n, ready: r } }) {
 	let i = S(n);
-	return s("tr", {
+	return x("tr", {
 		class: i.heat,
 		children: [
-			s("th", {
+			x("th", {
 				scope: "row",
-				children: [s("span", {
+				children: [x("span", {
 					class: `tide ${i.heat}`,
 					style: { "--t": i.part }
-				}), s("span", {
+				}), x("span", {
 					dir: "auto",
-					children: h(e)
+					children: m(e)
 				})]
 			}),
-			s("td", {
+			x("td", {
 				class: "n",
 				children: t
 			}),
-			s("td", {
+			x("td", {
 				class: "n time",
 				children: n ? l(i.seconds) : "–"
 			}),
-			s("td", {
+			x("td", {
 				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
 				children: r
 			})
@@ -122,7 +122,7 @@ function N({ row: { queue: e, waiting: t, longest_since: n, ready: r } }) {
 }
 // src/watch/wall/main.tsx
 var P = document.getElementById("page");
-await f(navigator.languages, x), P && p(s(function() {
-	let e = d.value;
-	return e ? s(j, { who: e }, e.agent) : s(i, {});
+await s(navigator.languages, t), P && p(x(function() {
+	let e = u.value;
+	return e ? x(j, { who: e }, e.agent) : x(o, {});
 }, {}), P);

@@ -1,12 +1,12 @@
-import { $ as e, $t as t, B as n, C as r, Ct as i, D as a, E as o, F as s, G as c, I as l, J as u, K as d, M as f, Mt as ee, O as p, P as te, Q as ne, Rt as m, S as h, St as g, Tt as re, Ut as _, V as v, Y as y, Yt as b, Zt as ie, _t as x, a as ae, an as S, b as oe, bt as se, c as ce, cn as C, ct as w, dn as le, en as T, et as E, i as ue, in as D, j as O, jt as de, k, l as et, ln as tt, n as A, nt as j, o as nt, on as rt, ot as M, qt as N, rn as P, s as it, t as F, tt as I, u as L, un as R, ut as at, w as ot, y as st, z as ct, zt as lt } from "./shared.js";
+import { $ as e, B as t, Bt as n, C as r, Ct as i, D as a, E as o, Et as s, H as c, I as l, Jt as u, K as d, L as ee, M as f, Mt as te, Nt as ne, O as p, P as re, Qt as ie, S as m, V as ae, Wt as h, X as g, Xt as _, Y as oe, a as se, an as v, b as ce, c as le, dn as y, dt as ue, en as b, et as x, fn as de, i as et, in as S, j as C, k as w, l as tt, ln as T, lt as E, n as D, nt as O, o as nt, on as k, q as rt, rt as A, s as it, sn as at, st as j, t as M, tn as N, tt as P, u as F, un as I, vt as L, w as ot, wt as st, xt as ct, y as lt, zt as R } from "./shared.js";
 import { a as ut, c as z, d as dt, f as en, i as tn, l as nn, n as rn, o as B, p as V, r as an, s as on, t as sn, u as cn } from "./board.js";
 // src/watch/Asks.tsx
 function ln({ floor: e }) {
 	let t = e.asks.value;
-	return t ? t.what === "hand" ? m(dn, {
+	return t ? t.what === "hand" ? R(dn, {
 		asks: t,
 		floor: e
-	}, t.session) : m(er, {
+	}, t.session) : R(er, {
 		asks: t,
 		floor: e
 	}) : null;
@@ -15,58 +15,58 @@ function un() {
 	let e = a.value?.queues ?? [], t = a.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: k(e),
+		label: w(e),
 		group: V("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(k).join(", "),
+		hint: n.map(w).join(", "),
 		group: V("hand.colleague")
 	}))];
 }
-function dn({ asks: { session: e, name: n }, floor: i }) {
-	let a = t(""), o = t(""), s = un(), c = () => i.asks.value = null, l = (t) => {
-		let n = new FormData(t), r = String(n.get("target") ?? "").trim(), a = ot(s, r);
-		if (!a) {
-			o.value = V("hand.unknown", { name: b(r) });
+function dn({ asks: { session: e, name: t }, floor: n }) {
+	let i = b(""), a = b(""), o = un(), s = () => n.asks.value = null, c = (t) => {
+		let r = new FormData(t), i = String(r.get("target") ?? "").trim(), c = ot(o, i);
+		if (!c) {
+			a.value = V("hand.unknown", { name: _(i) });
 			return;
 		}
-		let [l = "", u = ""] = a.value.split(/ (.*)/s);
-		c(), i.handOn(e, l === "agent" ? { agent: u } : { queue: u }, a.label, String(n.get("word") ?? "").trim());
-	}, u = V("hand.title", { name: b(n) });
-	return m(h, {
-		label: u,
+		let [l = "", u = ""] = c.value.split(/ (.*)/s);
+		s(), n.handOn(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(r.get("word") ?? "").trim());
+	}, l = V("hand.title", { name: _(t) });
+	return R(m, {
+		label: l,
 		class: "ask",
-		onClose: c,
-		children: m("form", {
+		onClose: s,
+		children: R("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), l(e.currentTarget);
+				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				m("h2", { children: u }),
-				m(r, {
+				R("h2", { children: l }),
+				R(r, {
 					name: "target",
 					label: V("hand.to"),
-					choices: s,
-					text: a.value,
+					choices: o,
+					text: i.value,
 					onText: (e) => {
-						a.value = e, o.value = "";
+						i.value = e, a.value = "";
 					},
-					trouble: o.value
+					trouble: a.value
 				}),
-				m(at, {
+				R(ue, {
 					label: V("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				m("div", {
+				R("div", {
 					class: "row",
-					children: [m(w, {
+					children: [R(E, {
 						type: "submit",
 						main: !0,
 						children: V("hand.go")
-					}), m(w, {
-						onClick: c,
+					}), R(E, {
+						onClick: s,
 						children: V("dialog.cancel")
 					})]
 				})
@@ -75,25 +75,25 @@ function dn({ asks: { session: e, name: n }, floor: i }) {
 	});
 }
 function er({ asks: { session: e, name: t }, floor: n }) {
-	let r = () => n.asks.value = null, i = V("close.title", { name: b(t) });
-	return m(h, {
+	let r = () => n.asks.value = null, i = V("close.title", { name: _(t) });
+	return R(m, {
 		label: i,
 		class: "ask",
 		onClose: r,
-		children: m("form", {
+		children: R("form", {
 			onSubmit: (t) => {
 				t.preventDefault(), r(), n.close(e);
 			},
 			children: [
-				m("h2", { children: i }),
-				m("p", { children: V("close.what") }),
-				m("div", {
+				R("h2", { children: i }),
+				R("p", { children: V("close.what") }),
+				R("div", {
 					class: "row",
-					children: [m(w, {
+					children: [R(E, {
 						type: "submit",
 						main: !0,
 						children: V("act.close")
-					}), m(w, {
+					}), R(E, {
 						onClick: r,
 						children: V("dialog.cancel")
 					})]
@@ -105,31 +105,31 @@ function er({ asks: { session: e, name: t }, floor: n }) {
 // src/watch/board/Agents.tsx
 function H({ agents: e, floor: t }) {
 	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...cn(e)].filter(([, e]) => e.length > 0);
-	return m("section", {
+	return R("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			m("h2", {
+			R("h2", {
 				id: "agents",
 				children: [
 					V("agents.title"),
 					" ",
-					m("span", { children: V("agents.signedIn", { count: n }) })
+					R("span", { children: V("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && m("p", {
+			r.length === 0 && R("p", {
 				class: "none",
 				children: V("agents.none")
 			}),
-			r.map(([e, n]) => m("div", {
+			r.map(([e, n]) => R("div", {
 				class: "group",
-				children: [m("h3", { children: [
+				children: [R("h3", { children: [
 					V(`agents.${e}`),
 					" ",
-					m("span", { children: n.length })
-				] }), m("ul", {
+					R("span", { children: n.length })
+				] }), R("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => m(tr, {
+					children: n.map((n) => R(tr, {
 						row: n,
 						group: e,
 						floor: t
@@ -140,37 +140,37 @@ function H({ agents: e, floor: t }) {
 	});
 }
 function tr({ row: e, group: t, floor: n }) {
-	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = b(i);
-	return m("li", { children: [
-		m("button", {
+	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = _(i);
+	return R("li", { children: [
+		R("button", {
 			type: "button",
 			class: "link",
 			"aria-pressed": l,
 			title: V(l ? "agents.unfollow" : "agents.follow", { name: u }),
 			onClick: () => l ? n.unfollow(r) : n.follow(r),
-			children: [m("span", {
+			children: [R("span", {
 				class: "cut",
 				dir: "auto",
 				children: i
-			}), m(se, { size: "small" })]
+			}), R(ct, { size: "small" })]
 		}),
-		t === "look" && m("span", {
+		t === "look" && R("span", {
 			class: "soft cut grow",
 			children: V("agents.lost", { count: a })
 		}),
-		t === "away" && m("span", {
+		t === "away" && R("span", {
 			class: "soft cut grow",
 			children: s
 		}),
-		t === "away" && a === 0 ? m("span", {
+		t === "away" && a === 0 ? R("span", {
 			class: "end soft",
-			children: c ? _(d(c)) : ""
-		}) : m("button", {
+			children: c ? h(rt(c)) : ""
+		}) : R("button", {
 			type: "button",
 			class: "load end",
 			title: V("agents.listOf", { name: u }),
-			onClick: () => F({ agent: r }),
-			children: [m("span", {
+			onClick: () => M({ agent: r }),
+			children: [R("span", {
 				class: "full",
 				style: { "--t": o ? Math.min(1, a / o) : 1 }
 			}), V("agents.load", {
@@ -194,26 +194,26 @@ function nr(e, t, n) {
 		gone: !1
 	}))];
 }
-function U(e, n, r = "") {
-	let i = t(!1), a = C(e), o = C(r), s = o.current === r;
-	o.current = r;
-	let c = i.value && s ? nr(a.current, e, n) : e.map((e) => ({
+function U(e, t, n = "") {
+	let r = b(!1), i = T(e), a = T(n), o = a.current === n;
+	a.current = n;
+	let s = r.value && o ? nr(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
-	a.current = c.map(({ row: e }) => e);
-	let l = (e) => () => i.value = e;
+	i.current = s.map(({ row: e }) => e);
+	let c = (e) => () => r.value = e;
 	return {
-		list: c,
+		list: s,
 		hands: {
-			onPointerEnter: l(!0),
-			onPointerLeave: l(!1),
+			onPointerEnter: c(!0),
+			onPointerLeave: c(!1),
 			onFocusIn: ({ target: e }) => {
-				e.matches(":focus-visible") && (i.value = !0);
+				e.matches(":focus-visible") && (r.value = !0);
 			},
 			onFocusOut: ({ currentTarget: e, relatedTarget: t }) => {
 				let n = e;
-				!n.contains(t) && !n.matches(":hover") && (i.value = !1);
+				!n.contains(t) && !n.matches(":hover") && (r.value = !1);
 			}
 		}
 	};
@@ -226,43 +226,43 @@ var W = 50, rr = [
 	"open",
 	"after"
 ];
-function ir({ floor: e, board: n }) {
-	let r = t(W), i = A.value, s = nn(dt(n), i, {
-		late: c.value - B.value * 1e3,
+function ir({ floor: e, board: t }) {
+	let n = b(W), r = D.value, i = nn(dt(t), r, {
+		late: d.value - B.value * 1e3,
 		unitOf: (e) => a.value?.services.find((t) => t.service === e)?.unit ?? "",
 		nameOf: o
-	}), { list: l, hands: u } = U(s, ({ session: e }) => e, JSON.stringify(i)), d = [
+	}), { list: s, hands: c } = U(i, ({ session: e }) => e, JSON.stringify(r)), l = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => i[e]), f = n.more.waiting + n.more.open;
-	return m("section", {
+	].some((e) => r[e]), u = t.more.waiting + t.more.open;
+	return R("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			m("h2", {
+			R("h2", {
 				id: "people",
 				children: [
 					V("people.title"),
 					" ",
-					m("span", { children: [
-						V("people.count", { count: s.length }),
+					R("span", { children: [
+						V("people.count", { count: i.length }),
 						" ",
-						f > 0 && V("people.more", { count: f })
+						u > 0 && V("people.more", { count: u })
 					] })
 				]
 			}),
-			m(ar, { board: n }),
-			l.length === 0 ? m("p", {
+			R(ar, { board: t }),
+			s.length === 0 ? R("p", {
 				class: "none",
 				children: [
-					V(d ? "people.noneFound" : "people.none"),
+					V(l ? "people.noneFound" : "people.none"),
 					" ",
-					d && m(w, {
+					l && R(E, {
 						low: !0,
-						onClick: () => F({
+						onClick: () => M({
 							state: "",
 							queue: "",
 							service: "",
@@ -272,71 +272,71 @@ function ir({ floor: e, board: n }) {
 						children: V("people.clear")
 					})
 				]
-			}) : m("table", {
+			}) : R("table", {
 				class: "waits",
-				...u,
-				children: [m("thead", { children: m("tr", { children: [
+				...c,
+				children: [R("thead", { children: R("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => m("th", {
+				].map((e) => R("th", {
 					scope: "col",
 					class: e,
-					children: m("span", {
+					children: R("span", {
 						class: "unseen",
 						children: V(`people.${e}`)
 					})
-				}, e)) }) }), m("tbody", { children: l.slice(0, r.value).map(({ row: t, gone: n }) => m(sr, {
+				}, e)) }) }), R("tbody", { children: s.slice(0, n.value).map(({ row: t, gone: n }) => R(sr, {
 					row: t,
 					gone: n,
 					floor: e
 				}, t.session)) })]
 			}),
-			l.length > r.value && m(w, {
+			s.length > n.value && R(E, {
 				bare: !0,
 				low: !0,
 				class: "rest",
-				onClick: () => r.value += W,
-				children: V("people.rest", { count: Math.min(W, l.length - r.value) })
+				onClick: () => n.value += W,
+				children: V("people.rest", { count: Math.min(W, s.length - n.value) })
 			})
 		]
 	});
 }
 function ar({ board: e }) {
-	let t = (e) => e === "late" ? V("people.late", { time: _(B.value) }) : V(e ? `people.${e}` : "people.all"), n = a.value?.services ?? [];
-	return m("div", {
+	let t = (e) => e === "late" ? V("people.late", { time: h(B.value) }) : V(e ? `people.${e}` : "people.all"), n = a.value?.services ?? [];
+	return R("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": V("people.title"),
 		children: [
-			m("label", {
+			R("label", {
 				class: "find",
-				children: [m(de, {}), m("input", {
+				children: [R(te, {}), R("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: V("people.find"),
 					"aria-label": V("people.find"),
-					value: A.value.text ?? "",
-					onInput: ({ currentTarget: e }) => F({ text: e.value })
+					value: D.value.text ?? "",
+					onInput: ({ currentTarget: e }) => M({ text: e.value })
 				})]
 			}),
-			m(G, {
+			R(G, {
 				name: "state",
 				label: V("people.state"),
 				all: rr.map((e) => [e, t(e)])
 			}),
-			m(G, {
+			R(G, {
 				name: "queue",
 				label: V("people.queue"),
-				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, k(e)])]
+				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, w(e)])]
 			}),
-			n.length > 1 && m(G, {
+			n.length > 1 && R(G, {
 				name: "service",
 				label: V("people.service"),
-				all: [["", V("people.anyService")], ...n.map(({ service: e }) => [e, O(e)])]
+				all: [["", V("people.anyService")], ...n.map(({ service: e }) => [e, C(e)])]
 			}),
-			m(G, {
+			R(G, {
 				name: "agent",
 				label: V("people.agent"),
 				all: [["", V("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -345,73 +345,73 @@ function ar({ board: e }) {
 	});
 }
 function G({ name: e, label: t, all: n }) {
-	let r = A.value[e] ?? "";
-	return m("select", {
+	let r = D.value[e] ?? "";
+	return R("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => F({ [e]: t.value }),
-		children: n.map(([e, t]) => m("option", {
+		onChange: ({ currentTarget: t }) => M({ [e]: t.value }),
+		children: n.map(([e, t]) => R("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
 function or({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? V("people.inLine", { queue: b(k(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: b(o(n)) }) : V("people.alone");
+	return e === "waiting" ? V("people.inLine", { queue: _(w(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: _(o(n)) }) : V("people.alone");
 }
 function sr({ row: e, gone: t, floor: n }) {
-	let { session: r, nick: i, service: a, state: o, since: s } = e, l = i || V("people.customer"), u = o === "waiting" ? z(s) : null, d = u?.seconds ?? (c.value - Date.parse(s)) / 1e3;
-	return m("tr", {
+	let { session: r, nick: i, service: a, state: o, since: s } = e, c = i || V("people.customer"), l = o === "waiting" ? z(s) : null, u = l?.seconds ?? (d.value - Date.parse(s)) / 1e3;
+	return R("tr", {
 		class: t ? "gone" : "",
 		children: [
-			m("th", {
+			R("th", {
 				scope: "row",
-				children: m("button", {
+				children: R("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("act.lookAt", { name: b(l) }),
+					title: V("act.lookAt", { name: _(c) }),
 					disabled: t,
 					onClick: () => n.look(r),
-					children: l
+					children: c
 				})
 			}),
-			m("td", {
+			R("td", {
 				class: "middle",
-				children: [m("span", {
+				children: [R("span", {
 					class: "calm cut soft",
 					dir: "auto",
-					children: O(a)
-				}), !t && m(cr, {
+					children: C(a)
+				}), !t && R(cr, {
 					row: e,
-					name: l,
+					name: c,
 					floor: n
 				})]
 			}),
-			m("td", {
+			R("td", {
 				class: "cut",
 				children: t ? V("people.gone") : or(e)
 			}),
-			m("td", {
-				class: `n time ${u?.heat ?? ""}`,
-				children: t ? "–" : _(d)
+			R("td", {
+				class: `n time ${l?.heat ?? ""}`,
+				children: t ? "–" : h(u)
 			})
 		]
 	});
 }
 function cr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return m("span", {
+	return R("span", {
 		class: "acts",
 		children: [
-			m(w, {
+			R(E, {
 				low: !0,
 				onClick: () => i.look(e),
 				children: V("act.look")
 			}),
-			t !== "after" && m(w, {
+			t !== "after" && R(E, {
 				low: !0,
 				onClick: () => i.asks.value = {
 					what: "hand",
@@ -420,7 +420,7 @@ function cr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
 				},
 				children: V("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && m(w, {
+			t !== "after" && n !== i.me && (o || a.isPossible) && R(E, {
 				low: !0,
 				disabled: o,
 				onClick: () => void a.go(e),
@@ -432,56 +432,56 @@ function cr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
 // src/watch/board/Queues.tsx
 function lr({ queues: e, trend: t }) {
 	let { list: n, hands: r } = U(en(e), ({ queue: e }) => e);
-	return m("section", {
+	return R("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [m("h2", {
+		children: [R("h2", {
 			id: "queues",
 			children: [
 				V("queues.title"),
 				" ",
-				m("span", { children: V("queues.order") })
+				R("span", { children: V("queues.order") })
 			]
-		}), e.length === 0 ? m("p", {
+		}), e.length === 0 ? R("p", {
 			class: "none",
 			children: V("queues.none")
-		}) : m("table", {
+		}) : R("table", {
 			class: "queues",
 			...r,
-			children: [m("thead", { children: m("tr", { children: [
-				m("th", {
+			children: [R("thead", { children: R("tr", { children: [
+				R("th", {
 					scope: "col",
-					children: m("span", {
+					children: R("span", {
 						class: "unseen",
 						children: V("queues.name")
 					})
 				}),
-				m("th", {
+				R("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.line")
 				}),
-				m("th", {
+				R("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.longest")
 				}),
-				m("th", {
+				R("th", {
 					scope: "col",
 					class: "hour",
 					children: V("queues.hour")
 				}),
-				m("th", {
+				R("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.room")
 				}),
-				m("th", {
+				R("th", {
 					scope: "col",
 					class: "n",
 					children: V("queues.staffed")
 				})
-			] }) }), m("tbody", { children: n.map(({ row: e }) => m(ur, {
+			] }) }), R("tbody", { children: n.map(({ row: e }) => R(ur, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
@@ -489,42 +489,42 @@ function lr({ queues: e, trend: t }) {
 	});
 }
 function ur({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = z(i), l = k(n), u = A.value.queue === n;
-	return m("tr", {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = z(i), c = w(n), l = D.value.queue === n;
+	return R("tr", {
 		class: s.heat,
 		children: [
-			m("th", {
+			R("th", {
 				scope: "row",
-				children: [m("span", {
+				children: [R("span", {
 					class: `tide ${s.heat}`,
 					style: { "--t": s.part }
-				}), m("button", {
+				}), R("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("queues.show", { queue: l }),
-					"aria-pressed": u,
-					onClick: () => F({ queue: u ? "" : n }),
-					children: l
+					title: V("queues.show", { queue: c }),
+					"aria-pressed": l,
+					onClick: () => M({ queue: l ? "" : n }),
+					children: c
 				})]
 			}),
-			m("td", {
+			R("td", {
 				class: "n",
 				children: r
 			}),
-			m("td", {
+			R("td", {
 				class: "n time",
-				children: i ? _(s.seconds) : "–"
+				children: i ? h(s.seconds) : "–"
 			}),
-			m("td", {
+			R("td", {
 				class: "hour",
-				children: m(ei, { counts: tn(t, n, c.value) })
+				children: R(ei, { counts: tn(t, n, d.value) })
 			}),
-			m("td", {
+			R("td", {
 				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
 				children: a
 			}),
-			m("td", {
+			R("td", {
 				class: "n",
 				children: o
 			})
@@ -534,12 +534,12 @@ function ur({ row: e, trend: t }) {
 var K = 110, dr = 20;
 function ei({ counts: e }) {
 	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = K / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return m("svg", {
+	return R("svg", {
 		class: "spark",
 		viewBox: `0 0 ${K} ${dr}`,
 		role: "img",
 		"aria-label": V("queues.hourIs", { most: t }),
-		children: m("path", { d: i })
+		children: R("path", { d: i })
 	});
 }
 // src/watch/seats/about.ts
@@ -625,15 +625,15 @@ function ni(e, t, n) {
 // src/watch/seats/seat.ts
 var J = class {
 	constructor(e, { line: t, store: n, me: r, followed: i = "" }) {
-		j(this, "session", void 0), j(this, "talk", void 0), j(this, "about", void 0), j(this, "followed", void 0), j(this, "store", void 0), j(this, "next", q), this.session = e, this.store = n, this.followed = i, this.talk = t.open(e, {
+		A(this, "session", void 0), A(this, "talk", void 0), A(this, "about", void 0), A(this, "followed", void 0), A(this, "store", void 0), A(this, "next", q), this.session = e, this.store = n, this.followed = i, this.talk = t.open(e, {
 			isFed: i !== "",
 			onEvent: (e) => {
 				this.next = ni(this.next, e, r);
 			}
-		}), this.about = P(() => this.talk.events.value.length ? this.next : q);
+		}), this.about = S(() => this.talk.events.value.length ? this.next : q);
 	}
 	draft(e) {
-		return st(this.store, `session.${this.session}.draft.${e}`);
+		return lt(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.talk;
@@ -652,16 +652,16 @@ var J = class {
 	}
 }, ri = 3e4, Y = (e, t) => {
 	let n = {
-		id: M(),
+		id: j(),
 		...t
 	};
-	return I(() => E("POST", e, {
-		token: y.value?.token ?? "",
+	return O(() => P("POST", e, {
+		token: g.value?.token ?? "",
 		body: n
 	}));
 }, ii = class {
 	constructor(e) {
-		j(this, "own", S(null)), j(this, "wanted", S(new Set())), j(this, "floor", void 0), j(this, "before", null), this.floor = e;
+		A(this, "own", k(null)), A(this, "wanted", k(new Set())), A(this, "floor", void 0), A(this, "before", null), this.floor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0 } = this.own.value ?? {};
@@ -670,7 +670,7 @@ var J = class {
 	async go(e) {
 		this.want(e, !0), await this.floor.tell(V("take.comes"), async () => {
 			try {
-				await this.floor.act("transfer", e, { agent: y.value?.agent ?? "" }), await this.ready();
+				await this.floor.act("transfer", e, { agent: g.value?.agent ?? "" }), await this.ready();
 			} catch (t) {
 				throw this.want(e, !1), t;
 			}
@@ -711,17 +711,17 @@ var J = class {
 			state: "not_ready"
 		}).catch(() => null);
 	}
-}, X = 200, Z = new ne("sessionStorage", "holdfast.watch."), ai = class {
+}, X = 200, Z = new e("sessionStorage", "holdfast.watch."), ai = class {
 	constructor(e) {
-		j(this, "line", void 0), j(this, "board", S(null)), j(this, "seats", S([])), j(this, "followed", S(Z.get("followed") ?? [])), j(this, "news", S(null)), j(this, "asks", S(null)), j(this, "trends", new an(Z)), j(this, "take", void 0), j(this, "me", void 0), j(this, "isOld", S(!1)), j(this, "ends", () => {}), j(this, "question", ""), j(this, "asked", new Map()), this.me = e.agent, this.line = new l(e, {
+		A(this, "line", void 0), A(this, "board", k(null)), A(this, "seats", k([])), A(this, "followed", k(Z.get("followed") ?? [])), A(this, "news", k(null)), A(this, "asks", k(null)), A(this, "trends", new an(Z)), A(this, "take", void 0), A(this, "me", void 0), A(this, "isOld", k(!1)), A(this, "ends", () => {}), A(this, "question", ""), A(this, "asked", new Map()), this.me = e.agent, this.line = new ee(e, {
 			store: Z,
 			onFrame: (e) => this.hear(e),
 			onUp: () => this.up()
 		}), this.take = new ii(this);
 	}
 	start() {
-		let e = P(() => Math.floor(c.value / 6e4));
-		this.ends = D(() => {
+		let e = S(() => Math.floor(d.value / 6e4));
+		this.ends = v(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Z.get("seats") ?? []) this.look(e);
@@ -738,7 +738,7 @@ var J = class {
 			me: this.me
 		});
 		this.keep([...this.seats.value, t]);
-		let n = D(() => {
+		let n = v(() => {
 			t.talk.events.value.length && setTimeout(() => this.enter(t, n), X);
 		});
 	}
@@ -758,7 +758,7 @@ var J = class {
 		this.followed.value.includes(e) || (this.remember([...this.followed.value, e]), this.ask(e));
 	}
 	ask(e) {
-		let t = M();
+		let t = j();
 		this.asked.set(t, e), this.line.send({
 			op: "follow",
 			id: t,
@@ -768,7 +768,7 @@ var J = class {
 	unfollow(e) {
 		this.remember(this.followed.value.filter((t) => t !== e)), this.line.send({
 			op: "unfollow",
-			id: M(),
+			id: j(),
 			what: `agent:${e}`
 		});
 		for (let t of this.seats.value) t.followed === e && this.drop(t.session);
@@ -777,7 +777,7 @@ var J = class {
 		for (let e of this.seats.value) e.about.value.isOver && this.drop(e.session);
 	}
 	async handOn(e, t, n, r = "") {
-		await this.tell(V("done.handed", { name: b(n) }), async () => {
+		await this.tell(V("done.handed", { name: _(n) }), async () => {
 			r && await this.act("notes", e, { text: r }), await this.act("transfer", e, t);
 		});
 	}
@@ -785,31 +785,31 @@ var J = class {
 		await this.tell(V("done.closed"), () => this.act("close", e));
 	}
 	async act(e, t, n = {}) {
-		let r = M();
-		await I(() => E("POST", `v1/sessions/${t}/${e}`, {
-			token: y.value?.token ?? "",
+		let r = j();
+		await O(() => P("POST", `v1/sessions/${t}/${e}`, {
+			token: g.value?.token ?? "",
 			body: {
 				id: r,
 				...n
 			}
 		}));
 	}
-	async tell(t, n) {
+	async tell(e, t) {
 		try {
-			await n(), this.news.value = {
-				text: t,
+			await t(), this.news.value = {
+				text: e,
 				isBad: !1
 			};
-		} catch (t) {
-			if (!(t instanceof e)) throw t;
+		} catch (e) {
+			if (!(e instanceof x)) throw e;
 			this.news.value = {
-				text: s(t.refusal),
+				text: l(e.refusal),
 				isBad: !0
 			};
 		}
 	}
 	up() {
-		p(y.value?.token ?? ""), this.question = M(), this.line.send({
+		p(g.value?.token ?? ""), this.question = j(), this.line.send({
 			op: "follow",
 			id: this.question,
 			what: "board"
@@ -828,13 +828,13 @@ var J = class {
 	refused(e) {
 		let t = this.asked.get(e.id ?? "");
 		t && this.remember(this.followed.value.filter((e) => e !== t)), this.news.value = {
-			text: s(e),
+			text: l(e),
 			isBad: !0
 		};
 	}
 	isKnown({ queues: e }) {
 		let t = new Set(a.value?.queues.map(({ queue: e }) => e));
-		a.value && e.some(({ queue: e }) => !t.has(e)) && p(y.value?.token ?? "");
+		a.value && e.some(({ queue: e }) => !t.has(e)) && p(g.value?.token ?? "");
 	}
 	over(e, t) {
 		let n = this.seats.value.find((t) => t.session === e);
@@ -856,48 +856,48 @@ var J = class {
 	}
 };
 // src/watch/seats/Write.tsx
-function oi({ seat: e, line: n, name: r }) {
-	let a = e.about.value.part === "open", o = t("all"), s = a ? o.value : "staff", c = b(r);
-	return m(oe, {
-		class: s === "staff" ? "whispers" : "",
-		draft: e.draft(s),
-		label: s === "staff" ? V("write.coach", { name: c }) : N("write.label"),
-		hint: s === "staff" ? V("write.coach", { name: c }) : N("write.hint"),
-		onSend: (t) => e.talk.say(t, { audience: s }),
-		onTyping: (t) => {
-			s === "all" && n.send({
+function oi({ seat: e, line: t, name: n }) {
+	let r = e.about.value.part === "open", i = b("all"), a = r ? i.value : "staff", o = _(n);
+	return R(ce, {
+		class: a === "staff" ? "whispers" : "",
+		draft: e.draft(a),
+		label: a === "staff" ? V("write.coach", { name: o }) : u("write.label"),
+		hint: a === "staff" ? V("write.coach", { name: o }) : u("write.hint"),
+		onSend: (t) => e.talk.say(t, { audience: a }),
+		onTyping: (n) => {
+			a === "all" && t.send({
 				op: "typing",
 				session: e.session,
-				on: t
+				on: n
 			});
 		},
-		before: a && m("fieldset", {
+		before: r && R("fieldset", {
 			class: "switch",
-			children: [m("legend", {
+			children: [R("legend", {
 				class: "unseen",
 				children: V("write.to")
-			}), ["all", "staff"].map((t) => m("label", { children: [
-				m("input", {
+			}), ["all", "staff"].map((t) => R("label", { children: [
+				R("input", {
 					type: "radio",
 					name: `to-${e.session}`,
-					checked: s === t,
-					onChange: () => o.value = t
+					checked: a === t,
+					onChange: () => i.value = t
 				}),
-				t === "staff" && m(i, { size: "small" }),
-				m("span", {
+				t === "staff" && R(st, { size: "small" }),
+				R("span", {
 					class: "cut",
-					children: t === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: c })
+					children: t === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: o })
 				})
 			] }, t))]
 		}),
-		after: m(w, {
+		after: R(E, {
 			type: "submit",
 			main: !0,
-			only: N("write.send"),
-			icon: ee,
+			only: u("write.send"),
+			icon: ne,
 			class: "send"
 		})
-	}, s);
+	}, a);
 }
 // src/watch/seats/SeatCard.tsx
 var si = [
@@ -909,52 +909,52 @@ var si = [
 	leave: "seat.part"
 };
 function li({ seat: e, floor: t }) {
-	let { talk: n } = e, r = e.about.value, i = r.nick || V("people.customer"), a = z(r.waits), c = n.events.value.length === 0, l = r.queue ? k(r.queue) : r.service && O(r.service), u = r.agent === t.me;
-	return m("article", {
+	let { talk: n } = e, r = e.about.value, i = r.nick || V("people.customer"), a = z(r.waits), s = n.events.value.length === 0, u = r.queue ? w(r.queue) : r.service && C(r.service), d = r.agent === t.me;
+	return R("article", {
 		class: "seat",
-		"aria-label": V("seat.title", { name: b(i) }),
+		"aria-label": V("seat.title", { name: _(i) }),
 		children: [
-			m("header", {
+			R("header", {
 				class: `tide ${a.heat}`,
 				style: { "--t": a.part },
 				children: [
-					m("h3", {
+					R("h3", {
 						class: "cut",
 						dir: "auto",
-						children: c ? V("seat.loads") : i
+						children: s ? V("seat.loads") : i
 					}),
-					m("span", {
+					R("span", {
 						class: "soft cut grow small-text",
-						children: [l, r.agent && V("people.with", { agent: b(o(r.agent)) })].filter(Boolean).join(" · ")
+						children: [u, r.agent && V("people.with", { agent: _(o(r.agent)) })].filter(Boolean).join(" · ")
 					}),
-					r.waits && m("span", {
+					r.waits && R("span", {
 						class: "time",
-						title: V("seat.waits", { time: _(a.seconds) }),
-						children: _(a.seconds)
+						title: V("seat.waits", { time: h(a.seconds) }),
+						children: h(a.seconds)
 					}),
-					!r.isClosed && !c && m(ui, {
+					!r.isClosed && !s && R(ui, {
 						seat: e,
 						name: i,
 						floor: t
 					}),
-					m(w, {
+					R(E, {
 						bare: !0,
 						low: !0,
 						only: V("seat.leave"),
-						icon: x,
+						icon: L,
 						onClick: () => t.leave(e)
 					})
 				]
 			}),
-			m(et, {
+			R(tt, {
 				talk: n,
-				tell: ae,
-				author: ue,
+				tell: se,
+				author: et,
 				whisper: (e, t) => it(e.event, t),
 				original: nt,
-				children: [m(ce, { talk: n }), m(L, {
+				children: [R(le, { talk: n }), R(F, {
 					talk: n,
-					explain: s,
+					explain: l,
 					nameOfWrite: ({ frame: e }) => V(ci[e.op] ?? "seat.more"),
 					onTakeBack: (t, { frame: n }) => {
 						let r = e.draft(n.audience === "staff" ? "staff" : "all");
@@ -963,23 +963,23 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			r.isClosed ? m("p", {
+			r.isClosed ? R("p", {
 				class: "under",
 				children: V("seat.over")
-			}) : m("footer", { children: [u ? m("p", {
+			}) : R("footer", { children: [d ? R("p", {
 				class: "under",
 				children: [
 					V("seat.yours"),
 					" ",
-					m("a", {
-						...v("watch", ""),
+					R("a", {
+						...c("watch", ""),
 						children: V("seat.desk")
 					})
 				]
-			}) : m(Q, {
+			}) : R(Q, {
 				seat: e,
 				floor: t
-			}), (r.part === "coach" || r.part === "open") && m(oi, {
+			}), (r.part === "coach" || r.part === "open") && R(oi, {
 				seat: e,
 				line: t.line,
 				name: i
@@ -989,12 +989,12 @@ ${r.value}` : t;
 }
 function Q({ seat: e, floor: t }) {
 	let { part: n } = e.about.value;
-	return m("fieldset", {
+	return R("fieldset", {
 		class: "switch",
-		children: [m("legend", {
+		children: [R("legend", {
 			class: "unseen",
 			children: V("seat.part")
-		}), si.map((r) => m("label", { children: [m("input", {
+		}), si.map((r) => R("label", { children: [R("input", {
 			type: "radio",
 			name: `part-${e.session}`,
 			checked: n === r,
@@ -1004,11 +1004,11 @@ function Q({ seat: e, floor: t }) {
 }
 function ui({ seat: { session: e, about: t }, name: n, floor: r }) {
 	let { take: i } = r, a = i.wanted.value.has(e);
-	return m(f, {
+	return R(f, {
 		label: V("seat.more"),
-		icon: re,
+		icon: s,
 		children: [
-			m(w, {
+			R(E, {
 				bare: !0,
 				onClick: () => r.asks.value = {
 					what: "hand",
@@ -1017,13 +1017,13 @@ function ui({ seat: { session: e, about: t }, name: n, floor: r }) {
 				},
 				children: V("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && m(w, {
+			t.value.agent !== r.me && (a || i.isPossible) && R(E, {
 				bare: !0,
 				disabled: a,
 				onClick: () => void i.go(e),
 				children: V(a ? "act.taking" : "act.take")
 			}),
-			m(w, {
+			R(E, {
 				bare: !0,
 				onClick: () => r.asks.value = {
 					what: "close",
@@ -1038,13 +1038,13 @@ function ui({ seat: { session: e, about: t }, name: n, floor: r }) {
 // src/watch/seats/Seats.tsx
 function di({ floor: e }) {
 	let t = e.seats.value, n = t.filter(({ about: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return m("section", {
+	return R("section", {
 		class: "seats",
 		"aria-label": V("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && m("header", { children: [
-			e.followed.value.map((t) => m("span", {
+		children: [(e.followed.value.length > 0 || n > 0) && R("header", { children: [
+			e.followed.value.map((t) => R("span", {
 				class: "chip",
-				children: [V("seats.of", { name: b(o(t)) }), m("button", {
+				children: [V("seats.of", { name: _(o(t)) }), R("button", {
 					type: "button",
 					class: "link",
 					"aria-label": V("agents.unfollow", { name: o(t) }),
@@ -1052,95 +1052,95 @@ function di({ floor: e }) {
 					children: V("seats.stop")
 				})]
 			}, t)),
-			m("span", { class: "grow" }),
-			n > 0 && m(w, {
+			R("span", { class: "grow" }),
+			n > 0 && R(E, {
 				bare: !0,
 				low: !0,
 				onClick: () => e.clear(),
 				children: V("seats.clear", { count: n })
 			})
-		] }), m("div", {
+		] }), R("div", {
 			class: "grid",
-			children: [t.map((t) => m(li, {
+			children: [t.map((t) => R(li, {
 				seat: t,
 				floor: e
-			}, t.session)), r.map((e) => m("p", {
+			}, t.session)), r.map((e) => R("p", {
 				class: "seat none",
-				children: V("seats.quiet", { name: b(o(e)) })
+				children: V("seats.quiet", { name: _(o(e)) })
 			}, e))]
 		})]
 	});
 }
 function ea({ who: e }) {
-	let t = rt(() => new ai(e), []);
-	tt(() => (t.start(), () => t.stop()), []);
-	let r = t.board.value, i = t.seats.value.length > 0 || t.followed.value.length > 0;
-	return m(ct, {
+	let n = at(() => new ai(e), []);
+	I(() => (n.start(), () => n.stop()), []);
+	let r = n.board.value, a = n.seats.value.length > 0 || n.followed.value.length > 0;
+	return R(t, {
 		page: "watch",
-		line: t.line,
-		status: m(aa, { floor: t }),
-		children: [m("main", {
-			class: `page ${i ? "watching" : ""}`,
+		line: n.line,
+		status: R(aa, { floor: n }),
+		children: [R("main", {
+			class: `page ${a ? "watching" : ""}`,
 			children: [
-				m("header", { children: [
-					m("h1", { children: V("title") }),
-					m(na, {}),
-					m(ra, {}),
-					m("span", { class: "grow" }),
-					m("a", {
+				R("header", { children: [
+					R("h1", { children: V("title") }),
+					R(na, {}),
+					R(ra, {}),
+					R("span", { class: "grow" }),
+					R("a", {
 						class: "button bare low",
 						href: function() {
-							let e = A.value.unit;
-							return `${n("watch/wall")}?${new URLSearchParams({
+							let e = D.value.unit;
+							return `${ae("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(B.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [m(g, {}), V("wall.open")]
+						children: [R(i, {}), V("wall.open")]
 					})
 				] }),
-				m(ia, { floor: t }),
-				u.value ? r ? m(ta, {
-					floor: t,
+				R(ia, { floor: n }),
+				oe.value ? r ? R(ta, {
+					floor: n,
 					board: r
-				}) : m(oa, { isOld: t.isOld.value }) : m(sa, {})
+				}) : R(oa, { isOld: n.isOld.value }) : R(sa, {})
 			]
-		}), m(ln, { floor: t })]
+		}), R(ln, { floor: n })]
 	});
 }
 function ta({ floor: e, board: t }) {
-	let n = e.trends.trend.value, r = sn(t, A.value.unit ?? ""), i = e.seats.value.length > 0 || e.followed.value.length > 0;
-	return m(R, { children: [
-		t.partial && m("p", {
+	let n = e.trends.trend.value, r = sn(t, D.value.unit ?? ""), i = e.seats.value.length > 0 || e.followed.value.length > 0;
+	return R(y, { children: [
+		t.partial && R("p", {
 			class: "notice",
 			role: "status",
 			children: V("board.partial")
 		}),
-		m(rn, {
+		R(rn, {
 			board: r,
 			trend: n
 		}),
-		m("div", {
+		R("div", {
 			class: "split",
-			children: [m("div", {
+			children: [R("div", {
 				class: "stack",
 				children: [
-					m(lr, {
+					R(lr, {
 						queues: r.queues,
 						trend: n
 					}),
-					m(ir, {
+					R(ir, {
 						floor: e,
 						board: t
 					}),
-					i && m(H, {
+					i && R(H, {
 						agents: r.agents,
 						floor: e
 					})
 				]
-			}), i ? m(di, { floor: e }) : m(H, {
+			}), i ? R(di, { floor: e }) : R(H, {
 				agents: r.agents,
 				floor: e
 			})]
@@ -1151,16 +1151,16 @@ function na() {
 	let e = a.value?.units ?? [];
 	if (e.length < 2) return null;
 	let t = V("filter.unit");
-	return m("select", {
+	return R("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
-		value: A.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => F({ unit: e.value }),
-		children: [m("option", {
+		value: D.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => M({ unit: e.value }),
+		children: [R("option", {
 			value: "",
 			children: V("filter.units")
-		}), e.map(({ unit: e, title: t }) => m("option", {
+		}), e.map(({ unit: e, title: t }) => R("option", {
 			value: e,
 			children: t || e
 		}, e))]
@@ -1168,65 +1168,65 @@ function na() {
 }
 function ra() {
 	let e = V("filter.limit"), t = [...new Set([...ut, B.value])].sort((e, t) => e - t);
-	return m("select", {
+	return R("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: B.value,
 		onChange: ({ currentTarget: e }) => {
-			on(Number(e.value)), F({ limit: "" });
+			on(Number(e.value)), M({ limit: "" });
 		},
-		children: t.map((e) => m("option", {
+		children: t.map((e) => R("option", {
 			value: e,
-			children: V("filter.limitIs", { time: _(e) })
+			children: V("filter.limitIs", { time: h(e) })
 		}, e))
 	});
 }
 function ia({ floor: e }) {
-	let n = e.news.value, r = t(0);
-	return T(() => {
-		e.news.value && (r.value = c.peek());
-	}), T(() => {
-		c.value - r.value > 8e3 && e.news.peek()?.isBad === !1 && (e.news.value = null);
-	}), m("div", {
-		role: n?.isBad ? "alert" : "status",
-		class: `news ${n?.isBad ? "bad" : ""}`,
-		children: n && m(R, { children: [m("span", {
+	let t = e.news.value, n = b(0);
+	return N(() => {
+		e.news.value && (n.value = d.peek());
+	}), N(() => {
+		d.value - n.value > 8e3 && e.news.peek()?.isBad === !1 && (e.news.value = null);
+	}), R("div", {
+		role: t?.isBad ? "alert" : "status",
+		class: `news ${t?.isBad ? "bad" : ""}`,
+		children: t && R(y, { children: [R("span", {
 			class: "grow",
-			children: n.text
-		}), m(w, {
+			children: t.text
+		}), R(E, {
 			bare: !0,
 			low: !0,
 			only: V("news.away"),
-			icon: x,
+			icon: L,
 			onClick: () => e.news.value = null
 		})] })
 	});
 }
 function aa({ floor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return m("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
+	return R("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
 }
-var oa = ({ isOld: e }) => m("p", {
+var oa = ({ isOld: e }) => R("p", {
 	class: "empty",
 	role: "status",
 	children: V(e ? "board.old" : "board.waits")
-}), sa = () => m("div", {
+}), sa = () => R("div", {
 	class: "empty",
 	children: [
-		m("h2", { children: V("need.supervisor") }),
-		m("p", { children: V("need.how") }),
-		m("a", {
-			...v("watch", ""),
+		R("h2", { children: V("need.supervisor") }),
+		R("p", { children: V("need.how") }),
+		R("a", {
+			...c("watch", ""),
 			children: V("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await ie(navigator.languages, lt), $ && le(m(
+await ie(navigator.languages, n), $ && de(R(
 	// src/watch/Watch.tsx
 	function() {
-		let e = y.value;
-		return e ? m(ea, { who: e }, e.agent) : m(te, {});
+		let e = g.value;
+		return e ? R(ea, { who: e }, e.agent) : R(re, {});
 	},
 	{}
 ), $);

@@ -106,7 +106,7 @@ function Transcript({ read: { head, talk, at }, onAgain }: { read: Read; onAgain
   );
 }
 
-function Figures({ head, all }: { head: Head; all: ReturnType<typeof sum> }) {
+export function Figures({ head, all }: { head: Head; all: ReturnType<typeof sum> }) {
   const names = (list: string[]) => list.map((agent) => isolate(agentName(agent))).join(", ");
   const by = all.coaches.length
     ? sayHistory("sum.coached", { agents: names(all.agents), coaches: names(all.coaches) })
@@ -119,6 +119,7 @@ function Figures({ head, all }: { head: Head; all: ReturnType<typeof sum> }) {
     ["sum.by", by],
     ["sum.person", person.map(([, value]) => isolate(value)).join(", ")],
   ];
+  if (rows.every(([, value]) => !value)) return null;
   return (
     <dl class="figures">
       {rows

@@ -1,6 +1,7 @@
 /** Single sign-on in the browser: the authorization code flow with PKCE. The tab keeps the pending sign-in, no node does. */
 
 import { base, call, Problem, uid } from "../../link/index.ts";
+import { quoted } from "../../words/names.ts";
 import { browserStore, device, type Me, persist, staffStore } from "../me.ts";
 
 /** One entry of `GET /v1/sign-in`. */
@@ -120,7 +121,7 @@ async function exchange(query: URLSearchParams, pending: Pending | null): Promis
   } catch (problem) {
     if (!(problem instanceof Problem) || problem.status === 0) return { reason: "silent" };
     if (problem.code === "provider_away") return { reason: "unavailable" };
-    return { reason: problem.code === "no_group" ? "noGroup" : "rejected", detail: problem.message };
+    return { reason: problem.code === "no_group" ? "noGroup" : "rejected", detail: quoted(problem.message) };
   }
 }
 

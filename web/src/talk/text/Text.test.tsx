@@ -31,9 +31,24 @@ test.each([
   ["_see https://example.com/a_", '<p><em>see <a href="https://example.com/a">https://example.com/a</a></em></p>'],
   ["[www.a.example](https://b.example/)", '<p>www.a.example (<a href="https://b.example/">https://b.example/</a>)</p>'],
   ["![a map](https://example.com/map.png)", '<p><a href="https://example.com/map.png">a map</a></p>'],
-  ["[x](javascript:alert(1)) [y](data:text/html,y) [z](/v1/records) ![w](JaVaScRiPt:1)", "<p>x y z w</p>"],
+  [
+    "[x](javascript:alert(1)) [y](data:text/html,y) [z](/v1/records) ![w](JaVaScRiPt:1)",
+    "<p>x (javascript:alert(1)) y (data:text/html,y) z (/v1/records) w (JaVaScRiPt:1)</p>",
+  ],
   ["**a** <img src=x onerror=alert(1)>", "<p><strong>a</strong> &lt;img src=x onerror=alert(1)&gt;</p>"],
   ["\\*not italic\\*", "<p>*not italic*</p>"],
+  ["Call [us](tel:+4930123456)", "<p>Call us (tel:+4930123456)</p>"],
+  ['[a](https://example.com/ "Terms")', '<p><a href="https://example.com/">a</a> (Terms)</p>'],
+  ["https://example.com/a_b_c*d*e", '<a href="https://example.com/a_b_c*d*e">https://example.com/a_b_c*d*e</a>'],
+  ["+ item", "<ul><li>item</li></ul>"],
+  ["one\n---\ntwo", "<p>one</p><hr><p>two</p>"],
+  ["**a** **b**, *c* (**1**)", "<p><strong>a</strong> <strong>b</strong>, <em>c</em> (<strong>1</strong>)</p>"],
+  ["* **1 a**\n* b", "<ul><li><strong>1 a</strong></li><li>b</li></ul>"],
+  ["**a\nb**.", "<p><strong>a\nb</strong>.</p>"],
+  ["Card ****** **** **** 1111** is", "<p>Card <strong>**** **** **** 1111</strong> is</p>"],
+  ["**************1111**", "<p><strong>************1111</strong></p>"],
+  ["**Card **** **** **** 1111**", "<p><strong>Card **** **** **** 1111</strong></p>"],
+  ["****** **** **** **** **** ****", "<p><strong>**** **** **** **** **** **</strong></p>"],
 ])("renders Markdown: %s", (text, expected) => {
   expect(html(text)).toBe(expected);
 });
@@ -42,11 +57,16 @@ test.each([
   "<script>alert(1)</script>\n\n\n<b>x</b>",
   "Cards 4111********1111 and 5500********0004, or **** **** **** 1111",
   "**** **** ****",
+  "---",
+  "- 5 EUR",
+  "+ 49 30 1234\n+ 49 30 5678",
+  "# 4711 is your number",
+  "__init__.py in C:\\_temp\\*.txt ¯\\_(ツ)_/¯",
   "2*3*4 = 24, 5 * 6 * 7, order_id_2",
   "\\\\server\\share",
   "42.",
   "+ 49 30 1234",
-  "#1 priority\n---\n> quoted\n\n    indented",
+  "#1 priority\n___\n> quoted\n\n    indented",
   "[1]: footnote",
   "| a | b |\n|---|---|\n| 1 | 2 |",
   `${"- ".repeat(500)}deep`,
@@ -54,6 +74,45 @@ test.each([
 ])("shows text that is not in the subset exactly as typed: %#", (text) => {
   const element = shown(text);
   expect([element.textContent, element.childElementCount]).toEqual([text, 0]);
+});
+
+test.each([
+  "**** **** **** **** **** **",
+  "**** **** **** **** **** **** *",
+  "**** ****** *0005",
+  "************1111",
+  "****_****_****_1111",
+  "****-****-****-1111",
+  "+** ** *** ** **",
+  "(***) ***-****",
+  "*.***@*******.**",
+  "* ** ** ** *** *** **",
+  "**-********",
+  "***",
+])("the stars of a masked value are literal: %s", (mask) => {
+  for (const text of [mask, `Is ${mask}. Price 5* or 4*.`, `From ${mask}, to ${mask}.`, `(${mask}) or "${mask}"`]) {
+    expect(html(text)).toBe(text);
+  }
+  expect(html(`**Old:** ${mask} **new**`)).toBe(`<p><strong>Old:</strong> ${mask} <strong>new</strong></p>`);
+  expect(html(`*a ${mask}, b* \`${mask}\``)).toBe(`<p><em>a ${mask}, b</em> <code>${mask}</code></p>`);
+});
+
+test.each([
+  ["example.com", "https://other.example/", true],
+  ["example.de/login", "https://other.example/example.de", true],
+  ["Log in at **Example**.com", "https://example.com.other.example/", true],
+  ["example\u200b．com", "https://notexample.com/", true],
+  ["пример.рф", "https://other.example/", true],
+  ["192.0.2.1", "https://other.example/", true],
+  ["help@example.com", "mailto:x@other.example", true],
+  ["help@example.com", "mailto:x@example.com", true],
+  ["help@example.com", "https://other.example/", true],
+  ["first.last@example.com", "mailto:first.last@example.com", false],
+  ["Example.com/a.b.cd", "https://help.example.com/", false],
+  ["bücher.example", "https://www.bücher.example/", false],
+  ["terms.pdf, v1.2, e.g. this", "https://example.com/", false],
+])("the target is shown if the label names another site: %s, %s", (label, href, isShown) => {
+  expect(shown(`[${label}](${href})`).querySelector("a")?.textContent).toBe(isShown ? href.replace("mailto:", "") : label);
 });
 
 test("without Markdown, only addresses become elements", () => {

@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import { type ComponentChildren, h } from "preact";
 import { useMemo } from "preact/hooks";
 import { backoff, base, wait } from "../../link/index.ts";
-import { linkify, safeHref } from "./links.ts";
+import { linkify, misleads, safeHref } from "./links.ts";
 import type { Node } from "./markdown.ts";
 
 import "./text.css";
@@ -61,19 +61,23 @@ export function Linked({ text }: { text: string }) {
   );
 }
 
-const host = (href: string): string => new URL(href).host.replace(/^www\./, "");
-
-/** Whether the label of a link names another site than its target. */
-const misleads = (label: string, href: string): boolean =>
-  linkify(label).some((span) => typeof span !== "string" && host(span.href) !== host(href));
-
 function show(node: Node, inLink = false): ComponentChildren {
   if (typeof node === "string") return inLink ? node : <Linked text={node} />;
   const { tag, children, value } = node;
   const href = tag === "a" && !inLink ? safeHref(node.href ?? "") : null;
-  if (href && misleads(flatten(node), href)) return [flatten(node), " (", <Linked key={href} text={href} />, ")"];
+  if (tag === "hr") return <hr />;
+  if (href && misleads(flatten(node), href)) {
+    const target = (
+      <Link href={href} dir="ltr">
+        {href.replace(/^mailto:/, "")}
+      </Link>
+    );
+    return [flatten(node), " (", target, ")"];
+  }
   const inner = children.map((child) => show(child, inLink || href !== null));
-  if (tag === "a") return href ? <Link href={href}>{inner}</Link> : inner;
+  if (href) return <Link href={href}>{inner}</Link>;
+  // A target that cannot be a link, such as a phone number, stays readable.
+  if (tag === "a") return inLink || !node.href || node.href === flatten(node) ? inner : [inner, ` (${node.href})`];
   return h(tag as "li", tag === "code" || tag === "pre" ? { dir: "ltr" } : { value }, inner);
 }
 

@@ -25,6 +25,7 @@ test.each([
   "ראו \u200e‹https://example.com/a›\u200f. ‹https://example.com/›\u202egpj.exe",
   "javascript:alert(1) data:text/html,x file:///etc/hosts ftp://example.com //example.com",
   "https:// http://. www. www.nice awww.so.cute report.pdf 3.14 @ann ann@home",
+  "‹https://example.com/a›,‹https://example.com/b›;‹www.example.com› ‹https://example.com/?to=https://example.org/a,b›",
   "https://bank.example@other.example/",
 ])("finds exactly the marked links: %s", (expected) => {
   expect(marked(expected.replace(/[‹›]/g, ""))).toBe(expected);

@@ -24,6 +24,9 @@ const OPENING: Record<string, string> = { ")": "(", "]": "[", "}": "{" };
 function trimmed(candidate: string): string {
   const runsOn = RUNS_ON.exec(candidate);
   let end = runsOn ? runsOn.index + runsOn[0].replace(/[^!-~]+$/, "").length : candidate.length;
+  // A second address after a comma or semicolon. One after `=` or `/` is a part of the first.
+  const next = candidate.search(/[,;|](?:https?:\/\/|www\.)/i);
+  if (next >= 0) end = Math.min(end, next);
   const open: { bracket: string; at: number }[] = [];
   for (let at = 0; at < end; at += 1) {
     const character = candidate.charAt(at);
@@ -45,6 +48,31 @@ export function safeHref(address: string): string | null {
   } catch {
     return null;
   }
+}
+
+const NAMED_HOST = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu;
+/** Common file extensions that are not top-level domains. */
+const FILE_NAME = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/;
+
+const hostOf = (address: string): string => new URL(safeHref(address) ?? "about:blank").hostname.replace(/^www\./, "");
+
+/** Whether the label of a link names another site or mailbox than its target, which `safeHref` returned. */
+export function misleads(label: string, href: string): boolean {
+  const { protocol, pathname } = new URL(href);
+  const isMail = protocol === "mailto:";
+  const text = label
+    .normalize("NFKC")
+    .replace(/\p{Cf}/gu, "")
+    .toLowerCase();
+  const mailbox = pathname.toLowerCase();
+  if (isMail && text.match(new RegExp(EMAIL, "gu"))?.some((named) => named !== mailbox)) return true;
+  const target = hostOf(isMail ? `https://${mailbox.split("@").at(-1)}` : href);
+  if (!isMail && linkify(text).some((span) => typeof span !== "string" && hostOf(span.href) !== target)) return true;
+  // Paths and the local part of the mailbox may contain dots too.
+  const rest = (isMail ? text.replaceAll(mailbox, " ") : text).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1");
+  return (rest.match(NAMED_HOST) ?? []).some(
+    (named) => !FILE_NAME.test(named) && !`.${target}`.endsWith(`.${hostOf(`https://${named}`)}`),
+  );
 }
 
 /** Splits text into plain parts and links. Joined, the parts are exactly the input. */

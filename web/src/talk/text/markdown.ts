@@ -7,10 +7,11 @@
  */
 
 import { Lexer, type MarkedToken, type Token, Tokenizer, type Tokens } from "marked";
+import { protect, restore, STAR } from "./literal.ts";
 
 export type Node = string | Element;
 export interface Element {
-  tag: "p" | "strong" | "em" | "code" | "pre" | "ul" | "ol" | "li" | "a";
+  tag: "p" | "strong" | "em" | "code" | "pre" | "ul" | "ol" | "li" | "a" | "hr";
   children: Node[];
   /** Unchecked target of a link. */
   href?: string;
@@ -23,11 +24,12 @@ const MAX_MARKUP = 1000;
 /** Bounds the nesting of lists and emphasis. */
 const MAX_DEPTH = 16;
 
+const BARE_URL = new RegExp(`^(?:https?://|www\\.)[!#-;=?-_a-~${STAR}]+`, "i");
+
 const none = () => undefined;
 
 class ChatTokenizer extends Tokenizer {
   override code = none;
-  override hr = none;
   override blockquote = none;
   override html = none;
   override def = none;
@@ -37,14 +39,19 @@ class ChatTokenizer extends Tokenizer {
   override reflink = none;
   override del = none;
 
-  /** Consumes a bare URL whole, so that its underscores are not emphasis. `linkify` makes it a link. */
+  /** Only dashes make a rule: stars may be a masked value, and underscores a blank to fill in. */
+  override hr(source: string): Tokens.Hr | undefined {
+    return /^ {0,3}---/.test(source) ? super.hr(source) : undefined;
+  }
+
+  /** Consumes a bare URL whole, so that its underscores and stars are not emphasis. `linkify` makes it a link. */
   override url(source: string): Tokens.Link | undefined {
-    const raw = /^(?:https?:\/\/|www\.)[!#-)+-;=?-_a-~]+/i.exec(source)?.[0];
+    const raw = BARE_URL.exec(source)?.[0];
     return raw ? { type: "link", raw, href: "", text: raw, tokens: [] } : undefined;
   }
 
   override emStrong(source: string, masked: string, before = ""): Tokens.Em | Tokens.Strong | undefined {
-    // "2*3*4" is arithmetic, and "****1111" is a masked number.
+    // "2*3*4" is arithmetic.
     if (before === "*" || (/[a-z\d]/i.test(before) && /^\*[^*]/.test(source))) return undefined;
     // CommonMark does not close "**注意：**请", because no space follows the punctuation.
     const [raw, text] = /^\*\*([^\s*`][^\n*`]*\p{P})\*\*(?=\p{L})/u.exec(source) ?? [];
@@ -65,13 +72,19 @@ function convert(tokens: readonly Token[], depth: number): Node[] {
   return nodes;
 }
 
+const titleOf = ({ title }: Tokens.Link | Tokens.Image): Node[] => (title ? [` (${title})`] : []);
+
 function nodesOf(token: MarkedToken, depth: number): Node[] {
   switch (token.type) {
     case "space":
       return [];
     case "paragraph":
       return [{ tag: "p", children: convert(token.tokens, depth) }];
+    case "hr":
+      return [{ tag: "hr", children: [] }];
     case "heading":
+      // "# 4711" is a number.
+      if (/^\s*# +\d+(?:\s|$)/.test(token.raw)) return [{ tag: "p", children: [token.raw.trim()] }];
       return [{ tag: "p", children: token.text ? [{ tag: "strong", children: convert(token.tokens, depth) }] : [token.raw] }];
     case "strong":
     case "em":
@@ -79,13 +92,16 @@ function nodesOf(token: MarkedToken, depth: number): Node[] {
     case "codespan":
       return [{ tag: "code", children: [token.text] }];
     case "code":
-      return [{ tag: "pre", children: [token.text] }];
+      // One word after the fence names a language. More than that is content.
+      return [{ tag: "pre", children: [token.lang?.includes(" ") ? `${token.lang}\n${token.text}` : token.text] }];
     case "list":
       return [list(token, depth)];
     case "link":
-      return token.href && token.text ? [{ tag: "a", href: token.href, children: convert(token.tokens, depth) }] : [token.raw];
+      return token.href && token.text
+        ? [{ tag: "a", href: token.href, children: convert(token.tokens, depth) }, ...titleOf(token)]
+        : [token.raw];
     case "image":
-      return [{ tag: "a", href: token.href, children: [token.text || token.href] }];
+      return [{ tag: "a", href: token.href, children: [token.text || token.href] }, ...titleOf(token)];
     case "text":
       return token.tokens ? convert(token.tokens, depth) : [token.raw];
     case "escape":
@@ -98,9 +114,13 @@ function nodesOf(token: MarkedToken, depth: number): Node[] {
   }
 }
 
+const SIGNED = new RegExp(String.raw`^\s*(?:[-+] +[\p{Nd}\p{Sc}]|\+ +[(${STAR}])`, "u");
+
 function list({ ordered, items, raw }: Tokens.List, depth: number): Node {
-  // "42." is an answer, and "+ 49 30 1234" is a phone number.
-  if (items.length === 1 && (!items[0]?.text || raw.trimStart().startsWith("+"))) return { tag: "p", children: [raw] };
+  // "42." is an answer, "+ 49 30 1234" is a phone number, and "- 5 EUR" is an amount.
+  const isSigned = (item: Tokens.ListItem) =>
+    SIGNED.test(item.raw) && (items.length === 1 || item.raw.trimStart().startsWith("+"));
+  if ((items.length === 1 && !items[0]?.text) || items.every(isSigned)) return { tag: "p", children: [raw] };
   const children = items.map(
     (item): Element => ({
       tag: "li",
@@ -117,12 +137,19 @@ function list({ ordered, items, raw }: Tokens.List, depth: number): Node {
 const isPlain = (node: Node): boolean =>
   typeof node === "string" || (node.tag === "p" && node.children.every((child) => typeof child === "string"));
 
+function restored(node: Node): Node {
+  if (typeof node === "string") return restore(node);
+  return { ...node, children: node.children.map(restored), ...(node.href ? { href: restore(node.href) } : {}) };
+}
+
 /** The blocks of a message, or null if it has no formatting and is to be shown exactly as typed. */
 export function parse(text: string): Node[] | null {
   if ((text.match(/[*_`[]|(?:[-+]|\d[.)])\s/g)?.length ?? 0) > MAX_MARKUP) return null;
+  const source = protect(text);
+  if (source === null || /^[\s-]*$/.test(text)) return null;
   try {
-    const nodes = convert(new Lexer({ gfm: true, tokenizer: new ChatTokenizer() }).lex(text), 0);
-    return nodes.every(isPlain) && !/\\[*_`[]/.test(text) ? null : nodes;
+    const nodes = convert(new Lexer({ gfm: true, tokenizer: new ChatTokenizer() }).lex(source), 0);
+    return nodes.every(isPlain) && !/\\[*_`[]/.test(source) ? null : nodes.map(restored);
   } catch {
     // Nested too deeply.
     return null;
