@@ -27,8 +27,9 @@ pub(super) fn digit(c: char) -> Option<u8> {
     (code < zero + 10).then(|| (code - zero) as u8)
 }
 
-/// Japanese keyboards type this letter on the hyphen key. It is not folded, because words contain it too.
-pub(super) const LONG_VOWEL: &str = "\u{30fc}";
+/// Letters that Japanese, Korean and Arabic keyboards type for a dash. They are not folded, because words
+/// contain them too.
+pub(super) const DASH_LETTERS: [char; 4] = ['\u{30fc}', '\u{ff70}', '\u{3161}', '\u{640}'];
 
 /// What rules read instead of this character; `None` is passed over.
 fn folded(c: char) -> Option<char> {

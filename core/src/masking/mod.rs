@@ -276,7 +276,7 @@ impl Cover {
             let stays = if is_digit {
                 digits_left <= leaves
             } else {
-                !c.is_alphanumeric() || fold::LONG_VOWEL.starts_with(c)
+                !c.is_alphanumeric() || fold::DASH_LETTERS.contains(&c)
             };
             digits_left -= usize::from(is_digit);
             if stays { shown.push_str(&hit[place]) } else { shown.push(HIDDEN) }

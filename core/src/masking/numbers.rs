@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use super::fold::LONG_VOWEL;
+use super::fold::DASH_LETTERS;
 use super::labels::Label;
 
 /// A run of digits, or of Latin letters.
@@ -52,20 +52,31 @@ pub(super) fn pieces(text: &str) -> Vec<Piece> {
         let is_digits = bytes[start].is_ascii_digit();
         let alike = |byte: &u8| byte.is_ascii_alphanumeric() && byte.is_ascii_digit() == is_digits;
         at = start + bytes[start..].iter().take_while(|byte| alike(byte)).count();
-        let before = found.last().map_or(Gap::Text, |last| gap(&bytes[last.place.end..start]));
+        let before = found.last().map_or(Gap::Text, |last| gap(&text[last.place.end..start]));
         found.push(Piece { place: start..at, is_digits, before });
     }
     found
 }
 
-fn gap(between: &[u8]) -> Gap {
+/// Whether a gap closes the Markdown emphasis of one group and opens that of the next: `** **`.
+fn is_emphasis(gap: &str) -> bool {
+    ["***", "**", "*", "__", "`"].into_iter().any(|mark| {
+        let middle = gap.strip_prefix(mark).and_then(|rest| rest.strip_suffix(mark));
+        matches!(middle, Some(" " | "-" | "\n"))
+    })
+}
+
+fn gap(text: &str) -> Gap {
+    let (between, symbol) = (text.as_bytes(), text.trim_matches(' '));
     if between.len() > GAP_BYTES {
         return Gap::Text;
     }
     let punctuation = || between.iter().filter(|byte| !byte.is_ascii_whitespace());
     match between {
         [] => Gap::Joined,
-        _ if between == LONG_VOWEL.as_bytes() => Gap::Separator,
+        _ if symbol.strip_prefix(DASH_LETTERS) == Some("") => Gap::Separator,
+        // The ideographic and the Arabic comma.
+        _ if matches!(symbol, "\u{3001}" | "\u{60c}") || is_emphasis(text) => Gap::Mark,
         _ if punctuation().count() > GAP_PUNCTUATION => Gap::Text,
         _ if !punctuation().all(|byte| b"-./_()".contains(byte)) => {
             if punctuation().all(|byte| b",;:*|~+\\".contains(byte)) { Gap::Mark } else { Gap::Text }

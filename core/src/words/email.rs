@@ -2,6 +2,7 @@
 
 use icu_normalizer::ComposingNormalizerBorrowed;
 
+use super::matching::is_unspaced;
 use super::typed::is_invisible;
 
 const NFKC: ComposingNormalizerBorrowed<'static> = ComposingNormalizerBorrowed::new_nfkc();
@@ -10,18 +11,26 @@ const NFKC: ComposingNormalizerBorrowed<'static> = ComposingNormalizerBorrowed::
 const LOCAL_BYTES_MAX: usize = 64;
 const ADDRESS_BYTES_MAX: usize = 254;
 
+/// Parts of the words that may precede an address with only a colon between them, as in `mailto:`.
+const LABELS: [&str; 5] = ["mail", "adres", "addres", "correo", "courriel"];
+const LONE_ACCENTS: [char; 11] = ['´', '¨', '¯', '¸', '˘', '˙', '˚', '˛', '˜', '˝', '΄'];
+const ENCLOSURES: [(char, char); 4] = [('<', '>'), ('(', ')'), ('[', ']'), ('"', '"')];
+
 /// The only email address in a text, without the words and punctuation around it. `None` if the text has no
-/// address, several different ones, or a malformed one beside it.
+/// address, several different ones, or a malformed one. A mistyped address is never shortened to a valid
+/// one, which would belong to someone else.
 #[must_use]
 pub fn find_address(text: &str) -> Option<String> {
-    let text: String = NFKC.normalize(text).chars().filter(|c| !is_invisible(*c)).collect();
+    // Normalization would put a space before these, and so split the address.
+    let text = text.replace(LONE_ACCENTS, ",");
+    let text: String = NFKC.normalize(&text).chars().filter(|c| !is_invisible(*c)).collect();
     // Phones replace the apostrophe of o'brien@example.com.
     let text = text.replace('’', "'");
     let parts: Vec<&str> = text.split('@').collect();
     let mut found: Option<String> = None;
     for pair in parts.windows(2) {
         let (local, domain) = (local_part(pair[0]), domain_part(pair[1]));
-        if local.is_empty() {
+        if local.trim_start_matches('+').is_empty() {
             // A handle such as `@cora`, or "at" in a sentence.
             continue;
         }
@@ -29,13 +38,30 @@ pub fn find_address(text: &str) -> Option<String> {
         let is_valid = local.len() <= LOCAL_BYTES_MAX
             && !local.ends_with(['.', '/'])
             && address.len() <= ADDRESS_BYTES_MAX
-            && is_domain(domain);
+            && !local.contains("..")
+            && is_domain(domain)
+            && stands_apart(&pair[0][..pair[0].len() - local.len()], &address, &pair[1][domain.len()..]);
         if !is_valid || found.as_ref().is_some_and(|first| !first.eq_ignore_ascii_case(&address)) {
             return None;
         }
         found.get_or_insert(address);
     }
     found
+}
+
+/// Whether the text on both sides cannot be the rest of the address, as it is in `cora,lee@example.co,uk`.
+fn stands_apart(before: &str, address: &str, after: &str) -> bool {
+    if ENCLOSURES.iter().any(|(open, close)| before.ends_with(*open) && after.starts_with(*close)) {
+        return true;
+    }
+    let left = before.rsplit(char::is_whitespace).next().unwrap_or_default().to_lowercase();
+    let right = after.split(char::is_whitespace).next().unwrap_or_default();
+    let is_label = left.ends_with(':') && LABELS.iter().any(|label| left.contains(label));
+    let is_apart = |neighbor: Option<char>, own: Option<char>| {
+        neighbor.is_none_or(|c| is_unspaced(c) && !own.is_some_and(is_unspaced))
+    };
+    (is_label || is_apart(left.chars().rfind(|c| c.is_alphanumeric()), address.chars().next()))
+        && is_apart(right.chars().find(|c| c.is_alphanumeric()), address.chars().next_back())
 }
 
 /// Whether `c` continues a part whose character next to the `@` is `first`. Chinese, Japanese and Thai put
@@ -49,20 +75,22 @@ fn local_part(before: &str) -> &str {
     let first = before.chars().next_back();
     let rest = before.trim_end_matches(|c| continues(c, first) || ".!#$%&'*+-/=?^_`{|}~".contains(c));
     let local = &before[rest.len()..];
-    let local = local.rsplit("..").next().unwrap_or(local);
-    local.trim_start_matches(|c: char| !c.is_alphanumeric() && c != '_')
+    local.trim_start_matches(|c: char| !c.is_alphanumeric() && !matches!(c, '_' | '+'))
 }
 
 fn domain_part(after: &str) -> &str {
     let first = after.chars().next();
     let rest = after.trim_start_matches(|c| continues(c, first) || matches!(c, '.' | '-'));
     let domain = &after[..after.len() - rest.len()];
-    domain.split("..").next().unwrap_or(domain).trim_end_matches(['.', '-'])
+    domain.trim_end_matches(['.', '-'])
 }
 
 fn is_domain(domain: &str) -> bool {
-    let Some((_, top)) = domain.rsplit_once('.') else { return false };
+    let Some((name, top)) = domain.rsplit_once('.') else { return false };
     let is_label = |label: &str| !label.is_empty() && !label.starts_with('-') && !label.ends_with('-');
     let is_top = top.starts_with("xn--") || (top.chars().count() > 1 && top.chars().all(char::is_alphabetic));
-    is_top && domain.split('.').all(is_label)
+    // The next sentence, in `example.com.Thanks`.
+    let is_capitalized = top.starts_with(char::is_uppercase) && top.ends_with(char::is_lowercase);
+    let is_sentence = is_capitalized && name.contains('.') && !name.contains(char::is_uppercase);
+    is_top && !is_sentence && domain.split('.').all(is_label)
 }

@@ -1,6 +1,8 @@
 //! Compares typed text regardless of case, accents, punctuation, emoji, width and digit script. Flow answers,
 //! response search and bot handover words all use it. Never changes text that is stored or shown.
 
+use std::sync::LazyLock;
+
 use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
 use icu_properties::props::{GeneralCategory, GeneralCategoryGroup, Script};
 use icu_properties::{CodePointMapData, CodePointMapDataBorrowed};
@@ -15,9 +17,26 @@ const SCRIPT: CodePointMapDataBorrowed<'static, Script> = CodePointMapData::new(
 /// A longer answer is prose, not a choice.
 const ANSWER_BYTES_MAX: usize = 2048;
 
-/// Phrases that may precede or follow a choice without changing it, as search keys.
-const COURTESIES: &str = "please,pls,thanks,thank you,thx,bitte,danke,merci,s il vous plait,svp,gracias,\
-    por favor,grazie,per favore,obrigado,obrigada,bedankt,graag,lutfen,спасибо,пожалуиста,شكرا";
+/// Phrases that may precede or follow a choice without changing it. None may contain a negation, or be a way
+/// to decline such as 結構です.
+const COURTESIES: &str = "please,pls,thanks,thank you,thx,many thanks,thanks a lot,thank you very much,\
+    bitte,danke,danke schön,dankeschön,vielen dank,merci,merci beaucoup,s'il vous plaît,s'il te plaît,svp,\
+    gracias,muchas gracias,por favor,grazie,grazie mille,per favore,per piacere,obrigado,obrigada,\
+    muito obrigado,muito obrigada,se faz favor,bedankt,graag,dank je,dank u,dank je wel,dank u wel,\
+    dankjewel,alstublieft,alsjeblieft,proszę,poproszę,dziękuję,dziękuję bardzo,dzięki,lütfen,teşekkürler,\
+    teşekkür ederim,çok teşekkürler,sağ ol,sağ olun,спасибо,пожалуйста,дякую,будь ласка,ευχαριστώ,παρακαλώ,\
+    شكرا,شكرا لك,شكرا جزيلا,من فضلك,لو سمحت,رجاء,תודה,בבקשה,जी,धन्यवाद,शुक्रिया,कृपया,\
+    谢谢,谢谢你,谢谢您,多谢,謝謝,謝謝你,謝謝您,麻烦了,的,お願いします,おねがいします,お願いいたします,\
+    でお願いします,をお願いします,ありがとう,ありがとうございます,ありがとうございました,\
+    감사합니다,고맙습니다,감사해요,부탁합니다,부탁드립니다,ครับ,ค่ะ,คะ,ขอบคุณ";
+/// Courtesies that one answer may have: "yes please, thanks".
+const COURTESIES_MAX: usize = 3;
+/// Friendly emoticons whose letters would count as a word.
+const EMOTICONS: [&str; 9] = [":D", ":-D", ";D", "=D", ":P", ":p", ":-P", "xD", "XD"];
+/// Articles, conjunctions and prepositions that Arabic and Hebrew attach to a word, as search keys.
+const PREFIXES: &str = "ال,و,ب,ل,ف,وال,بال,لل,فال,وب,ول,ولل,وبال,ה,ו,ל,ב,מ,ש,וה,ול,מה,שה";
+/// Their endings for case, gender, number and possession.
+const SUFFIXES: &str = "ا,ه,ي,ك,كم,ين,ون,ها,ה,ת,ים,ות";
 /// Emoji that contradict the words beside them.
 const NEGATING_EMOJI: &str = "👎❌❎✖✗✘🚫⛔🙅🛑";
 /// First words of choices that such an emoji confirms, as search keys.
@@ -30,7 +49,8 @@ pub fn search_key(text: &str) -> String {
     Key::of(text).words
 }
 
-/// Whether a text contains a phrase as whole words. Scripts that are written without spaces match anywhere.
+/// Whether a text contains a phrase as whole words. Scripts that are written without spaces match anywhere,
+/// and an Arabic or Hebrew word may have an article or an ending attached.
 #[must_use]
 pub fn contains_phrase(text: &str, phrase: &str) -> bool {
     let wanted = search_key(phrase);
@@ -43,9 +63,16 @@ pub fn contains_phrase(text: &str, phrase: &str) -> bool {
     let is_boundary = |outer: Option<char>, inner: Option<char>| {
         outer.is_none_or(|c| c == ' ' || is_unspaced(c)) || inner.is_some_and(is_unspaced)
     };
+    let is_affix = |all: &str, part: Option<&str>| all.split(',').any(|affix| Some(affix) == part);
     text.match_indices(&wanted).any(|(at, _)| {
-        is_boundary(text[..at].chars().next_back(), wanted.chars().next())
-            && is_boundary(text[at + wanted.len()..].chars().next(), wanted.chars().next_back())
+        let (before, after) = (&text[..at], &text[at + wanted.len()..]);
+        // An affix has a few letters, so the search for it need not cross a long word.
+        let start = before.char_indices().rev().nth(5).map_or(0, |(start, _)| start);
+        let end = after.char_indices().nth(5).map_or(after.len(), |(end, _)| end);
+        (is_boundary(before.chars().next_back(), wanted.chars().next())
+            || is_affix(PREFIXES, before[start..].rsplit(' ').next()))
+            && (is_boundary(after.chars().next(), wanted.chars().next_back())
+                || is_affix(SUFFIXES, after[..end].split(' ').next()))
     })
 }
 
@@ -71,6 +98,7 @@ pub fn match_choice(answer: &str, choices: &[&str]) -> Match {
     let literal = fold(answer);
     let mut found: Vec<usize> = (0..choices.len()).filter(|at| fold(choices[*at]) == literal).collect();
     if found.is_empty() {
+        let answer = without_emoticon(answer);
         let (answer, keys) = (Key::of(answer), choices.iter().map(|choice| Key::of(choice)).collect());
         found = closest(&answer, keys);
     }
@@ -87,8 +115,15 @@ fn closest(answer: &Key, choices: Vec<Key>) -> Vec<usize> {
         (0..choices.len()).filter(|at| choices[*at].is_named_by(&words, answer)).collect()
     };
     let mut found = named(&answer.words);
-    if let Some(rest) = without_courtesy(&answer.words).filter(|_| found.is_empty()) {
-        found = named(rest);
+    let mut rests = vec![answer.words.as_str()];
+    for _ in 0..COURTESIES_MAX {
+        if !found.is_empty() {
+            break;
+        }
+        rests = rests.into_iter().flat_map(without_courtesy).collect();
+        found = rests.iter().flat_map(|rest| named(rest)).collect();
+        found.sort_unstable();
+        found.dedup();
     }
     let details: [fn(&Key) -> &str; 4] =
         [|key| &key.words, |key| &key.spelling, |key| &key.units, |key| &key.emoji];
@@ -101,11 +136,24 @@ fn closest(answer: &Key, choices: Vec<Key>) -> Vec<usize> {
     found
 }
 
-fn without_courtesy(words: &str) -> Option<&str> {
-    COURTESIES.split(',').find_map(|phrase| {
-        let before = || words.strip_suffix(phrase)?.strip_suffix(' ');
-        before().or_else(|| words.strip_prefix(phrase)?.strip_prefix(' '))
-    })
+/// Each way to remove one courtesy from the start or the end.
+fn without_courtesy(words: &str) -> Vec<&str> {
+    static KEYS: LazyLock<Vec<String>> = LazyLock::new(|| COURTESIES.split(',').map(search_key).collect());
+    let mut rests = Vec::new();
+    for phrase in KEYS.iter().map(String::as_str) {
+        let before = words.strip_suffix(phrase);
+        let before = before.filter(|rest| rest.ends_with(' ') || phrase.starts_with(is_unspaced));
+        let after = words.strip_prefix(phrase).filter(|rest| rest.starts_with(' '));
+        rests.extend(before.into_iter().chain(after).map(str::trim).filter(|rest| !rest.is_empty()));
+    }
+    rests
+}
+
+fn without_emoticon(answer: &str) -> &str {
+    match answer.trim_end().rsplit_once(' ') {
+        Some((rest, last)) if EMOTICONS.contains(&last) => rest,
+        _ => answer,
+    }
 }
 
 /// Removes spaces, so that `call back` equals `callback`. Those between digits stay: `1 2` is not `12`.
@@ -279,7 +327,15 @@ fn push_base(words: &mut String, letter: char) {
 }
 
 /// Whether a character belongs to a script without spaces between words, or with attached particles.
-fn is_unspaced(c: char) -> bool {
-    let unspaced = [Script::Han, Script::Hiragana, Script::Hangul, Script::Thai, Script::Lao, Script::Khmer];
+pub(super) fn is_unspaced(c: char) -> bool {
+    let unspaced = [
+        Script::Han,
+        Script::Hiragana,
+        Script::Katakana,
+        Script::Hangul,
+        Script::Thai,
+        Script::Lao,
+        Script::Khmer,
+    ];
     c == 'ー' || SCRIPT.get(c) == Script::Myanmar || unspaced.contains(&SCRIPT.get(c))
 }

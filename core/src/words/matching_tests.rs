@@ -122,11 +122,19 @@ fn phrases_match_whole_words_and_anywhere_in_unspaced_scripts() {
         ("상담원과 통화", "상담원"),
         ("请找agent来", "agent"),
         ("help 🙋", "🙋"),
+        ("أريد الموظف", "موظف"),
+        ("أريد موظفاً", "موظف"),
+        ("תעביר לנציג", "נציג"),
     ] {
         assert!(contains_phrase(text, phrase), "{text}");
     }
-    for (text, phrase) in [("a reagent", "agent"), ("personal data", "person"), ("hello", "🙋"), ("hi", "")]
-    {
+    for (text, phrase) in [
+        ("a reagent", "agent"),
+        ("personal data", "person"),
+        ("استقبال", "قبال"),
+        ("hello", "🙋"),
+        ("hi", ""),
+    ] {
         assert!(!contains_phrase(text, phrase), "{text}");
     }
 }
@@ -140,7 +148,12 @@ fn an_address_is_found_in_a_sentence() {
         "Cora <cora@example.com>",
         "'cora@example.com'",
         "mailto:cora@example.com",
-        "well...cora@example.com...ok?",
+        "well... cora@example.com... ok?",
+        "E-Mail:cora@example.com",
+        "Cora<cora@example.com>thanks",
+        "你好，cora@example.com，谢谢",
+        "アドレスcora@example.com",
+        "**cora@example.com**",
         "ｃｏｒａ＠ｅｘａｍｐｌｅ．ｃｏｍ",
         "メールはcora@example.comです。",
         "\u{200e}cora@example.com\u{200f}",
@@ -162,5 +175,56 @@ fn an_address_is_found_in_a_sentence() {
         "not a@example.com but b@example",
     ] {
         assert_eq!(find_address(text), None, "{text}");
+    }
+}
+
+#[test]
+fn a_mistyped_address_is_not_shortened_to_another() {
+    for text in [
+        "cora..x@example.com",
+        "cora...x@example.com",
+        "cora,x@example.com",
+        "cora;x@example.com",
+        "cora:x@example.com",
+        "cora(x@example.com",
+        "o´brien@example.com",
+        "c\u{43e}ra@example.com",
+        "cora@example.co..uk",
+        "cora@example.co,uk",
+        "cora@example.co_uk",
+        "cora@example.co\u{43c}",
+        "cora@example.com.Thanks",
+    ] {
+        assert_eq!(find_address(text), None, "{text}");
+    }
+    assert_eq!(find_address("+4917@sms.example").as_deref(), Some("+4917@sms.example"));
+}
+
+#[test]
+fn politeness_is_ignored_and_never_hides_a_negation() {
+    let cases: &[(&str, &[&str])] = &[
+        ("Hayır", &["hayır, teşekkürler", "hayır teşekkür ederim"]),
+        ("否", &["否，谢谢"]),
+        ("是", &["是的", "是的，谢谢"]),
+        ("はい", &["はい、お願いします", "はいお願いします"]),
+        ("Όχι", &["οχι ευχαριστώ"]),
+        ("네", &["네 감사합니다"]),
+        ("ใช่", &["ใช่ครับ", "ใช่ครับ ขอบคุณครับ"]),
+        ("ไม่", &["ไม่ค่ะ"]),
+        ("हाँ", &["हाँ जी", "जी हाँ"]),
+        ("Tak", &["tak, poproszę"]),
+        ("نعم", &["نعم من فضلك"]),
+        ("Yes", &["Yes :D", "yes please, thank you"]),
+    ];
+    let all: Vec<&str> = cases.iter().map(|(choice, _)| *choice).collect();
+    for (choice, answers) in cases {
+        for answer in *answers {
+            assert_eq!(chosen(answer, &all), Some(*choice), "{answer}");
+        }
+    }
+    for answer in
+        ["不是的", "是吗", "ไม่ใช่ครับ", "ใช่ไหมคะ", "はい、結構です", "जी नहीं", "yes, no thanks", "谢谢"]
+    {
+        assert_eq!(chosen(answer, &all), None, "{answer}");
     }
 }

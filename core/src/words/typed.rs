@@ -63,7 +63,8 @@ pub fn fold(name: &str) -> String {
 }
 
 /// Whether nothing is shown of a character that is no space.
-pub(super) const fn is_invisible(c: char) -> bool {
+#[must_use]
+pub const fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
 }
 

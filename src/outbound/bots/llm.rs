@@ -5,7 +5,7 @@ use reqwest::Url;
 use serde_json::{Value, json};
 
 use super::buttons::items;
-use super::{BotAdapter, non_empty, reasoning};
+use super::{BotAdapter, markers, non_empty, reasoning};
 use crate::center::flow::outside::Llm;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure, transcript};
@@ -13,10 +13,8 @@ use crate::session::input::BotAct;
 use crate::session::outside::{TranscriptEntry, Turn};
 use crate::shard::api::outside::Answer;
 use crate::words::Role;
-use crate::words::typed::fold;
+use crate::words::matching::contains_phrase;
 
-/// Markers with which the model ends the step, and their results; the first match wins.
-const ENDS: [(&str, &str); 2] = [("[agent]", "agent"), ("[solved]", "solved")];
 /// Appended to the configured prompt.
 const INSTRUCTIONS: &str = "You talk with a customer in a chat. Answer in the customer's language, in a few \
     sentences without markup. If you cannot help, or the customer wants a person, answer with [agent] alone. If \
@@ -59,17 +57,9 @@ pub(super) fn answer_without_model(llm: &Llm, turn: &Turn, message: &TranscriptE
         return Some(Answer::Turn(Vec::new(), None));
     }
     let responses = turn.transcript.iter().filter(|entry| entry.party == Some(turn.party)).count();
-    let text = padded_words(&message.text);
-    let wants_agent = llm.words.iter().any(|word| text.contains(&padded_words(word)));
+    let wants_agent = llm.words.iter().any(|word| contains_phrase(&message.text, word));
     (wants_agent || responses >= llm.turns as usize)
         .then(|| Answer::Turn(Vec::new(), Some("agent".to_owned())))
-}
-
-/// The words of a text with a space on both sides of each, so that only whole words match.
-fn padded_words(text: &str) -> String {
-    let text = fold(text);
-    let words: Vec<_> = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    format!(" {} ", words.join(" "))
 }
 
 /// Many chat templates require that roles alternate, starting and ending with the user. So neighbors of one
@@ -128,29 +118,12 @@ pub fn parse(body: &[u8]) -> Result<Answer, Failure> {
     }
     let message =
         choice.get("message").ok_or_else(|| Failure::invalid_response("`choices` has no message"))?;
-    let mut text = reasoning::strip(&content_text(&message["content"]));
-    let mut done = None;
-    for (marker, result) in ENDS {
-        if let Some(rest) = without_marker(&text, marker) {
-            (text, done) = (rest, done.or(Some(result)));
-        }
-    }
-    let text = text.trim();
-    non_empty((!text.is_empty()).then(|| BotAct::Say(text.to_owned())).into_iter().collect(), done)
+    let (text, done) = markers::take(&reasoning::strip(&content_text(&message["content"])));
+    non_empty(vec![BotAct::Say(text.trim().to_owned())], done)
 }
 
 /// `content` is a string or a list of parts, of which only the text parts are for the customer.
 fn content_text(content: &Value) -> String {
     let parts = items(content).filter(|part| part["type"] == "text").map(|part| &part["text"]);
     parts.chain([content]).filter_map(Value::as_str).collect()
-}
-
-/// The text without `marker`, in any case; `None` if it has none.
-fn without_marker(text: &str, marker: &str) -> Option<String> {
-    let (mut rest, mut start) = (String::new(), 0);
-    for (at, _) in text.to_ascii_lowercase().match_indices(marker) {
-        rest.push_str(&text[start..at]);
-        start = at + marker.len();
-    }
-    (start > 0).then(|| rest + &text[start..])
 }

@@ -5,6 +5,7 @@ mod buttons;
 pub mod dialogflow;
 pub mod lex;
 pub mod llm;
+mod markers;
 pub mod rasa;
 mod reasoning;
 pub mod webhook;
@@ -21,6 +22,7 @@ use crate::session::input::BotAct;
 use crate::session::outside::{EntryKind, TranscriptEntry, Turn};
 use crate::shard::api::outside::Answer;
 use crate::words::Role;
+use crate::words::typed::is_invisible;
 
 /// One turn in the terms of one bot API.
 trait BotAdapter: Sync {
@@ -68,7 +70,15 @@ async fn exchange(context: &Context<'_>, adapter: &impl BotAdapter) -> Result<An
 }
 
 /// A response that neither says anything nor ends the step would leave the customer waiting.
-fn non_empty(acts: Vec<BotAct>, done: Option<&str>) -> Result<Answer, Failure> {
+fn non_empty(mut acts: Vec<BotAct>, done: Option<&str>) -> Result<Answer, Failure> {
+    // Variation selectors, the Hangul filler and the blank Braille pattern show nothing either.
+    let is_blank = |c: char| {
+        c.is_whitespace()
+            || c.is_control()
+            || is_invisible(c)
+            || matches!(c, '\u{fe00}'..='\u{fe0f}' | '\u{3164}' | '\u{2800}')
+    };
+    acts.retain(|act| !matches!(act, BotAct::Say(text) if text.chars().all(is_blank)));
     if acts.is_empty() && done.is_none() {
         return Err(Failure::EmptyResponse("no message that the customer can be shown"));
     }

@@ -27,14 +27,24 @@ pub(super) fn build(id: &str, from: Mailbox, email: &Email) -> Result<Message, F
         HeaderValue::new(HeaderName::new_from_ascii_str("Auto-Submitted"), "auto-generated".into());
     Message::builder()
         .message_id(Some(format!("<{id}@{}>", ascii_domain(from.email.domain()))))
-        .from(from)
-        .to(to)
+        .from(with_ascii_domain(from))
+        .to(with_ascii_domain(to))
         .subject(subject)
         .header(MIME_VERSION_1_0)
         .header(ContentType::TEXT_PLAIN)
         .raw_header(automatic)
         .body(body(email))
         .map_err(|error| Failure::InvalidRequest(format!("cannot build the email: {error}")))
+}
+
+/// An internationalized domain in Punycode needs no SMTPUTF8, which many servers lack.
+fn with_ascii_domain(mut mailbox: Mailbox) -> Mailbox {
+    if !mailbox.email.domain().is_ascii()
+        && let Ok(address) = Address::new(mailbox.email.user(), ascii_domain(mailbox.email.domain()))
+    {
+        mailbox.email = address;
+    }
+    mailbox
 }
 
 /// The flow's text, then the transcript under a heading for each day.

@@ -99,8 +99,8 @@ impl Candidate<'_> {
         };
         let continues = self.left_groups() > 0 || self.right_groups() > 0;
         if is_marked || is_pair {
-            let is_tight = !is_pair && self.is_uniform() && scan.before(first + 1).len() == 1;
-            let is_plain = is_tight && self.network == Network::Major;
+            let is_grouped = scan.before(first + 1).len() == 1 || !self.is_list();
+            let is_plain = !is_pair && self.is_uniform() && is_grouped && self.network == Network::Major;
             return self.stands_alone() && (is_plain || self.is_announced());
         }
         match self.network {
@@ -114,6 +114,16 @@ impl Candidate<'_> {
             }
             Network::None => false,
         }
+    }
+
+    /// Whether the groups are separate numbers: references, a sum, or a series such as `4010, 4020, 4035`.
+    fn is_list(&self) -> bool {
+        let scan = self.scan;
+        let ascends = |at: usize| {
+            let (previous, own) = (scan.digits(at - 1), scan.digits(at));
+            previous < own && previous[..1] == own[..1]
+        };
+        self.label() == Label::Reference || scan.before(self.last).contains('+') || self.gaps().all(ascends)
     }
 
     /// A printed number with more groups of four beside it. One group may be a PIN, a year or an amount, and

@@ -1,5 +1,5 @@
-//! Finds phone numbers: international, with a trunk prefix 0, North American, or labeled as one. Dates,
-//! times, decimals, amounts and parts of longer codes are not phone numbers.
+//! Finds phone numbers: international, with a trunk prefix 0 or 8, North American, or labeled as one.
+//! Dates, times, decimals, amounts and parts of longer codes are not phone numbers.
 
 use std::ops::Range;
 
@@ -166,9 +166,14 @@ fn is_national(scan: Scan<'_>, number: Range<usize>, label: Label) -> bool {
     let is_zip = is(&[5, 4]) && scan.before(number.start + 1) == "-";
     let has_prefix = start.starts_with('0') && !start.starts_with("000") && !is_zip;
     let is_american = is(&[3, 3, 4]) || (is(&[1, 3, 3, 4]) && start == "1");
+    // Russia, Kazakhstan and Belarus dial 8 first, which is left out before an area code in parentheses.
+    let has_prefix_8 = (start == "8"
+        && (is(&[1, 3, 3, 2, 2]) || is(&[1, 4, 2, 2, 2]) || is(&[1, 3, 3, 4]) || is(&[1, 3, 7])))
+        || (is(&[11]) && start.starts_with("89"))
+        || (is(&[3, 3, 2, 2]) && scan.before(number.start + 1).starts_with(')'));
     match label {
         Label::Phone => !is_date,
         Label::Reference => false,
-        Label::Card | Label::None => !is_date && (has_prefix || is_american),
+        Label::Card | Label::None => !is_date && (has_prefix || has_prefix_8 || is_american),
     }
 }

@@ -185,3 +185,14 @@ async fn the_example_bot_of_the_guide_answers_the_opening_question() {
     customer.send("bye", "Thanks").await.good();
     assert_eq!(result(&customer).await, "solved");
 }
+
+#[tokio::test]
+async fn handover_words_match_in_any_script_and_without_accents() {
+    let mock = Mock::start(|_| completion("Let me see. [solved]")).await;
+    let words = format!("{LLM}words = [\"人工\", \"atención\", \"상담원\", \"موظف\"]");
+    let node = plan(&[bot("llm", &mock.url, &words)]).start().await;
+    for text in ["我要转人工", "atencion", "상담원이랑 연결", "أريد الموظف"] {
+        assert_eq!(result(&chat(&node, "llm", text).await).await, "agent", "{text}");
+    }
+    assert_eq!(result(&chat(&node, "llm", "desatención").await).await, "solved");
+}

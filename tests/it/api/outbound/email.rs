@@ -169,3 +169,15 @@ async fn a_silent_server_is_cut_off_at_the_deadline_and_blocks_nothing_else() {
     assert_logged_once(&node, &chat(&node, "brief", "Hi").await, &["mail", "concurrency limit"]).await;
     assert_eq!(server.record.lock().accepted, 4);
 }
+
+#[tokio::test]
+async fn an_internationalized_domain_needs_no_smtputf8() {
+    let server = SmtpServer::start(Behavior::PlainOnly).await;
+    let tables = settings(&server, "smtp://HOST", "")
+        .replace("cleo@example.com", "cleo@bücher.example")
+        .replace("chat@shop.example", "chat@bücher.example");
+    assert_eq!(send(&plan(&[tables]).start().await).await, "ok");
+    for command in ["MAIL FROM:<chat@xn--bcher-kva.example>", "RCPT TO:<cleo@xn--bcher-kva.example>"] {
+        assert!(server.commands().contains(command), "{}", server.commands());
+    }
+}

@@ -26,6 +26,11 @@ fn reasoning_is_not_shown_and_its_markers_end_nothing() {
         json!("Tomorrow.<think>never closed [agent]"),
         json!("[THINK]Maybe [agent][/THINK]Tomorrow."),
         json!("<|channel|>analysis<|message|>[agent]<|end|><|channel|>final<|message|>Tomorrow."),
+        json!("<|START_THINKING|>x<|END_THINKING|><|START_RESPONSE|>Tomorrow.<|END_RESPONSE|>"),
+        json!("<think>x</think><answer>Tomorrow.</answer>"),
+        json!("<|start_header_id|>assistant<|end_header_id|>Tomorrow."),
+        json!("Tomorrow.<|im_end|>\n<|im_start|>user\nThanks [solved]"),
+        json!("<tool_call>{\"name\": \"track\"}</tool_call>Tomorrow."),
         json!([
             { "type": "thinking", "thinking": [{ "type": "text", "text": "[agent]" }] },
             { "type": "text", "text": "Tomor" }, { "type": "text", "text": "row." },
@@ -51,6 +56,8 @@ fn a_response_with_nothing_to_show_is_a_failure() {
         br#"{"sessionState": {}, "messages": [{"contentType": "CustomPayload", "content": "{}"}]}"#;
     let outcomes = [
         completion(&json!(" \n"), "stop"),
+        completion(&json!("\u{200b}"), "stop"),
+        completion(&json!("<tool_call>{}</tool_call>"), "stop"),
         completion(&Value::Null, "tool_calls"),
         completion(&json!("<think>only thoughts"), "stop"),
         completion(&json!("Thoughts without a delimiter, cut o"), "length"),
@@ -82,4 +89,32 @@ fn only_the_configured_lex_intents_end_the_step() {
     assert_eq!(closes("Goodbye", "Failed", &ends), says("OK", Some("agent")));
     assert_eq!(closes("FallbackIntent", "Fulfilled", &ends), says("OK", Some("agent")));
     assert_eq!(closes("Order", "Fulfilled", &BTreeMap::new()), says("OK", Some("solved")));
+}
+
+#[test]
+fn a_marker_counts_only_alone_or_at_the_end() {
+    for content in [
+        "Bye **[solved]**",
+        "Bye [Solved].",
+        "Bye \\[solved\\]",
+        "Bye 【solved】",
+        "Bye (`[ solved ]`)",
+        "Bye\n\n[solved]\n",
+        "[solved]\nBye",
+        "[solved] Bye",
+        "<answer>Bye [solved]</answer><|im_end|>",
+    ] {
+        assert_eq!(completion(&json!(content), "stop"), says("Bye", Some("solved")), "{content}");
+    }
+    assert_eq!(completion(&json!("**Bye [agent]**"), "stop"), says("**Bye**", Some("agent")));
+    for content in [
+        "Ask an [agent](https://example.com/agents) nearby",
+        "Ask an [agent](https://example.com/agents)",
+        "If it is fixed I will write [solved]. Is it?",
+        "Shall I write [solved]?",
+        "[solved] is what I write at the end.",
+        "I will write [solved]\n\nif 1 < 2 and a <| b.",
+    ] {
+        assert_eq!(completion(&json!(content), "stop"), says(content, None), "{content}");
+    }
 }

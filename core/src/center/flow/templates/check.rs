@@ -97,7 +97,7 @@ fn check(program: &Program<'_>, variables: Variables, budget: &mut Budget) -> Re
     let has_all_fuel = budget.available() == FUEL_MAX;
     let before = *budget;
     match program.run(&Environments::get().text, &variables.sample(), budget) {
-        Err(error @ TemplateError::Limit(_)) => Err(error),
+        Err(error @ (TemplateError::Limit(_) | TemplateError::Unsupported(_))) => Err(error),
         Err(error @ TemplateError::OutOfFuel) if has_all_fuel => Err(error),
         // The sample lacks a value that a conversation may have. That must not use up the other trials.
         Err(TemplateError::Failed(_)) => {

@@ -3,6 +3,7 @@
 //! template source.
 
 mod check;
+mod guards;
 mod program;
 mod syntax;
 #[cfg(test)]
@@ -41,6 +42,9 @@ pub enum TemplateError {
     /// It needs more work than allowed.
     #[error("template limit exceeded: it needs more than {FUEL_MAX} steps or too much data")]
     OutOfFuel,
+    /// The engine cannot evaluate it.
+    #[error("template failed: {0}")]
+    Unsupported(String),
     /// An operation failed. The detail is omitted because it may quote customer data.
     #[error("template failed: {0}")]
     Failed(ErrorKind),

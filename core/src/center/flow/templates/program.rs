@@ -8,12 +8,14 @@ use minijinja::syntax::SyntaxConfig;
 use minijinja::value::{Rest, ValueOrKwargs};
 use minijinja::{AutoEscape, Environment, Error, ErrorKind, State, UndefinedBehavior, Value};
 
-use super::{Budget, Context, OUTPUT_BYTES_MAX, TemplateError, syntax, url, values};
+use super::{Budget, Context, OUTPUT_BYTES_MAX, TemplateError, guards, syntax, url, values};
 use crate::words::lookalike::Lookalike;
 
 /// Names of the checking filters. A template cannot spell them.
 const BOUNDED: &str = "<bounded>";
 const BOUNDED_MEMBER: &str = "<bounded-member>";
+const SLICE_STEP: &str = "<slice-step>";
+const EMPTY_CYCLE: &str = "<empty-cycle>";
 /// Tells the engine not to cache a filter lookup.
 const UNCACHED: u8 = u8::MAX;
 const NAME: &str = "template";
@@ -34,6 +36,9 @@ impl Environments {
             text.remove_global("debug");
             text.add_filter(BOUNDED, values::bounded);
             text.add_filter(BOUNDED_MEMBER, values::bounded_member);
+            text.add_filter(SLICE_STEP, guards::slice_step);
+            text.add_filter(EMPTY_CYCLE, guards::empty_cycle);
+            text.add_function("range", guards::range);
             for (name, checked) in values::MULTIPLYING_FILTERS {
                 text.add_filter(checked, move |state: &mut State<'_, '_>, arguments: Rest<ValueOrKwargs>| {
                     values::apply_multiplying(state, name, arguments)
@@ -63,6 +68,14 @@ pub(super) struct Output {
 
 impl<'source> Program<'source> {
     pub(super) fn template(source: &'source str) -> Result<Self, TemplateError> {
+        guards::contain(|| Self::compile_template(source))?
+    }
+
+    pub(super) fn condition(source: &'source str) -> Result<Self, TemplateError> {
+        guards::contain(|| Self::compile_condition(source))?
+    }
+
+    fn compile_template(source: &'source str) -> Result<Self, TemplateError> {
         syntax::check_depth(source, false)?;
         let tree =
             machinery::parse(source, NAME, SyntaxConfig::default()).map_err(|e| syntax_error(&e, source))?;
@@ -71,7 +84,7 @@ impl<'source> Program<'source> {
         Self::new(&generator.finish().0, source)
     }
 
-    pub(super) fn condition(source: &'source str) -> Result<Self, TemplateError> {
+    fn compile_condition(source: &'source str) -> Result<Self, TemplateError> {
         syntax::check_depth(source, true)?;
         let tree = machinery::parse_expr(source).map_err(|e| syntax_error(&e, source))?;
         let mut generator = CodeGenerator::new(NAME, source);
@@ -112,12 +125,15 @@ impl<'source> Program<'source> {
         let (instructions, blocks, mut text) = (self.guarded(), BTreeMap::new(), String::new());
         let root = Value::from_object(context.0.clone());
         let mut output = machinery::make_string_output(&mut text);
-        let result =
+        let result = guards::contain(|| {
             machinery::eval(&environment, &instructions, root, &blocks, &mut output, AutoEscape::None)
-                .map(|(value, state)| (value, state.fuel_levels().map_or(fuel, |(used, _)| used)));
+                .map(|(value, state)| (value, state.fuel_levels().map_or(fuel, |(used, _)| used)))
+                .map_err(|e| run_error(&e))
+        })
+        .and_then(|result| result);
         // The engine does not report what a failed run has used.
         budget.spend(result.as_ref().map_or(fuel, |(_, used)| *used));
-        let (value, _) = result.map_err(|e| run_error(&e))?;
+        let (value, _) = result?;
         if text.len() > OUTPUT_BYTES_MAX {
             return Err(TemplateError::Limit(format!("more than {OUTPUT_BYTES_MAX} bytes of output")));
         }
@@ -163,13 +179,16 @@ fn with_check(instruction: Instruction<'_>) -> Vec<Instruction<'_>> {
             let name = checked.map_or(name, |(_, checked)| *checked);
             vec![Instruction::ApplyFilter(name, arguments, id), filter(BOUNDED)]
         }
+        // The step is on top of the stack.
+        Instruction::Slice => vec![filter(SLICE_STEP), instruction, filter(BOUNDED)],
+        // The only argument is the loop itself.
+        Instruction::CallMethod("cycle", Some(1)) => vec![filter(EMPTY_CYCLE)],
         Instruction::BuildList(_)
         | Instruction::BuildTuple(_)
         | Instruction::BuildMap(_)
         | Instruction::Add
         | Instruction::Mul
         | Instruction::StringConcat
-        | Instruction::Slice
         | Instruction::EndCapture
         | Instruction::CallFunction(..)
         | Instruction::CallMethod(..)
@@ -192,6 +211,7 @@ fn run_error(error: &Error) -> TemplateError {
     match error.kind() {
         ErrorKind::OutOfFuel => TemplateError::OutOfFuel,
         values::LIMIT => TemplateError::Limit(error.detail().unwrap_or_default().to_owned()),
+        guards::UNSUPPORTED => TemplateError::Unsupported(error.detail().unwrap_or_default().to_owned()),
         kind => TemplateError::Failed(kind),
     }
 }

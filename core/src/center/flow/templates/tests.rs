@@ -179,3 +179,28 @@ fn a_value_cannot_change_the_structure_of_a_url() {
         assert_eq!(context().render_url(template).as_deref(), Ok(url), "{template}");
     }
 }
+
+#[test]
+fn a_panic_of_the_engine_is_an_ordinary_failure() {
+    for (template, message) in [
+        ("{{ '%(é'|format(a=1) }}", "must be ASCII"),
+        ("{{ '%.65535e'|format(0.5) }}", "precision"),
+        ("{% for i in [1] %}{{ loop.cycle() }}{% endfor %}", "at least one argument"),
+        ("{{ range(5, 0, -9223372036854775808)|list }}", "`range`"),
+        ("{{ 'abc'[::'-9223372036854775808'|int] }}", "slice"),
+        // `map` calls the filter without its guard.
+        ("{{ ['%(é']|map('format', {'a': 1})|list }}", "cannot evaluate"),
+    ] {
+        let hidden = format!("{{% if nick != 'x' %}}{template}{{% endif %}}");
+        assert_eq!(check(&hidden), Ok(()), "{template}");
+        let (text, url) = (context().render(&hidden), context().render_url(&hidden));
+        for result in [check(template), text.map(drop), url.map(drop)] {
+            let error = result.expect_err(template).to_string();
+            assert!(error.starts_with("template failed") && error.contains(message), "{template}: {error}");
+        }
+    }
+    assert!(matches!(context().holds("'%(é'|format(a=1)"), Err(TemplateError::Unsupported(_))));
+    let valid = "{% for i in range(2, 0, -1) %}{{ loop.cycle('a', 'b') }}{% endfor %}{{ 'xy'[::-1] }}\
+                 {{ '%.1f%%(é)'|format(0.5) }}";
+    assert_eq!(context().render(valid).as_deref(), Ok("abyx0.5%(é)"));
+}

@@ -43,6 +43,9 @@ pub(super) fn apply_multiplying(
     arguments: Rest<ValueOrKwargs>,
 ) -> Result<Value, Error> {
     let arguments: Vec<Value> = arguments.0.into_iter().map(ValueOrKwargs::into_value).collect();
+    if let ("format", Some(format)) = (filter, arguments.first().and_then(Value::as_str)) {
+        super::guards::check_format(format)?;
+    }
     let (mut input, mut others) = (0, 0);
     for (at, argument) in arguments.iter().enumerate() {
         measure(argument, 0, if at == 0 { &mut input } else { &mut others })?;
