@@ -10,6 +10,7 @@
 //! | [`ledger`] | which copies are still to be looked after |
 //! | [`sweep`] | deletes copies that nobody names, and those whose time is over |
 //! | [`library`] | files of standard responses |
+//! | [`slots`] | bounds the uploads in progress |
 //! | [`kind`] | the true type of a file |
 //! | [`scanner`] | asks clamd whether a file is harmful |
 
@@ -20,6 +21,7 @@ mod parts;
 pub mod patient;
 pub mod place;
 pub mod scanner;
+pub mod slots;
 pub mod sweep;
 #[cfg(test)]
 mod tests;
@@ -29,7 +31,6 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 use crate::limits;
 use crate::runtime::Runtime;
@@ -37,6 +38,7 @@ use crate::words::SessionId;
 use ledger::Ledger;
 use place::{Place, Writing};
 use scanner::Scanner;
+use slots::Slots;
 
 /// One copy of a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,21 +72,16 @@ pub struct Files {
     pub ledger: Ledger,
     /// Who looks for what is harmful.
     pub scanner: Option<Scanner>,
+    /// The uploads in progress.
+    pub slots: Slots,
     runtime: Arc<dyn Runtime>,
-    places: Arc<Semaphore>,
 }
 
 impl Files {
     /// Files at a place.
     #[must_use]
     pub fn new(runtime: Arc<dyn Runtime>, place: Place, ledger: Ledger, scanner: Option<Scanner>) -> Self {
-        Self { place, ledger, scanner, runtime, places: Arc::new(Semaphore::new(limits::UPLOADS)) }
-    }
-
-    /// Room for one more upload, if there is any.
-    #[must_use]
-    pub fn room(&self) -> Option<OwnedSemaphorePermit> {
-        self.places.clone().try_acquire_owned().ok()
+        Self { place, ledger, scanner, runtime, slots: Slots::default() }
     }
 
     /// Begins a copy. It is noted first, so that it is found should this process end.

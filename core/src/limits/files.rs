@@ -8,8 +8,6 @@ pub const FILE_BYTES_MAX: u64 = 5 << 30;
 pub const STORED_FILE_BYTES: u64 = 10 << 20;
 /// Longest that a service may have files kept, milliseconds: ten years.
 pub const FILE_KEEP_MAX: u64 = 3_660 * 86_400_000;
-/// Files that a node takes at once. One costs two parts of memory while it comes.
-pub const UPLOADS: usize = 32;
 /// Bytes that are written to a directory or to the store at once.
 pub const FILE_PART: usize = 1 << 20;
 /// Bytes of a part in a bucket: S3 takes none that is smaller.

@@ -70,6 +70,8 @@ pub struct SharedFile {
     pub name: String,
     /// The staff member whose access the link ends with. Release 0.2.0 rejects links that have one.
     pub grant: Option<Box<Grant>>,
+    /// The conversation that the agent of the grant must still hold, if the link came from `through`.
+    pub through: Option<SessionId>,
 }
 
 impl std::fmt::Debug for Claim {
@@ -196,6 +198,7 @@ fn write(claim: &Claim, expires: Time) -> Vec<u8> {
             text(&mut out, &file.mime);
             text(&mut out, &file.name);
             file.grant.iter().for_each(|grant| write_grant(&mut out, grant));
+            file.through.iter().for_each(|session| out.extend_from_slice(&session.0));
         }
     }
     out
@@ -265,6 +268,7 @@ fn read(body: &[u8]) -> Option<(Claim, Time)> {
             mime: take_text(&mut rest)?,
             name: take_text(&mut rest)?,
             grant: if rest.is_empty() { None } else { Some(Box::new(read_grant(&mut rest)?)) },
+            through: if rest.is_empty() { None } else { Some(SessionId(take(&mut rest)?)) },
         }),
         _ => return None,
     };

@@ -18,6 +18,7 @@ use crate::edge::auth::access::guard::guard_response;
 use crate::edge::auth::token::{Claim, SharedFile};
 use crate::edge::http::Params;
 use crate::edge::refusals::{Code, Problem};
+use crate::edge::staff::through::still_holds;
 use crate::edge::wire::time::Moment;
 use crate::files::FileCopy;
 use crate::files::kind::is_shown;
@@ -99,13 +100,13 @@ async fn is_deleted(
 /// # Errors
 /// There is no such file for them, or it is deleted.
 pub async fn link(shared: &Arc<ApiState>, who: Who, session: SessionId, seq: Seq) -> Result<Link, Problem> {
-    link_while(shared, (who, None), session, seq).await
+    link_while(shared, (who, None, None), session, seq).await
 }
 
-/// The same link, valid only while a staff member's grant is.
+/// The same link, valid only while a staff member's grant is, and while they hold the conversation `through`.
 pub(super) async fn link_while(
     shared: &Arc<ApiState>,
-    (who, grant): (Who, Option<Box<Grant>>),
+    (who, grant, through): (Who, Option<Box<Grant>>, Option<SessionId>),
     session: SessionId,
     seq: Seq,
 ) -> Result<Link, Problem> {
@@ -123,6 +124,7 @@ pub(super) async fn link_while(
         mime: mime.clone(),
         name: short(&name),
         grant,
+        through,
     });
     Ok(Link {
         url: format!("/v1/files/{}", shared.signer.seal(&claim, expires)),
@@ -165,6 +167,7 @@ pub async fn download(
 ) -> Result<Response, Problem> {
     let files = store(shared)?;
     let file = open_link(shared, token).ok_or(Code::LinkOver)?;
+    check_through(shared, &file).await?;
     let range = headers.get(header::RANGE).and_then(|range| range.to_str().ok());
     let range = range.and_then(|range| wanted(range, file.bytes));
     let (from, to) = match range {
@@ -200,6 +203,13 @@ fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
         return None;
     };
     file.grant.as_ref().is_none_or(|grant| grant.check(shared).is_ok()).then_some(file)
+}
+
+/// A link that was obtained with `through` ends when the agent no longer holds that conversation.
+async fn check_through(shared: &ApiState, file: &SharedFile) -> Result<(), Problem> {
+    let (Some(grant), Some(through)) = (&file.grant, file.through) else { return Ok(()) };
+    let who = grant.holder.who(shared).ok_or(Code::LinkOver)?;
+    if still_holds(shared, &who, through).await? { Ok(()) } else { Err(Code::LinkOver.into()) }
 }
 
 fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {

@@ -9,6 +9,7 @@ use axum::response::Response;
 use axum::{Extension, Json};
 
 use super::{FileLimits, Link};
+use crate::center::StaffRole;
 use crate::edge::ApiState;
 use crate::edge::api::files::take;
 use crate::edge::auth::{Event, Session, Staff};
@@ -18,6 +19,7 @@ use crate::edge::staff::sessions::writer;
 use crate::edge::staff::through::reading_as;
 use crate::edge::wire::answer::Written;
 use crate::shard::api::StaffRouter;
+use crate::words::SessionId;
 
 type Shares = State<Arc<ApiState>>;
 
@@ -71,14 +73,19 @@ pub async fn link(
     Event(seq): Event,
     params: Result<Params, Problem>,
 ) -> Result<Json<Link>, Problem> {
-    let who = match params {
-        Ok(params) => reading_as(&shared, &caller, &params, session).await?,
+    let (who, through) = match params {
+        Ok(params) => (
+            reading_as(&shared, &caller, &params, session).await?,
+            params.text("through").and_then(SessionId::parse),
+        ),
         // Earlier releases ignore the query of this route, so an invalid one must not fail the request.
-        Err(_) => caller.who.clone(),
+        Err(_) => (caller.who.clone(), None),
     };
     // During a rolling upgrade the link must also work on nodes that cannot read a grant.
+    let is_supervisor = caller.is(StaffRole::Supervisor);
     let grant = router.all_nodes_support(3).then(|| Box::new(caller.grant));
-    super::serve::link_while(&shared, (who, grant), session, seq).await.map(Json)
+    let through = through.filter(|_| grant.is_some() && !is_supervisor);
+    super::serve::link_while(&shared, (who, grant, through), session, seq).await.map(Json)
 }
 
 /// Delete any participant's file

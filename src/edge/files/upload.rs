@@ -14,6 +14,7 @@ use crate::edge::ApiState;
 use crate::edge::refusals::{Code, Problem};
 use crate::files::kind::Detector;
 use crate::files::scanner::{Scan, ScannerAway, Verdict};
+use crate::files::slots::Slot;
 use crate::files::{Files, Upload};
 use crate::limits;
 use crate::metrics;
@@ -112,11 +113,7 @@ pub(super) async fn listen_on(shared: Arc<ApiState>, mut body: BodyDataStream) {
 }
 
 /// What can be said before the first byte.
-async fn admit(
-    shared: &Arc<ApiState>,
-    file: &mut NewFile,
-    at_least: u64,
-) -> Result<(Ground, tokio::sync::OwnedSemaphorePermit), Problem> {
+async fn admit(shared: &Arc<ApiState>, file: &mut NewFile, at_least: u64) -> Result<(Ground, Slot), Problem> {
     let files = store(shared)?;
     file.name = plain_name(&file.name)?;
     if file.name.trim().is_empty() || file.name.chars().count() > limits::NAME_CHARS {
@@ -133,8 +130,8 @@ async fn admit(
     }
     let ground = Ground { repeats, ..Ground::new(shared, &summary) };
     ground.admit(file, file.length.unwrap_or(at_least))?;
-    let room = files.room().ok_or_else(|| Problem::later(Code::Busy, limits::REPEAT_AFTER))?;
-    Ok((ground, room))
+    let slot = files.slots.acquire(file.session, !matches!(file.who.by, By::Party(_)));
+    Ok((ground, slot.ok_or_else(|| Problem::later(Code::Busy, limits::REPEAT_AFTER))?))
 }
 
 /// No name is ever a path here; but programs that fetch a file may save it under its name.

@@ -22,7 +22,7 @@ use crate::edge::wire::answer::{self, Invited, Written, moment};
 use crate::edge::wire::bodies;
 use crate::edge::wire::words::session_state;
 use crate::session::Phase;
-use crate::session::event::Birth;
+use crate::session::event::{Birth, By};
 use crate::session::input::Act;
 use crate::shard::api::Receipt;
 use crate::words::SessionId;
@@ -91,7 +91,15 @@ pub async fn invite(
     Session(session): Session,
 ) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who.clone(), session).await?;
+    // An agent may read a conversation after leaving it, but must not add a customer to it.
+    let is_present = |agent| summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
+    let is_outsider =
+        matches!(&caller.who.by, By::Staff(agent) if !caller.is(StaffRole::Supervisor) && !is_present(agent));
     match session_state(summary.head.state) {
+        Phase::Online if is_outsider => {
+            shared.audit(caller.name(), "invite", session.to_string(), false);
+            Err(Code::NotInSession.into())
+        }
         Phase::Online => {
             shared.audit(caller.name(), "invite", session.to_string(), true);
             Ok(invited(&shared, session, Some(None), None))

@@ -73,6 +73,15 @@ async fn contact(
     })
 }
 
+/// Whether `through=session` still grants an agent access.
+///
+/// # Errors
+/// The session or the agent's state cannot be read.
+pub async fn still_holds(shared: &ApiState, who: &Who, session: SessionId) -> Result<bool, Problem> {
+    let summary = shared.router.summary(who.clone(), session).await?;
+    Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
+}
+
 /// Whether an agent holds or is offered a conversation whose contact attributes they did not choose themselves.
 async fn is_routed_to(shared: &ApiState, who: &Who, summary: &Summary) -> Result<bool, Problem> {
     let (By::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };

@@ -26,7 +26,7 @@ pub fn check(config: Option<PathBuf>, files: &[PathBuf]) -> anyhow::Result<Exit>
         Some(Err(found)) => errors.extend(found),
         Some(Ok((center, _))) => {
             println!(
-                "contact center: {} services, {} queues, {} agents, {} keys",
+                "contact center: services {}, queues {}, agents {}, keys {}",
                 center.services.len(),
                 center.queues.len(),
                 center.agents.len(),

@@ -74,7 +74,7 @@ impl fmt::Display for Files {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.may {
             None => f.write_str("there is no limit on open files")?,
-            Some(may) => write!(f, "the limit is {may} files")?,
+            Some(may) => write!(f, "the open-file limit is {may}")?,
         }
         write!(f, "; {} are needed at full load", self.needed)?;
         if !self.suffice() {
@@ -98,7 +98,7 @@ mod tests {
         assert_eq!((public, staff, ops), (512, 128, 128));
         assert_eq!(
             few.to_string(),
-            "the limit is 1024 files; 25712 are needed at full load: accepting fewer connections"
+            "the open-file limit is 1024; 25712 are needed at full load: accepting fewer connections"
         );
         Files { may: Some(3), needed: 1 << 40 }.fit(&mut settings);
         assert!(settings.listen.all().iter().all(|(_, door)| door.connections >= 1));

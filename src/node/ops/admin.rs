@@ -18,7 +18,8 @@ pub(super) fn admin<'a>(
         Problem::new(
             StatusCode::UNAUTHORIZED,
             "unauthorized",
-            "an API key or agent token is required: Authorization: Bearer ...",
+            "the API key or token is missing or invalid; commands read it from HOLDFAST_KEY or --key-file, and \
+             other clients send Authorization: Bearer ...",
         )
     })?;
     if !person.admin {

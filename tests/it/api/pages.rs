@@ -175,4 +175,15 @@ async fn an_agent_reads_earlier_conversations_of_the_person_they_talk_to_and_of_
     assert!(matches!(ben.ask("GET", &file(0)).send().await.status, 403 | 404));
     assert!(matches!(ben.ask("GET", &path(&before.session)).send().await.status, 403 | 404));
     assert!(matches!(ben.ask("GET", &format!("/v1/records?{through}")).send().await.status, 403 | 404));
+
+    let link = ann.ask("GET", &file(0)).send().await.good();
+    let url = format!("{}{}", node.staff(), link["url"].as_str().expect("a link"));
+    let session = format!("/v1/sessions/{}", customer.session);
+    let invite = || ann.ask("POST", &format!("{session}/invitations")).send();
+    assert_eq!(crate::support::http::ask("GET", &url).send().await.text, "Paid");
+    assert_eq!(invite().await.status, 201);
+    ann.ask("POST", "/v1/agents/me/state").json(&json!({"state": "not_ready"})).send().await.good();
+    ann.ask("POST", &format!("{session}/transfer")).json(&json!({"queue": "sales"})).send().await.good();
+    assert_eq!(crate::support::http::ask("GET", &url).send().await.code(), "link_over");
+    assert_eq!(invite().await.code(), "not_in_session");
 }

@@ -112,13 +112,6 @@ async fn every_text_comes_back_letter_for_letter_on_every_surface() {
     staff_read(&ann, &session, &said).await;
 }
 
-/// The texts of an object as others read them.
-fn heard(texts: &Value) -> Value {
-    let texts = texts.as_object().expect("an object").iter();
-    let heard = |text: &Value| json!(table::heard(text.as_str().expect("a text")));
-    texts.map(|(key, text)| (key.clone(), heard(text))).collect::<serde_json::Map<_, _>>().into()
-}
-
 #[tokio::test]
 async fn every_text_comes_back_from_data_contact_notes_and_notices() {
     let node = node().await;
@@ -139,7 +132,6 @@ async fn every_text_comes_back_from_data_contact_notes_and_notices() {
         &json!({"service": "support", "nick": nick, "contact": contact, "data": data}),
     )
     .await;
-    let (contact, data) = (heard(&contact), heard(&data));
     let session = customer.session.clone();
     ann.accept(&mut desk, &session).await;
     for (key, text) in &small {
@@ -158,11 +150,12 @@ async fn every_text_comes_back_from_data_contact_notes_and_notices() {
         let those = events.iter().filter(|event| event["type"] == kind && event[field].is_string());
         those.map(|event| event[field].as_str().unwrap_or_default().to_owned()).collect()
     };
-    assert_eq!(of("notice", "data"), texts);
+    let unchanged: Vec<&str> = small.iter().map(|(_, text)| *text).collect();
+    assert_eq!(of("notice", "data"), unchanged);
     assert_eq!(of("note", "text"), texts);
 
     let xml = ann.ask("GET", &format!("/v1/sessions/{session}/transcript?format=xml")).send().await;
-    assert_eq!(surfaces::notices_of_xml(&xml.text), texts);
+    assert_eq!(surfaces::notices_of_xml(&xml.text), unchanged);
     let (found, items) = surfaces::party_of_xml(&xml.text, "CLIENT");
     assert_eq!(found, nick);
     assert_eq!(items.into_iter().collect::<serde_json::Map<_, _>>(), *data.as_object().expect("data"));

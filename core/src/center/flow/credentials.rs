@@ -41,9 +41,13 @@ pub(super) fn check_url(url: &str) -> Checked {
     require(valid, "must be an absolute URL, such as \"https://example.com/holdfast\"")
 }
 
-/// Whether a URL has the form `scheme://user:password@host`.
+/// Whether a URL has the form `scheme://user:password@host`, or a query parameter that is named like a credential.
 pub(super) fn has_password(url: &str) -> bool {
+    const CREDENTIALS: [&str; 6] = ["token", "key", "secret", "password", "sig", "code"];
+    let query = url.split_once('?').map_or("", |(_, query)| query).to_ascii_lowercase();
+    let mut names = query.split('&').filter_map(|pair| Some(pair.split_once('=')?.0));
     url.split('/').nth(2).is_some_and(|authority| authority.contains('@'))
+        || names.any(|name| CREDENTIALS.iter().any(|word| name.contains(word)))
 }
 
 pub(super) fn check_smtp_url(url: &str) -> Checked {

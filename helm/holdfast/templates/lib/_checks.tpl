@@ -68,7 +68,7 @@
 {{- end -}}
 {{- end }}
 
-{{/* Errors in the storage for uploads, as a YAML list. Every node must see every file. */}}
+{{/* Errors in the storage for uploads and in the proxy, as a YAML list. Every node must see every file. */}}
 {{- define "holdfast.checks.files" -}}
 {{- $found := list -}}
 {{- $url := ((.Values.settings).files).url | default "" | trim -}}
@@ -82,12 +82,15 @@
 {{- range $mount := .Values.extraVolumeMounts -}}
 {{- range $volume := $.Values.extraVolumes -}}
 {{- $isPerPod := or (hasKey $volume "emptyDir") (hasKey $volume "ephemeral") -}}
-{{- if and (eq $volume.name $mount.name) (not $isPerPod) (hasPrefix (printf "%s/" (clean $mount.mountPath)) $path) }}{{ $isShared = true }}{{ end -}}
+{{- if and (eq $volume.name $mount.name) (not $isPerPod) (not $mount.readOnly) (hasPrefix (printf "%s/" (clean $mount.mountPath)) $path) }}{{ $isShared = true }}{{ end -}}
 {{- end -}}
 {{- end -}}
 {{- if not $isShared -}}
-{{- $found = append $found "settings.files.url is a directory inside each pod, so a node could not serve another node's files. Use files.existingClaim, a shared volume in extraVolumes, or an s3:// URL." -}}
+{{- $found = append $found "settings.files.url is a directory inside each pod, so a node could not serve another node's files. Use files.existingClaim, a writable shared volume in extraVolumes, or an s3:// URL." -}}
 {{- end -}}
+{{- end -}}
+{{- if contains "@" ((.Values.proxy).url | default "") -}}
+{{- $found = append $found "proxy.url has a password, which would be visible in the pod spec. Set HTTP_PROXY and HTTPS_PROXY from a Secret in extraEnv instead." -}}
 {{- end -}}
 {{- toYaml $found -}}
 {{- end }}

@@ -9,11 +9,16 @@ extraVolumes and extraVolumeMounts. Parentheses guard values that `helm upgrade 
 {{- /* The variable replaces the default location, so it lists the image's public roots too. */ -}}
 - {name: SSL_CERT_DIR, value: "/etc/holdfast/ca:/etc/ssl/certs"}
 {{ end -}}
+{{- $names := list -}}
+{{- range .extra.extraEnv }}{{ $names = append $names (upper .name) }}{{ end -}}
 {{- with ($values.proxy).url -}}
-{{- $direct := list "localhost" "127.0.0.1" "169.254.0.0/16" ".svc" (printf ".%s" $values.clusterDomain) -}}
 - {name: HTTP_PROXY, value: {{ quote . }}}
 - {name: HTTPS_PROXY, value: {{ quote . }}}
-- {name: NO_PROXY, value: {{ concat $direct ($values.proxy.noProxy | default list) | join "," | quote }}}
+{{ end -}}
+{{- $hasProxy := or ($values.proxy).url ($values.proxy).noProxy (has "HTTP_PROXY" $names) (has "HTTPS_PROXY" $names) -}}
+{{- if and $hasProxy (not (has "NO_PROXY" $names)) -}}
+{{- $direct := list "localhost" "127.0.0.1" "169.254.0.0/16" ".svc" (printf ".%s" $values.clusterDomain) -}}
+- {name: NO_PROXY, value: {{ concat $direct (($values.proxy).noProxy | default list) | join "," | quote }}}
 {{ end -}}
 {{- with .extra.extraEnv }}{{ toYaml . }}{{ end -}}
 {{- end }}
@@ -28,7 +33,7 @@ extraVolumes and extraVolumeMounts. Parentheses guard values that `helm upgrade 
 {{- define "holdfast.outbound.volumes" -}}
 {{- with (.root.Values.caBundle).configMapName -}}
 - name: ca
-  configMap: {name: {{ . }}}
+  configMap: {name: {{ quote . }}}
 {{ end -}}
 {{- with .extra.extraVolumes }}{{ toYaml . }}{{ end -}}
 {{- end }}

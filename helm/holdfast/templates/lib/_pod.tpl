@@ -92,7 +92,7 @@ readinessProbe:
 {{- define "holdfast.volumes" -}}
 {{- range $folder, $secret := . -}}
 - name: {{ $folder }}
-  secret: {secretName: {{ $secret }}, defaultMode: 0440}
+  secret: {secretName: {{ quote $secret }}, defaultMode: 0440}
 {{ end -}}
 {{- end }}
 
