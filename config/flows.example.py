@@ -17,7 +17,7 @@ def bot(turn: dict) -> dict:
     said = turn["event"].get("text", "").lower()
     if "agent" in said:
         summary = {"system.summary": "Knows the opening hours, and wants a person."}
-        return {"acts": [{"say": "I will get somebody."}, {"set": summary}], "done": "agent"}
+        return {"acts": [{"say": "I will transfer you to an agent."}, {"set": summary}], "done": "agent"}
     if "thank" in said:
         return {"done": "solved"}
     items = [{"id": "thanks", "title": "No, thank you"}, {"id": "agent", "title": "An agent, please"}]

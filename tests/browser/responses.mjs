@@ -43,7 +43,7 @@ await Cluster.run(SHOP + staff("sue", "supervisor") + staff("ann", "agent"), (cl
   await text.fill("It is on its way, {{ nick");
   await save("A response named delivery already exists");
   await page.getByLabel("Name").fill("Money <b>back</b>");
-  await save(/`text`: /);
+  await save(/text.: invalid template/);
   await text.fill("It is on its way, {{ nick }}.");
   await page.getByLabel("Add a language").selectOption("de");
   await page.getByLabel("Text in German").fill('Ihr "Geld" kommt, {{ nick }}.');

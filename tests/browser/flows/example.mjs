@@ -46,7 +46,7 @@ async function served(cluster, cora, ann) {
   await cora.sees("We are open from 8 to 20. Anything else?");
   await cora.say("An agent, please");
   await ann.accept();
-  await ann.sees("I will get somebody.");
+  await ann.sees("I will transfer you to an agent.");
   await ann.say("/t");
   await ann.page.locator(".attached", { hasText: "terms.txt" }).waitFor();
   await look(ann.page, "flow-response");
