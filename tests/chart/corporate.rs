@@ -113,6 +113,6 @@ fn a_proxy_from_extra_variables_keeps_the_exclusions_and_a_password_is_not_rende
     let proxy = "extraEnv[0].name=HTTPS_PROXY,extraEnv[0].value=http://proxy:3128";
     let objects = tools.render(&["--set", proxy]);
     assert!(variable(&pods(&objects, "node")[0], "NO_PROXY").is_some_and(|hosts| hosts.contains(".svc")));
-    let rejected = tools.manifests("helm", &chart(), &["--set", "proxy.url=http://u:p@proxy:3128"]);
+    let rejected = tools.manifests("helm4", &chart(), &["--set", "proxy.url=http://u:p@proxy:3128"]);
     assert!(rejected.is_err_and(|error| error.contains("proxy.url has a password")));
 }

@@ -131,6 +131,14 @@ async fn begin_with(
     initial: Option<String>,
 ) -> anyhow::Result<()> {
     let Some(text) = initial else { return Ok(()) };
+    let is_left_from_demo =
+        |hash: &str| !hash.is_empty() && demo::CENTER.contains(hash) && !text.contains(hash);
+    if router.center().agents.values().any(|agent| is_left_from_demo(&agent.password)) {
+        tracing::warn!(
+            "the store has agents with the demo's public password, and --center is ignored because the store \
+             already has a configuration; run `holdfast apply`, or start with an empty store"
+        );
+    }
     while router.center().version == 0 {
         match router.apply_center(0, text.clone()).await {
             Ok(_) => {

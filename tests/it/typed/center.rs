@@ -121,3 +121,16 @@ async fn it_survives_a_kill_and_changes_are_audited() {
         log.lines().find(|line| line.contains("\"target\":\"audit\"") && line.contains("version 2"));
     assert!(audited.is_some_and(|line| line.contains("key:tests")), "{log}");
 }
+
+#[tokio::test]
+async fn a_center_file_that_does_not_replace_the_demo_agents_causes_a_warning() {
+    const WARNING: &str = "the demo's public password";
+    let mut node = Node::start().await;
+    node.kill();
+    node.start_again().await;
+    assert!(!node.log().contains(WARNING), "the file has these agents too");
+    node.kill();
+    std::fs::write(node.scratch().join("center.toml"), "[unit.shop]\ntitle = \"Shop\"\n").expect("written");
+    node.start_again().await;
+    assert!(node.log().contains(WARNING), "{}", node.log());
+}

@@ -151,7 +151,7 @@ mod tests {
         }
         assert_eq!(
             table::summary(&report()),
-            "\nok      kill: pause: 120 ms (limit 504)\nverdict: ok typed=9\ndrill: passed\n"
+            "\nok      kill: pause: 120 ms (limit 504 ms)\nverdict: ok typed=9\ndrill: passed\n"
         );
     }
 

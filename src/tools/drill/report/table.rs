@@ -29,7 +29,7 @@ pub fn summary(report: &Report) -> String {
     for finding in &report.findings {
         let Finding { what, found, most, unit } = finding;
         let word = if finding.holds() { "ok    " } else { "MISSED" };
-        let _ = writeln!(text, "{word}  {what}: {found:.0} {unit} (limit {most:.0})");
+        let _ = writeln!(text, "{word}  {what}: {found:.0} {unit} (limit {most:.0} {unit})");
     }
     if let Some(why) = &report.broken {
         let _ = writeln!(text, "ABORTED  {why}");

@@ -32,8 +32,8 @@ const VICTIM: u8 = 2;
 /// Ask every panel's query of a real cluster.
 #[derive(Debug, clap::Args)]
 pub struct Args {
-    /// Seconds of traffic before and after the fault
-    #[arg(long, default_value_t = 30, value_name = "SECONDS")]
+    /// Seconds of traffic before and after the fault; the error budget rules need two minutes in total
+    #[arg(long, default_value_t = 70, value_name = "SECONDS")]
     seconds: u64,
     /// Render the dashboards with the collected data, for the documentation
     #[arg(long)]

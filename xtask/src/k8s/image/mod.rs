@@ -17,7 +17,7 @@ use archive::{Archive, Entry};
 /// Which image.
 #[derive(Debug, Clone, clap::Subcommand)]
 pub enum Image {
-    /// Holdfast: one static program, its bill of materials, and nothing else
+    /// Holdfast: one static binary and its SBOM
     Holdfast(program::Args),
     /// Apache Cassandra: a small Java and its jars, for tests
     Cassandra,

@@ -23,10 +23,10 @@ pub struct Args {
     /// Write the files into this folder instead of an archive, for a Dockerfile
     #[arg(long, value_name = "FOLDER", conflicts_with_all = ["name", "out"])]
     folder: Option<PathBuf>,
-    /// Take the program as tests have it, with the libraries that it wants: quicker to build, slower, for tests only
+    /// Use the debug build and its shared libraries: quicker to build, for tests only
     #[arg(long)]
     debug: bool,
-    /// A program that pretends to be a later release; its tag is `next`
+    /// Simulate a later release; its tag is `next`
     #[arg(long)]
     next: bool,
 }
