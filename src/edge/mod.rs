@@ -63,7 +63,7 @@ pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
     around(routes.fallback(gms::serve_files), Surface::Public, shared)
 }
 
-/// The staff listener: agents, supervisors, integrations. What they need beyond a customer's door stands behind this one.
+/// The staff listener: agents, supervisors, integrations. It needs the `StaffRouter` too.
 pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
     let routes = pages::openapi::documented(staff::routes(), Surface::Staff);
     let enforce = middleware::from_fn_with_state(Arc::clone(&shared), auth::access::guard::enforce);

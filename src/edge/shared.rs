@@ -1,4 +1,4 @@
-//! What all handlers share: the door, the runtime, keys and limits. Keeps nothing that a restart of the node may not
+//! What all handlers share: the router, the runtime, keys and limits. Keeps nothing that a restart of the node may not
 //! forget.
 
 use std::sync::{Arc, OnceLock};

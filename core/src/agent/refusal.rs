@@ -1,4 +1,5 @@
-//! Why an agent's day says no. `edge/refusals.rs` gives each its code and its advice; the matchmaker reads those of `Reserve`.
+//! Why an agent's journal rejects an act. `edge/refusals/mod.rs` maps each reason to an API error; the
+//! matchmaker reads those of `Reserve`.
 
 /// A domain refusal: nothing was stored, and the same input will be refused again unless the state changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]

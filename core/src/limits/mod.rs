@@ -1,4 +1,4 @@
-//! Every limit, in one place, with its unit.
+//! Limits that several modules share, with their units. A new limit with one user is declared beside it.
 
 mod cassandra;
 mod content;

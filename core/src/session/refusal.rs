@@ -1,4 +1,4 @@
-//! Why a session says no. Part of the protocol with clients: `edge/refusals.rs` gives each its code and its advice.
+//! Why a session rejects an act. `edge/refusals/mod.rs` maps each reason to an API error.
 
 use crate::center::FileRefusal;
 use crate::words::Seq;

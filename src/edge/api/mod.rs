@@ -1,4 +1,4 @@
-//! The public API: what customers do with their own session. Every handler parses, calls the door and renders; the
+//! The public API: what customers do with their own session. Every handler parses, calls the router and renders; the
 //! helpers that staff use in the same way are in `ops`.
 
 pub mod events;

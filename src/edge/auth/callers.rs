@@ -30,7 +30,7 @@ pub struct Customer {
 }
 
 impl Customer {
-    /// The customer as the door knows them.
+    /// The customer's identity for the router.
     #[must_use]
     pub const fn who(&self) -> Who {
         Who { by: By::Party(self.party), roles: Vec::new(), units: Vec::new() }
@@ -106,7 +106,7 @@ impl FromRequestParts<Arc<ApiState>> for Event {
 /// An agent, a supervisor or an integration.
 #[derive(Clone, Debug)]
 pub struct Staff {
-    /// As the door knows them.
+    /// The caller's identity for the router.
     pub who: Who,
     /// The device of a signed-in agent; `None` for integrations.
     pub device: Option<String>,

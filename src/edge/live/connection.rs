@@ -1,4 +1,4 @@
-//! One WebSocket: one task that reads, asks the door, and writes what its mailbox holds, many deliveries per flush. Keeps
+//! One WebSocket: one task that reads, calls the router, and writes what its mailbox holds, many deliveries per flush. Keeps
 //! only what is unanswered and how far each stream is.
 
 use std::collections::VecDeque;
@@ -34,7 +34,7 @@ const RENEWED_BEFORE: u64 = 900_000;
 /// Who is at the other end.
 #[derive(Debug)]
 pub struct Peer {
-    /// As the door knows them.
+    /// The caller's identity for the router.
     pub who: Who,
     /// A customer's one session; `None` for staff.
     pub only: Option<SessionId>,

@@ -160,7 +160,7 @@ impl Connection {
 
     fn attached(&mut self, session: SessionId, result: Result<Seq, RequestError>) -> Result<(), End> {
         let Some(watch) = self.watches.get(session) else {
-            // Unwatched meanwhile: what the door began is ended.
+            // Unwatched meanwhile: cancel the subscription.
             self.shared.router.detach(session, &self.mailbox);
             return Ok(());
         };

@@ -1,4 +1,4 @@
-//! What a connection does with frames from its client: parses, asks the door, refuses what is not the protocol.
+//! What a connection does with frames from its client: parses, calls the router, refuses what is not the protocol.
 
 use axum::extract::ws::{Message, Utf8Bytes};
 

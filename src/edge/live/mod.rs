@@ -1,4 +1,4 @@
-//! Live delivery: one follower per SSE stream or long poll, one task per WebSocket. Order is the door's order: what comes
+//! Live delivery: one follower per SSE stream or long poll, one task per WebSocket. Order is the router's order: what comes
 //! out of a mailbox is written as it comes. Keeps nothing but where each reader is.
 
 pub mod agent_side;

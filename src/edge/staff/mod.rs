@@ -1,5 +1,5 @@
-//! The staff API: what agents, supervisors and integrations do. Every handler parses, calls the door and renders. Roles
-//! are checked here, membership in a session and units behind the door.
+//! The staff API: what agents, supervisors and integrations do. Every handler parses, calls the router and renders. Roles
+//! are checked here, membership in a session and units by the `SessionRouter`.
 
 pub mod board;
 pub mod choices;

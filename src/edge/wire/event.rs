@@ -1,5 +1,5 @@
 //! One event as JSON, for one kind of reader: customers do not see sign-in names, units or staff's userdata. Whether the
-//! reader may see the event at all was decided behind the door (promise P7).
+//! reader may see the event at all was decided by the owner (promise P7).
 
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 
 import type { Event, EventOf, Party } from "../../link/index.ts";
 
-/** `taking`: an offer was accepted, the server has not said yes yet. `filing`: the chat is over, its result is not. */
+/** `taking`: an accepted offer awaits the server's confirmation. `wrap-up`: closed, but not yet concluded. */
 export type Phase = "taking" | "open" | "wrap-up" | "done";
 
 export interface Here extends Party {
