@@ -282,7 +282,7 @@ impl Centers {
 
     /// A service as those see it who are in it: in the version in force. One that is gone is seen as the latest version had it: an open
     /// interaction must always find rules to end by. `None` when no version that was read had the service,
-    /// or, for whoever begins, when it is gone.
+    /// or, for a new session, when it was removed.
     #[must_use]
     pub fn place(&self, service: &str, begins: bool, now: Time) -> Option<Place> {
         let known = self.known.load();

@@ -99,7 +99,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// Keeps userdata; what is empty is removed. What does not fit is left out: nobody is there who could mend it.
+    /// Stores userdata. An empty value removes its key, and a value that does not fit is dropped.
     pub(in crate::session::decide) fn keep(&mut self, values: BTreeMap<String, String>) {
         for shared in [true, false] {
             let of = |key: &str| key.starts_with("customer.") == shared;

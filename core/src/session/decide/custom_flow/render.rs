@@ -1,5 +1,5 @@
 //! Renders the templates of flows and services for a session. A failure never stops the flow: the text is
-//! empty, the condition is false, and the decision carries the failure to whoever logs it.
+//! empty, the condition is false, and the decision carries the failure to the worker, which logs it.
 
 use crate::center::flow::steps::Step;
 use crate::center::flow::templates::{Context, TemplateError, is_template};
