@@ -10,9 +10,9 @@ use anyhow::{Context as _, Result, ensure};
 use holdfast::center::{Center, Source, parse};
 use holdfast::limits::CHECKPOINT_EVENTS;
 use holdfast::runtime::Real;
-use holdfast::session::event::{Birth, By, Errand, Event};
-use holdfast::session::input::{Act, Ask, FromAgent, Input};
-use holdfast::session::{Head, Presence, Rules, Session};
+use holdfast::session::event::{Actor, Event, ReservationCommand, SessionInit};
+use holdfast::session::input::{Act, ActRequest, FromAgent, Input};
+use holdfast::session::{DecisionContext, Head, Presence, Session};
 use holdfast::shard::api::place;
 use holdfast::store::codec;
 use holdfast::store::journal::checkpoint::Checkpoint;
@@ -22,7 +22,7 @@ use holdfast::store::journal::row::Stored;
 use holdfast::store::journal::{Epoch, claim, record};
 use holdfast::store::rows::embedded::{Embedded, Options, open};
 use holdfast::store::rows::{Batch, Mutation, Rows};
-use holdfast::words::{
+use holdfast::types::{
     AgentId, Audience, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time,
 };
 
@@ -109,11 +109,11 @@ impl Story {
         let service = center.services.get(SERVICE).context("the center has no service for this")?;
         let queue = center.queues.get(&service.queue).context("the service has no queue")?;
         let masks = holdfast::masking::Masks::default();
-        let rules = Rules {
+        let rules = DecisionContext {
             service,
             queue,
             open: true,
-            closed_at: holdfast::words::Time(0),
+            closed_at: holdfast::types::Time(0),
             staffed: true,
             waiting: 0,
             center,
@@ -123,8 +123,8 @@ impl Story {
         let mut telling =
             Telling { session: Session::new(SessionId([0; 16])), rules, now, events: Vec::new() };
         let (reservation, agent) = (ReservationId(1), AgentId(AGENT.into()));
-        let customer = By::Party(PartyId(1));
-        let birth = Birth {
+        let customer = Actor::Party(PartyId(1));
+        let birth = SessionInit {
             service: SERVICE.into(),
             unit: service.unit.clone(),
             config: center.version,
@@ -140,10 +140,10 @@ impl Story {
         let reserved =
             FromAgent::Reserved { reservation, agent: agent.clone(), queue: service.queue.clone(), deadline };
         telling.input(&Input::Agent(reserved))?;
-        telling.ask(&By::Staff(agent.clone()), "accept", Act::Accept { reservation })?;
-        telling.input(&Input::Agent(FromAgent::Done { reservation, errand: Errand::Engage }))?;
+        telling.ask(&Actor::Staff(agent.clone()), "accept", Act::Accept { reservation })?;
+        telling.input(&Input::Agent(FromAgent::Done { reservation, errand: ReservationCommand::Engage }))?;
         for number in 0..texts.saturating_sub(telling.events.len() as u64).max(2) {
-            let by = if number % 2 == 0 { By::Staff(agent.clone()) } else { customer.clone() };
+            let by = if number % 2 == 0 { Actor::Staff(agent.clone()) } else { customer.clone() };
             let text = format!("{number}: of course, let me look that up for you; it takes a moment.");
             telling.now = telling.now.plus(1_000);
             telling.ask(&by, &format!("m{number}"), Act::say(text, Audience::All))?;
@@ -155,14 +155,14 @@ impl Story {
 /// A session while its story is made up.
 struct Telling<'a> {
     session: Session,
-    rules: Rules<'a>,
+    rules: DecisionContext<'a>,
     now: Time,
     events: Vec<Event>,
 }
 
 impl Telling<'_> {
-    fn ask(&mut self, by: &By, id: &str, act: Act) -> Result<()> {
-        self.input(&Input::Ask(Ask { by: by.clone(), id: MessageId(id.into()), after: None, act }))
+    fn ask(&mut self, by: &Actor, id: &str, act: Act) -> Result<()> {
+        self.input(&Input::Request(ActRequest { by: by.clone(), id: MessageId(id.into()), after: None, act }))
     }
 
     fn input(&mut self, input: &Input) -> Result<()> {
@@ -205,10 +205,10 @@ impl Telling<'_> {
 }
 
 /// As the worker scopes message ids.
-fn sender(by: &By) -> String {
+fn sender(by: &Actor) -> String {
     match by {
-        By::Party(PartyId(1)) => "p1".into(),
-        By::System => "y".into(),
+        Actor::Party(PartyId(1)) => "p1".into(),
+        Actor::System => "y".into(),
         _ => format!("s{AGENT}"),
     }
 }

@@ -10,7 +10,7 @@
 //!
 //! | Module | Purpose |
 //! |---|---|
-//! | [`words`], [`limits`], [`metrics`] | Shared types, limits and metrics |
+//! | [`types`], [`text`], [`limits`], [`metrics`] | Shared types, limits and metrics |
 //! | [`masking`] | Finds sensitive values in text |
 //! | [`center`] | The contact center's configuration: units, services, queues, agents, hours |
 //! | [`flow`] | The steps that a service runs for a conversation |
@@ -48,5 +48,5 @@ pub mod outbound;
 pub mod tools;
 
 pub use holdfast_core::{
-    agent, center, flow, limits, masking, metrics, routing, runtime, session, shard, store, words,
+    agent, center, flow, limits, masking, metrics, routing, runtime, session, shard, store, text, types,
 };

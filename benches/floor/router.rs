@@ -7,12 +7,14 @@ use std::sync::Arc;
 use bytes::Bytes;
 use holdfast::center::{Center, Source, parse};
 use holdfast::runtime::Runtime;
-use holdfast::session::event::{Event, What};
-use holdfast::session::input::{Act, Ask};
+use holdfast::session::event::{Event, EventKind};
+use holdfast::session::input::{Act, ActRequest};
 use holdfast::shard::api::request::{Request, Response};
-use holdfast::shard::api::{Delivery, EventPage, Mailbox, Receipt, RequestError, SessionRouter, Wait, Who};
+use holdfast::shard::api::{
+    Delivery, EventPage, Mailbox, Principal, Receipt, RequestError, SessionRouter, Wait,
+};
 use holdfast::store::codec;
-use holdfast::words::{Audience, PartyId, Seq, SessionId};
+use holdfast::types::{Audience, PartyId, Seq, SessionId};
 use parking_lot::Mutex;
 
 use crate::insert::Insert;
@@ -44,7 +46,7 @@ impl Floor {
     }
 
     /// The next event of a session, and who follows it.
-    fn next(&self, session: SessionId, ask: Ask) -> (Event, Vec<Mailbox>) {
+    fn next(&self, session: SessionId, ask: ActRequest) -> (Event, Vec<Mailbox>) {
         let mut sessions = self.sessions.lock();
         let known = sessions.entry(session).or_default();
         known.last += 1;
@@ -53,7 +55,7 @@ impl Floor {
             _ => String::new(),
         };
         let (seq, at) = (Seq(known.last), self.runtime.now());
-        let what = What::said(text);
+        let what = EventKind::said(text);
         let event = Event { seq, at, by: ask.by, audience: Audience::All, id: Some(ask.id), masked: 0, what };
         (event, known.followers.clone())
     }
@@ -99,7 +101,7 @@ impl SessionRouter for Floor {
         }
     }
 
-    fn submit(&self, _who: Who, session: SessionId, ask: Ask, (mailbox, tag): (Mailbox, u64)) {
+    fn submit(&self, _who: Principal, session: SessionId, ask: ActRequest, (mailbox, tag): (Mailbox, u64)) {
         let (insert, next) = (Arc::clone(&self.insert), self.next(session, ask));
         self.runtime.spawn(Box::pin(async move {
             let result = store(&insert, session, next).await;
@@ -109,7 +111,7 @@ impl SessionRouter for Floor {
 
     fn attach(
         &self,
-        _who: Who,
+        _who: Principal,
         session: SessionId,
         _from: Seq,
         to: Mailbox,

@@ -17,4 +17,5 @@ pub mod runtime;
 pub mod session;
 pub mod shard;
 pub mod store;
-pub mod words;
+pub mod text;
+pub mod types;

@@ -11,7 +11,7 @@ use parking_lot::Mutex;
 pub use tokio::sync::{mpsc, oneshot, watch};
 
 use crate::limits;
-use crate::words::Time;
+use crate::types::Time;
 
 /// The exit code of a node that gave up.
 pub const EXIT_GAVE_UP: i32 = 71;

@@ -17,12 +17,12 @@
 
 pub mod api;
 pub mod auth;
+mod drain;
 pub mod files;
 mod gms;
 pub mod http;
 pub mod live;
 pub mod pages;
-mod parting;
 pub mod refusals;
 pub mod responses;
 mod shared;

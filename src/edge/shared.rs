@@ -11,10 +11,10 @@ use super::auth::creations::{Bounds, Creations};
 use super::auth::oidc::Providers;
 use super::auth::password::Passwords;
 use super::auth::token::{Claim, Signer};
+use super::drain::StaggeredClose;
 use super::files::relay::FileRelay;
 use super::gms::Clients;
 use super::http::address::Proxies;
-use super::parting::StaggeredClose;
 use super::responses::Latest;
 use crate::files::Files;
 use crate::limits::{
@@ -23,7 +23,7 @@ use crate::limits::{
 };
 use crate::runtime::{Runtime, watch};
 use crate::shard::api::SessionRouter;
-use crate::words::{MessageId, PartyId, SessionId, Time};
+use crate::types::{MessageId, PartyId, SessionId, Time};
 
 /// Something that an auditor wants to know of: who, what, whom; never text.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,7 +9,7 @@ use crate::limits;
 use crate::store::journal::claim::CONSTANT;
 use crate::store::journal::record::index_partition;
 use crate::store::rows::{Mutation, Slice, Table};
-use crate::words::{SessionId, Time};
+use crate::types::{SessionId, Time};
 
 const DAY: u64 = 86_400_000;
 

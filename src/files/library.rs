@@ -7,7 +7,7 @@ use aws_lc_rs::digest::{SHA256, digest};
 use bytes::Bytes;
 
 use super::{FileCopy, Files, FilesError};
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 /// Names the bytes of such a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -34,7 +34,7 @@ use futures_util::stream::BoxStream;
 
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::words::SessionId;
+use crate::types::SessionId;
 use ledger::Ledger;
 use place::{Place, Writing};
 use scanner::Scanner;

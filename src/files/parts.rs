@@ -138,7 +138,7 @@ mod tests {
     use super::*;
     use crate::runtime::Real;
     use crate::store::rows::embedded::{Options, open};
-    use crate::words::SessionId;
+    use crate::types::SessionId;
 
     #[tokio::test]
     async fn a_file_in_parts_comes_back_from_any_byte_to_any_other() {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use parking_lot::Mutex;
 
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 /// A session that is already uploading gets another slot while fewer than this many are in use.
 const PARALLEL_LIMIT: usize = 20;

@@ -9,12 +9,12 @@ use super::{FileCopy, Files, FilesError};
 use crate::limits;
 use crate::metrics;
 use crate::runtime::Runtime;
-use crate::session::event::{By, Notice, What};
-use crate::session::input::{Act, Ask};
+use crate::session::event::{Actor, EventKind, Notice};
+use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
-use crate::shard::api::{RequestError, StaffRouter, Who};
-use crate::words::file::FileId;
-use crate::words::{MessageId, Seq, Time};
+use crate::shard::api::{Principal, RequestError, StaffRouter};
+use crate::types::file::FileId;
+use crate::types::{MessageId, Seq, Time};
 
 const DAY: u64 = 86_400_000;
 
@@ -103,12 +103,12 @@ impl Sweeper {
             };
             for event in &page.events {
                 match &event.what {
-                    What::Notice(Notice::File { file, .. })
+                    EventKind::Notice(Notice::File { file, .. })
                         if FileId::parse(file).is_some_and(|id| id.key == copy.key) =>
                     {
                         found = Named::By(event.seq);
                     }
-                    What::FileGone { file, .. } if matches!(found, Named::By(seq) if seq == *file) => {
+                    EventKind::FileGone { file, .. } if matches!(found, Named::By(seq) if seq == *file) => {
                         return Ok(Named::Nowhere);
                     }
                     _ => {}
@@ -131,7 +131,7 @@ impl Sweeper {
     /// The conversation hears that the file is gone, if anything can still be said in it.
     async fn tell(&self, copy: FileCopy, file: Seq) -> Result<(), RequestError> {
         let id = MessageId(format!("gone-{:032x}", copy.key));
-        let ask = Ask { by: By::System, id, after: Some(file), act: Act::RemoveFile { file } };
+        let ask = ActRequest { by: Actor::System, id, after: Some(file), act: Act::RemoveFile { file } };
         match self.router.ask(system(), copy.session, ask).await {
             Ok(_) | Err(RequestError::Refused(Refusal::Stopped | Refusal::NoFile)) => Ok(()),
             Err(error) => Err(error),
@@ -139,6 +139,6 @@ impl Sweeper {
     }
 }
 
-fn system() -> Who {
-    Who { by: By::System, roles: Vec::new(), units: Vec::new() }
+fn system() -> Principal {
+    Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() }
 }

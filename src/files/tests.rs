@@ -11,12 +11,12 @@ use super::sweep::Sweeper;
 use super::{Files, Upload};
 use crate::limits;
 use crate::runtime::Real;
-use crate::session::event::{Birth, By, Notice, What};
-use crate::session::input::{Act, Ask};
-use crate::shard::api::{StaffRouter, Who};
+use crate::session::event::{Actor, EventKind, Notice, SessionInit};
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::{Principal, StaffRouter};
 use crate::store::rows::embedded::{Options, open};
-use crate::words::file::FileId;
-use crate::words::{Audience, MessageId, PartyId, Seq, SessionId};
+use crate::types::file::FileId;
+use crate::types::{Audience, MessageId, PartyId, Seq, SessionId};
 
 const CENTER: &str = r#"
 [unit.main]
@@ -37,9 +37,9 @@ const SESSION: SessionId = SessionId([9; 16]);
 const DAY: u64 = 86_400_000;
 
 async fn ask(router: &dyn StaffRouter, id: &str, act: Act) {
-    let by = By::Party(PartyId(1));
-    let who = Who { by: by.clone(), roles: Vec::new(), units: Vec::new() };
-    let ask = Ask { by, id: MessageId(id.into()), after: None, act };
+    let by = Actor::Party(PartyId(1));
+    let who = Principal { by: by.clone(), roles: Vec::new(), units: Vec::new() };
+    let ask = ActRequest { by, id: MessageId(id.into()), after: None, act };
     router.ask(who, SESSION, ask).await.expect("taken");
 }
 
@@ -57,13 +57,13 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
     let shards = crate::shard::start(runtime.clone(), rows.clone(), limits::SHARDS).await.expect("shards");
     let router = shards.router.clone();
     router.apply_center(0, CENTER.into()).await.expect("applied");
-    let birth = Birth {
+    let birth = SessionInit {
         service: "support".into(),
         unit: "main".into(),
         config: 1,
         contact: [].into(),
         identity: None,
-        creator: By::Party(PartyId(1)),
+        creator: Actor::Party(PartyId(1)),
         data: [].into(),
     };
     ask(&*router, "create", Act::Create { birth: birth.into(), customer: Some("Kim".into()), text: None })
@@ -89,8 +89,8 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
     assert_eq!(there().await, (Ok(true), Ok(false)));
     sweeper.sweep(now.plus(31 * DAY)).await.expect("swept");
     assert_eq!(there().await, (Ok(false), Ok(false)));
-    let system = Who { by: By::System, roles: Vec::new(), units: Vec::new() };
+    let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     let page = router.page(system, SESSION, Seq(0), 500).await.expect("a page");
-    assert!(page.events.iter().any(|event| matches!(event.what, What::FileGone { .. })), "it is told");
+    assert!(page.events.iter().any(|event| matches!(event.what, EventKind::FileGone { .. })), "it is told");
     shards.stop(Duration::from_secs(5)).await;
 }

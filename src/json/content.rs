@@ -9,7 +9,7 @@ use utoipa::{PartialSchema, ToSchema};
 use super::Malformed;
 use super::time::{self, Moment};
 use crate::session::content::{Action, Answer, Content, FieldInput, Item, Kind, Rich};
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// Structured content shown with the text of a message.
 #[derive(Debug, Deserialize, Serialize, ToSchema)]

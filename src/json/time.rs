@@ -2,7 +2,7 @@
 
 use serde::{Serialize, Serializer};
 
-use crate::words::Time;
+use crate::types::Time;
 
 const DAY: u64 = 86_400_000;
 /// 9999-12-31T23:59:59.999Z, the last moment that the form can hold.

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::http_client::describe;
 use super::{Failure, Shared};
-use crate::words::Time;
+use crate::types::Time;
 
 /// The largest response body that is read, in bytes.
 const RESPONSE_BYTES: usize = 1024 * 1024;

@@ -24,8 +24,8 @@ use self::http_client::LazyClient;
 use self::retry::Destination;
 use crate::metrics;
 use crate::runtime::Runtime;
-use crate::session::outside::OutboundRequest;
-use crate::shard::api::outside::{Answer, Outside, Request};
+use crate::session::outbound::OutboundRequest;
+use crate::shard::api::outbound::{Answer, Outside, Request};
 use crate::store::rows::Pending;
 
 /// Concurrent requests to one bot or webhook. There is no limit across destinations, which stalled ones could

@@ -6,7 +6,7 @@ use base64::engine::general_purpose::{GeneralPurpose, PAD, STANDARD};
 
 use super::http::Post;
 use super::{Context, Failure};
-use crate::center::flow::outside::SigningSecrets;
+use crate::center::integrations::SigningSecrets;
 
 /// Ignores unused bits in the last digit, as the standard's own libraries do.
 const KEY_ENCODING: GeneralPurpose =

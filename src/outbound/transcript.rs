@@ -2,7 +2,7 @@
 //! no words, so the result is in the conversation's language.
 
 use crate::session::content::{Item, Rich};
-use crate::session::outside::{EntryKind, TranscriptEntry};
+use crate::session::outbound::{EntryKind, TranscriptEntry};
 
 /// The entry's text, followed by a line for each part of a structured message that the text does not mention.
 pub(super) fn plain_text(entry: &TranscriptEntry) -> String {

@@ -7,9 +7,9 @@ use serde_json::{Value, json};
 
 use super::http::{self, Post};
 use super::{Context, Failure, signature};
-use crate::center::flow::outside::Webhook;
+use crate::center::integrations::Webhook;
 use crate::json::bot_turn::plain;
-use crate::shard::api::outside::Answer;
+use crate::shard::api::outbound::Answer;
 
 /// After the chat a call is retried for hours, and one stalled attempt must not use up all of that time.
 const ATTEMPT_MAX: Duration = Duration::from_secs(600);

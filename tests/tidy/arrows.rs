@@ -3,10 +3,11 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 19] = [
+const MAP: [&str; 20] = [
     "limits",
     "metrics",
-    "words",
+    "types",
+    "text",
     "masking",
     "center",
     "flow",
@@ -43,21 +44,22 @@ const SHARD: [&str; 13] = [
 ];
 
 /// Modules that may use less than what stands above them, by path.
-const NARROW: [(&str, &[&str]); 10] = [
+const NARROW: [(&str, &[&str]); 11] = [
     // Nouns have no behaviour of others in them.
-    ("src/words", &[]),
+    ("src/types/", &[]),
+    ("src/text/", &[]),
     ("src/masking/", &[]),
     // A server far away is waited for, tried again and counted; the port itself knows no rule and no chat.
-    ("src/cassandra/", &["words", "limits", "store", "runtime"]),
-    ("src/store/rows/", &["words", "limits", "store"]),
+    ("src/cassandra/", &["types", "limits", "store", "runtime"]),
+    ("src/store/rows/", &["types", "limits", "store"]),
     // The rules have no IO of their own.
-    ("src/store/journal/", &["words", "limits", "store"]),
+    ("src/store/journal/", &["types", "limits", "store"]),
     // Pure modules count nothing: what they decide is counted by whoever performs it.
-    ("src/center/", &["words", "limits", "masking"]),
-    ("src/flow/", &["words", "limits", "center"]),
-    ("src/session/", &["words", "limits", "masking", "center", "flow"]),
+    ("src/center/", &["types", "text", "limits", "masking"]),
+    ("src/flow/", &["types", "limits", "center"]),
+    ("src/session/", &["types", "text", "limits", "masking", "center", "flow"]),
     // The proof that people run goes through the public API; clock and tasks it shares.
-    ("src/tools/", &["limits", "words", "masking", "runtime"]),
+    ("src/tools/", &["limits", "types", "text", "masking", "runtime"]),
     ("src/metrics/", &[]),
 ];
 
@@ -152,8 +154,8 @@ fn an_arrow_the_wrong_way_is_found() {
         ("src/store/rows/a.rs", "fn f(a: crate::session::Event) {}\n"),
         ("src/edge/a.rs", "use crate::node::config::Settings;\n"),
         ("src/tools/a.rs", "use crate::edge::Shared;\n"),
-        ("src/agent/a.rs", "use crate::{words, limits};\n"),
-        ("src/words.rs", "use crate::limits::X;\n"),
+        ("src/agent/a.rs", "use crate::{types, limits};\n"),
+        ("src/types/mod.rs", "use crate::limits::X;\n"),
         ("src/shard/worker/a.rs", "use crate::shard::router::X;\n"),
         ("src/shard/api/a.rs", "fn f(a: crate::shard::worker::End) {}\n"),
     ];

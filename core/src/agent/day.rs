@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::event::{AgentEvent, AgentWhat, Held, ReleaseWhy, Stage};
+use super::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
 use crate::limits;
-use crate::words::{AgentId, ReservationId, Seq, Time};
+use crate::types::{AgentId, ReservationId, Seq, Time};
 
 /// An agent's working day. Everything in it comes from events or a checkpoint; what may be forgotten is in `DevicePresence`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -202,28 +202,28 @@ impl AgentDay {
         day.seq = event.seq;
         day.last_at = day.last_at.max(event.at);
         match &event.what {
-            AgentWhat::Opened { agent, held } => day.begin(agent, held, event),
-            AgentWhat::SignedIn { device, capacity, queues } => {
+            AgentEventKind::Opened { agent, held } => day.begin(agent, held, event),
+            AgentEventKind::SignedIn { device, capacity, queues } => {
                 day.sign_in(device, Device { since: event.at, capacity: *capacity, queues: queues.clone() });
             }
-            AgentWhat::SignedOut { device, absent } => day.sign_out(device, *absent),
-            AgentWhat::State { ready, reason } => {
+            AgentEventKind::SignedOut { device, absent } => day.sign_out(device, *absent),
+            AgentEventKind::State { ready, reason } => {
                 if *ready && !day.ready {
                     day.idle_since = event.at;
                 }
                 day.ready = *ready;
                 day.reason.clone_from(reason);
             }
-            AgentWhat::Reserved { reservation, session, queue, deadline } => {
+            AgentEventKind::Reserved { reservation, session, queue, deadline } => {
                 let (session, queue, deadline) = (*session, queue.clone(), *deadline);
                 let held = Held { session, queue, deadline, stage: Stage::Reserved };
                 day.held.insert(*reservation, Reservation { held, by: event.seq });
             }
-            AgentWhat::Offered { reservation } => day.advance(*reservation, Stage::Offered),
-            AgentWhat::Engaged { reservation } => day.advance(*reservation, Stage::Engaged),
-            AgentWhat::Released { reservation, why } => day.release(*reservation, *why),
-            AgentWhat::Ended { held } => day.ended = Some(held.clone()),
-            AgentWhat::Later(_) => {}
+            AgentEventKind::Offered { reservation } => day.advance(*reservation, Stage::Offered),
+            AgentEventKind::Engaged { reservation } => day.advance(*reservation, Stage::Engaged),
+            AgentEventKind::Released { reservation, why } => day.release(*reservation, *why),
+            AgentEventKind::Ended { held } => day.ended = Some(held.clone()),
+            AgentEventKind::Unknown(_) => {}
         }
     }
 }

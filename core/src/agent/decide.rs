@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 
 use super::day::{AgentDay, Past};
-use super::event::{AgentAct, AgentEvent, AgentInput, AgentWhat, Held, ReleaseWhy, Stage};
+use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput, Held, ReleaseWhy, Stage};
 use super::presence::DevicePresence;
 use super::refusal::AgentRefusal;
 use crate::limits;
-use crate::session::event::Errand;
-use crate::session::input::{FromAgent, ToldAgent};
-use crate::words::{MessageId, ReservationId, Seq, SessionId, Time};
+use crate::session::event::ReservationCommand;
+use crate::session::input::{FromAgent, ReservationReply};
+use crate::types::{MessageId, ReservationId, Seq, SessionId, Time};
 
 /// What an input makes happen.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,7 +27,7 @@ pub struct AgentDraft {
     /// The input's id, on its first event only.
     pub id: Option<MessageId>,
     /// What happens.
-    pub what: AgentWhat,
+    pub what: AgentEventKind,
 }
 
 /// What the caller gets.
@@ -41,21 +41,21 @@ pub enum AgentReceipt {
     Answer(FromAgent),
 }
 
-type Decided = Result<(Vec<AgentWhat>, AgentReceipt), AgentRefusal>;
+type Decided = Result<(Vec<AgentEventKind>, AgentReceipt), AgentRefusal>;
 
 impl AgentDay {
     /// What a new day begins with: what the day before still held.
     #[must_use]
-    pub fn open_event(&self, held: BTreeMap<ReservationId, Held>) -> AgentWhat {
-        AgentWhat::Opened { agent: self.all.agent.clone(), held }
+    pub fn open_event(&self, held: BTreeMap<ReservationId, Held>) -> AgentEventKind {
+        AgentEventKind::Opened { agent: self.all.agent.clone(), held }
     }
 
     /// How the day after this one begins, when this one has ended: its opening, then the sign-ins and the state of the
     /// devices that are still signed in.
     #[must_use]
-    pub fn next_day(&self) -> Vec<AgentWhat> {
+    pub fn next_day(&self) -> Vec<AgentEventKind> {
         let mut what = vec![self.open_event(self.all.ended.clone().unwrap_or_default())];
-        let again = |(device, with): (&String, &super::day::Device)| AgentWhat::SignedIn {
+        let again = |(device, with): (&String, &super::day::Device)| AgentEventKind::SignedIn {
             device: device.clone(),
             capacity: with.capacity,
             queues: with.queues.clone(),
@@ -65,7 +65,7 @@ impl AgentDay {
         devices.sort_by_key(|(_, with)| with.since);
         what.extend(devices.into_iter().map(again));
         if !self.all.devices.is_empty() && (self.all.ready || self.all.reason.is_some()) {
-            what.push(AgentWhat::State { ready: self.all.ready, reason: self.all.reason.clone() });
+            what.push(AgentEventKind::State { ready: self.all.ready, reason: self.all.reason.clone() });
         }
         what
     }
@@ -85,7 +85,7 @@ impl AgentDay {
     ) -> Result<AgentDecision, AgentRefusal> {
         let now = now.max(self.last_at());
         let id = match input {
-            AgentInput::Ask { id, .. } => Some(id.clone()),
+            AgentInput::Request { id, .. } => Some(id.clone()),
             AgentInput::Reserve { .. }
             | AgentInput::Errand { .. }
             | AgentInput::Told { .. }
@@ -105,12 +105,12 @@ impl AgentDay {
         match input {
             AgentInput::Errand { reservation, errand } => Ok(self.errand(*reservation, *errand)),
             AgentInput::Clock => Ok((self.clock(presence, now), AgentReceipt::Done)),
-            AgentInput::Ask { .. } | AgentInput::Reserve { .. } | AgentInput::Told { .. }
+            AgentInput::Request { .. } | AgentInput::Reserve { .. } | AgentInput::Told { .. }
                 if self.all.seq == Seq(0) =>
             {
                 Err(AgentRefusal::NotOpen)
             }
-            AgentInput::Ask { act, .. } => self.ask(presence, act, now),
+            AgentInput::Request { act, .. } => self.ask(presence, act, now),
             AgentInput::Reserve { reservation, session, queue, deadline } => {
                 let held = Held {
                     session: *session,
@@ -138,11 +138,11 @@ impl AgentDay {
                         && (self.all.capacity, &self.all.queues) == (*capacity, queues)
                 });
                 let (device, queues) = (device.clone(), queues.clone());
-                (!same).then_some(AgentWhat::SignedIn { device, capacity: *capacity, queues })
+                (!same).then_some(AgentEventKind::SignedIn { device, capacity: *capacity, queues })
             }
             AgentAct::SignOut { device } => {
                 let known = self.all.devices.contains_key(device);
-                known.then(|| AgentWhat::SignedOut { device: device.clone(), absent: false })
+                known.then(|| AgentEventKind::SignedOut { device: device.clone(), absent: false })
             }
             AgentAct::State { ready, reason } => {
                 if let Some(reason) = reason {
@@ -152,7 +152,7 @@ impl AgentDay {
                     return Err(AgentRefusal::NotSignedIn);
                 }
                 let same = (self.all.ready, &self.all.reason) == (*ready, reason);
-                (!same).then(|| AgentWhat::State { ready: *ready, reason: reason.clone() })
+                (!same).then(|| AgentEventKind::State { ready: *ready, reason: reason.clone() })
             }
         };
         Ok((what.into_iter().collect(), AgentReceipt::Done))
@@ -200,7 +200,10 @@ impl AgentDay {
             return Err(AgentRefusal::Conflict);
         }
         let Held { session, queue, deadline, .. } = new;
-        Ok((vec![AgentWhat::Reserved { reservation: id, session, queue, deadline }], AgentReceipt::Reserved))
+        Ok((
+            vec![AgentEventKind::Reserved { reservation: id, session, queue, deadline }],
+            AgentReceipt::Reserved,
+        ))
     }
 
     /// Two matchmakers, one of them deposed, may propose the same session; one offer at a time is enough.
@@ -212,61 +215,61 @@ impl AgentDay {
     }
 
     /// The table of this module's documentation, lower half.
-    fn errand(&self, id: ReservationId, errand: Errand) -> (Vec<AgentWhat>, AgentReceipt) {
+    fn errand(&self, id: ReservationId, errand: ReservationCommand) -> (Vec<AgentEventKind>, AgentReceipt) {
         let done = AgentReceipt::Answer(FromAgent::Done { reservation: id, errand });
         let stage = self.all.held.get(&id).map(|known| known.held.stage);
-        let engage = || vec![AgentWhat::Engaged { reservation: id }];
-        let release = || vec![AgentWhat::Released { reservation: id, why: ReleaseWhy::Session }];
+        let engage = || vec![AgentEventKind::Engaged { reservation: id }];
+        let release = || vec![AgentEventKind::Released { reservation: id, why: ReleaseWhy::Session }];
         match (errand, stage, self.past(id)) {
-            (Errand::Engage, Some(Stage::Engaged), _) => (Vec::new(), done),
-            (Errand::Engage, Some(Stage::Reserved | Stage::Offered), _) => (engage(), done),
-            (Errand::Engage, None, Some(Past::Denied(_))) if self.free() > 0 => (engage(), done),
-            (Errand::Engage, None, Some(_) | None) => {
+            (ReservationCommand::Engage, Some(Stage::Engaged), _) => (Vec::new(), done),
+            (ReservationCommand::Engage, Some(Stage::Reserved | Stage::Offered), _) => (engage(), done),
+            (ReservationCommand::Engage, None, Some(Past::Denied(_))) if self.free() > 0 => (engage(), done),
+            (ReservationCommand::Engage, None, Some(_) | None) => {
                 let agent = self.all.agent.clone();
                 (Vec::new(), AgentReceipt::Answer(FromAgent::GaveUp { reservation: id, agent }))
             }
-            (Errand::Release, Some(_), _) | (Errand::Release, None, Some(Past::Denied(_))) => {
-                (release(), done)
-            }
-            (Errand::Release, None, Some(Past::Over) | None) => (Vec::new(), done),
+            (ReservationCommand::Release, Some(_), _)
+            | (ReservationCommand::Release, None, Some(Past::Denied(_))) => (release(), done),
+            (ReservationCommand::Release, None, Some(Past::Over) | None) => (Vec::new(), done),
         }
     }
 
     /// The table of this module's documentation, upper half. `Noted` frees nothing: whoever gives a reservation back sends the
     /// errand for it.
-    fn told(&self, id: ReservationId, answer: ToldAgent) -> Vec<AgentWhat> {
+    fn told(&self, id: ReservationId, answer: ReservationReply) -> Vec<AgentEventKind> {
         let Some(known) = self.all.held.get(&id) else { return Vec::new() };
         match (answer, known.held.stage) {
-            (ToldAgent::Held, Stage::Reserved) => vec![AgentWhat::Offered { reservation: id }],
-            (ToldAgent::Denied, Stage::Reserved | Stage::Offered) | (ToldAgent::NotHeld, _) => {
-                vec![AgentWhat::Released { reservation: id, why: ReleaseWhy::Denied }]
+            (ReservationReply::Held, Stage::Reserved) => vec![AgentEventKind::Offered { reservation: id }],
+            (ReservationReply::Denied, Stage::Reserved | Stage::Offered) | (ReservationReply::NotHeld, _) => {
+                vec![AgentEventKind::Released { reservation: id, why: ReleaseWhy::Denied }]
             }
-            (ToldAgent::Held, Stage::Offered | Stage::Engaged)
-            | (ToldAgent::Denied, Stage::Engaged)
-            | (ToldAgent::Noted, _) => Vec::new(),
+            (ReservationReply::Held, Stage::Offered | Stage::Engaged)
+            | (ReservationReply::Denied, Stage::Engaged)
+            | (ReservationReply::Noted, _) => Vec::new(),
         }
     }
 
-    fn clock(&self, presence: &mut DevicePresence, now: Time) -> Vec<AgentWhat> {
+    fn clock(&self, presence: &mut DevicePresence, now: Time) -> Vec<AgentEventKind> {
         presence.tidy(self);
         if !self.is_open() {
             return Vec::new();
         }
         let devices = self.all.devices.keys();
         let absent = devices.filter(|device| presence.absent_at(device).is_some_and(|at| at <= now));
-        absent.map(|device| AgentWhat::SignedOut { device: device.clone(), absent: true }).collect()
+        absent.map(|device| AgentEventKind::SignedOut { device: device.clone(), absent: true }).collect()
     }
 
     /// The day ends with the event that leaves nobody signed in and nothing held, and after 24 h in any case. One that was
     /// opened for a sign-in that never came ends too, but not at once.
-    fn end_if_over(&self, what: &mut Vec<AgentWhat>, now: Time) {
+    fn end_if_over(&self, what: &mut Vec<AgentEventKind>, now: Time) {
         if !self.is_open() {
             return;
         }
         let due = self.ends_at() <= now;
-        let frees =
-            |what: &AgentWhat| matches!(what, AgentWhat::SignedOut { .. } | AgentWhat::Released { .. });
-        let fills = |what: &AgentWhat| matches!(what, AgentWhat::SignedIn { .. });
+        let frees = |what: &AgentEventKind| {
+            matches!(what, AgentEventKind::SignedOut { .. } | AgentEventKind::Released { .. })
+        };
+        let fills = |what: &AgentEventKind| matches!(what, AgentEventKind::SignedIn { .. });
         if what.iter().any(fills) || !(due || what.iter().any(frees)) {
             return;
         }
@@ -274,11 +277,11 @@ impl AgentDay {
         let empty = after.all.devices.is_empty() && after.all.held.is_empty();
         if due || empty {
             let held = after.all.held.into_iter().map(|(id, known)| (id, known.held)).collect();
-            what.push(AgentWhat::Ended { held });
+            what.push(AgentEventKind::Ended { held });
         }
     }
 
-    fn after(&self, what: &[AgentWhat], now: Time) -> Self {
+    fn after(&self, what: &[AgentEventKind], now: Time) -> Self {
         let mut day = self.clone();
         for what in what {
             let event = AgentEvent { seq: day.seq().next(), at: now, id: None, what: what.clone() };

@@ -6,20 +6,20 @@ use super::event::Stage;
 use super::presence::DevicePresence;
 use crate::limits;
 use crate::session::input::FromAgent;
-use crate::words::{ReservationId, Seq, SessionId, Time};
+use crate::types::{ReservationId, Seq, SessionId, Time};
 
 /// Something wanted, once what it rests on is published.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AgentEffect {
+pub struct PendingAgentEffect {
     /// The event that must be published first.
     pub after: Seq,
     /// What.
-    pub want: AgentWant,
+    pub want: AgentEffect,
 }
 
 /// What is wanted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AgentWant {
+pub enum AgentEffect {
     /// The matchmakers of these queues know that the agent is signed in. `free` is 0 while not ready: then nothing is
     /// proposed, but the queue has somebody.
     Announce {
@@ -54,32 +54,32 @@ pub enum AgentWant {
 impl AgentDay {
     /// All that is wanted at `now`: the sessions first, then one `Announce` or `Gone`, or `SealDay` alone.
     #[must_use]
-    pub fn effects(&self, now: Time) -> Vec<AgentEffect> {
+    pub fn effects(&self, now: Time) -> Vec<PendingAgentEffect> {
         if self.seq() == Seq(0) {
             return Vec::new();
         }
         let after = self.seq();
         if self.ended().is_some() {
-            return vec![AgentEffect { after, want: AgentWant::SealDay }];
+            return vec![PendingAgentEffect { after, want: AgentEffect::SealDay }];
         }
         let now = now.max(self.last_at());
         let mut effects: Vec<_> =
             self.held().iter().filter_map(|(id, known)| self.tell(*id, known, now)).collect();
-        effects.push(AgentEffect { after, want: self.announce() });
+        effects.push(PendingAgentEffect { after, want: self.announce() });
         effects
     }
 
-    fn announce(&self) -> AgentWant {
+    fn announce(&self) -> AgentEffect {
         if self.signed_in().is_empty() {
-            return AgentWant::Gone;
+            return AgentEffect::Gone;
         }
         let free = if self.all.ready { self.free() } else { 0 };
-        AgentWant::Announce { queues: self.all.queues.clone(), free, idle_since: self.all.idle_since }
+        AgentEffect::Announce { queues: self.all.queues.clone(), free, idle_since: self.all.idle_since }
     }
 
     /// One question per reservation: past the deadline whether it is still held, before that the news that the agent is
     /// gone or does not serve the queue any more, or that the reservation is made.
-    fn tell(&self, reservation: ReservationId, known: &Reservation, now: Time) -> Option<AgentEffect> {
+    fn tell(&self, reservation: ReservationId, known: &Reservation, now: Time) -> Option<PendingAgentEffect> {
         let held = &known.held;
         let agent = self.all.agent.clone();
         let (queue, deadline) = (held.queue.clone(), held.deadline);
@@ -88,30 +88,33 @@ impl AgentDay {
         let message = match held.stage {
             Stage::Engaged if self.all.left => {
                 let message = FromAgent::Left { reservation, agent };
-                return Some(AgentEffect {
+                return Some(PendingAgentEffect {
                     after: self.seq(),
-                    want: AgentWant::Tell { session: held.session, message },
+                    want: AgentEffect::Tell { session: held.session, message },
                 });
             }
             Stage::Engaged if overdue => {
                 let message = FromAgent::Holds { reservation, agent };
-                let want = AgentWant::Check { session: held.session, message };
-                return Some(AgentEffect { after: known.by, want });
+                let want = AgentEffect::Check { session: held.session, message };
+                return Some(PendingAgentEffect { after: known.by, want });
             }
             Stage::Engaged => return None,
             Stage::Reserved | Stage::Offered if overdue => FromAgent::Holds { reservation, agent },
             // The absence, or the loss of the queue, is itself an event; nobody is told before it is published.
             Stage::Reserved | Stage::Offered if is_dropped => {
-                let want = AgentWant::Tell {
+                let want = AgentEffect::Tell {
                     session: held.session,
                     message: FromAgent::GaveUp { reservation, agent },
                 };
-                return Some(AgentEffect { after: self.seq(), want });
+                return Some(PendingAgentEffect { after: self.seq(), want });
             }
             Stage::Reserved => FromAgent::Reserved { reservation, agent, queue, deadline },
             Stage::Offered => return None,
         };
-        Some(AgentEffect { after: known.by, want: AgentWant::Tell { session: held.session, message } })
+        Some(PendingAgentEffect {
+            after: known.by,
+            want: AgentEffect::Tell { session: held.session, message },
+        })
     }
 
     /// When `Clock` or `effects` will have something new to say after `now`; a time that has passed means that `Clock` has.

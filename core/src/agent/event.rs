@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::session::event::{Errand, Later};
-use crate::session::input::ToldAgent;
-use crate::words::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
+use crate::session::event::{ReservationCommand, UnknownEvent};
+use crate::session::input::ReservationReply;
+use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
 
 /// One entry of an agent's journal. The journal runs from the first sign-in to the last sign-out, 24 h at most.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,12 +17,12 @@ pub struct AgentEvent {
     /// The id of the input that made it; on the input's first event only.
     pub id: Option<MessageId>,
     /// What happened.
-    pub what: AgentWhat,
+    pub what: AgentEventKind,
 }
 
 /// What happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AgentWhat {
+pub enum AgentEventKind {
     /// Always event 1: the journal begins, with the reservations that the one before still held.
     Opened {
         /// Who.
@@ -87,7 +87,7 @@ pub enum AgentWhat {
         held: BTreeMap<ReservationId, Held>,
     },
     /// Something that only a later release understands. It changes nothing that this one knows.
-    Later(Later),
+    Unknown(UnknownEvent),
 }
 
 /// A reservation as the agent's journal holds it.
@@ -127,7 +127,7 @@ pub enum ReleaseWhy {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentInput {
     /// The agent, or an admin for them, asks for a change.
-    Ask {
+    Request {
         /// The caller's id for this input.
         id: MessageId,
         /// What for.
@@ -149,14 +149,14 @@ pub enum AgentInput {
         /// Which.
         reservation: ReservationId,
         /// What.
-        errand: Errand,
+        errand: ReservationCommand,
     },
     /// A session has answered what this journal asked.
     Told {
         /// Which.
         reservation: ReservationId,
         /// What it said.
-        answer: ToldAgent,
+        answer: ReservationReply,
     },
     /// The wake-up that `next_wake` asked for, or an earlier one.
     Clock,

@@ -36,6 +36,6 @@ mod tests;
 
 pub use day::{AgentDay, Device, Past, Reservation, SavedAgentDay};
 pub use decide::{AgentDecision, AgentDraft, AgentReceipt};
-pub use effects::{AgentEffect, AgentWant};
+pub use effects::{AgentEffect, PendingAgentEffect};
 pub use presence::DevicePresence;
 pub use refusal::AgentRefusal;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::day::AgentDay;
 use crate::limits;
-use crate::words::Time;
+use crate::types::Time;
 
 /// Who is connected now. A takeover begins it anew with a full grace, for a takeover is not absence.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use super::Center;
-use super::entries::{Entry, KINDS, Written, entries};
+use super::export::{Entry, KINDS, Written, entries};
 
 /// One difference.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use toml::de::DeTable;
 
-use super::fields::{Fields, Place, Reading};
+use super::fields::{Fields, Reading, SourceLocation};
 use super::flow::file::{self as flow, Placed};
-use super::flow::outside;
 use super::flow::steps::Flow;
 use super::form::form;
+use super::integrations;
 use super::problem::{Origin, Problem};
 use super::refer::{self, Kind, Reference};
 use super::service::files::files;
@@ -17,13 +17,13 @@ use super::service::gms;
 use super::service::hours::hours;
 use super::service::{self, masks, texts, timers};
 use super::sign_in::{EMAIL_VERIFIED, is_sign_in_name};
-use super::written::{is_agent, is_name, no_name, syntax};
+use super::values::{is_agent, is_name, no_name, syntax};
 use super::{
     Agent, ApiKey, AtClosing, Center, Group, Monitoring, Passwords, Queue, Rate, Service, SignIn, StaffRole,
     Unit,
 };
 use crate::limits;
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 /// One file.
 #[derive(Clone, Copy)]
@@ -108,7 +108,7 @@ struct Whole {
     center: Center,
     references: Vec<Reference>,
     /// Where each table was first seen.
-    seen: BTreeMap<String, Place>,
+    seen: BTreeMap<String, SourceLocation>,
     /// The steps of each flow, as they stand in the files.
     flows: BTreeMap<String, Vec<Placed>>,
 }
@@ -121,7 +121,7 @@ fn one<'a>(source: &Source<'a>, origin: Origin, all: &mut Whole) -> Reading<'a> 
         return reading;
     }
     if let Err((line, message)) = super::check_nesting(source.text) {
-        let place = Place { line, ..reading.place(0..0, String::new()) };
+        let place = SourceLocation { line, ..reading.place(0..0, String::new()) };
         reading.note(&place, message);
         return reading;
     }
@@ -132,7 +132,7 @@ fn one<'a>(source: &Source<'a>, origin: Origin, all: &mut Whole) -> Reading<'a> 
         fields.finish();
     }
     for (line, message) in syntax::explain(source.text, &errors) {
-        let place = Place { line, ..reading.place(0..0, String::new()) };
+        let place = SourceLocation { line, ..reading.place(0..0, String::new()) };
         reading.note(&place, message);
     }
     reading
@@ -197,22 +197,22 @@ impl Whole {
         });
         fields.each("bot", |name, place, fields| {
             if self.is_new(name, &place, fields, is_name) {
-                self.center.bots.insert(name.to_owned(), outside::bot(fields, name));
+                self.center.bots.insert(name.to_owned(), integrations::bot(fields, name));
             }
         });
         fields.each("webhook", |name, place, fields| {
             if self.is_new(name, &place, fields, is_name) {
-                self.center.webhooks.insert(name.to_owned(), outside::webhook(fields));
+                self.center.webhooks.insert(name.to_owned(), integrations::webhook(fields));
             }
         });
-        if let Some(mail) = fields.table("mail", outside::mail) {
+        if let Some(mail) = fields.table("mail", integrations::mail) {
             self.center.mail = Some(mail);
         }
         fields.lists("flow", flow::STEPS_MAX, |name, place, fields| self.step(name, &place, fields));
     }
 
     /// One step of a flow; all of them stand in one file.
-    fn step(&mut self, name: &str, place: &Place, fields: &mut Fields<'_, '_, '_>) {
+    fn step(&mut self, name: &str, place: &SourceLocation, fields: &mut Fields<'_, '_, '_>) {
         let first = self.seen.get(&place.key);
         let is_known = first.is_some_and(|first| (&first.file, first.line) == (&place.file, place.line));
         if !is_known && !self.is_new(name, place, fields, is_name) {
@@ -227,7 +227,7 @@ impl Whole {
     fn is_new(
         &mut self,
         name: &str,
-        place: &Place,
+        place: &SourceLocation,
         fields: &mut Fields<'_, '_, '_>,
         allowed: fn(&str) -> bool,
     ) -> bool {
@@ -244,13 +244,13 @@ impl Whole {
         true
     }
 
-    fn refer(&mut self, kind: Kind, found: Option<(String, Place)>) -> Option<String> {
+    fn refer(&mut self, kind: Kind, found: Option<(String, SourceLocation)>) -> Option<String> {
         let (name, place) = found?;
         self.references.push(Reference { kind, name: name.clone(), place });
         Some(name)
     }
 
-    fn refer_all(&mut self, kind: Kind, found: Vec<(String, Place)>) -> Vec<String> {
+    fn refer_all(&mut self, kind: Kind, found: Vec<(String, SourceLocation)>) -> Vec<String> {
         found.into_iter().filter_map(|one| self.refer(kind, Some(one))).collect()
     }
 
@@ -328,7 +328,7 @@ impl Whole {
             fields
                 .note("issuer", "must be the provider's https:// URL; http:// is allowed only for localhost");
         }
-        let usual = |found: Option<(String, Place)>, usual: &str| {
+        let usual = |found: Option<(String, SourceLocation)>, usual: &str| {
             found.map_or_else(|| usual.to_owned(), |(text, _)| text)
         };
         let mut way = SignIn {
@@ -376,7 +376,7 @@ trait OrText {
     fn unwrap_or_default_text(self) -> String;
 }
 
-impl OrText for Option<(String, Place)> {
+impl OrText for Option<(String, SourceLocation)> {
     fn unwrap_or_default_text(self) -> String {
         self.map(|(text, _)| text).unwrap_or_default()
     }

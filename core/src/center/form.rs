@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::fields::Fields;
-use super::written::is_name;
+use super::values::is_name;
 use crate::limits;
 
 /// Fields of one form.

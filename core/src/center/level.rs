@@ -2,8 +2,8 @@
 //! level is written only when every node understands it, and from then on no older release opens the store: it would misread what is there.
 //! The configuration carries the level, so that all who read it know. Pure.
 
-use super::before;
-use super::entries::{KINDS, entries, quoted};
+use super::export::{KINDS, entries, quoted};
+use super::level1_compat;
 use super::{Center, Parsed, Timers};
 
 /// The highest level that this release understands.
@@ -107,11 +107,12 @@ fn later_key(center: &Center) -> Option<String> {
     entries(center).iter().find_map(|((kind, name), entry)| {
         let kind = KINDS[*kind];
         let place = format!("[{kind}.{}]", quoted(name));
-        if !before::is_first_kind(kind) {
+        if !level1_compat::is_first_kind(kind) {
             return (!SPARED.contains(&kind)).then_some(place);
         }
         let is_spared = |key: &str| SPARED.iter().any(|known| known.split_once('.') == Some((kind, key)));
-        let (key, _) = entry.iter().find(|(key, _)| !before::is_first(kind, key) && !is_spared(key))?;
+        let (key, _) =
+            entry.iter().find(|(key, _)| !level1_compat::is_first(kind, key) && !is_spared(key))?;
         Some(format!("`{key}` of {place}"))
     })
 }
@@ -119,7 +120,7 @@ fn later_key(center: &Center) -> Option<String> {
 /// The text to store for a configuration that was applied as `text`, at a level that all nodes understand.
 #[must_use]
 pub fn stored(text: &str, center: &Center, level: u32) -> String {
-    if level > 1 { format!("{HEAD}{level}\n{text}") } else { before::stored(text, center) }
+    if level > 1 { format!("{HEAD}{level}\n{text}") } else { level1_compat::stored(text, center) }
 }
 
 /// The text as it was applied, and its level. One of a level that this release does not understand is left as it is, and cannot be read.
@@ -128,6 +129,6 @@ pub fn applied(stored: &str) -> (String, u32) {
     let head = stored.strip_prefix(HEAD).and_then(|rest| rest.split_once('\n'));
     match head.and_then(|(level, text)| Some((level.parse().ok()?, text))) {
         Some((level, text)) if (2..=NEWEST).contains(&level) => (text.to_owned(), level),
-        _ => (before::applied(stored), 1),
+        _ => (level1_compat::applied(stored), 1),
     }
 }

@@ -1,14 +1,15 @@
 //! What the contact center is: units, services, queues, agents, hours, keys, as one versioned value. Pure: it is read from
 //! text and checked elsewhere in this module, never from a file or the store.
 
-mod before;
 mod diff;
-mod entries;
+mod export;
 mod fields;
 mod file;
 pub mod flow;
 mod form;
+pub mod integrations;
 pub mod level;
+mod level1_compat;
 mod problem;
 mod refer;
 mod secret;
@@ -16,10 +17,10 @@ mod service;
 pub mod sign_in;
 #[cfg(test)]
 mod tests;
-mod written;
+mod values;
 
 pub use diff::{Change, Difference, diff};
-pub use entries::{export, with_current_header};
+pub use export::{export, with_current_header};
 pub use file::{Parsed, Source, parse, read};
 pub use form::{FIELD_KINDS, FieldKind, FormField, Label};
 pub use problem::{Origin, Problem};
@@ -28,18 +29,18 @@ pub use service::files::{FileRefusal, Files, FilesSent, Scan};
 pub use service::gms::{Gms, Repeats, Upstream};
 pub use service::texts::{ServiceText, Texts};
 pub use sign_in::{Group, Passwords, Person, SignIn};
-pub use written::{
+pub use values::{
     nesting::check_nesting, read_duration, read_size, syntax::explain, write_duration, write_size,
 };
 
 use std::collections::BTreeMap;
 
-use self::flow::outside::{Bot, Mail, Webhook};
 use self::flow::steps::Flow;
+use self::integrations::{Bot, Mail, Webhook};
 use crate::limits;
 use crate::masking::Pattern;
-use crate::words::AgentId;
-use crate::words::typed::fold;
+use crate::text::normalize::fold;
+use crate::types::AgentId;
 
 /// One version of the configuration. An interaction remembers the version that it began with.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

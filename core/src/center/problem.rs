@@ -43,7 +43,7 @@ pub enum Origin {
 
 /// A place in a file.
 #[derive(Clone, Debug)]
-pub(super) struct Place {
+pub(super) struct SourceLocation {
     pub(super) file: String,
     pub(super) line: usize,
     pub(super) key: String,
@@ -53,7 +53,7 @@ pub(super) struct Place {
     pub(super) alone: bool,
 }
 
-impl Place {
+impl SourceLocation {
     pub(super) fn problem(&self, message: impl Into<String>) -> Problem {
         Problem { file: self.file.clone(), line: self.line, key: self.key.clone(), message: message.into() }
     }
@@ -93,9 +93,9 @@ impl<'a> Reading<'a> {
         }
     }
 
-    pub(super) fn place(&self, span: Range<usize>, key: String) -> Place {
+    pub(super) fn place(&self, span: Range<usize>, key: String) -> SourceLocation {
         let line = 1 + self.line_ends.partition_point(|end| *end < span.start);
-        Place { file: self.file.to_owned(), line, key, span, alone: false }
+        SourceLocation { file: self.file.to_owned(), line, key, span, alone: false }
     }
 
     /// The text with plain values.
@@ -109,12 +109,12 @@ impl<'a> Reading<'a> {
         text + self.text.get(copied..).unwrap_or_default()
     }
 
-    pub(super) fn note(&mut self, place: &Place, message: impl Into<String>) {
+    pub(super) fn note(&mut self, place: &SourceLocation, message: impl Into<String>) {
         self.problems.push(place.problem(message));
     }
 
     /// An error in a new configuration, a warning in a stored one.
-    pub(super) fn reject_if_new(&mut self, place: &Place, message: impl Into<String>) {
+    pub(super) fn reject_if_new(&mut self, place: &SourceLocation, message: impl Into<String>) {
         match self.origin {
             Origin::New => self.problems.push(place.problem(message)),
             Origin::Stored => self.warnings.push(place.problem(message)),

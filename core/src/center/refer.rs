@@ -1,11 +1,11 @@
 //! Names that point from one part of the configuration to another: collected while the files are read, checked when all are.
 
 use super::Center;
-use super::fields::Place;
+use super::fields::SourceLocation;
 use super::problem::Problem;
 use crate::limits;
 use crate::masking;
-use crate::words::typed::hint;
+use crate::text::normalize::hint;
 
 /// What a name points to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub(super) enum Kind {
 pub(super) struct Reference {
     pub(super) kind: Kind,
     pub(super) name: String,
-    pub(super) place: Place,
+    pub(super) place: SourceLocation,
 }
 
 /// A problem for each of the first [`limits::PROBLEMS_MAX`] references that do not resolve. A hint compares a

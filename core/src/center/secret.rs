@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::ops::Deref;
 
-use super::flow::outside::{Bot, BotProtocol, Mail, SigningSecrets};
+use super::integrations::{Bot, BotProtocol, Mail, SigningSecrets};
 use super::{Center, Parsed};
 
 /// The prefix of a reference.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{Agent, Center, Secret, StaffRole};
-use crate::words::{AgentId, Time};
+use crate::types::{AgentId, Time};
 
 /// An identity provider that speaks OpenID Connect.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -18,7 +18,7 @@ mod fold;
 mod json;
 mod labels;
 mod numbers;
-mod own;
+mod patterns;
 #[cfg(test)]
 mod tests;
 
@@ -32,7 +32,7 @@ use escapes::Reading;
 use fold::Folded;
 pub use json::is_json;
 use numbers::Scan;
-pub use own::{BadPattern, Pattern};
+pub use patterns::{BadPattern, Pattern};
 
 /// What stands for a character that is hidden.
 const HIDDEN: char = '*';
@@ -52,7 +52,7 @@ enum Rule {
     Email,
     Phone,
     National(&'static National),
-    Own(own::Compiled),
+    Own(patterns::Compiled),
 }
 
 /// A rule by its name.
@@ -156,7 +156,7 @@ impl Masks {
     ) -> Self {
         let named = |name: &'p str| {
             let own = own(name);
-            let compiled = || own.and_then(|own| own::Compiled::new(own).ok()).map(Rule::Own);
+            let compiled = || own.and_then(|own| patterns::Compiled::new(own).ok()).map(Rule::Own);
             let rule = known(name).or_else(compiled)?;
             Some(Named { name: name.to_owned(), rule, live: own.is_some_and(|own| own.live) })
         };
@@ -249,7 +249,7 @@ impl Rule {
             Self::National(one) => {
                 numbers::find((scan.text, scan.pieces), one.made, one.length..one.length + 1, one.is_it)
             }
-            Self::Email => own::addresses(scan.text),
+            Self::Email => patterns::addresses(scan.text),
             Self::Own(pattern) => pattern.find(scan.text),
         }
     }

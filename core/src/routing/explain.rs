@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::limits;
-use crate::words::{AgentId, SessionId, Time};
+use crate::types::{AgentId, SessionId, Time};
 
 /// Why.
 #[derive(Clone, Debug, PartialEq, Eq)]

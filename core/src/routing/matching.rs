@@ -5,10 +5,10 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::explain::{Explanation, Passed};
-use super::line::{Place, Seek};
+use super::wait_queue::{QueuePosition, Seek};
 use super::{Matchmaker, Proposed, Timer};
 use crate::limits;
-use crate::words::{AgentId, ReservationId, SessionId, Time};
+use crate::types::{AgentId, ReservationId, SessionId, Time};
 
 /// A match, to be stored by the agent's journal before anybody is asked.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,7 +55,7 @@ impl Matchmaker {
     }
 
     /// The first candidate of each source in which a match is possible at all.
-    fn heads(&self) -> BinaryHeap<Reverse<(Place, Source)>> {
+    fn heads(&self) -> BinaryHeap<Reverse<(QueuePosition, Source)>> {
         let preferred = self.lines.preferred().filter(|(agent, _)| self.staff.is_free(agent));
         let preferred = preferred.map(|(agent, place)| Reverse((place, Source::Preferring(agent.clone()))));
         let queues = self.lines.open_queues().filter(|queue| self.staff.idle(queue).next().is_some());
@@ -67,7 +67,7 @@ impl Matchmaker {
     }
 
     /// The candidate behind `place`, as long as somebody is free for it.
-    fn next_head(&self, source: &Source, place: Place) -> Option<Place> {
+    fn next_head(&self, source: &Source, place: QueuePosition) -> Option<QueuePosition> {
         match source {
             Source::Preferring(agent) if self.staff.is_free(agent) => self.lines.first_preferring(agent),
             Source::Preferring(_) => None,

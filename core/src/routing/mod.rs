@@ -3,24 +3,24 @@
 //! only when the agent's journal has it. No IO, no clock, no randomness, ordered maps only.
 
 mod explain;
-mod line;
 mod matching;
 mod staff;
+mod wait_queue;
 
 #[cfg(test)]
 mod tests;
 
 pub use explain::{Explanation, Passed, Waits};
-pub use line::Seek;
 pub use matching::Proposal;
+pub use wait_queue::Seek;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::limits;
-use crate::words::{AgentId, ReservationId, SessionId, Time};
+use crate::types::{AgentId, ReservationId, SessionId, Time};
 use explain::Explained;
-use line::Lines;
 use staff::Staff;
+use wait_queue::Lines;
 
 /// The matchmaker. The same calls with the same times give the same proposals.
 #[derive(Clone, Debug, Default)]

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::words::{AgentId, Time};
+use crate::types::{AgentId, Time};
 
 #[derive(Clone, Debug, Default)]
 struct Member {

@@ -6,14 +6,15 @@ use std::collections::{BTreeMap, VecDeque};
 use crate::limits;
 use crate::session::content::Rich;
 use crate::session::event::{
-    AfterLeave, By, Errand, Event, LeaveReason, Notice, OfferEnd, Party, StepState, Target, What,
+    Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, OfferEnd, Party, ReservationCommand, StepState,
+    Target,
 };
-use crate::session::outside::BOT_TURNS;
+use crate::session::outbound::BOT_TURNS;
 use crate::session::{
-    BotAt, Ended, Entry, FlowAt, Offer, OwnStep, Past, Phase, Place, Present, Session, SharedFile, Work,
+    BotAt, Ended, Entry, FlowAt, Offer, OwnStep, Past, Phase, Present, QueueEntry, Session, SharedFile, Work,
 };
-use crate::words::file::FileId;
-use crate::words::{AgentId, Audience, PartyId, ReservationId, Role, Seq, Time};
+use crate::types::file::FileId;
+use crate::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, Time};
 
 impl Session {
     /// Makes the event so.
@@ -22,7 +23,7 @@ impl Session {
         self.last_at = self.last_at.max(event.at);
         self.after_leave = AfterLeave::Keep;
         match &event.what {
-            What::Created(birth) => {
+            EventKind::Created(birth) => {
                 let mut birth = birth.clone();
                 self.data = std::mem::take(&mut birth.data);
                 self.birth = Some(Box::new(birth));
@@ -30,39 +31,41 @@ impl Session {
                 self.last_talk = event.at;
                 self.phase = Phase::Online;
             }
-            What::Joined(_) | What::Left { .. } | What::Away(_) | What::Back(_) => self.apply_stay(event),
-            What::Message { rich, .. } => {
+            EventKind::Joined(_) | EventKind::Left { .. } | EventKind::Away(_) | EventKind::Back(_) => {
+                self.apply_stay(event)
+            }
+            EventKind::Message { rich, .. } => {
                 self.tally.messages += 1;
                 self.ask_customer(event, rich.as_deref());
                 self.hear(event);
                 self.turn_to_bot(event);
             }
-            What::Notice(notice) => self.apply_notice(event, notice),
-            What::Data { set, removed } => {
+            EventKind::Notice(notice) => self.apply_notice(event, notice),
+            EventKind::Data { set, removed } => {
                 self.data.extend(set.iter().map(|(key, value)| (key.clone(), value.clone())));
                 self.data.retain(|key, _| !removed.contains(key));
             }
-            What::Step { step, state } => self.apply_step(event, step, state),
-            What::Queued { .. }
-            | What::Offered { .. }
-            | What::OfferEnded { .. }
-            | What::Assigned { .. }
-            | What::Concluded { .. }
-            | What::Transferred(_)
-            | What::Settled { .. } => self.apply_line(event),
-            What::Disposition { code } => self.tally.disposition = Some(code.clone()),
-            What::Note { .. } | What::Later(_) => {}
-            What::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),
-            What::IdleAlert { closes_at } => {
+            EventKind::Step { step, state } => self.apply_step(event, step, state),
+            EventKind::Queued { .. }
+            | EventKind::Offered { .. }
+            | EventKind::OfferEnded { .. }
+            | EventKind::Assigned { .. }
+            | EventKind::Concluded { .. }
+            | EventKind::Transferred(_)
+            | EventKind::Settled { .. } => self.apply_line(event),
+            EventKind::Disposition { code } => self.tally.disposition = Some(code.clone()),
+            EventKind::Note { .. } | EventKind::Unknown(_) => {}
+            EventKind::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),
+            EventKind::IdleAlert { closes_at } => {
                 self.idle.alerted_twice = self.idle_closes.replace(*closes_at).is_some()
             }
-            What::Closed { why } => {
+            EventKind::Closed { why } => {
                 self.phase = self.phase.max(Phase::Offline);
                 self.closed = Some(Ended { at: event.at, why: *why });
                 self.line.waiting = false;
                 self.idle_closes = None;
             }
-            What::Stopped { .. } => {
+            EventKind::Stopped { .. } => {
                 self.phase = Phase::Stopped;
                 self.stopped = Some((event.at, event.seq));
                 self.line.waiting = false;
@@ -117,7 +120,7 @@ impl Session {
 
     fn apply_stay(&mut self, event: &Event) {
         match &event.what {
-            What::Joined(party) => {
+            EventKind::Joined(party) => {
                 self.next_party = self.next_party.max(party.id.0.saturating_add(1));
                 self.customer_seen |= party.role == Role::Customer;
                 self.present.retain(|here| here.party.id != party.id);
@@ -131,7 +134,7 @@ impl Session {
                     self.stir(event);
                 }
             }
-            What::Left { party, reason, then } => {
+            EventKind::Left { party, reason, then } => {
                 let ended = matches!(reason, LeaveReason::Closed | LeaveReason::Idle);
                 self.depart(*party, (!ended).then_some(event.seq));
                 let is_theirs =
@@ -141,8 +144,8 @@ impl Session {
                     self.after_leave = *then;
                 }
             }
-            What::Away(party) => self.with(*party, |here| here.away = Some(event.at)),
-            What::Back(party) => self.with(*party, |here| here.away = None),
+            EventKind::Away(party) => self.with(*party, |here| here.away = Some(event.at)),
+            EventKind::Back(party) => self.with(*party, |here| here.away = None),
             _ => {}
         }
     }
@@ -169,7 +172,7 @@ impl Session {
         {
             self.share(event, *bytes);
         }
-        let By::Party(party) = event.by else { return self.hear(event) };
+        let Actor::Party(party) = event.by else { return self.hear(event) };
         match notice {
             // A client tells by itself what it has shown: that is no sign of a person.
             Notice::Read(seq) => {
@@ -201,7 +204,7 @@ impl Session {
         if self.files.len() >= limits::SESSION_FILES {
             self.files.pop_front();
         }
-        let is_customers = matches!(event.by, By::Party(party) if !self.is_of_staff(party));
+        let is_customers = matches!(event.by, Actor::Party(party) if !self.is_of_staff(party));
         let (by, audience) = (event.by.clone(), event.audience);
         self.files.push_back(SharedFile { seq: event.seq, by, audience, bytes, is_customers });
     }
@@ -209,9 +212,9 @@ impl Session {
     /// Somebody said something. The flow's own words do not count as life, but are remembered for its step.
     fn hear(&mut self, event: &Event) {
         let flow = match event.by {
-            By::Party(party) => self.find(party).is_some_and(|here| here.party.role == Role::Flow),
-            By::System => true,
-            By::Staff(_) | By::Integration(_) => false,
+            Actor::Party(party) => self.find(party).is_some_and(|here| here.party.role == Role::Flow),
+            Actor::System => true,
+            Actor::Staff(_) | Actor::Integration(_) => false,
         };
         if !flow {
             self.stir(event);
@@ -230,7 +233,7 @@ impl Session {
 
     /// What a person says to everybody is a turn of the bot.
     fn turn_to_bot(&mut self, event: &Event) {
-        let By::Party(party) = event.by else { return };
+        let Actor::Party(party) = event.by else { return };
         let is_person = self.find(party).is_some_and(Present::is_person);
         if let Some(bot) = self.bot().filter(|_| is_person && event.audience == Audience::All) {
             if bot.turns.is_empty() {
@@ -251,45 +254,46 @@ impl Session {
 
     fn apply_line(&mut self, event: &Event) {
         match &event.what {
-            What::Queued { queue, priority, since } => {
+            EventKind::Queued { queue, priority, since } => {
                 if !self.line.waiting {
                     self.line.wait_from = event.at;
                     self.line.avoid.clear();
                 }
-                self.line.place = Some(Place { queue: queue.clone(), priority: *priority, since: *since });
+                self.line.place =
+                    Some(QueueEntry { queue: queue.clone(), priority: *priority, since: *since });
                 self.line.waiting = matches!(self.phase, Phase::Online | Phase::Offline);
                 self.line.changed = event.seq;
                 self.stir(event);
             }
-            What::Offered { reservation, agent, deadline, .. } => {
+            EventKind::Offered { reservation, agent, deadline, .. } => {
                 let (reservation, deadline) = (*reservation, *deadline);
                 self.line.offer = Some(Offer { reservation, agent: agent.clone(), deadline });
             }
-            What::OfferEnded { reservation, why } => self.end_offer(event, *reservation, *why),
-            What::Assigned { reservation, agent } => {
+            EventKind::OfferEnded { reservation, why } => self.end_offer(event, *reservation, *why),
+            EventKind::Assigned { reservation, agent } => {
                 self.line.offer = None;
                 self.line.waiting = false;
                 self.line.prefer = None;
                 self.line.avoid.clear();
                 self.line.work = Some(Work { reservation: *reservation, agent: agent.clone() });
                 self.serve(agent);
-                self.send(event, *reservation, agent.clone(), Errand::Engage);
+                self.send(event, *reservation, agent.clone(), ReservationCommand::Engage);
                 self.stir(event);
             }
-            What::Concluded { reservation, agent, .. } => {
+            EventKind::Concluded { reservation, agent, .. } => {
                 if self.line.work.as_ref().is_some_and(|work| work.reservation == *reservation) {
                     self.line.work = None;
                 }
-                self.send(event, *reservation, agent.clone(), Errand::Release);
+                self.send(event, *reservation, agent.clone(), ReservationCommand::Release);
             }
-            What::Transferred(target) => {
+            EventKind::Transferred(target) => {
                 self.line.sent = true;
                 self.line.prefer = match target {
                     Target::Agent(agent) => Some(agent.clone()),
                     Target::Queue(_) => None,
                 };
             }
-            What::Settled { reservation, errand } => {
+            EventKind::Settled { reservation, errand } => {
                 self.line.outbox.retain(|entry| (entry.reservation, entry.errand) != (*reservation, *errand));
             }
             _ => {}
@@ -309,14 +313,20 @@ impl Session {
                 self.line.avoid.remove(0);
             }
         }
-        self.send(event, reservation, offer.agent, Errand::Release);
+        self.send(event, reservation, offer.agent, ReservationCommand::Release);
     }
 
     /// A later errand about the same reservation takes the place of the earlier: released is released.
-    fn send(&mut self, event: &Event, reservation: ReservationId, agent: AgentId, errand: Errand) {
+    fn send(
+        &mut self,
+        event: &Event,
+        reservation: ReservationId,
+        agent: AgentId,
+        errand: ReservationCommand,
+    ) {
         self.line.outbox.retain(|entry| entry.reservation != reservation);
         self.line.outbox.push(Entry { reservation, agent, errand, seq: event.seq });
-        if errand == Errand::Release && !self.line.ended.contains(&reservation) {
+        if errand == ReservationCommand::Release && !self.line.ended.contains(&reservation) {
             if self.line.ended.len() >= limits::ENDED_RESERVATIONS {
                 self.line.ended.pop_front();
             }

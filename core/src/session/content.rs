@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use crate::limits;
 use crate::session::Refusal;
-use crate::words::matching::{Match, match_choice};
-use crate::words::{Seq, Time};
+use crate::text::matching::{Match, match_choice};
+use crate::types::{Seq, Time};
 
 /// The level of what is stored that messages have it from; below it their text says the same.
 pub const LEVEL: u32 = 2;

@@ -2,21 +2,21 @@
 //! that nothing has to be remembered about what was already asked. Never performs anything.
 
 use crate::session::Session;
-use crate::session::event::Errand;
-use crate::words::{AgentId, PartyId, ReservationId, Seq, Time};
+use crate::session::event::ReservationCommand;
+use crate::types::{AgentId, PartyId, ReservationId, Seq, Time};
 
 /// Something wanted, and the event that must be published before anybody is asked for it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Effect {
+pub struct PendingEffect {
     /// Waits until this event is published.
     pub after: Seq,
     /// What.
-    pub what: Want,
+    pub what: Effect,
 }
 
 /// What is wanted.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Want {
+pub enum Effect {
     /// An agent.
     Seek {
         /// From which queue.
@@ -37,7 +37,7 @@ pub enum Want {
         /// About which reservation.
         reservation: ReservationId,
         /// What.
-        errand: Errand,
+        errand: ReservationCommand,
     },
     /// An answer from a system outside.
     Outside(Asked),
@@ -57,13 +57,13 @@ pub enum Asked {
 impl Session {
     /// All that the state wants now.
     #[must_use]
-    pub fn effects(&self) -> Vec<Effect> {
+    pub fn effects(&self) -> Vec<PendingEffect> {
         if let Some((_, after)) = self.stopped {
-            return vec![Effect { after, what: Want::Seal }];
+            return vec![PendingEffect { after, what: Effect::Seal }];
         }
-        let errands = self.line.outbox.iter().map(|entry| Effect {
+        let errands = self.line.outbox.iter().map(|entry| PendingEffect {
             after: entry.seq,
-            what: Want::Errand {
+            what: Effect::Errand {
                 agent: entry.agent.clone(),
                 reservation: entry.reservation,
                 errand: entry.errand,
@@ -72,7 +72,7 @@ impl Session {
         errands.chain(self.seek()).chain(self.asked_outside()).collect()
     }
 
-    fn asked_outside(&self) -> Option<Effect> {
+    fn asked_outside(&self) -> Option<PendingEffect> {
         let own = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?;
         let turn = own.bot.as_ref().and_then(|bot| Some((bot.party, *bot.turns.front()?)));
         let (after, asked) = match turn {
@@ -80,22 +80,22 @@ impl Session {
             None if own.request.is_empty() => return None,
             None => (own.seq, Asked::Step(own.seq)),
         };
-        Some(Effect { after, what: Want::Outside(asked) })
+        Some(PendingEffect { after, what: Effect::Outside(asked) })
     }
 
-    fn seek(&self) -> Option<Effect> {
+    fn seek(&self) -> Option<PendingEffect> {
         let line = &self.line;
         let place = line.place.as_ref()?;
         if !line.waiting || line.offer.is_some() {
             return None;
         }
-        let what = Want::Seek {
+        let what = Effect::Seek {
             queue: place.queue.clone(),
             priority: place.priority,
             since: place.since,
             prefer: line.prefer.clone(),
             avoid: line.avoid.clone(),
         };
-        Some(Effect { after: line.changed, what })
+        Some(PendingEffect { after: line.changed, what })
     }
 }

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::session::content::Rich;
-use crate::words::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time};
+use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time};
 
 /// One entry of a session's journal.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub struct Event {
     /// `max(owner's clock, last event's time)`.
     pub at: Time,
     /// Who caused it.
-    pub by: By,
+    pub by: Actor,
     /// Who may see it.
     pub audience: Audience,
     /// The id of the input that made it; on the input's first event only.
@@ -24,12 +24,12 @@ pub struct Event {
     /// In how many places something was hidden that may not be stored.
     pub masked: u32,
     /// What happened.
-    pub what: What,
+    pub what: EventKind,
 }
 
 /// Who caused an event or asks for something.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum By {
+pub enum Actor {
     /// A party of this session.
     Party(PartyId),
     /// An agent or supervisor who acts without being in the session, such as one who concludes after the close.
@@ -42,9 +42,9 @@ pub enum By {
 
 /// What happened.
 #[derive(Clone, PartialEq, Eq)]
-pub enum What {
+pub enum EventKind {
     /// Always event 1.
-    Created(Birth),
+    Created(SessionInit),
     /// A party entered.
     Joined(Party),
     /// A party's stay ended.
@@ -165,13 +165,13 @@ pub enum What {
         /// The reservation the entry was about.
         reservation: ReservationId,
         /// Which entry.
-        errand: Errand,
+        errand: ReservationCommand,
     },
     /// Something that only a later release understands, which was here for a while. It changes nothing that this one knows.
-    Later(Later),
+    Unknown(UnknownEvent),
 }
 
-impl What {
+impl EventKind {
     /// A message that is nothing but its text.
     #[must_use]
     pub fn said(text: impl Into<String>) -> Self {
@@ -181,11 +181,11 @@ impl What {
 
 /// An event as a later release wrote it, kept to the byte.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Later(pub Vec<u8>);
+pub struct UnknownEvent(pub Vec<u8>);
 
 /// How a session came to be.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Birth {
+pub struct SessionInit {
     /// The named entry point.
     pub service: String,
     /// The part of the company it belongs to.
@@ -197,7 +197,7 @@ pub struct Birth {
     /// The verified subject of a signed identity.
     pub identity: Option<String>,
     /// Who created it: `Party(1)` is a customer who joins with event 2.
-    pub creator: By,
+    pub creator: Actor,
     /// Initial userdata.
     pub data: BTreeMap<String, String>,
 }
@@ -378,7 +378,7 @@ pub enum StopWhy {
 
 /// What a session asks of an agent's journal, repeated until answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Errand {
+pub enum ReservationCommand {
     /// The offer was accepted: the reservation is in use.
     Engage,
     /// The reservation is free again.

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use crate::session::content::Rich;
-use crate::session::event::{AfterLeave, Birth, By, Errand, Event, Notice, Target};
-use crate::words::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time};
+use crate::session::event::{Actor, AfterLeave, Event, Notice, ReservationCommand, SessionInit, Target};
+use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time};
 
 /// Something that happens to a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
     /// Somebody asks for a change.
-    Ask(Ask),
+    Request(ActRequest),
     /// An agent's journal speaks.
     Agent(FromAgent),
     /// The wake-up that [`super::Session::next_wake`] asked for, or an earlier one.
@@ -19,9 +19,9 @@ pub enum Input {
 
 /// A request for a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Ask {
+pub struct ActRequest {
     /// Who asks; the edge has verified it.
-    pub by: By,
+    pub by: Actor,
     /// The sender's id for this input. The same id with the same content gives the first result again.
     pub id: MessageId,
     /// The last seq that the sender knew when it first sent this input (protocol rule 9).
@@ -36,7 +36,7 @@ pub enum Act {
     /// Begin. Only ever the first input of a session.
     Create {
         /// What it is born with.
-        birth: Box<Birth>,
+        birth: Box<SessionInit>,
         /// A customer who is there from the start: the nickname.
         customer: Option<String>,
         /// The customer's first words.
@@ -176,7 +176,7 @@ impl Act {
     }
 }
 
-impl Ask {
+impl ActRequest {
     /// The ids under which this input may have been taken before.
     pub fn ids(&self) -> impl Iterator<Item = &MessageId> + Clone {
         let former = if let Act::Join { holder, .. } = &self.act { holder.as_ref() } else { None };
@@ -231,13 +231,13 @@ pub enum FromAgent {
         /// Which.
         reservation: ReservationId,
         /// What.
-        errand: Errand,
+        errand: ReservationCommand,
     },
 }
 
 /// What a session answers to an agent's journal; given only when what it rests on is published.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ToldAgent {
+pub enum ReservationReply {
     /// The reservation is offered or in use.
     Held,
     /// The session does not want to be offered it.

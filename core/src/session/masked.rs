@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use crate::limits;
 use crate::masking::{Keys, Masked, Masks};
 use crate::session::Draft;
-use crate::session::event::{Notice, What};
-use crate::session::input::{Act, Ask, BotAct};
+use crate::session::event::{EventKind, Notice};
+use crate::session::input::{Act, ActRequest, BotAct};
 
 /// What was hidden in an event.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -21,8 +21,8 @@ pub struct Hidden {
 
 /// The event that a text goes into.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Place {
-    Birth,
+enum TextField {
+    SessionInit,
     Party,
     Message,
     /// Beside the text of a message.
@@ -38,7 +38,7 @@ enum Place {
 
 /// What was hidden in an act.
 #[derive(Default)]
-pub(super) struct Found(Vec<(Place, Hidden)>);
+pub(super) struct Found(Vec<(TextField, Hidden)>);
 
 /// Hides in one text after the other.
 struct Hiding<'a> {
@@ -47,7 +47,7 @@ struct Hiding<'a> {
 }
 
 /// What is asked, with everything hidden that the masks hit.
-pub(super) fn ask<'a>(ask: &'a Ask, masks: &Masks) -> (Cow<'a, Ask>, Found) {
+pub(super) fn ask<'a>(ask: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActRequest>, Found) {
     if masks.is_empty() {
         return (Cow::Borrowed(ask), Found::default());
     }
@@ -81,15 +81,15 @@ impl Hiding<'_> {
     fn act(&mut self, act: &mut Act) {
         match act {
             Act::Create { birth, customer, text } => {
-                self.map(&mut birth.contact, |_| (Place::Birth, 0));
-                self.map(&mut birth.data, |key| (Place::Birth, namespace(key)));
-                customer.iter_mut().for_each(|nick| self.text(Place::Party, nick));
-                text.iter_mut().for_each(|text| self.text(Place::Message, text));
+                self.map(&mut birth.contact, |_| (TextField::SessionInit, 0));
+                self.map(&mut birth.data, |key| (TextField::SessionInit, namespace(key)));
+                customer.iter_mut().for_each(|nick| self.text(TextField::Party, nick));
+                text.iter_mut().for_each(|text| self.text(TextField::Message, text));
             }
-            Act::Join { nick, .. } => self.text(Place::Party, nick),
+            Act::Join { nick, .. } => self.text(TextField::Party, nick),
             Act::Send { text, rich, .. } => {
-                self.text(Place::Message, text);
-                rich.iter_mut().for_each(|rich| rich.texts(|text| self.text(Place::Beside, text)));
+                self.text(TextField::Message, text);
+                rich.iter_mut().for_each(|rich| rich.texts(|text| self.text(TextField::Beside, text)));
             }
             Act::Notice { notice, .. } => self.notice(notice),
             // Never stored, and half a number is not yet one.
@@ -103,17 +103,17 @@ impl Hiding<'_> {
                 self.removals(remove);
             }
             Act::Conclude { disposition, note } => {
-                disposition.iter_mut().for_each(|code| self.text(Place::Disposition, code));
-                note.iter_mut().for_each(|text| self.text(Place::Note, text));
+                disposition.iter_mut().for_each(|code| self.text(TextField::Disposition, code));
+                note.iter_mut().for_each(|text| self.text(TextField::Note, text));
             }
-            Act::Note { text } => self.text(Place::Note, text),
-            Act::Disposition { code } => self.text(Place::Disposition, code),
+            Act::Note { text } => self.text(TextField::Note, text),
+            Act::Disposition { code } => self.text(TextField::Disposition, code),
             Act::Answer { keep, .. } => self.data(keep),
             Act::Turn { acts, .. } => acts.iter_mut().for_each(|act| match act {
-                BotAct::Say(text) => self.text(Place::Beside, text),
+                BotAct::Say(text) => self.text(TextField::Beside, text),
                 BotAct::Show(text, rich) => {
-                    self.text(Place::Beside, text);
-                    rich.texts(|text| self.text(Place::Beside, text));
+                    self.text(TextField::Beside, text);
+                    rich.texts(|text| self.text(TextField::Beside, text));
                 }
                 BotAct::Set(set) => self.data(set),
             }),
@@ -129,26 +129,26 @@ impl Hiding<'_> {
 
     fn notice(&mut self, notice: &mut Notice) {
         match notice {
-            Notice::Url(text) | Notice::Nick(text) => self.text(Place::Notice, text),
+            Notice::Url(text) | Notice::Nick(text) => self.text(TextField::Notice, text),
             Notice::Custom { name, data } => {
-                self.text(Place::Notice, name);
-                self.text(Place::Notice, data);
+                self.text(TextField::Notice, name);
+                self.text(TextField::Notice, data);
             }
             // The id of the file in its store is no text that a person wrote.
             Notice::File { name, mime, .. } => {
-                self.text(Place::Notice, name);
-                self.text(Place::Notice, mime);
+                self.text(TextField::Notice, name);
+                self.text(TextField::Notice, mime);
             }
             Notice::Read(_) => {}
         }
     }
 
     fn data(&mut self, set: &mut BTreeMap<String, String>) {
-        self.map(set, |key| (Place::Data { shared: is_shared(key) }, namespace(key)));
+        self.map(set, |key| (TextField::Data { shared: is_shared(key) }, namespace(key)));
     }
 
     /// Masks keys and values. `of` gives the event of a key, and how many of its first bytes must stay.
-    fn map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (Place, usize)) {
+    fn map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (TextField, usize)) {
         let mut keys = Keys::default();
         for (mut key, mut value) in std::mem::take(map) {
             let (place, fixed) = of(&key);
@@ -169,23 +169,23 @@ impl Hiding<'_> {
             if name.len() > limits::DATA_KEY_BYTES || remove.len() >= limits::DATA_KEYS {
                 continue;
             }
-            let shown = self.record(Place::Data { shared: is_shared(fixed) }, self.masks.hide(name));
+            let shown = self.record(TextField::Data { shared: is_shared(fixed) }, self.masks.hide(name));
             let shown = shown.map(|name| format!("{fixed}{name}")).filter(|key| !remove.contains(key));
             remove.extend(shown);
         }
     }
 
-    fn text(&mut self, place: Place, text: &mut String) {
+    fn text(&mut self, place: TextField, text: &mut String) {
         if let Some(shown) = self.record(place, self.masks.hide(text)) {
             *text = shown;
         }
     }
 
     /// Counts the matches and returns the masked text, if there were any.
-    fn record(&mut self, place: Place, masked: Masked<'_>) -> Option<String> {
+    fn record(&mut self, place: TextField, masked: Masked<'_>) -> Option<String> {
         let Cow::Owned(shown) = masked.text else { return None };
         let places = u32::try_from(masked.hits.len()).unwrap_or(u32::MAX);
-        let hidden = Hidden { places, live: masked.live.filter(|_| place == Place::Message) };
+        let hidden = Hidden { places, live: masked.live.filter(|_| place == TextField::Message) };
         match self.found.0.iter_mut().find(|(known, _)| *known == place) {
             Some((_, known)) => known.places = known.places.saturating_add(hidden.places),
             None => self.found.0.push((place, hidden)),
@@ -205,16 +205,16 @@ pub(super) fn is_shared(key: &str) -> bool {
 }
 
 /// Which texts of an act went into an event.
-fn place(what: &What) -> Option<Place> {
+fn place(what: &EventKind) -> Option<TextField> {
     match what {
-        What::Created(_) => Some(Place::Birth),
+        EventKind::Created(_) => Some(TextField::SessionInit),
         // Nicknames of staff are those of the configuration.
-        What::Joined(party) => party.agent.is_none().then_some(Place::Party),
-        What::Message { .. } => Some(Place::Message),
-        What::Notice(_) => Some(Place::Notice),
-        What::Data { set, .. } => Some(Place::Data { shared: set.keys().any(|key| is_shared(key)) }),
-        What::Note { .. } => Some(Place::Note),
-        What::Disposition { .. } => Some(Place::Disposition),
+        EventKind::Joined(party) => party.agent.is_none().then_some(TextField::Party),
+        EventKind::Message { .. } => Some(TextField::Message),
+        EventKind::Notice(_) => Some(TextField::Notice),
+        EventKind::Data { set, .. } => Some(TextField::Data { shared: set.keys().any(|key| is_shared(key)) }),
+        EventKind::Note { .. } => Some(TextField::Note),
+        EventKind::Disposition { .. } => Some(TextField::Disposition),
         _ => None,
     }
 }

@@ -23,8 +23,8 @@ mod effects;
 pub mod event;
 pub mod input;
 mod masked;
+pub mod outbound;
 mod outcome;
-pub mod outside;
 mod presence;
 mod printed;
 pub mod refusal;
@@ -33,14 +33,14 @@ mod state;
 pub(crate) mod tests;
 mod view;
 
-pub use effects::{Asked, Effect, Want};
+pub use effects::{Asked, Effect, PendingEffect};
 pub use masked::Hidden;
-pub use outcome::{Decision, Draft, Ephemeral, Queues, Receipt, Rules, TemplateFailure};
+pub use outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
 pub use presence::Presence;
 pub use refusal::Refusal;
 pub(crate) use state::{
-    BotAt, Ended, Entry, FlowAt, IdleTimes, Line, Offer, OwnStep, Past, Place, Present, SharedFile, Tally,
-    Work,
+    BotAt, Ended, Entry, FlowAt, IdleTimes, Offer, OwnStep, Past, Present, QueueEntry, RoutingState,
+    SharedFile, Tally, Work,
 };
 pub use state::{Head, Phase, RecordState, Session};
 pub use view::{Level, Reader};

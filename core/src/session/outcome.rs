@@ -4,13 +4,13 @@ use crate::center::flow::templates::TemplateError;
 use crate::center::{Center, Queue, Service};
 use crate::masking::Masks;
 use crate::session::Hidden;
-use crate::session::event::{By, Event, What};
-use crate::session::input::ToldAgent;
-use crate::words::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
+use crate::session::event::{Actor, Event, EventKind};
+use crate::session::input::ReservationReply;
+use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 
 /// What the session lives by, and the little it must know of the world; put together by the worker for each decision.
 #[derive(Clone, Copy, Debug)]
-pub struct Rules<'a> {
+pub struct DecisionContext<'a> {
     /// Its service, in the version in force.
     pub service: &'a Service,
     /// The service's queue.
@@ -44,7 +44,7 @@ impl Queues for () {
     }
 }
 
-impl Rules<'_> {
+impl DecisionContext<'_> {
     /// Whether an agent is a program.
     #[must_use]
     pub fn is_bot(&self, agent: &AgentId) -> bool {
@@ -68,13 +68,13 @@ impl Rules<'_> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Draft {
     /// Who causes it.
-    pub by: By,
+    pub by: Actor,
     /// Who may see it.
     pub audience: Audience,
-    /// The asker's id, on the first draft of an [`crate::session::input::Ask`].
+    /// The asker's id, on the first draft of an [`crate::session::input::ActRequest`].
     pub id: Option<MessageId>,
     /// What happens.
-    pub what: What,
+    pub what: EventKind,
     /// What was hidden in it.
     pub hidden: Hidden,
 }
@@ -126,7 +126,7 @@ pub struct Decision {
     /// What is shown and forgotten.
     pub ephemeral: Vec<Ephemeral>,
     /// The answer to an agent's journal, to be given when all of the session up to here is published.
-    pub told: Option<ToldAgent>,
+    pub told: Option<ReservationReply>,
     /// What the caller gets.
     pub receipt: Receipt,
     /// In how many places the input was masked.

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use crate::center::Rate;
 use crate::limits;
-use crate::session::event::{By, What};
+use crate::session::event::{Actor, EventKind};
 use crate::session::{Decision, Refusal, Session};
-use crate::words::{Audience, PartyId, Time};
+use crate::types::{Audience, PartyId, Time};
 
 /// The soft state of one session.
 #[derive(Clone, Debug, Default)]
@@ -83,7 +83,7 @@ impl Presence {
             traces.types = typing.on.then_some((typing.audience, until));
         }
         for draft in &decision.drafts {
-            if let (By::Party(party), What::Message { .. }) = (&draft.by, &draft.what)
+            if let (Actor::Party(party), EventKind::Message { .. }) = (&draft.by, &draft.what)
                 && let Some(traces) = self.parties.get_mut(party)
             {
                 traces.types = None;

@@ -2,7 +2,7 @@
 
 use std::fmt::{Debug, Formatter, Result};
 
-use crate::session::event::{Birth, Notice, Party, StepState, What};
+use crate::session::event::{EventKind, Notice, Party, SessionInit, StepState};
 use crate::session::input::Act;
 use crate::session::{Ephemeral, Hidden};
 
@@ -60,7 +60,7 @@ impl Debug for Act {
     }
 }
 
-impl Debug for What {
+impl Debug for EventKind {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         match self {
             Self::Created(birth) => f.debug_tuple("Created").field(birth).finish(),
@@ -104,7 +104,7 @@ impl Debug for What {
                 f.debug_tuple("Settled").field(reservation).field(errand).finish()
             }
             Self::FileGone { file, why } => f.debug_tuple("FileGone").field(file).field(why).finish(),
-            Self::Later(later) => write!(f, "Later({} bytes)", later.0.len()),
+            Self::Unknown(later) => write!(f, "Later({} bytes)", later.0.len()),
         }
     }
 }
@@ -135,7 +135,7 @@ impl Debug for StepState {
     }
 }
 
-impl Debug for Birth {
+impl Debug for SessionInit {
     fn fmt(&self, f: &mut Formatter<'_>) -> Result {
         let (contact, data) = (self.contact.len(), self.data.len());
         let mut birth = f.debug_struct("Birth");

@@ -1,7 +1,7 @@
 //! Why a session rejects an act. `edge/refusals/mod.rs` maps each reason to an API error.
 
 use crate::center::FileRefusal;
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// A domain refusal: nothing was stored, and repeating the same input will be refused again unless the state changes.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

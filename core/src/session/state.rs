@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 use crate::center::FilesSent;
 use crate::session::content::Question;
-use crate::session::event::{AfterLeave, Birth, By, CloseWhy, Errand, Party};
-use crate::words::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time};
+use crate::session::event::{Actor, AfterLeave, CloseWhy, Party, ReservationCommand, SessionInit};
+use crate::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time};
 
 /// How far the interaction got.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,7 +28,7 @@ pub struct Session {
     pub(crate) last_at: Time,
     pub(crate) phase: Phase,
     /// As born, without the userdata, which lives in `data`.
-    pub(crate) birth: Option<Box<Birth>>,
+    pub(crate) birth: Option<Box<SessionInit>>,
     pub(crate) born_at: Time,
     pub(crate) next_party: u32,
     pub(crate) present: Vec<Present>,
@@ -36,7 +36,7 @@ pub struct Session {
     pub(crate) past: VecDeque<Past>,
     pub(crate) customer_seen: bool,
     pub(crate) data: BTreeMap<String, String>,
-    pub(crate) line: Line,
+    pub(crate) line: RoutingState,
     pub(crate) flow: Option<FlowAt>,
     /// What the latest leaver asked for; only while the leave is the latest event.
     pub(crate) after_leave: AfterLeave,
@@ -87,9 +87,9 @@ pub(crate) struct Past {
 
 /// The routable side.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Line {
+pub(crate) struct RoutingState {
     /// The place in line, kept after the wait so that nobody queues twice for one conversation.
-    pub(crate) place: Option<Place>,
+    pub(crate) place: Option<QueueEntry>,
     pub(crate) waiting: bool,
     /// Since when it has been without an agent: what the longest wait counts from.
     pub(crate) wait_from: Time,
@@ -109,7 +109,7 @@ pub(crate) struct Line {
 
 /// A place in line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct QueueEntry {
     pub(crate) queue: String,
     pub(crate) priority: i32,
     pub(crate) since: Time,
@@ -135,7 +135,7 @@ pub(crate) struct Work {
 pub(crate) struct Entry {
     pub(crate) reservation: ReservationId,
     pub(crate) agent: AgentId,
-    pub(crate) errand: Errand,
+    pub(crate) errand: ReservationCommand,
     pub(crate) seq: Seq,
 }
 
@@ -201,7 +201,7 @@ pub(crate) struct Tally {
 pub(crate) struct SharedFile {
     /// The event that shared it.
     pub(crate) seq: Seq,
-    pub(crate) by: By,
+    pub(crate) by: Actor,
     pub(crate) audience: Audience,
     pub(crate) bytes: u64,
     /// Whether a customer sent it: theirs are counted.
@@ -272,7 +272,7 @@ impl Session {
             past: VecDeque::new(),
             customer_seen: false,
             data: BTreeMap::new(),
-            line: Line::default(),
+            line: RoutingState::default(),
             flow: None,
             after_leave: AfterLeave::Keep,
             last_talk: Time(0),

@@ -1,9 +1,9 @@
 //! Who may see what (promise P7). A reader is made once from the state; after that the answer depends on the event
 //! alone, so live delivery, resume, history and export cannot differ. Never looks at an event's content.
 
-use crate::session::event::{By, Event, LeaveReason, What};
+use crate::session::event::{Actor, Event, EventKind, LeaveReason};
 use crate::session::{Ephemeral, Phase, Refusal, Session};
-use crate::words::{AgentId, Audience, PartyId, Role, Seq};
+use crate::types::{AgentId, Audience, PartyId, Role, Seq};
 
 /// How much a reader may see.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,7 +19,7 @@ pub enum Level {
 /// Somebody who may read a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reader {
-    who: By,
+    who: Actor,
     parties: Vec<PartyId>,
     level: Level,
     until: Option<Seq>,
@@ -34,7 +34,7 @@ impl Reader {
         }
         match event.audience {
             // Its own programs look for what is named anywhere, and show it to nobody.
-            _ if self.who == By::System => true,
+            _ if self.who == Actor::System => true,
             Audience::Nobody => false,
             audience if self.admits(audience) => true,
             // One's own words, even those whose audience one is not in. A customer's can only be to one party.
@@ -50,8 +50,8 @@ impl Reader {
     #[must_use]
     pub fn ends_with(&self, event: &Event) -> bool {
         match event.what {
-            What::Left { reason: LeaveReason::Closed | LeaveReason::Idle, .. } => false,
-            What::Left { party, .. } => self.level == Level::Customer && self.parties.contains(&party),
+            EventKind::Left { reason: LeaveReason::Closed | LeaveReason::Idle, .. } => false,
+            EventKind::Left { party, .. } => self.level == Level::Customer && self.parties.contains(&party),
             _ => false,
         }
     }
@@ -92,11 +92,11 @@ impl Reader {
         }
     }
 
-    fn wrote(&self, by: &By) -> bool {
+    fn wrote(&self, by: &Actor) -> bool {
         match by {
-            By::Party(party) => self.parties.contains(party),
-            By::Staff(_) | By::Integration(_) => *by == self.who,
-            By::System => false,
+            Actor::Party(party) => self.parties.contains(party),
+            Actor::Staff(_) | Actor::Integration(_) => *by == self.who,
+            Actor::System => false,
         }
     }
 }
@@ -106,19 +106,21 @@ impl Session {
     ///
     /// # Errors
     /// A stranger is refused: an agent who never was here, is not assigned and not offered it, or an unknown party.
-    pub fn reader(&self, who: &By, supervisor: bool) -> Result<Reader, Refusal> {
+    pub fn reader(&self, who: &Actor, supervisor: bool) -> Result<Reader, Refusal> {
         if self.phase == Phase::Unborn {
             return Err(Refusal::NoSession);
         }
         let (parties, level) = match who {
-            By::Party(party) => (vec![*party], self.level_of(*party).ok_or(Refusal::NotInSession)?),
-            By::Staff(agent) => self.staff_reader(agent, supervisor)?,
-            By::Integration(_) if supervisor => (Vec::new(), Level::Supervisor),
-            By::Integration(_) => (Vec::new(), Level::Staff),
-            By::System => (Vec::new(), Level::Supervisor),
+            Actor::Party(party) => (vec![*party], self.level_of(*party).ok_or(Refusal::NotInSession)?),
+            Actor::Staff(agent) => self.staff_reader(agent, supervisor)?,
+            Actor::Integration(_) if supervisor => (Vec::new(), Level::Supervisor),
+            Actor::Integration(_) => (Vec::new(), Level::Staff),
+            Actor::System => (Vec::new(), Level::Supervisor),
         };
         let until = match who {
-            By::Party(party) if level == Level::Customer => self.past.iter().find(|gone| gone.id == *party),
+            Actor::Party(party) if level == Level::Customer => {
+                self.past.iter().find(|gone| gone.id == *party)
+            }
             _ => None,
         };
         Ok(Reader { who: who.clone(), parties, level, until: until.and_then(|gone| gone.until) })

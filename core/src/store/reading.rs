@@ -14,7 +14,7 @@ use crate::store::journal::record::{RecordHead, part_key};
 use crate::store::journal::row::Stored;
 use crate::store::journal::{Epoch, Unreadable, keys};
 use crate::store::rows::{ReadError, Row, Rows, Slice, Table};
-use crate::words::{JournalId, Seq, Time};
+use crate::types::{JournalId, Seq, Time};
 
 /// Behind the mark of a list and before its rows.
 pub const AFTER_MARK: Bytes = Bytes::from_static(&[0]);

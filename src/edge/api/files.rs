@@ -15,8 +15,8 @@ use crate::edge::http::{Key, Params};
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::acts;
 use crate::edge::wire::answer::Written;
-use crate::shard::api::Who;
-use crate::words::SessionId;
+use crate::shard::api::Principal;
+use crate::types::SessionId;
 
 type Shares = State<Arc<ApiState>>;
 
@@ -93,7 +93,7 @@ pub async fn download(
 /// Takes a file from whoever it is.
 pub async fn take(
     shared: &Arc<ApiState>,
-    (who, session): (Who, SessionId),
+    (who, session): (Principal, SessionId),
     (key, params, headers): (&Key, &Params, &HeaderMap),
     body: Body,
 ) -> Result<Response, Problem> {

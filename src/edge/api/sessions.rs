@@ -18,12 +18,12 @@ use crate::edge::http::{Address, Body, Key};
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::answer::{self, Entered, moment};
 use crate::edge::wire::bodies;
-use crate::session::event::{Birth, By};
-use crate::session::input::{Act, Ask};
+use crate::session::event::{Actor, SessionInit};
+use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
-use crate::shard::api::{Receipt, RequestError, Who};
-use crate::words::typed::{line, lines};
-use crate::words::{Audience, MessageId, PartyId, Role, Seq, SessionId};
+use crate::shard::api::{Principal, Receipt, RequestError};
+use crate::text::normalize::{line, lines};
+use crate::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
 
 /// Create a session and join it as the customer
 ///
@@ -52,8 +52,8 @@ pub async fn create(
     let typed = key.create(&(&customer, &contact, &data, &body.text));
     let text = body.text.as_deref().map(lines);
     let id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
-    let by = By::Party(PartyId(1));
-    let birth = Birth {
+    let by = Actor::Party(PartyId(1));
+    let birth = SessionInit {
         service: name.clone(),
         unit: service.unit.clone(),
         config: center.version,
@@ -63,7 +63,7 @@ pub async fn create(
         data,
     };
     let act = Act::Create { birth: Box::new(birth), customer: Some(customer), text: body.text }.plain();
-    let who = Who { by, roles: Vec::new(), units: Vec::new() };
+    let who = Principal { by, roles: Vec::new(), units: Vec::new() };
     let receipt = begin(&shared, &who, session, (id, typed), act).await?;
     Ok(entered(&shared, session, &receipt))
 }
@@ -79,14 +79,14 @@ pub fn normalized(values: &BTreeMap<String, String>) -> BTreeMap<&str, Cow<'_, s
 /// the letters.
 pub async fn begin(
     shared: &ApiState,
-    who: &Who,
+    who: &Principal,
     session: SessionId,
     (id, typed): (MessageId, MessageId),
     act: Act,
 ) -> Result<Receipt, Problem> {
     act.check_size()?;
     let again = (id != typed).then(|| act.clone());
-    let ask = |id, act| Ask { by: who.by.clone(), id, after: None, act };
+    let ask = |id, act| ActRequest { by: who.by.clone(), id, after: None, act };
     let first = shared.router.ask(who.clone(), session, ask(id, act)).await.map_err(create_refused);
     match (first, again) {
         (Err(problem), Some(act)) if problem.code == Code::CreationKeyReused => {
@@ -168,9 +168,9 @@ pub async fn join(
         holder: Some(holder),
     };
     // The inviter's right, proved by the invitation: the customer has no party yet.
-    let who = Who { by: By::System, roles: Vec::new(), units: Vec::new() };
+    let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
     // However much was said since, the first use is found.
-    let ask = Ask { by: By::System, id, after: Some(Seq(0)), act };
+    let ask = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
     let receipt = shared.router.ask(who, session, ask).await.map_err(join_refused)?;
     let party = receipt.party.ok_or(Code::Internal)?;
     if receipt.repeated && key.0.is_none() && !is_called(&shared, session, party, &nick).await? {
@@ -194,7 +194,7 @@ async fn is_called(
     party: PartyId,
     nick: &str,
 ) -> Result<bool, Problem> {
-    let who = Who { by: By::Party(party), roles: Vec::new(), units: Vec::new() };
+    let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
     let parties = shared.router.summary(who, session).await?.parties;
     Ok(parties.iter().find(|known| known.id == party).is_none_or(|known| known.nick == line(nick)))
 }

@@ -20,14 +20,14 @@ use crate::edge::wire::event::{EventJson, kind};
 use crate::limits::{GOODBYE_WITHIN, PAGE_EVENTS, POLL_SECONDS};
 use crate::session::Phase;
 use crate::session::event::Event;
-use crate::shard::api::{EventPage, RequestError, Wait, Who};
-use crate::words::{Seq, SessionId, Time};
+use crate::shard::api::{EventPage, Principal, RequestError, Wait};
+use crate::types::{Seq, SessionId, Time};
 
 /// Whose events of which session.
 #[derive(Clone, Debug)]
 pub struct Reader {
     /// Who reads.
-    pub who: Who,
+    pub who: Principal,
     /// What.
     pub session: SessionId,
     /// Until when the reader's token is good.

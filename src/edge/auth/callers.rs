@@ -11,9 +11,9 @@ use super::{bearer, keys};
 use crate::center::{Agent, Center, StaffRole};
 use crate::edge::ApiState;
 use crate::edge::refusals::{Code, Problem};
-use crate::session::event::By;
-use crate::shard::api::{StaffRouter, Who};
-use crate::words::{AgentId, PartyId, Seq, SessionId, Time};
+use crate::session::event::Actor;
+use crate::shard::api::{Principal, StaffRouter};
+use crate::types::{AgentId, PartyId, Seq, SessionId, Time};
 
 /// Life of a token that an identity provider's word gives, milliseconds: then it is renewed, if the person still counts.
 const PROVIDER_TOKEN: u64 = 3_600_000;
@@ -32,8 +32,8 @@ pub struct Customer {
 impl Customer {
     /// The customer's identity for the router.
     #[must_use]
-    pub const fn who(&self) -> Who {
-        Who { by: By::Party(self.party), roles: Vec::new(), units: Vec::new() }
+    pub const fn who(&self) -> Principal {
+        Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() }
     }
 }
 
@@ -107,7 +107,7 @@ impl FromRequestParts<Arc<ApiState>> for Event {
 #[derive(Clone, Debug)]
 pub struct Staff {
     /// The caller's identity for the router.
-    pub who: Who,
+    pub who: Principal,
     /// The device of a signed-in agent; `None` for integrations.
     pub device: Option<String>,
     /// Until when the token is good; API keys do not expire.
@@ -171,7 +171,7 @@ impl Staff {
     /// The signed-in agent; integrations have no working day.
     pub fn agent(&self) -> Result<(&AgentId, &str), Problem> {
         match (&self.who.by, &self.device) {
-            (By::Staff(agent), Some(device)) => Ok((agent, device)),
+            (Actor::Staff(agent), Some(device)) => Ok((agent, device)),
             _ => Err(Problem {
                 detail: "This request requires a signed-in agent, not an API key.".into(),
                 ..Code::NotAllowed.into()
@@ -183,10 +183,10 @@ impl Staff {
     #[must_use]
     pub fn name(&self) -> String {
         match &self.who.by {
-            By::Staff(agent) => format!("agent:{}", agent.0),
-            By::Integration(key) => format!("key:{key}"),
-            By::Party(party) => format!("party:{}", party.0),
-            By::System => "system".into(),
+            Actor::Staff(agent) => format!("agent:{}", agent.0),
+            Actor::Integration(key) => format!("key:{key}"),
+            Actor::Party(party) => format!("party:{}", party.0),
+            Actor::System => "system".into(),
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::center::Service;
 use crate::edge::refusals::Code;
 use crate::edge::refusals::Problem;
 use crate::limits::IDENTITY_LEEWAY;
-use crate::words::Time;
+use crate::types::Time;
 
 /// Times are seconds and may have fractions (RFC 7519, NumericDate).
 #[derive(Deserialize)]

@@ -8,7 +8,7 @@ use tokio::sync::Semaphore;
 
 use crate::edge::refusals::{Code, Problem};
 use crate::limits::{PASSWORDS_AT_ONCE, PASSWORDS_WAITING};
-use crate::words::typed::composed;
+use crate::text::normalize::composed;
 
 /// The hash of no password, with the parameters of `holdfast hash-password`.
 const NOBODY: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$\

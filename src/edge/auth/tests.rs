@@ -7,7 +7,7 @@ use super::token::{Claim, Signer, customers_key};
 use super::{bearer, identity, keys};
 use crate::center::{ApiKey, Center, Service, StaffRole, Texts, Timers};
 use crate::edge::refusals::Code;
-use crate::words::{AgentId, PartyId, SessionId, Time};
+use crate::types::{AgentId, PartyId, SessionId, Time};
 
 const LATER: Time = Time(2_000);
 

@@ -13,7 +13,7 @@ use super::access::{Grant, Holder};
 use super::callers::Renewal;
 use crate::edge::refusals::Code;
 use crate::limits::TOKEN_BYTES;
-use crate::words::{AgentId, PartyId, SessionId, Time};
+use crate::types::{AgentId, PartyId, SessionId, Time};
 
 const TAG: usize = 32;
 

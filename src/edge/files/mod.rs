@@ -14,13 +14,13 @@ use utoipa::ToSchema;
 pub use serve::{Link, download, link, remove};
 pub use upload::{NewFile, upload, upload_at_least};
 
-use crate::center::{Files as Rules, FilesSent};
+use crate::center::{Files as DecisionContext, FilesSent};
 use crate::edge::ApiState;
 use crate::edge::refusals::{Code, Problem};
 use crate::files::{Files, FilesError};
 use crate::session::RecordState;
-use crate::shard::api::{Summary, Who};
-use crate::words::{Role, SessionId};
+use crate::shard::api::{Principal, Summary};
+use crate::types::{Role, SessionId};
 
 /// File limits of a conversation, and its customers' usage so far.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -45,7 +45,7 @@ pub struct FileLimits {
 
 /// A conversation as an upload needs to know it.
 struct Ground {
-    rules: Rules,
+    rules: DecisionContext,
     sent: FilesSent,
     /// Whether an agent is there whom the customer sees.
     served: bool,
@@ -75,7 +75,11 @@ pub(super) fn store(shared: &ApiState) -> Result<&Files, Problem> {
 ///
 /// # Errors
 /// The session is not there, or not for this caller.
-pub async fn limits(shared: &Arc<ApiState>, who: Who, session: SessionId) -> Result<FileLimits, Problem> {
+pub async fn limits(
+    shared: &Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+) -> Result<FileLimits, Problem> {
     if let Some(limits) = relay::limits(shared, &who, session).await {
         return Ok(limits);
     }

@@ -18,9 +18,9 @@ use crate::edge::http::forward::without_own;
 use crate::edge::refusals::{Code, Problem};
 use crate::limits::{FILE_LINK, WIRE_BYTES};
 use crate::runtime::mpsc;
-use crate::session::event::By;
-use crate::shard::api::{Wait, Who};
-use crate::words::SessionId;
+use crate::session::event::Actor;
+use crate::shard::api::{Principal, Wait};
+use crate::types::SessionId;
 
 /// The way to the nodes.
 pub trait FileRelay: Send + Sync + 'static {
@@ -98,8 +98,8 @@ fn heard_out(shared: &Arc<ApiState>, body: Body) -> Body {
 }
 
 /// What a node lets a customer send; nothing on a node, and where none says it.
-pub(super) async fn limits(shared: &ApiState, who: &Who, session: SessionId) -> Option<FileLimits> {
-    let (relay, By::Party(party)) = (shared.file_relay.get()?, &who.by) else { return None };
+pub(super) async fn limits(shared: &ApiState, who: &Principal, session: SessionId) -> Option<FileLimits> {
+    let (relay, Actor::Party(party)) = (shared.file_relay.get()?, &who.by) else { return None };
     let token =
         shared.signer.seal(&Claim::Customer { session, party: *party }, shared.runtime.now().plus(FILE_LINK));
     let request = Request::get(format!("/v1/sessions/{session}/files"))

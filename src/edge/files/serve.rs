@@ -23,12 +23,12 @@ use crate::edge::wire::time::Moment;
 use crate::files::FileCopy;
 use crate::files::kind::is_shown;
 use crate::limits;
-use crate::session::event::{Notice, What};
-use crate::session::input::{Act, Ask};
+use crate::session::event::{EventKind, Notice};
+use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
-use crate::shard::api::{RequestError, Who};
-use crate::words::file::FileId;
-use crate::words::{MessageId, Seq, SessionId};
+use crate::shard::api::{Principal, RequestError};
+use crate::types::file::FileId;
+use crate::types::{MessageId, Seq, SessionId};
 
 /// A short-lived download link.
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -59,7 +59,7 @@ struct Shared {
 }
 
 /// The file that an event shares, for whoever may see the event.
-async fn find(shared: &ApiState, who: &Who, session: SessionId, seq: Seq) -> Result<Shared, Problem> {
+async fn find(shared: &ApiState, who: &Principal, session: SessionId, seq: Seq) -> Result<Shared, Problem> {
     let before = seq.0.checked_sub(1).ok_or(Code::NoFile)?;
     let page = match shared.router.page(who.clone(), session, Seq(before), 1).await {
         // There is no such event yet.
@@ -68,7 +68,7 @@ async fn find(shared: &ApiState, who: &Who, session: SessionId, seq: Seq) -> Res
     };
     let event = page.events.first().filter(|event| event.seq == seq).ok_or(Code::NoFile)?;
     match (&event.what, uploaded(event)) {
-        (What::Notice(Notice::File { name, bytes, mime, .. }), Some(id)) => {
+        (EventKind::Notice(Notice::File { name, bytes, mime, .. }), Some(id)) => {
             Ok(Shared { id, name: name.clone(), bytes: *bytes, mime: mime.clone() })
         }
         _ => Err(Code::NoFile.into()),
@@ -79,15 +79,17 @@ async fn find(shared: &ApiState, who: &Who, session: SessionId, seq: Seq) -> Res
 /// was unavailable.
 async fn is_deleted(
     shared: &ApiState,
-    who: &Who,
+    who: &Principal,
     session: SessionId,
     seq: Seq,
 ) -> Result<bool, RequestError> {
     let mut from = seq;
     loop {
         let page = shared.router.page(who.clone(), session, from, limits::PAGE_EVENTS).await?;
-        let found =
-            page.events.iter().any(|event| matches!(event.what, What::FileGone { file, .. } if file == seq));
+        let found = page
+            .events
+            .iter()
+            .any(|event| matches!(event.what, EventKind::FileGone { file, .. } if file == seq));
         if found || !page.more {
             return Ok(found);
         }
@@ -99,14 +101,19 @@ async fn is_deleted(
 ///
 /// # Errors
 /// There is no such file for them, or it is deleted.
-pub async fn link(shared: &Arc<ApiState>, who: Who, session: SessionId, seq: Seq) -> Result<Link, Problem> {
+pub async fn link(
+    shared: &Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+    seq: Seq,
+) -> Result<Link, Problem> {
     link_while(shared, (who, None, None), session, seq).await
 }
 
 /// The same link, valid only while a staff member's grant is, and while they hold the conversation `through`.
 pub(super) async fn link_while(
     shared: &Arc<ApiState>,
-    (who, grant, through): (Who, Option<Box<Grant>>, Option<SessionId>),
+    (who, grant, through): (Principal, Option<Box<Grant>>, Option<SessionId>),
     session: SessionId,
     seq: Seq,
 ) -> Result<Link, Problem> {
@@ -263,7 +270,7 @@ fn disposition(name: &str, in_place: bool) -> String {
 /// The caller may not, or something gave no certain answer: then it is asked again.
 pub async fn remove(
     shared: &Arc<ApiState>,
-    who: Who,
+    who: Principal,
     session: SessionId,
     (seq, id): (Seq, MessageId),
 ) -> Result<(), Problem> {
@@ -272,7 +279,7 @@ pub async fn remove(
     let copy = FileCopy { session, key: file.id.key };
     // Should this process end in between, a sweep deletes the bytes.
     let noted = files.note(copy).await?;
-    let ask = Ask { by: who.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
+    let ask = ActRequest { by: who.by.clone(), id, after: None, act: Act::RemoveFile { file: seq } };
     match shared.router.ask(who.clone(), session, ask).await {
         Ok(_) => {}
         // Nothing can be added to it, but who supervises may still have its bytes deleted.

@@ -19,7 +19,7 @@ use crate::edge::staff::sessions::writer;
 use crate::edge::staff::through::reading_as;
 use crate::edge::wire::answer::Written;
 use crate::shard::api::StaffRouter;
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 type Shares = State<Arc<ApiState>>;
 

@@ -20,18 +20,18 @@ use crate::limits;
 use crate::metrics;
 use crate::runtime::oneshot;
 use crate::session::RecordState;
-use crate::session::event::{By, Event, Notice, What};
-use crate::session::input::{Act, Ask};
+use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
-use crate::shard::api::{Receipt, RequestError, Who};
-use crate::words::file::FileId;
-use crate::words::{Audience, MessageId, Seq, SessionId};
+use crate::shard::api::{Principal, Receipt, RequestError};
+use crate::types::file::FileId;
+use crate::types::{Audience, MessageId, Seq, SessionId};
 
 /// A file that somebody wants to send.
 #[derive(Clone, Debug)]
 pub struct NewFile {
     /// Who.
-    pub who: Who,
+    pub who: Principal,
     /// Where.
     pub session: SessionId,
     /// The id of the message that it will be.
@@ -121,7 +121,7 @@ async fn admit(shared: &Arc<ApiState>, file: &mut NewFile, at_least: u64) -> Res
         return Err(Problem::field(Code::Malformed, "name", detail));
     }
     let summary = shared.router.summary(file.who.clone(), file.session).await?;
-    let repeats = matches!(file.who.by, By::Party(_)) && is_repeat(shared, file, summary.seq).await?;
+    let repeats = matches!(file.who.by, Actor::Party(_)) && is_repeat(shared, file, summary.seq).await?;
     match summary.head.state {
         _ if repeats => {}
         RecordState::New | RecordState::Open => {}
@@ -130,7 +130,7 @@ async fn admit(shared: &Arc<ApiState>, file: &mut NewFile, at_least: u64) -> Res
     }
     let ground = Ground { repeats, ..Ground::new(shared, &summary) };
     ground.admit(file, file.length.unwrap_or(at_least))?;
-    let slot = files.slots.acquire(file.session, !matches!(file.who.by, By::Party(_)));
+    let slot = files.slots.acquire(file.session, !matches!(file.who.by, Actor::Party(_)));
     Ok((ground, slot.ok_or_else(|| Problem::later(Code::Busy, limits::REPEAT_AFTER))?))
 }
 
@@ -157,7 +157,7 @@ async fn is_repeat(shared: &ApiState, file: &NewFile, last: Seq) -> Result<bool,
 impl Ground {
     fn admit(&self, file: &NewFile, bytes: u64) -> Result<(), FileRefusal> {
         self.rules.admit_size(bytes)?;
-        if matches!(file.who.by, By::Party(_)) && !self.repeats {
+        if matches!(file.who.by, Actor::Party(_)) && !self.repeats {
             self.rules.admit(self.sent, self.served, bytes)?;
         }
         Ok(())
@@ -197,7 +197,8 @@ async fn tell(
         mime: received.mime.to_owned(),
     };
     let (by, after) = (file.who.by.clone(), file.after.map(Seq));
-    let ask = Ask { by, id: file.id.clone(), after, act: Act::Notice { notice, audience: file.audience } };
+    let ask =
+        ActRequest { by, id: file.id.clone(), after, act: Act::Notice { notice, audience: file.audience } };
     let said = say(shared, file, ask).await;
     match &said {
         // Nobody waits for that.
@@ -349,7 +350,7 @@ impl Scanned {
 }
 
 /// Tells the conversation. A whole upload hangs on it: what a message leaves to its client, to ask again, is done here for a while.
-async fn say(shared: &Arc<ApiState>, file: &NewFile, ask: Ask) -> Result<Receipt, RequestError> {
+async fn say(shared: &Arc<ApiState>, file: &NewFile, ask: ActRequest) -> Result<Receipt, RequestError> {
     let mut tries = 0;
     loop {
         let said = shared.router.ask(file.who.clone(), file.session, ask.clone()).await;
@@ -379,7 +380,7 @@ async fn is_named(shared: &Arc<ApiState>, file: &NewFile, seq: Seq, id: FileId) 
 /// The uploaded file that an event shares.
 pub(super) fn uploaded(event: &Event) -> Option<FileId> {
     match &event.what {
-        What::Notice(Notice::File { file, .. }) => FileId::parse(file),
+        EventKind::Notice(Notice::File { file, .. }) => FileId::parse(file),
         _ => None,
     }
 }

@@ -12,7 +12,7 @@ use super::position;
 use crate::edge::ApiState;
 use crate::edge::refusals::Problem;
 use crate::session::content::{Answer, Rich};
-use crate::session::event::What;
+use crate::session::event::EventKind;
 use crate::shard::api::RequestError;
 
 const TYPE: &str = "messageType";
@@ -66,7 +66,7 @@ async fn answer(shared: &ApiState, chat: &Chat, index: u64, text: &str) -> Resul
     };
     let asked = page.events.first().filter(|event| position::index(event.seq) == index);
     Ok(asked.and_then(|event| {
-        let What::Message { rich, .. } = &event.what else { return None };
+        let EventKind::Message { rich, .. } = &event.what else { return None };
         let Rich::Content(content) = rich.as_deref()? else { return None };
         content.question(event.seq)?.understand(text)
     }))

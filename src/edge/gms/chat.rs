@@ -11,10 +11,10 @@ use crate::edge::auth::token::Claim;
 use crate::edge::refusals::{Code, Problem};
 use crate::limits::PAGE_EVENTS;
 use crate::session::Phase;
-use crate::session::event::By;
+use crate::session::event::Actor;
 use crate::session::refusal::Refusal;
-use crate::shard::api::{EventPage, RequestError, Voice, Who, place};
-use crate::words::{PartyId, Seq, SessionId};
+use crate::shard::api::{EventPage, Principal, RequestError, Voice, place};
+use crate::types::{PartyId, Seq, SessionId};
 
 /// Life of a key, milliseconds (30 days): some clients keep the first one for as long as they talk.
 const KEY: u64 = 30 * 24 * 3_600_000;
@@ -62,8 +62,8 @@ impl Chat {
     }
 
     /// The customer as the router knows them.
-    pub const fn who(&self) -> Who {
-        Who { by: By::Party(self.party), roles: Vec::new(), units: Vec::new() }
+    pub const fn who(&self) -> Principal {
+        Principal { by: Actor::Party(self.party), roles: Vec::new(), units: Vec::new() }
     }
 
     /// An answer that says nothing yet.

@@ -10,9 +10,9 @@ use serde_json::{Value, json};
 use super::{attributes, position};
 use crate::edge::files::FileLimits;
 use crate::session::content::{Content, Item, Kind, Rich};
-use crate::session::event::{By, CloseWhy, Event, Notice, What};
+use crate::session::event::{Actor, CloseWhy, Event, EventKind, Notice};
 use crate::shard::api::{EventPage, Voice};
-use crate::words::{PartyId, Role, Seq, Time};
+use crate::types::{PartyId, Role, Seq, Time};
 
 /// The name of a custom notice that came by this API; its data is JSON with `message` and `eventAttributes`.
 pub const CUSTOM: &str = "gms";
@@ -94,17 +94,17 @@ impl Cast {
     /// Learns from an event who came, went or has another name.
     pub fn learn(&mut self, event: &Event) {
         match (&event.what, &event.by) {
-            (What::Joined(party), _) => {
+            (EventKind::Joined(party), _) => {
                 let (party, role, nick) = (party.id, party.role, party.nick.clone());
                 self.0.retain(|voice| voice.party != party);
                 self.0.push(Voice { party, role, nick, is_here: true, types: false });
             }
-            (What::Left { party, .. }, _) => self.change(*party, |voice| {
+            (EventKind::Left { party, .. }, _) => self.change(*party, |voice| {
                 voice.is_here = false;
                 voice.types = false;
             }),
-            (What::Message { .. }, By::Party(party)) => self.types_now(*party, false),
-            (What::Notice(Notice::Nick(nick)), By::Party(party)) => {
+            (EventKind::Message { .. }, Actor::Party(party)) => self.types_now(*party, false),
+            (EventKind::Notice(Notice::Nick(nick)), Actor::Party(party)) => {
                 self.change(*party, |voice| voice.nick.clone_from(nick));
             }
             _ => {}
@@ -123,8 +123,8 @@ impl Cast {
     }
 
     /// Who it was; of a node that names nobody, somebody who serves, for the client itself knows what it said.
-    fn from(&self, by: &By) -> (From, bool) {
-        let By::Party(party) = by else {
+    fn from(&self, by: &Actor) -> (From, bool) {
+        let Actor::Party(party) = by else {
             return (From { nickname: "System".into(), participant_id: 0, kind: "External" }, false);
         };
         let voice = self.0.iter().find(|voice| voice.party == *party);
@@ -139,7 +139,13 @@ impl Cast {
         (From { nickname, participant_id: party.0, kind }, role == Role::Bot)
     }
 
-    fn said(&self, (index, at): (u64, Time), by: &By, kind: &'static str, text: Option<String>) -> Message {
+    fn said(
+        &self,
+        (index, at): (u64, Time),
+        by: &Actor,
+        kind: &'static str,
+        text: Option<String>,
+    ) -> Message {
         let (from, is_bot) = self.from(by);
         let bot = || json!({"GCTI_SYSTEM": {"party-info": {"style": "BOT"}}});
         Message {
@@ -157,26 +163,26 @@ impl Cast {
     /// The event, if these clients have a word for it.
     pub fn message(&self, event: &Event) -> Option<Message> {
         let (by, kind, text) = match &event.what {
-            What::Joined(party) => (Cow::Owned(By::Party(party.id)), "ParticipantJoined", None),
-            What::Left { party, .. } => (Cow::Owned(By::Party(*party)), "ParticipantLeft", None),
-            What::Message { text, .. } => (Cow::Borrowed(&event.by), "Message", Some(text.clone())),
-            What::Notice(Notice::Url(url)) => (Cow::Borrowed(&event.by), "PushUrl", Some(url.clone())),
-            What::Notice(Notice::Nick(_)) => (Cow::Borrowed(&event.by), "NicknameUpdated", None),
-            What::Notice(Notice::Custom { data, .. }) => {
+            EventKind::Joined(party) => (Cow::Owned(Actor::Party(party.id)), "ParticipantJoined", None),
+            EventKind::Left { party, .. } => (Cow::Owned(Actor::Party(*party)), "ParticipantLeft", None),
+            EventKind::Message { text, .. } => (Cow::Borrowed(&event.by), "Message", Some(text.clone())),
+            EventKind::Notice(Notice::Url(url)) => (Cow::Borrowed(&event.by), "PushUrl", Some(url.clone())),
+            EventKind::Notice(Notice::Nick(_)) => (Cow::Borrowed(&event.by), "NicknameUpdated", None),
+            EventKind::Notice(Notice::Custom { data, .. }) => {
                 (Cow::Borrowed(&event.by), "CustomNotice", Some(data.clone()))
             }
-            What::Notice(Notice::File { .. }) => (Cow::Borrowed(&event.by), "FileUploaded", None),
-            What::FileGone { .. } => (Cow::Borrowed(&event.by), "FileDeleted", None),
+            EventKind::Notice(Notice::File { .. }) => (Cow::Borrowed(&event.by), "FileUploaded", None),
+            EventKind::FileGone { .. } => (Cow::Borrowed(&event.by), "FileDeleted", None),
             // The flow says in words what it means.
-            What::IdleAlert { .. } => (Cow::Borrowed(&event.by), "IdleAlert", Some(String::new())),
-            What::Closed { why: CloseWhy::Idle } => {
+            EventKind::IdleAlert { .. } => (Cow::Borrowed(&event.by), "IdleAlert", Some(String::new())),
+            EventKind::Closed { why: CloseWhy::Idle } => {
                 (Cow::Borrowed(&event.by), "IdleClose", Some(String::new()))
             }
             _ => return None,
         };
         let mut message = self.said((position::index(event.seq), event.at), &by, kind, text);
         match &event.what {
-            What::Message { text, rich } => {
+            EventKind::Message { text, rich } => {
                 let (kind, sent) = attributes::sent(rich.as_deref());
                 message.message_type = Some(kind);
                 message.event_attributes = sent.or(message.event_attributes);
@@ -184,7 +190,7 @@ impl Cast {
                     message.structure(text, content);
                 }
             }
-            What::Notice(Notice::File { name, bytes, .. }) => {
+            EventKind::Notice(Notice::File { name, bytes, .. }) => {
                 let size = bytes.to_string();
                 message.user_data = BTreeMap::from([
                     ("file-id", event.seq.to_string()),
@@ -192,10 +198,10 @@ impl Cast {
                     ("file-size", size),
                 ]);
             }
-            What::FileGone { file, .. } => {
+            EventKind::FileGone { file, .. } => {
                 message.user_data = BTreeMap::from([("file-id", file.to_string())]);
             }
-            What::Notice(Notice::Custom { name, data }) if name == CUSTOM => message.restore(data),
+            EventKind::Notice(Notice::Custom { name, data }) if name == CUSTOM => message.restore(data),
             _ => {}
         }
         Some(message)
@@ -206,13 +212,17 @@ impl Cast {
         let serves = |voice: &&Voice| voice.is_here && matches!(voice.role, Role::Agent | Role::Supervisor);
         let who = self.types(reader).or_else(|| self.0.iter().rev().find(serves)).map(|voice| voice.party);
         let kind = if began { "TypingStarted" } else { "TypingStopped" };
-        self.said((index, at), &By::Party(who.unwrap_or(PartyId(0))), kind, None)
+        self.said((index, at), &Actor::Party(who.unwrap_or(PartyId(0))), kind, None)
     }
 
     /// What may be uploaded, as an event: its number is that of the last one, for it stands in no transcript.
     pub fn file_limits(&self, last: Seq, at: Time, limits: &FileLimits) -> Message {
-        let mut message =
-            self.said((position::index(last), at), &By::System, "Notice", Some("file-client-cfg-get".into()));
+        let mut message = self.said(
+            (position::index(last), at),
+            &Actor::System,
+            "Notice",
+            Some("file-client-cfg-get".into()),
+        );
         let of = |number: u64| if limits.allowed { number.to_string() } else { "0".into() };
         message.user_data = BTreeMap::from([
             ("download-attempts", "1000".into()),

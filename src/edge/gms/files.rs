@@ -17,7 +17,7 @@ use crate::edge::files::{self, NewFile};
 use crate::edge::http::{Key, Params};
 use crate::edge::refusals::{Code, Problem};
 use crate::limits::WIRE_BYTES;
-use crate::words::{Audience, Seq};
+use crate::types::{Audience, Seq};
 
 /// What is asked of files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

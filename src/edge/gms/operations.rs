@@ -20,11 +20,11 @@ use crate::edge::http::Key;
 use crate::edge::http::ids::{self, Caller};
 use crate::edge::http::meter::Sent;
 use crate::edge::refusals::{Code, Problem};
-use crate::session::event::{AfterLeave, Birth, By, Notice};
-use crate::session::input::{Act, Ask};
+use crate::session::event::{Actor, AfterLeave, Notice, SessionInit};
+use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
-use crate::shard::api::{Receipt, RequestError, Who};
-use crate::words::{Audience, MessageId, PartyId};
+use crate::shard::api::{Principal, Receipt, RequestError};
+use crate::types::{Audience, MessageId, PartyId};
 
 /// For how long the same words from the same place are a repeat, milliseconds.
 const REPEATED_WITHIN: u64 = 120_000;
@@ -100,7 +100,7 @@ pub async fn begin(
     let by = birth.creator.clone();
     let id = key.create(&(&nick, &birth.contact, &birth.data));
     let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None }.plain();
-    let who = Who { by, roles: Vec::new(), units: Vec::new() };
+    let who = Principal { by, roles: Vec::new(), units: Vec::new() };
     let receipt = begin_session(shared, &who, session, (id.clone(), id), act).await?;
     let chat = Chat::begun(shared, session, receipt.party.unwrap_or(PartyId(1)));
     let answer = chat.read(shared, 1).await?;
@@ -127,7 +127,7 @@ fn check_person(service: &Service, form: &Form) -> Result<(), Problem> {
 }
 
 /// The customer's name, and what the conversation is born with.
-fn birth((name, service): (&String, &Service), config: u64, form: &Form) -> (String, Birth) {
+fn birth((name, service): (&String, &Service), config: u64, form: &Form) -> (String, SessionInit) {
     let names = [form.get("firstName"), form.get("lastName")];
     let full = names.into_iter().flatten().collect::<Vec<_>>().join(" ");
     let known = [("name", full.as_str()), ("email", form.get("emailAddress").unwrap_or_default())];
@@ -136,13 +136,13 @@ fn birth((name, service): (&String, &Service), config: u64, form: &Form) -> (Str
     if let Some(subject) = form.get("subject") {
         data.entry("customer.subject".into()).or_insert_with(|| subject.to_owned());
     }
-    let birth = Birth {
+    let birth = SessionInit {
         service: name.clone(),
         unit: service.unit.clone(),
         config,
         contact: known.map(|(key, value)| (key.to_owned(), value.to_owned())).collect(),
         identity: None,
-        creator: By::Party(PartyId(1)),
+        creator: Actor::Party(PartyId(1)),
         data,
     };
     let nick = form.get("nickname").unwrap_or(if full.is_empty() { "Customer" } else { &full });
@@ -249,7 +249,7 @@ async fn read(shared: &Arc<ApiState>, chat: &Chat, position: Option<i64>) -> Res
 /// Typing too fast, or after the end, harms nobody: it is only not shown.
 async fn type_on(shared: &Arc<ApiState>, chat: &Chat, on: bool, preview: Option<&str>) {
     let act = Act::Typing { on, preview: preview.map(str::to_owned) };
-    let ask = Ask { by: By::Party(chat.party), id: MessageId("typing".into()), after: None, act };
+    let ask = ActRequest { by: Actor::Party(chat.party), id: MessageId("typing".into()), after: None, act };
     let _ = shared.router.ask(chat.who(), chat.session, ask).await;
 }
 
@@ -294,7 +294,7 @@ async fn write_once(
 }
 
 async fn ask(shared: &ApiState, chat: &Chat, id: MessageId, act: &Act) -> Result<Receipt, RequestError> {
-    let ask = Ask { by: By::Party(chat.party), id, after: None, act: act.clone() };
+    let ask = ActRequest { by: Actor::Party(chat.party), id, after: None, act: act.clone() };
     shared.router.ask(chat.who(), chat.session, ask).await
 }
 

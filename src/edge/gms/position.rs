@@ -1,7 +1,7 @@
 //! Numbers as these clients count: an event has three times its `seq`, and the two places after it are for typing that began and ended
 //! since. So every node computes the same numbers, and where a client stands says what it was shown. Never remembers anything.
 
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// The number of an event.
 pub const fn index(seq: Seq) -> u64 {

@@ -7,8 +7,8 @@ use serde::de::DeserializeOwned;
 use super::buffer;
 use crate::edge::refusals::{Code, Problem};
 use crate::limits::WIRE_BYTES;
-use crate::words::saved;
-use crate::words::typed::hint;
+use crate::text::encoding;
+use crate::text::normalize::hint;
 
 /// The body of a request. An absent body is an empty object.
 #[derive(Debug)]
@@ -31,7 +31,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
             || bytes.starts_with(b"\xff\xfe")
             || bytes.starts_with(b"\xfe\xff")
         {
-            let text = saved::text(&bytes)
+            let text = encoding::text(&bytes)
                 .map_err(|why| Problem { detail: why.to_string().into(), ..Code::MalformedUtf8.into() })?;
             return parse(text.as_bytes()).map(Self);
         }
@@ -42,7 +42,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Body<T> {
 /// Reads JSON, or says what is wrong where.
 pub fn parse<'de, T: serde::Deserialize<'de>>(bytes: &'de [u8]) -> Result<T, Problem> {
     if std::str::from_utf8(bytes).is_err() {
-        let why = saved::text(bytes).err().map_or_else(String::new, |why| why.to_string());
+        let why = encoding::text(bytes).err().map_or_else(String::new, |why| why.to_string());
         return Err(Problem { detail: why.into(), ..Code::MalformedUtf8.into() });
     }
     let mut reader = serde_json::Deserializer::from_slice(bytes);

@@ -10,7 +10,7 @@ use crate::edge::ApiState;
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::acts;
 use crate::limits::{CREATION_KEY_MAX, CREATION_KEY_MIN};
-use crate::words::{MessageId, SessionId};
+use crate::types::{MessageId, SessionId};
 
 /// The `Idempotency-Key` of a request.
 #[derive(Clone, Debug)]

@@ -14,8 +14,8 @@ use parking_lot::Mutex;
 
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::time;
-use crate::words::typed::{distance, fold, hint};
-use crate::words::{Seq, Time};
+use crate::text::normalize::{distance, fold, hint};
+use crate::types::{Seq, Time};
 
 /// The response header that lists the ignored parameters.
 pub const IGNORED: HeaderName = HeaderName::from_static("x-ignored-parameters");

@@ -8,7 +8,7 @@ use super::ids;
 use super::params::Params;
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::bodies::{Create, Send};
-use crate::words::Time;
+use crate::types::Time;
 
 #[test]
 fn a_missing_field_is_named() {

@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::agent::event::{AgentEvent, AgentWhat, Held, Stage};
+use crate::agent::event::{AgentEvent, AgentEventKind, Held, Stage};
 use crate::edge::wire::time::Moment;
-use crate::session::event::{By, What};
+use crate::session::event::{Actor, EventKind};
 use crate::shard::api::{AgentSummary, EventPage, Summary};
-use crate::words::{AgentId, ReservationId, Role, Seq, SessionId, Time};
+use crate::types::{AgentId, ReservationId, Role, Seq, SessionId, Time};
 
 /// The agent's side of a staff socket.
 #[derive(Debug)]
@@ -95,7 +95,7 @@ impl AgentSide {
             self.early.push(Arc::clone(event));
             return Vec::new();
         };
-        let opens = matches!(event.what, AgentWhat::Opened { .. });
+        let opens = matches!(event.what, AgentEventKind::Opened { .. });
         if event.seq <= view.seq && !opens {
             return Vec::new();
         }
@@ -119,14 +119,14 @@ impl AgentSide {
 
 fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follows> {
     match &event.what {
-        AgentWhat::Opened { held, .. } | AgentWhat::Ended { held } => view.held.clone_from(held),
-        AgentWhat::SignedIn { device, capacity, .. } => {
+        AgentEventKind::Opened { held, .. } | AgentEventKind::Ended { held } => view.held.clone_from(held),
+        AgentEventKind::SignedIn { device, capacity, .. } => {
             view.capacity = *capacity;
             if !view.devices.contains(device) {
                 view.devices.push(device.clone());
             }
         }
-        AgentWhat::SignedOut { device: gone, .. } => {
+        AgentEventKind::SignedOut { device: gone, .. } => {
             view.devices.retain(|known| known != gone);
             if view.devices.is_empty() {
                 view.ready = false;
@@ -135,21 +135,21 @@ fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follo
                 return vec![Follows::SignedOut];
             }
         }
-        AgentWhat::State { ready, reason } => {
+        AgentEventKind::State { ready, reason } => {
             view.ready = *ready;
             view.reason.clone_from(reason);
         }
-        AgentWhat::Reserved { reservation, session, queue, deadline } => {
+        AgentEventKind::Reserved { reservation, session, queue, deadline } => {
             let held =
                 Held { session: *session, queue: queue.clone(), deadline: *deadline, stage: Stage::Reserved };
             view.held.insert(*reservation, held);
         }
-        AgentWhat::Offered { reservation } => {
+        AgentEventKind::Offered { reservation } => {
             return stage(view, *reservation, Stage::Offered)
                 .map(|session| vec![Follows::Offer(*reservation, session), Follows::State])
                 .unwrap_or_default();
         }
-        AgentWhat::Engaged { reservation } => {
+        AgentEventKind::Engaged { reservation } => {
             return stage(view, *reservation, Stage::Engaged)
                 .map(|session| {
                     vec![
@@ -160,8 +160,8 @@ fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follo
                 })
                 .unwrap_or_default();
         }
-        AgentWhat::Released { reservation, .. } => return released(view, *reservation, event),
-        AgentWhat::Later(_) => return Vec::new(),
+        AgentEventKind::Released { reservation, .. } => return released(view, *reservation, event),
+        AgentEventKind::Unknown(_) => return Vec::new(),
     }
     vec![Follows::State]
 }
@@ -220,15 +220,17 @@ impl About {
     pub fn new(summary: Summary, beginning: Option<&EventPage>) -> Self {
         let events = || beginning.into_iter().flat_map(|page| &page.events);
         let since = events().find_map(|event| match &event.what {
-            What::Queued { since, .. } => Some(*since),
+            EventKind::Queued { since, .. } => Some(*since),
             _ => None,
         });
         let customer = events().find_map(|event| match &event.what {
-            What::Joined(party) if party.role == Role::Customer => Some(party),
+            EventKind::Joined(party) if party.role == Role::Customer => Some(party),
             _ => None,
         });
         let first = events().find_map(|event| match &event.what {
-            What::Message { text, .. } if customer.is_some_and(|party| event.by == By::Party(party.id)) => {
+            EventKind::Message { text, .. }
+                if customer.is_some_and(|party| event.by == Actor::Party(party.id)) =>
+            {
                 Some(text)
             }
             _ => None,

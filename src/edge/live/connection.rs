@@ -25,8 +25,8 @@ use crate::limits::{
     SILENT_AFTER,
 };
 use crate::runtime::mpsc;
-use crate::shard::api::{Delivery, Mailbox, StaffRouter, Wait, Who};
-use crate::words::{AgentId, MessageId, Seq, SessionId, Time};
+use crate::shard::api::{Delivery, Mailbox, Principal, StaffRouter, Wait};
+use crate::types::{AgentId, MessageId, Seq, SessionId, Time};
 
 /// How long before its end a token is renewed, milliseconds.
 const RENEWED_BEFORE: u64 = 900_000;
@@ -35,7 +35,7 @@ const RENEWED_BEFORE: u64 = 900_000;
 #[derive(Debug)]
 pub struct Peer {
     /// The caller's identity for the router.
-    pub who: Who,
+    pub who: Principal,
     /// A customer's one session; `None` for staff.
     pub only: Option<SessionId>,
     /// A signed-in agent.

@@ -6,10 +6,10 @@ use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::answer::{Shown, Written};
 use crate::edge::wire::event::EventJson;
 use crate::edge::wire::time::Moment;
-use crate::session::event::{Event, What};
+use crate::session::event::{Event, EventKind};
 use crate::session::refusal::Refusal;
 use crate::shard::api::{AgentSummary, Delivery, EventPage, Receipt, RequestError};
-use crate::words::{MessageId, ReservationId, Seq, SessionId};
+use crate::types::{MessageId, ReservationId, Seq, SessionId};
 
 use super::agent_side::{About, Follows, offer};
 use super::connection::{Connection, Leaving};
@@ -88,7 +88,7 @@ impl Connection {
 
     fn event(&mut self, session: SessionId, event: &Event) {
         if self.watches.passes(session, event.seq, self.shared.runtime.monotonic()) {
-            if let (What::Stopped { .. }, Some(at)) = (&event.what, &mut self.peer.agent) {
+            if let (EventKind::Stopped { .. }, Some(at)) = (&event.what, &mut self.peer.agent) {
                 at.side.stopped(session);
             }
             let event = EventJson { event, staff: self.is_staff() };

@@ -10,8 +10,8 @@ use crate::limits::{FLUSH_EVERY, MAILBOX_PLACES, PAGE_EVENTS};
 use crate::runtime::mpsc;
 use crate::session::event::Event;
 use crate::session::refusal::Refusal;
-use crate::shard::api::{Delivery, Mailbox, RequestError, Who};
-use crate::words::{PartyId, Seq, SessionId};
+use crate::shard::api::{Delivery, Mailbox, Principal, RequestError};
+use crate::types::{PartyId, Seq, SessionId};
 
 /// What a follower has for its reader.
 #[derive(Debug)]
@@ -38,7 +38,7 @@ pub enum News {
 #[derive(Debug)]
 pub struct Follower {
     shared: Arc<ApiState>,
-    who: Who,
+    who: Principal,
     session: SessionId,
     last: Seq,
     attached: bool,
@@ -52,7 +52,7 @@ pub struct Follower {
 impl Follower {
     /// A reader that has seen everything up to `last`.
     #[must_use]
-    pub fn new(shared: Arc<ApiState>, who: Who, session: SessionId, last: Seq) -> Self {
+    pub fn new(shared: Arc<ApiState>, who: Principal, session: SessionId, last: Seq) -> Self {
         let (mailbox, inbox) = Mailbox::open(MAILBOX_PLACES);
         let _open = shared.streams.requests.join();
         Self { shared, who, session, last, attached: false, pending: None, mailbox, inbox, _open }

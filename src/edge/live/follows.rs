@@ -11,11 +11,11 @@ use crate::edge::staff;
 use crate::edge::wire::frame::Frame;
 use crate::runtime::watch;
 use crate::session::event::AfterLeave;
-use crate::session::input::{Act, Ask};
+use crate::session::input::{Act, ActRequest};
 use crate::shard::api::AgentSummary;
 use crate::shard::api::overview::{Overview, Seen};
-use crate::words::typed::fold;
-use crate::words::{AgentId, Seq, SessionId};
+use crate::text::normalize::fold;
+use crate::types::{AgentId, Seq, SessionId};
 
 use super::connection::{AtWork, Connection};
 use super::jobs;
@@ -241,7 +241,7 @@ impl Connection {
     pub(super) fn leave_for(&self, session: SessionId) {
         let (shared, who) = (Arc::clone(&self.shared), self.peer.who.clone());
         let act = Act::Leave { then: AfterLeave::Keep };
-        let ask = Ask { by: who.by.clone(), id: shared.draw_id(), after: None, act };
+        let ask = ActRequest { by: who.by.clone(), id: shared.draw_id(), after: None, act };
         let left = shared.router.ask(who, session, ask);
         shared.runtime.spawn(Box::pin(async move {
             let _ = left.await;

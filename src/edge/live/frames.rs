@@ -9,9 +9,9 @@ use crate::edge::staff::named;
 use crate::edge::wire::acts;
 use crate::edge::wire::frame::{Frame, Op};
 use crate::limits::MALFORMED_FRAMES;
-use crate::session::input::{Act, Ask};
-use crate::words::typed::line;
-use crate::words::{AgentId, MessageId, Seq, SessionId};
+use crate::session::input::{Act, ActRequest};
+use crate::text::normalize::line;
+use crate::types::{AgentId, MessageId, Seq, SessionId};
 
 use super::connection::{Asked, Connection};
 use super::jobs;
@@ -158,7 +158,7 @@ impl Connection {
     fn submit_for(&mut self, op: Op, session: SessionId, id: (&MessageId, Option<Seq>), act: Act) {
         if op == Op::Typing {
             // Never stored and never answered: nothing is kept for it.
-            let ask = Ask { by: self.peer.who.by.clone(), id: id.0.clone(), after: None, act };
+            let ask = ActRequest { by: self.peer.who.by.clone(), id: id.0.clone(), after: None, act };
             let reply = (self.mailbox.clone(), UNANSWERED);
             self.shared.router.submit(self.peer.who.clone(), session, ask, reply);
             return;
@@ -183,7 +183,7 @@ impl Connection {
         let watch = matches!(act, Act::Accept { .. } | Act::Join { .. });
         let sent = Sent::begin(&self.shared.runtime);
         self.asked.push_back(Asked { tag, session, id: id.clone(), watch, follows, sent });
-        let ask = Ask { by: self.peer.who.by.clone(), id: id.clone(), after, act };
+        let ask = ActRequest { by: self.peer.who.by.clone(), id: id.clone(), after, act };
         self.shared.router.submit(self.peer.who.clone(), session, ask, (self.mailbox.clone(), tag));
     }
 

@@ -16,8 +16,8 @@ use crate::edge::ApiState;
 use crate::limits::PAGE_EVENTS;
 use crate::runtime::watch;
 use crate::shard::api::overview::Seen;
-use crate::shard::api::{AgentSummary, EventPage, Mailbox, Receipt, RequestError, StaffRouter, Who};
-use crate::words::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
+use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter};
+use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
 
 /// Between two questions how a followed agent stands.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);
@@ -51,7 +51,13 @@ pub enum Done {
 }
 
 /// Attaches, after a pause when it was tried before.
-pub fn attach(jobs: &Jobs, shared: &Arc<ApiState>, who: Who, at: (SessionId, Seq), reply: (Mailbox, u8)) {
+pub fn attach(
+    jobs: &Jobs,
+    shared: &Arc<ApiState>,
+    who: Principal,
+    at: (SessionId, Seq),
+    reply: (Mailbox, u8),
+) {
     let shared = Arc::clone(shared);
     let ((session, from), (mailbox, tries)) = (at, reply);
     jobs.push(Box::pin(async move {
@@ -63,7 +69,7 @@ pub fn attach(jobs: &Jobs, shared: &Arc<ApiState>, who: Who, at: (SessionId, Seq
 }
 
 /// Fetches a page.
-pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Who, session: SessionId, from: Seq) {
+pub fn page(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId, from: Seq) {
     let wait = shared.router.page(who, session, from, PAGE_EVENTS);
     jobs.push(Box::pin(async move { Done::Page(session, wait.await) }));
 }
@@ -78,7 +84,7 @@ pub fn delay(jobs: &Jobs, shared: &Arc<ApiState>, session: SessionId, a_while: D
 }
 
 /// Lets a session's owner read its journal before those of everybody who only listens: it does when it is asked anything.
-pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Who, session: SessionId) {
+pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: SessionId) {
     let asked = shared.router.summary(who, session);
     jobs.push(Box::pin(async move {
         let _ = asked.await;
@@ -87,13 +93,19 @@ pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Who, session: Sessio
 }
 
 /// Fetches what an offer is about.
-pub fn offer(jobs: &Jobs, shared: &Arc<ApiState>, who: Who, session: SessionId, reservation: ReservationId) {
+pub fn offer(
+    jobs: &Jobs,
+    shared: &Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+    reservation: ReservationId,
+) {
     let about = about(Arc::clone(shared), who, session);
     jobs.push(Box::pin(async move { Done::Offer(reservation, about.await.map(Box::new)) }));
 }
 
 /// What somebody should know who is offered a session: how it stands, and how it began.
-pub async fn about(shared: Arc<ApiState>, who: Who, session: SessionId) -> Option<About> {
+pub async fn about(shared: Arc<ApiState>, who: Principal, session: SessionId) -> Option<About> {
     let beginning = shared.router.page(who.clone(), session, Seq(0), BEGINNING);
     let summary = shared.router.summary(who, session).await.ok()?;
     Some(About::new(summary, beginning.await.ok().as_ref()))

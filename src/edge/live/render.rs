@@ -9,7 +9,7 @@ use crate::edge::refusals::Problem;
 use crate::edge::wire::answer::{Resume, Shown, Written};
 use crate::edge::wire::event::EventJson;
 use crate::edge::wire::time::Moment;
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 /// Frames that wait for the next flush.
 #[derive(Debug, Default)]

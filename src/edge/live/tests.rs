@@ -6,20 +6,20 @@ use std::sync::Arc;
 use super::agent_side::{AgentSide, Follows};
 use super::render::Out;
 use super::watches::Subscriptions;
-use crate::agent::event::{AgentEvent, AgentWhat, Held, ReleaseWhy, Stage};
+use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
 use crate::limits::WATCHES;
 use crate::shard::api::AgentSummary;
-use crate::words::{AgentId, ReservationId, Seq, SessionId, Time};
+use crate::types::{AgentId, ReservationId, Seq, SessionId, Time};
 
 const SESSION: SessionId = SessionId([5; 16]);
 const RESERVATION: ReservationId = ReservationId(9);
 
-fn event(seq: u64, at: u64, what: AgentWhat) -> Arc<AgentEvent> {
+fn event(seq: u64, at: u64, what: AgentEventKind) -> Arc<AgentEvent> {
     Arc::new(AgentEvent { seq: Seq(seq), at: Time(at), id: None, what })
 }
 
 fn reserved(seq: u64) -> Arc<AgentEvent> {
-    let what = AgentWhat::Reserved {
+    let what = AgentEventKind::Reserved {
         reservation: RESERVATION,
         session: SESSION,
         queue: "q".into(),
@@ -38,7 +38,7 @@ fn side() -> AgentSide {
 
 #[test]
 fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
-    let offered = event(4, 1, AgentWhat::Offered { reservation: RESERVATION });
+    let offered = event(4, 1, AgentEventKind::Offered { reservation: RESERVATION });
     let shown = |follows: &[Follows]| {
         follows.iter().filter(|step| **step == Follows::Offer(RESERVATION, SESSION)).count()
     };
@@ -72,16 +72,16 @@ fn a_session_that_stopped_before_the_summary_came_is_not_begun_again() {
 
 #[test]
 fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
-    let release = AgentWhat::Released { reservation: RESERVATION, why: ReleaseWhy::Session };
+    let release = AgentEventKind::Released { reservation: RESERVATION, why: ReleaseWhy::Session };
     for (last, why) in [
-        (event(5, 50, AgentWhat::Engaged { reservation: RESERVATION }), "accepted"),
+        (event(5, 50, AgentEventKind::Engaged { reservation: RESERVATION }), "accepted"),
         (event(5, 100, release.clone()), "timed_out"),
         (event(5, 99, release), "withdrawn"),
     ] {
         let mut side = side();
         side.arrived(summary(2, BTreeMap::new()));
         side.event(&reserved(3));
-        side.event(&event(4, 1, AgentWhat::Offered { reservation: RESERVATION }));
+        side.event(&event(4, 1, AgentEventKind::Offered { reservation: RESERVATION }));
         assert!(side.event(&last).contains(&Follows::OfferEnded(RESERVATION, why)), "{why}");
     }
 }
@@ -91,7 +91,7 @@ fn a_new_day_counts_from_one_again_with_what_is_held() {
     let mut side = side();
     side.arrived(summary(40, BTreeMap::new()));
     let held = Held { session: SESSION, queue: "q".into(), deadline: Time(100), stage: Stage::Engaged };
-    let opened = AgentWhat::Opened { agent: AgentId("ann".into()), held: [(RESERVATION, held)].into() };
+    let opened = AgentEventKind::Opened { agent: AgentId("ann".into()), held: [(RESERVATION, held)].into() };
     side.event(&event(1, 1, opened));
     assert!(side.held(RESERVATION).is_some());
     assert_eq!(side.state_frame()["agent"]["seq"], 1);
@@ -101,7 +101,7 @@ fn a_new_day_counts_from_one_again_with_what_is_held() {
 fn another_devices_sign_out_is_news_and_ones_own_is_the_end() {
     let mut side = side();
     side.arrived(summary(1, BTreeMap::new()));
-    let out = |device: &str| AgentWhat::SignedOut { device: device.into(), absent: false };
+    let out = |device: &str| AgentEventKind::SignedOut { device: device.into(), absent: false };
     assert_eq!(side.event(&event(2, 1, out("phone"))), [Follows::State]);
     assert_eq!(side.event(&event(3, 1, out("desk"))), [Follows::SignedOut]);
 }

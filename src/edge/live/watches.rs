@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::limits::WATCHES;
-use crate::words::{Seq, SessionId};
+use crate::types::{Seq, SessionId};
 
 /// How one session is streamed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

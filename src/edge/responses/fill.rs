@@ -2,7 +2,7 @@
 
 use crate::center::flow::templates::{Budget, Context, TemplateError};
 use crate::shard::api::Summary;
-use crate::words::Role;
+use crate::types::Role;
 
 /// What a response may know about a session.
 #[derive(Clone, Debug, Default)]

@@ -6,8 +6,8 @@ use utoipa::ToSchema;
 use super::{Known, Response, Responses};
 use crate::center::flow::templates::{Budget, TemplateError};
 use crate::edge::wire::content::ContentJson;
-use crate::words::matching::search_key;
-use crate::words::typed::fold;
+use crate::text::matching::search_key;
+use crate::text::normalize::fold;
 
 /// A listing ends once its texts have this many bytes.
 const LISTING_BYTES_MAX: usize = 2 * 1024 * 1024;

@@ -56,7 +56,7 @@ fn what_people_typed_is_never_a_template() {
 
 fn summary() -> Summary {
     use crate::session::event::Party;
-    use crate::words::{Audience, PartyId, Role, Seq, SessionId};
+    use crate::types::{Audience, PartyId, Role, Seq, SessionId};
     let party = Party {
         id: PartyId(1),
         role: Role::Customer,

@@ -16,11 +16,11 @@ use crate::edge::auth::Staff;
 use crate::edge::refusals::Problem;
 use crate::edge::wire::answer::Shown;
 use crate::edge::wire::time::Moment;
-use crate::session::event::By;
+use crate::session::event::Actor;
 use crate::shard::api::overview::{AgentLine, Overview, Seen, SessionLine};
 use crate::shard::api::queues::QueueNow;
-use crate::shard::api::{StaffRouter, Who};
-use crate::words::{AgentId, SessionId};
+use crate::shard::api::{Principal, StaffRouter};
+use crate::types::{AgentId, SessionId};
 
 /// Agents on one board: those who are signed in first.
 const AGENTS: usize = 1_000;
@@ -135,7 +135,7 @@ pub async fn show(
 #[must_use]
 pub fn board<'a>(
     center: &'a Center,
-    who: &'a Who,
+    who: &'a Principal,
     seen: &'a Seen,
     lines: &BTreeMap<String, QueueNow>,
 ) -> Board<'a> {
@@ -188,7 +188,7 @@ fn open_row(line: &SessionLine) -> OpenRow<'_> {
 /// What one caller may see.
 struct View<'a> {
     center: &'a Center,
-    who: &'a Who,
+    who: &'a Principal,
 }
 
 impl<'a> View<'a> {
@@ -197,7 +197,7 @@ impl<'a> View<'a> {
     }
 
     fn is_self(&self, agent: &AgentId) -> bool {
-        matches!(&self.who.by, By::Staff(own) if own == agent)
+        matches!(&self.who.by, Actor::Staff(own) if own == agent)
     }
 
     fn sees(&self, line: &SessionLine) -> bool {
@@ -208,7 +208,7 @@ impl<'a> View<'a> {
     /// Queues of the units that one supervises, or those that one serves.
     fn queues(&self, all: &'a Overview, lines: &BTreeMap<String, QueueNow>) -> Vec<QueueRow<'a>> {
         let own = match &self.who.by {
-            By::Staff(agent) if !self.supervises() => self.center.agents.get(agent),
+            Actor::Staff(agent) if !self.supervises() => self.center.agents.get(agent),
             _ => None,
         };
         let mine = |name: &String, unit: &String| {

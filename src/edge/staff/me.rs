@@ -17,8 +17,8 @@ use crate::edge::wire::answer::Written;
 use crate::edge::wire::{acts, bodies};
 use crate::limits::{MAILBOX_PLACES, POLL_SECONDS};
 use crate::shard::api::{AgentSummary, Mailbox, StaffRouter};
-use crate::words::typed::line;
-use crate::words::{AgentId, Seq};
+use crate::text::normalize::line;
+use crate::types::{AgentId, Seq};
 
 /// Get the agent's state, offers and sessions
 #[utoipa::path(get, path = "/v1/agents/me", tag = "agents", security(("bearer" = [])),

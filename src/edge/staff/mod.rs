@@ -27,10 +27,10 @@ use super::files::staff as files;
 use super::refusals::{Code, Problem};
 use super::wire::acts;
 use crate::center::StaffRole;
-use crate::session::event::By;
+use crate::session::event::Actor;
 use crate::session::input::Act;
-use crate::shard::api::Who;
-use crate::words::{Audience, Role};
+use crate::shard::api::Principal;
+use crate::types::{Audience, Role};
 
 /// The routes of the staff API, with their description.
 #[must_use]
@@ -87,8 +87,13 @@ pub fn routes() -> OpenApiRouter<Arc<ApiState>> {
 }
 
 /// What a staff member asks for who enters a session; coaching and silence are a supervisor's.
-pub fn join_act(who: &Who, shared: &ApiState, r#as: &str, audience: Option<&str>) -> Result<Act, Problem> {
-    let By::Staff(agent) = &who.by else {
+pub fn join_act(
+    who: &Principal,
+    shared: &ApiState,
+    r#as: &str,
+    audience: Option<&str>,
+) -> Result<Act, Problem> {
+    let Actor::Staff(agent) = &who.by else {
         return Err(Problem { detail: "only signed-in staff can join".into(), ..Code::NotAllowed.into() });
     };
     let (role, needs) = match r#as {

@@ -5,12 +5,12 @@ use crate::center::{Center, meant};
 use crate::edge::refusals::{Code, Problem};
 use crate::session::event::Target;
 use crate::session::input::Act;
-use crate::shard::api::Who;
-use crate::words::AgentId;
-use crate::words::typed::hint;
+use crate::shard::api::Principal;
+use crate::text::normalize::hint;
+use crate::types::AgentId;
 
 /// The act with the agent or queue that is meant.
-pub fn target(center: &Center, who: &Who, act: Act) -> Result<Act, Problem> {
+pub fn target(center: &Center, who: &Principal, act: Act) -> Result<Act, Problem> {
     let Act::Transfer { target } = act else { return Ok(act) };
     let target = match target {
         Target::Agent(AgentId(typed)) => {
@@ -28,7 +28,7 @@ pub fn target(center: &Center, who: &Who, act: Act) -> Result<Act, Problem> {
     Ok(Act::Transfer { target })
 }
 
-fn nobody(center: &Center, who: &Who, typed: &str) -> Problem {
+fn nobody(center: &Center, who: &Principal, typed: &str) -> Problem {
     let colleague = |units: &[String]| units.iter().any(|unit| who.units.contains(unit));
     let own = center.agents.iter().filter(|(_, agent)| colleague(&agent.units));
     missing("agent", typed, own.map(|(agent, _)| agent.0.as_str()))

@@ -13,7 +13,7 @@ use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::answer::Written;
 use crate::edge::wire::{acts, bodies};
 use crate::session::input::Act;
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 /// Accept an offer
 #[utoipa::path(post, path = "/v1/offers/{reservation}/accept", tag = "offers", security(("bearer" = [])),

@@ -22,12 +22,12 @@ use crate::edge::refusals::{Code, Problem};
 use crate::edge::transcript::{self as transcripts, csv};
 use crate::edge::wire::answer::HeadJson;
 use crate::limits::PAGE_RECORDS;
-use crate::session::event::By;
+use crate::session::event::Actor;
 use crate::session::{Head, RecordState};
-use crate::shard::api::{RecordPage, RecordQuery, RequestError, StaffRouter, Who};
+use crate::shard::api::{Principal, RecordPage, RecordQuery, RequestError, StaffRouter};
 use crate::shard::is_cursor;
-use crate::words::typed::fold;
-use crate::words::{AgentId, SessionId};
+use crate::text::normalize::fold;
+use crate::types::{AgentId, SessionId};
 
 /// The words for states: those of records, and those of sessions, which people see beside them.
 const STATES: [(&str, &[RecordState]); 6] = [
@@ -95,7 +95,9 @@ fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery
     let agent = params.given("agent").map(named);
     let agent = match (&caller.who.by, caller.is(StaffRole::Supervisor)) {
         (_, true) => agent,
-        (By::Staff(own), false) if agent.as_ref().is_none_or(|asked| asked == own || asked.0.is_empty()) => {
+        (Actor::Staff(own), false)
+            if agent.as_ref().is_none_or(|asked| asked == own || asked.0.is_empty()) =>
+        {
             agent.or_else(|| Some(own.clone()))
         }
         _ => return Err(Code::NotAllowed.into()),
@@ -124,7 +126,7 @@ fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery
 /// A list that is read page by page.
 struct List {
     router: Arc<dyn StaffRouter>,
-    who: Who,
+    who: Principal,
     query: RecordQuery,
     /// The conversation by which it is read.
     without: Option<SessionId>,
@@ -246,13 +248,13 @@ async fn readable(
     (shared, params): (&Arc<ApiState>, &Params),
     caller: &Staff,
     session: SessionId,
-) -> Result<(Head, Who), Problem> {
+) -> Result<(Head, Principal), Problem> {
     if let Some(through) = through(shared, caller, (params, None)).await? {
         let head = shared.router.summary(through.who.clone(), session).await?.head;
         return if through.reaches(&head) { Ok((head, through.who)) } else { Err(Code::NoSession.into()) };
     }
     let head = shared.router.summary(caller.who.clone(), session).await?.head;
-    let own = matches!(&caller.who.by, By::Staff(agent) if head.agents.contains(agent));
+    let own = matches!(&caller.who.by, Actor::Staff(agent) if head.agents.contains(agent));
     let in_unit = caller.who.units.contains(&head.unit);
     let may = in_unit && (own || caller.is(StaffRole::Supervisor));
     if may { Ok((head, caller.who.clone())) } else { Err(Code::NoSession.into()) }

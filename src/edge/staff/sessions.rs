@@ -22,11 +22,11 @@ use crate::edge::wire::answer::{self, Invited, Written, moment};
 use crate::edge::wire::bodies;
 use crate::edge::wire::words::session_state;
 use crate::session::Phase;
-use crate::session::event::{Birth, By};
+use crate::session::event::{Actor, SessionInit};
 use crate::session::input::Act;
 use crate::shard::api::Receipt;
-use crate::words::SessionId;
-use crate::words::typed::line;
+use crate::text::normalize::line;
+use crate::types::SessionId;
 
 /// Create a session for a customer who joins later
 ///
@@ -51,7 +51,7 @@ pub async fn create(
     let typed = key.create(&(&body.nick, &contact, &data));
     let nick = body.nick.map(|nick| line(&nick).into_owned());
     let id = key.create(&(&nick, normalized(&contact), normalized(&data)));
-    let birth = Birth {
+    let birth = SessionInit {
         service: name.clone(),
         unit: service.unit.clone(),
         config: center.version,
@@ -93,8 +93,7 @@ pub async fn invite(
     let summary = shared.router.summary(caller.who.clone(), session).await?;
     // An agent may read a conversation after leaving it, but must not add a customer to it.
     let is_present = |agent| summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
-    let is_outsider =
-        matches!(&caller.who.by, By::Staff(agent) if !caller.is(StaffRole::Supervisor) && !is_present(agent));
+    let is_outsider = matches!(&caller.who.by, Actor::Staff(agent) if !caller.is(StaffRole::Supervisor) && !is_present(agent));
     match session_state(summary.head.state) {
         Phase::Online if is_outsider => {
             shared.audit(caller.name(), "invite", session.to_string(), false);

@@ -21,8 +21,8 @@ use crate::edge::wire::answer::{SignedIn, moment};
 use crate::edge::wire::{bodies, words};
 use crate::limits::{DEVICE_BYTES, STAFF_TOKEN};
 use crate::shard::api::StaffRouter;
-use crate::words::typed::{fold, line};
-use crate::words::{AgentId, Time};
+use crate::text::normalize::{fold, line};
+use crate::types::{AgentId, Time};
 
 /// Longest name or password that is looked at; thousands of attempts may wait for a verifier.
 const CREDENTIAL_BYTES: usize = 4_096;

@@ -10,11 +10,11 @@ use crate::edge::auth::Staff;
 use crate::edge::http::Params;
 use crate::edge::http::params::Given;
 use crate::edge::refusals::{Code, Problem};
-use crate::session::event::{By, What};
+use crate::session::event::{Actor, EventKind};
 use crate::session::{Head, RecordState};
 use crate::shard::api::request::Request;
-use crate::shard::api::{Summary, Who};
-use crate::words::{Seq, SessionId};
+use crate::shard::api::{Principal, Summary};
+use crate::types::{Seq, SessionId};
 
 /// What says who somebody is, the strongest first. A name does not, and what a company calls otherwise has to be asked for by `contact.KEY`.
 const KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
@@ -27,7 +27,7 @@ pub struct Through {
     /// The attribute that the conversations have in common.
     pub contact: (String, String),
     /// As whom the others are read: staff of the caller's units, who see no more than those who served.
-    pub who: Who,
+    pub who: Principal,
 }
 
 /// The right that `through=SESSION` gives; `None` when the request does not ask for it.
@@ -44,8 +44,11 @@ pub async fn through(
     let contact = found?.ok_or_else(|| {
         wrong("That conversation has no `customer`, `email` or `phone` attribute to search by.")
     })?;
-    let who =
-        Who { by: By::Integration("through".into()), roles: Vec::new(), units: caller.who.units.clone() };
+    let who = Principal {
+        by: Actor::Integration("through".into()),
+        roles: Vec::new(),
+        units: caller.who.units.clone(),
+    };
     Ok(Some(Through { session, contact, who }))
 }
 
@@ -77,14 +80,14 @@ async fn contact(
 ///
 /// # Errors
 /// The session or the agent's state cannot be read.
-pub async fn still_holds(shared: &ApiState, who: &Who, session: SessionId) -> Result<bool, Problem> {
+pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, Problem> {
     let summary = shared.router.summary(who.clone(), session).await?;
     Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
 }
 
 /// Whether an agent holds or is offered a conversation whose contact attributes they did not choose themselves.
-async fn is_routed_to(shared: &ApiState, who: &Who, summary: &Summary) -> Result<bool, Problem> {
-    let (By::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
+async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
+    let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
     let day = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
     // The agent's journal learns of a transfer a moment after the session does.
     let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
@@ -100,7 +103,7 @@ async fn is_routed_to(shared: &ApiState, who: &Who, summary: &Summary) -> Result
     Ok(first
         .events
         .iter()
-        .any(|event| matches!(&event.what, What::Created(birth) if birth.creator != who.by)))
+        .any(|event| matches!(&event.what, EventKind::Created(birth) if birth.creator != who.by)))
 }
 
 /// The identity with which the caller reads `session`: the one that `through=` grants, or else their own.
@@ -112,7 +115,7 @@ pub async fn reading_as(
     caller: &Staff,
     params: &Params,
     session: SessionId,
-) -> Result<Who, Problem> {
+) -> Result<Principal, Problem> {
     let Some(through) = through(shared, caller, (params, None)).await? else { return Ok(caller.who.clone()) };
     let head = shared.router.summary(through.who.clone(), session).await?.head;
     if through.reaches(&head) { Ok(through.who) } else { Err(Code::NoSession.into()) }

@@ -15,7 +15,7 @@ use crate::edge::refusals::Problem;
 use crate::edge::wire::answer::Written;
 use crate::edge::wire::{acts, bodies};
 use crate::session::input::Act;
-use crate::words::{PartyId, Seq, SessionId};
+use crate::types::{PartyId, Seq, SessionId};
 
 type Result = std::result::Result<Response, Problem>;
 type Shares = State<Arc<ApiState>>;

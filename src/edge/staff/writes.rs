@@ -16,7 +16,7 @@ use crate::edge::wire::answer::Written;
 use crate::edge::wire::content::rich;
 use crate::edge::wire::{acts, bodies};
 use crate::session::input::Act;
-use crate::words::{MessageId, SessionId};
+use crate::types::{MessageId, SessionId};
 
 type Result<T = Response> = std::result::Result<T, Problem>;
 type Shares = State<Arc<ApiState>>;

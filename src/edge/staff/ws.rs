@@ -17,7 +17,7 @@ use crate::edge::live::follows::Follows;
 use crate::edge::live::socket::sized;
 use crate::edge::refusals::{Code, Problem};
 use crate::shard::api::StaffRouter;
-use crate::words::{AgentId, Seq};
+use crate::types::{AgentId, Seq};
 
 /// Open the agent WebSocket
 ///

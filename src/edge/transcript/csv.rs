@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use crate::edge::wire::time::Moment;
 use crate::edge::wire::words::record_state;
 use crate::session::Head;
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 const COLUMNS: [&str; 12] = [
     "session",

@@ -24,7 +24,7 @@ use super::wire::words::phase;
 use crate::limits::PAGE_EVENTS;
 use crate::session::event::Event;
 use crate::shard::api::EventPage;
-use crate::words::{Seq, SessionId};
+use crate::types::{Seq, SessionId};
 
 /// The form that a reader wants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,10 +6,10 @@ use std::sync::Arc;
 use quick_xml::events::Event as XmlEvent;
 
 use super::{Format, Writer, csv};
-use crate::session::event::{AfterLeave, By, Event, LeaveReason, Notice, Party, What};
+use crate::session::event::{Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party};
 use crate::session::{Head, Phase, RecordState};
 use crate::shard::api::EventPage;
-use crate::words::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
+use crate::types::{AgentId, Audience, PartyId, Role, Seq, SessionId, Time};
 
 const TEXTS: [&str; 6] = [
     "plain <b>&amp;</b> ]]> \"quotes\" 'too'",
@@ -20,8 +20,8 @@ const TEXTS: [&str; 6] = [
     "\u{85}\u{2028}\u{2029}\u{10ffff}",
 ];
 
-fn event(seq: u64, by: u32, what: What) -> Arc<Event> {
-    let (at, by) = (Time(1_795_525_200_000 + seq * 700), By::Party(PartyId(by)));
+fn event(seq: u64, by: u32, what: EventKind) -> Arc<Event> {
+    let (at, by) = (Time(1_795_525_200_000 + seq * 700), Actor::Party(PartyId(by)));
     Arc::new(Event { seq: Seq(seq), at, by, audience: Audience::All, id: None, masked: 0, what })
 }
 
@@ -65,7 +65,7 @@ fn texts(xml: &str, name: &str) -> Vec<String> {
 fn every_script_survives_the_xml_byte_for_byte() {
     let large = "ÿ€𐍈\r\n".repeat(32 * 1024 / 11);
     let all: Vec<&str> = TEXTS.into_iter().chain([large.as_str()]).collect();
-    let events: Vec<_> = (1..).zip(&all).map(|(seq, text)| event(seq, 1, What::said(*text))).collect();
+    let events: Vec<_> = (1..).zip(&all).map(|(seq, text)| event(seq, 1, EventKind::said(*text))).collect();
     assert_eq!(texts(&write(Format::Xml, false, &events), "msgText"), all);
     let json: serde_json::Value = serde_json::from_str(&write(Format::Json, false, &events)).unwrap();
     let back: Vec<_> =
@@ -86,9 +86,10 @@ fn agent() -> Party {
 
 #[test]
 fn the_xml_has_the_classic_shape() {
-    let left = What::Left { party: PartyId(2), reason: LeaveReason::Own, then: AfterLeave::Close };
+    let left = EventKind::Left { party: PartyId(2), reason: LeaveReason::Own, then: AfterLeave::Close };
     let custom = Notice::Custom { name: "n".into(), data: "k=v".into() };
-    let events = [event(1, 2, What::Joined(agent())), event(2, 2, What::Notice(custom)), event(3, 2, left)];
+    let events =
+        [event(1, 2, EventKind::Joined(agent())), event(2, 2, EventKind::Notice(custom)), event(3, 2, left)];
     let xml = write(Format::Xml, true, &events);
     let expected = concat!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n",
@@ -108,13 +109,13 @@ fn the_xml_has_the_classic_shape() {
 
 #[test]
 fn a_customers_xml_has_no_sign_in_names() {
-    let xml = write(Format::Xml, false, &[event(1, 2, What::Joined(agent()))]);
+    let xml = write(Format::Xml, false, &[event(1, 2, EventKind::Joined(agent()))]);
     assert!(xml.contains("personId=\"\"") && !xml.contains("ann@corp"));
 }
 
 #[test]
 fn what_xml_cannot_hold_is_replaced() {
-    let xml = write(Format::Xml, false, &[event(1, 1, What::said("a\u{ffff}b"))]);
+    let xml = write(Format::Xml, false, &[event(1, 1, EventKind::said("a\u{ffff}b"))]);
     assert_eq!(texts(&xml, "msgText"), ["a\u{fffd}b"]);
 }
 

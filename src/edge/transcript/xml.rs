@@ -11,8 +11,8 @@ use quick_xml::events::BytesText;
 use crate::edge::wire::content::{AnswerJson, ContentJson};
 use crate::edge::wire::time::Moment;
 use crate::session::content::Rich;
-use crate::session::event::{AfterLeave, Birth, By, Event, LeaveReason, Notice, Party, What};
-use crate::words::{Audience, PartyId, Role, SessionId, Time};
+use crate::session::event::{Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party, SessionInit};
+use crate::types::{Audience, PartyId, Role, SessionId, Time};
 
 /// What the writer remembers from event to event.
 #[derive(Debug)]
@@ -54,11 +54,11 @@ impl Xml {
     fn element(&mut self, xml: &mut Writer<&mut Vec<u8>>, event: &Event, staff: bool) -> io::Result<()> {
         let common = Common::new(event, self.started);
         match &event.what {
-            What::Created(birth) => {
+            EventKind::Created(birth) => {
                 self.data = visible(birth, staff);
                 Ok(())
             }
-            What::Joined(party) => {
+            EventKind::Joined(party) => {
                 let data = if party.role == Role::Customer {
                     std::mem::take(&mut self.data)
                 } else {
@@ -66,19 +66,23 @@ impl Xml {
                 };
                 new_party(xml, &common, party, (staff, &data))
             }
-            What::Message { text, rich } => common.open(xml, "message", common.by).write_inner(xml, |xml| {
-                text_element(xml, "msgText", &[], text)?;
-                items(xml, &beside(rich.as_deref()))
-            }),
-            What::Notice(notice) => self::notice(xml, &common, notice),
-            What::FileGone { file, .. } => common.open(xml, "notice", common.by).write_inner(xml, |xml| {
-                text_element(xml, "noticeText", &[("noticeType", "SYS_COMMAND")], "file-deleted")?;
-                items(xml, &BTreeMap::from([("file-event".to_owned(), file.to_string())]))
-            }),
-            What::IdleAlert { .. } => common.open(xml, "notice", common.by).write_inner(xml, |xml| {
+            EventKind::Message { text, rich } => {
+                common.open(xml, "message", common.by).write_inner(xml, |xml| {
+                    text_element(xml, "msgText", &[], text)?;
+                    items(xml, &beside(rich.as_deref()))
+                })
+            }
+            EventKind::Notice(notice) => self::notice(xml, &common, notice),
+            EventKind::FileGone { file, .. } => {
+                common.open(xml, "notice", common.by).write_inner(xml, |xml| {
+                    text_element(xml, "noticeText", &[("noticeType", "SYS_COMMAND")], "file-deleted")?;
+                    items(xml, &BTreeMap::from([("file-event".to_owned(), file.to_string())]))
+                })
+            }
+            EventKind::IdleAlert { .. } => common.open(xml, "notice", common.by).write_inner(xml, |xml| {
                 text_element(xml, "noticeText", &[("noticeType", "IDLE_CONTROL_ALERT")], "")
             }),
-            What::Left { party, reason, then } => party_left(xml, &common, *party, (*reason, *then)),
+            EventKind::Left { party, reason, then } => party_left(xml, &common, *party, (*reason, *then)),
             _ => Ok(()),
         }
     }
@@ -115,7 +119,7 @@ impl Common {
             Audience::Supervisors => ("VIP", None),
             Audience::Only(party) => ("ALL", Some(party)),
         };
-        let by = if let By::Party(party) = event.by { Some(party) } else { None };
+        let by = if let Actor::Party(party) = event.by { Some(party) } else { None };
         Self { by, shift: event.at.since(started) / 1_000, visibility, receiver, event: event.seq.0 }
     }
 
@@ -149,7 +153,7 @@ fn user_id(party: Option<PartyId>) -> String {
     party.map_or_else(String::new, |party| format!("{:016X}", party.0))
 }
 
-fn visible(birth: &Birth, staff: bool) -> BTreeMap<String, String> {
+fn visible(birth: &SessionInit, staff: bool) -> BTreeMap<String, String> {
     let own = |key: &str| staff || key.starts_with("customer.");
     birth.data.iter().filter(|(key, _)| own(key)).map(|(key, value)| (key.clone(), value.clone())).collect()
 }

@@ -4,8 +4,8 @@
 use crate::edge::refusals::{Code, Problem};
 use crate::session::event::{AfterLeave, Notice, Target};
 use crate::session::input::Act;
-use crate::words::file::FileId;
-use crate::words::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq};
+use crate::types::file::FileId;
+use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq};
 
 use super::bodies;
 use super::content::rich;

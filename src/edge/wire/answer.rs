@@ -13,7 +13,7 @@ use super::words;
 use crate::session::event::Event;
 use crate::session::{Head, Phase};
 use crate::shard::api::{EventPage, Receipt, Summary};
-use crate::words::{MessageId, Role, SessionId, Time};
+use crate::types::{MessageId, Role, SessionId, Time};
 
 /// The acknowledgement of a write.
 #[derive(Debug, Serialize, ToSchema)]
@@ -253,10 +253,10 @@ impl<'a> HeadJson<'a> {
 /// The state word after some events, beginning with the one before them.
 #[must_use]
 pub fn phase_after(before: Phase, events: &[Arc<Event>]) -> Phase {
-    use crate::session::event::What;
+    use crate::session::event::EventKind;
     events.iter().fold(before, |phase, event| match event.what {
-        What::Closed { .. } => phase.max(Phase::Offline),
-        What::Stopped { .. } => Phase::Stopped,
+        EventKind::Closed { .. } => phase.max(Phase::Offline),
+        EventKind::Stopped { .. } => Phase::Stopped,
         _ => phase,
     })
 }

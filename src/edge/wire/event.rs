@@ -11,9 +11,9 @@ use super::words::{
     AudienceJson, after_leave, close_why, conclude_why, gone_why, leave_reason, offer_end, role, stop_why,
 };
 use crate::session::content::Rich;
-use crate::session::event::{Birth, By, Event, Notice, Party, StepState, Target, What};
-use crate::words::PartyId;
-use crate::words::file::FileId;
+use crate::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit, StepState, Target};
+use crate::types::PartyId;
+use crate::types::file::FileId;
 
 /// An event as a reader of one kind sees it.
 #[derive(Clone, Copy, Debug)]
@@ -31,10 +31,10 @@ impl Serialize for EventJson<'_> {
         map.serialize_entry("seq", &event.seq.0)?;
         map.serialize_entry("at", &Moment(event.at))?;
         match &event.by {
-            By::Party(PartyId(party)) => map.serialize_entry("by", party)?,
-            By::Staff(agent) if self.staff => map.serialize_entry("by_staff", &agent.0)?,
-            By::Integration(name) if self.staff => map.serialize_entry("by_integration", name)?,
-            By::Staff(_) | By::Integration(_) | By::System => {}
+            Actor::Party(PartyId(party)) => map.serialize_entry("by", party)?,
+            Actor::Staff(agent) if self.staff => map.serialize_entry("by_staff", &agent.0)?,
+            Actor::Integration(name) if self.staff => map.serialize_entry("by_integration", name)?,
+            Actor::Staff(_) | Actor::Integration(_) | Actor::System => {}
         }
         map.serialize_entry("audience", &AudienceJson(event.audience))?;
         map.serialize_entry("type", kind(&event.what))?;
@@ -51,45 +51,45 @@ impl Serialize for EventJson<'_> {
 
 /// The word of an event's type.
 #[must_use]
-pub const fn kind(what: &What) -> &'static str {
+pub const fn kind(what: &EventKind) -> &'static str {
     match what {
-        What::Created(_) => "created",
-        What::Joined(_) => "joined",
-        What::Left { .. } => "left",
-        What::Away(_) => "away",
-        What::Back(_) => "back",
-        What::Message { .. } => "message",
-        What::Notice(_) => "notice",
-        What::Data { .. } => "data",
-        What::Step { .. } => "flow",
-        What::Queued { .. } => "queued",
-        What::Offered { .. } => "offered",
-        What::OfferEnded { .. } => "offer_ended",
-        What::Assigned { .. } => "assigned",
-        What::Concluded { .. } => "concluded",
-        What::Transferred(_) => "transferred",
-        What::Disposition { .. } => "disposition",
-        What::Note { .. } => "note",
-        What::IdleAlert { .. } => "idle_alert",
-        What::Closed { .. } => "closed",
-        What::Stopped { .. } => "stopped",
-        What::Settled { .. } => "settled",
-        What::FileGone { .. } => "file_gone",
-        What::Later(_) => "later",
+        EventKind::Created(_) => "created",
+        EventKind::Joined(_) => "joined",
+        EventKind::Left { .. } => "left",
+        EventKind::Away(_) => "away",
+        EventKind::Back(_) => "back",
+        EventKind::Message { .. } => "message",
+        EventKind::Notice(_) => "notice",
+        EventKind::Data { .. } => "data",
+        EventKind::Step { .. } => "flow",
+        EventKind::Queued { .. } => "queued",
+        EventKind::Offered { .. } => "offered",
+        EventKind::OfferEnded { .. } => "offer_ended",
+        EventKind::Assigned { .. } => "assigned",
+        EventKind::Concluded { .. } => "concluded",
+        EventKind::Transferred(_) => "transferred",
+        EventKind::Disposition { .. } => "disposition",
+        EventKind::Note { .. } => "note",
+        EventKind::IdleAlert { .. } => "idle_alert",
+        EventKind::Closed { .. } => "closed",
+        EventKind::Stopped { .. } => "stopped",
+        EventKind::Settled { .. } => "settled",
+        EventKind::FileGone { .. } => "file_gone",
+        EventKind::Unknown(_) => "later",
     }
 }
 
-fn what<M: SerializeMap>(map: &mut M, what: &What, staff: bool) -> Result<(), M::Error> {
+fn what<M: SerializeMap>(map: &mut M, what: &EventKind, staff: bool) -> Result<(), M::Error> {
     match what {
-        What::Created(birth) => created(map, birth, staff),
-        What::Joined(party) => map.serialize_entry("party", &PartyJson { party, staff }),
-        What::Left { party, reason, then } => {
+        EventKind::Created(birth) => created(map, birth, staff),
+        EventKind::Joined(party) => map.serialize_entry("party", &PartyJson { party, staff }),
+        EventKind::Left { party, reason, then } => {
             map.serialize_entry("party", &party.0)?;
             map.serialize_entry("reason", leave_reason(*reason))?;
             map.serialize_entry("then", after_leave(*then))
         }
-        What::Away(party) | What::Back(party) => map.serialize_entry("party", &party.0),
-        What::Message { text, rich } => {
+        EventKind::Away(party) | EventKind::Back(party) => map.serialize_entry("party", &party.0),
+        EventKind::Message { text, rich } => {
             map.serialize_entry("text", text)?;
             match rich.as_deref() {
                 Some(Rich::Content(content)) => map.serialize_entry("content", &ContentJson::from(content)),
@@ -98,27 +98,27 @@ fn what<M: SerializeMap>(map: &mut M, what: &What, staff: bool) -> Result<(), M:
                 None => Ok(()),
             }
         }
-        What::Note { text } => map.serialize_entry("text", text),
-        What::Notice(notice) => self::notice(map, notice),
-        What::Data { set, removed } => {
+        EventKind::Note { text } => map.serialize_entry("text", text),
+        EventKind::Notice(notice) => self::notice(map, notice),
+        EventKind::Data { set, removed } => {
             map.serialize_entry("set", set)?;
             map.serialize_entry("removed", removed)
         }
-        What::Disposition { code } => map.serialize_entry("code", code),
-        What::FileGone { file, why } => {
+        EventKind::Disposition { code } => map.serialize_entry("code", code),
+        EventKind::FileGone { file, why } => {
             map.serialize_entry("of", &file.0)?;
             map.serialize_entry("why", gone_why(*why))
         }
-        What::IdleAlert { closes_at } => map.serialize_entry("closes_at", &Moment(*closes_at)),
-        What::Closed { why } => map.serialize_entry("why", close_why(*why)),
-        What::Stopped { why } => map.serialize_entry("why", stop_why(*why)),
+        EventKind::IdleAlert { closes_at } => map.serialize_entry("closes_at", &Moment(*closes_at)),
+        EventKind::Closed { why } => map.serialize_entry("why", close_why(*why)),
+        EventKind::Stopped { why } => map.serialize_entry("why", stop_why(*why)),
         _ => interaction(map, what),
     }
 }
 
-fn interaction<M: SerializeMap>(map: &mut M, what: &What) -> Result<(), M::Error> {
+fn interaction<M: SerializeMap>(map: &mut M, what: &EventKind) -> Result<(), M::Error> {
     match what {
-        What::Step { step, state } => {
+        EventKind::Step { step, state } => {
             map.serialize_entry("step", step)?;
             match state {
                 StepState::Begun | StepState::Entered(_) => map.serialize_entry("state", "begun"),
@@ -128,34 +128,34 @@ fn interaction<M: SerializeMap>(map: &mut M, what: &What) -> Result<(), M::Error
                 }
             }
         }
-        What::Queued { queue, priority, since } => {
+        EventKind::Queued { queue, priority, since } => {
             map.serialize_entry("queue", queue)?;
             map.serialize_entry("priority", priority)?;
             map.serialize_entry("since", &Moment(*since))
         }
-        What::Offered { reservation, agent, queue, deadline } => {
+        EventKind::Offered { reservation, agent, queue, deadline } => {
             map.serialize_entry("reservation", &format_args!("{reservation}"))?;
             map.serialize_entry("agent", &agent.0)?;
             map.serialize_entry("queue", queue)?;
             map.serialize_entry("deadline", &Moment(*deadline))
         }
-        What::OfferEnded { reservation, why } => {
+        EventKind::OfferEnded { reservation, why } => {
             map.serialize_entry("reservation", &format_args!("{reservation}"))?;
             map.serialize_entry("why", offer_end(*why))
         }
-        What::Assigned { reservation, agent } => {
+        EventKind::Assigned { reservation, agent } => {
             map.serialize_entry("reservation", &format_args!("{reservation}"))?;
             map.serialize_entry("agent", &agent.0)
         }
-        What::Concluded { reservation, agent, why } => {
+        EventKind::Concluded { reservation, agent, why } => {
             map.serialize_entry("reservation", &format_args!("{reservation}"))?;
             map.serialize_entry("agent", &agent.0)?;
             map.serialize_entry("why", conclude_why(*why))
         }
-        What::Transferred(Target::Agent(agent)) => {
+        EventKind::Transferred(Target::Agent(agent)) => {
             map.serialize_entry("to", &BTreeMap::from([("agent", &agent.0)]))
         }
-        What::Transferred(Target::Queue(queue)) => {
+        EventKind::Transferred(Target::Queue(queue)) => {
             map.serialize_entry("to", &BTreeMap::from([("queue", queue)]))
         }
         // Bookkeeping between journals has no reader, and the rest is written by the caller.
@@ -163,7 +163,7 @@ fn interaction<M: SerializeMap>(map: &mut M, what: &What) -> Result<(), M::Error
     }
 }
 
-fn created<M: SerializeMap>(map: &mut M, birth: &Birth, staff: bool) -> Result<(), M::Error> {
+fn created<M: SerializeMap>(map: &mut M, birth: &SessionInit, staff: bool) -> Result<(), M::Error> {
     map.serialize_entry("service", &birth.service)?;
     if staff {
         map.serialize_entry("unit", &birth.unit)?;

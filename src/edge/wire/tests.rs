@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use super::event::EventJson;
 use super::frame::{Frame, Op, Word};
 use super::time::{Moment, parse};
-use crate::session::event::{Birth, By, Event, Notice, Party, What};
-use crate::words::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
+use crate::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit};
+use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 
-fn event(by: By, audience: Audience, what: What) -> Event {
+fn event(by: Actor, audience: Audience, what: EventKind) -> Event {
     Event {
         seq: Seq(3),
         at: Time(1_795_525_200_123),
@@ -40,7 +40,7 @@ fn a_moment_is_what_jiff_says_too() {
 
 #[test]
 fn a_message_looks_as_documented() {
-    let message = event(By::Party(PartyId(1)), Audience::All, What::said("line\nسلام 👩‍👩‍👧 \"q\""));
+    let message = event(Actor::Party(PartyId(1)), Audience::All, EventKind::said("line\nسلام 👩‍👩‍👧 \"q\""));
     assert_eq!(
         json(&message, false),
         serde_json::json!({"seq": 3, "at": "2026-11-24T13:00:00.123Z", "by": 1, "audience": "all",
@@ -50,16 +50,16 @@ fn a_message_looks_as_documented() {
 
 #[test]
 fn customers_see_no_sign_in_names_units_or_staff_data() {
-    let birth = Birth {
+    let birth = SessionInit {
         service: "support".into(),
         unit: "north".into(),
         config: 1,
         contact: BTreeMap::from([("phone".into(), "1".into())]),
         identity: Some("subject".into()),
-        creator: By::Integration("crm".into()),
+        creator: Actor::Integration("crm".into()),
         data: BTreeMap::from([("customer.a".into(), "1".into()), ("staff.b".into(), "2".into())]),
     };
-    let created = event(By::Integration("crm".into()), Audience::All, What::Created(birth));
+    let created = event(Actor::Integration("crm".into()), Audience::All, EventKind::Created(birth));
     let seen = json(&created, false).to_string();
     for hidden in ["north", "phone", "subject", "crm", "staff.b"] {
         assert!(!seen.contains(hidden), "{hidden} in {seen}");
@@ -75,14 +75,15 @@ fn customers_see_no_sign_in_names_units_or_staff_data() {
         audience: Audience::All,
         holder: None,
     };
-    let joined = event(By::Staff(AgentId("ann@corp".into())), Audience::All, What::Joined(party));
+    let joined = event(Actor::Staff(AgentId("ann@corp".into())), Audience::All, EventKind::Joined(party));
     assert!(!json(&joined, false).to_string().contains("ann@corp"));
     assert_eq!(json(&joined, true)["party"]["agent"], "ann@corp");
 }
 
 #[test]
 fn a_direct_message_names_its_party_and_a_read_mark_keeps_the_events_seq() {
-    let direct = event(By::Party(PartyId(1)), Audience::Only(PartyId(4)), What::Notice(Notice::Read(Seq(9))));
+    let direct =
+        event(Actor::Party(PartyId(1)), Audience::Only(PartyId(4)), EventKind::Notice(Notice::Read(Seq(9))));
     let seen = json(&direct, true);
     assert_eq!(seen["audience"], serde_json::json!({"only": 4}));
     assert_eq!((&seen["seq"], &seen["read"]), (&3.into(), &9.into()));

@@ -5,7 +5,7 @@ use serde::ser::{Serialize, SerializeMap, Serializer};
 use crate::center::StaffRole;
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, GoneWhy, LeaveReason, OfferEnd, StopWhy};
 use crate::session::{Phase, RecordState};
-use crate::words::{Audience, PartyId, Role};
+use crate::types::{Audience, PartyId, Role};
 
 /// Who may see something, as clients write and read it.
 #[derive(Clone, Copy, Debug)]

@@ -10,7 +10,7 @@ use super::remote::{CONFIG, Node, block_on};
 use super::{Apply, Diff, Export, Wrong};
 use crate::center::{self, Center, Origin, Parsed, Problem, Source};
 use crate::limits;
-use crate::words::saved;
+use crate::text::encoding;
 
 /// Reads files as one configuration and prints its warnings: the value and its text in one piece, or one line
 /// for each error.
@@ -46,7 +46,7 @@ fn read_files(files: &[PathBuf], origin: Origin) -> Read {
     let mut unread = Vec::new();
     for file in files {
         let name = file.display().to_string();
-        match std::fs::read(file).map(|bytes| saved::text(&bytes)) {
+        match std::fs::read(file).map(|bytes| encoding::text(&bytes)) {
             Ok(Ok(text)) => texts.push((name, text)),
             Ok(Err(why)) => unread.push(format!("{name}:{}: {}", why.line, why.problem)),
             Err(error) => unread.push(format!("{name}: cannot be read: {error}")),

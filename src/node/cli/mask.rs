@@ -12,8 +12,8 @@ use super::{Wrong, center};
 use crate::center::{Center, Service, meant};
 use crate::masking::{DEFAULT, Masked, Masks};
 use crate::runtime::Real;
-use crate::words::saved;
-use crate::words::typed::hint;
+use crate::text::encoding;
+use crate::text::normalize::hint;
 
 /// Subcommands of `mask`.
 #[derive(Debug, Subcommand)]
@@ -86,7 +86,7 @@ fn read(file: &Path) -> anyhow::Result<String> {
     };
     let name = file.display();
     let bytes = bytes.with_context(|| format!("cannot read {name}"))?;
-    saved::text(&bytes).map_err(|why| Wrong(format!("{name}:{}: {}", why.line, why.problem)).into())
+    encoding::text(&bytes).map_err(|why| Wrong(format!("{name}:{}: {}", why.line, why.problem)).into())
 }
 
 fn masks(options: &Test) -> anyhow::Result<Masks> {

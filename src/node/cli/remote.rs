@@ -44,7 +44,7 @@ impl Node {
             Some(file) => {
                 let cannot = || format!("cannot read {}", file.display());
                 let bytes = std::fs::read(file).with_context(cannot)?;
-                crate::words::saved::text(&bytes).with_context(cannot)?
+                crate::text::encoding::text(&bytes).with_context(cannot)?
             }
             None => std::env::var("HOLDFAST_KEY")
                 .ok()

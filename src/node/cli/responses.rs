@@ -12,7 +12,7 @@ use crate::center::write_size;
 use crate::edge::responses::{Responses, read_stored, removal_warning, with_files};
 use crate::files::library::LibraryId;
 use crate::limits;
-use crate::words::saved;
+use crate::text::encoding;
 
 /// Subcommands of `responses`.
 #[derive(Debug, Subcommand)]
@@ -96,7 +96,8 @@ struct Local {
 fn file_of(file: &Path) -> anyhow::Result<Local> {
     let name = file.display().to_string();
     let bytes = std::fs::read(file).map_err(|error| Wrong(format!("{name}: cannot be read: {error}")))?;
-    let text = saved::text(&bytes).map_err(|why| Wrong(format!("{name}:{}: {}", why.line, why.problem)))?;
+    let text =
+        encoding::text(&bytes).map_err(|why| Wrong(format!("{name}:{}: {}", why.line, why.problem)))?;
     let mut files = BTreeSet::new();
     let find = |path: &str, stored: Option<LibraryId>| {
         let path = PathBuf::from(path.replace('\\', "/"));

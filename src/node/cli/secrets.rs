@@ -9,7 +9,7 @@ use rustix::termios::{LocalModes, OptionalActions, tcgetattr, tcsetattr};
 
 use super::super::exit::Exit;
 use super::Wrong;
-use crate::words::typed::composed;
+use crate::text::normalize::composed;
 
 /// Shortest password that is hashed, characters.
 const SHORTEST: usize = 8;

@@ -7,7 +7,7 @@ use figment::value::{Dict, Value};
 use super::finding::{Finding, Place};
 use super::keys::{KEYS, Key};
 use super::layers::SECRETS;
-use crate::words::typed::{distance, fold};
+use crate::text::normalize::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
 pub const OTHERS: [&str; 36] = [

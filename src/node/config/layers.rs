@@ -15,9 +15,9 @@ use super::environment::{all_meant, bare, meant};
 use super::finding::{Finding, Findings, Lines, Place};
 use super::keys::{KEYS, Key};
 use super::{Listen, Networks, Role, Settings, role, sense};
-use crate::words::lookalike::Lookalike;
-use crate::words::saved;
-use crate::words::typed::nearest;
+use crate::text::encoding;
+use crate::text::lookalike::Lookalike;
+use crate::text::normalize::nearest;
 
 /// The file that is read when no other is named, if it exists.
 pub const DEFAULT_FILE: &str = "holdfast.toml";
@@ -174,7 +174,7 @@ impl Reading {
             Err(error) if named.is_none() && error.kind() == std::io::ErrorKind::NotFound => return,
             Err(error) => return self.find_in_file(1, "", format!("cannot be read: {error}")),
         };
-        let text = match saved::text(&bytes) {
+        let text = match encoding::text(&bytes) {
             Ok(text) => text,
             Err(why) => return self.find_in_file(why.line, "", why.problem),
         };
@@ -323,7 +323,7 @@ impl Reading {
         let path = file?;
         // Editors put marks into files of secrets, too.
         let read = std::fs::read(path).map_err(|error| error.to_string());
-        match read.and_then(|bytes| saved::text(&bytes).map_err(|why| why.to_string())) {
+        match read.and_then(|bytes| encoding::text(&bytes).map_err(|why| why.to_string())) {
             Ok(secret) => Some(SecretString::from(secret.trim().to_owned())),
             Err(error) => {
                 self.find(key, format!("{} cannot be read: {error}", path.display()));

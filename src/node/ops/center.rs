@@ -12,7 +12,7 @@ use super::super::logs::audit;
 use super::admin::admin;
 use super::{Ops, Problem};
 use crate::shard::api::{ApplyError, RequestError};
-use crate::words::saved;
+use crate::text::encoding;
 
 /// For the audit line of whoever may not.
 const REACH: &str = "reach the configuration";
@@ -46,7 +46,7 @@ pub(super) async fn apply(
 ) -> Result<Json<Applied>, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let base = base(&headers)?;
-    let body = saved::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
+    let body = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
     match inside.router.apply_center(base, body).await {
         Ok(version) => {
             audit(&person.name, "apply the configuration", &format!("version {version}"), "done");

@@ -16,7 +16,7 @@ use crate::edge::refusals::Code;
 use crate::edge::responses::{read_change, read_stored, removal_warning};
 use crate::limits;
 use crate::shard::api::{ApplyError, RequestError};
-use crate::words::saved;
+use crate::text::encoding;
 
 /// For the audit line of whoever may not.
 const REACH: &str = "reach the standard responses";
@@ -56,7 +56,7 @@ pub(super) async fn apply(
 ) -> Result<Json<Applied>, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let base = base(&headers)?;
-    let text = saved::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
+    let text = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
     let old = read_stored(&inside.router.responses().text).unwrap_or_default();
     let new =
         read_change("responses", &text, &old).map_err(|findings| refused(ApplyError::Invalid(findings)))?;

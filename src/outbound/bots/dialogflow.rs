@@ -5,13 +5,13 @@ use serde_json::{Value, json};
 
 use super::buttons::{self, items};
 use super::{BotAdapter, attachments, non_empty, utterance};
-use crate::center::flow::outside::Dialogflow;
+use crate::center::integrations::Dialogflow;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure};
 use crate::session::input::BotAct;
-use crate::session::outside::{TranscriptEntry, Turn};
-use crate::shard::api::outside::Answer;
-use crate::words::Time;
+use crate::session::outbound::{TranscriptEntry, Turn};
+use crate::shard::api::outbound::Answer;
+use crate::types::Time;
 
 /// The longest input that every agent accepts, in characters.
 const TEXT_CHARS: usize = 256;

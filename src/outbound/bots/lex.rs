@@ -11,12 +11,12 @@ use serde_json::{Value, json};
 
 use super::buttons::{self, items};
 use super::{BotAdapter, attachments, non_empty, utterance};
-use crate::center::flow::outside::Lex;
+use crate::center::integrations::Lex;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure};
 use crate::session::input::BotAct;
-use crate::session::outside::{TranscriptEntry, Turn};
-use crate::shard::api::outside::Answer;
+use crate::session::outbound::{TranscriptEntry, Turn};
+use crate::shard::api::outbound::Answer;
 
 /// The longest input that Lex accepts, in characters.
 const TEXT_CHARS: usize = 1_024;

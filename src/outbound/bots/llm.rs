@@ -6,14 +6,14 @@ use serde_json::{Value, json};
 
 use super::buttons::items;
 use super::{BotAdapter, markers, non_empty, reasoning};
-use crate::center::flow::outside::Llm;
+use crate::center::integrations::Llm;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure, transcript};
 use crate::session::input::BotAct;
-use crate::session::outside::{TranscriptEntry, Turn};
-use crate::shard::api::outside::Answer;
-use crate::words::Role;
-use crate::words::matching::contains_phrase;
+use crate::session::outbound::{TranscriptEntry, Turn};
+use crate::shard::api::outbound::Answer;
+use crate::text::matching::contains_phrase;
+use crate::types::Role;
 
 /// Appended to the configured prompt.
 const INSTRUCTIONS: &str = "You talk with a customer in a chat. Answer in the customer's language, in a few \

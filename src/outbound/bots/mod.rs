@@ -17,12 +17,12 @@ use serde_json::{Value, json};
 use super::circuit_breaker::COOLDOWN;
 use super::http::{self, Post, Response};
 use super::{Context, Failure, transcript};
-use crate::center::flow::outside::BotProtocol;
+use crate::center::integrations::BotProtocol;
 use crate::session::input::BotAct;
-use crate::session::outside::{EntryKind, TranscriptEntry, Turn};
-use crate::shard::api::outside::Answer;
-use crate::words::Role;
-use crate::words::typed::is_invisible;
+use crate::session::outbound::{EntryKind, TranscriptEntry, Turn};
+use crate::shard::api::outbound::Answer;
+use crate::text::normalize::is_invisible;
+use crate::types::Role;
 
 /// One turn in the terms of one bot API.
 trait BotAdapter: Sync {

@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 use super::{BotAdapter, attachments, buttons, non_empty, utterance};
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure};
-use crate::session::outside::{TranscriptEntry, Turn};
-use crate::shard::api::outside::Answer;
+use crate::session::outbound::{TranscriptEntry, Turn};
+use crate::shard::api::outbound::Answer;
 
 pub(super) struct Adapter<'a> {
     pub(super) turn: &'a Turn,

@@ -9,8 +9,8 @@ use crate::json::time::Moment;
 use crate::outbound::http::{self, Post, Response};
 use crate::outbound::{Context, Failure, signature};
 use crate::session::content::Rich;
-use crate::session::outside::{EntryKind, Turn};
-use crate::shard::api::outside::{Answer, Request};
+use crate::session::outbound::{EntryKind, Turn};
+use crate::shard::api::outbound::{Answer, Request};
 
 pub(super) struct Adapter<'a> {
     pub(super) turn: &'a Turn,

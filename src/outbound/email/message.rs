@@ -10,8 +10,8 @@ use lettre::message::{Mailbox, Message};
 
 use super::server::ascii_domain;
 use crate::outbound::{Failure, transcript};
-use crate::session::outside::Email;
-use crate::words::Role;
+use crate::session::outbound::Email;
+use crate::types::Role;
 
 /// `id` becomes the `Message-ID`, by which most mailboxes recognize a duplicate.
 pub(super) fn build(id: &str, from: Mailbox, email: &Email) -> Result<Message, Failure> {

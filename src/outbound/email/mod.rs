@@ -14,8 +14,8 @@ use lettre::transport::smtp::authentication::{Credentials, Mechanism};
 use self::server::{Auth, Server};
 use self::smtp::Login;
 use super::{Context, Failure};
-use crate::session::outside::Email;
-use crate::shard::api::outside::Answer;
+use crate::session::outbound::Email;
+use crate::shard::api::outbound::Answer;
 
 /// Time for one whole SMTP exchange.
 const ATTEMPT_MAX: Duration = Duration::from_secs(120);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use tokio::sync::Mutex;
 
-use crate::center::flow::outside::OAuthClient;
+use crate::center::integrations::OAuthClient;
 use crate::json::bot_turn::plain;
 use crate::outbound::http::{self, Post};
 use crate::outbound::{Failure, Shared};

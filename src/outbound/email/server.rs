@@ -5,7 +5,7 @@ use lettre::transport::smtp::extension::ClientId;
 use percent_encoding::percent_decode_str;
 use reqwest::Url;
 
-use crate::center::flow::outside::{Mail, OAuthClient};
+use crate::center::integrations::{Mail, OAuthClient};
 use crate::outbound::Failure;
 
 pub(super) struct Server {

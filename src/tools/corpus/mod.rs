@@ -23,7 +23,7 @@ pub use chitchat::convert;
 
 use super::history::Side;
 use crate::limits::{CORPUS_CONVERSATIONS_MAX, HISTORY_LINE_BYTES_MAX};
-use crate::words::saved;
+use crate::text::encoding;
 
 /// One thing that somebody says.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -64,7 +64,7 @@ pub fn read(path: &Path, most: usize) -> Result<Vec<Conversation>> {
     let bytes = std::fs::read(path).with_context(|| {
         format!("cannot open the corpus {}; `cargo xtask corpus` generates the standard one", path.display())
     })?;
-    let text = saved::text(&bytes).with_context(|| path.display().to_string())?;
+    let text = encoding::text(&bytes).with_context(|| path.display().to_string())?;
     let conversations = reading::conversations(&text, most.min(CORPUS_CONVERSATIONS_MAX));
     let conversations = conversations.map_err(|error| anyhow!("{} {error:#}", path.display()))?;
     ensure!(!conversations.is_empty(), "the corpus {} contains no conversations", path.display());

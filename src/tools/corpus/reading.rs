@@ -7,8 +7,8 @@ use anyhow::{Context, Result, bail, ensure};
 use serde::{Deserialize, Deserializer, de};
 
 use super::{Conversation, Turn};
+use crate::text::normalize::{fold, hint};
 use crate::tools::history::Side;
-use crate::words::typed::{fold, hint};
 
 /// At most so many conversations of a text.
 ///

@@ -8,9 +8,9 @@ use anyhow::{Context, Result, bail, ensure};
 use clap::{Args, ValueEnum};
 
 use super::options::{Content, Credential, Options, Pace, Transport};
+use crate::text::encoding;
 use crate::tools::check::Expect;
 use crate::tools::corpus;
-use crate::words::saved;
 
 /// Plays conversations as real customers and agents through the public API, and judges what they saw.
 ///
@@ -213,7 +213,7 @@ impl LoadArgs {
     fn agents(&self) -> Result<Vec<Credential>> {
         if let Some(path) = &self.agents {
             let cannot = || format!("cannot read the agents in {}", path.display());
-            let text = saved::text(&std::fs::read(path).with_context(cannot)?).with_context(cannot)?;
+            let text = encoding::text(&std::fs::read(path).with_context(cannot)?).with_context(cannot)?;
             let agents: Vec<_> = text.lines().filter_map(credential).collect();
             ensure!(!agents.is_empty(), "{} has no line with a name and a password", path.display());
             return Ok(agents);

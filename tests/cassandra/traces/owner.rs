@@ -13,7 +13,7 @@ use holdfast::store::journal::row::Stored;
 use holdfast::store::journal::window::{Part, publishable};
 use holdfast::store::journal::{Epoch, claim, keys, record};
 use holdfast::store::rows::{FenceKey, FenceState, Mutation, Row, Table};
-use holdfast::words::Seq;
+use holdfast::types::Seq;
 
 use super::flight::Flight;
 use super::stage::{Pair, Play};

@@ -16,7 +16,7 @@ use holdfast::runtime::{Real, oneshot};
 use holdfast::store::journal::lists::{self, ListPosition};
 use holdfast::store::reading;
 use holdfast::store::rows::{Batch, FenceKey, FenceState, Mutation, ReadError, Row, Rows, Table, fences};
-use holdfast::words::{JournalId, SessionId, Time};
+use holdfast::types::{JournalId, SessionId, Time};
 use tokio::sync::Semaphore;
 
 use super::flight::Flight;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use holdfast::outbound::Failure;
 use holdfast::outbound::bots::{dialogflow, lex, llm, rasa, webhook};
-use holdfast::shard::api::outside::Answer;
+use holdfast::shard::api::outbound::Answer;
 
 use super::Reader;
 

@@ -5,7 +5,7 @@ use holdfast::edge::http::body;
 use holdfast::edge::wire::frame::Frame;
 use holdfast::edge::wire::{bodies, time};
 use holdfast::tools::history;
-use holdfast::words::{ReservationId, SessionId};
+use holdfast::types::{ReservationId, SessionId};
 
 use super::Reader;
 

@@ -7,7 +7,7 @@ use holdfast::agent::event::AgentInput;
 use holdfast::agent::{AgentDay, DevicePresence};
 use holdfast::center::{Center, Source, parse};
 use holdfast::session::input::Input;
-use holdfast::session::{Presence, Rules, Session};
+use holdfast::session::{DecisionContext, Presence, Session};
 use holdfast::store::codec::cluster::Cluster;
 use holdfast::store::codec::{
     decode_agent, decode_agent_event, decode_event, decode_head, decode_session, encode_agent,
@@ -19,7 +19,7 @@ use holdfast::store::journal::record::{RecordHead, parse_index_key, read_part};
 use holdfast::store::journal::row::{Stored, WriterState};
 use holdfast::store::journal::{keys, lists};
 use holdfast::store::rows::fences;
-use holdfast::words::{AgentId, Seq, SessionId, Time};
+use holdfast::types::{AgentId, Seq, SessionId, Time};
 
 use super::{Reader, same, several};
 
@@ -67,11 +67,11 @@ fn session_replay(bytes: &[u8]) {
     let _ = session.effects();
     let (service, queue) = (&CENTER.services["support"], &CENTER.queues["support"]);
     let masks = holdfast::masking::Masks::default();
-    let rules = Rules {
+    let rules = DecisionContext {
         service,
         queue,
         open: true,
-        closed_at: holdfast::words::Time(0),
+        closed_at: holdfast::types::Time(0),
         staffed: true,
         waiting: 0,
         center: &CENTER,

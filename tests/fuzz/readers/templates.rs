@@ -2,8 +2,8 @@
 
 use holdfast::center::flow::templates::{Budget, Context, Variables, check_condition, check_text};
 use holdfast::edge::responses;
-use holdfast::words::email::find_address;
-use holdfast::words::matching::{Match, contains_phrase, match_choice};
+use holdfast::text::email::find_address;
+use holdfast::text::matching::{Match, contains_phrase, match_choice};
 
 use super::Reader;
 

@@ -9,7 +9,7 @@ use holdfast::edge::auth::token::{Claim, Signer};
 use holdfast::store::codec::cluster::Cluster;
 use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::rows::{Rows as _, Slice, Table};
-use holdfast::words::{PartyId, SessionId, Time};
+use holdfast::types::{PartyId, SessionId, Time};
 
 /// Signs as the node does, with the secret of its store. The node must be down.
 async fn signer(node: &Node) -> Signer {

@@ -6,7 +6,7 @@ use holdfast::store::journal::row::Stored;
 use holdfast::store::journal::{Epoch, claim};
 use holdfast::store::rows::embedded::{self, Options};
 use holdfast::store::rows::{Batch, Rows};
-use holdfast::words::{JournalId, Seq, SessionId};
+use holdfast::types::{JournalId, Seq, SessionId};
 
 use super::super::support::customer::texts;
 use super::super::support::{Customer, Node};

@@ -73,10 +73,10 @@ pub(super) trait Side {
     /// Ends what is assigned, or what is only offered.
     fn finish(&mut self, assigned: bool, now: Time);
     fn clock(&mut self, now: Time);
-    fn hear(&mut self, message: &FromAgent, now: Time) -> ToldAgent;
+    fn hear(&mut self, message: &FromAgent, now: Time) -> ReservationReply;
     /// What is offered or assigned, and whether it is assigned.
     fn current(&self) -> Option<(u128, bool)>;
-    fn outbox(&self) -> Vec<(u128, Errand)>;
+    fn outbox(&self) -> Vec<(u128, ReservationCommand)>;
     /// Whether nothing is ever offered or used here that the agent does not hold.
     fn is_strict(&self) -> bool;
 }
@@ -86,7 +86,7 @@ pub(super) trait Side {
 struct Stub {
     uses: BTreeMap<u128, Use>,
     denied: BTreeSet<u128>,
-    outbox: BTreeSet<(u128, Errand)>,
+    outbox: BTreeSet<(u128, ReservationCommand)>,
     /// Seeks nobody at the moment.
     busy: bool,
     /// Remembers neither what it denied nor what is settled.
@@ -97,15 +97,15 @@ impl Stub {
     fn end(&mut self, id: u128) {
         self.uses.insert(id, Use::Over);
         // An engagement that is over has nothing left to ask for but its release.
-        self.outbox.remove(&(id, Errand::Engage));
-        self.outbox.insert((id, Errand::Release));
+        self.outbox.remove(&(id, ReservationCommand::Engage));
+        self.outbox.insert((id, ReservationCommand::Release));
     }
 
-    fn deny(&mut self, id: u128) -> ToldAgent {
+    fn deny(&mut self, id: u128) -> ReservationReply {
         if !self.forgets {
             self.denied.insert(id);
         }
-        ToldAgent::Denied
+        ReservationReply::Denied
     }
 }
 
@@ -125,7 +125,7 @@ impl Side for Stub {
     fn accept(&mut self, _: Time) {
         if let Some((id, false)) = self.current() {
             self.uses.insert(id, Use::Assigned);
-            self.outbox.insert((id, Errand::Engage));
+            self.outbox.insert((id, ReservationCommand::Engage));
         }
     }
 
@@ -147,7 +147,7 @@ impl Side for Stub {
         }
     }
 
-    fn hear(&mut self, message: &FromAgent, now: Time) -> ToldAgent {
+    fn hear(&mut self, message: &FromAgent, now: Time) -> ReservationReply {
         let (id, known) = {
             let (FromAgent::Reserved { reservation, .. }
             | FromAgent::GaveUp { reservation, .. }
@@ -160,37 +160,37 @@ impl Side for Stub {
             (
                 FromAgent::Reserved { .. } | FromAgent::Holds { .. },
                 Some(Use::Offered { .. } | Use::Assigned),
-            ) => ToldAgent::Held,
-            (FromAgent::Reserved { .. }, Some(Use::Over)) => ToldAgent::Denied,
-            (FromAgent::Holds { .. }, Some(Use::Over) | None) => ToldAgent::NotHeld,
+            ) => ReservationReply::Held,
+            (FromAgent::Reserved { .. }, Some(Use::Over)) => ReservationReply::Denied,
+            (FromAgent::Holds { .. }, Some(Use::Over) | None) => ReservationReply::NotHeld,
             (FromAgent::Reserved { deadline, .. }, None) => {
                 let fits = !self.busy && self.current().is_none() && now < *deadline;
                 if !fits || self.denied.contains(&id) {
                     return self.deny(id);
                 }
                 self.uses.insert(id, Use::Offered { deadline: *deadline });
-                ToldAgent::Held
+                ReservationReply::Held
             }
             (FromAgent::GaveUp { .. }, None) => self.deny(id),
             // A confirmed engagement: the word is an old one.
             (FromAgent::GaveUp { .. }, Some(Use::Assigned))
-                if !self.outbox.contains(&(id, Errand::Engage)) =>
+                if !self.outbox.contains(&(id, ReservationCommand::Engage)) =>
             {
-                ToldAgent::Held
+                ReservationReply::Held
             }
             (FromAgent::GaveUp { .. }, Some(Use::Offered { .. } | Use::Assigned)) => {
                 self.end(id);
-                ToldAgent::Noted
+                ReservationReply::Noted
             }
-            (FromAgent::GaveUp { .. }, Some(Use::Over)) => ToldAgent::Noted,
+            (FromAgent::GaveUp { .. }, Some(Use::Over)) => ReservationReply::Noted,
             (FromAgent::Left { .. }, Some(Use::Assigned)) => {
                 self.end(id);
-                ToldAgent::Noted
+                ReservationReply::Noted
             }
-            (FromAgent::Left { .. }, _) => ToldAgent::NotHeld,
+            (FromAgent::Left { .. }, _) => ReservationReply::NotHeld,
             (FromAgent::Done { errand, .. }, _) => {
                 self.outbox.remove(&(id, *errand));
-                ToldAgent::Noted
+                ReservationReply::Noted
             }
         }
     }
@@ -200,7 +200,7 @@ impl Side for Stub {
         Some((*id, *used == Use::Assigned))
     }
 
-    fn outbox(&self) -> Vec<(u128, Errand)> {
+    fn outbox(&self) -> Vec<(u128, ReservationCommand)> {
         self.outbox.iter().copied().collect()
     }
 
@@ -369,7 +369,8 @@ impl<S: Side> World<S> {
 
     fn pump_agent(&mut self) {
         for effect in self.play.day.effects(self.play.now) {
-            if let AgentWant::Tell { session, message } | AgentWant::Check { session, message } = effect.want
+            if let AgentEffect::Tell { session, message } | AgentEffect::Check { session, message } =
+                effect.want
             {
                 self.net.push(Message::ToSession(usize::from(session.0[0]), message));
             }
@@ -390,7 +391,7 @@ impl<S: Side> World<S> {
         assert!(held.len() <= usize::try_from(CAPACITY).unwrap(), "over capacity: {held:?}");
         for session in &self.sessions {
             let Some((id, assigned)) = session.current() else { continue };
-            let settled = assigned && !session.outbox().contains(&(id, Errand::Engage));
+            let settled = assigned && !session.outbox().contains(&(id, ReservationCommand::Engage));
             let backed = held.contains_key(&ReservationId(id));
             assert!(backed || !session.is_strict(), "in use without a promise: {id}");
             assert!(backed || !settled, "confirmed without a promise: {id}");

@@ -3,10 +3,10 @@
 use super::agreement::Side;
 use super::*;
 use crate::center::{Agent, Center, Queue, Service, StaffRole, Texts, Timers};
-use crate::session::event::{AfterLeave, Birth, By, Event, Target, What};
-use crate::session::input::{Act, Ask, Input};
-use crate::session::{Presence, Rules, Session, Want};
-use crate::words::{PartyId, Seq};
+use crate::session::event::{Actor, AfterLeave, Event, EventKind, SessionInit, Target};
+use crate::session::input::{Act, ActRequest, Input};
+use crate::session::{DecisionContext, Effect, Presence, Session};
+use crate::types::{PartyId, Seq};
 
 pub(super) struct Chat {
     session: Session,
@@ -17,8 +17,8 @@ pub(super) struct Chat {
 }
 
 impl Chat {
-    fn decide(&mut self, input: &Input, now: Time) -> Option<ToldAgent> {
-        let rules = Rules {
+    fn decide(&mut self, input: &Input, now: Time) -> Option<ReservationReply> {
+        let rules = DecisionContext {
             service: &self.center.services["chat"],
             queue: &self.center.queues["q"],
             open: true,
@@ -40,24 +40,24 @@ impl Chat {
 
     fn follow(&mut self, event: &Event) {
         match &event.what {
-            What::Offered { reservation, .. } => self.current = Some((reservation.0, false)),
-            What::Assigned { reservation, .. } => self.current = Some((reservation.0, true)),
-            What::OfferEnded { reservation, .. } | What::Concluded { reservation, .. } => {
+            EventKind::Offered { reservation, .. } => self.current = Some((reservation.0, false)),
+            EventKind::Assigned { reservation, .. } => self.current = Some((reservation.0, true)),
+            EventKind::OfferEnded { reservation, .. } | EventKind::Concluded { reservation, .. } => {
                 self.current.take_if(|(id, _)| *id == reservation.0);
             }
             _ => {}
         }
     }
 
-    fn ask(&mut self, by: By, act: Act, now: Time) {
+    fn ask(&mut self, by: Actor, act: Act, now: Time) {
         self.asked += 1;
         let id = MessageId(format!("ask-{}", self.asked));
-        self.decide(&Input::Ask(Ask { by, id, after: None, act }), now);
+        self.decide(&Input::Request(ActRequest { by, id, after: None, act }), now);
     }
 }
 
-fn ann() -> By {
-    By::Staff(AgentId("ann".into()))
+fn ann() -> Actor {
+    Actor::Staff(AgentId("ann".into()))
 }
 
 fn center() -> Center {
@@ -98,19 +98,19 @@ impl Side for Chat {
         let (session, now) = (Session::new(SessionId([index; 16])), Time(1_000_000));
         let presence = Presence::opened(now);
         let mut chat = Self { session, presence, center: center(), asked: 0, current: None };
-        let birth = Birth {
+        let birth = SessionInit {
             service: "chat".into(),
             unit: "main".into(),
             config: 1,
             contact: std::collections::BTreeMap::new(),
             identity: None,
-            creator: By::Party(PartyId(1)),
+            creator: Actor::Party(PartyId(1)),
             data: std::collections::BTreeMap::new(),
         };
         let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
-        chat.ask(By::Party(PartyId(1)), create, now);
+        chat.ask(Actor::Party(PartyId(1)), create, now);
         chat.presence.connected(PartyId(1), now);
-        let seeks = chat.session.effects().iter().any(|effect| matches!(effect.what, Want::Seek { .. }));
+        let seeks = chat.session.effects().iter().any(|effect| matches!(effect.what, Effect::Seek { .. }));
         assert!(seeks && chat.session.seq() > Seq(1), "the chat waits for an agent");
         chat
     }
@@ -135,7 +135,7 @@ impl Side for Chat {
                     self.ask(ann(), Act::Conclude { disposition: None, note: None }, now);
                 }
                 if self.current.is_some() {
-                    self.ask(By::Party(PartyId(1)), Act::Leave { then: AfterLeave::Close }, now);
+                    self.ask(Actor::Party(PartyId(1)), Act::Leave { then: AfterLeave::Close }, now);
                 }
             }
             Some(_) | None => {}
@@ -152,7 +152,7 @@ impl Side for Chat {
         }
     }
 
-    fn hear(&mut self, message: &FromAgent, now: Time) -> ToldAgent {
+    fn hear(&mut self, message: &FromAgent, now: Time) -> ReservationReply {
         self.decide(&Input::Agent(message.clone()), now).expect("every question of a journal has an answer")
     }
 
@@ -160,10 +160,10 @@ impl Side for Chat {
         self.current
     }
 
-    fn outbox(&self) -> Vec<(u128, Errand)> {
+    fn outbox(&self) -> Vec<(u128, ReservationCommand)> {
         let errands = self.session.effects().into_iter().filter_map(|effect| match effect.what {
-            Want::Errand { reservation, errand, .. } => Some((reservation.0, errand)),
-            Want::Seek { .. } | Want::Seal | Want::Outside(_) => None,
+            Effect::Errand { reservation, errand, .. } => Some((reservation.0, errand)),
+            Effect::Seek { .. } | Effect::Seal | Effect::Outside(_) => None,
         });
         errands.collect()
     }

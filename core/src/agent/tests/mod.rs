@@ -7,11 +7,11 @@ mod presence;
 
 use std::fmt::Write as _;
 
-use super::event::{AgentAct, AgentEvent, AgentInput, AgentWhat};
-use super::{AgentDay, AgentReceipt, AgentWant, DevicePresence};
-use crate::session::event::Errand;
-use crate::session::input::{FromAgent, ToldAgent};
-use crate::words::{AgentId, MessageId, ReservationId, SessionId, Time};
+use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
+use super::{AgentDay, AgentEffect, AgentReceipt, DevicePresence};
+use crate::session::event::ReservationCommand;
+use crate::session::input::{FromAgent, ReservationReply};
+use crate::types::{AgentId, MessageId, ReservationId, SessionId, Time};
 
 /// A worker for one agent: it gives seq and time, publishes at once and writes down what happened.
 struct Play {
@@ -46,7 +46,7 @@ impl Play {
         self.now = Time(1_000_000 + seconds * 1_000);
     }
 
-    fn write(&mut self, id: Option<MessageId>, what: AgentWhat) {
+    fn write(&mut self, id: Option<MessageId>, what: AgentEventKind) {
         let event = AgentEvent { seq: self.day.seq().next(), at: self.now.max(self.day.last_at()), id, what };
         self.day.apply(&event);
         self.events.push(event);
@@ -79,7 +79,7 @@ impl Play {
     fn ask(&mut self, act: AgentAct) -> String {
         self.asked += 1;
         let id = MessageId(format!("ask-{}", self.asked));
-        self.put(&AgentInput::Ask { id, act })
+        self.put(&AgentInput::Request { id, act })
     }
 
     fn sign_in(&mut self, device: &str, capacity: u32) -> String {
@@ -101,11 +101,11 @@ impl Play {
         })
     }
 
-    fn told(&mut self, reservation: u128, answer: ToldAgent) -> String {
+    fn told(&mut self, reservation: u128, answer: ReservationReply) -> String {
         self.put(&AgentInput::Told { reservation: ReservationId(reservation), answer })
     }
 
-    fn errand(&mut self, reservation: u128, errand: Errand) -> String {
+    fn errand(&mut self, reservation: u128, errand: ReservationCommand) -> String {
         self.put(&AgentInput::Errand { reservation: ReservationId(reservation), errand })
     }
 
@@ -118,13 +118,13 @@ impl Play {
         let wants = self.day.effects(self.now).into_iter().map(|effect| {
             assert!(effect.after <= self.day.seq(), "an effect waits for an event that does not exist");
             match effect.want {
-                AgentWant::Announce { free, idle_since, .. } => {
+                AgentEffect::Announce { free, idle_since, .. } => {
                     format!("announce free {free} idle since {}", idle_since.since(Time(1_000_000)) / 1_000)
                 }
-                AgentWant::Gone => "gone".into(),
-                AgentWant::Tell { message, .. } => told(&message),
-                AgentWant::Check { message, .. } => format!("rarely {}", told(&message)),
-                AgentWant::SealDay => "seal".into(),
+                AgentEffect::Gone => "gone".into(),
+                AgentEffect::Tell { message, .. } => told(&message),
+                AgentEffect::Check { message, .. } => format!("rarely {}", told(&message)),
+                AgentEffect::SealDay => "seal".into(),
             }
         });
         wants.collect::<Vec<_>>().join(", ")
@@ -135,20 +135,20 @@ impl Play {
     }
 }
 
-fn show(what: &AgentWhat) -> String {
+fn show(what: &AgentEventKind) -> String {
     match what {
-        AgentWhat::Opened { .. } => "Opened".into(),
-        AgentWhat::SignedIn { device, .. } => format!("SignedIn({device})"),
-        AgentWhat::SignedOut { device, absent } => {
+        AgentEventKind::Opened { .. } => "Opened".into(),
+        AgentEventKind::SignedIn { device, .. } => format!("SignedIn({device})"),
+        AgentEventKind::SignedOut { device, absent } => {
             format!("SignedOut({device}{})", if *absent { ", absent" } else { "" })
         }
-        AgentWhat::State { ready, .. } => if *ready { "Ready" } else { "NotReady" }.into(),
-        AgentWhat::Reserved { reservation, .. } => format!("Reserved({})", reservation.0),
-        AgentWhat::Offered { reservation } => format!("Offered({})", reservation.0),
-        AgentWhat::Engaged { reservation } => format!("Engaged({})", reservation.0),
-        AgentWhat::Released { reservation, why } => format!("Released({}, {why:?})", reservation.0),
-        AgentWhat::Ended { held } => format!("Ended(held {})", held.len()),
-        AgentWhat::Later(_) => "Later".into(),
+        AgentEventKind::State { ready, .. } => if *ready { "Ready" } else { "NotReady" }.into(),
+        AgentEventKind::Reserved { reservation, .. } => format!("Reserved({})", reservation.0),
+        AgentEventKind::Offered { reservation } => format!("Offered({})", reservation.0),
+        AgentEventKind::Engaged { reservation } => format!("Engaged({})", reservation.0),
+        AgentEventKind::Released { reservation, why } => format!("Released({}, {why:?})", reservation.0),
+        AgentEventKind::Ended { held } => format!("Ended(held {})", held.len()),
+        AgentEventKind::Unknown(_) => "Later".into(),
     }
 }
 

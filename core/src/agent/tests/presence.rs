@@ -9,8 +9,8 @@ fn nothing_is_asked_of_a_day_that_has_not_begun_but_errands_are_answered() {
         Play { day, presence: DevicePresence::default(), now: Time(0), events: Vec::new(), asked: 0 };
     assert_eq!(play.sign_in("desk", 1), "refused: NotOpen");
     assert_eq!(play.reserve(1, 1), "refused: NotOpen");
-    assert_eq!(play.errand(1, Errand::Release), "-> done Release");
-    assert_eq!(play.errand(1, Errand::Engage), "-> tell gave up 1");
+    assert_eq!(play.errand(1, ReservationCommand::Release), "-> done Release");
+    assert_eq!(play.errand(1, ReservationCommand::Engage), "-> tell gave up 1");
     assert_eq!((play.wants(), play.clock()), (String::new(), String::new()));
 }
 
@@ -61,23 +61,26 @@ fn who_signs_out_gives_up_offers_and_leaves_chats_which_are_theirs_until_their_s
     for id in 1..=3 {
         play.reserve(id, u8::try_from(id).unwrap());
     }
-    play.told(2, ToldAgent::Held);
-    play.errand(3, Errand::Engage);
+    play.told(2, ReservationReply::Held);
+    play.errand(3, ReservationCommand::Engage);
     assert_eq!(play.sign_out("desk"), "SignedOut(desk)");
     assert_eq!(play.wants(), "tell gave up 1, tell gave up 2, tell left 3, gone");
-    assert_eq!(play.told(1, ToldAgent::Noted), "", "the errand that frees it will come");
-    assert_eq!(play.told(1, ToldAgent::Denied), "Released(1, Denied)");
-    assert_eq!(play.errand(2, Errand::Release), "Released(2, Session) -> done Release");
+    assert_eq!(play.told(1, ReservationReply::Noted), "", "the errand that frees it will come");
+    assert_eq!(play.told(1, ReservationReply::Denied), "Released(1, Denied)");
+    assert_eq!(play.errand(2, ReservationCommand::Release), "Released(2, Session) -> done Release");
     assert_eq!(play.wants(), "tell left 3, gone");
-    assert_eq!(play.errand(3, Errand::Release), "Released(3, Session) Ended(held 0) -> done Release");
-    assert_eq!(play.errand(3, Errand::Release), "refused: Ended");
+    assert_eq!(
+        play.errand(3, ReservationCommand::Release),
+        "Released(3, Session) Ended(held 0) -> done Release"
+    );
+    assert_eq!(play.errand(3, ReservationCommand::Release), "refused: Ended");
 }
 
 #[test]
 fn who_loses_the_connection_or_has_another_device_keeps_chats() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
-    play.errand(1, Errand::Engage);
+    play.errand(1, ReservationCommand::Engage);
     play.sign_in("phone", 1);
     play.sign_out("phone");
     assert_eq!(play.wants(), "announce free 0 idle since 0");
@@ -95,9 +98,9 @@ fn who_loses_the_connection_or_has_another_device_keeps_chats() {
 fn who_loses_a_queue_gives_up_its_offers_and_finishes_its_chats() {
     let mut play = Play::ready(3);
     play.reserve(1, 1);
-    play.errand(1, Errand::Engage);
+    play.errand(1, ReservationCommand::Engage);
     play.reserve(2, 2);
-    play.told(2, ToldAgent::Held);
+    play.told(2, ReservationReply::Held);
     let queues = vec!["other".into()];
     play.ask(AgentAct::SignIn { device: "desk".into(), capacity: 3, queues });
     assert_eq!(play.wants(), "tell gave up 2, announce free 1 idle since 0");
@@ -108,7 +111,7 @@ fn who_loses_a_queue_gives_up_its_offers_and_finishes_its_chats() {
 fn who_signs_in_again_is_not_ready_until_they_say_so() {
     let mut play = Play::ready(1);
     play.reserve(1, 1);
-    play.errand(1, Errand::Engage);
+    play.errand(1, ReservationCommand::Engage);
     play.sign_out("desk");
     play.at(5);
     play.sign_in("desk", 2);
@@ -120,7 +123,7 @@ fn who_signs_in_again_is_not_ready_until_they_say_so() {
 fn after_24_hours_the_next_day_begins_with_what_is_held_and_who_is_signed_in() {
     let mut play = Play::ready(3);
     play.reserve(1, 1);
-    play.errand(1, Errand::Engage);
+    play.errand(1, ReservationCommand::Engage);
     play.presence.connected("desk", play.now);
     play.at(86_400);
     assert_eq!(play.clock(), "Ended(held 1)");
@@ -133,7 +136,7 @@ fn after_24_hours_the_next_day_begins_with_what_is_held_and_who_is_signed_in() {
         play.write(None, what);
     }
     assert_eq!(play.wants(), "rarely ask holds 1, announce free 2 idle since 86400");
-    assert_eq!(play.errand(1, Errand::Release), "Released(1, Session) -> done Release");
+    assert_eq!(play.errand(1, ReservationCommand::Release), "Released(1, Session) -> done Release");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::{Fields, string};
-use crate::center::written::{is_plain_duration, read_duration, read_size, write_duration, write_size};
+use crate::center::values::{is_plain_duration, read_duration, read_size, write_duration, write_size};
 
 impl Fields<'_, '_, '_> {
     /// Milliseconds of a duration within `range`.

@@ -12,12 +12,12 @@ use std::ops::{Range, RangeInclusive};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::entries::string;
+use super::export::string;
 use super::level;
-pub(super) use super::problem::{Place, Reading};
+pub(super) use super::problem::{Reading, SourceLocation};
 use crate::limits;
-use crate::words::lookalike::Lookalike;
-use crate::words::typed::{fold, hint, line, lines};
+use crate::text::lookalike::Lookalike;
+use crate::text::normalize::{fold, hint, line, lines};
 
 type Value<'a> = &'a Spanned<DeValue<'a>>;
 
@@ -47,7 +47,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
         if self.path.is_empty() { key.to_owned() } else { format!("{}.{key}", self.path) }
     }
 
-    fn take(&mut self, key: &'static str) -> Option<(Value<'a>, Place)> {
+    fn take(&mut self, key: &'static str) -> Option<(Value<'a>, SourceLocation)> {
         self.taken.insert(key);
         let value = self.table.get(key)?;
         let place = self.reading.place(value.span(), self.key(key));
@@ -65,35 +65,35 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     }
 
     /// Notes a problem at a place.
-    pub(super) fn refuse(&mut self, place: &Place, message: String) {
+    pub(super) fn refuse(&mut self, place: &SourceLocation, message: String) {
         self.reading.note(place, message);
     }
 
     /// Notes what to write instead of a value that was understood all the same.
-    pub(super) fn instead(&mut self, place: &Place, toml: String) {
+    pub(super) fn instead(&mut self, place: &SourceLocation, toml: String) {
         let toml = if place.alone { format!("[{toml}]") } else { toml };
         self.reading.plain.insert(place.span.start, (place.span.end, toml));
     }
 
     /// Refuses the whole table.
-    pub(super) fn skip(&mut self, place: &Place, message: String) {
+    pub(super) fn skip(&mut self, place: &SourceLocation, message: String) {
         self.skipped = true;
         self.refuse(place, message);
     }
 
-    fn wants(&mut self, place: &Place, wanted: &str, found: &DeValue<'_>) {
+    fn wants(&mut self, place: &SourceLocation, wanted: &str, found: &DeValue<'_>) {
         self.reading.note(place, format!("must be {wanted}, not {}", article(found.type_str())));
     }
 
     /// A value as it was written, for messages about what is no secret.
-    fn shown(&self, place: &Place) -> String {
+    fn shown(&self, place: &SourceLocation) -> String {
         let written = line(self.reading.text.get(place.span.clone()).unwrap_or_default()).into_owned();
         let short: String = written.chars().take(48).collect();
         if short.len() < written.len() { format!("{short}…") } else { written }
     }
 
     /// A text of 1 to `limit` bytes.
-    pub(super) fn text(&mut self, key: &'static str, limit: usize) -> Option<(String, Place)> {
+    pub(super) fn text(&mut self, key: &'static str, limit: usize) -> Option<(String, SourceLocation)> {
         let (value, place) = self.take(key)?;
         let Some(text) = value.get_ref().as_str() else {
             self.wants(&place, "a string", value.get_ref());
@@ -109,23 +109,23 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     }
 
     /// The name of something that is defined elsewhere: case does not count.
-    pub(super) fn name(&mut self, key: &'static str) -> Option<(String, Place)> {
+    pub(super) fn name(&mut self, key: &'static str) -> Option<(String, SourceLocation)> {
         let found = self.text(key, limits::TITLE_MAX)?;
         Some(self.plain_name(found))
     }
 
     /// As `name`, and a mistake when it is not there.
-    pub(super) fn needed_name(&mut self, key: &'static str) -> Option<(String, Place)> {
+    pub(super) fn needed_name(&mut self, key: &'static str) -> Option<(String, SourceLocation)> {
         let found = self.needed(key, limits::TITLE_MAX)?;
         Some(self.plain_name(found))
     }
 
     /// Several of them.
-    pub(super) fn names(&mut self, key: &'static str) -> Vec<(String, Place)> {
+    pub(super) fn names(&mut self, key: &'static str) -> Vec<(String, SourceLocation)> {
         self.list(key).into_iter().map(|found| self.plain_name(found)).collect()
     }
 
-    fn plain_name(&mut self, (written, place): (String, Place)) -> (String, Place) {
+    fn plain_name(&mut self, (written, place): (String, SourceLocation)) -> (String, SourceLocation) {
         let name = fold(&written);
         if name != written {
             self.instead(&place, string(&name));
@@ -134,7 +134,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     }
 
     /// Names that others have for things that are defined elsewhere: `{ theirs = "ours" }`.
-    pub(super) fn aliases(&mut self, key: &'static str) -> Vec<(String, (String, Place))> {
+    pub(super) fn aliases(&mut self, key: &'static str) -> Vec<(String, (String, SourceLocation))> {
         let Some((value, place)) = self.take(key) else { return Vec::new() };
         let Some(table) = value.get_ref().as_table() else {
             self.wants(&place, "a table such as { theirs = \"ours\" }", value.get_ref());
@@ -154,13 +154,13 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     }
 
     /// Where a key would stand that is not there.
-    pub(super) fn absent(&mut self, key: &'static str) -> Option<Place> {
+    pub(super) fn absent(&mut self, key: &'static str) -> Option<SourceLocation> {
         self.taken.insert(key);
         self.table.get(key).is_none().then(|| self.reading.place(self.span.clone(), self.key(key)))
     }
 
     /// As `text`, and a mistake when it is not there.
-    pub(super) fn needed(&mut self, key: &'static str, limit: usize) -> Option<(String, Place)> {
+    pub(super) fn needed(&mut self, key: &'static str, limit: usize) -> Option<(String, SourceLocation)> {
         if self.table.get(key).is_none() {
             self.taken.insert(key);
             self.note(key, "is missing");
@@ -207,10 +207,10 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     }
 
     /// Texts, each with its place. Dates without quotes count as texts, and one text alone is a list of one.
-    pub(super) fn list(&mut self, key: &'static str) -> Vec<(String, Place)> {
+    pub(super) fn list(&mut self, key: &'static str) -> Vec<(String, SourceLocation)> {
         let Some((value, place)) = self.take(key) else { return Vec::new() };
         if let Some(one) = value.get_ref().as_str().filter(|text| !text.contains(',')) {
-            let place = Place { alone: true, ..place };
+            let place = SourceLocation { alone: true, ..place };
             self.instead(&place, string(one));
             return vec![(one.to_owned(), place)];
         }
@@ -247,7 +247,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
 
     fn chosen<T: Copy>(
         &mut self,
-        (word, place): (String, Place),
+        (word, place): (String, SourceLocation),
         allowed: &[(&'static str, T)],
     ) -> Option<T> {
         let Some((name, choice)) = allowed.iter().find(|(name, _)| *name == fold(&word)) else {
@@ -329,7 +329,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
         &mut self,
         key: &'static str,
         most: usize,
-        mut with: impl FnMut(&str, Place, &mut Fields<'a, '_, 't>),
+        mut with: impl FnMut(&str, SourceLocation, &mut Fields<'a, '_, 't>),
     ) {
         let Some((value, place)) = self.take(key) else { return };
         let Some(lists) = value.get_ref().as_table() else {
@@ -350,7 +350,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     }
 
     /// Where this table stands.
-    pub(super) fn here(&self) -> Place {
+    pub(super) fn here(&self) -> SourceLocation {
         self.reading.place(self.span.clone(), self.path.clone())
     }
 
@@ -366,13 +366,13 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     }
 
     /// A text, or a number as it is written.
-    pub(super) fn written(&mut self, key: &'static str, limit: usize) -> Option<(String, Place)> {
+    pub(super) fn written(&mut self, key: &'static str, limit: usize) -> Option<(String, SourceLocation)> {
         let (value, place) = self.take(key)?;
         Some((self.scalar(value, &place, limit)?, place))
     }
 
     /// Keys of people's own with texts or numbers.
-    pub(super) fn pairs(&mut self, key: &'static str, limit: usize) -> Vec<(String, String, Place)> {
+    pub(super) fn pairs(&mut self, key: &'static str, limit: usize) -> Vec<(String, String, SourceLocation)> {
         let Some((value, place)) = self.take(key) else { return Vec::new() };
         let Some(table) = value.get_ref().as_table() else {
             self.wants(&place, "a table such as { key = \"text\" }", value.get_ref());
@@ -387,7 +387,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
         pairs
     }
 
-    fn scalar(&mut self, value: Value<'_>, place: &Place, limit: usize) -> Option<String> {
+    fn scalar(&mut self, value: Value<'_>, place: &SourceLocation, limit: usize) -> Option<String> {
         let text = match value.get_ref() {
             DeValue::String(text) => lines(text).into_owned(),
             DeValue::Integer(_) | DeValue::Float(_) | DeValue::Boolean(_) => self.shown(place),
@@ -425,7 +425,7 @@ impl<'a, 'r, 't> Fields<'a, 'r, 't> {
     pub(super) fn each(
         &mut self,
         key: &'static str,
-        mut with: impl FnMut(&str, Place, &mut Fields<'a, '_, 't>),
+        mut with: impl FnMut(&str, SourceLocation, &mut Fields<'a, '_, 't>),
     ) {
         let Some((value, place)) = self.take(key) else { return };
         let Some(tables) = value.get_ref().as_table() else {

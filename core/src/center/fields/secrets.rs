@@ -1,6 +1,6 @@
 //! Keys that hold a secret, as a literal value or as a `file:NAME` reference.
 
-use super::{Fields, Place};
+use super::{Fields, SourceLocation};
 use crate::center::secret::{Check, REFERENCE, Secret, is_secret_file_name};
 
 impl Fields<'_, '_, '_> {
@@ -10,7 +10,7 @@ impl Fields<'_, '_, '_> {
         key: &'static str,
         limit: usize,
         check: Check,
-    ) -> Option<(Secret, Place)> {
+    ) -> Option<(Secret, SourceLocation)> {
         let found = self.text(key, limit)?;
         Some(self.secret_from(found, check, |_| true))
     }
@@ -30,10 +30,10 @@ impl Fields<'_, '_, '_> {
     /// URL: `is_confidential` decides whether a literal gets a warning.
     pub(in crate::center) fn secret_from(
         &mut self,
-        (text, place): (String, Place),
+        (text, place): (String, SourceLocation),
         check: Check,
         is_confidential: fn(&str) -> bool,
-    ) -> (Secret, Place) {
+    ) -> (Secret, SourceLocation) {
         if let Some(name) = text.strip_prefix(REFERENCE) {
             if is_secret_file_name(name) {
                 self.require_level_3(&place);

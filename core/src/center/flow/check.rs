@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use super::file::Placed;
-use super::steps::{ANSWERED, CLOSED, Flow, OTHER, Pause, Step, Verb};
+use super::steps::{ANSWERED, CLOSED, Flow, OTHER, Pause, Step, StepAction};
 use super::templates::{arguments_of, is_template};
 use crate::center::Center;
-use crate::center::fields::Place;
+use crate::center::fields::SourceLocation;
 use crate::center::problem::Problem;
-use crate::words::typed::hint;
+use crate::text::normalize::hint;
 
-fn problem(at: &Place, key: &str, message: String) -> Problem {
-    Place { key: format!("{}.{key}", at.key), ..at.clone() }.problem(message)
+fn problem(at: &SourceLocation, key: &str, message: String) -> Problem {
+    SourceLocation { key: format!("{}.{key}", at.key), ..at.clone() }.problem(message)
 }
 
 /// Errors in how the steps follow each other.
@@ -43,16 +43,15 @@ pub(in crate::center) fn errors(steps: &[Placed]) -> Vec<Problem> {
             }
         }
         let is_misplaced = if flow.is_after(place) {
-            matches!(step.verb, Verb::Bot(_) | Verb::Close(_))
+            matches!(step.verb, StepAction::Bot(_) | StepAction::Close(_))
         } else {
-            step.verb == Verb::Wait(Pause::WrapUp)
+            step.verb == StepAction::Wait(Pause::WrapUp)
         };
         if is_misplaced {
             let side = if flow.is_after(place) { "before" } else { "after" };
             note("step", format!("is allowed only {side} the step `{CLOSED}`"));
         }
-        let talks =
-            matches!(&step.verb, Verb::Queue(line) if line.bot.is_some() || !line.announce.0.is_empty());
+        let talks = matches!(&step.verb, StepAction::Queue(line) if line.bot.is_some() || !line.announce.0.is_empty());
         if talks && flow.is_after(place) {
             note("queue", "`announce` and `bot` are not allowed after the chat".into());
         }
@@ -70,9 +69,9 @@ fn loops_without_waiting(flow: &Flow, from: usize) -> bool {
         let step = &flow.steps[place];
         let below = Some(place + 1).filter(|next| *next < flow.steps.len());
         // A full queue ends its step immediately.
-        let passes = step.verb.is_instant() || matches!(step.verb, Verb::Queue(_));
+        let passes = step.verb.is_instant() || matches!(step.verb, StepAction::Queue(_));
         let mut next: Vec<usize> = below.filter(|_| step.condition.is_some()).into_iter().collect();
-        if passes && !matches!(step.verb, Verb::Close(_)) {
+        if passes && !matches!(step.verb, StepAction::Close(_)) {
             next.extend(step.on.values().chain(&step.next).filter_map(|name| flow.find(name)));
             next.extend(below.filter(|_| step.next.is_none()));
         }
@@ -89,7 +88,8 @@ pub(in crate::center) fn warnings(steps: &[Placed], center: &Center) -> Vec<Prob
     let mut warnings = Vec::new();
     for Placed { step, at } in steps {
         warnings.extend(unreachable_branches(step).into_iter().map(|message| problem(at, "on", message)));
-        if matches!(&step.verb, Verb::Ask(ask) if ask.choices.iter().any(|choice| is_template(choice))) {
+        if matches!(&step.verb, StepAction::Ask(ask) if ask.choices.iter().any(|choice| is_template(choice)))
+        {
             warnings.push(problem(at, "choices", "placeholders in choices are not filled in".into()));
         }
         for source in step.templates() {
@@ -108,7 +108,7 @@ pub(in crate::center) fn warnings(steps: &[Placed], center: &Center) -> Vec<Prob
 }
 
 fn unreachable_branches(step: &Step) -> Vec<String> {
-    let Verb::Ask(ask) = &step.verb else { return Vec::new() };
+    let StepAction::Ask(ask) = &step.verb else { return Vec::new() };
     let answers = ask.choices.iter().map(String::as_str).chain(ask.choices.is_empty().then_some(ANSWERED));
     let results: Vec<&str> = answers.chain([OTHER, "timeout", "left"]).collect();
     let unknown = step.on.keys().filter(|result| !results.contains(&result.as_str()));

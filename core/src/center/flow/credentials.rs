@@ -7,22 +7,22 @@ const fn require(valid: bool, expected: &'static str) -> Checked {
     if valid { Ok(()) } else { Err(expected) }
 }
 
-pub(super) fn check_line(value: &str) -> Checked {
+pub(in crate::center) fn check_line(value: &str) -> Checked {
     require(!value.trim().contains(char::is_control), "must be a single line, as the provider issued it")
 }
 
-pub(super) fn check_token(value: &str) -> Checked {
+pub(in crate::center) fn check_token(value: &str) -> Checked {
     let valid = value.trim().bytes().all(|byte| byte.is_ascii_graphic());
     require(valid, "must be ASCII without spaces, as the provider issued it")
 }
 
-pub(super) fn check_private_key(key: &str) -> Checked {
+pub(in crate::center) fn check_private_key(key: &str) -> Checked {
     let expected =
         "must be the `private_key` value of the service account's JSON file: a PEM key with line breaks";
     require(key.contains("PRIVATE KEY-----\n"), expected)
 }
 
-pub(super) fn check_signing_secret(secret: &str) -> Checked {
+pub(in crate::center) fn check_signing_secret(secret: &str) -> Checked {
     let expected = "must be `whsec_` followed by 24 to 64 random bytes in Base64; generate one with: \
                     echo whsec_$(openssl rand -base64 24)";
     let key = secret.strip_prefix("whsec_").unwrap_or_default();
@@ -33,7 +33,7 @@ pub(super) fn check_signing_secret(secret: &str) -> Checked {
     require(key.len() >= 32 && is_base64, expected)
 }
 
-pub(super) fn check_url(url: &str) -> Checked {
+pub(in crate::center) fn check_url(url: &str) -> Checked {
     let rest = url.strip_prefix("https://").or_else(|| url.strip_prefix("http://"));
     let valid = rest.is_some_and(|rest| !rest.is_empty() && !rest.starts_with('/'))
         && !url.contains(|c: char| c.is_whitespace() || c.is_control())
@@ -42,7 +42,7 @@ pub(super) fn check_url(url: &str) -> Checked {
 }
 
 /// Whether a URL has the form `scheme://user:password@host`, or a query parameter that is named like a credential.
-pub(super) fn has_password(url: &str) -> bool {
+pub(in crate::center) fn has_password(url: &str) -> bool {
     const CREDENTIALS: [&str; 6] = ["token", "key", "secret", "password", "sig", "code"];
     let query = url.split_once('?').map_or("", |(_, query)| query).to_ascii_lowercase();
     let mut names = query.split('&').filter_map(|pair| Some(pair.split_once('=')?.0));
@@ -50,7 +50,7 @@ pub(super) fn has_password(url: &str) -> bool {
         || names.any(|name| CREDENTIALS.iter().any(|word| name.contains(word)))
 }
 
-pub(super) fn check_smtp_url(url: &str) -> Checked {
+pub(in crate::center) fn check_smtp_url(url: &str) -> Checked {
     let valid =
         ["smtps://", "smtp://"].iter().any(|scheme| url.len() > scheme.len() && url.starts_with(scheme));
     require(valid, "must be an SMTP URL, such as \"smtp://mail.example.com:587\"")?;
@@ -59,7 +59,7 @@ pub(super) fn check_smtp_url(url: &str) -> Checked {
 }
 
 /// The `tls` parameter of an `smtp://` URL.
-pub(super) fn smtp_tls(url: &str) -> Option<&str> {
+pub(in crate::center) fn smtp_tls(url: &str) -> Option<&str> {
     let (_, query) = url.strip_prefix("smtp://")?.split_once('?')?;
     query.split('&').find_map(|pair| pair.strip_prefix("tls="))
 }

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::steps::{Ask, Call, Expect, Line, Mail, Pause, Say, Set, Step, Verb};
+use super::steps::{Ask, Call, Expect, Mail, Pause, QueueStep, Say, Set, Step, StepAction};
 use super::templates::{Variables, check_condition, check_text};
 use crate::center::Label;
-use crate::center::entries::{Entry, duration, label, list, pairs, text};
-use crate::center::fields::{Fields, Place};
+use crate::center::export::{Entry, duration, label, list, pairs, text};
+use crate::center::fields::{Fields, SourceLocation};
 use crate::center::refer::{Kind, Reference};
 use crate::center::service::timers::{read_idle, write_idle};
-use crate::center::written::{is_name, no_name, read_duration, write_duration};
+use crate::center::values::{is_name, no_name, read_duration, write_duration};
 use crate::limits;
 
 /// Steps of one flow.
@@ -39,7 +39,7 @@ const VERBS: [(&str, &[&str]); 9] = [
 /// A step with the place where it stands.
 pub(in crate::center) struct Placed {
     pub(in crate::center) step: Step,
-    pub(in crate::center) at: Place,
+    pub(in crate::center) at: SourceLocation,
 }
 
 /// Reads one step.
@@ -71,21 +71,21 @@ pub(in crate::center) fn step(fields: &mut Fields<'_, '_, '_>, references: &mut 
         Some("set") => set(fields),
         Some("ask") => ask(fields),
         Some("queue") => queue(fields, references),
-        Some("bot") => Verb::Bot(reference(fields, "bot", Kind::Bot, references).unwrap_or_default()),
+        Some("bot") => StepAction::Bot(reference(fields, "bot", Kind::Bot, references).unwrap_or_default()),
         Some("call") => call(fields, references),
         Some("mail") => mail(fields, references),
         Some("wait") => wait(fields),
-        Some("close") => Verb::Close(template(fields, "close")),
+        Some("close") => StepAction::Close(template(fields, "close")),
         _ => {
             if next.is_none() {
                 let verbs: Vec<_> = VERBS.iter().map(|(verb, _)| *verb).collect();
                 fields
                     .note("step", format!("has no action: expected one of {}, or `next`", verbs.join(", ")));
             }
-            Verb::Pass
+            StepAction::Pass
         }
     };
-    let waits = !verb.is_instant() && !matches!(verb, Verb::Wait(_));
+    let waits = !verb.is_instant() && !matches!(verb, StepAction::Wait(_));
     let within = if waits && fields.has("within") {
         Some(fields.duration("within", 1_000..=limits::CONFIG_DURATION_MAX, 0))
     } else {
@@ -94,13 +94,13 @@ pub(in crate::center) fn step(fields: &mut Fields<'_, '_, '_>, references: &mut 
     Step { name, condition, verb, within, on, next }
 }
 
-fn say(fields: &mut Fields<'_, '_, '_>) -> Verb {
+fn say(fields: &mut Fields<'_, '_, '_>) -> StepAction {
     let to = fields.choice("to", &[("all", false), ("staff", true)]);
     let url = one(fields, "url");
-    Verb::Say(Say { text: template(fields, "say"), to_staff: to.unwrap_or_default(), url })
+    StepAction::Say(Say { text: template(fields, "say"), to_staff: to.unwrap_or_default(), url })
 }
 
-fn set(fields: &mut Fields<'_, '_, '_>) -> Verb {
+fn set(fields: &mut Fields<'_, '_, '_>) -> StepAction {
     let mut set = Set::default();
     for (key, value, place) in fields.pairs("set", limits::SAID_MAX) {
         let time = || read_idle(&key, &value);
@@ -127,12 +127,12 @@ fn set(fields: &mut Fields<'_, '_, '_>) -> Verb {
             check_template(fields, &place, &value);
         }
     }
-    Verb::Set(set)
+    StepAction::Set(set)
 }
 
-fn ask(fields: &mut Fields<'_, '_, '_>) -> Verb {
+fn ask(fields: &mut Fields<'_, '_, '_>) -> StepAction {
     let choices: Vec<String> = fields.list("choices").into_iter().map(|(choice, _)| choice).collect();
-    let different: BTreeSet<_> = choices.iter().map(|choice| crate::words::typed::fold(choice)).collect();
+    let different: BTreeSet<_> = choices.iter().map(|choice| crate::text::normalize::fold(choice)).collect();
     let fits = |choice: &String| !choice.trim().is_empty() && choice.chars().count() <= limits::TITLE_MAX;
     if choices.len() > CHOICES_MAX || different.len() != choices.len() || !choices.iter().all(fits) {
         fields.note("choices", format!("must be at most {CHOICES_MAX} distinct, non-empty strings"));
@@ -149,15 +149,15 @@ fn ask(fields: &mut Fields<'_, '_, '_>) -> Verb {
         fields.note("expect", "cannot be combined with `choices`");
     }
     let retry = template(fields, "retry");
-    Verb::Ask(Ask { text: template(fields, "ask"), choices, save, expect, retry })
+    StepAction::Ask(Ask { text: template(fields, "ask"), choices, save, expect, retry })
 }
 
-fn queue(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> Verb {
+fn queue(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> StepAction {
     let queue = fields.needed_name("queue").map(|(name, place)| {
         references.push(Reference { kind: Kind::Queue, name: name.clone(), place });
         name
     });
-    Verb::Queue(Line {
+    StepAction::Queue(QueueStep {
         queue: queue.unwrap_or_default(),
         priority: one(fields, "priority"),
         prefer: one(fields, "prefer"),
@@ -178,7 +178,7 @@ fn reference(
     Some(name)
 }
 
-fn call(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> Verb {
+fn call(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> StepAction {
     let to = reference(fields, "call", Kind::Webhook, references).unwrap_or_default();
     let mut send = BTreeMap::new();
     for (key, text, place) in fields.pairs("send", limits::SAID_MAX) {
@@ -196,13 +196,17 @@ fn call(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> Ver
         }
         keep.insert(key, path);
     }
-    Verb::Call(Call { to, send, keep })
+    StepAction::Call(Call { to, send, keep })
 }
 
-fn mail(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> Verb {
+fn mail(fields: &mut Fields<'_, '_, '_>, references: &mut Vec<Reference>) -> StepAction {
     references.push(Reference { kind: Kind::Mail, name: String::new(), place: fields.here() });
     let to = one(fields, "mail").unwrap_or_default();
-    Verb::Mail(Mail { to, subject: email_template(fields, "subject"), text: email_template(fields, "text") })
+    StepAction::Mail(Mail {
+        to,
+        subject: email_template(fields, "subject"),
+        text: email_template(fields, "text"),
+    })
 }
 
 /// One template, which may be empty, or one per language, which level 2 does not know.
@@ -215,18 +219,18 @@ fn email_template(fields: &mut Fields<'_, '_, '_>, key: &'static str) -> Label {
     Label(text.map(|text| (String::new(), text)).into_iter().collect())
 }
 
-fn wait(fields: &mut Fields<'_, '_, '_>) -> Verb {
-    let Some((written, place)) = fields.text("wait", limits::TITLE_MAX) else { return Verb::Pass };
+fn wait(fields: &mut Fields<'_, '_, '_>) -> StepAction {
+    let Some((written, place)) = fields.text("wait", limits::TITLE_MAX) else { return StepAction::Pass };
     if written == "wrap-up" {
-        return Verb::Wait(Pause::WrapUp);
+        return StepAction::Wait(Pause::WrapUp);
     }
     let range = 1_000..=limits::CONFIG_DURATION_MAX;
     let Some(millis) = read_duration(&written).filter(|millis| range.contains(millis)) else {
         let expected = "must be a duration of at least 1s, such as \"30s\", or \"wrap-up\"";
         fields.refuse(&place, format!("{expected}, not \"{written}\""));
-        return Verb::Pass;
+        return StepAction::Pass;
     };
-    Verb::Wait(Pause::For(millis))
+    StepAction::Wait(Pause::For(millis))
 }
 
 /// A template, or one for each language.
@@ -245,7 +249,7 @@ fn one(fields: &mut Fields<'_, '_, '_>, key: &'static str) -> Option<String> {
 }
 
 /// A stored flow with an invalid template still loads. The template then fails safely when it runs.
-fn check_template(fields: &mut Fields<'_, '_, '_>, place: &Place, text: &str) {
+fn check_template(fields: &mut Fields<'_, '_, '_>, place: &SourceLocation, text: &str) {
     if let Err(error) = check_text(text, Variables::Flow, fields.template_budget()) {
         fields.reject_if_new(place, error.to_string());
     }
@@ -262,13 +266,13 @@ pub(in crate::center) fn written(step: &Step) -> Entry {
     let mut entry = vec![("step", text(&step.name))];
     entry.extend(step.condition.iter().map(|condition| ("if", text(condition))));
     match &step.verb {
-        Verb::Pass => {}
-        Verb::Say(say) => {
+        StepAction::Pass => {}
+        StepAction::Say(say) => {
             entry.extend(words("say", &say.text));
             entry.extend(say.to_staff.then(|| ("to", text("staff"))));
             entry.extend(say.url.iter().map(|url| ("url", text(url))));
         }
-        Verb::Set(set) => {
+        StepAction::Set(set) => {
             let mut keys = set.data.clone();
             let mut put = |key: &str, value: Option<String>| {
                 value.map(|value| keys.insert(key.to_owned(), value));
@@ -278,7 +282,7 @@ pub(in crate::center) fn written(step: &Step) -> Entry {
             put("idle_close_after", set.idle_close_after.map(write_duration));
             entry.push(("set", pairs(&keys)));
         }
-        Verb::Ask(ask) => {
+        StepAction::Ask(ask) => {
             entry.extend(words("ask", &ask.text));
             entry.extend((!ask.choices.is_empty()).then(|| ("choices", list(&ask.choices))));
             entry.extend(ask.save.iter().map(|key| ("save", text(key))));
@@ -286,7 +290,7 @@ pub(in crate::center) fn written(step: &Step) -> Entry {
             entry.extend(expect.map(|(word, _)| ("expect", text(word))));
             entry.extend(words("retry", &ask.retry));
         }
-        Verb::Queue(line) => {
+        StepAction::Queue(line) => {
             entry.push(("queue", text(&line.queue)));
             entry.extend(line.priority.iter().map(|priority| ("priority", text(priority))));
             entry.extend(line.prefer.iter().map(|agent| ("prefer", text(agent))));
@@ -294,20 +298,20 @@ pub(in crate::center) fn written(step: &Step) -> Entry {
             entry.push(("every", duration(line.every)));
             entry.extend(line.bot.iter().map(|bot| ("bot", text(bot))));
         }
-        Verb::Bot(bot) => entry.push(("bot", text(bot))),
-        Verb::Call(call) => {
+        StepAction::Bot(bot) => entry.push(("bot", text(bot))),
+        StepAction::Call(call) => {
             entry.push(("call", text(&call.to)));
             entry.extend((!call.send.is_empty()).then(|| ("send", pairs(&call.send))));
             entry.extend((!call.keep.is_empty()).then(|| ("keep", pairs(&call.keep))));
         }
-        Verb::Mail(mail) => {
+        StepAction::Mail(mail) => {
             entry.extend((!mail.to.is_empty()).then(|| ("mail", text(&mail.to))));
             entry.extend(words("subject", &mail.subject));
             entry.extend(words("text", &mail.text));
         }
-        Verb::Wait(Pause::WrapUp) => entry.push(("wait", text("wrap-up"))),
-        Verb::Wait(Pause::For(millis)) => entry.push(("wait", duration(*millis))),
-        Verb::Close(said) => entry.extend(words("close", said)),
+        StepAction::Wait(Pause::WrapUp) => entry.push(("wait", text("wrap-up"))),
+        StepAction::Wait(Pause::For(millis)) => entry.push(("wait", duration(*millis))),
+        StepAction::Close(said) => entry.extend(words("close", said)),
     }
     entry.extend(step.within.map(|millis| ("within", duration(millis))));
     entry.extend((!step.on.is_empty()).then(|| ("on", pairs(&step.on))));
@@ -315,6 +319,6 @@ pub(in crate::center) fn written(step: &Step) -> Entry {
     entry
 }
 
-fn words(key: &'static str, said: &Label) -> Option<(&'static str, crate::center::entries::Written)> {
+fn words(key: &'static str, said: &Label) -> Option<(&'static str, crate::center::export::Written)> {
     (!said.0.is_empty()).then(|| (key, label(said)))
 }

@@ -1,8 +1,7 @@
 //! Flows of one's own: their steps as data, their conditions and texts, and how they stand in the file. Never carries one out.
 
 pub(super) mod check;
-mod credentials;
+pub(super) mod credentials;
 pub(super) mod file;
-pub mod outside;
 pub mod steps;
 pub mod templates;

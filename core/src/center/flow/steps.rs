@@ -30,7 +30,7 @@ pub struct Step {
     /// An expression; while it does not hold, the step is passed over.
     pub condition: Option<String>,
     /// What it does.
-    pub verb: Verb,
+    pub verb: StepAction,
     /// How long it may take, milliseconds.
     pub within: Option<u64>,
     /// Where to go on, by result.
@@ -41,7 +41,7 @@ pub struct Step {
 
 /// What a step does.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Verb {
+pub enum StepAction {
     /// Nothing but to lead on.
     Pass,
     /// Tells those who are here something.
@@ -51,7 +51,7 @@ pub enum Verb {
     /// Asks the customer something and waits for the answer.
     Ask(Ask),
     /// Waits for an agent, and rests while one serves.
-    Queue(Line),
+    Queue(QueueStep),
     /// Lets a bot talk with the customer.
     Bot(String),
     /// Calls a system outside and waits for its answer.
@@ -114,7 +114,7 @@ pub enum Expect {
 
 /// A wait for an agent.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Line {
+pub struct QueueStep {
     /// In which queue.
     pub queue: String,
     /// A template of a number, larger is served first; left out: the queue's own.
@@ -160,7 +160,7 @@ pub enum Pause {
     WrapUp,
 }
 
-impl Verb {
+impl StepAction {
     /// Whether the step is over as soon as it has begun.
     #[must_use]
     pub const fn is_instant(&self) -> bool {
@@ -172,16 +172,18 @@ impl Step {
     /// Its condition and all its templates.
     pub fn templates(&self) -> impl Iterator<Item = &String> {
         let templates: Vec<&String> = match &self.verb {
-            Verb::Pass | Verb::Bot(_) | Verb::Wait(_) => Vec::new(),
-            Verb::Say(say) => say.text.0.values().chain(&say.url).collect(),
-            Verb::Set(set) => set.data.values().chain(&set.disposition).collect(),
-            Verb::Ask(ask) => ask.text.0.values().chain(ask.retry.0.values()).collect(),
-            Verb::Queue(line) => line.announce.0.values().chain(&line.priority).chain(&line.prefer).collect(),
-            Verb::Call(call) => call.send.values().collect(),
-            Verb::Mail(mail) => {
+            StepAction::Pass | StepAction::Bot(_) | StepAction::Wait(_) => Vec::new(),
+            StepAction::Say(say) => say.text.0.values().chain(&say.url).collect(),
+            StepAction::Set(set) => set.data.values().chain(&set.disposition).collect(),
+            StepAction::Ask(ask) => ask.text.0.values().chain(ask.retry.0.values()).collect(),
+            StepAction::Queue(line) => {
+                line.announce.0.values().chain(&line.priority).chain(&line.prefer).collect()
+            }
+            StepAction::Call(call) => call.send.values().collect(),
+            StepAction::Mail(mail) => {
                 mail.subject.0.values().chain(mail.text.0.values()).chain([&mail.to]).collect()
             }
-            Verb::Close(text) => text.0.values().collect(),
+            StepAction::Close(text) => text.0.values().collect(),
         };
         self.condition.iter().chain(templates)
     }
@@ -195,7 +197,7 @@ impl Flow {
         let is_address = |key: &String| {
             let name = key.split_once('.').map_or("", |(_, name)| name).to_ascii_lowercase();
             let sends_to_it =
-                |step: &Step| matches!(&step.verb, Verb::Mail(mail) if is_variable(&mail.to, key));
+                |step: &Step| matches!(&step.verb, StepAction::Mail(mail) if is_variable(&mail.to, key));
             EMAIL_NAMES.contains(&name.as_str()) || self.steps.iter().any(sends_to_it)
         };
         match ask.expect {
@@ -207,7 +209,7 @@ impl Flow {
     /// Whether a question has nowhere to go with an unrecognized answer, and so asks again.
     #[must_use]
     pub fn requires_answer(&self, step: &Step) -> bool {
-        let Verb::Ask(ask) = &step.verb else { return false };
+        let StepAction::Ask(ask) = &step.verb else { return false };
         let all_branch =
             || step.next.is_none() && ask.choices.iter().all(|choice| step.on.contains_key(choice));
         !step.on.contains_key(OTHER)
@@ -238,7 +240,7 @@ impl Flow {
 
     /// The steps that the choices of a question jump to.
     fn branches(&self, step: &Step) -> Vec<usize> {
-        let Verb::Ask(ask) = &step.verb else { return Vec::new() };
+        let StepAction::Ask(ask) = &step.verb else { return Vec::new() };
         ask.choices.iter().filter_map(|choice| self.find(step.on.get(choice)?)).collect()
     }
 
@@ -268,7 +270,7 @@ impl Flow {
     #[must_use]
     pub fn rest(&self, place: usize) -> Option<usize> {
         let is_queue =
-            |place: &usize| matches!(self.steps[*place].verb, Verb::Queue(_)) && !self.is_after(*place);
+            |place: &usize| matches!(self.steps[*place].verb, StepAction::Queue(_)) && !self.is_after(*place);
         let below = place.min(self.steps.len())..self.steps.len();
         below.into_iter().find(is_queue).or_else(|| (0..place.min(self.steps.len())).rev().find(is_queue))
     }

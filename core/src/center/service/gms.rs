@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::center::fields::{Fields, Place};
+use crate::center::fields::{Fields, SourceLocation};
 use crate::limits;
 
 /// The chat API of Genesys Mobile Services; without `[gms]` there is none.
@@ -49,7 +49,7 @@ impl Default for Gms {
 }
 
 /// Reads `[gms]`; with it the names of services that have to be there.
-pub(in crate::center) fn gms(fields: &mut Fields<'_, '_, '_>) -> (Gms, Vec<(String, Place)>) {
+pub(in crate::center) fn gms(fields: &mut Fields<'_, '_, '_>) -> (Gms, Vec<(String, SourceLocation)>) {
     let mut gms = Gms::default();
     if let Some((prefix, place)) = fields.text("prefix", limits::NAME_CHARS) {
         let fits = prefix.bytes().all(|b| b.is_ascii_alphanumeric() || b"-_.".contains(&b));

@@ -5,12 +5,12 @@ use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan as _, Zoned};
 
 use crate::center::Hours;
-use crate::center::entries::string;
+use crate::center::export::string;
 use crate::center::fields::Fields;
-use crate::center::written::{Range, read_date, read_open};
+use crate::center::values::{Range, read_date, read_open};
 use crate::limits;
-use crate::words::Time;
-use crate::words::typed::fold;
+use crate::text::normalize::fold;
+use crate::types::Time;
 
 /// Days ahead that are searched for the next opening: a closed year is never ending.
 const SEARCH_DAYS: u32 = 400;

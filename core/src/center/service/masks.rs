@@ -1,6 +1,6 @@
 //! What is masked: patterns of one's own, what is changed of the rules that there are, and those that a service names.
 
-use crate::center::fields::{Fields, Place};
+use crate::center::fields::{Fields, SourceLocation};
 use crate::center::{Center, Service};
 use crate::limits;
 use crate::masking::{self, Masks, Pattern};
@@ -61,6 +61,6 @@ pub(in crate::center) fn pattern(name: &str, fields: &mut Fields<'_, '_, '_>) ->
 pub(in crate::center) fn named(
     fields: &mut Fields<'_, '_, '_>,
     key: &'static str,
-) -> Option<Vec<(String, Place)>> {
+) -> Option<Vec<(String, SourceLocation)>> {
     if fields.absent(key).is_some() { None } else { Some(fields.names(key)) }
 }

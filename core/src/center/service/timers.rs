@@ -2,9 +2,9 @@
 
 use crate::center::Timers;
 use crate::center::fields::Fields;
-use crate::center::written::{read_duration, write_duration};
+use crate::center::values::{read_duration, write_duration};
 use crate::limits;
-use crate::words::typed::fold;
+use crate::text::normalize::fold;
 
 /// What [`Timers::OFF`] is called.
 const OFF: &str = "off";

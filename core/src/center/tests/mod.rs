@@ -1,10 +1,10 @@
 //! Tests of the configuration: text in, the value or the mistakes out.
 
-mod before;
 mod example;
 mod flow;
 mod integrations;
 mod level;
+mod level1_compat;
 mod mistakes;
 mod opening;
 mod people;

@@ -2,7 +2,7 @@
 
 use super::super::Hours;
 use super::good;
-use crate::words::Time;
+use crate::types::Time;
 
 fn hours(open: &str, closed: &str) -> Hours {
     let text = format!("[hours.h]\nzone = \"Europe/Berlin\"\nopen = [{open}]\nclosed = [{closed}]\n");

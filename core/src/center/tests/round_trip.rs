@@ -4,7 +4,7 @@ use proptest::prelude::*;
 
 use super::super::*;
 use super::good;
-use crate::words::typed::lines;
+use crate::text::normalize::lines;
 
 fn name() -> impl Strategy<Value = String> {
     "[a-z0-9-]{1,8}"

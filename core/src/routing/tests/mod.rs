@@ -10,7 +10,7 @@ mod scale;
 use std::fmt::Write as _;
 
 use super::{Explanation, Matchmaker, Passed, Proposal, Seek, Waits};
-use crate::words::{AgentId, ReservationId, SessionId, Time};
+use crate::types::{AgentId, ReservationId, SessionId, Time};
 
 /// Runs a script and compares each line that has a `=>` with what it shows.
 #[track_caller]

@@ -1,22 +1,26 @@
 //! What agents' journals tell and ask. Every answer may be given again: two journals agree by repeating themselves.
 
-use super::Case;
-use crate::session::event::{AfterLeave, By, ConcludeWhy, Errand, LeaveReason, OfferEnd, What};
-use crate::session::input::{FromAgent, ToldAgent};
-use crate::session::{Decision, Phase, Rules, Session};
-use crate::words::{AgentId, Audience, ReservationId, Time};
+use super::DecisionBuilder;
+use crate::session::event::{
+    Actor, AfterLeave, ConcludeWhy, EventKind, LeaveReason, OfferEnd, ReservationCommand,
+};
+use crate::session::input::{FromAgent, ReservationReply};
+use crate::session::{Decision, DecisionContext, Phase, Session};
+use crate::types::{AgentId, Audience, ReservationId, Time};
 
 impl Session {
-    pub(super) fn hear_agent(&self, from: &FromAgent, rules: &Rules<'_>, now: Time) -> Decision {
-        let mut case = Case::new(self, rules, now);
+    pub(super) fn hear_agent(&self, from: &FromAgent, rules: &DecisionContext<'_>, now: Time) -> Decision {
+        let mut case = DecisionBuilder::new(self, rules, now);
         let told = match from {
             FromAgent::Reserved { reservation, agent, queue, deadline } => {
                 case.reserved(*reservation, agent, queue, *deadline)
             }
             FromAgent::GaveUp { reservation, agent } => case.gave_up(*reservation, agent),
             FromAgent::Left { reservation, agent } => case.signed_out(*reservation, agent),
-            FromAgent::Holds { reservation, agent } if self.holds(*reservation, agent) => ToldAgent::Held,
-            FromAgent::Holds { .. } => ToldAgent::NotHeld,
+            FromAgent::Holds { reservation, agent } if self.holds(*reservation, agent) => {
+                ReservationReply::Held
+            }
+            FromAgent::Holds { .. } => ReservationReply::NotHeld,
             FromAgent::Done { reservation, errand } => case.done(*reservation, *errand),
         };
         let decision = if case.drafts.is_empty() { Decision::default() } else { case.close_out() };
@@ -32,22 +36,22 @@ impl Session {
     }
 
     /// Whether the agent's journal has not answered this errand yet.
-    fn sends(&self, reservation: ReservationId, errand: Errand) -> bool {
+    fn sends(&self, reservation: ReservationId, errand: ReservationCommand) -> bool {
         self.line.outbox.iter().any(|entry| (entry.reservation, entry.errand) == (reservation, errand))
     }
 }
 
-impl Case<'_> {
+impl DecisionBuilder<'_> {
     fn reserved(
         &mut self,
         reservation: ReservationId,
         agent: &AgentId,
         queue: &str,
         deadline: Time,
-    ) -> ToldAgent {
+    ) -> ReservationReply {
         let state = &self.state;
         if state.holds(reservation, agent) {
-            return ToldAgent::Held;
+            return ReservationReply::Held;
         }
         let wanted = (state.phase == Phase::Online || state.follows_up(self.rules))
             && state.queue() == Some(queue)
@@ -57,56 +61,57 @@ impl Case<'_> {
             && !state.line.outbox.iter().any(|entry| entry.reservation == reservation)
             && self.now < deadline;
         if !wanted {
-            return ToldAgent::Denied;
+            return ReservationReply::Denied;
         }
-        let what = What::Offered { reservation, agent: agent.clone(), queue: queue.to_owned(), deadline };
+        let what =
+            EventKind::Offered { reservation, agent: agent.clone(), queue: queue.to_owned(), deadline };
         self.system(Audience::Staff, what);
-        ToldAgent::Held
+        ReservationReply::Held
     }
 
-    fn gave_up(&mut self, reservation: ReservationId, agent: &AgentId) -> ToldAgent {
+    fn gave_up(&mut self, reservation: ReservationId, agent: &AgentId) -> ReservationReply {
         if !self.state.holds(reservation, agent) {
-            return ToldAgent::Noted;
+            return ReservationReply::Noted;
         }
         if self.state.line.offer.as_ref().is_some_and(|offer| offer.reservation == reservation) {
-            self.system(Audience::Staff, What::OfferEnded { reservation, why: OfferEnd::AgentGone });
-            return ToldAgent::Noted;
+            self.system(Audience::Staff, EventKind::OfferEnded { reservation, why: OfferEnd::AgentGone });
+            return ReservationReply::Noted;
         }
-        if !self.state.sends(reservation, Errand::Engage) {
+        if !self.state.sends(reservation, ReservationCommand::Engage) {
             // The agent's journal has confirmed the engagement: what it once gave up, it took up later.
-            return ToldAgent::Held;
+            return ReservationReply::Held;
         }
-        let concluded = What::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::Left };
+        let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::Left };
         self.system(Audience::Staff, concluded);
         self.requeue_follow_up();
         let here = self.state.present.iter().find(|here| here.party.agent.as_ref() == Some(agent));
         if let Some((party, audience)) = here.map(|here| (here.party.id, here.party.audience)) {
-            let left = What::Left { party, reason: LeaveReason::Absent, then: AfterLeave::Keep };
+            let left = EventKind::Left { party, reason: LeaveReason::Absent, then: AfterLeave::Keep };
             self.system(audience, left);
         }
-        ToldAgent::Noted
+        ReservationReply::Noted
     }
 
     /// Who signs out leaves the conversations that are theirs; after the close they may still come back to wrap them up.
-    fn signed_out(&mut self, reservation: ReservationId, agent: &AgentId) -> ToldAgent {
+    fn signed_out(&mut self, reservation: ReservationId, agent: &AgentId) -> ReservationReply {
         let state = &self.state;
         if !state.holds(reservation, agent) {
-            return ToldAgent::NotHeld;
+            return ReservationReply::NotHeld;
         }
         let is_theirs = state.line.work.as_ref().is_some_and(|work| work.reservation == reservation);
         let here = state.present.iter().find(|here| here.party.agent.as_ref() == Some(agent));
         let leaves = here.filter(|_| is_theirs && state.phase == Phase::Online);
         if let Some((party, audience)) = leaves.map(|here| (here.party.id, here.party.audience)) {
-            let left = What::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
-            self.push(By::Party(party), audience, left);
+            let left = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
+            self.push(Actor::Party(party), audience, left);
         }
-        ToldAgent::Noted
+        ReservationReply::Noted
     }
 
-    fn done(&mut self, reservation: ReservationId, errand: Errand) -> ToldAgent {
+    fn done(&mut self, reservation: ReservationId, errand: ReservationCommand) -> ReservationReply {
         if self.state.sends(reservation, errand) && self.state.phase != Phase::Stopped {
-            self.system(Audience::Nobody, What::Settled { reservation, errand });
+            self.system(Audience::Nobody, EventKind::Settled { reservation, errand });
         }
-        ToldAgent::Noted
+        ReservationReply::Noted
     }
 }

@@ -1,19 +1,24 @@
 //! Files that people send each other: whether one may be shared, and who may have it deleted. The bytes lie elsewhere and never pass here.
 
-use super::{Caller, Case, Rank};
+use super::{Caller, DecisionBuilder, Rank};
 use crate::center::Files;
-use crate::session::event::{By, GoneWhy, Notice, What};
+use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
 use crate::session::input::Act;
-use crate::session::{Refusal, Rules, Session};
-use crate::words::file::FileId;
-use crate::words::{Audience, Seq};
+use crate::session::{DecisionContext, Refusal, Session};
+use crate::types::file::FileId;
+use crate::types::{Audience, Seq};
 
 /// The level of what is stored from which the deletion of a file is an event.
 const GONE_SINCE: u32 = 2;
 
 impl Session {
     /// Whether an act that shares a file may: whoever took the bytes has asked before, but others may have sent files since.
-    pub(super) fn may_share(&self, caller: &Caller<'_>, act: &Act, rules: &Rules<'_>) -> Result<(), Refusal> {
+    pub(super) fn may_share(
+        &self,
+        caller: &Caller<'_>,
+        act: &Act,
+        rules: &DecisionContext<'_>,
+    ) -> Result<(), Refusal> {
         let Act::Notice { notice: Notice::File { file, bytes, mime, .. }, .. } = act else { return Ok(()) };
         let configured = rules.service.files.as_ref();
         if FileId::parse(file).is_none() {
@@ -36,13 +41,13 @@ impl Session {
     }
 }
 
-impl Case<'_> {
+impl DecisionBuilder<'_> {
     /// Deletes a file: its sender may, and whoever serves.
     pub(super) fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Refusal> {
         let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Refusal::NoFile)?;
         let why = match caller.rank {
             _ if shared.by == caller.by => GoneWhy::Sender,
-            Rank::Program if caller.by == By::System => GoneWhy::Rule,
+            Rank::Program if caller.by == Actor::System => GoneWhy::Rule,
             // They know nothing of what staff send each other.
             Rank::Customer if shared.audience != Audience::All => return Err(Refusal::NoFile),
             Rank::Customer | Rank::Bot => return Err(Refusal::NotAllowed),
@@ -54,7 +59,7 @@ impl Case<'_> {
         }
         // Before that whoever opens the file learns that it is gone.
         if self.rules.has_level(GONE_SINCE) {
-            self.push(caller.by.clone(), audience, What::FileGone { file, why });
+            self.push(caller.by.clone(), audience, EventKind::FileGone { file, why });
         }
         Ok(())
     }

@@ -1,31 +1,31 @@
 //! Work for people after the chat: a `queue` step below `closed`. It is offered and takes capacity as a chat does; whoever accepts reads, writes
 //! notes and concludes. Nobody joins, and the customer learns nothing of it.
 
-use super::Case;
+use super::DecisionBuilder;
 use super::custom_flow::Move;
-use crate::center::flow::steps::{Step, Verb};
-use crate::session::event::What;
-use crate::session::{Phase, Rules, Session};
-use crate::words::{Audience, Time};
+use crate::center::flow::steps::{Step, StepAction};
+use crate::session::event::EventKind;
+use crate::session::{DecisionContext, Phase, Session};
+use crate::types::{Audience, Time};
 
 /// How long it waits for an agent unless the step says otherwise, milliseconds: a week, which outlasts holidays.
 const WAITS: u64 = 7 * 24 * 3_600_000;
 
 impl Session {
     /// Whether the flow stands at such a step.
-    pub(super) fn follows_up(&self, rules: &Rules<'_>) -> bool {
+    pub(super) fn follows_up(&self, rules: &DecisionContext<'_>) -> bool {
         self.phase == Phase::Offline
-            && matches!(self.own_step(rules), Some(Step { verb: Verb::Queue(_), .. }))
+            && matches!(self.own_step(rules), Some(Step { verb: StepAction::Queue(_), .. }))
     }
 
     /// Whether that step has gone into its line. It does once whoever served the chat has wrapped it up.
-    pub(super) fn is_follow_up_queued(&self, rules: &Rules<'_>) -> bool {
+    pub(super) fn is_follow_up_queued(&self, rules: &DecisionContext<'_>) -> bool {
         let own = self.flow.as_ref().and_then(|at| at.own.as_ref());
         self.follows_up(rules) && own.is_some_and(|own| self.line.changed > own.seq)
     }
 
     /// What follows from the state in that step.
-    pub(super) fn follow_up_move(&self, rules: &Rules<'_>) -> Option<Move> {
+    pub(super) fn follow_up_move(&self, rules: &DecisionContext<'_>) -> Option<Move> {
         if self.line.work.is_some() {
             None
         } else if self.line.waiting {
@@ -43,14 +43,16 @@ impl Session {
     }
 }
 
-impl Case<'_> {
+impl DecisionBuilder<'_> {
     /// Goes into the step's line, behind customers who are there, unless the step names a priority.
     pub(super) fn queue_follow_up(&mut self) {
-        let Some(Step { verb: Verb::Queue(line), .. }) = self.state.own_step(self.rules) else { return };
+        let Some(Step { verb: StepAction::Queue(line), .. }) = self.state.own_step(self.rules) else {
+            return;
+        };
         let usual = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
         let priority = self.priority(line).unwrap_or(usual - 1);
         let since = self.state.closed.map_or(self.now, |closed| closed.at);
-        self.system(Audience::Staff, What::Queued { queue: line.queue.clone(), priority, since });
+        self.system(Audience::Staff, EventKind::Queued { queue: line.queue.clone(), priority, since });
     }
 
     /// An agent has lost the work without concluding it: somebody else is asked.

@@ -2,31 +2,31 @@
 //! decision are worked out. A plain message never needs that copy. Never changes the session itself.
 
 mod agents;
-mod check;
-mod clock;
+mod assignment;
 mod custom_flow;
 mod files;
 mod follow_up;
+mod messages;
 #[cfg(feature = "next")]
 mod next;
-mod outside;
-mod plain;
+mod normalize;
+mod outbound;
+mod participants;
 mod settle;
-mod stay;
-mod talk;
 mod template_context;
-mod work;
+mod timers;
+mod validate;
 
 use std::borrow::Cow;
 
 use crate::center::StaffRole;
-use crate::session::event::{By, Event, What};
-use crate::session::input::{Act, Ask, Input};
+use crate::session::event::{Actor, Event, EventKind};
+use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{
-    Decision, Draft, Hidden, Phase, Presence, Present, Receipt, Refusal, Rules, Session, TemplateFailure,
-    masked,
+    Decision, DecisionContext, Draft, Hidden, Phase, Presence, Present, Receipt, Refusal, Session,
+    TemplateFailure, masked,
 };
-use crate::words::{AgentId, Audience, PartyId, Role, Time};
+use crate::types::{AgentId, Audience, PartyId, Role, Time};
 
 /// What a caller counts as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,16 +41,16 @@ enum Rank {
 
 /// Who asks, looked up once.
 struct Caller<'a> {
-    by: By,
+    by: Actor,
     here: Option<&'a Present>,
     agent: Option<&'a AgentId>,
     rank: Rank,
 }
 
 /// A decision in the making.
-struct Case<'a> {
+struct DecisionBuilder<'a> {
     state: Cow<'a, Session>,
-    rules: &'a Rules<'a>,
+    rules: &'a DecisionContext<'a>,
     now: Time,
     drafts: Vec<Draft>,
     receipt: Receipt,
@@ -67,12 +67,12 @@ impl Session {
         &self,
         presence: &mut Presence,
         input: &Input,
-        rules: &Rules<'_>,
+        rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
         let now = now.max(self.last_at);
         match input {
-            Input::Ask(ask) => self.ask(presence, ask, rules, now),
+            Input::Request(ask) => self.ask(presence, ask, rules, now),
             Input::Agent(from) => Ok(self.hear_agent(from, rules, now)),
             Input::Clock => Ok(self.tick(presence, rules, now)),
         }
@@ -81,20 +81,20 @@ impl Session {
     fn ask(
         &self,
         presence: &mut Presence,
-        ask: &Ask,
-        rules: &Rules<'_>,
+        ask: &ActRequest,
+        rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
         if self.changes_nothing(ask) {
             return Ok(Decision::default());
         }
-        let ask = check::bounded(ask)?;
+        let ask = validate::bounded(ask)?;
         let (ask, found) = masked::ask(&ask, rules.masks);
         let ask = &*ask;
         let mut decision = if let Some(case) = self.answer_after_chat(ask, rules, now)? {
             case.close_out()
         } else if let Act::Create { birth, customer, text } = &ask.act {
-            let mut case = Case::new(self, rules, now);
+            let mut case = DecisionBuilder::new(self, rules, now);
             case.create(&ask.by, birth, customer.as_deref(), text.as_deref())?;
             case.close_out()
         } else {
@@ -103,7 +103,7 @@ impl Session {
             if let Some(here) = caller.here {
                 presence.seen(here.party.id, now);
             }
-            talk::spend(presence, &caller, &ask.act, rules.service.rate, now)?;
+            messages::spend(presence, &caller, &ask.act, rules.service.rate, now)?;
             self.may_share(&caller, &ask.act, rules)?;
             match self.talk(&caller, &ask.act, rules)? {
                 Some(decision) if self.may_answer(ask, rules) => self.answered(decision, rules, now),
@@ -120,9 +120,9 @@ impl Session {
     }
 
     /// Whether a message may answer what a flow of one's own asks: it is the customer's, and was written when the question was seen.
-    fn may_answer(&self, ask: &Ask, rules: &Rules<'_>) -> bool {
+    fn may_answer(&self, ask: &ActRequest, rules: &DecisionContext<'_>) -> bool {
         let Some(own) = self.flow.as_ref().and_then(|at| at.own.as_ref()) else { return false };
-        let By::Party(party) = ask.by else { return false };
+        let Actor::Party(party) = ask.by else { return false };
         let is_customer = self.find(party).is_none_or(|here| here.party.role == Role::Customer);
         matches!(ask.act, Act::Send { audience: Audience::All, .. })
             && is_customer
@@ -131,11 +131,11 @@ impl Session {
     }
 
     /// The consequences of what the customer has said.
-    fn answered(&self, decision: Decision, rules: &Rules<'_>, now: Time) -> Decision {
-        let mut case = Case::new(self, rules, now);
+    fn answered(&self, decision: Decision, rules: &DecisionContext<'_>, now: Time) -> Decision {
+        let mut case = DecisionBuilder::new(self, rules, now);
         let mut said = None;
         for Draft { by, audience, what, .. } in decision.drafts {
-            if let What::Message { text, .. } = &what {
+            if let EventKind::Message { text, .. } = &what {
                 said = Some(text.clone());
             }
             case.push(by, audience, what);
@@ -147,28 +147,34 @@ impl Session {
     /// After the chat its customer may still say one thing: the answer to what the flow asks.
     fn answer_after_chat<'a>(
         &'a self,
-        ask: &Ask,
-        rules: &'a Rules<'a>,
+        ask: &ActRequest,
+        rules: &'a DecisionContext<'a>,
         now: Time,
-    ) -> Result<Option<Case<'a>>, Refusal> {
-        let (By::Party(party), Act::Send { text, rich, audience: Audience::All }) = (&ask.by, &ask.act)
+    ) -> Result<Option<DecisionBuilder<'a>>, Refusal> {
+        let (Actor::Party(party), Act::Send { text, rich, audience: Audience::All }) = (&ask.by, &ask.act)
         else {
             return Ok(None);
         };
         if !self.is_surveyed(*party, rules) || !self.may_answer(ask, rules) {
             return Ok(None);
         }
-        check::text("text", text)?;
+        validate::text("text", text)?;
         let rich = rich.as_ref().map(|rich| self.beside(rich, rules)).transpose()?.flatten();
-        let mut case = Case::new(self, rules, now);
-        case.push(ask.by.clone(), Audience::All, What::Message { text: text.clone(), rich });
+        let mut case = DecisionBuilder::new(self, rules, now);
+        case.push(ask.by.clone(), Audience::All, EventKind::Message { text: text.clone(), rich });
         case.hear_answer(text);
         Ok(Some(case))
     }
 
     /// Acts that change who is here or whose work it is, with all that follows from them.
-    fn act(&self, caller: &Caller<'_>, act: &Act, rules: &Rules<'_>, now: Time) -> Result<Decision, Refusal> {
-        let mut case = Case::new(self, rules, now);
+    fn act(
+        &self,
+        caller: &Caller<'_>,
+        act: &Act,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Result<Decision, Refusal> {
+        let mut case = DecisionBuilder::new(self, rules, now);
         match act {
             Act::Join { role, nick, agent, audience, holder } => {
                 let who = (nick.as_str(), agent.as_ref(), holder.as_ref());
@@ -201,36 +207,36 @@ impl Session {
     }
 
     /// Leaving after one has left, and closing what is closed, is done already.
-    fn changes_nothing(&self, ask: &Ask) -> bool {
+    fn changes_nothing(&self, ask: &ActRequest) -> bool {
         let was_here = match &ask.by {
-            By::Party(party) => party.0 > 0 && party.0 < self.next_party && self.find(*party).is_none(),
-            By::Staff(agent) => {
+            Actor::Party(party) => party.0 > 0 && party.0 < self.next_party && self.find(*party).is_none(),
+            Actor::Staff(agent) => {
                 self.party_of(agent).is_none()
                     && self.past.iter().any(|gone| gone.agent.as_ref() == Some(agent))
             }
-            By::Integration(_) | By::System => false,
+            Actor::Integration(_) | Actor::System => false,
         };
         match ask.act {
             Act::Leave { .. } => was_here,
-            Act::Close => self.phase >= Phase::Offline && (was_here || !matches!(ask.by, By::Party(_))),
+            Act::Close => self.phase >= Phase::Offline && (was_here || !matches!(ask.by, Actor::Party(_))),
             _ => false,
         }
     }
 
-    fn caller<'a>(&'a self, by: &'a By, rules: &Rules<'_>) -> Result<Caller<'a>, Refusal> {
+    fn caller<'a>(&'a self, by: &'a Actor, rules: &DecisionContext<'_>) -> Result<Caller<'a>, Refusal> {
         if self.phase == Phase::Unborn {
             return Err(Refusal::NoSession);
         }
         match by {
-            By::Party(party) => {
+            Actor::Party(party) => {
                 let here = self.find(*party).ok_or_else(|| self.gone(*party))?;
                 Ok(Caller::present(here))
             }
-            By::Staff(agent) => {
+            Actor::Staff(agent) => {
                 let here = self.present.iter().rfind(|here| here.party.agent.as_ref() == Some(agent));
                 Ok(here.map_or_else(|| Caller::outside(by, agent, rules), Caller::present))
             }
-            By::Integration(_) | By::System => {
+            Actor::Integration(_) | Actor::System => {
                 Ok(Caller { by: by.clone(), here: None, agent: None, rank: Rank::Program })
             }
         }
@@ -246,7 +252,7 @@ impl Session {
     }
 
     /// After the close only staff and programs go on, and only with what belongs to the interaction.
-    fn gate(&self, caller: &Caller<'_>, act: &Act, rules: &Rules<'_>) -> Result<(), Refusal> {
+    fn gate(&self, caller: &Caller<'_>, act: &Act, rules: &DecisionContext<'_>) -> Result<(), Refusal> {
         match self.phase {
             Phase::Stopped => Err(Refusal::Stopped),
             Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Refusal::Closed),
@@ -276,10 +282,10 @@ impl<'a> Caller<'a> {
             Role::Bot => Rank::Bot,
             Role::Flow | Role::System => Rank::Program,
         };
-        Self { by: By::Party(here.party.id), here: Some(here), agent: here.party.agent.as_ref(), rank }
+        Self { by: Actor::Party(here.party.id), here: Some(here), agent: here.party.agent.as_ref(), rank }
     }
 
-    fn outside(by: &By, agent: &'a AgentId, rules: &Rules<'_>) -> Self {
+    fn outside(by: &Actor, agent: &'a AgentId, rules: &DecisionContext<'_>) -> Self {
         let roles = rules.center.agents.get(agent).map_or(&[][..], |agent| &agent.roles);
         let rank = if roles.contains(&StaffRole::Supervisor) { Rank::Supervisor } else { Rank::Agent };
         Self { by: by.clone(), here: None, agent: Some(agent), rank }
@@ -304,14 +310,14 @@ impl<'a> Caller<'a> {
     }
 }
 
-impl<'a> Case<'a> {
-    fn new(state: &'a Session, rules: &'a Rules<'a>, now: Time) -> Self {
+impl<'a> DecisionBuilder<'a> {
+    fn new(state: &'a Session, rules: &'a DecisionContext<'a>, now: Time) -> Self {
         let (drafts, template_failures) = (Vec::new(), Vec::new());
         Self { state: Cow::Borrowed(state), rules, now, drafts, receipt: Receipt::None, template_failures }
     }
 
     /// Lets something happen, on the scratch copy.
-    fn push(&mut self, by: By, audience: Audience, what: What) {
+    fn push(&mut self, by: Actor, audience: Audience, what: EventKind) {
         let state = self.state.to_mut();
         let event = Event { seq: state.seq.next(), at: self.now, by, audience, id: None, masked: 0, what };
         state.apply(&event);
@@ -319,8 +325,8 @@ impl<'a> Case<'a> {
         self.drafts.push(Draft { by, audience, id, what, hidden: Hidden::default() });
     }
 
-    fn system(&mut self, audience: Audience, what: What) {
-        self.push(By::System, audience, what);
+    fn system(&mut self, audience: Audience, what: EventKind) {
+        self.push(Actor::System, audience, what);
     }
 
     /// Works out what follows and hands the decision over.

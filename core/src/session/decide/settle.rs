@@ -3,15 +3,15 @@
 
 use std::collections::BTreeMap;
 
-use super::{Case, custom_flow};
+use super::{DecisionBuilder, custom_flow};
 use crate::center::{Monitoring, ServiceText};
 use crate::flow::{self, Command};
 use crate::limits;
 use crate::session::event::{
-    AfterLeave, By, CloseWhy, ConcludeWhy, LeaveReason, OfferEnd, Party, StepState, StopWhy, What,
+    Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Party, StepState, StopWhy,
 };
-use crate::session::{Phase, Present, Rules, Session, Work};
-use crate::words::{Audience, PartyId, Role, Time};
+use crate::session::{DecisionContext, Phase, Present, Session, Work};
+use crate::types::{Audience, PartyId, Role, Time};
 
 /// The userdata that says that a supervisor watches silently.
 const MONITORED: &str = "system.monitored";
@@ -40,7 +40,7 @@ pub(super) enum Next<'a> {
 
 impl Session {
     /// What must follow now; `None` when the session is at rest. A session whose journal was torn is not.
-    pub(super) fn next_move<'a>(&self, rules: &Rules<'a>) -> Option<Next<'a>> {
+    pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         let rule = match self.phase {
             Phase::Unborn | Phase::Stopped => return None,
             Phase::Online => self.keep_alive(rules),
@@ -50,7 +50,7 @@ impl Session {
     }
 
     /// The rules of an open chat.
-    fn keep_alive<'a>(&self, rules: &Rules<'a>) -> Option<Next<'a>> {
+    fn keep_alive<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         let forced = match self.after_leave {
             AfterLeave::Keep => false,
             AfterLeave::CloseIfNoAgent => !self.served_but(None),
@@ -70,7 +70,7 @@ impl Session {
 
     /// Who waits in line follows the configuration: the service's queue, unless somebody has sent them on to another that is still
     /// there, and that queue's priority. An open offer is let run out first.
-    fn move_line<'a>(&self, rules: &Rules<'a>) -> Option<Next<'a>> {
+    fn move_line<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if self.standing(rules).is_some() {
             return None;
         }
@@ -84,7 +84,7 @@ impl Session {
     }
 
     /// Where the unit says so, agents are told whether somebody watches whom they do not see.
-    fn watched<'a>(&self, rules: &Rules<'_>) -> Option<Next<'a>> {
+    fn watched<'a>(&self, rules: &DecisionContext<'_>) -> Option<Next<'a>> {
         let unit = rules.center.units.get(self.unit())?;
         if self.phase != Phase::Online || unit.monitoring != Monitoring::Shown {
             return None;
@@ -97,7 +97,7 @@ impl Session {
     }
 
     /// The rules of a closed chat.
-    fn wind_up<'a>(&self, rules: &Rules<'_>) -> Option<Next<'a>> {
+    fn wind_up<'a>(&self, rules: &DecisionContext<'_>) -> Option<Next<'a>> {
         if self.line.offer.is_some() && !self.follows_up(rules) {
             return Some(Next::Withdraw);
         }
@@ -113,13 +113,13 @@ impl Session {
     }
 
     /// Whether there is a line in which it can wait.
-    fn has_queue(&self, rules: &Rules<'_>) -> bool {
+    fn has_queue(&self, rules: &DecisionContext<'_>) -> bool {
         let place = self.line.place.as_ref().map(|place| &place.queue);
         place.into_iter().chain([&rules.service.queue]).any(|queue| rules.center.queues.contains_key(queue))
     }
 
     /// The flow's next command, if it has one.
-    fn step<'a>(&self, rules: &Rules<'a>) -> Option<Next<'a>> {
+    fn step<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if let Some(standing) = self.standing(rules) {
             return self.own_move(standing, rules).map(Next::Own);
         }
@@ -140,15 +140,15 @@ impl Session {
     }
 }
 
-impl Case<'_> {
+impl DecisionBuilder<'_> {
     pub(super) fn settle(&mut self) {
         while self.drafts.len() < limits::DECISION_EVENTS {
             let Some(next) = self.state.next_move(self.rules) else { return };
             match next {
-                Next::Close(why) => self.system(Audience::All, What::Closed { why }),
+                Next::Close(why) => self.system(Audience::All, EventKind::Closed { why }),
                 Next::Lose(Work { reservation, agent }) => {
                     let why = ConcludeWhy::Left;
-                    self.system(Audience::Staff, What::Concluded { reservation, agent, why });
+                    self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });
                 }
                 Next::Withdraw => self.withdraw(OfferEnd::Withdrawn),
                 Next::Leave(party) => self.end_stay(party),
@@ -164,9 +164,9 @@ impl Case<'_> {
     fn tell_watched(&mut self, is_watched: bool) {
         let key = MONITORED.to_owned();
         let what = if is_watched {
-            What::Data { set: BTreeMap::from([(key, "yes".to_owned())]), removed: Vec::new() }
+            EventKind::Data { set: BTreeMap::from([(key, "yes".to_owned())]), removed: Vec::new() }
         } else {
-            What::Data { set: BTreeMap::new(), removed: vec![key] }
+            EventKind::Data { set: BTreeMap::new(), removed: vec![key] }
         };
         self.system(Audience::Staff, what);
     }
@@ -175,7 +175,7 @@ impl Case<'_> {
     fn end_stay(&mut self, party: PartyId) {
         let idle = self.state.closed.is_some_and(|closed| closed.why == CloseWhy::Idle);
         let reason = if idle { LeaveReason::Idle } else { LeaveReason::Closed };
-        self.of(party, What::Left { party, reason, then: AfterLeave::Keep });
+        self.of(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }
 
     fn perform(&mut self, command: Command<'_>) {
@@ -192,12 +192,12 @@ impl Case<'_> {
                 }
             }
             Command::Queue { queue, priority } => self.queue(queue, priority),
-            Command::Close => self.system(Audience::All, What::Closed { why: CloseWhy::Flow }),
+            Command::Close => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow }),
             Command::LetGo(text) => {
                 self.say_service_text(text);
-                self.system(Audience::All, What::Closed { why: CloseWhy::Flow });
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow });
             }
-            Command::Stop => self.system(Audience::Staff, What::Stopped { why: StopWhy::Done }),
+            Command::Stop => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::Done }),
         }
     }
 
@@ -206,29 +206,29 @@ impl Case<'_> {
     }
 
     pub(super) fn at_step_for(&mut self, audience: Audience, step: String, state: StepState) {
-        let by = self.state.flow_party().map_or(By::System, By::Party);
-        self.push(by, audience, What::Step { step, state });
+        let by = self.state.flow_party().map_or(Actor::System, Actor::Party);
+        self.push(by, audience, EventKind::Step { step, state });
     }
 
     /// Says something as the flow, which joins when it first has something to say. Customers see it, so that its words
     /// have a name.
     pub(super) fn say(&mut self, text: &str) {
         if !text.trim().is_empty() {
-            self.by_flow(Audience::All, What::said(text));
+            self.by_flow(Audience::All, EventKind::said(text));
         }
     }
 
     /// Lets something happen in the flow's name.
-    pub(super) fn by_flow(&mut self, audience: Audience, what: What) {
+    pub(super) fn by_flow(&mut self, audience: Audience, what: EventKind) {
         let party = self.state.flow_party().unwrap_or_else(|| {
             let id = PartyId(self.state.next_party);
             let nick = FLOW_NICK.to_owned();
             let party =
                 Party { id, role: Role::Flow, nick, agent: None, audience: Audience::All, holder: None };
-            self.system(Audience::All, What::Joined(party));
+            self.system(Audience::All, EventKind::Joined(party));
             id
         });
-        self.push(By::Party(party), audience, what);
+        self.push(Actor::Party(party), audience, what);
     }
 
     /// Waits in line: again in the old place, if there was one.
@@ -243,7 +243,7 @@ impl Case<'_> {
     /// The time waited counts on, whichever line it is.
     pub(super) fn wait_in(&mut self, queue: String, priority: i32) {
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
-        self.system(Audience::All, What::Queued { queue, priority, since });
+        self.system(Audience::All, EventKind::Queued { queue, priority, since });
     }
 }
 
@@ -252,7 +252,7 @@ impl Session {
         self.present.iter().find(|here| here.party.role == Role::Flow).map(|here| here.party.id)
     }
 
-    fn facts(&self, rules: &Rules<'_>) -> flow::Facts {
+    fn facts(&self, rules: &DecisionContext<'_>) -> flow::Facts {
         let said_at = self.flow.as_ref().map_or(Time(0), |at| at.said_at);
         flow::Facts {
             online: self.phase == Phase::Online,

@@ -5,12 +5,12 @@ use jiff::tz::TimeZone;
 
 use crate::center::flow::templates::{self, Context, Value};
 use crate::session::event::CloseWhy;
-use crate::session::{Rules, Session};
-use crate::words::{AgentId, Role, Time};
+use crate::session::{DecisionContext, Session};
+use crate::types::{AgentId, Role, Time};
 
 impl Session {
     /// What conditions and texts may know.
-    pub(super) fn template_context(&self, rules: &Rules<'_>, now: Time) -> Context {
+    pub(super) fn template_context(&self, rules: &DecisionContext<'_>, now: Time) -> Context {
         let mut names = Context::default();
         let birth = self.birth.as_deref();
         names.put("nick", self.customer_nick());
@@ -39,7 +39,7 @@ impl Session {
     }
 
     /// What is so outside: the time, opening hours, queues.
-    fn put_world(&self, names: &mut Context, rules: &Rules<'_>, now: Time) {
+    fn put_world(&self, names: &mut Context, rules: &DecisionContext<'_>, now: Time) {
         let center = rules.center;
         let hours = rules.service.hours.as_ref().and_then(|name| center.hours.get(name));
         let zone = hours.and_then(|hours| TimeZone::get(&hours.zone).ok()).unwrap_or(TimeZone::UTC);

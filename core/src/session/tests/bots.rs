@@ -1,10 +1,10 @@
 //! Bots and calls of a flow: whatever answers, and however often, one thing follows.
 
 use super::flows::with;
-use crate::session::event::By;
+use crate::session::event::Actor;
 use crate::session::input::{Act, BotAct};
-use crate::session::{Asked, Want};
-use crate::words::{PartyId, Seq};
+use crate::session::{Asked, Effect};
+use crate::types::{PartyId, Seq};
 
 const FLOW: &str = r#"
 [bot.faq]
@@ -36,7 +36,7 @@ close = "Bye"
 
 fn asked(play: &super::Play) -> Option<Asked> {
     play.session.effects().into_iter().find_map(|effect| match effect.what {
-        Want::Outside(asked) => Some(asked),
+        Effect::Outside(asked) => Some(asked),
         _ => None,
     })
 }
@@ -44,13 +44,13 @@ fn asked(play: &super::Play) -> Option<Asked> {
 fn turn(play: &mut super::Play, say: &str, done: Option<&str>) {
     let Some(Asked::Turn(party, seq)) = asked(play) else { panic!("the bot has no turn") };
     let acts = if say.is_empty() { Vec::new() } else { vec![BotAct::Say(say.into())] };
-    play.ask(By::System, Act::Turn { party, seq, acts, done: done.map(str::to_owned) });
+    play.ask(Actor::System, Act::Turn { party, seq, acts, done: done.map(str::to_owned) });
 }
 
 fn answer(play: &mut super::Play, result: &str, tier: &str) {
     let Some(Asked::Step(seq)) = asked(play) else { panic!("nothing is called") };
     let keep = [("system.tier".to_owned(), tier.to_owned())].into();
-    play.ask(By::System, Act::Answer { seq, result: result.into(), keep });
+    play.ask(Actor::System, Act::Answer { seq, result: result.into(), keep });
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn a_bot_takes_turns_and_hands_over() {
     play.script("0:10 customer says still here");
     turn(&mut play, "Yes", None);
     play.script("0:20 eve reserved\n0:21 eve accepts");
-    assert_eq!(play.session.parties().filter(|(party, _)| party.role == crate::words::Role::Bot).count(), 0);
+    assert_eq!(play.session.parties().filter(|(party, _)| party.role == crate::types::Role::Bot).count(), 0);
     assert_eq!(asked(&play), None);
 }
 
@@ -101,9 +101,9 @@ fn an_answer_that_comes_twice_or_late_changes_nothing() {
         Act::Answer { seq: Seq(3), result: "ok".into(), keep: [("system.tier".into(), "tin".into())].into() };
     turn(&mut play, "Hello", None);
     let before = play.events.len();
-    play.ask(By::System, late);
+    play.ask(Actor::System, late);
     let acts = vec![BotAct::Say("Hello again".into())];
-    play.ask(By::System, Act::Turn { party: PartyId(2), seq: Seq(7), acts, done: None });
+    play.ask(Actor::System, Act::Turn { party: PartyId(2), seq: Seq(7), acts, done: None });
     assert_eq!(play.events.len(), before);
 }
 
@@ -135,7 +135,7 @@ fn nobody_but_programs_answers_for_a_bot() {
     answer(&mut play, "ok", "gold");
     let before = play.events.len();
     let act = Act::Turn { party: PartyId(2), seq: Seq(7), acts: Vec::new(), done: Some("agent".into()) };
-    play.ask(By::Party(PartyId(1)), act);
+    play.ask(Actor::Party(PartyId(1)), act);
     assert_eq!(play.events.len(), before);
 }
 

@@ -3,9 +3,9 @@
 use super::{Play, Start};
 use crate::session::Refusal;
 use crate::session::content::{Action, Answer, Content, FieldInput, Item, Kind, LEVEL, Rich};
-use crate::session::event::What;
+use crate::session::event::EventKind;
 use crate::session::input::Act;
-use crate::words::{Audience, Seq, Time};
+use crate::types::{Audience, Seq, Time};
 
 fn item(id: &str, title: &str) -> Item {
     Item { id: id.into(), title: title.into(), ..Item::default() }
@@ -75,7 +75,7 @@ fn asks(play: &mut Play, who: &str, rich: Rich) {
 
 fn last(play: &Play) -> Option<&Rich> {
     match play.events.last().map(|event| &event.what) {
-        Some(What::Message { rich, .. }) => rich.as_deref(),
+        Some(EventKind::Message { rich, .. }) => rich.as_deref(),
         _ => None,
     }
 }
@@ -132,7 +132,7 @@ fn a_form_is_filled_in_as_it_asks() {
 fn below_its_level_the_text_alone_is_kept() {
     let mut play = Play::at(Start::Served);
     asks(&mut play, "eve", samples().remove(0).1);
-    assert_eq!(play.events.last().map(|event| &event.what), Some(&What::said("in words")));
+    assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::said("in words")));
     assert_eq!(play.session.question(), None);
 }
 

@@ -436,8 +436,8 @@ fn overdue_deadlines_fire_at_once() {
 fn a_clock_that_goes_back_stands_still() {
     let mut play = Play::at(Start::Served);
     play.script("5:00 customer says late");
-    play.now = crate::words::Time(1_000_000);
-    play.ask(play.by("eve"), crate::session::input::Act::say("early", crate::words::Audience::All));
+    play.now = crate::types::Time(1_000_000);
+    play.ask(play.by("eve"), crate::session::input::Act::say("early", crate::types::Audience::All));
     play.assert("5:00 1 : late\n 5:00 2 : early");
 }
 

@@ -2,11 +2,11 @@
 
 use super::{Play, Start};
 use crate::center::{FileRefusal, Files, FilesSent};
-use crate::session::event::{By, GoneWhy, Notice, What};
-use crate::session::input::{Act, Ask, Input};
+use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
+use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Refusal};
-use crate::words::file::FileId;
-use crate::words::{Audience, MessageId, Seq};
+use crate::types::file::FileId;
+use crate::types::{Audience, MessageId, Seq};
 
 fn share(file: String, bytes: u64, mime: &str, audience: Audience) -> Act {
     Act::Notice { notice: Notice::File { file, name: "photo".into(), bytes, mime: mime.into() }, audience }
@@ -17,8 +17,8 @@ fn photo(key: u128, bytes: u64) -> Act {
     share(id.to_string(), bytes, "image/jpeg", Audience::All)
 }
 
-fn answer(play: &Play, by: By, act: Act) -> Result<(), Refusal> {
-    let ask = Input::Ask(Ask { by, id: MessageId("f".into()), after: None, act });
+fn answer(play: &Play, by: Actor, act: Act) -> Result<(), Refusal> {
+    let ask = Input::Request(ActRequest { by, id: MessageId("f".into()), after: None, act });
     play.session.decide(&mut Presence::opened(play.now), &ask, &play.rules(), play.now).map(drop)
 }
 
@@ -37,7 +37,7 @@ fn what_customers_send_is_counted_and_what_agents_send_is_not() {
     play.ask(ann.clone(), photo(1, 100));
     play.ask(eve.clone(), photo(2, 100));
     assert_eq!(play.session.files_sent(), FilesSent { count: 1, bytes: 100 });
-    let refused = |play: &Play, by: &By, act| match answer(play, by.clone(), act) {
+    let refused = |play: &Play, by: &Actor, act| match answer(play, by.clone(), act) {
         Err(Refusal::File(why)) => why,
         other => panic!("{other:?}"),
     };
@@ -96,8 +96,8 @@ fn a_file_is_deleted_by_its_sender_or_by_staff_and_counts_no_more() {
     play.ask(ann.clone(), Act::RemoveFile { file: first });
     play.ask(eve.clone(), Act::RemoveFile { file: whispered });
     let gone: Vec<_> =
-        play.events.iter().filter(|event| matches!(event.what, What::FileGone { .. })).collect();
-    assert_eq!(gone[0].what, What::FileGone { file: first, why: GoneWhy::Sender });
+        play.events.iter().filter(|event| matches!(event.what, EventKind::FileGone { .. })).collect();
+    assert_eq!(gone[0].what, EventKind::FileGone { file: first, why: GoneWhy::Sender });
     assert_eq!(gone[1].audience, Audience::Staff, "a customer does not learn of what they never saw");
     assert_eq!(play.session.files_sent(), FilesSent::default());
     assert_eq!(answer(&play, ann, Act::RemoveFile { file: first }), Err(Refusal::NoFile));

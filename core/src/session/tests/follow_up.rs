@@ -2,7 +2,7 @@
 
 use super::Play;
 use super::flows::with;
-use crate::session::{Phase, Want};
+use crate::session::{Effect, Phase};
 
 const FLOW: &str = r#"
 [flow]
@@ -25,7 +25,7 @@ fn left_over() -> Play {
 
 fn sought(play: &Play) -> Option<(String, i32)> {
     play.session.effects().into_iter().find_map(|effect| match effect.what {
-        Want::Seek { queue, priority, .. } => Some((queue, priority)),
+        Effect::Seek { queue, priority, .. } => Some((queue, priority)),
         _ => None,
     })
 }

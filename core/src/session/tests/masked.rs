@@ -7,11 +7,11 @@ use super::{Play, Start};
 use crate::limits;
 use crate::masking::{DEFAULT, Masks, Pattern};
 use crate::session::content::Rich;
-use crate::session::event::{Birth, Event, Notice, What};
-use crate::session::input::{Act, Ask, BotAct, Input};
+use crate::session::event::{Event, EventKind, Notice, SessionInit};
+use crate::session::input::{Act, ActRequest, BotAct, Input};
 use crate::session::{Presence, Refusal};
 use crate::store::codec::encode_event;
-use crate::words::{Audience, MessageId, PartyId, Role, Seq};
+use crate::types::{Audience, MessageId, PartyId, Role, Seq};
 
 const CARD: &str = "4111111111111111";
 const IBAN: &str = "DE89 3704 0044 0532 0130 00";
@@ -85,15 +85,16 @@ fn no_act_brings_a_number_into_an_event_or_a_preview() {
 #[test]
 fn a_conversation_is_born_without_numbers() {
     let mut play = play(Start::Unborn);
-    let birth = Birth { contact: data("a"), data: data("customer.a"), ..birth() };
+    let birth = SessionInit { contact: data("a"), data: data("customer.a"), ..birth() };
     let (customer, text) = (Some(said(CARD)), Some(format!("{CARD} or {IBAN}")));
     play.ask(play.by("customer"), Act::Create { birth: Box::new(birth), customer, text });
     expect_clean(&play.events, &play.said);
-    let masked =
-        |is: fn(&What) -> bool| play.events.iter().find(|event| is(&event.what)).map(|event| event.masked);
-    assert_eq!(masked(|what| matches!(what, What::Created(_))), Some(4));
-    assert_eq!(masked(|what| matches!(what, What::Joined(_))), Some(1));
-    assert_eq!(masked(|what| matches!(what, What::Message { .. })), Some(2));
+    let masked = |is: fn(&EventKind) -> bool| {
+        play.events.iter().find(|event| is(&event.what)).map(|event| event.masked)
+    };
+    assert_eq!(masked(|what| matches!(what, EventKind::Created(_))), Some(4));
+    assert_eq!(masked(|what| matches!(what, EventKind::Joined(_))), Some(1));
+    assert_eq!(masked(|what| matches!(what, EventKind::Message { .. })), Some(2));
 }
 
 #[test]
@@ -120,8 +121,8 @@ fn sizes_are_checked_before_masking() {
     let notice = |notice| Act::Notice { notice, audience };
     let create = |birth, text| Act::Create { birth: Box::new(birth), customer: Some("Ann".into()), text };
     for act in [
-        create(Birth { data: values(), ..birth() }, None),
-        create(Birth { contact: values(), ..birth() }, None),
+        create(SessionInit { data: values(), ..birth() }, None),
+        create(SessionInit { contact: values(), ..birth() }, None),
         create(birth(), Some(long())),
         Act::Join { role: Role::Bot, nick: long(), agent: None, audience, holder: None },
         Act::say(long(), audience),
@@ -140,9 +141,9 @@ fn sizes_are_checked_before_masking() {
         let mut play = play(if matches!(act, Act::Create { .. }) { Start::Unborn } else { Start::Served });
         play.masks = Masks::new(["shrink"], |_| Some(&shrink));
         let printed = format!("{act:?}");
-        let ask = Ask { by: play.by("crm"), id: MessageId("big".into()), after: None, act };
+        let ask = ActRequest { by: play.by("crm"), id: MessageId("big".into()), after: None, act };
         let mut presence = Presence::opened(play.now);
-        let decided = play.session.decide(&mut presence, &Input::Ask(ask), &play.rules(), play.now);
+        let decided = play.session.decide(&mut presence, &Input::Request(ask), &play.rules(), play.now);
         assert!(matches!(decided, Err(Refusal::TooLarge { .. })), "{printed:.80}");
     }
 }

@@ -12,7 +12,7 @@ use crate::masking::Masks;
 use crate::session::event::*;
 use crate::session::input::*;
 use crate::session::*;
-use crate::words::*;
+use crate::types::*;
 
 /// A session and its small world.
 pub struct Play {
@@ -83,14 +83,14 @@ pub fn center(service: &Service, queue: &Queue) -> Center {
 }
 
 /// What a session is born with here.
-pub fn birth() -> Birth {
-    Birth {
+pub fn birth() -> SessionInit {
+    SessionInit {
         service: "chat".into(),
         unit: "main".into(),
         config: 7,
         contact: BTreeMap::new(),
         identity: None,
-        creator: By::System,
+        creator: Actor::System,
         data: BTreeMap::new(),
     }
 }
@@ -207,8 +207,8 @@ impl Play {
         self.now = self.now.max(until);
     }
 
-    pub fn rules(&self) -> Rules<'_> {
-        Rules {
+    pub fn rules(&self) -> DecisionContext<'_> {
+        DecisionContext {
             service: &self.service,
             queue: &self.queue,
             open: self.open,
@@ -221,10 +221,10 @@ impl Play {
         }
     }
 
-    pub fn ask(&mut self, by: By, act: Act) {
+    pub fn ask(&mut self, by: Actor, act: Act) {
         self.inputs += 1;
         let id = MessageId(format!("m{}", self.inputs));
-        self.input(&Input::Ask(Ask { by, id, after: None, act }));
+        self.input(&Input::Request(ActRequest { by, id, after: None, act }));
     }
 
     pub fn input(&mut self, input: &Input) {
@@ -265,7 +265,7 @@ impl Play {
 
     /// People who join hold a stream open until the script says otherwise.
     fn notice(&mut self, event: &Event) {
-        if let What::Joined(party) = &event.what {
+        if let EventKind::Joined(party) = &event.what {
             self.presence.connected(party.id, self.now);
             if party.role == Role::Customer {
                 self.customer = Some(party.id);
@@ -273,20 +273,20 @@ impl Play {
         }
     }
 
-    pub fn by(&self, who: &str) -> By {
+    pub fn by(&self, who: &str) -> Actor {
         match who {
-            "customer" => By::Party(self.customer.unwrap_or(PartyId(1))),
-            "crm" => By::Integration("crm".into()),
-            "system" => By::System,
-            agent => By::Staff(AgentId(agent.into())),
+            "customer" => Actor::Party(self.customer.unwrap_or(PartyId(1))),
+            "crm" => Actor::Integration("crm".into()),
+            "system" => Actor::System,
+            agent => Actor::Staff(AgentId(agent.into())),
         }
     }
 
     fn party(&self, who: &str) -> PartyId {
         match self.by(who) {
-            By::Party(party) => party,
-            By::Staff(agent) => self.session.party_of(&agent).unwrap_or(PartyId(99)),
-            By::Integration(_) | By::System => PartyId(0),
+            Actor::Party(party) => party,
+            Actor::Staff(agent) => self.session.party_of(&agent).unwrap_or(PartyId(99)),
+            Actor::Integration(_) | Actor::System => PartyId(0),
         }
     }
 
@@ -354,7 +354,7 @@ impl Play {
         }
     }
 
-    fn join(&mut self, by: By, role: Role, agent: Option<AgentId>, audience: Audience) {
+    fn join(&mut self, by: Actor, role: Role, agent: Option<AgentId>, audience: Audience) {
         let nick = agent.as_ref().map_or("Ann".to_owned(), |agent| agent.0.to_uppercase());
         self.ask(by, Act::Join { role, nick, agent, audience, holder: None });
     }
@@ -386,7 +386,7 @@ impl Play {
     pub fn answer(&mut self) {
         for effect in self.session.effects() {
             assert!(effect.after <= self.session.seq());
-            if let Want::Errand { reservation, errand, .. } = effect.what {
+            if let Effect::Errand { reservation, errand, .. } = effect.what {
                 self.input(&Input::Agent(FromAgent::Done { reservation, errand }));
             }
         }
@@ -422,7 +422,7 @@ pub fn replay(events: &[Event]) -> Session {
 }
 
 const fn bookkeeping(event: &Event) -> bool {
-    matches!(event.what, What::Step { .. } | What::Settled { .. })
+    matches!(event.what, EventKind::Step { .. } | EventKind::Settled { .. })
 }
 
 fn audience(word: &str) -> Audience {
@@ -444,10 +444,10 @@ fn stamp(at: Time) -> String {
 /// One event as a line; its position is left out, so that scripts stay readable when steps are added.
 pub fn render(event: &Event) -> String {
     let by = match &event.by {
-        By::Party(party) => format!("{}", party.0),
-        By::Staff(agent) => agent.0.clone(),
-        By::Integration(name) => name.clone(),
-        By::System => "-".into(),
+        Actor::Party(party) => format!("{}", party.0),
+        Actor::Staff(agent) => agent.0.clone(),
+        Actor::Integration(name) => name.clone(),
+        Actor::System => "-".into(),
     };
     let audience = match event.audience {
         Audience::All => String::new(),
@@ -457,33 +457,35 @@ pub fn render(event: &Event) -> String {
     format!("{} {by} {}{audience}\n", stamp(event.at), what(&event.what))
 }
 
-fn what(what: &What) -> String {
+fn what(what: &EventKind) -> String {
     match what {
-        What::Created(_) => "created".into(),
-        What::Joined(party) => format!("joined {} {:?} {}", party.id.0, party.role, party.nick),
-        What::Left { party, reason, .. } => format!("left {} {reason:?}", party.0),
-        What::Away(party) => format!("away {}", party.0),
-        What::Back(party) => format!("back {}", party.0),
-        What::Message { text, .. } => format!(": {text}"),
-        What::Notice(Notice::Url(url)) => format!("Url({url:?})"),
-        What::Notice(notice) => format!("{notice:?}"),
-        What::Data { set, removed } => format!("data {set:?} {removed:?}"),
-        What::Step { step, state } => format!("step {step} {state:?}"),
-        What::Queued { queue, since, priority } => {
+        EventKind::Created(_) => "created".into(),
+        EventKind::Joined(party) => format!("joined {} {:?} {}", party.id.0, party.role, party.nick),
+        EventKind::Left { party, reason, .. } => format!("left {} {reason:?}", party.0),
+        EventKind::Away(party) => format!("away {}", party.0),
+        EventKind::Back(party) => format!("back {}", party.0),
+        EventKind::Message { text, .. } => format!(": {text}"),
+        EventKind::Notice(Notice::Url(url)) => format!("Url({url:?})"),
+        EventKind::Notice(notice) => format!("{notice:?}"),
+        EventKind::Data { set, removed } => format!("data {set:?} {removed:?}"),
+        EventKind::Step { step, state } => format!("step {step} {state:?}"),
+        EventKind::Queued { queue, since, priority } => {
             format!("queued {queue} {priority} since {}", stamp(*since))
         }
-        What::Offered { agent, deadline, .. } => format!("offered {} until {}", agent.0, stamp(*deadline)),
-        What::OfferEnded { why, .. } => format!("offer ended {why:?}"),
-        What::Assigned { agent, .. } => format!("assigned {}", agent.0),
-        What::Concluded { agent, why, .. } => format!("concluded {} {why:?}", agent.0),
-        What::Transferred(target) => format!("transferred {target:?}"),
-        What::Disposition { code } => format!("filed {code}"),
-        What::Note { text } => format!("note {text}"),
-        What::IdleAlert { closes_at } => format!("idle alert, closes {}", stamp(*closes_at)),
-        What::Closed { why } => format!("closed {why:?}"),
-        What::Stopped { why } => format!("stopped {why:?}"),
-        What::Settled { errand, .. } => format!("settled {errand:?}"),
-        What::FileGone { file, why } => format!("file {file} gone {why:?}"),
-        What::Later(_) => "later".into(),
+        EventKind::Offered { agent, deadline, .. } => {
+            format!("offered {} until {}", agent.0, stamp(*deadline))
+        }
+        EventKind::OfferEnded { why, .. } => format!("offer ended {why:?}"),
+        EventKind::Assigned { agent, .. } => format!("assigned {}", agent.0),
+        EventKind::Concluded { agent, why, .. } => format!("concluded {} {why:?}", agent.0),
+        EventKind::Transferred(target) => format!("transferred {target:?}"),
+        EventKind::Disposition { code } => format!("filed {code}"),
+        EventKind::Note { text } => format!("note {text}"),
+        EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", stamp(*closes_at)),
+        EventKind::Closed { why } => format!("closed {why:?}"),
+        EventKind::Stopped { why } => format!("stopped {why:?}"),
+        EventKind::Settled { errand, .. } => format!("settled {errand:?}"),
+        EventKind::FileGone { file, why } => format!("file {file} gone {why:?}"),
+        EventKind::Unknown(_) => "later".into(),
     }
 }

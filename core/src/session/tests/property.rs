@@ -5,9 +5,9 @@ use proptest::prelude::*;
 use super::Play;
 use super::play::replay;
 use crate::center::Timers;
-use crate::session::event::{By, What};
+use crate::session::event::{Actor, EventKind};
 use crate::session::{Phase, Presence};
-use crate::words::{Audience, PartyId, Role, Seq};
+use crate::types::{Audience, PartyId, Role, Seq};
 
 /// Everything that a script can do. What makes no sense at its moment is refused, which must be harmless.
 const ACTS: [&str; 58] = [
@@ -154,19 +154,19 @@ fn views_hold(play: &Play) {
     assert_eq!(seqs, (1..=play.events.len() as u64).collect::<Vec<_>>());
     assert!(play.events.is_sorted_by_key(|event| event.at));
     let customers = play.events.iter().filter_map(|event| match &event.what {
-        What::Joined(party) if party.role == Role::Customer => Some(party.id),
+        EventKind::Joined(party) if party.role == Role::Customer => Some(party.id),
         _ => None,
     });
     let customers: Vec<PartyId> = customers.collect();
     for party in &customers {
-        let Ok(reader) = play.session.reader(&By::Party(*party), false) else { continue };
+        let Ok(reader) = play.session.reader(&Actor::Party(*party), false) else { continue };
         for event in play.events.iter().filter(|event| reader.may_see(event)) {
-            let own = event.by == By::Party(*party);
+            let own = event.by == Actor::Party(*party);
             let direct = matches!(event.audience, Audience::Only(to) if to == *party || own);
             assert!(event.audience == Audience::All || direct, "{event:?}");
         }
     }
-    let staff = play.session.reader(&By::Integration("crm".into()), true).ok();
+    let staff = play.session.reader(&Actor::Integration("crm".into()), true).ok();
     for event in play.events.iter().filter(|event| staff.as_ref().is_some_and(|staff| staff.may_see(event))) {
         assert_ne!(event.audience, Audience::Nobody);
     }

@@ -3,17 +3,17 @@
 use super::play::birth;
 use super::{Play, Start};
 use crate::limits;
-use crate::session::event::{AfterLeave, By, Notice, Target};
-use crate::session::input::{Act, Ask, Input};
+use crate::session::event::{Actor, AfterLeave, Notice, Target};
+use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Refusal};
-use crate::words::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq};
+use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq};
 
 #[track_caller]
-fn refused(play: &Play, by: By, act: Act) -> Refusal {
-    let ask = Ask { by, id: MessageId("r".into()), after: None, act };
+fn refused(play: &Play, by: Actor, act: Act) -> Refusal {
+    let ask = ActRequest { by, id: MessageId("r".into()), after: None, act };
     let mut presence = Presence::opened(play.now);
     play.session
-        .decide(&mut presence, &Input::Ask(ask), &play.rules(), play.now)
+        .decide(&mut presence, &Input::Request(ask), &play.rules(), play.now)
         .expect_err("must be refused")
 }
 
@@ -42,17 +42,17 @@ fn too_large(field: &'static str, limit: usize) -> Refusal {
 #[test]
 fn nothing_happens_before_birth_and_birth_happens_once() {
     let play = Play::new();
-    assert_eq!(refused(&play, By::System, send("x")), Refusal::NoSession);
+    assert_eq!(refused(&play, Actor::System, send("x")), Refusal::NoSession);
     let play = Play::at(Start::Waiting);
     let act = Act::Create { birth: Box::new(birth()), customer: None, text: None };
-    assert_eq!(refused(&play, By::System, act), Refusal::AlreadyCreated);
+    assert_eq!(refused(&play, Actor::System, act), Refusal::AlreadyCreated);
 }
 
 #[test]
 fn strangers_are_refused() {
     let play = Play::at(Start::Served);
-    assert_eq!(refused(&play, By::Party(PartyId(0)), send("x")), Refusal::NotInSession);
-    assert_eq!(refused(&play, By::Party(PartyId(9)), send("x")), Refusal::NotInSession);
+    assert_eq!(refused(&play, Actor::Party(PartyId(0)), send("x")), Refusal::NotInSession);
+    assert_eq!(refused(&play, Actor::Party(PartyId(9)), send("x")), Refusal::NotInSession);
     let adam = || play.by("adam");
     assert_eq!(refused(&play, adam(), send("x")), Refusal::NotInSession);
     assert_eq!(refused(&play, adam(), data("staff.a", "1")), Refusal::NotInSession);
@@ -95,7 +95,7 @@ fn customers_may_talk_and_nothing_else() {
     let mut own = birth();
     own.data.insert("staff.vip".into(), "yes".into());
     let act = Act::Create { birth: Box::new(own), customer: Some("Ann".into()), text: None };
-    assert_eq!(refused(&Play::new(), By::Party(PartyId(1)), act), Refusal::WrongNamespace);
+    assert_eq!(refused(&Play::new(), Actor::Party(PartyId(1)), act), Refusal::WrongNamespace);
 }
 
 #[test]
@@ -208,12 +208,12 @@ fn a_session_has_room_for_so_many() {
 #[test]
 fn a_birth_has_limits() {
     let play = Play::new();
-    let create = |change: fn(&mut crate::session::event::Birth), nick: &str| {
+    let create = |change: fn(&mut crate::session::event::SessionInit), nick: &str| {
         let mut birth = birth();
         change(&mut birth);
         Act::Create { birth: Box::new(birth), customer: Some(nick.into()), text: None }
     };
-    let by = || By::Party(PartyId(1));
+    let by = || Actor::Party(PartyId(1));
     let many = create(|birth| birth.contact.extend((0..33).map(|n| (format!("k{n}"), String::new()))), "Ann");
     assert_eq!(refused(&play, by(), many), too_large("contact", limits::CONTACT_KEYS));
     let big =

@@ -2,10 +2,10 @@
 
 use super::{Play, Start, check};
 use crate::center::Rate;
-use crate::session::event::{Notice, What};
-use crate::session::input::{Act, Ask, Input};
+use crate::session::event::{EventKind, Notice};
+use crate::session::input::{Act, ActRequest, Input};
 use crate::session::{Presence, Refusal};
-use crate::words::{Audience, MessageId, Seq, Time};
+use crate::types::{Audience, MessageId, Seq, Time};
 
 #[test]
 fn everything_that_can_be_said() {
@@ -73,14 +73,16 @@ fn text_is_kept_byte_for_byte() {
     let text = "Zoë \u{202B}שלום\u{202C} \u{1F469}\u{200D}\u{1F680}\r\n\tनमस्ते \u{FEFF}e\u{301}";
     let mut play = Play::at(Start::Served);
     play.ask(play.by("customer"), Act::say(text, Audience::All));
-    assert_eq!(play.events.last().map(|event| &event.what), Some(&What::said(text)));
+    assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::said(text)));
 }
 
 fn said(play: &Play, presence: &mut Presence, at: u64) -> Result<usize, Refusal> {
     let act = Act::say("x", Audience::All);
-    let ask = Ask { by: play.by("customer"), id: MessageId("x".into()), after: None, act };
+    let ask = ActRequest { by: play.by("customer"), id: MessageId("x".into()), after: None, act };
     let now = Time(2_000_000 + at);
-    play.session.decide(presence, &Input::Ask(ask), &play.rules(), now).map(|decision| decision.drafts.len())
+    play.session
+        .decide(presence, &Input::Request(ask), &play.rules(), now)
+        .map(|decision| decision.drafts.len())
 }
 
 #[test]
@@ -118,9 +120,9 @@ fn exactly_the_control_characters_are_refused() {
     let play = Play::at(Start::Served);
     for c in (0..=0xFFFF_u32).filter_map(char::from_u32) {
         let act = Act::say(format!("a{c}b"), Audience::All);
-        let ask = Ask { by: play.by("crm"), id: MessageId("x".into()), after: None, act };
+        let ask = ActRequest { by: play.by("crm"), id: MessageId("x".into()), after: None, act };
         let decided =
-            play.session.decide(&mut Presence::default(), &Input::Ask(ask), &play.rules(), play.now);
+            play.session.decide(&mut Presence::default(), &Input::Request(ask), &play.rules(), play.now);
         let allowed = !c.is_control() || matches!(c, '\n' | '\t' | '\r');
         assert_eq!(decided.is_ok(), allowed, "{c:?}");
     }

@@ -1,9 +1,9 @@
 //! Who sees what: promise P7 as transcripts of each party.
 
 use super::{Play, Start};
-use crate::session::event::{By, What};
+use crate::session::event::{Actor, EventKind};
 use crate::session::{Ephemeral, Level};
-use crate::words::{Audience, PartyId, Seq};
+use crate::types::{Audience, PartyId, Seq};
 
 #[track_caller]
 fn sees(play: &Play, who: &str, expected: &str) {
@@ -128,7 +128,7 @@ fn who_is_offered_it_may_read_and_who_never_was_may_not() {
     assert_eq!(play.session.reader(&play.by("eve"), false).map(|reader| reader.level()), Ok(Level::Staff));
     play.script("0:02 eve declines");
     assert!(play.session.reader(&play.by("eve"), false).is_err());
-    assert!(play.session.reader(&By::Party(PartyId(7)), false).is_err());
+    assert!(play.session.reader(&Actor::Party(PartyId(7)), false).is_err());
     assert_eq!(
         play.session.reader(&play.by("sam"), true).map(|reader| reader.level()),
         Ok(Level::Supervisor)
@@ -158,9 +158,9 @@ fn a_customer_who_left_reads_no_further() {
          0:14 eve closes",
     );
     sees(&play, "customer", "0:10 crm joined 3 Customer Ann\n 0:11 2 : one\n 0:12 2 left 3 Removed");
-    let first = play.session.reader(&By::Party(PartyId(1)), false).unwrap();
-    let removed = play.session.reader(&By::Party(PartyId(3)), false).unwrap();
-    let closed = play.events.iter().find(|event| matches!(event.what, What::Closed { .. })).unwrap();
+    let first = play.session.reader(&Actor::Party(PartyId(1)), false).unwrap();
+    let removed = play.session.reader(&Actor::Party(PartyId(3)), false).unwrap();
+    let closed = play.events.iter().find(|event| matches!(event.what, EventKind::Closed { .. })).unwrap();
     assert!(first.may_see(closed) && !removed.may_see(closed));
     assert_eq!(play.events.iter().filter(|event| removed.ends_with(event)).count(), 1);
     assert_eq!(play.events.iter().filter(|event| first.ends_with(event)).count(), 0);

@@ -1,10 +1,10 @@
 //! Offers, assignments, sending on, filing: the two journals agree, and the customer is never stranded.
 
 use super::{Play, Start, check};
-use crate::session::event::{Errand, What};
+use crate::session::event::{EventKind, ReservationCommand};
 use crate::session::input::{Act, FromAgent, Input};
-use crate::session::{Effect, RecordState, Want};
-use crate::words::{AgentId, Audience, ReservationId, Role, Time};
+use crate::session::{Effect, PendingEffect, RecordState};
+use crate::types::{AgentId, Audience, ReservationId, Role, Time};
 
 #[test]
 fn an_offer_is_held_once_and_denied_to_others() {
@@ -241,7 +241,7 @@ fn the_disposition_comes_after_the_customer_has_gone() {
     );
 }
 
-fn seek(play: &Play) -> Vec<Want> {
+fn seek(play: &Play) -> Vec<Effect> {
     play.session.effects().into_iter().map(|effect| effect.what).collect()
 }
 
@@ -250,7 +250,7 @@ fn what_is_sought_says_whom_to_ask_first_and_last() {
     let mut play = Play::at(Start::Served);
     play.script("1:00 eve transfers adam\n 1:00 journals answer");
     let agent = |name: &str| AgentId(name.into());
-    let sought = |prefer: Option<&str>, avoid: &[&str]| Want::Seek {
+    let sought = |prefer: Option<&str>, avoid: &[&str]| Effect::Seek {
         queue: "support".into(),
         priority: 0,
         since: Time(1_000_000),
@@ -270,17 +270,24 @@ fn what_is_sought_says_whom_to_ask_first_and_last() {
 fn errands_wait_for_their_event_and_end_with_the_answer() {
     let mut play = Play::at(Start::Waiting);
     play.script("0:01 eve reserved\n 0:02 eve accepts");
-    let assigned = play.events.iter().find(|event| matches!(event.what, What::Assigned { .. })).unwrap().seq;
+    let assigned =
+        play.events.iter().find(|event| matches!(event.what, EventKind::Assigned { .. })).unwrap().seq;
     let errand =
-        |errand| Want::Errand { agent: AgentId("eve".into()), reservation: ReservationId(1), errand };
-    assert_eq!(play.session.effects(), [Effect { after: assigned, what: errand(Errand::Engage) }]);
+        |errand| Effect::Errand { agent: AgentId("eve".into()), reservation: ReservationId(1), errand };
+    assert_eq!(
+        play.session.effects(),
+        [PendingEffect { after: assigned, what: errand(ReservationCommand::Engage) }]
+    );
     // The release takes the place of an engagement that was never answered; its late answer is passed over.
     play.script("0:10 eve concludes");
-    assert_eq!(seek(&play), [errand(Errand::Release)]);
-    play.input(&Input::Agent(FromAgent::Done { reservation: ReservationId(1), errand: Errand::Engage }));
-    assert_eq!(seek(&play), [errand(Errand::Release)]);
+    assert_eq!(seek(&play), [errand(ReservationCommand::Release)]);
+    play.input(&Input::Agent(FromAgent::Done {
+        reservation: ReservationId(1),
+        errand: ReservationCommand::Engage,
+    }));
+    assert_eq!(seek(&play), [errand(ReservationCommand::Release)]);
     play.script("0:11 journals answer");
-    assert_eq!(seek(&play), [Want::Seal]);
+    assert_eq!(seek(&play), [Effect::Seal]);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use super::{RequestError, Wait};
 use crate::center::sign_in::{Binding, Revocation};
 use crate::runtime::watch;
-use crate::words::{AgentId, Time};
+use crate::types::{AgentId, Time};
 
 /// The stored state of staff accounts, shared by all nodes.
 pub trait Accounts {

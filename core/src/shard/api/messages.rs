@@ -7,9 +7,9 @@ use std::time::Duration;
 use crate::agent::AgentRefusal;
 use crate::agent::event::{AgentAct, AgentInput};
 use crate::runtime::oneshot;
-use crate::session::input::{Ask, FromAgent, ToldAgent};
-use crate::shard::api::{AgentSummary, EventPage, Mailbox, Receipt, RequestError, Summary, Who};
-use crate::words::{AgentId, MessageId, ReservationId, Seq, SessionId};
+use crate::session::input::{ActRequest, FromAgent, ReservationReply};
+use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};
+use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId};
 
 /// Where the result of a change goes.
 #[derive(Debug)]
@@ -151,9 +151,9 @@ pub enum Msg {
 #[derive(Debug)]
 pub enum ToSession {
     /// A change.
-    Ask(Who, Ask, Reply),
+    Act(Principal, ActRequest, Reply),
     /// A question.
-    Query(Who, Query),
+    Query(Principal, Query),
     /// An agent's journal speaks; the answer goes back to it.
     Agent(AgentId, FromAgent),
     /// A connection is gone.
@@ -164,13 +164,13 @@ pub enum ToSession {
 #[derive(Debug)]
 pub enum ToAgent {
     /// A change.
-    Ask(MessageId, AgentAct, Reply),
+    Act(MessageId, AgentAct, Reply),
     /// A session's errand; the answer goes back to it.
     Errand(SessionId, AgentInput),
     /// The matchmaker proposes; the answer goes back to it.
     Reserve(ReservationId, AgentInput),
     /// A session's answer.
-    Told(ReservationId, ToldAgent),
+    Told(ReservationId, ReservationReply),
     /// How they stand.
     Summary(oneshot::Sender<Result<AgentSummary, RequestError>>),
     /// Stream from here on; the device counts as connected.
@@ -187,7 +187,7 @@ pub enum ToMatchmaker {
     /// A session seeks nobody any more.
     Unseek(SessionId),
     /// An agent is signed in.
-    Announce(AgentId, Vec<String>, u32, crate::words::Time),
+    Announce(AgentId, Vec<String>, u32, crate::types::Time),
     /// An agent is not signed in any more.
     Gone(AgentId),
     /// An agent's journal answered a proposal.

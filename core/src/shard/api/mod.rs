@@ -4,7 +4,7 @@
 pub mod access;
 pub mod messages;
 pub mod nodes;
-pub mod outside;
+pub mod outbound;
 pub mod overview;
 pub mod ownership;
 pub mod place;
@@ -21,10 +21,10 @@ use crate::agent::event::{AgentAct, AgentEvent};
 use crate::center::{Center, FilesSent, Person, StaffRole};
 use crate::runtime::{mpsc, watch};
 use crate::session::RecordState;
-use crate::session::event::{By, Event};
-use crate::session::input::Ask;
+use crate::session::event::{Actor, Event};
+use crate::session::input::ActRequest;
 use crate::session::refusal::Refusal;
-use crate::words::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
+use crate::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
 use request::{Request, Response};
 
 /// What a change came to. Given only when it is published (promise P1).
@@ -76,9 +76,9 @@ pub enum RequestError {
 
 /// Who reads, as the edge has verified it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Who {
+pub struct Principal {
     /// The party, staff member or integration.
-    pub by: By,
+    pub by: Actor,
     /// Staff and integrations: what they may do. Empty for customers.
     pub roles: Vec<StaffRole>,
     /// Staff and integrations: the units they see. Ignored for customers.
@@ -331,20 +331,30 @@ pub trait SessionRouter: Send + Sync + 'static {
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>>;
 
     /// Asks for a change and waits for its publication.
-    fn ask(&self, who: Who, session: SessionId, ask: Ask) -> Wait<Result<Receipt, RequestError>> {
+    fn ask(
+        &self,
+        who: Principal,
+        session: SessionId,
+        ask: ActRequest,
+    ) -> Wait<Result<Receipt, RequestError>> {
         let sent = self.send(Request::Change { who, session, ask });
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
     /// Asks for a change; the answer comes to the mailbox under `tag`, in the order of the requests per session.
-    fn submit(&self, who: Who, session: SessionId, ask: Ask, reply: (Mailbox, u64));
+    fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, reply: (Mailbox, u64));
 
     /// Streams published events above `from` to the mailbox until the connection is gone, beginning with those that are
     /// already there. While attached the reader's party counts as connected.
     /// Answers with the published seq; [`RequestError::Behind`] when more lies between than the owner keeps in memory:
     /// fetch it with [`SessionRouter::page`] first, which the reader paces itself, then attach.
-    fn attach(&self, who: Who, session: SessionId, from: Seq, to: Mailbox)
-    -> Wait<Result<Seq, RequestError>>;
+    fn attach(
+        &self,
+        who: Principal,
+        session: SessionId,
+        from: Seq,
+        to: Mailbox,
+    ) -> Wait<Result<Seq, RequestError>>;
 
     /// Ends what [`SessionRouter::attach`] began.
     fn detach(&self, session: SessionId, to: &Mailbox);
@@ -355,7 +365,7 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// Events above `from`, at most `limit`, of a live session or a sealed record.
     fn page(
         &self,
-        who: Who,
+        who: Principal,
         session: SessionId,
         from: Seq,
         limit: usize,
@@ -365,7 +375,7 @@ pub trait SessionRouter: Send + Sync + 'static {
     }
 
     /// How the session stands.
-    fn summary(&self, who: Who, session: SessionId) -> Wait<Result<Summary, RequestError>> {
+    fn summary(&self, who: Principal, session: SessionId) -> Wait<Result<Summary, RequestError>> {
         let sent = self.send(Request::Summary { who, session });
         let position = self.send(Request::QueuePosition { session });
         Box::pin(async move {
@@ -399,7 +409,7 @@ pub trait StaffRouter: SessionRouter + access::Accounts {
     }
 
     /// Lists records, open ones included, that the asker's units may see.
-    fn records(&self, who: Who, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>>;
+    fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>>;
 
     /// Checks and stores a new version of the configuration; `base` is the version it was made from.
     fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>>;

@@ -12,7 +12,7 @@ use crate::runtime::watch;
 use crate::session::{Phase, Session};
 use crate::shard::api::place;
 use crate::store::journal::Epoch;
-use crate::words::{AgentId, Role, SessionId, Time};
+use crate::types::{AgentId, Role, SessionId, Time};
 
 /// Conversations that wait, and as many others, that one node tells of each unit: those who wait longest.
 pub const LINES_OF_UNIT: usize = 200;

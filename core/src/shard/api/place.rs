@@ -2,7 +2,7 @@
 
 use xxhash_rust::xxh3::xxh3_64;
 
-use crate::words::{AgentId, SessionId};
+use crate::types::{AgentId, SessionId};
 
 /// A session's shard: XXH3-64 of the 16 bytes of its id, modulo the number of shards.
 #[must_use]

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use super::overview::Overview;
 use super::queues::QueueNow;
-use super::{AgentSummary, EventPage, Receipt, RequestError, Summary, Who, place};
+use super::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, place};
 use crate::agent::event::AgentAct;
-use crate::session::input::Ask;
+use crate::session::input::ActRequest;
 use crate::store::journal::Epoch;
-use crate::words::{AgentId, MessageId, Seq, SessionId};
+use crate::types::{AgentId, MessageId, Seq, SessionId};
 
 /// What is asked.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,16 +17,16 @@ pub enum Request {
     /// A change of a session; answered when it is published.
     Change {
         /// As whom.
-        who: Who,
+        who: Principal,
         /// Of which session.
         session: SessionId,
         /// What.
-        ask: Ask,
+        ask: ActRequest,
     },
     /// Events of a live session or a sealed record.
     Page {
         /// As whom.
-        who: Who,
+        who: Principal,
         /// Of which session.
         session: SessionId,
         /// Above this seq.
@@ -37,7 +37,7 @@ pub enum Request {
     /// How a session stands, without its place in line.
     Summary {
         /// As whom.
-        who: Who,
+        who: Principal,
         /// Of which session.
         session: SessionId,
     },

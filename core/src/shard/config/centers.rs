@@ -13,7 +13,7 @@ use crate::center::{Center, Person, Queue, SecretFiles, Service};
 use crate::masking::Masks;
 use crate::runtime::watch;
 use crate::shard::api::Document;
-use crate::words::{AgentId, Time};
+use crate::types::{AgentId, Time};
 
 /// The configuration as this node knows it.
 #[derive(Debug)]

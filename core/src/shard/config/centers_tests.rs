@@ -4,8 +4,8 @@ use super::centers::Centers;
 use super::secrets::SecretDirectory;
 use crate::center::Center;
 use crate::center::{SecretFiles, Source, parse};
-use crate::words::AgentId;
-use crate::words::Time;
+use crate::types::AgentId;
+use crate::types::Time;
 
 fn version(version: u64, nick: &str, limit: u32, more: &str) -> Center {
     let text = format!(

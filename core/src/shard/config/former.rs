@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::centers::ServiceMasks;
 use crate::center::{Center, Service};
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 /// Something that the active version lacks and an earlier one may have.
 #[derive(Clone, Debug)]

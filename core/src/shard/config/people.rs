@@ -10,7 +10,7 @@ use crate::store::codec::{decode_person, encode_person};
 use crate::store::journal::keys::number;
 use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Table, WriteError};
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 /// The kind of configuration that people are.
 const KIND: &[u8] = b"people";

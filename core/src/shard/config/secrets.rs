@@ -11,7 +11,7 @@ use super::centers::Centers;
 use super::off_thread;
 use crate::center::{Secret, SecretFiles, is_secret_file_name};
 use crate::runtime::Runtime;
-use crate::words::saved;
+use crate::text::encoding;
 
 /// The largest secret file, in bytes.
 const FILE_BYTES: u64 = 16 * 1024;
@@ -98,7 +98,7 @@ fn read_file(directory: &Path, name: &str) -> Result<Secret, String> {
     if size.map_err(failed)? as u64 > FILE_BYTES {
         return Err(format!("is larger than {FILE_BYTES} bytes"));
     }
-    let text = saved::text(&bytes).map_err(|_| "is not text: save it as UTF-8".to_owned())?;
+    let text = encoding::text(&bytes).map_err(|_| "is not text: save it as UTF-8".to_owned())?;
     match text.trim() {
         "" => Err("is empty".to_owned()),
         value => Ok(value.into()),

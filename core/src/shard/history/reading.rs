@@ -7,8 +7,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 
 use crate::limits;
-use crate::session::event::{By, Event};
-use crate::session::input::Ask;
+use crate::session::event::{Actor, Event};
+use crate::session::input::ActRequest;
 use crate::store::codec;
 use crate::store::journal::adopt::Read;
 use crate::store::journal::epoch_start::Chain;
@@ -16,14 +16,14 @@ use crate::store::journal::record::{RecordHead, part_key, read_part};
 use crate::store::journal::{Unreadable, keys};
 use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Slice, Table};
-use crate::words::{AgentId, JournalId, ReservationId, Seq};
+use crate::types::{AgentId, JournalId, ReservationId, Seq};
 
 /// An input, and the names under which its sender may have authored an event.
 pub struct Wanted<'a> {
     /// The input.
-    pub ask: &'a Ask,
+    pub ask: &'a ActRequest,
     /// The sender's names in the session.
-    pub authors: &'a [By],
+    pub authors: &'a [Actor],
 }
 
 impl Wanted<'_> {

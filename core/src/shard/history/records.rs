@@ -7,14 +7,14 @@ use jiff::civil::Date;
 
 use crate::limits;
 use crate::session::Head;
-use crate::session::event::By;
-use crate::shard::api::{RecordPage, RecordQuery, Who};
+use crate::session::event::Actor;
+use crate::shard::api::{Principal, RecordPage, RecordQuery};
 use crate::store::codec;
 use crate::store::journal::keys;
 use crate::store::journal::record::{index_key, index_partition, parse_index_key};
 use crate::store::rows::{ReadError, Row, Rows, Slice, Table};
-use crate::words::typed::fold;
-use crate::words::{JournalId, SessionId, Time};
+use crate::text::normalize::fold;
+use crate::types::{JournalId, SessionId, Time};
 
 /// No record is older than this. Without a floor, a `from` far in the past would read hundreds of empty
 /// months.
@@ -41,7 +41,7 @@ pub fn month(at: Time) -> String {
 /// When the store gives no answer.
 pub async fn list(
     rows: &dyn Rows,
-    who: &Who,
+    who: &Principal,
     query: &RecordQuery,
     now: Time,
 ) -> Result<RecordPage, ReadError> {
@@ -89,8 +89,8 @@ async fn head(rows: &dyn Rows, id: SessionId) -> Result<Option<Head>, ReadError>
         .map_err(|e| ReadError(e.to_string()))
 }
 
-fn matches(query: &RecordQuery, who: &Who, head: &Head) -> bool {
-    let in_unit = matches!(who.by, By::System) || who.units.contains(&head.unit);
+fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
+    let in_unit = matches!(who.by, Actor::System) || who.units.contains(&head.unit);
     in_unit
         && query.from.is_none_or(|from| head.started >= from)
         && query.to.is_none_or(|to| head.started < to)

@@ -15,7 +15,7 @@ use crate::shard::api::messages::{ToAgent, ToMatchmaker};
 use crate::shard::api::queues::{QueueNow, QueueStats};
 use crate::shard::config::centers::Centers;
 use crate::shard::services::local::LocalShards;
-use crate::words::{ReservationId, Time};
+use crate::types::{ReservationId, Time};
 
 /// The matchmaker's task.
 pub struct MatchmakerTask {

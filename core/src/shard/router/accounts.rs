@@ -10,7 +10,7 @@ use crate::limits;
 use crate::shard::api::access::Accounts;
 use crate::shard::api::{RequestError, Wait};
 use crate::shard::config::accounts::{bindings, revocations};
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 impl<R: NodeRouter> Accounts for R {
     fn revoke(&self, revocation: Revocation) -> Wait<Result<(), RequestError>> {

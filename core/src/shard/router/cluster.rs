@@ -7,14 +7,14 @@ use super::staff::NodeRouter;
 use super::stream::Target;
 use super::streams::Streams;
 use crate::center::Center;
-use crate::session::input::{Act, Ask};
+use crate::session::input::{Act, ActRequest};
 use crate::shard::api::access::Access;
 use crate::shard::api::nodes::Owner;
 use crate::shard::api::place;
 use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{Delivery, Mailbox, RequestError, SessionRouter, Wait, Who};
+use crate::shard::api::{Delivery, Mailbox, Principal, RequestError, SessionRouter, Wait};
 use crate::shard::services::NodeServices;
-use crate::words::{AgentId, Seq, SessionId};
+use crate::types::{AgentId, Seq, SessionId};
 
 /// What a process has behind its router, beside the ground: a node its [`NodeServices`], an edge what it has heard.
 pub trait CenterSource: Send + Sync + 'static {
@@ -78,7 +78,7 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
         self.search.send(request)
     }
 
-    fn submit(&self, who: Who, session: SessionId, ask: Ask, (mailbox, tag): (Mailbox, u64)) {
+    fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, (mailbox, tag): (Mailbox, u64)) {
         // Who types is told at once or never: it is not worth a place in the line.
         if matches!(ask.act, Act::Typing { .. }) {
             let typed = self.ask(who, session, ask);
@@ -93,7 +93,7 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
 
     fn attach(
         &self,
-        who: Who,
+        who: Principal,
         session: SessionId,
         from: Seq,
         to: Mailbox,
@@ -120,7 +120,8 @@ impl NodeRouter for ClusterRouter<NodeServices> {
     }
 
     fn attach_device(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>> {
-        let who = Who { by: crate::session::event::By::System, roles: Vec::new(), units: Vec::new() };
+        let who =
+            Principal { by: crate::session::event::Actor::System, roles: Vec::new(), units: Vec::new() };
         let attached = self.streams.get(&who, Target::Agent(agent, device), &to).attach(Seq(0));
         Box::pin(async move { attached.await.map(drop) })
     }

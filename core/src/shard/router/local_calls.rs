@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use crate::limits;
 use crate::runtime::oneshot;
-use crate::session::input::Ask;
+use crate::session::input::ActRequest;
 use crate::shard::api::messages::{PendingReply, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{Mailbox, RequestError, Wait, Who};
+use crate::shard::api::{Mailbox, Principal, RequestError, Wait};
 use crate::shard::services::local::{LocalShards, Unsent};
-use crate::words::{AgentId, Seq, SessionId};
+use crate::types::{AgentId, Seq, SessionId};
 
 /// Why a call has no result.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ impl LocalCalls {
     pub fn send(&self, request: Request) -> Called<Response> {
         match request {
             Request::Change { who, session, ask } => {
-                self.session(session, Response::Receipt, |reply| ToSession::Ask(who, ask, Reply::Once(reply)))
+                self.session(session, Response::Receipt, |reply| ToSession::Act(who, ask, Reply::Once(reply)))
             }
             Request::Page { who, session, from, limit } => self.session(session, Response::Page, |reply| {
                 ToSession::Query(who, Query::Page { from, limit, reply })
@@ -52,7 +52,7 @@ impl LocalCalls {
             }
             Request::QueuePosition { session } => self.position(session),
             Request::ChangeAgent { agent, id, act } => {
-                self.to_agent(&agent, Response::Receipt, |reply| ToAgent::Ask(id, act, Reply::Once(reply)))
+                self.to_agent(&agent, Response::Receipt, |reply| ToAgent::Act(id, act, Reply::Once(reply)))
             }
             Request::AgentSummary { agent } => self.to_agent(&agent, Response::Agent, ToAgent::Summary),
             Request::Recovered { shard, .. } => self.recovered(shard),
@@ -69,12 +69,12 @@ impl LocalCalls {
     /// When it was certainly not heard; then nothing comes.
     pub fn submit(
         &self,
-        (who, session): (Who, SessionId),
-        ask: Ask,
+        (who, session): (Principal, SessionId),
+        ask: ActRequest,
         (to, tag): (Arc<dyn ReplySink>, u64),
     ) -> Result<(), Missed> {
         let reply = Reply::Sink(PendingReply::new(to, tag));
-        let (missed, unsent) = match self.local_shards.session(session, ToSession::Ask(who, ask, reply)) {
+        let (missed, unsent) = match self.local_shards.session(session, ToSession::Act(who, ask, reply)) {
             Ok(()) => return Ok(()),
             Err(Unsent::Full(unsent)) => {
                 crate::metrics::shed("shard_queue");
@@ -82,14 +82,14 @@ impl LocalCalls {
             }
             Err(Unsent::NotHere(unsent)) => (Missed::NotOwner, unsent),
         };
-        if let ToSession::Ask(_, _, Reply::Sink(waiter)) = unsent {
+        if let ToSession::Act(_, _, Reply::Sink(waiter)) = unsent {
             waiter.forget();
         }
         Err(missed)
     }
 
     /// Attaches a connection.
-    pub fn attach(&self, who: Who, session: SessionId, from: Seq, to: Mailbox) -> Called<Seq> {
+    pub fn attach(&self, who: Principal, session: SessionId, from: Seq, to: Mailbox) -> Called<Seq> {
         self.session(session, |seq| seq, |reply| ToSession::Query(who, Query::Attach { from, to, reply }))
     }
 

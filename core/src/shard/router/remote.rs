@@ -11,7 +11,7 @@ use crate::shard::api::nodes::{Method, Owner, Owners, Peers};
 use crate::shard::api::place;
 use crate::shard::services::local::RemoteShards;
 use crate::shard::wire::PeerNote;
-use crate::words::{AgentId, SessionId};
+use crate::types::{AgentId, SessionId};
 
 /// The way to workers of other nodes.
 pub struct PeerShards {

@@ -26,7 +26,7 @@ use crate::shard::services::NodeServices;
 use crate::shard::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 use crate::store::journal::Epoch;
 use crate::store::rows::FenceKey;
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// What serves other nodes.
 #[derive(Clone)]

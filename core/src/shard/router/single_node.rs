@@ -9,16 +9,16 @@ use futures_util::future::{Either, select};
 use crate::center::Center;
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::session::input::Ask;
+use crate::session::input::ActRequest;
 use crate::shard::api::access::Access;
 use crate::shard::api::messages::{Reply, ToSession};
 use crate::shard::api::request::{Request, Response};
-use crate::shard::api::{Mailbox, RequestError, SessionRouter, Wait, Who};
+use crate::shard::api::{Mailbox, Principal, RequestError, SessionRouter, Wait};
 use crate::shard::router::local_calls::{Called, LocalCalls, Missed};
 use crate::shard::router::staff::NodeRouter;
 use crate::shard::services::NodeServices;
 use crate::shard::services::local::Unsent;
-use crate::words::{AgentId, Seq, SessionId};
+use crate::types::{AgentId, Seq, SessionId};
 
 /// The router of this node.
 pub struct SingleNodeRouter {
@@ -70,22 +70,22 @@ impl SessionRouter for SingleNodeRouter {
         self.answer(self.local.send(request))
     }
 
-    fn submit(&self, who: Who, session: SessionId, ask: Ask, (mailbox, tag): (Mailbox, u64)) {
-        let ask = ToSession::Ask(who, ask, Reply::Mail(mailbox, tag));
+    fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, (mailbox, tag): (Mailbox, u64)) {
+        let ask = ToSession::Act(who, ask, Reply::Mail(mailbox, tag));
         match self.services.local_shards.session(session, ask) {
             Ok(()) => {}
-            Err(Unsent::Full(ToSession::Ask(_, _, reply))) => {
+            Err(Unsent::Full(ToSession::Act(_, _, reply))) => {
                 crate::metrics::shed("shard_queue");
                 reply.give(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER }));
             }
-            Err(Unsent::NotHere(ToSession::Ask(_, _, reply))) => reply.give(Err(RequestError::Closing)),
+            Err(Unsent::NotHere(ToSession::Act(_, _, reply))) => reply.give(Err(RequestError::Closing)),
             Err(_) => unreachable!("the message that was sent comes back"),
         }
     }
 
     fn attach(
         &self,
-        who: Who,
+        who: Principal,
         session: SessionId,
         from: Seq,
         to: Mailbox,

@@ -8,11 +8,11 @@ use crate::runtime::watch;
 use crate::shard::api::overview::Seen;
 use crate::shard::api::queues::QueueNow;
 use crate::shard::api::{
-    ApplyError, Document, Mailbox, RecordPage, RecordQuery, RequestError, SessionRouter, StaffRouter, Wait,
-    Who,
+    ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
+    StaffRouter, Wait,
 };
 use crate::shard::services::NodeServices;
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 /// The router of a process that has a node's services. It is one for staff.
 pub trait NodeRouter: SessionRouter {
@@ -40,7 +40,7 @@ impl<R: NodeRouter> StaffRouter for R {
         self.detach_device(agent, to);
     }
 
-    fn records(&self, who: Who, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
+    fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
         self.services().records(who, query)
     }
 

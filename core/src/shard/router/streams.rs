@@ -8,8 +8,8 @@ use parking_lot::Mutex;
 
 use super::owner_search::OwnerSearch;
 use super::stream::{SessionStream, Target};
-use crate::shard::api::{Mailbox, Who};
-use crate::words::AgentId;
+use crate::shard::api::{Mailbox, Principal};
+use crate::types::AgentId;
 
 /// All streams.
 pub(super) struct Streams {
@@ -23,7 +23,7 @@ impl Streams {
     }
 
     /// The stream of a connection; a new one if it has none.
-    pub(super) fn get(self: &Arc<Self>, who: &Who, of: Target, to: &Mailbox) -> Arc<SessionStream> {
+    pub(super) fn get(self: &Arc<Self>, who: &Principal, of: Target, to: &Mailbox) -> Arc<SessionStream> {
         let mut streams = self.streams.lock();
         let stream = streams.entry((to.number(), of.clone())).or_insert_with(|| {
             SessionStream::new(self.search.clone(), Arc::downgrade(self), (who.clone(), of), to.clone())

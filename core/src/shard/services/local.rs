@@ -9,7 +9,7 @@ use crate::limits;
 use crate::runtime::{mpsc, oneshot, watch};
 use crate::shard::api::messages::{Msg, ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::place;
-use crate::words::{AgentId, SessionId};
+use crate::types::{AgentId, SessionId};
 
 /// Senders to the workers of this node, by shard, and to the matchmaker, if it is here.
 #[derive(Clone)]

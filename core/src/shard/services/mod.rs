@@ -10,10 +10,10 @@ use crate::center::Person;
 use crate::runtime::Runtime;
 use crate::session::Refusal;
 use crate::shard::api::access::Access;
-use crate::shard::api::outside::Outside;
+use crate::shard::api::outbound::Outside;
 use crate::shard::api::overview::Overviews;
 use crate::shard::api::queues::QueueStats;
-use crate::shard::api::{ApplyError, RecordPage, RecordQuery, RequestError, Wait, Who};
+use crate::shard::api::{ApplyError, Principal, RecordPage, RecordQuery, RequestError, Wait};
 use crate::shard::config::centers::Centers;
 use crate::shard::config::former::Wanted;
 use crate::shard::config::levels::Levels;
@@ -23,7 +23,7 @@ use crate::shard::services::local::LocalShards;
 use crate::shard::services::recovery::RecoveryQueue;
 use crate::shard::takeovers::TakeoverLog;
 use crate::store::rows::{ReadError, Rows};
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 /// What a node has whatever it owns.
 #[derive(Clone)]
@@ -56,7 +56,7 @@ pub struct NodeServices {
 
 impl NodeServices {
     /// Records, from the store: any node has them.
-    pub fn records(&self, who: Who, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
+    pub fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
         let (rows, now) = (self.rows.clone(), self.runtime.now());
         if query.cursor.as_deref().is_some_and(|cursor| !records::is_cursor(cursor)) {
             let refusal = Refusal::Malformed {

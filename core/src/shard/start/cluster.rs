@@ -12,7 +12,7 @@ use crate::limits;
 use crate::runtime::{Runtime, mpsc, oneshot};
 use crate::shard::api::StaffRouter;
 use crate::shard::api::nodes::{Method, Owner, Peers};
-use crate::shard::api::outside::Outside;
+use crate::shard::api::outbound::Outside;
 use crate::shard::api::ownership::OwnershipLog;
 use crate::shard::api::place;
 use crate::shard::api::request::Request;

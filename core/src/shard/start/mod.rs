@@ -15,7 +15,7 @@ use crate::limits;
 use crate::runtime::Runtime;
 use crate::shard::api::StaffRouter;
 use crate::shard::api::access::Access;
-use crate::shard::api::outside::{NobodyOutside, Outside};
+use crate::shard::api::outbound::{NobodyOutside, Outside};
 use crate::shard::api::overview::Overviews;
 use crate::shard::config::accounts::revocations;
 use crate::shard::config::centers::Centers;

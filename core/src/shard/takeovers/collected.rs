@@ -9,7 +9,7 @@ use holdfast_ownership::{Epoch, Holding, Incarnation, Map, Shard, State};
 
 use super::takeover::{Phases, SeenTakeover, What};
 use crate::limits;
-use crate::words::Time;
+use crate::types::Time;
 
 /// A moment: as the clock on the wall says, and since some fixed beginning.
 #[derive(Clone, Copy, Debug)]

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use holdfast_ownership::{Incarnation, NodeName, Reason};
 
-use crate::words::Time;
+use crate::types::Time;
 
 /// How shards came to lose their owner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

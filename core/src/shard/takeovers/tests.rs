@@ -7,7 +7,7 @@ use holdfast_ownership::{
 use super::collected::{Now, Takeovers};
 use super::*;
 use crate::limits;
-use crate::words::Time;
+use crate::types::Time;
 
 const SHARDS: u16 = 6;
 

@@ -10,13 +10,13 @@ use std::time::Duration;
 use crate::agent::event::{AgentAct, Stage};
 use crate::center::StaffRole;
 use crate::runtime::{Real, Runtime};
-use crate::session::event::{Birth, By, Event};
-use crate::session::input::{Act, Ask};
-use crate::shard::api::{AgentSummary, Receipt, RequestError, StaffRouter, Who};
+use crate::session::event::{Actor, Event, SessionInit};
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::{AgentSummary, Principal, Receipt, RequestError, StaffRouter};
 use crate::shard::start;
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
-use crate::words::{AgentId, Audience, MessageId, PartyId, Role, Seq, SessionId, Time};
+use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, SessionId, Time};
 
 /// Few shards, so that each has several sessions.
 pub const SHARDS: u16 = 4;
@@ -163,9 +163,9 @@ impl Node {
     }
 
     /// Asks under an id.
-    pub async fn ask(&self, who: &Who, session: SessionId, input: (&str, Option<u64>, Act)) -> Answer {
+    pub async fn ask(&self, who: &Principal, session: SessionId, input: (&str, Option<u64>, Act)) -> Answer {
         let (id, after, act) = input;
-        let ask = Ask { by: who.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act };
+        let ask = ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act };
         self.router.ask(who.clone(), session, ask).await
     }
 
@@ -175,7 +175,7 @@ impl Node {
     }
 
     /// A message.
-    pub async fn say(&self, who: &Who, session: SessionId, said: (&str, Option<u64>, &str)) -> Answer {
+    pub async fn say(&self, who: &Principal, session: SessionId, said: (&str, Option<u64>, &str)) -> Answer {
         let (id, after, text) = said;
         let act = Act::say(text, Audience::All);
         self.ask(who, session, (id, after, act)).await
@@ -242,30 +242,34 @@ pub fn session(number: u64) -> SessionId {
 }
 
 /// The customer who created a session.
-pub fn customer() -> Who {
-    Who { by: By::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
+pub fn customer() -> Principal {
+    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
 }
 
 /// A member of staff.
-pub fn staff(name: &str) -> Who {
-    Who { by: By::Staff(AgentId(name.into())), roles: vec![StaffRole::Agent], units: vec!["demo".into()] }
+pub fn staff(name: &str) -> Principal {
+    Principal {
+        by: Actor::Staff(AgentId(name.into())),
+        roles: vec![StaffRole::Agent],
+        units: vec!["demo".into()],
+    }
 }
 
 /// Somebody who may see everything.
-pub fn auditor() -> Who {
-    let by = By::Integration("auditor".into());
-    Who { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
+pub fn auditor() -> Principal {
+    let by = Actor::Integration("auditor".into());
+    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
 }
 
 /// A create with a customer.
 pub fn birth() -> Act {
-    let birth = Birth {
+    let birth = SessionInit {
         service: "support".into(),
         unit: "demo".into(),
         config: 1,
         contact: BTreeMap::new(),
         identity: None,
-        creator: By::Party(PartyId(1)),
+        creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
     };
     Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }

@@ -9,7 +9,7 @@ use crate::session::input::Act;
 use crate::shard::api::place;
 use crate::store::reading;
 use crate::store::rows::embedded::tests::disk::Disk;
-use crate::words::{JournalId, SessionId};
+use crate::types::{JournalId, SessionId};
 
 /// A shard's list, and the sessions on it.
 pub(super) async fn listed((node, shard): (&Node, u16)) -> (reading::Active, BTreeSet<SessionId>) {

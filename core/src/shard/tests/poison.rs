@@ -2,7 +2,7 @@
 //! for a text that only these tests write.
 
 use super::life::{Clock, Node, accepted, customer, live, session};
-use crate::session::event::{Event, What};
+use crate::session::event::{Event, EventKind};
 use crate::shard::api::RequestError;
 use crate::store::rows::embedded::tests::disk::Disk;
 
@@ -11,7 +11,7 @@ const POISON: &str = "replay this and panic";
 
 /// The failpoint: called for each event that is replayed.
 pub(in crate::shard) fn panic_on(event: &Event) {
-    if let What::Message { text, .. } = &event.what {
+    if let EventKind::Message { text, .. } = &event.what {
         assert_ne!(text, POISON, "poisoned");
     }
 }
@@ -41,7 +41,7 @@ fn a_journal_that_panics_on_replay_harms_no_other_session() {
             for id in &all[1..] {
                 accepted(&node.say(&customer(), *id, (&format!("n{life}"), None, "go on")).await);
                 let seen = node.all(*id).await.unwrap();
-                let said = |event: &Event| matches!(event.what, What::Message { .. });
+                let said = |event: &Event| matches!(event.what, EventKind::Message { .. });
                 let customer_said = seen.iter().filter(|event| said(event) && event.id.is_some()).count();
                 assert_eq!(customer_said, 2 + life, "each message once, in life {life}");
             }

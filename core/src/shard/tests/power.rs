@@ -11,7 +11,7 @@ use super::life::{Clock, Node, auditor, customer, live, session};
 use crate::session::event::Event;
 use crate::shard::api::{Delivery, Mailbox};
 use crate::store::rows::embedded::tests::disk::{Dice, Disk};
-use crate::words::{Seq, SessionId};
+use crate::types::{Seq, SessionId};
 
 const SESSIONS: u64 = 6;
 /// Lives of one disk.

@@ -7,15 +7,15 @@ use super::life::{Answer, Clock, Node, accepted, auditor, customer, live, sessio
 use crate::session::Phase;
 use crate::session::Refusal;
 use crate::session::input::Act;
-use crate::shard::api::{RequestError, Who};
+use crate::shard::api::{Principal, RequestError};
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::embedded::{self, Options};
-use crate::words::{Audience, MessageId, Role, Seq, SessionId};
+use crate::types::{Audience, MessageId, Role, Seq, SessionId};
 
 const EVENTS: usize = 50_000;
 
 /// A repeat gives the first result, another content is refused, and nothing is added.
-async fn stays(node: &Node, id: SessionId, who: &Who, (name, after, seq): (&str, u64, u64)) {
+async fn stays(node: &Node, id: SessionId, who: &Principal, (name, after, seq): (&str, u64, u64)) {
     let before = node.router.summary(super::life::auditor(), id).await.unwrap().seq;
     assert_eq!(accepted(&node.say(who, id, (name, Some(after), "first")).await), (seq, true), "{name}");
     let other: Answer = node.say(who, id, (name, Some(after), "other")).await;
@@ -90,7 +90,7 @@ async fn sealed(node: &Node, id: SessionId) {
         let store: &dyn crate::store::rows::Rows = &*node.store;
         let heads = crate::store::rows::Slice {
             table: crate::store::rows::Table::Heads,
-            partition: crate::store::journal::keys::journal(&crate::words::JournalId::Session(id)).into(),
+            partition: crate::store::journal::keys::journal(&crate::types::JournalId::Session(id)).into(),
             from: bytes::Bytes::new(),
             to: None,
             limit: 1,

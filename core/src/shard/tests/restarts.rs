@@ -11,7 +11,7 @@ use crate::session::event::{AfterLeave, Event};
 use crate::session::input::Act;
 use crate::shard::api::Summary;
 use crate::store::rows::embedded::tests::disk::{Dice, Disk};
-use crate::words::{AgentId, Audience, MessageId, SessionId};
+use crate::types::{AgentId, Audience, MessageId, SessionId};
 
 const SESSIONS: u64 = 5;
 const AGENTS: [&str; 3] = ["ann", "ben", "sue"];

@@ -8,7 +8,7 @@ use crate::session::event::Notice;
 use crate::session::input::Act;
 use crate::store::reading;
 use crate::store::rows::embedded::tests::disk::Disk;
-use crate::words::{Audience, JournalId};
+use crate::types::{Audience, JournalId};
 
 /// Userdata of `bytes` in as many keys as there may be.
 fn data(bytes: usize, fill: char) -> BTreeMap<String, String> {

@@ -6,7 +6,7 @@ use crate::shard::api::place;
 use crate::store::reading;
 use crate::store::rows::Rows;
 use crate::store::rows::embedded::tests::disk::Disk;
-use crate::words::{JournalId, SessionId};
+use crate::types::{JournalId, SessionId};
 
 /// Until the session has left memory: its active row is gone.
 async fn asleep(node: &Node, clock: &Clock, id: SessionId) {

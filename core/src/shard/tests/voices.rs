@@ -2,11 +2,11 @@
 
 use super::life::{Clock, Node, accepted, customer, live, session, staff};
 use crate::limits;
-use crate::session::event::{AfterLeave, What};
+use crate::session::event::{AfterLeave, EventKind};
 use crate::session::input::Act;
 use crate::shard::api::{EventPage, Voice};
 use crate::store::rows::embedded::tests::disk::Disk;
-use crate::words::{Role, Seq, SessionId};
+use crate::types::{Role, Seq, SessionId};
 
 async fn page(node: &Node, id: SessionId, from: u64) -> EventPage {
     node.router.page(customer(), id, Seq(from), 500).await.unwrap()
@@ -45,7 +45,7 @@ fn a_page_names_who_speaks_also_when_they_have_left() {
     live(async {
         let node = Node::start(&disk, &clock).await.unwrap();
         let after = page(&node, id, left - 1).await;
-        assert!(after.events.iter().any(|event| matches!(event.what, What::Left { .. })));
+        assert!(after.events.iter().any(|event| matches!(event.what, EventKind::Left { .. })));
         let ann = named(&after, "ann").unwrap();
         assert!(ann.role == Role::Agent && !ann.is_here && !ann.types, "{ann:?}");
     });
@@ -64,7 +64,8 @@ fn who_reads_page_by_page_is_not_away() {
         }
         page(&node, id, from).await;
         let events = node.all(id).await.unwrap();
-        let gone = events.iter().find(|event| matches!(event.what, What::Away(_) | What::Left { .. }));
+        let gone =
+            events.iter().find(|event| matches!(event.what, EventKind::Away(_) | EventKind::Left { .. }));
         assert!(gone.is_none(), "{gone:?}");
     });
 }

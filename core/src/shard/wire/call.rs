@@ -6,11 +6,11 @@ use super::parts::agent::{get_agent_act, put_agent_act};
 use super::parts::ask::{get_ask, put_ask};
 use super::parts::frame::{Chunks, message};
 use super::parts::who::{get_agent, get_session, get_size, get_who, put_session, put_who};
-use crate::shard::api::Who;
+use crate::shard::api::Principal;
 use crate::shard::api::request::Request;
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
 use crate::store::journal::Epoch;
-use crate::words::{MessageId, Seq, SessionId};
+use crate::types::{MessageId, Seq, SessionId};
 
 const KIND: u64 = 1;
 const SESSION: u64 = 2;
@@ -118,7 +118,7 @@ impl Request {
     }
 }
 
-fn put_reader(head: &mut Writer<'_>, who: &Who, session: SessionId) {
+fn put_reader(head: &mut Writer<'_>, who: &Principal, session: SessionId) {
     put_session(head, SESSION, session);
     head.nested(WHO, |row| put_who(row, who));
     // Nobody reads it, but the first release refuses a call that lacks it.

@@ -6,15 +6,15 @@ use std::sync::Arc;
 use bytes::Bytes;
 
 use super::answer::{get_receipt, put_receipt};
+use super::error::{PeerError, get_why, put_why};
 use super::parts::bodies::{get_agent_event, get_event, put_agent_event, put_event};
 use super::parts::frame::{Chunks, chunk, message};
 use super::parts::who::put_text;
-use super::why::{PeerError, get_why, put_why};
 use crate::agent::event::AgentEvent;
 use crate::session::event::Event;
 use crate::shard::api::{Delivery, Original, Receipt, RequestError};
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::{PartyId, Seq, SessionId, Time};
+use crate::types::{PartyId, Seq, SessionId, Time};
 
 const KIND: u64 = 1;
 const SEQ: u64 = 2;

@@ -18,17 +18,17 @@
 mod answer;
 mod call;
 mod down;
+mod error;
 mod feed;
 mod note;
 mod open;
 mod parts;
 #[cfg(test)]
 mod tests;
-mod why;
 
 pub use answer::Answer;
 pub use down::Down;
+pub use error::PeerError;
 pub use feed::{Feed, OwnerTable, PublicCenter, PublicService};
 pub use note::PeerNote;
 pub use open::{Open, Up};
-pub use why::PeerError;

@@ -5,10 +5,10 @@ use bytes::Bytes;
 use super::parts::ask::{get_ask, put_ask};
 use super::parts::frame::{Chunks, message};
 use super::parts::who::{get_agent, get_session, get_who, put_session, put_who};
-use crate::session::input::Ask;
-use crate::shard::api::Who;
+use crate::session::input::ActRequest;
+use crate::shard::api::Principal;
 use crate::store::codec::fields::DecodeError;
-use crate::words::{AgentId, Seq, SessionId};
+use crate::types::{AgentId, Seq, SessionId};
 
 const KIND: u64 = 1;
 const SESSION: u64 = 2;
@@ -25,7 +25,7 @@ pub enum Open {
     /// To a session.
     Session {
         /// As whom.
-        who: Who,
+        who: Principal,
         /// To which session.
         session: SessionId,
     },
@@ -82,7 +82,7 @@ pub enum Up {
         /// The connection's own number for it.
         tag: u64,
         /// What is asked.
-        ask: Ask,
+        ask: ActRequest,
     },
     /// [`crate::shard::api::SessionRouter::detach`].
     Detach,

@@ -11,7 +11,7 @@ use super::{Done, Worker, open};
 use crate::agent::AgentDraft;
 use crate::agent::event::AgentEvent;
 use crate::limits;
-use crate::session::event::{Event, OfferEnd, StepState, What};
+use crate::session::event::{Event, EventKind, OfferEnd, StepState};
 use crate::session::{Draft, Session};
 use crate::store::codec;
 use crate::store::journal::adopt::extend;
@@ -22,7 +22,7 @@ use crate::store::journal::lists::ListPosition;
 use crate::store::journal::row::{Stored, WriterState};
 use crate::store::journal::window::Part;
 use crate::store::rows::{Batch, Mutation, WriteError};
-use crate::words::{Seq, Time};
+use crate::types::{Seq, Time};
 
 /// The write that one decision grows into.
 struct Growing {
@@ -254,17 +254,17 @@ fn count(session: &Session, event: &Event) {
     let shard = crate::metrics::shard();
     let offers = &shard.offers_total;
     let outcome = match &event.what {
-        What::Step { step, state: StepState::Entered(entered) } => {
+        EventKind::Step { step, state: StepState::Entered(entered) } => {
             return shard.flow_steps.with_label_values(&[entered.flow.as_str(), step]).inc();
         }
-        What::Assigned { .. } => {
+        EventKind::Assigned { .. } => {
             offers.accepted.inc();
             "answered"
         }
-        What::Closed { .. } => "abandoned",
-        What::OfferEnded { why: OfferEnd::Declined, .. } => return offers.declined.inc(),
-        What::OfferEnded { why: OfferEnd::TimedOut, .. } => return offers.expired.inc(),
-        What::OfferEnded { .. } => return offers.withdrawn.inc(),
+        EventKind::Closed { .. } => "abandoned",
+        EventKind::OfferEnded { why: OfferEnd::Declined, .. } => return offers.declined.inc(),
+        EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => return offers.expired.inc(),
+        EventKind::OfferEnded { .. } => return offers.withdrawn.inc(),
         _ => return,
     };
     if let Some((queue, since)) = session.waits_since() {

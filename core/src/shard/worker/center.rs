@@ -6,19 +6,19 @@ use super::{Done, Worker};
 use crate::agent::AgentDay;
 use crate::agent::event::AgentAct;
 use crate::center::{Agent, Center, StaffRole};
-use crate::session::event::{AfterLeave, By, Notice};
-use crate::session::input::{Act, Ask, FromAgent};
-use crate::session::{Rules, Session};
-use crate::shard::api::Who;
+use crate::session::event::{Actor, AfterLeave, Notice};
+use crate::session::input::{Act, ActRequest, FromAgent};
+use crate::session::{DecisionContext, Session};
+use crate::shard::api::Principal;
 use crate::shard::api::messages::{Reply, ToAgent, ToSession};
 use crate::shard::config::centers::Place;
-use crate::words::{Audience, MessageId, Role};
+use crate::types::{Audience, MessageId, Role};
 
 impl Worker {
     /// What the machine of a conversation has to know beside its own state, `ahead` being how far its time is before this worker's.
-    pub(super) fn rules<'a>(&'a self, place: &'a Place, ahead: i64) -> Rules<'a> {
+    pub(super) fn rules<'a>(&'a self, place: &'a Place, ahead: i64) -> DecisionContext<'a> {
         let queue_now = self.shared.queue_stats.queue(&place.service().queue);
-        Rules {
+        DecisionContext {
             service: place.service(),
             queue: place.queue(),
             open: place.open(),
@@ -60,7 +60,7 @@ impl Worker {
             Machine::Agent(day, _) => {
                 let knew = self.shared.centers.knew(day.agent());
                 let acts = for_agent(day, (before, &center), knew).into_iter();
-                acts.map(|act| PendingInput::Agent(ToAgent::Ask(self.drawn(), act, Reply::Nobody))).collect()
+                acts.map(|act| PendingInput::Agent(ToAgent::Act(self.drawn(), act, Reply::Nobody))).collect()
             }
             Machine::Session(session, _) => self.for_session(session, (before, &center)),
         };
@@ -81,17 +81,17 @@ impl Worker {
             // A party keeps the powers of its role, so a demoted supervisor must leave.
             if party.role == Role::Supervisor && supervises(was) && !supervises(is) {
                 let act = Act::Leave { then: AfterLeave::Keep };
-                let ask = Ask { by: By::Staff(agent.clone()), id: self.drawn(), after: None, act };
-                let who = Who { by: By::System, roles: Vec::new(), units: Vec::new() };
-                asks.push(PendingInput::Session(ToSession::Ask(who, ask, Reply::Nobody)));
+                let ask = ActRequest { by: Actor::Staff(agent.clone()), id: self.drawn(), after: None, act };
+                let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+                asks.push(PendingInput::Session(ToSession::Act(who, ask, Reply::Nobody)));
                 continue;
             }
             // Who has another name than the configuration gave them keeps it.
             if was.nick != is.nick && party.nick == was.nick {
                 let act = Act::Notice { notice: Notice::Nick(is.nick.clone()), audience: Audience::All };
-                let ask = Ask { by: By::Staff(agent.clone()), id: self.drawn(), after: None, act };
-                let who = Who { by: By::System, roles: Vec::new(), units: Vec::new() };
-                asks.push(PendingInput::Session(ToSession::Ask(who, ask, Reply::Nobody)));
+                let ask = ActRequest { by: Actor::Staff(agent.clone()), id: self.drawn(), after: None, act };
+                let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+                asks.push(PendingInput::Session(ToSession::Act(who, ask, Reply::Nobody)));
             }
         }
         if let Some((agent, reservation)) = session.assigned() {

@@ -7,7 +7,7 @@ use super::{Done, JournalState, Key, Worker, archive, open};
 use crate::limits;
 use crate::store::journal::window::Part;
 use crate::store::rows::{Batch, WriteError};
-use crate::words::{Seq, Time};
+use crate::types::{Seq, Time};
 
 /// A step on the way out of memory.
 pub(super) enum Left {

@@ -4,14 +4,14 @@
 use super::journal::{Machine, NoteContent, NoteTopic, OpenJournal};
 use super::{Done, Worker};
 use crate::agent::event::AgentInput;
-use crate::agent::{AgentEffect, AgentWant};
+use crate::agent::{AgentEffect, PendingAgentEffect};
 use crate::limits;
 use crate::routing::Seek;
-use crate::session::Want;
+use crate::session::Effect;
 use crate::session::input::FromAgent;
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::store::rows::Batch;
-use crate::words::{JournalId, Time};
+use crate::types::{JournalId, Time};
 
 impl Worker {
     /// Performs what the state wants now, as far as it is published.
@@ -45,24 +45,24 @@ impl Worker {
         for effect in effects {
             let Some(()) = self.ready(journal, effect.after) else { continue };
             match effect.what {
-                Want::Seek { queue, priority, since, prefer, avoid } => {
+                Effect::Seek { queue, priority, since, prefer, avoid } => {
                     seeks = true;
                     // The desk knows how long an offer lasts in this queue now.
                     let since = since.moved(self.set - journal.ahead);
                     let seek = Seek { queue, priority, since, prefer, avoid, offer_timeout: 0 };
                     self.announce(journal, NoteContent::Seek(seek.clone()), ToMatchmaker::Seek(id, seek));
                 }
-                Want::Errand { agent, reservation, errand } => {
+                Effect::Errand { agent, reservation, errand } => {
                     if self.due_again(journal, NoteTopic::Errand(reservation, errand), NoteContent::Once) {
                         let input = AgentInput::Errand { reservation, errand };
                         self.shared.local_shards.tell_agent(&agent, ToAgent::Errand(id, input));
                     }
                 }
-                Want::Outside(asked) => {
+                Effect::Outside(asked) => {
                     asks = true;
                     self.ask_outside(journal, asked);
                 }
-                Want::Seal => self.archive(journal),
+                Effect::Seal => self.archive(journal),
             }
         }
         journal.outside.take_if(|_| !asks);
@@ -89,7 +89,7 @@ impl Worker {
         for effect in effects {
             let Some(()) = self.ready(journal, effect.after) else { continue };
             match effect.want {
-                AgentWant::Announce { queues, free, idle_since } => {
+                AgentEffect::Announce { queues, free, idle_since } => {
                     let idle_since = idle_since.moved(self.set - journal.ahead);
                     let said = NoteContent::Announce(queues.clone(), free, idle_since);
                     self.announce(
@@ -98,13 +98,13 @@ impl Worker {
                         ToMatchmaker::Announce(agent.clone(), queues, free, idle_since),
                     );
                 }
-                AgentWant::Gone => {
+                AgentEffect::Gone => {
                     if journal.announced {
                         journal.announced = !self.tell_matchmaker(ToMatchmaker::Gone(agent.clone()));
                         journal.sent.remove(&NoteTopic::Matchmaker);
                     }
                 }
-                AgentWant::Tell { session, message } => {
+                AgentEffect::Tell { session, message } => {
                     let message = by_day(message, self.set - journal.ahead);
                     if self.due_again(journal, NoteTopic::Tell(session), NoteContent::Told(message.clone())) {
                         self.shared
@@ -112,20 +112,20 @@ impl Worker {
                             .tell_session(session, ToSession::Agent(agent.clone(), message));
                     }
                 }
-                AgentWant::Check { session, message } => {
+                AgentEffect::Check { session, message } => {
                     if self.due_rarely(journal, NoteTopic::Check(session)) {
                         self.shared
                             .local_shards
                             .tell_session(session, ToSession::Agent(agent.clone(), message));
                     }
                 }
-                AgentWant::SealDay => self.archive(journal),
+                AgentEffect::SealDay => self.archive(journal),
             }
         }
     }
 
     /// Whether an effect's event is published; one that waits for an adopted event makes the claim happen.
-    fn ready(&mut self, journal: &mut OpenJournal, after: crate::words::Seq) -> Option<()> {
+    fn ready(&mut self, journal: &mut OpenJournal, after: crate::types::Seq) -> Option<()> {
         if after <= journal.window.published() {
             return Some(());
         }
@@ -208,19 +208,19 @@ fn by_day(message: FromAgent, later: i64) -> FromAgent {
 }
 
 /// When an agent's journal must say it again, if nobody answers.
-fn again_at(journal: &OpenJournal, effect: &AgentEffect, now: Time) -> Option<Time> {
+fn again_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> Option<Time> {
     let soon = || now.plus(limits::REPEAT_AFTER);
     match &effect.want {
-        AgentWant::Tell { .. } | AgentWant::SealDay => Some(soon()),
-        AgentWant::Check { session, .. } => {
+        AgentEffect::Tell { .. } | AgentEffect::SealDay => Some(soon()),
+        AgentEffect::Check { session, .. } => {
             let last = journal.sent.get(&NoteTopic::Check(*session));
             Some(last.map_or_else(soon, |(at, _)| at.plus(limits::AGENT_ENGAGED_CHECK)))
         }
         // It may have been lost on the way, and nothing else tells the matchmaker that somebody is there.
-        AgentWant::Announce { .. } => {
+        AgentEffect::Announce { .. } => {
             let last = journal.sent.get(&NoteTopic::Matchmaker);
             Some(last.map_or_else(soon, |(at, _)| at.plus(limits::ANNOUNCE_AFTER)))
         }
-        AgentWant::Gone => journal.announced.then(soon),
+        AgentEffect::Gone => journal.announced.then(soon),
     }
 }

@@ -9,11 +9,11 @@ use crate::agent::{AgentDay, DevicePresence};
 use crate::limits;
 use crate::routing::Seek;
 use crate::runtime::oneshot;
-use crate::session::event::{By, Errand, Event};
-use crate::session::input::{FromAgent, ToldAgent};
+use crate::session::event::{Actor, Event, ReservationCommand};
+use crate::session::input::{FromAgent, ReservationReply};
 use crate::session::{Asked, Presence, Reader, Session};
 use crate::shard::api::messages::{Query, Reply, ToAgent, ToSession};
-use crate::shard::api::{AgentSummary, Mailbox, Receipt, RequestError, Summary, Who};
+use crate::shard::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
 use crate::shard::worker::archive::Projection;
 use crate::shard::worker::open::OpenGauge;
 use crate::shard::worker::originals::Originals;
@@ -24,7 +24,7 @@ use crate::store::journal::ids::Ids;
 use crate::store::journal::lists::ListPosition;
 use crate::store::journal::window::{Part, Window};
 use crate::store::rows::Batch;
-use crate::words::{AgentId, JournalId, PartyId, ReservationId, Seq, SessionId, Time};
+use crate::types::{AgentId, JournalId, PartyId, ReservationId, Seq, SessionId, Time};
 
 /// The machine of a journal.
 #[derive(Debug)]
@@ -61,7 +61,7 @@ pub enum AfterPublish {
     /// A caller gets its result.
     Reply(Reply, Result<Receipt, RequestError>),
     /// An agent's journal gets a session's answer.
-    Told(AgentId, ReservationId, ToldAgent),
+    Told(AgentId, ReservationId, ReservationReply),
     /// A session gets an agent's answer.
     Answer(SessionId, crate::session::input::FromAgent),
     /// Somebody gets the state as it was when asked, now that it is published.
@@ -78,7 +78,7 @@ pub struct Follower {
     /// Its way in.
     pub to: Mailbox,
     /// As whom, for a session; a device's name otherwise.
-    pub who: Who,
+    pub who: Principal,
     /// What it had heard when it came.
     pub known: Seq,
     /// What it may see; a session's only.
@@ -141,7 +141,7 @@ pub enum NoteTopic {
     /// To the matchmaker: what is sought, or who is there.
     Matchmaker,
     /// To an agent's journal.
-    Errand(ReservationId, Errand),
+    Errand(ReservationId, ReservationCommand),
     /// To a session.
     Tell(SessionId),
     /// To a session whose agent's journal has heard nothing of it for long.
@@ -288,11 +288,11 @@ impl OpenJournal {
 
 /// How a sender is called in the scope of its message ids; a party of a later stay is another sender.
 #[must_use]
-pub fn sender(by: &By) -> String {
+pub fn sender(by: &Actor) -> String {
     match by {
-        By::Party(party) => format!("p{}", party.0),
-        By::Staff(agent) => format!("s{}", agent.0),
-        By::Integration(name) => format!("i{name}"),
-        By::System => "y".into(),
+        Actor::Party(party) => format!("p{}", party.0),
+        Actor::Staff(agent) => format!("s{}", agent.0),
+        Actor::Integration(name) => format!("i{name}"),
+        Actor::System => "y".into(),
     }
 }

@@ -16,18 +16,18 @@
 
 mod append;
 mod archive;
+mod authors;
 mod center;
 mod dormant;
 mod effects;
 mod journal;
 mod open;
 mod originals;
-mod outside;
+mod outbound;
 mod publish;
 mod read;
 mod requests;
 mod timers;
-mod voices;
 pub mod workers;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -47,7 +47,7 @@ use crate::runtime::{Steady, mpsc, oneshot};
 use crate::session::Asked;
 use crate::shard::api::Delivery;
 use crate::shard::api::messages::{Msg, ToMatchmaker, ToSession};
-use crate::shard::api::outside::Answer;
+use crate::shard::api::outbound::Answer;
 use crate::shard::fence::FenceChecks;
 use crate::shard::history::reading::Opened;
 use crate::shard::services::NodeServices;
@@ -57,7 +57,7 @@ use crate::store::journal::lists::{ActiveList, ListClock};
 use crate::store::journal::window::Part;
 use crate::store::reading::Active;
 use crate::store::rows::{Pending, ReadError, WriteError};
-use crate::words::{AgentId, JournalId, Seq, SessionId, Time};
+use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 /// What all workers of an incarnation share: what their node has, and the looks for this incarnation's fence.
 #[derive(Clone)]
@@ -345,7 +345,7 @@ impl Worker {
     fn take(&mut self, msg: Msg) {
         match msg {
             Msg::Session(id, what) => {
-                if matches!(what, ToSession::Ask(..)) {
+                if matches!(what, ToSession::Act(..)) {
                     self.shared.recovery.asked();
                 }
                 self.deliver(Key::Session(id), PendingInput::Session(what));

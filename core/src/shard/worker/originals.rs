@@ -5,10 +5,10 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::limits;
-use crate::session::event::{By, Event};
+use crate::session::event::{Actor, Event};
 use crate::session::{Reader, Session};
-use crate::shard::api::{Delivery, Mailbox, Original, Who};
-use crate::words::{Role, Seq, Time};
+use crate::shard::api::{Delivery, Mailbox, Original, Principal};
+use crate::types::{Role, Seq, Time};
 
 /// The last of them, the oldest first.
 #[derive(Debug, Default)]
@@ -29,11 +29,11 @@ impl Originals {
     pub fn show(
         &self,
         session: &Session,
-        (who, reader, to): (&Who, &Reader, &Mailbox),
+        (who, reader, to): (&Principal, &Reader, &Mailbox),
         (from, upto): (Seq, Seq),
         now: Time,
     ) {
-        let By::Staff(agent) = &who.by else { return };
+        let Actor::Staff(agent) = &who.by else { return };
         let is_here = session
             .parties()
             .any(|(party, _)| party.agent.as_ref() == Some(agent) && party.role != Role::Bot);

@@ -5,13 +5,13 @@ use super::journal::{AfterPublish, Follower, Item, Leaving, Machine, OpenJournal
 use super::{Done, Key, Worker, open};
 use crate::limits;
 use crate::session::Refusal;
-use crate::session::event::{By, What};
-use crate::session::input::ToldAgent;
+use crate::session::event::{Actor, EventKind};
+use crate::session::input::ReservationReply;
 use crate::shard::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::{Delivery, RequestError};
 use crate::store::journal::lists::ListPosition;
 use crate::store::rows::{Batch, FenceState};
-use crate::words::{JournalId, Seq, Time};
+use crate::types::{JournalId, Seq, Time};
 
 /// What a clean fence check allows.
 #[derive(Debug, Default)]
@@ -191,7 +191,7 @@ impl Worker {
         let OpenJournal { followers, machine, originals, .. } = journal;
         match (item, machine) {
             (Item::Session(event), Machine::Session(session, presence)) => {
-                if matches!(event.what, What::Joined(_)) {
+                if matches!(event.what, EventKind::Joined(_)) {
                     followers.iter_mut().for_each(|f| join_follower(f, session, presence, now));
                 }
                 let id = session.id();
@@ -213,7 +213,7 @@ impl Worker {
                     }
                     stays
                 });
-                if matches!(event.what, What::Stopped { .. }) {
+                if matches!(event.what, EventKind::Stopped { .. }) {
                     for follower in followers.drain(..) {
                         follower.to.put(Delivery::Ended { session: id, resume: false });
                     }
@@ -241,13 +241,13 @@ impl Worker {
                 // What does not fit is asked again by whoever waits for it.
                 AfterPublish::Told(agent, reservation, told) => {
                     // Whoever offers what is not sought has not heard that: it is said again.
-                    journal.announced |= told == ToldAgent::Denied;
+                    journal.announced |= told == ReservationReply::Denied;
                     self.shared.local_shards.tell_agent(&agent, ToAgent::Told(reservation, told));
                 }
                 AfterPublish::Answer(session, message) => {
                     let agent = match &journal.id {
-                        crate::words::JournalId::Agent(agent, _) => agent.clone(),
-                        crate::words::JournalId::Session(_) => continue,
+                        crate::types::JournalId::Agent(agent, _) => agent.clone(),
+                        crate::types::JournalId::Session(_) => continue,
                     };
                     self.shared.local_shards.tell_session(session, ToSession::Agent(agent, message));
                 }
@@ -311,7 +311,7 @@ impl Worker {
 
     /// Everyone who follows hears that the stream ends here.
     pub(super) fn end_streams(journal: &mut OpenJournal, resume: bool) {
-        if let crate::words::JournalId::Session(session) = journal.id {
+        if let crate::types::JournalId::Session(session) = journal.id {
             for follower in journal.followers.drain(..) {
                 follower.to.put(Delivery::Ended { session, resume });
             }
@@ -329,7 +329,7 @@ fn join_follower(
     follower: &mut Follower,
     session: &crate::session::Session,
     presence: &mut crate::session::Presence,
-    now: crate::words::Time,
+    now: crate::types::Time,
 ) {
     if follower.reader.is_none() {
         return;
@@ -338,9 +338,9 @@ fn join_follower(
         follower.reader = Some(reader);
     }
     let party = match &follower.who.by {
-        By::Staff(agent) => session.party_of(agent),
-        By::Party(party) => Some(*party),
-        By::Integration(_) | By::System => None,
+        Actor::Staff(agent) => session.party_of(agent),
+        Actor::Party(party) => Some(*party),
+        Actor::Integration(_) | Actor::System => None,
     };
     if follower.party != party {
         if let Some(old) = follower.party {

@@ -4,21 +4,23 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::authors::{self, Kept, Published};
 use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
 use super::publish::KnowsMore;
-use super::voices::{self, Kept, Published};
 use super::{Done, Worker, open};
 use crate::center::Center;
 use crate::center::StaffRole;
 use crate::limits;
 use crate::runtime::oneshot;
-use crate::session::event::{By, Event, What};
+use crate::session::event::{Actor, Event, EventKind};
 use crate::session::{Level, Phase, Reader, Refusal, Session};
 use crate::shard::api::messages::{Query, ToSession};
-use crate::shard::api::{AgentSummary, Delivery, EventPage, Mailbox, RequestError, Summary, Voice, Who};
+use crate::shard::api::{
+    AgentSummary, Delivery, EventPage, Mailbox, Principal, RequestError, Summary, Voice,
+};
 use crate::shard::history::reading;
 use crate::store::rows::ReadError;
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// A page that was read from the store.
 pub(super) struct Paged {
@@ -27,7 +29,7 @@ pub(super) struct Paged {
 }
 
 impl Worker {
-    pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Who, query: Query) {
+    pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
         if !has_nothing_new_for(journal, &who, &query) {
             if journal.window.published() == Seq(0) {
                 return self.query_unshown(journal, who, query);
@@ -65,7 +67,7 @@ impl Worker {
     }
 
     /// Nothing is published: either the birth is under way, or there is no such session.
-    fn query_unshown(&mut self, journal: &mut OpenJournal, who: Who, query: Query) {
+    fn query_unshown(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
         if journal.gauge.is_quarantined() {
             // Nothing of it is known to be final, as far as this owner could read it.
             query.refuse(RequestError::Quarantined);
@@ -88,7 +90,7 @@ impl Worker {
     }
 
     /// Lets a question wait for the next publication.
-    fn hold_query(journal: &mut OpenJournal, who: Who, query: Query) {
+    fn hold_query(journal: &mut OpenJournal, who: Principal, query: Query) {
         if journal.held.len() >= limits::SESSION_HELD {
             query.refuse(RequestError::Busy { retry_ms: limits::REPEAT_AFTER });
         } else {
@@ -99,7 +101,7 @@ impl Worker {
     fn attach(
         &mut self,
         journal: &mut OpenJournal,
-        who: Who,
+        who: Principal,
         reader: Reader,
         (from, to): (Seq, Mailbox),
     ) -> Result<Seq, RequestError> {
@@ -135,13 +137,19 @@ impl Worker {
         Ok(known)
     }
 
-    fn follow(&mut self, journal: &mut OpenJournal, who: Who, reader: Reader, (known, to): (Seq, Mailbox)) {
+    fn follow(
+        &mut self,
+        journal: &mut OpenJournal,
+        who: Principal,
+        reader: Reader,
+        (known, to): (Seq, Mailbox),
+    ) {
         let now = self.time_of(journal);
         let Machine::Session(session, presence) = &mut journal.machine else { return };
         let party = match &who.by {
-            By::Party(party) => Some(*party),
-            By::Staff(agent) => session.party_of(agent),
-            By::Integration(_) | By::System => None,
+            Actor::Party(party) => Some(*party),
+            Actor::Staff(agent) => session.party_of(agent),
+            Actor::Integration(_) | Actor::System => None,
         };
         if let Some(party) = party {
             presence.connected(party, now);
@@ -192,8 +200,8 @@ impl Worker {
                 Item::Agent(_) => None,
             });
             let mut page = rendered(events.collect(), &reader, (from, published), phase);
-            voices::add(&mut page, journal, &reader, now);
-            if !voices::lacks_names(&page, &reader) {
+            authors::add(&mut page, journal, &reader, now);
+            if !authors::lacks_names(&page, &reader) {
                 let _ = reply.send(Ok(page));
                 return;
             }
@@ -206,7 +214,7 @@ impl Worker {
             return;
         }
         let mut voices = rendered(Vec::new(), &reader, (from, published), phase);
-        voices::add(&mut voices, journal, &reader, now);
+        authors::add(&mut voices, journal, &reader, now);
         let source = self.published(journal);
         self.wait(async move {
             let result = source.page(&reader, (from, limit), phase, voices.voices).await;
@@ -224,9 +232,10 @@ impl Worker {
     }
 
     /// A customer who reads without being connected is here, too.
-    fn polled(&mut self, journal: &mut OpenJournal, who: &Who) {
+    fn polled(&mut self, journal: &mut OpenJournal, who: &Principal) {
         let now = self.time_of(journal);
-        let (By::Party(party), Machine::Session(session, presence)) = (&who.by, &mut journal.machine) else {
+        let (Actor::Party(party), Machine::Session(session, presence)) = (&who.by, &mut journal.machine)
+        else {
             return;
         };
         presence.polled(*party, now);
@@ -278,7 +287,7 @@ impl Worker {
         if let Machine::Agent(_, presence) = &mut journal.machine {
             presence.connected(&device, now);
         }
-        let who = Who { by: By::System, roles: Vec::new(), units: Vec::new() };
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
         let known = journal.window.published();
         journal.followers.push(Follower { to, who, known, reader: None, party: None, device: Some(device) });
         let _ = reply.send(Ok(()));
@@ -286,7 +295,7 @@ impl Worker {
 
     /// Answers from a finished record, one by one.
     pub(super) fn answer_closed(&mut self, session: Session, parts: u32, what: ToSession) {
-        let (rows, id) = (self.shared.rows.clone(), crate::words::JournalId::Session(session.id()));
+        let (rows, id) = (self.shared.rows.clone(), crate::types::JournalId::Session(session.id()));
         match what {
             ToSession::Query(who, query) => {
                 let reader = in_unit_reader(&session, &who);
@@ -308,14 +317,14 @@ impl Worker {
                     }),
                 }
             }
-            ToSession::Ask(who, ask, reply) => self.wait(async move {
+            ToSession::Act(who, ask, reply) => self.wait(async move {
                 let authors = open::authors(&session, &who.by, &ask.by);
                 let wanted = reading::Wanted { ask: &ask, authors: &authors };
                 let found = reading::find_recorded(&*rows, &id, parts, &wanted).await;
                 let result = match found {
                     Err(_) => Err(RequestError::Unknown),
                     Ok(Some(event)) if in_units(&session, &who) => {
-                        crate::shard::history::repeat::answer(&ask, &event).map_err(RequestError::from)
+                        crate::shard::history::idempotency::answer(&ask, &event).map_err(RequestError::from)
                     }
                     Ok(_) => Err(Refusal::Stopped.into()),
                 };
@@ -329,28 +338,28 @@ impl Worker {
 }
 
 /// Whether a caller has the supervisor's eyes.
-pub(super) fn is_supervisor(who: &Who) -> bool {
+pub(super) fn is_supervisor(who: &Principal) -> bool {
     who.roles.contains(&StaffRole::Supervisor) || who.roles.contains(&StaffRole::Admin)
 }
 
 /// Whether staff or an integration belongs to the session's unit; a customer's token names the session itself. Who serves comes
 /// by name and never as a party: whoever holds customers' keys alone can make up a party's number.
-pub(super) fn in_units(session: &Session, who: &Who) -> bool {
+pub(super) fn in_units(session: &Session, who: &Principal) -> bool {
     match who.by {
-        By::Party(party) => !session.is_of_staff(party),
-        By::System => true,
-        By::Staff(_) | By::Integration(_) => who.units.iter().any(|unit| unit == session.unit()),
+        Actor::Party(party) => !session.is_of_staff(party),
+        Actor::System => true,
+        Actor::Staff(_) | Actor::Integration(_) => who.units.iter().any(|unit| unit == session.unit()),
     }
 }
 
-fn in_unit_reader(session: &Session, who: &Who) -> Result<Reader, Refusal> {
+fn in_unit_reader(session: &Session, who: &Principal) -> Result<Reader, Refusal> {
     if !in_units(session, who) {
         return Err(Refusal::NoSession);
     }
     session.reader(&who.by, is_supervisor(who))
 }
 
-fn reader(journal: &OpenJournal, who: &Who) -> Result<Reader, Refusal> {
+fn reader(journal: &OpenJournal, who: &Principal) -> Result<Reader, Refusal> {
     let session = journal.session().ok_or(Refusal::NoSession)?;
     in_unit_reader(session, who)
 }
@@ -358,7 +367,7 @@ fn reader(journal: &OpenJournal, who: &Who) -> Result<Reader, Refusal> {
 /// Whether nothing that was adopted and is not published yet is news to somebody who wants to follow. Then nothing is said by
 /// letting them, and no claim is needed for it: when a node dies, most of those who come to the next owner know everything and
 /// have nothing to say.
-pub(super) fn has_nothing_new_for(journal: &OpenJournal, who: &Who, query: &Query) -> bool {
+pub(super) fn has_nothing_new_for(journal: &OpenJournal, who: &Principal, query: &Query) -> bool {
     let Query::Attach { from, .. } = query else { return false };
     let (shown, last) = (journal.readable(), journal.window.last());
     let goes_on = journal.session().is_some_and(|session| session.phase() != Phase::Stopped);
@@ -374,14 +383,14 @@ pub(super) fn has_nothing_new_for(journal: &OpenJournal, who: &Who, query: &Quer
 /// How far the interaction got, as far as it is published.
 fn shown_phase(journal: &OpenJournal) -> Phase {
     let published = journal.window.published();
-    let hides = |is: fn(&What) -> bool| {
+    let hides = |is: fn(&EventKind) -> bool| {
         let mut hidden = journal.recent.iter().rev().take_while(|recent| recent.seq > published);
         hidden.any(|recent| matches!(&recent.item, Item::Session(event) if is(&event.what)))
     };
-    if hides(|what| matches!(what, What::Closed { .. })) {
+    if hides(|what| matches!(what, EventKind::Closed { .. })) {
         return Phase::Online;
     }
-    if hides(|what| matches!(what, What::Stopped { .. })) {
+    if hides(|what| matches!(what, EventKind::Stopped { .. })) {
         return Phase::Offline;
     }
     journal.session().map_or(Phase::Unborn, Session::phase)

@@ -13,30 +13,30 @@ use super::{Done, Key, Worker};
 use crate::agent::event::AgentInput;
 use crate::agent::{AgentReceipt, AgentRefusal};
 use crate::limits;
-use crate::session::event::{By, Event, What};
-use crate::session::input::{Act, Ask, FromAgent, Input};
+use crate::session::event::{Actor, Event, EventKind};
+use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::{Decision, Phase, Refusal, Session};
 use crate::shard::api::messages::{Reply, ToAgent, ToMatchmaker, ToSession};
-use crate::shard::api::{Receipt, RequestError, Who};
+use crate::shard::api::{Principal, Receipt, RequestError};
+use crate::shard::history::idempotency;
 use crate::shard::history::reading;
-use crate::shard::history::repeat;
 use crate::store::journal::ids::{IdLookup, hash};
-use crate::words::{AgentId, Seq, Time};
+use crate::types::{AgentId, Seq, Time};
 
 /// A request with who asks and where the answer goes.
-type Asked = (Who, Ask, Reply);
+type Asked = (Principal, ActRequest, Reply);
 
 /// What a search for an old message id found.
 pub(super) struct Scanned {
     key: Key,
-    who: Who,
-    ask: Ask,
+    who: Principal,
+    ask: ActRequest,
     reply: Reply,
     found: Result<Option<Arc<Event>>, String>,
 }
 
 /// What the window of ids knows of an input.
-fn known(journal: &OpenJournal, session: &Session, ask: &Ask, after: Option<Seq>) -> IdLookup {
+fn known(journal: &OpenJournal, session: &Session, ask: &ActRequest, after: Option<Seq>) -> IdLookup {
     let sender = sender(&canonical(session, &ask.by));
     let mut known = ask.ids().map(|id| journal.ids.look_up(hash(&sender, &id.0), after));
     let first = known.next().unwrap_or(IdLookup::New);
@@ -49,9 +49,9 @@ fn known(journal: &OpenJournal, session: &Session, ask: &Ask, after: Option<Seq>
 /// Whether an input may change its journal.
 fn changes(what: &PendingInput) -> bool {
     match what {
-        PendingInput::Session(what) => matches!(what, ToSession::Ask(..) | ToSession::Agent(..)),
+        PendingInput::Session(what) => matches!(what, ToSession::Act(..) | ToSession::Agent(..)),
         PendingInput::Agent(what) => {
-            matches!(what, ToAgent::Ask(..) | ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Told(..))
+            matches!(what, ToAgent::Act(..) | ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Told(..))
         }
     }
 }
@@ -100,7 +100,7 @@ impl Worker {
                     !super::read::has_nothing_new_for(journal, who, query)
                 }
                 // Own events follow the claim at once (rule 7), and every answer waits for it. Who knows more than was adopted waits, too.
-                PendingInput::Session(ToSession::Ask(_, ask, _)) => {
+                PendingInput::Session(ToSession::Act(_, ask, _)) => {
                     ask.after.is_some_and(|after| after > journal.window.last())
                         || !Self::takes_inputs(journal)
                         || journal.held.iter().any(changes)
@@ -120,7 +120,7 @@ impl Worker {
 
     fn session_input(&mut self, journal: &mut OpenJournal, what: ToSession) {
         match what {
-            ToSession::Ask(who, ask, reply) => self.ask(journal, who, ask, reply),
+            ToSession::Act(who, ask, reply) => self.ask(journal, who, ask, reply),
             ToSession::Query(who, query) => self.query(journal, who, query),
             ToSession::Agent(agent, message) => self.hear_agent(journal, agent, message),
             ToSession::Detach(mailbox) => self.detach(journal, &mailbox),
@@ -129,7 +129,7 @@ impl Worker {
 
     // -- sessions --
 
-    fn ask(&mut self, journal: &mut OpenJournal, who: Who, ask: Ask, reply: Reply) {
+    fn ask(&mut self, journal: &mut OpenJournal, who: Principal, ask: ActRequest, reply: Reply) {
         let Machine::Session(session, _) = &journal.machine else { return };
         if journal.gauge.is_quarantined() {
             return reply.give(Err(RequestError::Quarantined));
@@ -140,7 +140,7 @@ impl Worker {
         if ask.after.is_some_and(|after| after > journal.window.last()) {
             return self.refuse_who_knows_more(journal, KnowsMore::Asks(reply));
         }
-        let ask = Ask { act: ask.act.plain(), ..ask };
+        let ask = ActRequest { act: ask.act.plain(), ..ask };
         match known(journal, session, &ask, ask.after) {
             IdLookup::New => self.ask_new(journal, ask, reply),
             IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
@@ -155,7 +155,7 @@ impl Worker {
     }
 
     /// What needs no machine to be refused: a stranger's unit.
-    fn admit(journal: &OpenJournal, who: &Who) -> Result<(), RequestError> {
+    fn admit(journal: &OpenJournal, who: &Principal) -> Result<(), RequestError> {
         let Some(session) = journal.session() else { return Err(RequestError::Closing) };
         if session.phase() != Phase::Unborn && !super::read::in_units(session, who) {
             return Err(Refusal::NoSession.into());
@@ -202,8 +202,8 @@ impl Worker {
             None => self.ask_new(journal, ask, reply),
             Some(event) => {
                 let later = (event.seq.0 + 1..).map_while(|seq| Self::event_at(journal, Seq(seq)));
-                let result = repeat::answer(&ask, &event).map_err(RequestError::from);
-                let result = result.map(|receipt| repeat::with_masked_of(receipt, later));
+                let result = idempotency::answer(&ask, &event).map_err(RequestError::from);
+                let result = result.map(|receipt| idempotency::with_masked_of(receipt, later));
                 let at = event.seq.max(journal.window.published());
                 let due = AfterPublish::Reply(reply, result);
                 if event.seq > journal.window.published() {
@@ -228,23 +228,23 @@ impl Worker {
         }
     }
 
-    fn ask_new(&mut self, journal: &mut OpenJournal, mut ask: Ask, reply: Reply) {
+    fn ask_new(&mut self, journal: &mut OpenJournal, mut ask: ActRequest, reply: Reply) {
         if let Err(error) = self.has_space() {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }
         let now = self.time_of(journal);
         if let Machine::Session(session, presence) = &mut journal.machine {
             let party = match &ask.by {
-                By::Party(party) if session.phase() == Phase::Online => Some(*party),
-                By::Staff(agent) => session.party_of(agent),
-                By::Party(_) | By::Integration(_) | By::System => None,
+                Actor::Party(party) if session.phase() == Phase::Online => Some(*party),
+                Actor::Staff(agent) => session.party_of(agent),
+                Actor::Party(_) | Actor::Integration(_) | Actor::System => None,
             };
             party.into_iter().for_each(|party| presence.seen(party, now));
         }
         if let Act::Create { birth, .. } = &mut ask.act {
             birth.config = self.shared.centers.current().version;
         }
-        match self.decide(journal, &Input::Ask(ask), now) {
+        match self.decide(journal, &Input::Request(ask), now) {
             Err(error) => self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error))),
             Ok(decision) => {
                 self.hint(journal, &decision);
@@ -252,7 +252,7 @@ impl Worker {
                     crate::session::Receipt::Joined { party } => Some(party),
                     crate::session::Receipt::None => None,
                 };
-                if matches!(decision.drafts.first(), Some(draft) if matches!(draft.what, What::Message { .. }))
+                if matches!(decision.drafts.first(), Some(draft) if matches!(draft.what, EventKind::Message { .. }))
                 {
                     self.set_right(journal);
                 }
@@ -288,8 +288,8 @@ impl Worker {
             return Err(RequestError::Closing);
         };
         let service = match input {
-            Input::Ask(Ask { act: Act::Create { birth, .. }, .. }) => birth.service.clone(),
-            Input::Ask(_) | Input::Agent(_) | Input::Clock => session.service().to_owned(),
+            Input::Request(ActRequest { act: Act::Create { birth, .. }, .. }) => birth.service.clone(),
+            Input::Request(_) | Input::Agent(_) | Input::Clock => session.service().to_owned(),
         };
         let begins = session.phase() == Phase::Unborn;
         let Some(place) = self.shared.centers.place(&service, begins, self.today()) else {
@@ -382,7 +382,7 @@ impl Worker {
 
     fn agent_input(&mut self, journal: &mut OpenJournal, what: ToAgent) {
         match what {
-            ToAgent::Ask(id, act, reply) => self.ask_agent(journal, AgentInput::Ask { id, act }, reply),
+            ToAgent::Act(id, act, reply) => self.ask_agent(journal, AgentInput::Request { id, act }, reply),
             ToAgent::Errand(session, input) => {
                 let answer = self.decide_agent(journal, &input);
                 if let Ok(AgentReceipt::Answer(message)) = answer {
@@ -405,7 +405,7 @@ impl Worker {
     }
 
     fn ask_agent(&mut self, journal: &mut OpenJournal, input: AgentInput, reply: Reply) {
-        let AgentInput::Ask { id, act } = &input else { return };
+        let AgentInput::Request { id, act } = &input else { return };
         if let IdLookup::Perhaps(seq) = journal.ids.look_up(hash("", &id.0), None) {
             // The caller's ids are drawn anew for each request, so a repeat is the same request.
             let receipt = Receipt { seq, at: self.time_of(journal), repeated: true, party: None, masked: 0 };

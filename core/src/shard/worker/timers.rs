@@ -5,13 +5,13 @@ use super::journal::{Leaving, Machine, OpenJournal};
 use super::publish::Replaced;
 use super::{Done, JournalState, Worker, open};
 use crate::limits;
-use crate::session::Rules;
+use crate::session::DecisionContext;
 use crate::shard::services::recovery::RecoveryQueue;
 use crate::store::journal::window::Part;
 use crate::store::journal::{keys, lists};
 use crate::store::reading::{self, Due};
 use crate::store::rows::{Mutation, ReadError, Rows, Table};
-use crate::words::{JournalId, Time};
+use crate::types::{JournalId, Time};
 
 impl Worker {
     /// Everything whose time has come.
@@ -80,7 +80,8 @@ impl Worker {
             Machine::Session(session, presence) => {
                 let place = self.shared.centers.place(session.service(), false, self.today())?;
                 // A conversation that sleeps wakes by its own deadlines, whoever else waits.
-                let rules = Rules { staffed: true, waiting: 0, ..self.rules(&place, journal.ahead) };
+                let rules =
+                    DecisionContext { staffed: true, waiting: 0, ..self.rules(&place, journal.ahead) };
                 session.next_wake(presence, &rules).map(|at| at.moved(-journal.ahead))
             }
             Machine::Agent(day, presence) => {

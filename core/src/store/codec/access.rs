@@ -2,7 +2,7 @@
 
 use super::fields::{DecodeError, Fields, Writer};
 use crate::center::sign_in::{Binding, Revocation};
-use crate::words::{AgentId, Time};
+use crate::types::{AgentId, Time};
 
 const VERSION: u8 = 1;
 

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use super::fields::{DecodeError, Fields, Writer};
-use crate::agent::event::{AgentEvent, AgentWhat, Held, ReleaseWhy, Stage};
-use crate::session::event::Later;
-use crate::words::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
+use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use crate::session::event::UnknownEvent;
+use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
 
 const VERSION: u8 = 1;
 
@@ -29,7 +29,7 @@ const WHY: u64 = 22;
 
 /// Writes an event, without its `seq`, at the end of `out`.
 pub fn encode_agent_event(event: &AgentEvent, out: &mut Vec<u8>) {
-    if let AgentWhat::Later(Later(row)) = &event.what {
+    if let AgentEventKind::Unknown(UnknownEvent(row)) = &event.what {
         return out.extend_from_slice(row);
     }
     Writer::row(VERSION, out, |row| {
@@ -52,87 +52,87 @@ pub fn decode_agent_event(seq: Seq, bytes: &[u8]) -> Result<AgentEvent, DecodeEr
         seq,
         at: Time(row.u64(AT)?),
         id: row.opt_str(ID)?.map(MessageId),
-        what: get_what(&row)?.unwrap_or_else(|| AgentWhat::Later(Later(bytes.to_vec()))),
+        what: get_what(&row)?.unwrap_or_else(|| AgentEventKind::Unknown(UnknownEvent(bytes.to_vec()))),
     })
 }
 
-const fn kind(what: &AgentWhat) -> u64 {
+const fn kind(what: &AgentEventKind) -> u64 {
     match what {
-        AgentWhat::Opened { .. } => 1,
-        AgentWhat::SignedIn { .. } => 2,
-        AgentWhat::SignedOut { .. } => 3,
-        AgentWhat::State { .. } => 4,
-        AgentWhat::Reserved { .. } => 5,
-        AgentWhat::Offered { .. } => 6,
-        AgentWhat::Engaged { .. } => 7,
-        AgentWhat::Released { .. } => 8,
-        AgentWhat::Ended { .. } => 9,
+        AgentEventKind::Opened { .. } => 1,
+        AgentEventKind::SignedIn { .. } => 2,
+        AgentEventKind::SignedOut { .. } => 3,
+        AgentEventKind::State { .. } => 4,
+        AgentEventKind::Reserved { .. } => 5,
+        AgentEventKind::Offered { .. } => 6,
+        AgentEventKind::Engaged { .. } => 7,
+        AgentEventKind::Released { .. } => 8,
+        AgentEventKind::Ended { .. } => 9,
         // It is written as it was read.
-        AgentWhat::Later(_) => 0,
+        AgentEventKind::Unknown(_) => 0,
     }
 }
 
-fn put_what(row: &mut Writer<'_>, what: &AgentWhat) {
+fn put_what(row: &mut Writer<'_>, what: &AgentEventKind) {
     match what {
-        AgentWhat::Opened { agent, held } => {
+        AgentEventKind::Opened { agent, held } => {
             row.str(AGENT, &agent.0);
             put_all_held(row, HELD, held);
         }
-        AgentWhat::SignedIn { device, capacity, queues } => {
+        AgentEventKind::SignedIn { device, capacity, queues } => {
             row.str(DEVICE, device);
             row.u64(CAPACITY, (*capacity).into());
             row.list(QUEUES, queues.iter().map(String::as_str));
         }
-        AgentWhat::SignedOut { device, absent } => {
+        AgentEventKind::SignedOut { device, absent } => {
             row.str(DEVICE, device);
             row.flag(ABSENT, *absent);
         }
-        AgentWhat::State { ready, reason } => {
+        AgentEventKind::State { ready, reason } => {
             row.flag(READY, *ready);
             if let Some(reason) = reason {
                 row.str(REASON, reason);
             }
         }
-        AgentWhat::Reserved { reservation, session, queue, deadline } => {
+        AgentEventKind::Reserved { reservation, session, queue, deadline } => {
             row.u128(RESERVATION, reservation.0);
             row.u128(SESSION, u128::from_be_bytes(session.0));
             row.str(QUEUE, queue);
             row.u64(DEADLINE, deadline.0);
         }
-        AgentWhat::Offered { reservation } | AgentWhat::Engaged { reservation } => {
+        AgentEventKind::Offered { reservation } | AgentEventKind::Engaged { reservation } => {
             row.u128(RESERVATION, reservation.0);
         }
-        AgentWhat::Released { reservation, why } => {
+        AgentEventKind::Released { reservation, why } => {
             row.u128(RESERVATION, reservation.0);
             row.u64(WHY, why_code(*why));
         }
-        AgentWhat::Ended { held } => put_all_held(row, HELD, held),
-        AgentWhat::Later(_) => {}
+        AgentEventKind::Ended { held } => put_all_held(row, HELD, held),
+        AgentEventKind::Unknown(_) => {}
     }
 }
 
 /// What happened; `None` when only a later release knows.
-fn get_what(row: &Fields<'_>) -> Result<Option<AgentWhat>, DecodeError> {
+fn get_what(row: &Fields<'_>) -> Result<Option<AgentEventKind>, DecodeError> {
     let reservation = || row.u128(RESERVATION).map(ReservationId);
     Ok(Some(match row.u64(KIND)? {
-        1 => AgentWhat::Opened { agent: AgentId(row.str(AGENT)?), held: get_all_held(row, HELD)? },
-        2 => AgentWhat::SignedIn {
+        1 => AgentEventKind::Opened { agent: AgentId(row.str(AGENT)?), held: get_all_held(row, HELD)? },
+        2 => AgentEventKind::SignedIn {
             device: row.str(DEVICE)?,
             capacity: row.u32(CAPACITY)?,
             queues: row.list(QUEUES)?,
         },
-        3 => AgentWhat::SignedOut { device: row.str(DEVICE)?, absent: row.flag(ABSENT)? },
-        4 => AgentWhat::State { ready: row.flag(READY)?, reason: row.opt_str(REASON)? },
-        5 => AgentWhat::Reserved {
+        3 => AgentEventKind::SignedOut { device: row.str(DEVICE)?, absent: row.flag(ABSENT)? },
+        4 => AgentEventKind::State { ready: row.flag(READY)?, reason: row.opt_str(REASON)? },
+        5 => AgentEventKind::Reserved {
             reservation: reservation()?,
             session: SessionId(row.u128(SESSION)?.to_be_bytes()),
             queue: row.str(QUEUE)?,
             deadline: Time(row.u64(DEADLINE)?),
         },
-        6 => AgentWhat::Offered { reservation: reservation()? },
-        7 => AgentWhat::Engaged { reservation: reservation()? },
-        8 => AgentWhat::Released { reservation: reservation()?, why: row.code(WHY, why_of)? },
-        9 => AgentWhat::Ended { held: get_all_held(row, HELD)? },
+        6 => AgentEventKind::Offered { reservation: reservation()? },
+        7 => AgentEventKind::Engaged { reservation: reservation()? },
+        8 => AgentEventKind::Released { reservation: reservation()?, why: row.code(WHY, why_of)? },
+        9 => AgentEventKind::Ended { held: get_all_held(row, HELD)? },
         _ => return Ok(None),
     }))
 }

@@ -3,7 +3,7 @@
 use super::agent_event::{get_all_held, get_held, put_all_held, put_held};
 use super::fields::{DecodeError, Fields, Writer};
 use crate::agent::{AgentDay, Device, Past, Reservation, SavedAgentDay};
-use crate::words::{AgentId, ReservationId, Seq, Time};
+use crate::types::{AgentId, ReservationId, Seq, Time};
 
 const VERSION: u8 = 1;
 

@@ -3,7 +3,7 @@
 
 use super::fields::{DecodeError, Fields, Writer};
 use crate::session::content::{Action, Answer, Content, FieldInput, Item, Kind, Question, Rich};
-use crate::words::{Seq, Time};
+use crate::types::{Seq, Time};
 
 /// Writes it under one of three fields: that of a content, of an answer, or of attributes.
 pub fn put_rich(row: &mut Writer<'_>, (content, answer, attributes): (u64, u64, u64), rich: Option<&Rich>) {

@@ -2,7 +2,7 @@
 
 use super::fields::{DecodeError, Fields, Writer};
 use crate::session::{Head, RecordState};
-use crate::words::{AgentId, Seq, SessionId, Time};
+use crate::types::{AgentId, Seq, SessionId, Time};
 
 const VERSION: u8 = 1;
 

@@ -2,7 +2,7 @@
 
 use super::fields::{DecodeError, Fields, Writer};
 use crate::center::Person;
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 const VERSION: u8 = 1;
 

@@ -3,8 +3,8 @@
 use super::content::{get_rich, put_rich};
 use super::fields::{DecodeError, Fields, Writer};
 use super::session_words as words;
-use crate::session::event::{Entered, Event, Later, Notice, StepState, Target, What};
-use crate::words::{AgentId, MessageId, PartyId, ReservationId, Seq, Time};
+use crate::session::event::{Entered, Event, EventKind, Notice, StepState, Target, UnknownEvent};
+use crate::types::{AgentId, MessageId, PartyId, ReservationId, Seq, Time};
 
 const VERSION: u8 = 1;
 
@@ -55,7 +55,7 @@ const BOT: u64 = 55;
 
 /// Writes an event, without its `seq`, at the end of `out`.
 pub fn encode_event(event: &Event, out: &mut Vec<u8>) {
-    if let What::Later(Later(row)) = &event.what
+    if let EventKind::Unknown(UnknownEvent(row)) = &event.what
         && !row.is_empty()
     {
         return out.extend_from_slice(row);
@@ -88,60 +88,60 @@ pub fn decode_event(seq: Seq, bytes: &[u8]) -> Result<Event, DecodeError> {
         audience: words::get_audience(&row, AUDIENCE)?,
         id: row.opt_str(ID)?.map(MessageId),
         masked: if row.opt_u64(MASKED)?.is_some() { row.u32(MASKED)? } else { 0 },
-        what: get_what(&row)?.unwrap_or_else(|| What::Later(Later(bytes.to_vec()))),
+        what: get_what(&row)?.unwrap_or_else(|| EventKind::Unknown(UnknownEvent(bytes.to_vec()))),
     })
 }
 
-const fn kind(what: &What) -> u64 {
+const fn kind(what: &EventKind) -> u64 {
     match what {
-        What::Created(_) => 1,
-        What::Joined(_) => 2,
-        What::Left { .. } => 3,
-        What::Away(_) => 4,
-        What::Back(_) => 5,
-        What::Message { .. } => 6,
-        What::Notice(_) => 7,
-        What::Data { .. } => 8,
-        What::Step { .. } => 9,
-        What::Queued { .. } => 10,
-        What::Offered { .. } => 11,
-        What::OfferEnded { .. } => 12,
-        What::Assigned { .. } => 13,
-        What::Concluded { .. } => 14,
-        What::Transferred(_) => 15,
-        What::Disposition { .. } => 16,
-        What::Note { .. } => 17,
-        What::IdleAlert { .. } => 18,
-        What::Closed { .. } => 19,
-        What::Stopped { .. } => 20,
-        What::Settled { .. } => 21,
-        What::FileGone { .. } => 22,
+        EventKind::Created(_) => 1,
+        EventKind::Joined(_) => 2,
+        EventKind::Left { .. } => 3,
+        EventKind::Away(_) => 4,
+        EventKind::Back(_) => 5,
+        EventKind::Message { .. } => 6,
+        EventKind::Notice(_) => 7,
+        EventKind::Data { .. } => 8,
+        EventKind::Step { .. } => 9,
+        EventKind::Queued { .. } => 10,
+        EventKind::Offered { .. } => 11,
+        EventKind::OfferEnded { .. } => 12,
+        EventKind::Assigned { .. } => 13,
+        EventKind::Concluded { .. } => 14,
+        EventKind::Transferred(_) => 15,
+        EventKind::Disposition { .. } => 16,
+        EventKind::Note { .. } => 17,
+        EventKind::IdleAlert { .. } => 18,
+        EventKind::Closed { .. } => 19,
+        EventKind::Stopped { .. } => 20,
+        EventKind::Settled { .. } => 21,
+        EventKind::FileGone { .. } => 22,
         // It is written as it was read. No release has this kind, so that one may pretend to be later.
-        What::Later(_) => 0,
+        EventKind::Unknown(_) => 0,
     }
 }
 
-fn put_what(row: &mut Writer<'_>, what: &What) {
+fn put_what(row: &mut Writer<'_>, what: &EventKind) {
     match what {
-        What::Created(birth) => row.nested(BIRTH, |row| words::put_birth(row, birth)),
-        What::Joined(party) => row.nested(PARTY_ROW, |row| words::put_party(row, party)),
-        What::Left { party, reason, then } => {
+        EventKind::Created(birth) => row.nested(BIRTH, |row| words::put_birth(row, birth)),
+        EventKind::Joined(party) => row.nested(PARTY_ROW, |row| words::put_party(row, party)),
+        EventKind::Left { party, reason, then } => {
             row.u64(PARTY, party.0.into());
             row.u64(WHY, words::left_code(*reason));
             row.u64(THEN, words::then_code(*then));
         }
-        What::Away(party) | What::Back(party) => row.u64(PARTY, party.0.into()),
-        What::Message { text, rich } => {
+        EventKind::Away(party) | EventKind::Back(party) => row.u64(PARTY, party.0.into()),
+        EventKind::Message { text, rich } => {
             row.str(TEXT, text);
             put_rich(row, RICH, rich.as_deref());
         }
-        What::Note { text } => row.str(TEXT, text),
-        What::Notice(notice) => put_notice(row, notice),
-        What::Data { set, removed } => {
+        EventKind::Note { text } => row.str(TEXT, text),
+        EventKind::Notice(notice) => put_notice(row, notice),
+        EventKind::Data { set, removed } => {
             row.texts(SET, set);
             row.list(REMOVED, removed.iter().map(String::as_str));
         }
-        What::Step { step, state } => {
+        EventKind::Step { step, state } => {
             row.str(STEP, step);
             match state {
                 StepState::Begun => {}
@@ -149,22 +149,22 @@ fn put_what(row: &mut Writer<'_>, what: &What) {
                 StepState::Entered(entered) => put_entered(row, entered),
             }
         }
-        What::Disposition { code } => row.str(CODE, code),
-        What::IdleAlert { closes_at } => row.u64(DEADLINE, closes_at.0),
-        What::FileGone { file, why } => {
+        EventKind::Disposition { code } => row.str(CODE, code),
+        EventKind::IdleAlert { closes_at } => row.u64(DEADLINE, closes_at.0),
+        EventKind::FileGone { file, why } => {
             row.u64(OF, file.0);
             row.u64(WHY, words::gone_code(*why));
         }
-        What::Later(_) => {}
-        What::Closed { why } => row.u64(WHY, words::close_code(*why)),
-        What::Stopped { why } => row.u64(WHY, words::stop_code(*why)),
-        What::Queued { .. }
-        | What::Offered { .. }
-        | What::OfferEnded { .. }
-        | What::Assigned { .. }
-        | What::Concluded { .. }
-        | What::Transferred(_)
-        | What::Settled { .. } => put_line(row, what),
+        EventKind::Unknown(_) => {}
+        EventKind::Closed { why } => row.u64(WHY, words::close_code(*why)),
+        EventKind::Stopped { why } => row.u64(WHY, words::stop_code(*why)),
+        EventKind::Queued { .. }
+        | EventKind::Offered { .. }
+        | EventKind::OfferEnded { .. }
+        | EventKind::Assigned { .. }
+        | EventKind::Concluded { .. }
+        | EventKind::Transferred(_)
+        | EventKind::Settled { .. } => put_line(row, what),
     }
 }
 
@@ -195,35 +195,35 @@ fn get_entered(row: &Fields<'_>, flow: String) -> Result<Entered, DecodeError> {
 }
 
 /// The kinds of the routable side.
-fn put_line(row: &mut Writer<'_>, what: &What) {
+fn put_line(row: &mut Writer<'_>, what: &EventKind) {
     match what {
-        What::Queued { queue, priority, since } => {
+        EventKind::Queued { queue, priority, since } => {
             row.str(QUEUE, queue);
             row.i64(PRIORITY, (*priority).into());
             row.u64(SINCE, since.0);
         }
-        What::Offered { reservation, agent, queue, deadline } => {
+        EventKind::Offered { reservation, agent, queue, deadline } => {
             row.u128(RESERVATION, reservation.0);
             row.str(AGENT, &agent.0);
             row.str(QUEUE, queue);
             row.u64(DEADLINE, deadline.0);
         }
-        What::OfferEnded { reservation, why } => {
+        EventKind::OfferEnded { reservation, why } => {
             row.u128(RESERVATION, reservation.0);
             row.u64(WHY, words::offer_code(*why));
         }
-        What::Assigned { reservation, agent } => {
+        EventKind::Assigned { reservation, agent } => {
             row.u128(RESERVATION, reservation.0);
             row.str(AGENT, &agent.0);
         }
-        What::Concluded { reservation, agent, why } => {
+        EventKind::Concluded { reservation, agent, why } => {
             row.u128(RESERVATION, reservation.0);
             row.str(AGENT, &agent.0);
             row.u64(WHY, words::conclude_code(*why));
         }
-        What::Transferred(Target::Agent(agent)) => row.str(AGENT, &agent.0),
-        What::Transferred(Target::Queue(queue)) => row.str(QUEUE, queue),
-        What::Settled { reservation, errand } => {
+        EventKind::Transferred(Target::Agent(agent)) => row.str(AGENT, &agent.0),
+        EventKind::Transferred(Target::Queue(queue)) => row.str(QUEUE, queue),
+        EventKind::Settled { reservation, errand } => {
             row.u128(RESERVATION, reservation.0);
             row.u64(ERRAND, words::errand_code(*errand));
         }
@@ -261,61 +261,61 @@ fn put_notice(row: &mut Writer<'_>, notice: &Notice) {
 }
 
 /// What happened; `None` when only a later release knows.
-fn get_what(row: &Fields<'_>) -> Result<Option<What>, DecodeError> {
+fn get_what(row: &Fields<'_>) -> Result<Option<EventKind>, DecodeError> {
     let party = || row.u32(PARTY).map(PartyId);
     Ok(Some(match row.u64(KIND)? {
-        1 => What::Created(words::get_birth(&row.nested(BIRTH)?)?),
-        2 => What::Joined(words::get_party(&row.nested(PARTY_ROW)?)?),
+        1 => EventKind::Created(words::get_birth(&row.nested(BIRTH)?)?),
+        2 => EventKind::Joined(words::get_party(&row.nested(PARTY_ROW)?)?),
         3 => {
             let (reason, then) = (row.code(WHY, words::left_of)?, row.code(THEN, words::then_of)?);
-            What::Left { party: party()?, reason, then }
+            EventKind::Left { party: party()?, reason, then }
         }
-        4 => What::Away(party()?),
-        5 => What::Back(party()?),
-        6 => What::Message { text: row.str(TEXT)?, rich: get_rich(row, RICH)? },
-        7 => return Ok(get_notice(row)?.map(What::Notice)),
-        8 => What::Data { set: row.texts(SET)?, removed: row.list(REMOVED)? },
+        4 => EventKind::Away(party()?),
+        5 => EventKind::Back(party()?),
+        6 => EventKind::Message { text: row.str(TEXT)?, rich: get_rich(row, RICH)? },
+        7 => return Ok(get_notice(row)?.map(EventKind::Notice)),
+        8 => EventKind::Data { set: row.texts(SET)?, removed: row.list(REMOVED)? },
         9 => {
             let state = match (row.opt_str(RESULT)?, row.opt_str(FLOW)?) {
                 (Some(result), _) => StepState::Done(result),
                 (None, Some(flow)) => StepState::Entered(Box::new(get_entered(row, flow)?)),
                 (None, None) => StepState::Begun,
             };
-            What::Step { step: row.str(STEP)?, state }
+            EventKind::Step { step: row.str(STEP)?, state }
         }
-        16 => What::Disposition { code: row.str(CODE)? },
-        17 => What::Note { text: row.str(TEXT)? },
-        18 => What::IdleAlert { closes_at: Time(row.u64(DEADLINE)?) },
-        19 => What::Closed { why: row.code(WHY, words::close_of)? },
-        20 => What::Stopped { why: row.code(WHY, words::stop_of)? },
-        22 => What::FileGone { file: Seq(row.u64(OF)?), why: row.code(WHY, words::gone_of)? },
+        16 => EventKind::Disposition { code: row.str(CODE)? },
+        17 => EventKind::Note { text: row.str(TEXT)? },
+        18 => EventKind::IdleAlert { closes_at: Time(row.u64(DEADLINE)?) },
+        19 => EventKind::Closed { why: row.code(WHY, words::close_of)? },
+        20 => EventKind::Stopped { why: row.code(WHY, words::stop_of)? },
+        22 => EventKind::FileGone { file: Seq(row.u64(OF)?), why: row.code(WHY, words::gone_of)? },
         line => return get_line(row, line),
     }))
 }
 
-fn get_line(row: &Fields<'_>, kind: u64) -> Result<Option<What>, DecodeError> {
+fn get_line(row: &Fields<'_>, kind: u64) -> Result<Option<EventKind>, DecodeError> {
     let reservation = || row.u128(RESERVATION).map(ReservationId);
     let agent = || row.str(AGENT).map(AgentId);
     Ok(Some(match kind {
         10 => {
             let (priority, since) = (row.i32(PRIORITY)?, Time(row.u64(SINCE)?));
-            What::Queued { queue: row.str(QUEUE)?, priority, since }
+            EventKind::Queued { queue: row.str(QUEUE)?, priority, since }
         }
         11 => {
             let (queue, deadline) = (row.str(QUEUE)?, Time(row.u64(DEADLINE)?));
-            What::Offered { reservation: reservation()?, agent: agent()?, queue, deadline }
+            EventKind::Offered { reservation: reservation()?, agent: agent()?, queue, deadline }
         }
-        12 => What::OfferEnded { reservation: reservation()?, why: row.code(WHY, words::offer_of)? },
-        13 => What::Assigned { reservation: reservation()?, agent: agent()? },
+        12 => EventKind::OfferEnded { reservation: reservation()?, why: row.code(WHY, words::offer_of)? },
+        13 => EventKind::Assigned { reservation: reservation()?, agent: agent()? },
         14 => {
             let why = row.code(WHY, words::conclude_of)?;
-            What::Concluded { reservation: reservation()?, agent: agent()?, why }
+            EventKind::Concluded { reservation: reservation()?, agent: agent()?, why }
         }
         15 => match row.opt_str(AGENT)? {
-            Some(agent) => What::Transferred(Target::Agent(AgentId(agent))),
-            None => What::Transferred(Target::Queue(row.str(QUEUE)?)),
+            Some(agent) => EventKind::Transferred(Target::Agent(AgentId(agent))),
+            None => EventKind::Transferred(Target::Queue(row.str(QUEUE)?)),
         },
-        21 => What::Settled { reservation: reservation()?, errand: row.code(ERRAND, words::errand_of)? },
+        21 => EventKind::Settled { reservation: reservation()?, errand: row.code(ERRAND, words::errand_of)? },
         _ => return Ok(None),
     }))
 }

@@ -5,10 +5,10 @@ use super::content::{get_question, put_question};
 use super::fields::{DecodeError, Fields, Writer};
 use super::session_words as words;
 use crate::session::{
-    BotAt, Ended, Entry, FlowAt, IdleTimes, Line, Offer, OwnStep, Past, Phase, Place, Present, Session,
-    SharedFile, Tally, Work,
+    BotAt, Ended, Entry, FlowAt, IdleTimes, Offer, OwnStep, Past, Phase, Present, QueueEntry, RoutingState,
+    Session, SharedFile, Tally, Work,
 };
-use crate::words::{AgentId, PartyId, ReservationId, Seq, SessionId, Time};
+use crate::types::{AgentId, PartyId, ReservationId, Seq, SessionId, Time};
 
 const VERSION: u8 = 1;
 
@@ -198,7 +198,7 @@ fn get_file(row: &Fields<'_>) -> Result<SharedFile, DecodeError> {
     })
 }
 
-fn put_line(row: &mut Writer<'_>, line: &Line) {
+fn put_line(row: &mut Writer<'_>, line: &RoutingState) {
     if let Some(place) = &line.place {
         row.str(1, &place.queue);
         row.i64(2, place.priority.into());
@@ -228,10 +228,10 @@ fn put_line(row: &mut Writer<'_>, line: &Line) {
     row.flag(16, line.sent);
 }
 
-fn get_line(row: &Fields<'_>) -> Result<Line, DecodeError> {
-    Ok(Line {
+fn get_line(row: &Fields<'_>) -> Result<RoutingState, DecodeError> {
+    Ok(RoutingState {
         place: match row.opt_str(1)? {
-            Some(queue) => Some(Place { queue, priority: row.i32(2)?, since: Time(row.u64(3)?) }),
+            Some(queue) => Some(QueueEntry { queue, priority: row.i32(2)?, since: Time(row.u64(3)?) }),
             None => None,
         },
         waiting: row.flag(4)?,

@@ -3,9 +3,10 @@
 
 use super::fields::{DecodeError, Fields, Writer};
 use crate::session::event::{
-    AfterLeave, Birth, By, CloseWhy, ConcludeWhy, Errand, GoneWhy, LeaveReason, OfferEnd, Party, StopWhy,
+    Actor, AfterLeave, CloseWhy, ConcludeWhy, GoneWhy, LeaveReason, OfferEnd, Party, ReservationCommand,
+    SessionInit, StopWhy,
 };
-use crate::words::{AgentId, Audience, MessageId, PartyId, Role};
+use crate::types::{AgentId, Audience, MessageId, PartyId, Role};
 
 /// Two functions from one table; leaving a value out does not compile.
 macro_rules! codes {
@@ -31,26 +32,26 @@ codes!(close_code, close_of, CloseWhy, {
 });
 codes!(stop_code, stop_of, StopWhy, { Done = 0, TooLong = 1 });
 codes!(gone_code, gone_of, GoneWhy, { Sender = 0, Staff = 1, Rule = 2 });
-codes!(errand_code, errand_of, Errand, { Engage = 0, Release = 1 });
+codes!(errand_code, errand_of, ReservationCommand, { Engage = 0, Release = 1 });
 
 /// Writes who did it into three fields from `key`: a party, a member of staff, an integration; none is the system.
-pub(super) fn put_by(row: &mut Writer<'_>, key: u64, by: &By) {
+pub(super) fn put_by(row: &mut Writer<'_>, key: u64, by: &Actor) {
     match by {
-        By::Party(party) => row.u64(key, party.0.into()),
-        By::Staff(agent) => row.str(key + 1, &agent.0),
-        By::Integration(name) => row.str(key + 2, name),
-        By::System => {}
+        Actor::Party(party) => row.u64(key, party.0.into()),
+        Actor::Staff(agent) => row.str(key + 1, &agent.0),
+        Actor::Integration(name) => row.str(key + 2, name),
+        Actor::System => {}
     }
 }
 
-pub(super) fn get_by(row: &Fields<'_>, key: u64) -> Result<By, DecodeError> {
+pub(super) fn get_by(row: &Fields<'_>, key: u64) -> Result<Actor, DecodeError> {
     if row.opt_u64(key)?.is_some() {
-        return row.u32(key).map(PartyId).map(By::Party);
+        return row.u32(key).map(PartyId).map(Actor::Party);
     }
     if let Some(agent) = row.opt_str(key + 1)? {
-        return Ok(By::Staff(AgentId(agent)));
+        return Ok(Actor::Staff(AgentId(agent)));
     }
-    Ok(row.opt_str(key + 2)?.map_or(By::System, By::Integration))
+    Ok(row.opt_str(key + 2)?.map_or(Actor::System, Actor::Integration))
 }
 
 /// Writes an audience into two fields from `key`: its kind, and the party of a direct message. `All` is left out.
@@ -103,7 +104,7 @@ pub(super) fn get_party(row: &Fields<'_>) -> Result<Party, DecodeError> {
     })
 }
 
-pub(super) fn put_birth(row: &mut Writer<'_>, birth: &Birth) {
+pub(super) fn put_birth(row: &mut Writer<'_>, birth: &SessionInit) {
     row.str(1, &birth.service);
     row.str(2, &birth.unit);
     row.u64(3, birth.config);
@@ -115,8 +116,8 @@ pub(super) fn put_birth(row: &mut Writer<'_>, birth: &Birth) {
     row.texts(9, &birth.data);
 }
 
-pub(super) fn get_birth(row: &Fields<'_>) -> Result<Birth, DecodeError> {
-    Ok(Birth {
+pub(super) fn get_birth(row: &Fields<'_>) -> Result<SessionInit, DecodeError> {
+    Ok(SessionInit {
         service: row.str(1)?,
         unit: row.str(2)?,
         config: row.u64(3)?,

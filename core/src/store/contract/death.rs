@@ -5,7 +5,7 @@ use super::{Answered as _, Corner, bodies};
 use crate::store::journal::record::{part_key, read_part};
 use crate::store::journal::{keys, record};
 use crate::store::rows::{Slice, Table};
-use crate::words::{JournalId, Seq};
+use crate::types::{JournalId, Seq};
 
 /// The record holds everything that was published; afterwards nothing else is there, and a late repeat stays dead.
 pub async fn record_then_nothing(corner: &Corner) {

@@ -4,7 +4,7 @@ use super::owner::{Opened, land};
 use super::{Answered as _, Corner, bodies};
 use crate::limits;
 use crate::store::reading;
-use crate::words::{JournalId, Time};
+use crate::types::{JournalId, Time};
 
 /// A stale owner's delete of its row does not take a session off the list that a later owner works on.
 pub async fn late_delete(corner: &Corner) {

@@ -10,7 +10,7 @@ use bytes::Bytes;
 
 use self::owner::{Opened, Owner};
 use super::rows::{Rows, Swap, Table};
-use crate::words::{JournalId, SessionId};
+use crate::types::{JournalId, SessionId};
 
 pub mod death;
 pub mod lists;

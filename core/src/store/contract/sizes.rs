@@ -5,7 +5,7 @@ use super::{Answered as _, Corner};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::keys::SEGMENT;
 use crate::store::reading;
-use crate::words::{JournalId, Seq};
+use crate::types::{JournalId, Seq};
 
 /// Takeovers before, at and behind the border of a segment, without a checkpoint and with one at the very end.
 pub async fn across_segments(corner: &Corner) {

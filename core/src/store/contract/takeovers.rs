@@ -3,7 +3,7 @@
 use super::owner::{Opened, What, land};
 use super::{Answered as _, Corner, bodies};
 use crate::store::rows::FenceKey;
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// Nothing of a birth is shown before epoch start, active row and event are stored and checked.
 pub async fn birth(corner: &Corner) {

@@ -6,7 +6,7 @@ use super::owner::{Opened, What};
 use super::{Corner, Ground, all, bodies};
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::embedded::{Options, open_at};
-use crate::words::{Seq, Time};
+use crate::types::{Seq, Time};
 
 async fn ground() -> Ground {
     let options =

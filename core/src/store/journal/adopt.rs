@@ -7,7 +7,7 @@ use super::checkpoint::Checkpoint;
 use super::epoch_start::{Chain, EpochStart};
 use super::row::Stored;
 use super::{Epoch, Unreadable};
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// All that was read of one journal, from the checkpoint on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

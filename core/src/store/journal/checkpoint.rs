@@ -7,7 +7,7 @@ use minicbor::Encoder;
 use super::epoch_start::{Chain, chain, numbers};
 use super::{Epoch, Unreadable, keys, walk};
 use crate::store::rows::{Mutation, Table};
-use crate::words::{JournalId, Seq};
+use crate::types::{JournalId, Seq};
 
 /// The version byte in front of every checkpoint.
 const VERSION: u8 = 1;

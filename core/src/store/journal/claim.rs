@@ -8,7 +8,7 @@ use super::epoch_start::EpochStart;
 use super::row::Stored;
 use super::{Epoch, keys};
 use crate::store::rows::{Mutation, Table};
-use crate::words::{JournalId, Seq};
+use crate::types::{JournalId, Seq};
 
 /// The timestamp of rows that have one content for ever: any constant, equal in every repeat.
 pub const CONSTANT: i64 = 1;

@@ -3,7 +3,7 @@
 use minicbor::Encoder;
 
 use super::{Epoch, Unreadable, walk};
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// The version byte in front of every epoch start.
 const VERSION: u8 = 1;

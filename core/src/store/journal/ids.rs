@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use xxhash_rust::xxh3::xxh3_64;
 
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// How many events back an id is known without reading.
 pub const WINDOW: usize = 1024;

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use super::lists::ListPosition;
 use super::{Epoch, Unreadable};
 use crate::limits;
-use crate::words::{AgentId, JournalId, Seq, SessionId, Time};
+use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 /// Events of one segment share a partition. No partition grows past 100 MB, however large the events are; and a long journal's
 /// opening reads from its checkpoint on, one segment or two.

@@ -30,7 +30,7 @@ use minicbor::Encoder;
 use super::{Epoch, Unreadable, keys, walk};
 use crate::limits;
 use crate::store::rows::{Mutation, Table};
-use crate::words::{JournalId, Time};
+use crate::types::{JournalId, Time};
 
 /// The counter has 22 bits; a worker that would overflow it releases its shard to itself.
 pub const K_MAX: u32 = (1 << 22) - 1;

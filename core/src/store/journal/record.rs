@@ -6,7 +6,7 @@ use minicbor::{Decoder, Encoder};
 
 use super::{Unreadable, keys, unwrapped, walk};
 use crate::store::rows::{Mutation, Table};
-use crate::words::{JournalId, Seq, Time};
+use crate::types::{JournalId, Seq, Time};
 
 /// A part is closed before it would pass this many bytes; a single larger event has a part of its own.
 pub const PART_BYTES: usize = 1 << 20;

@@ -4,7 +4,7 @@ use bytes::Bytes;
 use minicbor::Encoder;
 
 use super::{Unreadable, walk};
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// The version byte in front of every row.
 const VERSION: u8 = 1;

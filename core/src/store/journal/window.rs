@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// At most this many events may be above the published seq before a new input is taken.
 pub const EVENTS: usize = 32;

@@ -3,7 +3,7 @@
 
 use holdfast_core::store::journal::ids::{IdLookup, Ids};
 use holdfast_core::store::journal::window::Window;
-use holdfast_core::words::Seq;
+use holdfast_core::types::Seq;
 
 use super::Act;
 use super::config::{Break, Journal, Kind};

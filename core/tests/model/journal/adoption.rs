@@ -9,7 +9,7 @@ use holdfast_core::store::journal::row::Stored;
 use holdfast_core::store::journal::window::Window;
 use holdfast_core::store::journal::{Epoch, keys};
 use holdfast_core::store::rows::{Mutation, Table};
-use holdfast_core::words::{JournalId, Seq, SessionId};
+use holdfast_core::types::{JournalId, Seq, SessionId};
 
 use super::config::{Break, Journal};
 use super::state::{

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use holdfast_core::center::level::NEWEST;
 use holdfast_core::runtime::Runtime;
-use holdfast_core::shard::api::outside::NobodyOutside;
+use holdfast_core::shard::api::outbound::NobodyOutside;
 use holdfast_core::shard::fence::CheckPace;
 use holdfast_core::shard::takeovers::TakeoverLog;
 use holdfast_core::shard::{Many, NodeIdentity, Ports, generation, start_many};

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use holdfast_core::agent::event::AgentWhat;
+use holdfast_core::agent::event::AgentEventKind;
 use holdfast_core::shard::api::AgentSummary;
 use holdfast_core::store::codec;
 use holdfast_core::store::journal::keys;
 use holdfast_core::store::rows::Table;
-use holdfast_core::words::{AgentId, JournalId, ReservationId};
+use holdfast_core::types::{AgentId, JournalId, ReservationId};
 
 use super::replay;
 use crate::people::words::AGENTS;
@@ -64,17 +64,17 @@ fn day(store: &Store, id: &JournalId) -> Result<Day, String> {
     for (seq, body) in replay::parts(store, id)?.1 {
         let event = codec::decode_agent_event(seq, &body).map_err(|error| error.to_string())?;
         match event.what {
-            AgentWhat::Opened { held: before, .. } => {
+            AgentEventKind::Opened { held: before, .. } => {
                 held.extend(before.into_keys());
                 day.began.clone_from(&held);
             }
-            AgentWhat::Reserved { reservation, .. } => {
+            AgentEventKind::Reserved { reservation, .. } => {
                 held.insert(reservation);
             }
-            AgentWhat::Released { reservation, .. } => {
+            AgentEventKind::Released { reservation, .. } => {
                 held.remove(&reservation);
             }
-            AgentWhat::Ended { held } => day.ended = held.into_keys().collect(),
+            AgentEventKind::Ended { held } => day.ended = held.into_keys().collect(),
             _ => {}
         }
         day.most = day.most.max(held.len());

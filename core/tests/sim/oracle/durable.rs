@@ -4,10 +4,10 @@
 use std::sync::Arc;
 
 use holdfast_core::session::Refusal;
-use holdfast_core::session::event::{Event, What};
-use holdfast_core::session::input::{Act, Ask};
+use holdfast_core::session::event::{Event, EventKind};
+use holdfast_core::session::input::{Act, ActRequest};
 use holdfast_core::shard::api::{Receipt, RequestError};
-use holdfast_core::words::MessageId;
+use holdfast_core::types::MessageId;
 
 use super::Session;
 
@@ -27,7 +27,7 @@ pub(super) fn shown(session: &Session, event: &Arc<Event>) -> Option<String> {
 }
 
 /// Nobody's session is quarantined or restored to an earlier state: the store forgets nothing and the machines are sound.
-pub(super) fn refused(ask: &Ask, error: &RequestError) -> Option<String> {
+pub(super) fn refused(ask: &ActRequest, error: &RequestError) -> Option<String> {
     let why = unsound(error)?;
     Some(format!("P1: {} meets a session that {why}: published events are missing", ask.id.0))
 }
@@ -60,8 +60,8 @@ pub(super) fn audit(session: &Session, record: &[Event]) -> Vec<String> {
 /// Whether an event has the words that were asked.
 fn says(session: &Session, id: &MessageId, event: &Event) -> bool {
     match (session.asked.get(id).map(|ask| &ask.act), &event.what) {
-        (Some(Act::Send { text, .. }), What::Message { text: said, .. }) => text == said,
-        (Some(Act::Create { .. }), What::Created(_)) => true,
+        (Some(Act::Send { text, .. }), EventKind::Message { text: said, .. }) => text == said,
+        (Some(Act::Create { .. }), EventKind::Created(_)) => true,
         _ => false,
     }
 }

@@ -29,9 +29,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use holdfast_core::session::event::Event;
-use holdfast_core::session::input::{Act, Ask};
-use holdfast_core::shard::api::{AgentSummary, Receipt, RequestError, Who};
-use holdfast_core::words::{MessageId, Seq, SessionId};
+use holdfast_core::session::input::{Act, ActRequest};
+use holdfast_core::shard::api::{AgentSummary, Principal, Receipt, RequestError};
+use holdfast_core::types::{MessageId, Seq, SessionId};
 use parking_lot::Mutex;
 
 use crate::store::Store;
@@ -48,7 +48,7 @@ pub struct Session {
     /// Where messages stand, as readers were shown.
     stands: BTreeMap<MessageId, u64>,
     /// What was asked, under which id.
-    asked: BTreeMap<MessageId, Ask>,
+    asked: BTreeMap<MessageId, ActRequest>,
     /// What was acknowledged, and where.
     acked: BTreeMap<MessageId, u64>,
     /// What was refused for good.
@@ -105,12 +105,12 @@ impl Oracle {
     }
 
     /// Somebody asks for something, for the first time or again.
-    pub fn asks(&self, id: SessionId, _who: &Who, ask: &Ask) {
+    pub fn asks(&self, id: SessionId, _who: &Principal, ask: &ActRequest) {
         self.with(id, |session| session.asked.insert(ask.id.clone(), ask.clone()));
     }
 
     /// A change was acknowledged.
-    pub fn acknowledged(&self, (id, _who): (SessionId, &Who), ask: &Ask, receipt: &Receipt) {
+    pub fn acknowledged(&self, (id, _who): (SessionId, &Principal), ask: &ActRequest, receipt: &Receipt) {
         self.0.world.note(&format!("{id}: {} is acknowledged at {}", ask.id.0, receipt.seq));
         let found = self.with(id, |session| {
             let mut found = Vec::new();
@@ -127,7 +127,7 @@ impl Oracle {
     }
 
     /// A change was refused for good.
-    pub fn refused(&self, (id, _who): (SessionId, &Who), ask: &Ask, error: &RequestError) {
+    pub fn refused(&self, (id, _who): (SessionId, &Principal), ask: &ActRequest, error: &RequestError) {
         self.0.world.note(&format!("{id}: {} is refused: {error}", ask.id.0));
         let found = self.with(id, |session| {
             session.refused.insert(ask.id.clone(), error.to_string());
@@ -137,7 +137,7 @@ impl Oracle {
     }
 
     /// A reader was refused for good.
-    pub fn unreadable(&self, (id, _who): (SessionId, &Who), after: Seq, error: &RequestError) {
+    pub fn unreadable(&self, (id, _who): (SessionId, &Principal), after: Seq, error: &RequestError) {
         let why = durable::unsound(error);
         self.fails(why.map(|why| format!("{id}: P1: a reader who knows {after} meets a session that {why}")));
     }
@@ -153,7 +153,7 @@ impl Oracle {
     }
 
     /// A reader who had come as far as `after` was shown an event.
-    pub fn shown(&self, (id, who): (SessionId, &Who), after: Seq, event: &Arc<Event>) {
+    pub fn shown(&self, (id, who): (SessionId, &Principal), after: Seq, event: &Arc<Event>) {
         let level = if who.roles.is_empty() { Level::Customer } else { Level::Staff };
         let found = self.with(id, |session| {
             let mut found = Vec::new();

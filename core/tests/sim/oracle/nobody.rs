@@ -7,7 +7,7 @@ use holdfast_core::store::journal::keys;
 use holdfast_core::store::journal::lists::ListPosition;
 use holdfast_core::store::journal::record::part_key;
 use holdfast_core::store::rows::Table;
-use holdfast_core::words::JournalId;
+use holdfast_core::types::JournalId;
 
 use super::Oracle;
 use crate::cluster::SHARDS;

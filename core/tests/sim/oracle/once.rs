@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast_core::session::event::Event;
 use holdfast_core::shard::api::{Receipt, RequestError};
-use holdfast_core::words::MessageId;
+use holdfast_core::types::MessageId;
 
 use super::Session;
 

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use holdfast_core::session::event::Event;
-use holdfast_core::words::{Audience, Seq};
+use holdfast_core::types::{Audience, Seq};
 
 use super::{Level, Session};
 

@@ -1,7 +1,7 @@
 //! P5: one owner acknowledges. Two that did would give one place to two messages.
 
 use holdfast_core::shard::api::Receipt;
-use holdfast_core::words::MessageId;
+use holdfast_core::types::MessageId;
 
 use super::Session;
 

@@ -7,7 +7,7 @@ use holdfast_core::store::codec;
 use holdfast_core::store::journal::keys;
 use holdfast_core::store::journal::record::{RecordHead, part_key, read_part};
 use holdfast_core::store::rows::Table;
-use holdfast_core::words::{JournalId, Seq, SessionId};
+use holdfast_core::types::{JournalId, Seq, SessionId};
 
 use crate::store::Store;
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use holdfast_core::session::event::Event;
-use holdfast_core::words::{Audience, PartyId};
+use holdfast_core::types::{Audience, PartyId};
 
 use super::Level;
 

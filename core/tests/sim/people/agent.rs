@@ -3,7 +3,7 @@
 
 use holdfast_core::agent::event::{AgentAct, Held, Stage};
 use holdfast_core::session::input::Act;
-use holdfast_core::words::{AgentId, Audience, MessageId, ReservationId, SessionId};
+use holdfast_core::types::{AgentId, Audience, MessageId, ReservationId, SessionId};
 
 use super::Ground;
 use super::words::{ask, message, staff};

@@ -1,9 +1,9 @@
 //! Customers: one creates a session, says many things, says some of them again, and leaves, closes or is simply gone.
 
 use holdfast_core::session::event::AfterLeave;
-use holdfast_core::session::input::{Act, Ask};
+use holdfast_core::session::input::{Act, ActRequest};
 use holdfast_core::shard::api::{Receipt, RequestError};
-use holdfast_core::words::{Audience, SessionId};
+use holdfast_core::types::{Audience, SessionId};
 
 use super::words::{ask, birth, customer, message};
 use super::{Ground, follower};
@@ -24,7 +24,7 @@ struct Customer {
     session: SessionId,
     /// The last seq that this customer knows.
     known: u64,
-    said: Vec<(Ask, Receipt)>,
+    said: Vec<(ActRequest, Receipt)>,
 }
 
 /// Sessions of one customer, whose agents may be quicker than they are.

@@ -7,8 +7,8 @@ use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
 use holdfast_core::runtime::mpsc;
 use holdfast_core::session::Phase;
-use holdfast_core::shard::api::{Delivery, Mailbox, RequestError, Who};
-use holdfast_core::words::{Seq, SessionId};
+use holdfast_core::shard::api::{Delivery, Mailbox, Principal, RequestError};
+use holdfast_core::types::{Seq, SessionId};
 
 use super::Ground;
 use crate::net::Node;
@@ -17,14 +17,14 @@ use crate::net::Node;
 const PLACES: usize = 1_024;
 
 /// Somebody begins to follow.
-pub fn begin(ground: &Ground, who: Who, session: SessionId) {
+pub fn begin(ground: &Ground, who: Principal, session: SessionId) {
     let follower = Follower { ground: ground.person(), who, session, last: 0 };
     ground.spawn(follower.live());
 }
 
 struct Follower {
     ground: Ground,
-    who: Who,
+    who: Principal,
     session: SessionId,
     last: u64,
 }

@@ -12,11 +12,11 @@ use std::time::Duration;
 
 use futures_util::FutureExt as _;
 use futures_util::future::{Either, select};
-use holdfast_core::session::input::Ask;
+use holdfast_core::session::input::ActRequest;
 use holdfast_core::session::refusal::Refusal;
-use holdfast_core::shard::api::{Receipt, RequestError, Wait, Who};
+use holdfast_core::shard::api::{Principal, Receipt, RequestError, Wait};
 use holdfast_core::shard::api::{StaffRouter, place};
-use holdfast_core::words::SessionId;
+use holdfast_core::types::SessionId;
 
 use crate::log::Log;
 use crate::met::Met;
@@ -98,8 +98,8 @@ impl Ground {
     /// Asks for a change until it is answered for good; `None` when everybody goes home before.
     pub async fn insist(
         &self,
-        (who, session): (&Who, SessionId),
-        ask: &Ask,
+        (who, session): (&Principal, SessionId),
+        ask: &ActRequest,
     ) -> Option<Result<Receipt, RequestError>> {
         let epoch = self.log.epoch(place::shard_of_session(session, self.shards));
         let mut tries = 0_u32;

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use holdfast_core::center::StaffRole;
-use holdfast_core::session::event::{Birth, By};
-use holdfast_core::session::input::{Act, Ask};
-use holdfast_core::shard::api::Who;
-use holdfast_core::words::{AgentId, Audience, MessageId, PartyId, Seq, SessionId};
+use holdfast_core::session::event::{Actor, SessionInit};
+use holdfast_core::session::input::{Act, ActRequest};
+use holdfast_core::shard::api::Principal;
+use holdfast_core::types::{AgentId, Audience, MessageId, PartyId, Seq, SessionId};
 
 /// Two services: in one people are quick, in the other they let their sessions sleep.
 const CENTER: &str = r#"
@@ -76,30 +76,34 @@ pub fn session(seed: u64, number: u64) -> SessionId {
 }
 
 /// The customer who created a session.
-pub fn customer() -> Who {
-    Who { by: By::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
+pub fn customer() -> Principal {
+    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
 }
 
 /// A member of staff.
-pub fn staff(name: &str) -> Who {
-    Who { by: By::Staff(AgentId(name.into())), roles: vec![StaffRole::Agent], units: vec!["demo".into()] }
+pub fn staff(name: &str) -> Principal {
+    Principal {
+        by: Actor::Staff(AgentId(name.into())),
+        roles: vec![StaffRole::Agent],
+        units: vec!["demo".into()],
+    }
 }
 
 /// Somebody who may see everything.
-pub fn auditor() -> Who {
-    let by = By::Integration("auditor".into());
-    Who { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
+pub fn auditor() -> Principal {
+    let by = Actor::Integration("auditor".into());
+    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
 }
 
 /// A create with a customer.
 pub fn birth(service: &str) -> Act {
-    let birth = Birth {
+    let birth = SessionInit {
         service: service.into(),
         unit: "demo".into(),
         config: 1,
         contact: BTreeMap::new(),
         identity: None,
-        creator: By::Party(PartyId(1)),
+        creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
     };
     Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
@@ -111,6 +115,6 @@ pub fn message(text: &str, audience: Audience) -> Act {
 }
 
 /// What somebody asks under an id, knowing events up to a seq.
-pub fn ask(who: &Who, (id, after): (&str, Option<u64>), act: Act) -> Ask {
-    Ask { by: who.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act }
+pub fn ask(who: &Principal, (id, after): (&str, Option<u64>), act: Act) -> ActRequest {
+    ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: after.map(Seq), act }
 }

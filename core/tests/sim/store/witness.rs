@@ -4,13 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use holdfast_core::agent::event::{AgentWhat, ReleaseWhy};
+use holdfast_core::agent::event::{AgentEventKind, ReleaseWhy};
 use holdfast_core::store::codec;
 use holdfast_core::store::journal::epoch_start::EpochStart;
 use holdfast_core::store::journal::row::Stored;
 use holdfast_core::store::journal::{Epoch, keys};
 use holdfast_core::store::rows::{Mutation, Table};
-use holdfast_core::words::{JournalId, Seq};
+use holdfast_core::types::{JournalId, Seq};
 
 use super::QUORUM;
 use super::replica::Replica;
@@ -153,7 +153,7 @@ fn met_by(mutation: &Mutation) -> Option<&'static str> {
         Table::Journal if partition.first() == Some(&b'a') => {
             let body = Stored::read(value.clone()).ok()?.body;
             let event = codec::decode_agent_event(Seq(1), &body).ok()?;
-            let denied = matches!(event.what, AgentWhat::Released { why: ReleaseWhy::Denied, .. });
+            let denied = matches!(event.what, AgentEventKind::Released { why: ReleaseWhy::Denied, .. });
             denied.then_some("a reservation was denied")
         }
         _ => None,

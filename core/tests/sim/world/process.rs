@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use holdfast_core::runtime::{Runtime, TimeOfDay, oneshot, watch};
-use holdfast_core::words::Time;
+use holdfast_core::types::Time;
 use parking_lot::Mutex;
 
 use super::{Chance, Group, World};

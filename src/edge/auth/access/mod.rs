@@ -10,9 +10,9 @@ use super::callers::{Renewal, password_mark};
 use crate::center::StaffRole;
 use crate::edge::ApiState;
 use crate::edge::wire::words;
-use crate::session::event::By;
-use crate::shard::api::Who;
-use crate::words::{AgentId, Time};
+use crate::session::event::Actor;
+use crate::shard::api::Principal;
+use crate::types::{AgentId, Time};
 
 /// The credential that a staff request presented.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub enum Holder {
 impl Holder {
     /// The holder's current roles and units; `None` once the credential is revoked or removed.
     #[must_use]
-    pub fn who(&self, shared: &ApiState) -> Option<Who> {
+    pub fn who(&self, shared: &ApiState) -> Option<Principal> {
         let center = shared.router.center();
         match self {
             Self::Agent { agent, device, renewal } => {
@@ -47,16 +47,16 @@ impl Holder {
                 {
                     return None;
                 }
-                Some(Who {
-                    by: By::Staff(agent.clone()),
+                Some(Principal {
+                    by: Actor::Staff(agent.clone()),
                     roles: known.roles.clone(),
                     units: known.units.clone(),
                 })
             }
             Self::Key { name, mark } => {
                 let key = center.keys.get(name).filter(|key| password_mark(&key.hash) == *mark)?;
-                Some(Who {
-                    by: By::Integration(name.clone()),
+                Some(Principal {
+                    by: Actor::Integration(name.clone()),
                     roles: key.roles.clone(),
                     units: key.units.clone(),
                 })
@@ -90,7 +90,7 @@ pub enum Lapse {
 impl Grant {
     /// The grant of a caller who is being admitted as `who`.
     #[must_use]
-    pub fn new(holder: Holder, who: &Who, expires: Option<Time>) -> Self {
+    pub fn new(holder: Holder, who: &Principal, expires: Option<Time>) -> Self {
         Self { holder, rights: fingerprint(&who.roles, &who.units), expires }
     }
 

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use crate::center::SignIn;
 use crate::center::sign_in::{EmailVerified, is_sign_in_name};
-use crate::words::{AgentId, Time};
+use crate::types::{AgentId, Time};
 
 /// Clocks may differ by so many seconds.
 const LEEWAY: u64 = 60;

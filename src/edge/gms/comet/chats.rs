@@ -18,8 +18,8 @@ use crate::edge::gms::position;
 use crate::edge::http::Key;
 use crate::edge::live::follow::{Follower, News};
 use crate::edge::refusals::{Code, Problem};
-use crate::session::event::{Event, LeaveReason, What};
-use crate::words::Seq;
+use crate::session::event::{Event, EventKind, LeaveReason};
+use crate::types::Seq;
 
 /// How long something is tried whose outcome is unknown, nanoseconds: these clients do not ask again.
 const INSISTS: u64 = 8_000_000_000;
@@ -267,8 +267,8 @@ impl Told {
 /// Whether the chat is over for this customer with an event.
 fn ends(event: &Event, chat: &Chat) -> bool {
     match &event.what {
-        What::Closed { .. } | What::Stopped { .. } => true,
-        What::Left { party, reason, .. } => *party == chat.party && *reason != LeaveReason::Closed,
+        EventKind::Closed { .. } | EventKind::Stopped { .. } => true,
+        EventKind::Left { party, reason, .. } => *party == chat.party && *reason != LeaveReason::Closed,
         _ => false,
     }
 }

@@ -13,7 +13,7 @@ use super::bridge;
 use super::relay::Relay;
 use crate::edge::ApiState;
 use crate::runtime::{Runtime, watch};
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 /// How long a client may be silent between two polls, nanoseconds.
 const SILENT: u64 = 15_000_000_000;

@@ -6,7 +6,7 @@ use crate::center::{Person, SignIn};
 use crate::edge::auth::oidc::{Groups, Identity};
 use crate::edge::refusals::{Code, Problem};
 use crate::shard::api::StaffRouter;
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 /// Groups that an error lists, and characters of each.
 const LISTED: (usize, usize) = (10, 80);

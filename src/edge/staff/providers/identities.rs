@@ -18,7 +18,7 @@ use crate::edge::http::Body;
 use crate::edge::refusals::{Code, Problem};
 use crate::edge::staff::sign_in::revoke;
 use crate::shard::api::StaffRouter;
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 /// The identity that an account is bound to; both fields are null while it is unbound.
 #[derive(Serialize, ToSchema)]

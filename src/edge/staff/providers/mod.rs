@@ -23,7 +23,7 @@ use crate::edge::refusals::{Code, Problem};
 use crate::edge::wire::answer::SignedIn;
 use crate::edge::wire::bodies;
 use crate::shard::api::StaffRouter;
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 /// Longest parameter that is passed on to a provider. The codes of Entra ID have about 2 KiB.
 const PARAMETER_BYTES: usize = 16 * 1024;

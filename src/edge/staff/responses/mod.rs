@@ -25,9 +25,10 @@ use crate::edge::responses::{
 };
 use crate::edge::wire::answer::Written;
 use crate::limits;
-use crate::session::event::By;
+use crate::session::event::Actor;
 use crate::shard::api::{ApplyError, Document, StaffRouter};
-use crate::words::{Audience, SessionId, saved};
+use crate::text::encoding;
+use crate::types::{Audience, SessionId};
 
 /// The result of a search.
 #[derive(Serialize, ToSchema)]
@@ -84,7 +85,7 @@ pub async fn list(
     let summary = shared.router.summary(caller.who.clone(), session).await?;
     let center = shared.router.center();
     let nick = match &caller.who.by {
-        By::Staff(agent) => center.agents.get(agent).map(|agent| agent.nick.as_str()),
+        Actor::Staff(agent) => center.agents.get(agent).map(|agent| agent.nick.as_str()),
         _ => None,
     };
     let known = Known::of(&summary, nick.unwrap_or_default());
@@ -114,7 +115,7 @@ pub async fn change(
     manager(&caller)?;
     let base = base(&*router, &headers).await?;
     let body = crate::edge::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
-    let mut text = saved::text(&body).map_err(|why| malformed(why.to_string()))?;
+    let mut text = encoding::text(&body).map_err(|why| malformed(why.to_string()))?;
     let (latest, units) = (shared.responses.of(&base), &caller.who.units);
     let invalid = |findings: Vec<String>| malformed(findings.join("\n"));
     let mut new = read_change("responses", &text, &latest.1).map_err(invalid)?;

@@ -22,7 +22,7 @@ use crate::runtime::Real;
 use crate::shard::api::place;
 use crate::shard::fence::CheckPace;
 use crate::store::rows::{Pending, Rows};
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 const PATIENCE: Duration = Duration::from_secs(60);
 const SECRET: &str = "a secret of edges with enough letters";

@@ -13,7 +13,7 @@ use self::scene::{Line, Scene, What};
 use super::super::exit::Exit;
 use super::Wrong;
 use crate::center::Center;
-use crate::words::saved;
+use crate::text::encoding;
 
 /// Subcommands of `flow`.
 #[derive(Debug, Subcommand)]
@@ -52,7 +52,7 @@ pub fn run(command: Flow) -> anyhow::Result<Exit> {
     let (mut reached, mut differ, mut played) = (BTreeSet::new(), 0, 0);
     for file in found(&scenes)? {
         let bytes = std::fs::read(&file).with_context(|| file.display().to_string())?;
-        let text = saved::text(&bytes)
+        let text = encoding::text(&bytes)
             .map_err(|why| Wrong(format!("{}:{}: {}", file.display(), why.line, why.problem)))?;
         let mut all = scene::read(&text).map_err(|why| Wrong(format!("{}:{why}", file.display())))?;
         for scene in &mut all {

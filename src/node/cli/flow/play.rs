@@ -9,11 +9,13 @@ use jiff::tz::TimeZone;
 use super::scene::{Line, Scene, What as Written, flat, unfold};
 use crate::center::Center;
 use crate::masking::Masks;
-use crate::session::event::{Birth, By, CloseWhy, Event, LeaveReason, Notice, StepState, Target, What};
-use crate::session::input::{Act, Ask, BotAct, FromAgent, Input};
-use crate::session::outside::OutboundRequest;
-use crate::session::{Asked, Phase, Presence, Queues, Rules, Session, Want};
-use crate::words::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, SessionId, Time};
+use crate::session::event::{
+    Actor, CloseWhy, Event, EventKind, LeaveReason, Notice, SessionInit, StepState, Target,
+};
+use crate::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
+use crate::session::outbound::OutboundRequest;
+use crate::session::{Asked, DecisionContext, Effect, Phase, Presence, Queues, Session};
+use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, SessionId, Time};
 
 /// Wake-ups between two lines; past it something goes round in circles.
 const WAKES_MAX: usize = 10_000;
@@ -127,17 +129,17 @@ impl<'a> Play<'a> {
         let data = ["customer", "staff", "system"].into_iter().flat_map(|space| {
             under(space).into_iter().map(move |(key, value)| (format!("{space}.{key}"), value))
         });
-        let birth = Birth {
+        let birth = SessionInit {
             service: service.to_owned(),
             unit: found.unit.clone(),
             config: center.version,
             contact: under("contact"),
             identity: scene.with("identity").map(str::to_owned),
-            creator: By::System,
+            creator: Actor::System,
             data: data.collect(),
         };
         let customer = Some(scene.with("customer").unwrap_or("Customer").to_owned());
-        play.ask(By::System, Act::Create { birth: Box::new(birth), customer, text: None })?;
+        play.ask(Actor::System, Act::Create { birth: Box::new(birth), customer, text: None })?;
         Ok(play)
     }
 
@@ -154,11 +156,11 @@ impl<'a> Play<'a> {
         Ok(())
     }
 
-    fn rules(&self) -> Rules<'_> {
+    fn rules(&self) -> DecisionContext<'_> {
         let service = &self.center.services[&self.service];
         let hours = service.hours.as_ref().and_then(|name| self.center.hours.get(name));
         let (waiting, staffed) = self.world.queue(&service.queue);
-        Rules {
+        DecisionContext {
             service,
             queue: &self.center.queues[&service.queue],
             open: hours.is_none_or(|hours| hours.is_open(self.now)),
@@ -185,10 +187,10 @@ impl<'a> Play<'a> {
         self.now = self.now.max(until);
     }
 
-    fn ask(&mut self, by: By, act: Act) -> Result<(), String> {
+    fn ask(&mut self, by: Actor, act: Act) -> Result<(), String> {
         self.asked += 1;
         let id = MessageId(format!("scene-{}", self.asked));
-        self.input(&Input::Ask(Ask { by, id, after: None, act: act.plain() }))
+        self.input(&Input::Request(ActRequest { by, id, after: None, act: act.plain() }))
     }
 
     fn input(&mut self, input: &Input) -> Result<(), String> {
@@ -211,10 +213,10 @@ impl<'a> Play<'a> {
     fn settle(&mut self) -> Result<(), String> {
         for effect in self.session.effects() {
             match effect.what {
-                Want::Errand { reservation, errand, .. } => {
+                Effect::Errand { reservation, errand, .. } => {
                     self.input(&Input::Agent(FromAgent::Done { reservation, errand }))?;
                 }
-                Want::Outside(asked) if self.asked_outside != Some(asked) => {
+                Effect::Outside(asked) if self.asked_outside != Some(asked) => {
                     self.asked_outside = Some(asked);
                     self.show_asked(asked);
                 }
@@ -248,7 +250,7 @@ impl<'a> Play<'a> {
     /// A turn for which a bot has no line is answered with nothing.
     fn skip_turns(&mut self) -> Result<(), String> {
         while let Some(Asked::Turn(party, seq)) = self.open() {
-            self.ask(By::System, Act::Turn { party, seq, acts: Vec::new(), done: None })?;
+            self.ask(Actor::System, Act::Turn { party, seq, acts: Vec::new(), done: None })?;
         }
         Ok(())
     }
@@ -256,7 +258,7 @@ impl<'a> Play<'a> {
     /// What is asked of a system outside now.
     fn open(&self) -> Option<Asked> {
         self.session.effects().into_iter().find_map(|effect| match effect.what {
-            Want::Outside(asked) => Some(asked),
+            Effect::Outside(asked) => Some(asked),
             _ => None,
         })
     }
@@ -286,7 +288,7 @@ impl<'a> Play<'a> {
                 Act::Answer { seq, result: result.to_owned(), keep }
             }
         };
-        self.ask(By::System, act)
+        self.ask(Actor::System, act)
     }
 
     /// `NICK: words`, `NICK leaves`, or what an agent does.
@@ -320,7 +322,7 @@ impl<'a> Play<'a> {
 
     fn agent(&mut self, agent: AgentId, verb: &str, rest: &str) -> Result<(), String> {
         let word = |text: &str| (!text.is_empty()).then(|| text.to_owned());
-        let by = By::Staff(agent.clone());
+        let by = Actor::Staff(agent.clone());
         match verb {
             "accepts" => {
                 let queue = self.session.queue().ok_or("the customer is not in a queue")?.to_owned();
@@ -340,27 +342,27 @@ impl<'a> Play<'a> {
     }
 
     /// Somebody who is here, or was, by nickname.
-    fn party(&self, nick: &str) -> Option<By> {
+    fn party(&self, nick: &str) -> Option<Actor> {
         let found = self.nicks.iter().rev().find(|(_, known)| known.as_str() == nick);
         let (party, _) = found?;
         let agent = self.session.parties().find(|(here, _)| here.id == *party).map(|(here, _)| here);
         let agent = agent.and_then(|here| here.agent.clone());
-        Some(agent.map_or(By::Party(*party), By::Staff))
+        Some(agent.map_or(Actor::Party(*party), Actor::Staff))
     }
 
     /// Notes what people would notice.
     fn note(&mut self, event: &Event) {
         let aside = if event.audience == Audience::All { "" } else { " (staff)" };
         let nick = match &event.by {
-            By::Party(party) => self.nicks.get(party).cloned().unwrap_or_default(),
-            By::Staff(agent) => agent.0.clone(),
-            By::Integration(_) | By::System => String::new(),
+            Actor::Party(party) => self.nicks.get(party).cloned().unwrap_or_default(),
+            Actor::Staff(agent) => agent.0.clone(),
+            Actor::Integration(_) | Actor::System => String::new(),
         };
-        let given = matches!(&event.by, By::Party(party) if self.is_person(*party));
+        let given = matches!(&event.by, Actor::Party(party) if self.is_person(*party));
         let line = match &event.what {
-            What::Message { text, .. } if !given => Some(format!("{nick}{aside}: {}", flat(text))),
-            What::Notice(Notice::Url(url)) => Some(format!("{nick}{aside} opens {url}")),
-            What::Joined(party) => {
+            EventKind::Message { text, .. } if !given => Some(format!("{nick}{aside}: {}", flat(text))),
+            EventKind::Notice(Notice::Url(url)) => Some(format!("{nick}{aside} opens {url}")),
+            EventKind::Joined(party) => {
                 self.nicks.insert(party.id, party.nick.clone());
                 if party.role != Role::Flow {
                     self.presence.connected(party.id, self.now);
@@ -368,22 +370,22 @@ impl<'a> Play<'a> {
                 let is_news = !matches!(party.role, Role::Flow | Role::Customer);
                 is_news.then(|| format!("{} joined", party.nick))
             }
-            What::Left { party, reason, .. }
+            EventKind::Left { party, reason, .. }
                 if !matches!(reason, LeaveReason::Closed | LeaveReason::Idle) =>
             {
                 Some(format!("{} left", self.nicks.get(party).cloned().unwrap_or_default()))
             }
-            What::Queued { queue, .. } => Some(format!("queued {queue}")),
-            What::Data { set, removed } => {
+            EventKind::Queued { queue, .. } => Some(format!("queued {queue}")),
+            EventKind::Data { set, removed } => {
                 let set = set.iter().map(|(key, value)| format!("{key}={}", flat(value)));
                 let all = set.chain(removed.iter().map(|key| format!("{key}=")));
                 Some(format!("noted {}", all.collect::<Vec<_>>().join(" ")))
             }
-            What::Disposition { code } => Some(format!("filed {code}")),
-            What::IdleAlert { .. } => Some("idle".to_owned()),
-            What::Closed { why } => Some(format!("closed {}", closed(*why))),
-            What::Stopped { .. } => Some("over".to_owned()),
-            What::Step { step, state: StepState::Entered(entered) } => {
+            EventKind::Disposition { code } => Some(format!("filed {code}")),
+            EventKind::IdleAlert { .. } => Some("idle".to_owned()),
+            EventKind::Closed { why } => Some(format!("closed {}", closed(*why))),
+            EventKind::Stopped { .. } => Some("over".to_owned()),
+            EventKind::Step { step, state: StepState::Entered(entered) } => {
                 self.steps.insert((entered.flow.clone(), step.clone()));
                 None
             }

@@ -22,7 +22,7 @@ use crate::limits::{
     LOAD_AGENT_SILENCE, LOAD_DOUBT, LOAD_RECONNECT_WAIT, LOAD_RECONNECT_WAIT_MAX, LOAD_REPEAT_WAIT,
 };
 use crate::tools::history::{ActorLog, Micros, Side};
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 /// One agent at work.
 pub(super) struct Desk {

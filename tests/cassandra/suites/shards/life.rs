@@ -12,15 +12,15 @@ use holdfast::cassandra::options::Options;
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::center::StaffRole;
 use holdfast::runtime::{Real, Runtime};
-use holdfast::session::event::{Birth, By, What};
-use holdfast::session::input::{Act, Ask};
-use holdfast::shard::api::{ApplyError, EventPage, Receipt, RequestError, StaffRouter, Who};
+use holdfast::session::event::{Actor, EventKind, SessionInit};
+use holdfast::session::input::{Act, ActRequest};
+use holdfast::shard::api::{ApplyError, EventPage, Principal, Receipt, RequestError, StaffRouter};
 use holdfast::shard::fence::CheckPace;
 use holdfast::shard::generation::GenerationError;
 use holdfast::shard::{Shards, StartError};
 use holdfast::store::codec::cluster::{Cluster, KEY};
 use holdfast::store::rows::{Rows, Table};
-use holdfast::words::{Audience, MessageId, PartyId, Seq, SessionId, Time};
+use holdfast::types::{Audience, MessageId, PartyId, Seq, SessionId, Time};
 
 use crate::corner::Corner;
 use crate::keyspace;
@@ -145,20 +145,20 @@ pub struct Node {
 
 impl Node {
     /// Asks under an id.
-    pub async fn ask(&self, who: Who, session: SessionId, id: &str, act: Act) -> Answer {
-        let ask = Ask { by: who.by.clone(), id: MessageId(id.into()), after: None, act };
+    pub async fn ask(&self, who: Principal, session: SessionId, id: &str, act: Act) -> Answer {
+        let ask = ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: None, act };
         self.router.ask(who, session, ask).await
     }
 
     /// Creates a session with a customer in it.
     pub async fn create(&self, session: SessionId) -> Answer {
-        let birth = Birth {
+        let birth = SessionInit {
             service: "support".into(),
             unit: "demo".into(),
             config: 1,
             contact: BTreeMap::new(),
             identity: None,
-            creator: By::Party(PartyId(1)),
+            creator: Actor::Party(PartyId(1)),
             data: BTreeMap::new(),
         };
         let act = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
@@ -194,7 +194,7 @@ impl Node {
         let page = self.page(session).await;
         let said = page.events.iter().filter(|event| event.id.is_some());
         let said = said.filter_map(|event| match &event.what {
-            What::Message { text, .. } => Some(text.clone()),
+            EventKind::Message { text, .. } => Some(text.clone()),
             _ => None,
         });
         said.collect()
@@ -212,14 +212,14 @@ impl Node {
 }
 
 /// The customer who created a session.
-pub fn customer() -> Who {
-    Who { by: By::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
+pub fn customer() -> Principal {
+    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
 }
 
 /// Somebody who may see everything.
-fn auditor() -> Who {
-    let by = By::Integration("auditor".into());
-    Who { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
+fn auditor() -> Principal {
+    let by = Actor::Integration("auditor".into());
+    Principal { by, roles: vec![StaffRole::Supervisor, StaffRole::Admin], units: vec!["demo".into()] }
 }
 
 /// A runtime for one life.

@@ -11,7 +11,7 @@ use holdfast::shard::api::RequestError;
 use holdfast::shard::fence::CheckPace;
 use holdfast::store::reading;
 use holdfast::store::rows::Rows as _;
-use holdfast::words::{JournalId, Seq, SessionId};
+use holdfast::types::{JournalId, Seq, SessionId};
 
 use self::life::{Life, Node, customer};
 use crate::contact_points;

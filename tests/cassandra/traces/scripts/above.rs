@@ -5,21 +5,21 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast::agent::event::{AgentAct, AgentEvent, AgentInput, AgentWhat};
+use holdfast::agent::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
 use holdfast::agent::{AgentDay, DevicePresence};
 use holdfast::edge::ApiState;
 use holdfast::edge::auth::token::Signer;
 use holdfast::edge::http::Key;
 use holdfast::edge::http::ids::Caller;
 use holdfast::runtime::Real;
-use holdfast::session::event::What;
+use holdfast::session::event::EventKind;
 use holdfast::session::input::Act;
 use holdfast::shard::api::RequestError;
 use holdfast::shard::fence::CheckPace;
 use holdfast::store::codec;
 use holdfast::store::journal::record::{self, Parts};
 use holdfast::store::rows::{Mutation, Rows, Table};
-use holdfast::words::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
+use holdfast::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
 use tokio::sync::Notify;
 
 use super::super::owner::Owner;
@@ -86,7 +86,7 @@ fn without_ids(mutation: &mut Mutation) {
         return;
     }
     // Whose part it is says its key alone.
-    let (mut parts, any) = (Parts::default(), holdfast::words::JournalId::Session(SessionId([0; 16])));
+    let (mut parts, any) = (Parts::default(), holdfast::types::JournalId::Session(SessionId([0; 16])));
     for (seq, body) in record::read_part(value).expect("a part") {
         let mut event = codec::decode_event(seq, &body).expect("an event");
         event.id = None;
@@ -239,7 +239,7 @@ async fn works(node: &Node, id: &str, act: AgentAct) {
 /// Waits until a session shows that it is offered to the agent.
 async fn offered(node: &Node, id: SessionId) {
     loop {
-        if node.page(id).await.events.iter().any(|event| matches!(event.what, What::Offered { .. })) {
+        if node.page(id).await.events.iter().any(|event| matches!(event.what, EventKind::Offered { .. })) {
             return;
         }
         node.pause(Duration::from_millis(20)).await;
@@ -278,12 +278,12 @@ fn day(events: &[String]) -> AgentDay {
         let (device, queues) = ("desk".to_owned(), vec!["support".to_owned()]);
         let what = match event.as_str() {
             "opened" => day.open_event(std::collections::BTreeMap::new()),
-            "signed in" => AgentWhat::SignedIn { device, capacity: 1, queues },
-            "ready" => AgentWhat::State { ready: true, reason: None },
+            "signed in" => AgentEventKind::SignedIn { device, capacity: 1, queues },
+            "ready" => AgentEventKind::State { ready: true, reason: None },
             reserved => {
                 let number = reserved.rsplit(' ').next().and_then(|number| number.parse::<u128>().ok());
                 let number = number.expect("a reservation's number");
-                AgentWhat::Reserved {
+                AgentEventKind::Reserved {
                     reservation: ReservationId(number),
                     session: SessionId(number.to_be_bytes()),
                     queue: "support".to_owned(),

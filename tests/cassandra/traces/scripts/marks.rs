@@ -2,7 +2,7 @@
 //! that lists one. The product's own list says where a mark may go.
 
 use holdfast::store::journal::lists::{ActiveList, ListPosition};
-use holdfast::words::{JournalId, SessionId};
+use holdfast::types::{JournalId, SessionId};
 
 use super::super::owner::Owner;
 use super::super::stage::Play;

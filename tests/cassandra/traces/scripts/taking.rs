@@ -5,7 +5,7 @@ use holdfast::store::journal::epoch_start::EpochStart;
 use holdfast::store::journal::window::{self, Window};
 use holdfast::store::journal::{Epoch, keys};
 use holdfast::store::rows::Table;
-use holdfast::words::Seq;
+use holdfast::types::Seq;
 
 use super::super::owner::Owner;
 use super::super::stage::Play;

@@ -3,7 +3,7 @@
 use holdfast::store::journal::Epoch;
 use holdfast::store::journal::adopt::Read;
 use holdfast::store::journal::row::Stored;
-use holdfast::words::Seq;
+use holdfast::types::Seq;
 
 use super::super::owner::Owner;
 use super::super::stage::Play;

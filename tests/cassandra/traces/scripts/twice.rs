@@ -5,7 +5,7 @@ use holdfast::store::journal::row::Stored;
 use holdfast::store::journal::window;
 use holdfast::store::reading;
 use holdfast::store::rows::Rows;
-use holdfast::words::Seq;
+use holdfast::types::Seq;
 
 use super::super::owner::Owner;
 use super::super::stage::Play;

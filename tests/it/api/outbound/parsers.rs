@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use holdfast::outbound::Failure;
 use holdfast::outbound::bots::{dialogflow, lex, llm, rasa};
 use holdfast::session::input::BotAct;
-use holdfast::shard::api::outside::Answer;
+use holdfast::shard::api::outbound::Answer;
 use serde_json::{Value, json};
 
 fn says(text: &str, done: Option<&str>) -> Result<Answer, Failure> {

@@ -9,7 +9,7 @@ use minijinja::value::{Rest, ValueOrKwargs};
 use minijinja::{AutoEscape, Environment, Error, ErrorKind, State, UndefinedBehavior, Value};
 
 use super::{Budget, Context, OUTPUT_BYTES_MAX, TemplateError, guards, syntax, url, values};
-use crate::words::lookalike::Lookalike;
+use crate::text::lookalike::Lookalike;
 
 /// Names of the checking filters. A template cannot spell them.
 const BOUNDED: &str = "<bounded>";

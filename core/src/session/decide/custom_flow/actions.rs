@@ -3,30 +3,30 @@
 use std::collections::BTreeMap;
 
 use super::FlowPosition;
-use crate::center::flow::steps::{Call, Line, Mail, Say, Set, Step, Verb};
+use crate::center::flow::steps::{Call, Mail, QueueStep, Say, Set, Step, StepAction};
 use crate::session::Phase;
-use crate::session::decide::{Case, check};
-use crate::session::event::{CloseWhy, Entered, Notice, What};
-use crate::session::outside::{self, DATA};
-use crate::words::email::find_address;
-use crate::words::{AgentId, Audience, Role};
+use crate::session::decide::{DecisionBuilder, validate};
+use crate::session::event::{CloseWhy, Entered, EventKind, Notice};
+use crate::session::outbound::{self, DATA};
+use crate::text::email::find_address;
+use crate::types::{AgentId, Audience, Role};
 
-impl<'a> Case<'a> {
+impl<'a> DecisionBuilder<'a> {
     pub(super) fn enter_step(&mut self, standing: FlowPosition<'a>, place: usize) {
         let step: &'a Step = &standing.flow.steps[place];
         let mut entered = Entered::default();
         match &step.verb {
-            Verb::Set(set) => {
+            StepAction::Set(set) => {
                 entered.idle_alert_after = set.idle_alert_after;
                 entered.idle_close_after = set.idle_close_after;
             }
-            Verb::Queue(line) => {
+            StepAction::Queue(line) => {
                 entered.prefer = self.preferred(&step.name, line);
                 entered.bot.clone_from(&line.bot);
             }
-            Verb::Bot(bot) => entered.bot = Some(bot.clone()),
-            Verb::Call(call) => entered.request = self.call(&step.name, call),
-            Verb::Mail(mail) => entered.request = self.email(&step.name, mail),
+            StepAction::Bot(bot) => entered.bot = Some(bot.clone()),
+            StepAction::Call(call) => entered.request = self.call(&step.name, call),
+            StepAction::Mail(mail) => entered.request = self.email(&step.name, mail),
             _ => {}
         }
         let bot = entered.bot.clone();
@@ -35,17 +35,21 @@ impl<'a> Case<'a> {
             self.let_in(&bot);
         }
         match &step.verb {
-            Verb::Pass | Verb::Wait(_) | Verb::Bot(_) | Verb::Call(_) | Verb::Mail(_) => {}
-            Verb::Say(say) => self.tell(say),
-            Verb::Set(set) => self.set(set),
-            Verb::Ask(_) if self.state.phase == Phase::Offline && self.state.surveyed().is_none() => {}
-            Verb::Ask(ask) => self.put_question(ask, false),
-            Verb::Queue(_) if self.state.phase == Phase::Offline => {}
-            Verb::Queue(line) => self.queue_up(line),
-            Verb::Close(said) => {
+            StepAction::Pass
+            | StepAction::Wait(_)
+            | StepAction::Bot(_)
+            | StepAction::Call(_)
+            | StepAction::Mail(_) => {}
+            StepAction::Say(say) => self.tell(say),
+            StepAction::Set(set) => self.set(set),
+            StepAction::Ask(_) if self.state.phase == Phase::Offline && self.state.surveyed().is_none() => {}
+            StepAction::Ask(ask) => self.put_question(ask, false),
+            StepAction::Queue(_) if self.state.phase == Phase::Offline => {}
+            StepAction::Queue(line) => self.queue_up(line),
+            StepAction::Close(said) => {
                 let text = self.message(said);
                 self.say(&text);
-                self.system(Audience::All, What::Closed { why: CloseWhy::Flow });
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow });
             }
         }
     }
@@ -53,12 +57,12 @@ impl<'a> Case<'a> {
     fn let_in(&mut self, bot: &str) {
         let nick = self.rules.center.bots.get(bot).map_or_else(|| bot.to_owned(), |bot| bot.nick.clone());
         let party = self.newcomer(Role::Bot, nick, None, Audience::All);
-        self.system(Audience::All, What::Joined(party));
+        self.system(Audience::All, EventKind::Joined(party));
     }
 
     fn call(&mut self, step: &str, call: &Call) -> BTreeMap<String, String> {
         let values = call.send.iter().map(|(key, value)| (format!("{DATA}{key}"), self.text_in(step, value)));
-        values.chain([(outside::CALL.to_owned(), call.to.clone())]).collect()
+        values.chain([(outbound::CALL.to_owned(), call.to.clone())]).collect()
     }
 
     fn email(&mut self, step: &str, mail: &Mail) -> BTreeMap<String, String> {
@@ -70,7 +74,7 @@ impl<'a> Case<'a> {
         }
         let subject = self.text_in(step, mail.subject.text([language.as_str()]));
         let text = self.text_in(step, mail.text.text([language.as_str()]));
-        [(outside::MAIL, to), ("subject", subject), ("text", text)]
+        [(outbound::MAIL, to), ("subject", subject), ("text", text)]
             .map(|(key, is)| (key.to_owned(), is))
             .into()
     }
@@ -78,12 +82,12 @@ impl<'a> Case<'a> {
     fn tell(&mut self, say: &Say) {
         let text = self.message(&say.text);
         let audience = if say.to_staff { Audience::Staff } else { Audience::All };
-        if !text.trim().is_empty() && check::text("text", &text).is_ok() {
-            self.by_flow(audience, What::said(text));
+        if !text.trim().is_empty() && validate::text("text", &text).is_ok() {
+            self.by_flow(audience, EventKind::said(text));
         }
         let url = say.url.as_ref().map(|url| Notice::Url(self.url(url)));
-        if let Some(notice) = url.filter(|notice| check::notice(notice).is_ok()) {
-            self.by_flow(audience, What::Notice(notice));
+        if let Some(notice) = url.filter(|notice| validate::notice(notice).is_ok()) {
+            self.by_flow(audience, EventKind::Notice(notice));
         }
     }
 
@@ -93,8 +97,8 @@ impl<'a> Case<'a> {
         self.keep(values);
         if let Some(code) = &set.disposition {
             let code = self.text(code);
-            if check::name("disposition", &code, crate::limits::NAME_CHARS).is_ok() {
-                self.system(Audience::Staff, What::Disposition { code });
+            if validate::name("disposition", &code, crate::limits::NAME_CHARS).is_ok() {
+                self.system(Audience::Staff, EventKind::Disposition { code });
             }
         }
     }
@@ -114,21 +118,21 @@ impl<'a> Case<'a> {
                 .filter(|(key, value)| of(key) && value.is_empty() && data.contains_key(*key))
                 .map(|(key, _)| key.clone())
                 .collect();
-            let fits = check::data(data, &set, &removed).is_ok();
+            let fits = validate::data(data, &set, &removed).is_ok();
             if fits && !(set.is_empty() && removed.is_empty()) {
                 let audience = if shared { Audience::All } else { Audience::Staff };
-                self.system(audience, What::Data { set, removed });
+                self.system(audience, EventKind::Data { set, removed });
             }
         }
     }
 
-    fn preferred(&mut self, step: &str, line: &Line) -> Option<AgentId> {
+    fn preferred(&mut self, step: &str, line: &QueueStep) -> Option<AgentId> {
         let name = self.text_in(step, line.prefer.as_deref()?);
         self.rules.center.agent(name.trim()).map(|(agent, _)| agent.clone())
     }
 
     /// Waits in line, unless the queue is full: who has waited before is never turned away.
-    fn queue_up(&mut self, line: &Line) {
+    fn queue_up(&mut self, line: &QueueStep) {
         let full = self.rules.center.queues.get(&line.queue).is_none_or(|queue| {
             self.state.line.place.is_none() && self.rules.queues.queue(&line.queue).0 >= queue.limit
         });
@@ -139,21 +143,21 @@ impl<'a> Case<'a> {
         self.announce();
     }
 
-    pub(super) fn line_up(&mut self, line: &Line) {
+    pub(super) fn line_up(&mut self, line: &QueueStep) {
         let usual = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
         let priority = self.priority(line).unwrap_or(usual);
         self.wait_in(line.queue.clone(), priority);
     }
 
     /// The priority that a step names.
-    pub(in crate::session::decide) fn priority(&mut self, line: &Line) -> Option<i32> {
+    pub(in crate::session::decide) fn priority(&mut self, line: &QueueStep) -> Option<i32> {
         self.text(line.priority.as_deref()?).trim().parse().ok()
     }
 
     /// Tells those who wait in line how it stands.
     pub(in crate::session::decide) fn announce(&mut self) {
         let Some(step) = self.state.own_step(self.rules) else { return };
-        let Verb::Queue(line) = &step.verb else { return };
+        let StepAction::Queue(line) = &step.verb else { return };
         let text = self.message(&line.announce);
         self.say(&text);
     }

@@ -5,12 +5,12 @@ mod actions;
 mod questions;
 mod render;
 
-use super::Case;
+use super::DecisionBuilder;
 use crate::center::ServiceText;
-use crate::center::flow::steps::{CLOSED, Flow, Pause, Step, Verb};
-use crate::session::event::{CloseWhy, Entered, StepState, What};
-use crate::session::{Phase, Rules, Session};
-use crate::words::{Audience, PartyId, Role, Time};
+use crate::center::flow::steps::{CLOSED, Flow, Pause, Step, StepAction};
+use crate::session::event::{CloseWhy, Entered, EventKind, StepState};
+use crate::session::{DecisionContext, Phase, Session};
+use crate::types::{Audience, PartyId, Role, Time};
 
 /// How long a question stands after the chat, unless it says otherwise.
 const SURVEY: u64 = 600_000;
@@ -46,7 +46,7 @@ pub(super) struct FlowPosition<'a> {
 impl Session {
     /// The flow of one's own that the session goes through; `None` when it is the one that every service has, or the configuration has
     /// lost the step that it stood at.
-    pub(super) fn standing<'a>(&self, rules: &Rules<'a>) -> Option<FlowPosition<'a>> {
+    pub(super) fn standing<'a>(&self, rules: &DecisionContext<'a>) -> Option<FlowPosition<'a>> {
         let name = match &self.flow {
             None => rules.service.flow.as_ref()?,
             Some(at) => &at.own.as_ref()?.flow,
@@ -60,14 +60,14 @@ impl Session {
     }
 
     /// The step that it stands at, entered and not left.
-    pub(crate) fn own_step<'a>(&self, rules: &Rules<'a>) -> Option<&'a Step> {
+    pub(crate) fn own_step<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Step> {
         let begun = self.flow.as_ref().is_some_and(|at| at.begun);
         let standing = self.standing(rules).filter(|_| begun)?;
         standing.flow.steps.get(standing.place?)
     }
 
     /// What follows from the state; `None` waits for an event or a deadline.
-    pub(super) fn own_move(&self, standing: FlowPosition<'_>, rules: &Rules<'_>) -> Option<Move> {
+    pub(super) fn own_move(&self, standing: FlowPosition<'_>, rules: &DecisionContext<'_>) -> Option<Move> {
         let FlowPosition { flow, place, .. } = standing;
         let Some(place) = place else {
             // An agent has written first.
@@ -83,16 +83,16 @@ impl Session {
                 return Some(Move::On);
             }
             return match &step.verb {
-                Verb::Ask(_) if self.surveyed().is_none() => Some(Move::Done("left")),
-                Verb::Queue(_) => self.follow_up_move(rules),
-                Verb::Wait(Pause::WrapUp) => self.line.work.is_none().then_some(Move::Done("done")),
+                StepAction::Ask(_) if self.surveyed().is_none() => Some(Move::Done("left")),
+                StepAction::Queue(_) => self.follow_up_move(rules),
+                StepAction::Wait(Pause::WrapUp) => self.line.work.is_none().then_some(Move::Done("done")),
                 _ => None,
             };
         }
         if !self.has_customer() {
             return None;
         }
-        let is_queue = begun && matches!(step.verb, Verb::Queue(_));
+        let is_queue = begun && matches!(step.verb, StepAction::Queue(_));
         let with_agents = self.served_but(None)
             || self.line.waiting
             || self.line.offer.is_some()
@@ -103,7 +103,7 @@ impl Session {
             (true, true) => self.is_line_gone(rules).then_some(Move::Done("timeout")),
             (false, true) => Some(Move::Again),
             // Somebody has sent the bot away.
-            (false, false) if begun && matches!(step.verb, Verb::Bot(_)) => {
+            (false, false) if begun && matches!(step.verb, StepAction::Bot(_)) => {
                 self.own_bot().is_none().then_some(Move::Done("failed"))
             }
             (false, false) => (!begun).then_some(Move::On),
@@ -111,7 +111,7 @@ impl Session {
     }
 
     /// Whether it waits in a queue that was taken out of the configuration.
-    pub(super) fn is_line_gone(&self, rules: &Rules<'_>) -> bool {
+    pub(super) fn is_line_gone(&self, rules: &DecisionContext<'_>) -> bool {
         let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
         place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
     }
@@ -123,42 +123,46 @@ impl Session {
     }
 
     /// Whether this party may answer what is asked after the chat.
-    pub(super) fn is_surveyed(&self, party: PartyId, rules: &Rules<'_>) -> bool {
-        let asks = || matches!(self.own_step(rules), Some(Step { verb: Verb::Ask(_), .. }));
+    pub(super) fn is_surveyed(&self, party: PartyId, rules: &DecisionContext<'_>) -> bool {
+        let asks = || matches!(self.own_step(rules), Some(Step { verb: StepAction::Ask(_), .. }));
         self.phase == Phase::Offline && self.surveyed() == Some(party) && asks()
     }
 
     /// When the step ends by itself, and with which result.
-    pub(crate) fn own_due(&self, rules: &Rules<'_>) -> Option<(Time, &'static str)> {
+    pub(crate) fn own_due(&self, rules: &DecisionContext<'_>) -> Option<(Time, &'static str)> {
         let step = self.own_step(rules)?;
         let since = self.flow.as_ref()?.own.as_ref()?.since;
         match &step.verb {
-            Verb::Ask(_) => {
+            StepAction::Ask(_) => {
                 let usual = (self.phase == Phase::Offline).then_some(SURVEY);
                 step.within.or(usual).map(|millis| (since.plus(millis), "timeout"))
             }
-            Verb::Queue(_) if self.phase == Phase::Offline => {
+            StepAction::Queue(_) if self.phase == Phase::Offline => {
                 self.follow_up_due(step, since).map(|at| (at, "timeout"))
             }
             // An open offer is let run out first.
-            Verb::Queue(_) => {
+            StepAction::Queue(_) => {
                 let waits = self.line.waiting && self.line.offer.is_none() && !self.served_but(None);
                 let within = step.within.unwrap_or(rules.service.timers.longest_wait);
                 waits.then(|| (self.line.wait_from.plus(within), "timeout"))
             }
-            Verb::Bot(_) => step.within.map(|millis| (since.plus(millis), "timeout")),
-            Verb::Call(_) | Verb::Mail(_) => {
+            StepAction::Bot(_) => step.within.map(|millis| (since.plus(millis), "timeout")),
+            StepAction::Call(_) | StepAction::Mail(_) => {
                 let usual = if self.phase == Phase::Offline { CALL.1 } else { CALL.0 };
                 Some((since.plus(step.within.unwrap_or(usual)), "timeout"))
             }
-            Verb::Wait(Pause::For(millis)) => Some((since.plus(*millis), "done")),
-            Verb::Wait(Pause::WrapUp) | Verb::Pass | Verb::Say(_) | Verb::Set(_) | Verb::Close(_) => None,
+            StepAction::Wait(Pause::For(millis)) => Some((since.plus(*millis), "done")),
+            StepAction::Wait(Pause::WrapUp)
+            | StepAction::Pass
+            | StepAction::Say(_)
+            | StepAction::Set(_)
+            | StepAction::Close(_) => None,
         }
     }
 
     /// When those who wait in line are told something again.
-    pub(super) fn announce_due(&self, rules: &Rules<'_>) -> Option<Time> {
-        let Some(Step { verb: Verb::Queue(line), .. }) = self.own_step(rules) else { return None };
+    pub(super) fn announce_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+        let Some(Step { verb: StepAction::Queue(line), .. }) = self.own_step(rules) else { return None };
         let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
         let at = self.flow.as_ref().filter(|_| waits)?;
         let told = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
@@ -166,7 +170,7 @@ impl Session {
     }
 }
 
-impl<'a> Case<'a> {
+impl<'a> DecisionBuilder<'a> {
     /// Lets the flow of one's own go on.
     pub(super) fn go_on(&mut self, next: Move) {
         match next {
@@ -182,7 +186,7 @@ impl<'a> Case<'a> {
             }
             Move::Again => {
                 self.say_service_text(ServiceText::Again);
-                if let Some(Step { verb: Verb::Queue(line), .. }) = self.state.own_step(self.rules) {
+                if let Some(Step { verb: StepAction::Queue(line), .. }) = self.state.own_step(self.rules) {
                     self.line_up(line);
                 }
             }
@@ -192,7 +196,8 @@ impl<'a> Case<'a> {
     /// The step that it stands at is over.
     pub(super) fn end_step(&mut self, result: &str) {
         self.bot_leaves();
-        let asks = self.state.own_step(self.rules).is_some_and(|step| matches!(step.verb, Verb::Ask(_)));
+        let asks =
+            self.state.own_step(self.rules).is_some_and(|step| matches!(step.verb, StepAction::Ask(_)));
         self.at_step_for(seen(asks), self.step_name(), StepState::Done(result.to_owned()));
     }
 
@@ -225,7 +230,7 @@ impl<'a> Case<'a> {
         }
         match next {
             Some(place) => self.enter_step(standing, place),
-            None if is_online => self.system(Audience::All, What::Closed { why: CloseWhy::Flow }),
+            None if is_online => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow }),
             None => self.at_step_for(Audience::Staff, "post-process".to_owned(), StepState::Begun),
         }
     }
@@ -233,7 +238,7 @@ impl<'a> Case<'a> {
     fn push_entered(&mut self, standing: FlowPosition<'_>, place: usize, entered: Entered) {
         let entered = Entered { flow: standing.name.to_owned(), ..entered };
         let step = &standing.flow.steps[place];
-        let audience = seen(matches!(step.verb, Verb::Ask(_)));
+        let audience = seen(matches!(step.verb, StepAction::Ask(_)));
         self.at_step_for(audience, step.name.clone(), StepState::Entered(Box::new(entered)));
     }
 }

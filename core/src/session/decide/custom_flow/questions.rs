@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use super::FlowPosition;
 use crate::center::Center;
-use crate::center::flow::steps::{ANSWERED, Ask, OTHER, Step, Verb};
+use crate::center::flow::steps::{ANSWERED, Ask, OTHER, Step, StepAction};
 use crate::session::content::{Content, Rich};
-use crate::session::decide::Case;
-use crate::session::event::{StepState, What};
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::{EventKind, StepState};
 use crate::session::{Phase, Session};
-use crate::words::Audience;
-use crate::words::email::find_address;
-use crate::words::matching::{Match, match_choice};
+use crate::text::email::find_address;
+use crate::text::matching::{Match, match_choice};
+use crate::types::Audience;
 
 /// How often a question is repeated after unrecognized answers.
 const RETRIES_MAX: u32 = 3;
@@ -30,11 +30,11 @@ impl Session {
             Phase::Offline => self.surveyed().is_some(),
             Phase::Unborn | Phase::Stopped => false,
         };
-        can_answer && matches!(step, Some(Step { verb: Verb::Ask(_), .. }))
+        can_answer && matches!(step, Some(Step { verb: StepAction::Ask(_), .. }))
     }
 }
 
-impl<'a> Case<'a> {
+impl<'a> DecisionBuilder<'a> {
     pub(super) fn put_question(&mut self, ask: &Ask, is_retry: bool) {
         let retry = if is_retry { self.message(&ask.retry) } else { String::new() };
         let mut text = if retry.trim().is_empty() { self.message(&ask.text) } else { retry };
@@ -47,13 +47,15 @@ impl<'a> Case<'a> {
             text.push('\n');
             text.push_str(&ask.choices.join("\n"));
         }
-        self.by_flow(Audience::All, What::Message { text, rich: rich.filter(|_| can_show) });
+        self.by_flow(Audience::All, EventKind::Message { text, rich: rich.filter(|_| can_show) });
     }
 
     /// Handles a customer message that may answer the open question.
     pub(in crate::session::decide) fn hear_answer(&mut self, text: &str) {
         let Some(position) = self.state.standing(self.rules) else { return };
-        let Some(step @ Step { verb: Verb::Ask(ask), .. }) = self.state.own_step(self.rules) else { return };
+        let Some(step @ Step { verb: StepAction::Ask(ask), .. }) = self.state.own_step(self.rules) else {
+            return;
+        };
         let choices: Vec<&str> = ask.choices.iter().map(String::as_str).collect();
         let understood = if !choices.is_empty() {
             match match_choice(text, &choices) {
@@ -86,7 +88,7 @@ impl<'a> Case<'a> {
         let steps = &position.flow.steps;
         let mut queues: Vec<(bool, bool, usize)> = Vec::new();
         for (place, step) in steps.iter().enumerate() {
-            if let Verb::Queue(line) = &step.verb
+            if let StepAction::Queue(line) = &step.verb
                 && !position.flow.is_after(place)
             {
                 queues.push((line.queue != self.rules.service.queue, place < question, place));

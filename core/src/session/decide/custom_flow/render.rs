@@ -6,9 +6,9 @@ use crate::center::flow::templates::{Context, TemplateError, is_template};
 use crate::center::{Label, Service, ServiceText};
 use crate::limits;
 use crate::session::TemplateFailure;
-use crate::session::decide::Case;
+use crate::session::decide::DecisionBuilder;
 
-impl Case<'_> {
+impl DecisionBuilder<'_> {
     pub(super) fn holds(&mut self, step: &Step) -> bool {
         let Some(condition) = &step.condition else { return true };
         let result = self.context().holds(condition);

@@ -5,9 +5,9 @@ mod texts;
 
 use super::{Play, Start};
 use crate::center::{Source, parse};
-use crate::session::event::{By, StepState, What};
-use crate::session::input::{Act, Ask, Input};
-use crate::words::{Audience, MessageId, PartyId, Seq, Time};
+use crate::session::event::{Actor, EventKind, StepState};
+use crate::session::input::{Act, ActRequest, Input};
+use crate::types::{Audience, MessageId, PartyId, Seq, Time};
 
 /// A flow and a script, and what must happen.
 #[track_caller]
@@ -175,8 +175,8 @@ fn words_from_before_the_question_are_no_answer() {
     play.script("0:00 customer creates");
     let say = |after: u64, id: &str, text: &str| {
         let act = Act::say(text, Audience::All);
-        let (by, id) = (By::Party(PartyId(1)), MessageId(id.into()));
-        Input::Ask(Ask { by, id, after: Some(Seq(after)), act })
+        let (by, id) = (Actor::Party(PartyId(1)), MessageId(id.into()));
+        Input::Request(ActRequest { by, id, after: Some(Seq(after)), act })
     };
     play.input(&say(2, "early", "parcel"));
     assert_eq!(play.session.queue(), None);
@@ -275,7 +275,7 @@ fn what_costs_too_much_is_false_and_empty() {
     play.script("0:00 customer creates");
     assert_eq!(play.session.queue(), Some("support"));
     let begun = |event: &crate::session::event::Event| {
-        matches!(&event.what, What::Step { state: StepState::Entered(_), .. })
+        matches!(&event.what, EventKind::Step { state: StepState::Entered(_), .. })
     };
     assert_eq!(play.events.iter().filter(|event| begun(event)).count(), 2);
     assert!(play.session.next_wake(&play.presence, &play.rules()) > Some(Time(play.now.0)));

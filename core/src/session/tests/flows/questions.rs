@@ -2,9 +2,9 @@
 
 use super::{Play, with};
 use crate::session::Phase;
-use crate::session::event::{By, What};
+use crate::session::event::{Actor, EventKind};
 use crate::store::codec::{decode_session, encode_session};
-use crate::words::PartyId;
+use crate::types::PartyId;
 
 const CANCEL: &str = r#"
 [flow]
@@ -30,9 +30,11 @@ main = [
 
 /// The messages that the customer did not write.
 pub(super) fn replies(play: &Play) -> Vec<&str> {
-    let others = play.events.iter().filter(|event| event.by != By::Party(PartyId(1)));
+    let others = play.events.iter().filter(|event| event.by != Actor::Party(PartyId(1)));
     others
-        .filter_map(|event| if let What::Message { text, .. } = &event.what { Some(&**text) } else { None })
+        .filter_map(
+            |event| if let EventKind::Message { text, .. } = &event.what { Some(&**text) } else { None },
+        )
         .collect()
 }
 

@@ -3,18 +3,18 @@
 use super::questions::replies;
 use super::with;
 use crate::center::Label;
-use crate::session::event::By;
-use crate::session::input::{Act, Ask, Input};
+use crate::session::event::Actor;
+use crate::session::input::{Act, ActRequest, Input};
 use crate::session::tests::play::birth;
 use crate::session::tests::{Play, Start};
 use crate::session::{Presence, TemplateFailure};
-use crate::words::MessageId;
+use crate::types::MessageId;
 
 fn create(key: &str, value: &str) -> Input {
     let mut birth = Box::new(birth());
     birth.data.insert(key.to_owned(), value.to_owned());
     let act = Act::Create { birth, customer: Some("Ann".into()), text: None };
-    Input::Ask(Ask { by: By::System, id: MessageId("create".into()), after: None, act })
+    Input::Request(ActRequest { by: Actor::System, id: MessageId("create".into()), after: None, act })
 }
 
 #[test]

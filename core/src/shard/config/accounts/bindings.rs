@@ -6,7 +6,7 @@ use crate::center::sign_in::Binding;
 use crate::shard::api::RequestError;
 use crate::store::codec::access::{decode_binding, encode_binding};
 use crate::store::rows::Rows;
-use crate::words::AgentId;
+use crate::types::AgentId;
 
 fn account_cell(agent: &AgentId) -> Cell {
     Cell::single(format!("account\0{}", agent.0))

@@ -11,7 +11,7 @@ use crate::store::codec::access::{decode_revocations, encode_revocations};
 use crate::store::journal::keys::number;
 use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Table};
-use crate::words::Time;
+use crate::types::Time;
 
 const LIST: Bytes = Bytes::from_static(b"revocations");
 const REVISION: Bytes = Bytes::from_static(b"revocations-revision");
@@ -93,7 +93,7 @@ fn merge(mut entries: Vec<Revocation>, new: Revocation, now: Time) -> Vec<Revoca
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::words::AgentId;
+    use crate::types::AgentId;
 
     fn entry(agent: &str, device: u64) -> Revocation {
         Revocation { agent: AgentId(agent.into()), device: Some(format!("d{device}")), cutoff: Time(device) }

@@ -11,7 +11,7 @@ use parking_lot::Mutex;
 use crate::center::level::NEWEST;
 use crate::runtime::{Real, Runtime, watch};
 use crate::shard::api::nodes::{Lost, Method, Peers};
-use crate::shard::api::outside::NobodyOutside;
+use crate::shard::api::outbound::NobodyOutside;
 use crate::shard::api::ownership::{OwnershipLog, ProposalUnknown, View};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{StaffRouter, Wait};

@@ -10,7 +10,7 @@ use crate::limits::{self, HANDED_OVER_AT_ONCE};
 use crate::shard::api::place;
 use crate::shard::takeovers::{SeenTakeover, What};
 use crate::shard::tests::life::{self, SHARDS, accepted, live, session};
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 /// Two nodes that have shared the shards between them.
 async fn two(ownership_log: &Arc<Agreed>) -> (Node, Node) {
@@ -33,9 +33,9 @@ async fn create_everywhere(node: &Node, ownership_log: &Agreed, name: &str) {
         here.next().expect("there are enough sessions")
     };
     for id in ownership_log.shards(name).iter().map(there) {
-        let asked = crate::session::input::Ask {
+        let asked = crate::session::input::ActRequest {
             by: life::customer().by,
-            id: crate::words::MessageId("create".into()),
+            id: crate::types::MessageId("create".into()),
             after: None,
             act: life::birth(),
         };

@@ -8,11 +8,11 @@
 //! | `tell` | a node's side: what it tells an edge for as long as that listens |
 //! | `heard` | an edge's side: what it was told, by whom it is told anything, and so who owns what |
 
-mod heard;
+mod feed;
 mod rights;
-mod tell;
+mod view;
 
 pub use crate::shard::wire::OwnerTable;
-pub use heard::EdgeView;
+pub use feed::EdgeFeed;
 pub use rights::{Denied, PeerRights};
-pub use tell::EdgeFeed;
+pub use view::EdgeView;

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 
 use crate::center::Center;
 use crate::session::Head;
-use crate::session::event::{By, Notice, Party};
-use crate::session::input::{Act, Ask};
+use crate::session::event::{Actor, Notice, Party};
+use crate::session::input::{Act, ActRequest};
 use crate::shard::api::request::Request;
-use crate::shard::api::{Summary, Who};
+use crate::shard::api::{Principal, Summary};
 use crate::shard::wire::Open;
-use crate::words::file::FileId;
-use crate::words::{Audience, Role};
+use crate::types::file::FileId;
+use crate::types::{Audience, Role};
 
 /// Who asks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -90,7 +90,7 @@ impl PeerRights {
 
     /// Whether a change may be asked for, up a stream as well as by a call. That the party is a customer's is known only where
     /// the session is: its owner takes no party's word but a customer's.
-    pub(in crate::shard) fn ask(self, who: &Who, ask: &Ask) -> Result<(), Denied> {
+    pub(in crate::shard) fn ask(self, who: &Principal, ask: &ActRequest) -> Result<(), Denied> {
         if self == Self::Node {
             return Ok(());
         }
@@ -100,7 +100,7 @@ impl PeerRights {
         match &ask.act {
             // The right of whoever invited: the customer has no party yet.
             Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => match who.by {
-                By::System if is_plain(who) => Ok(()),
+                Actor::System if is_plain(who) => Ok(()),
                 _ => Err(Denied("who")),
             },
             Act::Create { birth, customer: Some(_), .. } if birth.creator == ask.by => customer(who),
@@ -119,13 +119,13 @@ impl PeerRights {
     }
 }
 
-fn customer(who: &Who) -> Result<(), Denied> {
+fn customer(who: &Principal) -> Result<(), Denied> {
     match who.by {
-        By::Party(_) if is_plain(who) => Ok(()),
+        Actor::Party(_) if is_plain(who) => Ok(()),
         _ => Err(Denied("who")),
     }
 }
 
-fn is_plain(who: &Who) -> bool {
+fn is_plain(who: &Principal) -> bool {
     who.roles.is_empty() && who.units.is_empty()
 }

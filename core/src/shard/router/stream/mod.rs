@@ -17,15 +17,15 @@ use super::owner_search::OwnerSearch;
 use super::streams::Streams;
 use crate::limits;
 use crate::runtime::oneshot;
-use crate::session::input::Ask;
+use crate::session::input::ActRequest;
 use crate::session::refusal::Refusal;
 use crate::shard::api::messages::ReplySink;
 use crate::shard::api::nodes::{Method, Owner};
 use crate::shard::api::place;
-use crate::shard::api::{Delivery, Mailbox, Receipt, RequestError, Wait, Who};
+use crate::shard::api::{Delivery, Mailbox, Principal, Receipt, RequestError, Wait};
 use crate::shard::router::local_calls::Missed;
 use crate::shard::wire;
-use crate::words::{AgentId, Seq, SessionId};
+use crate::types::{AgentId, Seq, SessionId};
 
 /// What a stream leads to.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -40,7 +40,7 @@ pub(super) enum Target {
 pub(super) struct SessionStream {
     search: OwnerSearch,
     streams: Weak<Streams>,
-    who: Who,
+    who: Principal,
     of: Target,
     shard: u16,
     to: Mailbox,
@@ -61,7 +61,7 @@ struct State {
 
 struct Unanswered {
     tag: u64,
-    ask: Ask,
+    ask: ActRequest,
     /// When it is answered with "unknown", by the monotonic clock.
     until: u64,
 }
@@ -120,7 +120,7 @@ impl SessionStream {
     pub(super) fn new(
         search: OwnerSearch,
         streams: Weak<Streams>,
-        (who, of): (Who, Target),
+        (who, of): (Principal, Target),
         to: Mailbox,
     ) -> Arc<Self> {
         let count = search.local_shards.count();
@@ -138,7 +138,7 @@ impl SessionStream {
     }
 
     /// Sends a change; its answer comes to the mailbox.
-    pub(super) fn submit(self: &Arc<Self>, ask: Ask, tag: u64) {
+    pub(super) fn submit(self: &Arc<Self>, ask: ActRequest, tag: u64) {
         let now = self.search.runtime.monotonic();
         let until = now.saturating_add(limits::REQUEST_WAIT * 1_000_000);
         let mut state = self.state.lock();

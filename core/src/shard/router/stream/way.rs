@@ -16,7 +16,7 @@ use crate::limits;
 use crate::shard::api::nodes::Owner;
 use crate::shard::api::{Delivery, RequestError};
 use crate::shard::wire;
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 impl SessionStream {
     /// The worker that was here has ended.

@@ -8,7 +8,7 @@ use futures_util::future::join;
 use super::slow::{Oddities, next_owner};
 use super::{reads, reads_list, row, sessions, write};
 use crate::agent::AgentDay;
-use crate::agent::event::{AgentAct, AgentEvent, AgentWhat, Held, Stage};
+use crate::agent::event::{AgentAct, AgentEvent, AgentEventKind, Held, Stage};
 use crate::shard::api::RequestError;
 use crate::shard::api::place;
 use crate::shard::tests::life::{Clock, Node, SHARDS, accepted, customer, live};
@@ -17,7 +17,7 @@ use crate::store::codec;
 use crate::store::journal::record::{RecordHead, put_head};
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::{Mutation, Table};
-use crate::words::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId, Time};
+use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq, SessionId, Time};
 
 fn ann() -> AgentId {
     AgentId("ann".into())
@@ -91,7 +91,7 @@ fn ended_in_a_chat() -> Mutation {
     let held = Held { session, queue: "support".into(), deadline: Time(1), stage: Stage::Engaged };
     let held = BTreeMap::from([(PROMISE, held)]);
     let mut ended = AgentDay::new(ann(), 1);
-    let whats = [AgentWhat::Opened { agent: ann(), held: held.clone() }, AgentWhat::Ended { held }];
+    let whats = [AgentEventKind::Opened { agent: ann(), held: held.clone() }, AgentEventKind::Ended { held }];
     for (seq, what) in (1..).zip(whats) {
         ended.apply(&AgentEvent { seq: Seq(seq), at: Time(1), id: None, what });
     }

@@ -16,7 +16,7 @@ use crate::store::journal::lists::{ListPosition, list, stamp};
 use crate::store::journal::{Epoch, claim, keys};
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::{Batch, Mutation, Rows as _, Table};
-use crate::words::{JournalId, SessionId};
+use crate::types::{JournalId, SessionId};
 
 /// Sessions of a shard.
 fn sessions<const N: usize>(shard: u16) -> [SessionId; N] {

@@ -10,17 +10,17 @@ use super::{fleet, node, play};
 use crate::agent::event::AgentAct;
 use crate::center::StaffRole;
 use crate::runtime::mpsc;
-use crate::session::event::{By, What};
-use crate::session::input::{Act, Ask, FromAgent};
+use crate::session::event::{Actor, EventKind};
+use crate::session::input::{Act, ActRequest, FromAgent};
 use crate::session::refusal::Refusal;
 use crate::shard::api::nodes::{Method, Peers as _};
 use crate::shard::api::place;
 use crate::shard::api::request::Request;
-use crate::shard::api::{Delivery, Mailbox, Receipt, RequestError, Who};
+use crate::shard::api::{Delivery, Mailbox, Principal, Receipt, RequestError};
 use crate::shard::router::{StreamFrame, StreamOpen};
 use crate::shard::wire::{Answer, Down, Open, PeerError, PeerNote, Up};
 use crate::store::journal::Epoch;
-use crate::words::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, SessionId};
+use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, SessionId};
 
 const WITHIN: std::time::Duration = std::time::Duration::from_secs(20);
 
@@ -31,8 +31,8 @@ fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
     (0..).map(session).find(is).expect("some session is")
 }
 
-fn asked(by: By, id: &str, act: Act) -> Ask {
-    Ask { by, id: MessageId(id.into()), after: None, act }
+fn asked(by: Actor, id: &str, act: Act) -> ActRequest {
+    ActRequest { by, id: MessageId(id.into()), after: None, act }
 }
 
 fn words(text: &str) -> Act {
@@ -41,7 +41,7 @@ fn words(text: &str) -> Act {
 
 async fn ask(
     edge: &Edge,
-    who: Who,
+    who: Principal,
     id: SessionId,
     (name, act): (&str, Act),
 ) -> Result<Receipt, RequestError> {
@@ -58,7 +58,7 @@ async fn follow(edge: &Edge, id: SessionId, shown: mpsc::Sender<String>) {
             Delivery::Event { event, .. } => {
                 assert!(event.seq > last, "never backward, never twice");
                 last = event.seq;
-                if let (What::Message { text, .. }, Some(_)) = (&event.what, &event.id)
+                if let (EventKind::Message { text, .. }, Some(_)) = (&event.what, &event.id)
                     && shown.send(text.clone()).await.is_err()
                 {
                     return;
@@ -101,7 +101,7 @@ fn a_customer_of_an_edge_notices_no_death_of_a_node() {
         assert!(!*edge.heard.isolated().borrow(), "one node is left, and that is enough");
         let all = node(&ships[0], &store).all(id).await.expect("it can be read");
         let said =
-            all.iter().filter(|event| matches!(&event.what, What::Message { .. }) && event.id.is_some());
+            all.iter().filter(|event| matches!(&event.what, EventKind::Message { .. }) && event.id.is_some());
         assert_eq!(said.count(), 30, "each once");
     });
 }
@@ -193,8 +193,8 @@ fn ann() -> AgentId {
     AgentId("ann".into())
 }
 
-fn program() -> Who {
-    Who { by: By::Integration("crm".into()), roles: Vec::new(), units: Vec::new() }
+fn program() -> Principal {
+    Principal { by: Actor::Integration("crm".into()), roles: Vec::new(), units: Vec::new() }
 }
 
 #[test]
@@ -236,9 +236,9 @@ fn an_edge_may_speak_as_a_customer_and_as_nobody_else() {
         let id = session(1);
         accepted(&ask(&edge, customer(), id, ("create", birth())).await);
         accepted(&node(&ships[0], &store).join("ann", id, "join").await);
-        let supervisor = Who { roles: vec![StaffRole::Supervisor], ..customer() };
-        let of_unit = Who { units: vec!["demo".into()], ..customer() };
-        let system = Who { by: By::System, roles: Vec::new(), units: Vec::new() };
+        let supervisor = Principal { roles: vec![StaffRole::Supervisor], ..customer() };
+        let of_unit = Principal { units: vec!["demo".into()], ..customer() };
+        let system = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
         for who in [staff("ann"), program(), system.clone(), supervisor, of_unit] {
             let of = format!("{who:?}");
             let by = who.by.clone();
@@ -266,14 +266,14 @@ fn an_edge_may_speak_as_a_customer_and_as_nobody_else() {
             holder: None,
         };
         for (by, act) in [
-            (By::Staff(ann()), words("as another")),
-            (By::System, agents_join),
-            (By::System, silent),
+            (Actor::Staff(ann()), words("as another")),
+            (Actor::System, agents_join),
+            (Actor::System, silent),
             (customer().by, Act::Accept { reservation: ReservationId(1) }),
             (customer().by, Act::Note { text: "x".into() }),
             (customer().by, Act::Remove { party: PartyId(2) }),
         ] {
-            let who = if by == By::System { system.clone() } else { customer() };
+            let who = if by == Actor::System { system.clone() } else { customer() };
             let of = format!("{act:?}");
             let asks = Request::Change { who, session: id, ask: asked(by, "x", act) };
             refused(&call(&edge, "a", &asks).await, &of);
@@ -302,7 +302,7 @@ fn the_number_of_an_agents_party_opens_nothing() {
         let party = joined.party.expect("a party of hers");
         let whisper = Act::say("whisper", Audience::Staff);
         accepted(&here.ask(&staff("ann"), id, ("whisper", None, whisper)).await);
-        let as_ann = Who { by: By::Party(party), roles: Vec::new(), units: Vec::new() };
+        let as_ann = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
         let said = ask(&edge, as_ann.clone(), id, ("x", words("it is I"))).await;
         assert_eq!(said, Err(Refusal::NoSession.into()));
         let paged = edge.router.page(as_ann.clone(), id, Seq(0), 100).await;
@@ -311,7 +311,8 @@ fn the_number_of_an_agents_party_opens_nothing() {
         let attached = edge.router.attach(as_ann, id, Seq(0), mailbox).await;
         assert_eq!(attached, Err(Refusal::NoSession.into()));
         let own = edge.router.page(customer(), id, Seq(0), 100).await.expect("the customer's own");
-        let whispered = |what: &What| matches!(what, What::Message { text, .. } if text == "whisper");
+        let whispered =
+            |what: &EventKind| matches!(what, EventKind::Message { text, .. } if text == "whisper");
         assert!(
             !own.events.iter().any(|event| whispered(&event.what)),
             "and a customer is shown what is theirs"
@@ -343,7 +344,7 @@ fn an_edge_says_no_unit_and_is_shown_nothing_of_the_person() {
             Err(Refusal::NotAllowed.into())
         );
         birth.service = "support".into();
-        birth.creator = By::Staff(ann());
+        birth.creator = Actor::Staff(ann());
         let act = Act::Create { birth, customer: nick, text };
         assert_eq!(
             ask(&edge, customer(), session(3), ("create", act)).await,
@@ -365,8 +366,8 @@ fn what_goes_up_a_lane_of_an_edge_is_looked_at_too() {
         let opened = lane.next().await.expect("the lane is served");
         assert_eq!(Down::decode(&opened), Ok(Down::Opened));
         let asks = [
-            asked(By::Staff(ann()), "1", words("as another")),
-            asked(By::System, "2", words("as nobody")),
+            asked(Actor::Staff(ann()), "1", words("as another")),
+            asked(Actor::System, "2", words("as nobody")),
             asked(customer().by, "3", Act::Accept { reservation: ReservationId(1) }),
         ];
         for (tag, ask) in (0..).zip(asks) {

@@ -25,7 +25,7 @@ use super::strait::Strait;
 use crate::center::level::NEWEST;
 use crate::runtime::{Real, Runtime, mpsc, watch};
 use crate::shard::api::nodes::{Lost, Method, Peers};
-use crate::shard::api::outside::{NobodyOutside, Outside};
+use crate::shard::api::outbound::{NobodyOutside, Outside};
 use crate::shard::api::ownership::{OwnershipLog, ProposalUnknown};
 use crate::shard::api::{SessionRouter, StaffRouter, Wait};
 use crate::shard::fence::CheckPace;
@@ -37,7 +37,7 @@ use crate::shard::start::cluster::{Many, NodeIdentity, Ports, start_many};
 use crate::shard::start::edge::start_edge;
 use crate::shard::takeovers::TakeoverLog;
 use crate::store::rows::embedded::Embedded;
-use crate::words::{SessionId, Time};
+use crate::types::{SessionId, Time};
 
 /// Shards of the fleet.
 pub const SHARDS: u16 = 16;

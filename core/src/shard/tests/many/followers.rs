@@ -11,8 +11,8 @@ use super::fleet::{Fleet, Ship};
 use super::{fleet, node, play};
 use crate::limits;
 use crate::runtime::mpsc;
-use crate::session::event::{By, What};
-use crate::session::input::{Act, Ask};
+use crate::session::event::{Actor, EventKind};
+use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::place;
 use crate::shard::api::{Delivery, Mailbox, RequestError};
@@ -20,7 +20,7 @@ use crate::store::journal::keys;
 use crate::store::rows::contract::whole;
 use crate::store::rows::embedded::Embedded;
 use crate::store::rows::{Rows as _, Table};
-use crate::words::{Audience, JournalId, MessageId, Seq, SessionId};
+use crate::types::{Audience, JournalId, MessageId, Seq, SessionId};
 
 /// A session whose owner is this node.
 fn owned_by(fleet: &Fleet, name: &str) -> SessionId {
@@ -61,7 +61,7 @@ impl<'f> Connection<'f> {
 
     fn submit(&self, tag: u64) {
         let act = Act::say(format!("t{tag}"), Audience::All);
-        let ask = Ask { by: customer().by, id: MessageId(format!("m{tag}")), after: None, act };
+        let ask = ActRequest { by: customer().by, id: MessageId(format!("m{tag}")), after: None, act };
         self.ship.router.submit(customer(), self.id, ask, (self.mailbox.clone(), tag));
     }
 
@@ -73,7 +73,7 @@ impl<'f> Connection<'f> {
                     assert!(event.seq.0 > self.last, "never backward, never twice");
                     self.last = event.seq.0;
                     // What the flow says besides is not asked for.
-                    if let (By::Party(_), What::Message { text, .. }) = (&event.by, &event.what)
+                    if let (Actor::Party(_), EventKind::Message { text, .. }) = (&event.by, &event.what)
                         && event.id.is_some()
                     {
                         self.shown.push(text.clone());

@@ -16,7 +16,7 @@ fn a_new_owner_tells_lists_only_what_they_may_not_know() {
         }
         let lost: Vec<_> = sessions.into_iter().filter(|id| fleet.has("b", *id)).collect();
         let (silent, talking) = lost.split_at(lost.len() / 2);
-        let told_by = async |ship: usize, of: &[crate::words::SessionId]| {
+        let told_by = async |ship: usize, of: &[crate::types::SessionId]| {
             while !of.iter().all(|id| ships[ship].strait().has_told(*id)) {
                 tokio::task::yield_now().await;
             }

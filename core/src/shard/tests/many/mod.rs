@@ -8,7 +8,7 @@ mod fleet;
 mod followers;
 mod listed;
 mod offers;
-mod outside;
+mod outbound;
 mod overview;
 mod people;
 mod strait;
@@ -24,11 +24,11 @@ use parking_lot::Mutex;
 use self::fleet::{Fleet, Ship};
 use super::life::{self, Node, center};
 use crate::session::event::Event;
-use crate::shard::api::outside::{NobodyOutside, Outside};
+use crate::shard::api::outbound::{NobodyOutside, Outside};
 use crate::shard::api::{RequestError, StaffRouter};
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
-use crate::words::{MessageId, SessionId};
+use crate::types::{MessageId, SessionId};
 
 /// A store in memory.
 fn store() -> Arc<Embedded> {

@@ -10,7 +10,7 @@ use crate::limits;
 use crate::session::input::Act;
 use crate::shard::api::Mailbox;
 use crate::shard::api::place;
-use crate::words::{AgentId, MessageId, SessionId};
+use crate::types::{AgentId, MessageId, SessionId};
 
 /// The node that runs the matchmaker, another one, and an agent whose journal that one owns.
 fn apart<'s>(fleet: &Fleet, ships: &'s [Ship]) -> (&'s Ship, &'s Ship, String) {

@@ -29,7 +29,7 @@ fn every_node_shows_who_waits_on_all_of_them_and_goes_on_when_one_dies() {
         }
         let all = |overview: &Overview| {
             let waiting = overview.queues.values().map(|queue| queue.count).sum::<u32>();
-            let is_there = |id: &crate::words::SessionId| {
+            let is_there = |id: &crate::types::SessionId| {
                 overview.sessions.iter().any(|line| line.id == *id && line.waits.is_some())
             };
             overview.silent.is_empty() && waiting == 12 && ids.iter().all(is_there)

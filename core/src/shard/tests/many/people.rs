@@ -4,7 +4,7 @@ use super::super::life::center;
 use super::{fleet, play};
 use crate::center::Person;
 use crate::center::sign_in::{Binding, Revocation};
-use crate::words::{AgentId, Time};
+use crate::types::{AgentId, Time};
 
 #[test]
 fn whoever_is_known_by_their_groups_is_an_agent_on_every_node() {

@@ -15,7 +15,7 @@ use crate::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError,
 };
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 /// The way of one node to the store of all.
 pub struct Strait {

@@ -8,9 +8,9 @@ use futures_util::future::{join, join_all, select};
 use super::super::life::{Node, accepted, customer, session};
 use super::{fleet, node, play};
 use crate::limits;
-use crate::session::input::{Act, Ask};
+use crate::session::input::{Act, ActRequest};
 use crate::shard::api::{Delivery, Mailbox};
-use crate::words::{Audience, MessageId, Seq, SessionId};
+use crate::types::{Audience, MessageId, Seq, SessionId};
 
 const SESSIONS: u64 = 192;
 /// How many turns there are on the two processors of a simulation.
@@ -58,7 +58,7 @@ fn what_is_said_does_not_wait_for_what_the_same_connection_follows() {
                 let asked =
                     taken.iter().copied().find(|id| !strait.holds(*id)).expect("not all have their turn");
                 let act = Act::say("hello", Audience::All);
-                let ask = Ask { by: customer().by, id: MessageId("m".into()), after: None, act };
+                let ask = ActRequest { by: customer().by, id: MessageId("m".into()), after: None, act };
                 ships[0].router.submit(customer(), asked, ask, (mailbox.clone(), 7));
                 strait.holds_in_time(asked).await;
                 strait.hold_openings(false);

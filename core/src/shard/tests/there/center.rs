@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use super::super::life::{Clock, Node, accepted, auditor, center, customer, live, session, staff};
 use crate::agent::event::AgentAct;
-use crate::session::event::{Event, Notice, What};
+use crate::session::event::{Event, EventKind, Notice};
 use crate::session::input::Act;
 use crate::store::rows::embedded::tests::disk::Disk;
-use crate::words::{AgentId, MessageId, SessionId};
+use crate::types::{AgentId, MessageId, SessionId};
 
 /// How soon it reaches everybody.
 const SOON: Duration = Duration::from_secs(1);
@@ -55,7 +55,8 @@ fn an_agent_at_work_has_the_new_capacity_and_queues() {
         assert_eq!(node.agent("ann").await.held.len(), 1, "what she is busy with is hers to finish");
         accepted(&node.create(session(2)).await);
         apply(&node, |text| with_billing(text).replace("queue = \"support\"", "queue = \"billing\"")).await;
-        let billing = |event: &Event| matches!(&event.what, What::Queued { queue, .. } if queue == "billing");
+        let billing =
+            |event: &Event| matches!(&event.what, EventKind::Queued { queue, .. } if queue == "billing");
         soon(async || has(&node, session(2), billing).await).await;
     });
 }
@@ -75,7 +76,7 @@ fn who_signs_out_or_is_taken_out_hands_on_their_conversation() {
         tokio::time::timeout(SOON, node.serve("sue", id)).await.expect("the next agent has the customer");
         let events = node.all(id).await.unwrap();
         let since = events.iter().filter_map(|event| match &event.what {
-            What::Queued { since, .. } => Some(*since),
+            EventKind::Queued { since, .. } => Some(*since),
             _ => None,
         });
         let since: Vec<_> = since.collect();
@@ -101,9 +102,9 @@ fn a_conversation_lives_by_the_new_timers_texts_and_codes() {
         })
         .await;
         let is_named =
-            |event: &Event| matches!(&event.what, What::Notice(Notice::Nick(nick)) if nick == "Anna");
+            |event: &Event| matches!(&event.what, EventKind::Notice(Notice::Nick(nick)) if nick == "Anna");
         soon(async || has(&node, id, is_named).await).await;
-        let says = |event: &Event| matches!(&event.what, What::Message { text, .. } if text == "Hello?");
+        let says = |event: &Event| matches!(&event.what, EventKind::Message { text, .. } if text == "Hello?");
         tokio::time::timeout(SOON * 3, async { soon_or_later(&node, id, says).await })
             .await
             .expect("the new silence");

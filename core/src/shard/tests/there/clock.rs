@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use super::super::life::{Clock, Node, accepted, center, customer, live, session, staff};
 use crate::agent::event::AgentAct;
-use crate::session::event::{Event, OfferEnd, What};
+use crate::session::event::{Event, EventKind, OfferEnd};
 use crate::store::rows::embedded::tests::disk::Disk;
-use crate::words::{AgentId, MessageId, SessionId};
+use crate::types::{AgentId, MessageId, SessionId};
 
 const HOUR: i64 = 3_600_000;
 
@@ -36,7 +36,13 @@ async fn all_are_there(node: &Node, id: SessionId) {
     let events = node.all(id).await.unwrap();
     assert!(events.is_sorted_by_key(|event| event.at), "time ran backward");
     let gone = |event: &&std::sync::Arc<Event>| {
-        matches!(event.what, What::Left { .. } | What::Away(_) | What::Closed { .. } | What::IdleAlert { .. })
+        matches!(
+            event.what,
+            EventKind::Left { .. }
+                | EventKind::Away(_)
+                | EventKind::Closed { .. }
+                | EventKind::IdleAlert { .. }
+        )
     };
     assert!(events.iter().find(gone).is_none(), "{events:?}");
 }
@@ -68,14 +74,16 @@ async fn is_set(by: i64) {
         .unwrap();
     let ready = AgentAct::State { ready: true, reason: None };
     node.router.ask_agent(AgentId("ben".into()), MessageId("ready".into()), ready).await.unwrap();
-    waits_for(&node, waits, |event| matches!(event.what, What::Offered { .. })).await;
+    waits_for(&node, waits, |event| matches!(event.what, EventKind::Offered { .. })).await;
     clock.set(0);
-    waits_for(&node, waits, |event| matches!(event.what, What::OfferEnded { why: OfferEnd::TimedOut, .. }))
-        .await;
+    waits_for(&node, waits, |event| {
+        matches!(event.what, EventKind::OfferEnded { why: OfferEnd::TimedOut, .. })
+    })
+    .await;
     let events = node.all(waits).await.unwrap();
-    let at = |is: fn(&What) -> bool| events.iter().find(|event| is(&event.what)).unwrap().at;
-    let lasted = at(|what| matches!(what, What::OfferEnded { .. }))
-        .since(at(|what| matches!(what, What::Offered { .. })));
+    let at = |is: fn(&EventKind) -> bool| events.iter().find(|event| is(&event.what)).unwrap().at;
+    let lasted = at(|what| matches!(what, EventKind::OfferEnded { .. }))
+        .since(at(|what| matches!(what, EventKind::Offered { .. })));
     assert!((900..2_500).contains(&lasted), "an offer of a second lasted {lasted} ms");
 }
 
@@ -106,7 +114,8 @@ fn what_began_with_a_clock_that_was_ahead_goes_on_at_its_pace() {
         node.serve("ann", id).await;
         accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
         clock.advance(700_000);
-        waits_for(&node, id, |event| matches!(event.what, What::IdleAlert { .. } | What::Away(_))).await;
+        waits_for(&node, id, |event| matches!(event.what, EventKind::IdleAlert { .. } | EventKind::Away(_)))
+            .await;
         let events = node.all(id).await.unwrap();
         assert!(
             events.is_sorted_by_key(|event| event.at) && events.last().unwrap().at > before.plus(700_000)

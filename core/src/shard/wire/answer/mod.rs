@@ -5,12 +5,12 @@ mod rows;
 
 use bytes::Bytes;
 
+use super::error::{PeerError, get_why, put_why};
 use super::parts::bodies::put_event;
 use super::parts::codes::phase_code;
 use super::parts::content::put_party;
 use super::parts::frame::{Chunks, chunk, message};
 use super::parts::who::put_session;
-use super::why::{PeerError, get_why, put_why};
 use crate::shard::api::request::Response;
 use crate::store::codec::encode_head;
 use crate::store::codec::fields::{DecodeError, Writer};

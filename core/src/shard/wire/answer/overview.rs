@@ -3,7 +3,7 @@
 use super::super::parts::who::{get_agent, get_session, put_session, put_text, put_texts};
 use crate::shard::api::overview::{AgentLine, Overview, SessionLine, Totals, Waiting};
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::{AgentId, Time};
+use crate::types::{AgentId, Time};
 
 const SESSIONS: u64 = 1;
 const AGENTS: u64 = 2;

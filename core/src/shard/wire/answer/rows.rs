@@ -14,7 +14,7 @@ use crate::shard::api::queues::QueueNow;
 use crate::shard::api::{AgentSummary, EventPage, Receipt, Summary, Voice};
 use crate::store::codec::decode_head;
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::{PartyId, Seq, Time};
+use crate::types::{PartyId, Seq, Time};
 
 /// Writes what a change came to, as a row.
 pub fn put_receipt(row: &mut Writer<'_>, receipt: &Receipt) {

@@ -4,7 +4,7 @@
 use super::{AgentNote, MatchmakerNote, PeerNote};
 use crate::agent::event::AgentInput;
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use crate::words::{AgentId, SessionId};
+use crate::types::{AgentId, SessionId};
 
 impl PeerNote {
     /// The note that is for a session.
@@ -15,7 +15,7 @@ impl PeerNote {
     pub fn for_session(session: SessionId, what: ToSession) -> Result<Self, ToSession> {
         match what {
             ToSession::Agent(agent, said) => Ok(Self::Session(session, agent, said)),
-            ToSession::Ask(..) | ToSession::Query(..) | ToSession::Detach(_) => Err(what),
+            ToSession::Act(..) | ToSession::Query(..) | ToSession::Detach(_) => Err(what),
         }
     }
 
@@ -37,7 +37,7 @@ impl PeerNote {
             // An errand or a proposal that holds another input was never made by a worker or the matchmaker.
             ToAgent::Errand(..)
             | ToAgent::Reserve(..)
-            | ToAgent::Ask(..)
+            | ToAgent::Act(..)
             | ToAgent::Summary(_)
             | ToAgent::Attach(..)
             | ToAgent::Detach(_) => return Err(what),

@@ -9,7 +9,7 @@ use super::{AGENT, FREE, IDLE_SINCE, KIND, QUEUES, REFUSAL, RESERVATION, SEEK, S
 use crate::agent::AgentRefusal;
 use crate::routing::Seek;
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::{AgentId, ReservationId, SessionId, Time};
+use crate::types::{AgentId, ReservationId, SessionId, Time};
 
 /// For the matchmaker.
 #[derive(Clone, Debug, PartialEq, Eq)]

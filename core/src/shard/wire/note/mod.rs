@@ -10,10 +10,10 @@ use super::parts::agent::{get_from_agent, put_from_agent};
 use super::parts::codes::{errand_code, errand_of, told_code, told_of};
 use super::parts::frame::{Chunks, message};
 use super::parts::who::{get_agent, get_reservation, get_session, put_session};
-use crate::session::event::Errand;
-use crate::session::input::{FromAgent, ToldAgent};
+use crate::session::event::ReservationCommand;
+use crate::session::input::{FromAgent, ReservationReply};
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::{AgentId, ReservationId, SessionId, Time};
+use crate::types::{AgentId, ReservationId, SessionId, Time};
 
 pub use matchmaker::MatchmakerNote;
 
@@ -54,7 +54,7 @@ pub enum AgentNote {
         /// About which reservation.
         reservation: ReservationId,
         /// What.
-        errand: Errand,
+        errand: ReservationCommand,
     },
     /// The matchmaker proposes.
     Reserve {
@@ -72,7 +72,7 @@ pub enum AgentNote {
         /// About which reservation.
         reservation: ReservationId,
         /// What it said.
-        answer: ToldAgent,
+        answer: ReservationReply,
     },
 }
 

@@ -5,7 +5,7 @@ use super::who::{get_agent, get_reservation, get_session, put_session, put_text,
 use crate::agent::event::{AgentAct, Held};
 use crate::session::input::FromAgent;
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::{ReservationId, Time};
+use crate::types::{ReservationId, Time};
 
 /// What an agent, or an admin for them, asks for.
 pub fn put_agent_act(row: &mut Writer<'_>, act: &AgentAct) {

@@ -3,10 +3,10 @@
 use super::codes::{role_code, role_of, then_code, then_of};
 use super::content::{get_birth, get_notice, get_target, put_birth, put_notice, put_target};
 use super::who::{get_audience, get_by, get_reservation, put_audience, put_by, put_text, put_texts};
-use crate::session::input::{Act, Ask, BotAct};
+use crate::session::input::{Act, ActRequest, BotAct};
 use crate::store::codec::content::{get_rich, put_rich};
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::{AgentId, MessageId, PartyId, Seq};
+use crate::types::{AgentId, MessageId, PartyId, Seq};
 
 /// Four fields.
 const BY: u64 = 1;
@@ -40,7 +40,7 @@ const RESULT: u64 = 51;
 const ACTS: u64 = 52;
 
 /// Writes the ask as a row.
-pub fn put_ask(row: &mut Writer<'_>, ask: &Ask) {
+pub fn put_ask(row: &mut Writer<'_>, ask: &ActRequest) {
     put_by(row, BY, &ask.by);
     row.str(ID, &ask.id.0);
     if let Some(after) = ask.after {
@@ -54,8 +54,8 @@ pub fn put_ask(row: &mut Writer<'_>, ask: &Ask) {
 ///
 /// # Errors
 /// An act of a later release, or a damaged row.
-pub fn get_ask(row: &Fields<'_>) -> Result<Ask, DecodeError> {
-    Ok(Ask {
+pub fn get_ask(row: &Fields<'_>) -> Result<ActRequest, DecodeError> {
+    Ok(ActRequest {
         by: get_by(row, BY)?,
         id: MessageId(row.str(ID)?),
         after: row.opt_u64(AFTER)?.map(Seq),

@@ -4,7 +4,7 @@
 use crate::agent::event::AgentEvent;
 use crate::session::event::Event;
 use crate::store::codec::{DecodeError, decode_agent_event, decode_event, encode_agent_event, encode_event};
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// Writes a session's event at the end of `out`.
 pub fn put_event(out: &mut Vec<u8>, event: &Event) {

@@ -2,12 +2,12 @@
 
 use super::codes::{role_code, role_of};
 use super::who::{get_agent, get_audience, get_by, put_audience, put_by, put_text};
-use crate::session::event::{Birth, Notice, Party, Target};
+use crate::session::event::{Notice, Party, SessionInit, Target};
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::{AgentId, PartyId, Seq};
+use crate::types::{AgentId, PartyId, Seq};
 
 /// What a session is born with.
-pub fn put_birth(row: &mut Writer<'_>, birth: &Birth) {
+pub fn put_birth(row: &mut Writer<'_>, birth: &SessionInit) {
     row.str(1, &birth.service);
     row.str(2, &birth.unit);
     row.u64(3, birth.config);
@@ -18,8 +18,8 @@ pub fn put_birth(row: &mut Writer<'_>, birth: &Birth) {
 }
 
 /// Reads what [`put_birth`] wrote.
-pub fn get_birth(row: &Fields<'_>) -> Result<Birth, DecodeError> {
-    Ok(Birth {
+pub fn get_birth(row: &Fields<'_>) -> Result<SessionInit, DecodeError> {
+    Ok(SessionInit {
         service: row.str(1)?,
         unit: row.str(2)?,
         config: row.u64(3)?,

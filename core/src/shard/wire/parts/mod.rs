@@ -7,7 +7,7 @@ pub mod bodies;
 pub mod codes;
 pub mod content;
 pub mod frame;
-pub mod kept;
+pub mod interned;
 pub mod offered;
 pub mod refusal;
 pub mod who;

@@ -1,12 +1,12 @@
 //! What machines say no with, each with all it carries: an edge tells its client the same whichever node refused.
 
-use super::kept::keep;
+use super::interned::keep;
 use super::who::get_size;
 use crate::agent::AgentRefusal;
 use crate::center::FileRefusal;
 use crate::session::Refusal;
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::Seq;
+use crate::types::Seq;
 
 const KIND: u64 = 1;
 const FIELD: u64 = 2;

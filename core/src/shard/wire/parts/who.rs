@@ -2,10 +2,10 @@
 //! never a default: it could be taken for more rights than were given.
 
 use super::codes::{staff_code, staff_of};
-use crate::session::event::By;
-use crate::shard::api::Who;
+use crate::session::event::Actor;
+use crate::shard::api::Principal;
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
-use crate::words::{AgentId, Audience, PartyId, ReservationId, SessionId};
+use crate::types::{AgentId, Audience, PartyId, ReservationId, SessionId};
 
 /// A session's id.
 pub fn put_session(row: &mut Writer<'_>, key: u64, session: SessionId) {
@@ -50,27 +50,27 @@ pub fn get_size(row: &Fields<'_>, key: u64) -> Result<usize, DecodeError> {
 }
 
 /// Four fields from `key`: a party, a member of staff, an integration, the system.
-pub fn put_by(row: &mut Writer<'_>, key: u64, by: &By) {
+pub fn put_by(row: &mut Writer<'_>, key: u64, by: &Actor) {
     match by {
-        By::Party(party) => row.u64(key, party.0.into()),
-        By::Staff(agent) => row.str(key + 1, &agent.0),
-        By::Integration(name) => row.str(key + 2, name),
-        By::System => row.flag(key + 3, true),
+        Actor::Party(party) => row.u64(key, party.0.into()),
+        Actor::Staff(agent) => row.str(key + 1, &agent.0),
+        Actor::Integration(name) => row.str(key + 2, name),
+        Actor::System => row.flag(key + 3, true),
     }
 }
 
 /// Reads what [`put_by`] wrote. The system is said and not meant by silence, so that a damaged row is never the system's.
-pub fn get_by(row: &Fields<'_>, key: u64) -> Result<By, DecodeError> {
+pub fn get_by(row: &Fields<'_>, key: u64) -> Result<Actor, DecodeError> {
     if row.opt_u64(key)?.is_some() {
-        return row.u32(key).map(PartyId).map(By::Party);
+        return row.u32(key).map(PartyId).map(Actor::Party);
     }
     if let Some(agent) = row.opt_str(key + 1)? {
-        return Ok(By::Staff(AgentId(agent)));
+        return Ok(Actor::Staff(AgentId(agent)));
     }
     if let Some(name) = row.opt_str(key + 2)? {
-        return Ok(By::Integration(name));
+        return Ok(Actor::Integration(name));
     }
-    if row.flag(key + 3)? { Ok(By::System) } else { Err(DecodeError::Missing(key)) }
+    if row.flag(key + 3)? { Ok(Actor::System) } else { Err(DecodeError::Missing(key)) }
 }
 
 /// Two fields from `key`: the kind, and the party of a direct message.
@@ -101,15 +101,15 @@ pub fn get_audience(row: &Fields<'_>, key: u64) -> Result<Audience, DecodeError>
 }
 
 /// Who reads or asks: a row of its own.
-pub fn put_who(row: &mut Writer<'_>, who: &Who) {
+pub fn put_who(row: &mut Writer<'_>, who: &Principal) {
     put_by(row, 1, &who.by);
     row.rows(5, who.roles.iter(), |row, role| row.u64(1, staff_code(*role)));
     put_texts(row, 6, &who.units);
 }
 
 /// Reads what [`put_who`] wrote.
-pub fn get_who(row: &Fields<'_>) -> Result<Who, DecodeError> {
+pub fn get_who(row: &Fields<'_>) -> Result<Principal, DecodeError> {
     let roles = row.rows(5)?;
     let roles = roles.iter().map(|row| row.code(1, staff_of)).collect::<Result<_, _>>()?;
-    Ok(Who { by: get_by(row, 1)?, roles, units: row.list(6)? })
+    Ok(Principal { by: get_by(row, 1)?, roles, units: row.list(6)? })
 }

@@ -20,7 +20,7 @@ use crate::shard::api::queues::QueueNow;
 use crate::shard::api::request::Response;
 use crate::shard::api::{AgentSummary, EventPage, Receipt, RequestError, Summary, Voice};
 use crate::shard::wire::{Answer, PeerError};
-use crate::words::*;
+use crate::types::*;
 
 kinds!(kind, KINDS, Answer, {
     Answer(Ok(Response::Receipt(_))) => "receipt",

@@ -7,10 +7,10 @@ use proptest::sample::select;
 
 use super::kinds;
 use super::leaves::*;
-use crate::session::event::{AfterLeave, By, Notice, Target};
-use crate::session::input::{Act, Ask, BotAct};
+use crate::session::event::{Actor, AfterLeave, Notice, Target};
+use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::tests::content;
-use crate::words::*;
+use crate::types::*;
 
 kinds!(act_kind, ACTS, Act, {
     Act::Create { .. } => "create",
@@ -40,11 +40,11 @@ kinds!(act_kind, ACTS, Act, {
     Act::RemoveFile { .. } => "remove-file",
 });
 
-kinds!(by_kind, BYS, By, {
-    By::Party(_) => "party",
-    By::Staff(_) => "staff",
-    By::Integration(_) => "integration",
-    By::System => "system",
+kinds!(by_kind, BYS, Actor, {
+    Actor::Party(_) => "party",
+    Actor::Staff(_) => "staff",
+    Actor::Integration(_) => "integration",
+    Actor::System => "system",
 });
 
 fn notice() -> impl Strategy<Value = Notice> {
@@ -113,10 +113,12 @@ fn bot_act() -> impl Strategy<Value = BotAct> {
     prop_oneof![show, text().prop_map(BotAct::Say), btree_map(text(), text(), 0..3).prop_map(BotAct::Set),]
 }
 
-pub(super) fn ask() -> impl Strategy<Value = Ask> {
+pub(super) fn ask() -> impl Strategy<Value = ActRequest> {
     // Boxed: the value trees of all acts in one another are too large for a test's stack.
     let act = prop_oneof![talk().boxed(), work().boxed()];
-    (by(), id(), option::of(seq()), act).prop_map(|(by, id, after, act)| Ask { by, id, after, act }).boxed()
+    (by(), id(), option::of(seq()), act)
+        .prop_map(|(by, id, after, act)| ActRequest { by, id, after, act })
+        .boxed()
 }
 
 /// One of each act.
@@ -156,18 +158,18 @@ fn acts() -> Vec<Act> {
     ]
 }
 
-pub(super) fn an_ask(act: Act) -> Ask {
-    Ask { by: By::Party(PartyId(1)), id: MessageId("m-1".into()), after: Some(Seq(8)), act }
+pub(super) fn an_ask(act: Act) -> ActRequest {
+    ActRequest { by: Actor::Party(PartyId(1)), id: MessageId("m-1".into()), after: Some(Seq(8)), act }
 }
 
 /// One of each act, and one by each kind of asker.
-pub(super) fn asks() -> Vec<(String, Ask)> {
-    let named = |ask: Ask| (format!("ask-{}", act_kind(&ask.act)), ask);
+pub(super) fn asks() -> Vec<(String, ActRequest)> {
+    let named = |ask: ActRequest| (format!("ask-{}", act_kind(&ask.act)), ask);
     let mut asks: Vec<_> = acts().into_iter().map(an_ask).map(named).collect();
-    let others = [By::Staff(ann()), By::Integration("crm".into()), By::System];
+    let others = [Actor::Staff(ann()), Actor::Integration("crm".into()), Actor::System];
     asks.extend(others.map(|by| {
         let name = format!("ask-by-{}", by_kind(&by));
-        (name, Ask { by, after: None, ..an_ask(Act::Close) })
+        (name, ActRequest { by, after: None, ..an_ask(Act::Close) })
     }));
     let bare = Act::Conclude { disposition: None, note: None };
     asks.push(("ask-conclude-bare".into(), an_ask(bare)));

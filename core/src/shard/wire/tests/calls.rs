@@ -11,7 +11,7 @@ use crate::agent::event::AgentAct;
 use crate::shard::api::request::Request;
 
 use crate::store::journal::Epoch;
-use crate::words::{MessageId, Seq};
+use crate::types::{MessageId, Seq};
 
 kinds!(kind, KINDS, Request, {
     Request::Change { .. } => "ask",

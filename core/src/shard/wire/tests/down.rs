@@ -11,7 +11,7 @@ use super::{comes_back, covers, kinds};
 use crate::shard::api::{Delivery, Original, RequestError};
 use crate::shard::wire::{Down, PeerError};
 use crate::store::journal::Epoch;
-use crate::words::{PartyId, Seq, Time};
+use crate::types::{PartyId, Seq, Time};
 
 kinds!(kind, KINDS, Down, {
     Down::Attached(_) => "attached",

@@ -5,11 +5,11 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::agent::event::{AgentEvent, AgentWhat, Held, ReleaseWhy, Stage};
+use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
 use crate::center::StaffRole;
 use crate::session::event::*;
-use crate::shard::api::{Receipt, Who};
-use crate::words::*;
+use crate::shard::api::{Principal, Receipt};
+use crate::types::*;
 
 pub(super) const SESSION: SessionId = SessionId([7; 16]);
 pub(super) const RESERVATION: ReservationId = ReservationId(0xfeed_beef);
@@ -46,16 +46,16 @@ pub(super) fn party_id() -> impl Strategy<Value = PartyId> {
     any::<u32>().prop_map(PartyId)
 }
 
-pub(super) fn errand() -> impl Strategy<Value = Errand> {
-    select(vec![Errand::Engage, Errand::Release])
+pub(super) fn errand() -> impl Strategy<Value = ReservationCommand> {
+    select(vec![ReservationCommand::Engage, ReservationCommand::Release])
 }
 
-pub(super) fn by() -> impl Strategy<Value = By> {
+pub(super) fn by() -> impl Strategy<Value = Actor> {
     prop_oneof![
-        party_id().prop_map(By::Party),
-        agent().prop_map(By::Staff),
-        text().prop_map(By::Integration),
-        Just(By::System),
+        party_id().prop_map(Actor::Party),
+        agent().prop_map(Actor::Staff),
+        text().prop_map(Actor::Integration),
+        Just(Actor::System),
     ]
 }
 
@@ -73,15 +73,15 @@ pub(super) fn role() -> impl Strategy<Value = Role> {
     select(vec![Role::Customer, Role::Agent, Role::Supervisor, Role::Bot, Role::Flow, Role::System])
 }
 
-pub(super) fn who() -> impl Strategy<Value = Who> {
+pub(super) fn who() -> impl Strategy<Value = Principal> {
     let role = select(vec![StaffRole::Agent, StaffRole::Supervisor, StaffRole::Admin]);
-    (by(), vec(role, 0..4), vec(text(), 0..3)).prop_map(|(by, roles, units)| Who { by, roles, units })
+    (by(), vec(role, 0..4), vec(text(), 0..3)).prop_map(|(by, roles, units)| Principal { by, roles, units })
 }
 
-pub(super) fn birth() -> impl Strategy<Value = Birth> {
+pub(super) fn birth() -> impl Strategy<Value = SessionInit> {
     let maps = (btree_map(text(), text(), 0..4), btree_map(text(), text(), 0..4));
     (text(), text(), any::<u64>(), option::of(text()), by(), maps).prop_map(
-        |(service, unit, config, identity, creator, (contact, data))| Birth {
+        |(service, unit, config, identity, creator, (contact, data))| SessionInit {
             service,
             unit,
             config,
@@ -116,11 +116,11 @@ pub(super) fn held() -> impl Strategy<Value = Held> {
 /// Some events: that all kinds come back is shown where their codec is.
 pub(super) fn event() -> impl Strategy<Value = Event> {
     let what = prop_oneof![
-        birth().prop_map(What::Created).boxed(),
-        party().prop_map(What::Joined).boxed(),
-        text().prop_map(What::said),
-        agent().prop_map(|agent| What::Transferred(Target::Agent(agent))),
-        reservation().prop_map(|reservation| What::OfferEnded { reservation, why: OfferEnd::Withdrawn }),
+        birth().prop_map(EventKind::Created).boxed(),
+        party().prop_map(EventKind::Joined).boxed(),
+        text().prop_map(EventKind::said),
+        agent().prop_map(|agent| EventKind::Transferred(Target::Agent(agent))),
+        reservation().prop_map(|reservation| EventKind::OfferEnded { reservation, why: OfferEnd::Withdrawn }),
     ];
     (seq(), time(), by(), audience(), option::of(id()), what.boxed())
         .prop_map(|(seq, at, by, audience, id, what)| Event { seq, at, by, audience, id, masked: 0, what })
@@ -130,9 +130,11 @@ pub(super) fn event() -> impl Strategy<Value = Event> {
 pub(super) fn agent_event() -> impl Strategy<Value = AgentEvent> {
     let what = prop_oneof![
         (text(), any::<u32>(), vec(text(), 0..3))
-            .prop_map(|(device, capacity, queues)| AgentWhat::SignedIn { device, capacity, queues }),
-        (any::<bool>(), option::of(text())).prop_map(|(ready, reason)| AgentWhat::State { ready, reason }),
-        reservation().prop_map(|reservation| AgentWhat::Released { reservation, why: ReleaseWhy::Denied }),
+            .prop_map(|(device, capacity, queues)| AgentEventKind::SignedIn { device, capacity, queues }),
+        (any::<bool>(), option::of(text()))
+            .prop_map(|(ready, reason)| AgentEventKind::State { ready, reason }),
+        reservation()
+            .prop_map(|reservation| AgentEventKind::Released { reservation, why: ReleaseWhy::Denied }),
     ];
     (seq(), time(), option::of(id()), what).prop_map(|(seq, at, id, what)| AgentEvent { seq, at, id, what })
 }
@@ -141,27 +143,27 @@ pub(super) fn ann() -> AgentId {
     AgentId("ann".into())
 }
 
-pub(super) fn a_customer() -> Who {
-    Who { by: By::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
+pub(super) fn a_customer() -> Principal {
+    Principal { by: Actor::Party(PartyId(1)), roles: Vec::new(), units: Vec::new() }
 }
 
-pub(super) fn a_supervisor() -> Who {
+pub(super) fn a_supervisor() -> Principal {
     let roles = vec![StaffRole::Agent, StaffRole::Supervisor, StaffRole::Admin];
-    Who { by: By::Staff(ann()), roles, units: vec!["main".into(), "shop".into()] }
+    Principal { by: Actor::Staff(ann()), roles, units: vec!["main".into(), "shop".into()] }
 }
 
 pub(super) fn a_receipt() -> Receipt {
     Receipt { seq: Seq(9), at: Time(1_700_000_000_123), repeated: true, party: Some(PartyId(3)), masked: 0 }
 }
 
-pub(super) fn a_birth() -> Birth {
-    Birth {
+pub(super) fn a_birth() -> SessionInit {
+    SessionInit {
         service: "chat".into(),
         unit: "main".into(),
         config: 7,
         contact: [("email".to_owned(), "a@b.c".to_owned())].into(),
         identity: Some("sub-1".into()),
-        creator: By::Integration("crm".into()),
+        creator: Actor::Integration("crm".into()),
         data: [("topic".to_owned(), "bill".to_owned())].into(),
     }
 }
@@ -170,15 +172,15 @@ pub(super) fn an_event() -> Event {
     Event {
         seq: Seq(3),
         at: Time(1_700_000_000_123),
-        by: By::Party(PartyId(2)),
+        by: Actor::Party(PartyId(2)),
         audience: Audience::Staff,
         id: Some(MessageId("m-1".into())),
         masked: 0,
-        what: What::said("Zo\u{eb}"),
+        what: EventKind::said("Zo\u{eb}"),
     }
 }
 
 pub(super) fn an_agent_event() -> AgentEvent {
-    let what = AgentWhat::State { ready: false, reason: Some("lunch".into()) };
+    let what = AgentEventKind::State { ready: false, reason: Some("lunch".into()) };
     AgentEvent { seq: Seq(4), at: Time(1_700_000_000_123), id: Some(MessageId("s-1".into())), what }
 }

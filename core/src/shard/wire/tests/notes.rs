@@ -12,11 +12,11 @@ use crate::agent::AgentRefusal;
 use crate::agent::event::AgentInput;
 use crate::routing::Seek;
 use crate::runtime::oneshot;
-use crate::session::event::Errand;
-use crate::session::input::{FromAgent, ToldAgent};
+use crate::session::event::ReservationCommand;
+use crate::session::input::{FromAgent, ReservationReply};
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::shard::wire::note::{AgentNote, MatchmakerNote, PeerNote};
-use crate::words::{AgentId, ReservationId, Time};
+use crate::types::{AgentId, ReservationId, Time};
 
 kinds!(kind, KINDS, PeerNote, {
     PeerNote::Session(_, _, FromAgent::Reserved { .. }) => "session-reserved",
@@ -24,13 +24,13 @@ kinds!(kind, KINDS, PeerNote, {
     PeerNote::Session(_, _, FromAgent::Holds { .. }) => "session-holds",
     PeerNote::Session(_, _, FromAgent::Left { .. }) => "session-left",
     PeerNote::Session(_, _, FromAgent::Done { .. }) => "session-done",
-    PeerNote::Agent(_, AgentNote::Errand { errand: Errand::Engage, .. }) => "agent-engage",
-    PeerNote::Agent(_, AgentNote::Errand { errand: Errand::Release, .. }) => "agent-release",
+    PeerNote::Agent(_, AgentNote::Errand { errand: ReservationCommand::Engage, .. }) => "agent-engage",
+    PeerNote::Agent(_, AgentNote::Errand { errand: ReservationCommand::Release, .. }) => "agent-release",
     PeerNote::Agent(_, AgentNote::Reserve { .. }) => "agent-reserve",
-    PeerNote::Agent(_, AgentNote::Told { answer: ToldAgent::Held, .. }) => "agent-told-held",
-    PeerNote::Agent(_, AgentNote::Told { answer: ToldAgent::Denied, .. }) => "agent-told-denied",
-    PeerNote::Agent(_, AgentNote::Told { answer: ToldAgent::NotHeld, .. }) => "agent-told-not-held",
-    PeerNote::Agent(_, AgentNote::Told { answer: ToldAgent::Noted, .. }) => "agent-told-noted",
+    PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::Held, .. }) => "agent-told-held",
+    PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::Denied, .. }) => "agent-told-denied",
+    PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::NotHeld, .. }) => "agent-told-not-held",
+    PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::Noted, .. }) => "agent-told-noted",
     PeerNote::Matchmaker(MatchmakerNote::Seek(..)) => "desk-seek",
     PeerNote::Matchmaker(MatchmakerNote::Unseek(_)) => "desk-unseek",
     PeerNote::Matchmaker(MatchmakerNote::Announce { .. }) => "desk-announce",
@@ -52,7 +52,12 @@ fn from_agent() -> impl Strategy<Value = FromAgent> {
 }
 
 fn agent_note() -> impl Strategy<Value = AgentNote> {
-    let told = select(vec![ToldAgent::Held, ToldAgent::Denied, ToldAgent::NotHeld, ToldAgent::Noted]);
+    let told = select(vec![
+        ReservationReply::Held,
+        ReservationReply::Denied,
+        ReservationReply::NotHeld,
+        ReservationReply::Noted,
+    ]);
     prop_oneof![
         (session(), reservation(), errand()).prop_map(|(session, reservation, errand)| AgentNote::Errand {
             session,
@@ -109,7 +114,7 @@ fn for_sessions() -> [FromAgent; 5] {
         FromAgent::GaveUp { reservation, agent: ann() },
         FromAgent::Holds { reservation, agent },
         FromAgent::Left { reservation, agent: ann() },
-        FromAgent::Done { reservation, errand: Errand::Release },
+        FromAgent::Done { reservation, errand: ReservationCommand::Release },
     ]
 }
 
@@ -117,13 +122,13 @@ fn for_agents() -> [AgentNote; 7] {
     let (session, reservation) = (SESSION, RESERVATION);
     let told = |answer| AgentNote::Told { reservation, answer };
     [
-        AgentNote::Errand { session, reservation, errand: Errand::Engage },
-        AgentNote::Errand { session, reservation, errand: Errand::Release },
+        AgentNote::Errand { session, reservation, errand: ReservationCommand::Engage },
+        AgentNote::Errand { session, reservation, errand: ReservationCommand::Release },
         AgentNote::Reserve { reservation, session, queue: "shop".into(), deadline: Time(99) },
-        told(ToldAgent::Held),
-        told(ToldAgent::Denied),
-        told(ToldAgent::NotHeld),
-        told(ToldAgent::Noted),
+        told(ReservationReply::Held),
+        told(ReservationReply::Denied),
+        told(ReservationReply::NotHeld),
+        told(ReservationReply::Noted),
     ]
 }
 
@@ -214,7 +219,7 @@ fn times_are_read_by_the_clock_of_whoever_said_them() {
     let (reservation, agent) = (RESERVATION, ann());
     let note = |deadline| {
         let said = FromAgent::Reserved { reservation, agent: agent.clone(), queue: "shop".into(), deadline };
-        PeerNote::Session(crate::words::SessionId([7; 16]), ann(), said)
+        PeerNote::Session(crate::types::SessionId([7; 16]), ann(), said)
     };
     let (theirs, ours) = (note(sent.plus(20_000)), note(Time(9 * HOUR + 21_000)));
     assert_eq!(PeerNote::decode_at(&theirs.encode_at(sent), read), Ok(ours));

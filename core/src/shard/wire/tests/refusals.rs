@@ -11,9 +11,9 @@ use crate::center::FileRefusal;
 use crate::session::Refusal;
 use crate::shard::api::RequestError;
 use crate::shard::wire::PeerError;
-use crate::shard::wire::parts::kept::{KEPT_BYTES, KEPT_TEXTS, Kept, keep};
+use crate::shard::wire::parts::interned::{KEPT_BYTES, KEPT_TEXTS, Kept, keep};
 use crate::store::journal::Epoch;
-use crate::words::Seq;
+use crate::types::Seq;
 
 /// Kept before any test damages them: each damaged one is a text of its own, and their number is bounded.
 static TEXTS: LazyLock<Vec<&'static str>> = LazyLock::new(|| {

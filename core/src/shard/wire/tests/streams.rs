@@ -6,7 +6,7 @@ use super::asks::{ask, asks};
 use super::leaves::*;
 use super::{comes_back, covers, kinds};
 use crate::shard::wire::{Open, Up};
-use crate::words::Seq;
+use crate::types::Seq;
 
 kinds!(open_kind, OPENS, Open, {
     Open::Session { .. } => "open-session",

@@ -12,7 +12,7 @@ use super::journal::{Leaving, Machine, OpenJournal, PendingInput};
 use super::{Done, JournalState, Key, Worker, open};
 use crate::limits;
 use crate::runtime::Runtime;
-use crate::session::input::{FromAgent, ToldAgent};
+use crate::session::input::{FromAgent, ReservationReply};
 use crate::shard::api::RequestError;
 use crate::shard::api::messages::ToAgent;
 use crate::store::codec;
@@ -21,7 +21,7 @@ use crate::store::journal::record::{Parts, RecordHead, delete_journal};
 use crate::store::journal::row::Stored;
 use crate::store::reading;
 use crate::store::rows::{Batch, Mutation, Rows};
-use crate::words::{AgentId, JournalId, ReservationId, Seq};
+use crate::types::{AgentId, JournalId, ReservationId, Seq};
 
 /// Where the record comes from.
 enum Record {
@@ -177,7 +177,7 @@ impl Worker {
     fn deliver_next_day(
         &mut self,
         key: Key,
-        what: Vec<crate::agent::event::AgentWhat>,
+        what: Vec<crate::agent::event::AgentEventKind>,
         followers: Vec<super::journal::Follower>,
     ) {
         let Key::Agent(_) = &key else { return };
@@ -188,19 +188,19 @@ impl Worker {
         }
         for what in what {
             let act = match what {
-                crate::agent::event::AgentWhat::SignedIn { device, capacity, queues } => {
+                crate::agent::event::AgentEventKind::SignedIn { device, capacity, queues } => {
                     crate::agent::event::AgentAct::SignIn { device, capacity, queues }
                 }
-                crate::agent::event::AgentWhat::State { ready, reason } => {
+                crate::agent::event::AgentEventKind::State { ready, reason } => {
                     crate::agent::event::AgentAct::State { ready, reason }
                 }
                 // The opening is written by whoever opens the new day, with what the record says is held.
                 _ => continue,
             };
-            let id = crate::words::MessageId(format!("{:032x}", self.shared.runtime.random()));
+            let id = crate::types::MessageId(format!("{:032x}", self.shared.runtime.random()));
             self.deliver(
                 key.clone(),
-                PendingInput::Agent(ToAgent::Ask(id, act, crate::shard::api::messages::Reply::Nobody)),
+                PendingInput::Agent(ToAgent::Act(id, act, crate::shard::api::messages::Reply::Nobody)),
             );
         }
     }
@@ -213,14 +213,14 @@ impl Worker {
 }
 
 /// What an agent's journal is told about a session that is over or never was.
-pub(super) const fn denial(message: &FromAgent) -> (ReservationId, ToldAgent) {
+pub(super) const fn denial(message: &FromAgent) -> (ReservationId, ReservationReply) {
     match message {
-        FromAgent::Reserved { reservation, .. } => (*reservation, ToldAgent::Denied),
+        FromAgent::Reserved { reservation, .. } => (*reservation, ReservationReply::Denied),
         FromAgent::Holds { reservation, .. } | FromAgent::Left { reservation, .. } => {
-            (*reservation, ToldAgent::NotHeld)
+            (*reservation, ReservationReply::NotHeld)
         }
         FromAgent::GaveUp { reservation, .. } | FromAgent::Done { reservation, .. } => {
-            (*reservation, ToldAgent::Noted)
+            (*reservation, ReservationReply::Noted)
         }
     }
 }

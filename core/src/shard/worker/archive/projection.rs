@@ -3,7 +3,7 @@
 
 use futures_util::future::OptionFuture;
 
-use crate::session::event::What;
+use crate::session::event::EventKind;
 use crate::shard::history::records::{index_names, month};
 use crate::shard::worker::journal::{Item, Leaving, OpenJournal};
 use crate::shard::worker::{Done, Worker, open};
@@ -13,7 +13,7 @@ use crate::store::journal::adopt::Adopted;
 use crate::store::journal::row::Stored;
 use crate::store::journal::{lists, record};
 use crate::store::rows::{Batch, Mutation};
-use crate::words::{JournalId, Seq};
+use crate::types::{JournalId, Seq};
 
 /// What the lists were told of a session.
 #[derive(Clone, Copy, Debug, Default)]
@@ -116,13 +116,13 @@ fn has_changed(journal: &OpenJournal) -> bool {
     journal.recent.iter().rev().take_while(|recent| recent.seq > since).any(|recent| match &recent.item {
         Item::Session(event) => matches!(
             event.what,
-            What::Created(_)
-                | What::Joined(_)
-                | What::Queued { .. }
-                | What::Assigned { .. }
-                | What::Closed { .. }
-                | What::Stopped { .. }
-                | What::Disposition { .. }
+            EventKind::Created(_)
+                | EventKind::Joined(_)
+                | EventKind::Queued { .. }
+                | EventKind::Assigned { .. }
+                | EventKind::Closed { .. }
+                | EventKind::Stopped { .. }
+                | EventKind::Disposition { .. }
         ),
         Item::Agent(_) => false,
     })

@@ -14,7 +14,7 @@ use crate::store::rows::{
     Batch, FenceKey, FenceState, Mutation, Page, Pending, ReadError, Refused, Rows, Slice, Swap, Table,
     WriteError,
 };
-use crate::words::{JournalId, Seq, SessionId};
+use crate::types::{JournalId, Seq, SessionId};
 
 /// A store that notes what it is asked to write.
 struct Noting {

@@ -13,7 +13,7 @@ use crate::shard::worker::{Done, JournalState, Key, Worker, archive};
 use crate::store::journal::lists::{self, ListPosition};
 use crate::store::reading::{self, Active};
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Table, WriteError};
-use crate::words::JournalId;
+use crate::types::JournalId;
 
 /// Journals that are listed anew: their new rows, written until it is known that they are stored.
 #[derive(Debug)]

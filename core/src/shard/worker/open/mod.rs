@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use crate::agent::{AgentDay, DevicePresence};
 use crate::limits;
-use crate::session::event::{By, Event, What};
+use crate::session::event::{Actor, Event, EventKind};
 use crate::session::{Presence, Session};
 use crate::shard::api::RequestError;
 use crate::shard::config::former::Wanted;
@@ -30,7 +30,7 @@ use crate::store::journal::ids::{Ids, hash};
 use crate::store::journal::row::Stored;
 use crate::store::journal::window::{Part, Window};
 use crate::store::rows::{Batch, ReadError, Rows};
-use crate::words::{JournalId, Seq, Time};
+use crate::types::{JournalId, Seq, Time};
 
 impl Worker {
     /// Brings what came for a journal to it, opening it first if need be.
@@ -396,7 +396,7 @@ fn replay_one(journal: &mut OpenJournal, seq: Seq, stored: &Stored) -> Result<()
             #[cfg(test)]
             crate::shard::tests::poison::panic_on(&event);
             session.apply(&event);
-            crate::metrics::shard().events_later.inc_by(matches!(event.what, What::Later(_)).into());
+            crate::metrics::shard().events_later.inc_by(matches!(event.what, EventKind::Unknown(_)).into());
             (Item::Session(Arc::new(event)), id_hash)
         }
         Machine::Agent(day, _) => {
@@ -418,28 +418,28 @@ pub(super) fn event_hash(session: &Session, event: &Event) -> u64 {
 }
 
 /// Staff ask by name and act as a party: their ids belong to the name, so that a re-join does not make them strangers.
-pub(super) fn canonical(session: &Session, by: &By) -> By {
-    let By::Party(party) = by else { return by.clone() };
+pub(super) fn canonical(session: &Session, by: &Actor) -> Actor {
+    let Actor::Party(party) = by else { return by.clone() };
     let here =
         session.parties().find(|(known, _)| known.id == *party).and_then(|(known, _)| known.agent.as_ref());
     // A repeat may come after its sender has left, for the answer was lost with a node.
     let before = || session.past.iter().find(|stay| stay.id == *party).and_then(|stay| stay.agent.as_ref());
-    here.or_else(before).map_or_else(|| by.clone(), |agent| By::Staff(agent.clone()))
+    here.or_else(before).map_or_else(|| by.clone(), |agent| Actor::Staff(agent.clone()))
 }
 
 /// Under which names the sender of an input may have authored events of this session.
-pub(super) fn authors(session: &Session, who: &By, by: &By) -> Vec<By> {
+pub(super) fn authors(session: &Session, who: &Actor, by: &Actor) -> Vec<Actor> {
     let mut names = vec![by.clone(), canonical(session, by), who.clone()];
     let staff = names.iter().find_map(|name| match name {
-        By::Staff(agent) => Some(agent.clone()),
-        By::Party(_) | By::Integration(_) | By::System => None,
+        Actor::Staff(agent) => Some(agent.clone()),
+        Actor::Party(_) | Actor::Integration(_) | Actor::System => None,
     });
     if let Some(agent) = staff {
         let here = session.parties().filter(|(known, _)| known.agent.as_ref() == Some(&agent));
         let here = here.map(|(known, _)| known.id);
         let before =
             session.past.iter().filter(|stay| stay.agent.as_ref() == Some(&agent)).map(|stay| stay.id);
-        names.extend(here.chain(before).map(By::Party));
+        names.extend(here.chain(before).map(Actor::Party));
     }
     names
 }
@@ -463,8 +463,8 @@ pub(super) fn key_of(id: &JournalId) -> Key {
 pub(super) fn refuse(what: PendingInput, error: RequestError) {
     use crate::shard::api::messages::{ToAgent, ToSession};
     match what {
-        PendingInput::Session(ToSession::Ask(_, _, reply))
-        | PendingInput::Agent(ToAgent::Ask(_, _, reply)) => {
+        PendingInput::Session(ToSession::Act(_, _, reply))
+        | PendingInput::Agent(ToAgent::Act(_, _, reply)) => {
             reply.give(Err(error));
         }
         PendingInput::Session(ToSession::Query(_, query)) => query.refuse(error),

@@ -5,12 +5,12 @@ use proptest::option;
 use proptest::prelude::*;
 
 use crate::agent::AgentDay;
-use crate::agent::event::{AgentEvent, AgentWhat, Held, ReleaseWhy, Stage};
-use crate::session::event::Later;
+use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use crate::session::event::UnknownEvent;
 use crate::store::codec::agent_event::{decode_agent_event, encode_agent_event};
 use crate::store::codec::agent_state::{decode_agent, encode_agent};
 use crate::store::codec::fields::DecodeError;
-use crate::words::*;
+use crate::types::*;
 
 use super::{golden, hex};
 
@@ -41,26 +41,26 @@ fn held() -> impl Strategy<Value = Held> {
     })
 }
 
-fn what() -> impl Strategy<Value = AgentWhat> {
+fn what() -> impl Strategy<Value = AgentEventKind> {
     let all = || btree_map(reservation(), held(), 0..3);
     let device = || "[a-c]|\\PC{0,8}";
     let why = prop::sample::select(vec![ReleaseWhy::Session, ReleaseWhy::Denied]);
     prop_oneof![
-        1 => ("[a-z]{1,4}", all()).prop_map(|(agent, held)| AgentWhat::Opened { agent: AgentId(agent), held }),
+        1 => ("[a-z]{1,4}", all()).prop_map(|(agent, held)| AgentEventKind::Opened { agent: AgentId(agent), held }),
         1 => (device(), any::<u32>(), vec("\\PC{0,8}", 0..3))
-            .prop_map(|(device, capacity, queues)| AgentWhat::SignedIn { device, capacity, queues }),
-        1 => (device(), any::<bool>()).prop_map(|(device, absent)| AgentWhat::SignedOut { device, absent }),
-        1 => (any::<bool>(), option::of("\\PC{0,8}")).prop_map(|(ready, reason)| AgentWhat::State { ready, reason }),
-        4 => (reservation(), held()).prop_map(|(reservation, held)| AgentWhat::Reserved {
+            .prop_map(|(device, capacity, queues)| AgentEventKind::SignedIn { device, capacity, queues }),
+        1 => (device(), any::<bool>()).prop_map(|(device, absent)| AgentEventKind::SignedOut { device, absent }),
+        1 => (any::<bool>(), option::of("\\PC{0,8}")).prop_map(|(ready, reason)| AgentEventKind::State { ready, reason }),
+        4 => (reservation(), held()).prop_map(|(reservation, held)| AgentEventKind::Reserved {
             reservation,
             session: held.session,
             queue: held.queue,
             deadline: held.deadline,
         }),
-        2 => reservation().prop_map(|reservation| AgentWhat::Offered { reservation }),
-        2 => reservation().prop_map(|reservation| AgentWhat::Engaged { reservation }),
-        3 => (reservation(), why).prop_map(|(reservation, why)| AgentWhat::Released { reservation, why }),
-        1 => all().prop_map(|held| AgentWhat::Ended { held }),
+        2 => reservation().prop_map(|reservation| AgentEventKind::Offered { reservation }),
+        2 => reservation().prop_map(|reservation| AgentEventKind::Engaged { reservation }),
+        3 => (reservation(), why).prop_map(|(reservation, why)| AgentEventKind::Released { reservation, why }),
+        1 => all().prop_map(|held| AgentEventKind::Ended { held }),
     ]
 }
 
@@ -112,7 +112,7 @@ proptest! {
 
 #[test]
 fn fields_of_a_later_release_are_passed_over() {
-    let event = sample(AgentWhat::Offered { reservation: ReservationId(7) });
+    let event = sample(AgentEventKind::Offered { reservation: ReservationId(7) });
     let mut out = bytes(&event);
     assert_eq!(out.pop(), Some(0xff));
     out.extend([0x18, 99, 0xa1, 0x01, 0x82, 0x02, 0x9f, 0xff, 0xff]);
@@ -132,11 +132,11 @@ fn what_cannot_be_read_says_why() {
 fn what_a_later_release_wrote_is_passed_over_and_kept() {
     let row = [1, 0xbf, 0x01, 0x18, 77, 0x02, 0x05, 0x18, 99, 0x01, 0xff];
     let event = decode_agent_event(Seq(1), &row).unwrap();
-    assert_eq!((event.at, &event.what), (Time(5), &AgentWhat::Later(Later(row.to_vec()))));
+    assert_eq!((event.at, &event.what), (Time(5), &AgentEventKind::Unknown(UnknownEvent(row.to_vec()))));
     assert_eq!(bytes(&event), row);
 }
 
-fn sample(what: AgentWhat) -> AgentEvent {
+fn sample(what: AgentEventKind) -> AgentEvent {
     AgentEvent { seq: Seq(3), at: Time(1_700_000_000_123), id: Some(MessageId("m-1".into())), what }
 }
 
@@ -150,33 +150,33 @@ fn samples() -> Vec<(&'static str, AgentEvent)> {
         (ReservationId(2), one(Stage::Offered)),
         (ReservationId(3), one(Stage::Engaged)),
     ];
-    let signed_in = AgentWhat::SignedIn {
+    let signed_in = AgentEventKind::SignedIn {
         device: "desk Zoë".into(),
         capacity: 3,
         queues: vec!["support".into(), "shop".into()],
     };
-    let reserved = AgentWhat::Reserved {
+    let reserved = AgentEventKind::Reserved {
         reservation,
         session: SessionId([9; 16]),
         queue: "shop".into(),
         deadline: Time(42),
     };
     let whats = vec![
-        ("opened", AgentWhat::Opened { agent: AgentId("ann".into()), held: held.clone().into() }),
+        ("opened", AgentEventKind::Opened { agent: AgentId("ann".into()), held: held.clone().into() }),
         ("signed-in", signed_in),
-        ("signed-out", AgentWhat::SignedOut { device: "desk Zoë".into(), absent: false }),
-        ("signed-out-absent", AgentWhat::SignedOut { device: "phone".into(), absent: true }),
-        ("ready", AgentWhat::State { ready: true, reason: None }),
-        ("not-ready", AgentWhat::State { ready: false, reason: Some("lunch".into()) }),
+        ("signed-out", AgentEventKind::SignedOut { device: "desk Zoë".into(), absent: false }),
+        ("signed-out-absent", AgentEventKind::SignedOut { device: "phone".into(), absent: true }),
+        ("ready", AgentEventKind::State { ready: true, reason: None }),
+        ("not-ready", AgentEventKind::State { ready: false, reason: Some("lunch".into()) }),
         ("reserved", reserved),
-        ("offered", AgentWhat::Offered { reservation }),
-        ("engaged", AgentWhat::Engaged { reservation }),
-        ("released", AgentWhat::Released { reservation, why: ReleaseWhy::Session }),
-        ("released-denied", AgentWhat::Released { reservation, why: ReleaseWhy::Denied }),
-        ("ended", AgentWhat::Ended { held: held.into() }),
+        ("offered", AgentEventKind::Offered { reservation }),
+        ("engaged", AgentEventKind::Engaged { reservation }),
+        ("released", AgentEventKind::Released { reservation, why: ReleaseWhy::Session }),
+        ("released-denied", AgentEventKind::Released { reservation, why: ReleaseWhy::Denied }),
+        ("ended", AgentEventKind::Ended { held: held.into() }),
     ];
     let mut events: Vec<_> = whats.into_iter().map(|(name, what)| (name, sample(what))).collect();
-    let bare = AgentWhat::State { ready: true, reason: None };
+    let bare = AgentEventKind::State { ready: true, reason: None };
     events.push(("without-id", AgentEvent { id: None, ..sample(bare) }));
     events
 }
@@ -196,8 +196,8 @@ fn full_day() -> AgentDay {
     put(what("opened"));
     put(what("signed-in"));
     put(what("not-ready"));
-    put(AgentWhat::Released { reservation: ReservationId(1), why: ReleaseWhy::Denied });
-    put(AgentWhat::Released { reservation: ReservationId(2), why: ReleaseWhy::Session });
+    put(AgentEventKind::Released { reservation: ReservationId(1), why: ReleaseWhy::Denied });
+    put(AgentEventKind::Released { reservation: ReservationId(2), why: ReleaseWhy::Session });
     put(what("ended"));
     day
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::golden;
 use crate::session::{Head, RecordState};
 use crate::store::codec::head::{decode_head, encode_head};
-use crate::words::{AgentId, Seq, SessionId, Time};
+use crate::types::{AgentId, Seq, SessionId, Time};
 
 fn full() -> Head {
     Head {

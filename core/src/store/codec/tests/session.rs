@@ -10,8 +10,8 @@ use crate::session::{Phase, Session};
 use crate::store::codec::fields::DecodeError;
 use crate::store::codec::session_event::{decode_event, encode_event};
 use crate::store::codec::session_state::{decode_session, encode_session};
-use crate::words::file::FileId;
-use crate::words::*;
+use crate::types::file::FileId;
+use crate::types::*;
 
 use super::{golden, hex};
 
@@ -45,12 +45,12 @@ fn party_id() -> impl Strategy<Value = PartyId> {
     any::<u32>().prop_map(PartyId)
 }
 
-fn by() -> impl Strategy<Value = By> {
+fn by() -> impl Strategy<Value = Actor> {
     prop_oneof![
-        party_id().prop_map(By::Party),
-        agent().prop_map(By::Staff),
-        text().prop_map(By::Integration),
-        Just(By::System),
+        party_id().prop_map(Actor::Party),
+        agent().prop_map(Actor::Staff),
+        text().prop_map(Actor::Integration),
+        Just(Actor::System),
     ]
 }
 
@@ -64,10 +64,10 @@ fn audience() -> impl Strategy<Value = Audience> {
     ]
 }
 
-fn birth() -> impl Strategy<Value = Birth> {
+fn birth() -> impl Strategy<Value = SessionInit> {
     let maps = (btree_map(text(), text(), 0..4), btree_map(text(), text(), 0..4));
     (text(), text(), any::<u64>(), option::of(text()), by(), maps).prop_map(
-        |(service, unit, config, identity, creator, (contact, data))| Birth {
+        |(service, unit, config, identity, creator, (contact, data))| SessionInit {
             service,
             unit,
             config,
@@ -103,7 +103,7 @@ fn notice() -> impl Strategy<Value = Notice> {
     ]
 }
 
-fn talk() -> impl Strategy<Value = What> {
+fn talk() -> impl Strategy<Value = EventKind> {
     let left = prop::sample::select(vec![
         LeaveReason::Own,
         LeaveReason::Absent,
@@ -115,27 +115,27 @@ fn talk() -> impl Strategy<Value = What> {
     let then = prop::sample::select(vec![AfterLeave::Keep, AfterLeave::CloseIfNoAgent, AfterLeave::Close]);
     let gone = prop::sample::select(vec![GoneWhy::Sender, GoneWhy::Staff, GoneWhy::Rule]);
     prop_oneof![
-        birth().prop_map(What::Created),
-        party().prop_map(What::Joined),
-        (party_id(), left, then).prop_map(|(party, reason, then)| What::Left { party, reason, then }),
-        party_id().prop_map(What::Away),
-        party_id().prop_map(What::Back),
-        text().prop_map(What::said),
-        notice().prop_map(What::Notice),
+        birth().prop_map(EventKind::Created),
+        party().prop_map(EventKind::Joined),
+        (party_id(), left, then).prop_map(|(party, reason, then)| EventKind::Left { party, reason, then }),
+        party_id().prop_map(EventKind::Away),
+        party_id().prop_map(EventKind::Back),
+        text().prop_map(EventKind::said),
+        notice().prop_map(EventKind::Notice),
         (btree_map(text(), text(), 0..4), vec(text(), 0..3))
-            .prop_map(|(set, removed)| What::Data { set, removed }),
-        text().prop_map(|code| What::Disposition { code }),
-        text().prop_map(|text| What::Note { text }),
-        (any::<u64>(), gone).prop_map(|(file, why)| What::FileGone { file: Seq(file), why }),
+            .prop_map(|(set, removed)| EventKind::Data { set, removed }),
+        text().prop_map(|code| EventKind::Disposition { code }),
+        text().prop_map(|text| EventKind::Note { text }),
+        (any::<u64>(), gone).prop_map(|(file, why)| EventKind::FileGone { file: Seq(file), why }),
     ]
 }
 
-fn line() -> impl Strategy<Value = What> {
+fn line() -> impl Strategy<Value = EventKind> {
     use ConcludeWhy as C;
     use OfferEnd as O;
     let offer = prop::sample::select(vec![O::Declined, O::TimedOut, O::Withdrawn, O::AgentGone]);
     let conclude = prop::sample::select(vec![C::Done, C::Transferred, C::Left, C::TooLong]);
-    let errand = prop::sample::select(vec![Errand::Engage, Errand::Release]);
+    let errand = prop::sample::select(vec![ReservationCommand::Engage, ReservationCommand::Release]);
     let entered = (
         text(),
         option::of(any::<u64>()),
@@ -153,34 +153,35 @@ fn line() -> impl Strategy<Value = What> {
     let step = prop_oneof![Just(StepState::Begun), text().prop_map(StepState::Done), entered];
     let target = prop_oneof![agent().prop_map(Target::Agent), text().prop_map(Target::Queue)];
     prop_oneof![
-        (text(), step).prop_map(|(step, state)| What::Step { step, state }),
-        (text(), any::<i32>(), time()).prop_map(|(queue, priority, since)| What::Queued {
+        (text(), step).prop_map(|(step, state)| EventKind::Step { step, state }),
+        (text(), any::<i32>(), time()).prop_map(|(queue, priority, since)| EventKind::Queued {
             queue,
             priority,
             since
         }),
         (reservation(), agent(), text(), time()).prop_map(|(reservation, agent, queue, deadline)| {
-            What::Offered { reservation, agent, queue, deadline }
+            EventKind::Offered { reservation, agent, queue, deadline }
         }),
-        (reservation(), offer).prop_map(|(reservation, why)| What::OfferEnded { reservation, why }),
-        (reservation(), agent()).prop_map(|(reservation, agent)| What::Assigned { reservation, agent }),
-        (reservation(), agent(), conclude).prop_map(|(reservation, agent, why)| What::Concluded {
+        (reservation(), offer).prop_map(|(reservation, why)| EventKind::OfferEnded { reservation, why }),
+        (reservation(), agent()).prop_map(|(reservation, agent)| EventKind::Assigned { reservation, agent }),
+        (reservation(), agent(), conclude).prop_map(|(reservation, agent, why)| EventKind::Concluded {
             reservation,
             agent,
             why
         }),
-        target.prop_map(What::Transferred),
-        (reservation(), errand).prop_map(|(reservation, errand)| What::Settled { reservation, errand }),
+        target.prop_map(EventKind::Transferred),
+        (reservation(), errand).prop_map(|(reservation, errand)| EventKind::Settled { reservation, errand }),
     ]
 }
 
-fn ending() -> impl Strategy<Value = What> {
+fn ending() -> impl Strategy<Value = EventKind> {
     use CloseWhy as C;
     let close = vec![C::Asked, C::AfterLeave, C::Empty, C::LongestWait, C::Idle, C::Flow];
     prop_oneof![
-        time().prop_map(|closes_at| What::IdleAlert { closes_at }),
-        prop::sample::select(close).prop_map(|why| What::Closed { why }),
-        prop::sample::select(vec![StopWhy::Done, StopWhy::TooLong]).prop_map(|why| What::Stopped { why }),
+        time().prop_map(|closes_at| EventKind::IdleAlert { closes_at }),
+        prop::sample::select(close).prop_map(|why| EventKind::Closed { why }),
+        prop::sample::select(vec![StopWhy::Done, StopWhy::TooLong])
+            .prop_map(|why| EventKind::Stopped { why }),
     ]
 }
 
@@ -240,7 +241,7 @@ proptest! {
 
 #[test]
 fn fields_of_a_later_release_are_passed_over() {
-    let event = sample(What::said("hi"));
+    let event = sample(EventKind::said("hi"));
     let mut out = bytes(&event);
     // Before the break that ends the map: field 99 with a map of a list, as some later release may write it.
     assert_eq!(out.pop(), Some(0xff));
@@ -264,21 +265,21 @@ fn what_a_later_release_wrote_is_passed_over_and_kept() {
     let later_notice = [1, 0xbf, 0x01, 0x07, 0x02, 0x05, 0x0f, 0x18, 77, 0xff];
     for row in [&of_later_kind[..], &later_notice] {
         let event = decode_event(Seq(1), row).unwrap();
-        assert_eq!((event.at, &event.what), (Time(5), &What::Later(Later(row.to_vec()))));
+        assert_eq!((event.at, &event.what), (Time(5), &EventKind::Unknown(UnknownEvent(row.to_vec()))));
         assert_eq!(bytes(&event), row);
     }
     // What a known kind means for the session is not guessed.
-    let mut closed = bytes(&sample(What::Closed { why: CloseWhy::Asked }));
+    let mut closed = bytes(&sample(EventKind::Closed { why: CloseWhy::Asked }));
     let why = closed.len() - 2;
     closed[why] = 0x17;
     assert!(matches!(decode_event(Seq(1), &closed), Err(DecodeError::Unknown { value: 0x17, .. })));
 }
 
-fn sample(what: What) -> Event {
+fn sample(what: EventKind) -> Event {
     Event {
         seq: Seq(3),
         at: Time(1_700_000_000_123),
-        by: By::Party(PartyId(2)),
+        by: Actor::Party(PartyId(2)),
         audience: Audience::Staff,
         id: Some(MessageId("m-1".into())),
         masked: 0,
@@ -290,13 +291,13 @@ fn sample(what: What) -> Event {
 fn samples() -> Vec<(&'static str, Event)> {
     let map = |key: &str, value: &str| [(key.to_owned(), value.to_owned())].into();
     let (reservation, agent) = (ReservationId(0xfeed_beef), AgentId("eve".into()));
-    let birth = Birth {
+    let birth = SessionInit {
         service: "chat".into(),
         unit: "main".into(),
         config: 7,
         contact: map("email", "ann@example.org"),
         identity: Some("sub-1".into()),
-        creator: By::Integration("crm".into()),
+        creator: Actor::Integration("crm".into()),
         data: map("customer.topic", "billing"),
     };
     let party = Party {
@@ -315,46 +316,46 @@ fn samples() -> Vec<(&'static str, Event)> {
     };
     let custom = Notice::Custom { name: "cart".into(), data: "{\"total\":3}".into() };
     let left =
-        What::Left { party: PartyId(1), reason: LeaveReason::Absent, then: AfterLeave::CloseIfNoAgent };
+        EventKind::Left { party: PartyId(1), reason: LeaveReason::Absent, then: AfterLeave::CloseIfNoAgent };
     let offered =
-        What::Offered { reservation, agent: agent.clone(), queue: "support".into(), deadline: Time(99) };
-    let queued = What::Queued { queue: "support".into(), priority: -3, since: Time(42) };
-    let concluded = What::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::TooLong };
+        EventKind::Offered { reservation, agent: agent.clone(), queue: "support".into(), deadline: Time(99) };
+    let queued = EventKind::Queued { queue: "support".into(), priority: -3, since: Time(42) };
+    let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::TooLong };
     let whats = vec![
-        ("created", What::Created(birth)),
-        ("joined", What::Joined(party)),
+        ("created", EventKind::Created(birth)),
+        ("joined", EventKind::Joined(party)),
         ("left", left),
-        ("away", What::Away(PartyId(1))),
-        ("back", What::Back(PartyId(1))),
-        ("message", What::said("Zoë: \u{1F469}\u{200D}\u{1F680}\nשלום")),
-        ("notice-url", What::Notice(Notice::Url("https://example.org/a".into()))),
-        ("notice-custom", What::Notice(custom)),
-        ("notice-file", What::Notice(file)),
-        ("notice-nick", What::Notice(Notice::Nick("Annie".into()))),
-        ("notice-read", What::Notice(Notice::Read(Seq(12)))),
-        ("data", What::Data { set: map("staff.vip", "yes"), removed: vec!["customer.topic".into()] }),
-        ("step-begun", What::Step { step: "queue".into(), state: StepState::Begun }),
-        ("step-done", What::Step { step: "queue".into(), state: StepState::Done("served".into()) }),
+        ("away", EventKind::Away(PartyId(1))),
+        ("back", EventKind::Back(PartyId(1))),
+        ("message", EventKind::said("Zoë: \u{1F469}\u{200D}\u{1F680}\nשלום")),
+        ("notice-url", EventKind::Notice(Notice::Url("https://example.org/a".into()))),
+        ("notice-custom", EventKind::Notice(custom)),
+        ("notice-file", EventKind::Notice(file)),
+        ("notice-nick", EventKind::Notice(Notice::Nick("Annie".into()))),
+        ("notice-read", EventKind::Notice(Notice::Read(Seq(12)))),
+        ("data", EventKind::Data { set: map("staff.vip", "yes"), removed: vec!["customer.topic".into()] }),
+        ("step-begun", EventKind::Step { step: "queue".into(), state: StepState::Begun }),
+        ("step-done", EventKind::Step { step: "queue".into(), state: StepState::Done("served".into()) }),
         ("queued", queued),
         ("offered", offered),
-        ("offer-ended", What::OfferEnded { reservation, why: OfferEnd::TimedOut }),
-        ("assigned", What::Assigned { reservation, agent: agent.clone() }),
+        ("offer-ended", EventKind::OfferEnded { reservation, why: OfferEnd::TimedOut }),
+        ("assigned", EventKind::Assigned { reservation, agent: agent.clone() }),
         ("concluded", concluded),
-        ("transferred-agent", What::Transferred(Target::Agent(agent))),
-        ("transferred-queue", What::Transferred(Target::Queue("billing".into()))),
-        ("disposition", What::Disposition { code: "solved".into() }),
-        ("note", What::Note { text: "called back".into() }),
-        ("idle-alert", What::IdleAlert { closes_at: Time(77) }),
-        ("closed", What::Closed { why: CloseWhy::LongestWait }),
-        ("stopped", What::Stopped { why: StopWhy::TooLong }),
-        ("settled", What::Settled { reservation, errand: Errand::Release }),
+        ("transferred-agent", EventKind::Transferred(Target::Agent(agent))),
+        ("transferred-queue", EventKind::Transferred(Target::Queue("billing".into()))),
+        ("disposition", EventKind::Disposition { code: "solved".into() }),
+        ("note", EventKind::Note { text: "called back".into() }),
+        ("idle-alert", EventKind::IdleAlert { closes_at: Time(77) }),
+        ("closed", EventKind::Closed { why: CloseWhy::LongestWait }),
+        ("stopped", EventKind::Stopped { why: StopWhy::TooLong }),
+        ("settled", EventKind::Settled { reservation, errand: ReservationCommand::Release }),
     ];
     let mut events: Vec<_> = whats.into_iter().map(|(name, what)| (name, sample(what))).collect();
-    let message = || What::said("x");
-    let bare = Event { by: By::System, audience: Audience::All, id: None, ..sample(message()) };
+    let message = || EventKind::said("x");
+    let bare = Event { by: Actor::System, audience: Audience::All, id: None, ..sample(message()) };
     events.push(("by-system-for-all", bare));
-    events.push(("by-staff", Event { by: By::Staff(AgentId("eve".into())), ..sample(message()) }));
-    events.push(("by-integration", Event { by: By::Integration("crm".into()), ..sample(message()) }));
+    events.push(("by-staff", Event { by: Actor::Staff(AgentId("eve".into())), ..sample(message()) }));
+    events.push(("by-integration", Event { by: Actor::Integration("crm".into()), ..sample(message()) }));
     events.push(("for-one", Event { audience: Audience::Only(PartyId(9)), ..sample(message()) }));
     events.push(("for-nobody", Event { audience: Audience::Nobody, ..sample(message()) }));
     events
@@ -365,12 +366,12 @@ fn invited() -> (&'static str, Event) {
     let holder = Some(MessageId("join-1".into()));
     let (id, role, audience) = (PartyId(1), Role::Customer, Audience::All);
     let party = Party { id, role, nick: "Kim".into(), agent: None, audience, holder };
-    ("joined-by-invitation", sample(What::Joined(party)))
+    ("joined-by-invitation", sample(EventKind::Joined(party)))
 }
 
 /// What messages have beside their text.
 fn rich() -> Vec<(String, Event)> {
-    let say = |rich| sample(What::Message { text: "in words".into(), rich: Some(Box::new(rich)) });
+    let say = |rich| sample(EventKind::Message { text: "in words".into(), rich: Some(Box::new(rich)) });
     content::samples().into_iter().map(|(name, rich)| (format!("message-{name}"), say(rich))).collect()
 }
 
@@ -385,23 +386,23 @@ fn entered() -> (&'static str, Event) {
         bot: Some("faq".into()),
     };
     let state = StepState::Entered(Box::new(entered));
-    ("step-entered", sample(What::Step { step: "queue".into(), state }))
+    ("step-entered", sample(EventKind::Step { step: "queue".into(), state }))
 }
 
 /// A message in which two numbers were hidden.
 fn masked() -> (&'static str, Event) {
-    ("masked", Event { masked: 2, ..sample(What::said("x")) })
+    ("masked", Event { masked: 2, ..sample(EventKind::said("x")) })
 }
 
 /// A file that was shared and taken back.
 fn gone() -> (&'static str, Event) {
-    ("file-gone", sample(What::FileGone { file: Seq(4), why: GoneWhy::Staff }))
+    ("file-gone", sample(EventKind::FileGone { file: Seq(4), why: GoneWhy::Staff }))
 }
 
 fn full_session() -> Session {
     let mut session = Session::new(SessionId([7; 16]));
     for (at, (_, event)) in samples().into_iter().enumerate() {
-        let over = matches!(event.what, What::Stopped { .. } | What::Closed { .. });
+        let over = matches!(event.what, EventKind::Stopped { .. } | EventKind::Closed { .. });
         if !over {
             session.apply(&Event { seq: Seq(at as u64 + 1), ..event });
         }
@@ -466,7 +467,7 @@ fn golden_checkpoint_with_files_is_read_for_ever() {
     let mut session = full_session();
     for (seq, audience) in [(101, Audience::All), (102, Audience::Only(PartyId(9)))] {
         let (name, mime) = ("a.pdf".into(), "application/pdf".into());
-        let what = What::Notice(Notice::File { file: id.clone(), name, bytes: 1_234_567, mime });
+        let what = EventKind::Notice(Notice::File { file: id.clone(), name, bytes: 1_234_567, mime });
         session.apply(&Event { seq: Seq(seq), audience, ..sample(what) });
     }
     let mut out = Vec::new();

@@ -6,7 +6,7 @@ use crate::store::journal::lists::{self, ListPosition};
 use crate::store::journal::record::{Parts, RecordHead, delete_journal};
 use crate::store::reading;
 use crate::store::rows::{Mutation, ReadError};
-use crate::words::{JournalId, Seq, Time};
+use crate::types::{JournalId, Seq, Time};
 
 /// How often a page of a record is read again when there is no answer.
 const READS: usize = 20;

@@ -17,7 +17,7 @@ use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::lists::{ActiveList, ListClock, ListPosition};
 use crate::store::journal::window::Window;
 use crate::store::rows::{Batch, FenceKey, Mutation, Rows};
-use crate::words::{JournalId, Seq, Time};
+use crate::types::{JournalId, Seq, Time};
 
 pub use opening::Opened;
 pub use writing::Covers;

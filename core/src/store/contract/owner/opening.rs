@@ -7,7 +7,7 @@ use crate::store::journal::record::RecordHead;
 use crate::store::journal::window::Window;
 use crate::store::reading;
 use crate::store::rows::{FenceKey, ReadError, Table};
-use crate::words::{JournalId, Seq, Time};
+use crate::types::{JournalId, Seq, Time};
 
 /// What an opening came to.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,7 +9,7 @@ use crate::store::journal::row::Stored;
 use crate::store::journal::window::Part;
 use crate::store::journal::{claim, lists};
 use crate::store::rows::{FenceState, Mutation, ReadError, Table};
-use crate::words::{JournalId, Seq};
+use crate::types::{JournalId, Seq};
 
 /// What a clean fence check that began at one moment allows.
 #[derive(Clone, Debug, Default)]

@@ -11,7 +11,7 @@ use super::super::lists::{ListPosition, read_mark};
 use super::super::record::{RecordHead, read_part};
 use super::super::row::{Stored, WriterState};
 use super::epoch;
-use crate::words::{Seq, Time};
+use crate::types::{Seq, Time};
 
 /// One row a line: a name, a space, the bytes in hexadecimal.
 fn golden(name: &str) -> Bytes {

@@ -7,7 +7,7 @@ use super::super::{Epoch, keys};
 use super::epoch;
 use crate::limits;
 use crate::store::rows::Mutation;
-use crate::words::{JournalId, SessionId, Time};
+use crate::types::{JournalId, SessionId, Time};
 
 fn id(number: u64) -> JournalId {
     let mut id = [0; 16];

@@ -11,7 +11,7 @@ use super::row::Stored;
 use super::window::{Part, Window, publishable};
 use super::{Epoch, claim, keys, lists, record};
 use crate::store::rows::Mutation;
-use crate::words::{AgentId, JournalId, Seq, SessionId, Time};
+use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 const ID: JournalId = JournalId::Session(SessionId([7; 16]));
 

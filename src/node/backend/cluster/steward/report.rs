@@ -8,7 +8,7 @@ use holdfast_cluster::ownership::{self, Holding, Incarnation, Map, NodeName, Sta
 
 use super::super::super::super::ops::cluster::{Node, Phase, Raft, Report, Shard, Takeover};
 use crate::shard::takeovers::{SeenTakeover, What, reason};
-use crate::words::Time;
+use crate::types::Time;
 
 /// What one node sees.
 pub(super) struct Seen<'a> {

@@ -9,7 +9,7 @@ use holdfast_cluster::ownership::{
 
 use super::super::super::super::ops::cluster::Unable;
 use super::{plan, report};
-use crate::words::Time;
+use crate::types::Time;
 
 /// A map of `a`, `b` and `c`, in that order, and its newest entry.
 struct World(Map, u64);

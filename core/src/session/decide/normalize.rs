@@ -4,12 +4,12 @@
 
 use std::collections::BTreeMap;
 
-use super::check::forbidden;
+use super::validate::forbidden;
 use crate::masking::is_json;
 use crate::session::content::Rich;
 use crate::session::event::Notice;
 use crate::session::input::{Act, BotAct};
-use crate::words::typed::{line, lines};
+use crate::text::normalize::{line, lines};
 
 impl Act {
     /// The normalized act. One that is far too large is returned unread, to be rejected by its size.

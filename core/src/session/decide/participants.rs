@@ -1,61 +1,61 @@
 //! Coming and going: the birth of a session, joining, leaving, removing, closing. Who else must then go, and what the
 //! interaction then needs, is worked out in `settle`.
 
-use super::{Caller, Case, Rank, check, talk};
+use super::{Caller, DecisionBuilder, Rank, messages, validate};
 use crate::limits;
-use crate::session::event::{AfterLeave, Birth, By, CloseWhy, LeaveReason, Party, What};
+use crate::session::event::{Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Party, SessionInit};
 use crate::session::{Phase, Receipt, Refusal};
-use crate::words::{AgentId, Audience, MessageId, PartyId, Role};
+use crate::types::{AgentId, Audience, MessageId, PartyId, Role};
 
-impl Case<'_> {
+impl DecisionBuilder<'_> {
     /// A session is born. A customer, or the agent who creates it, is its first party.
     pub(super) fn create(
         &mut self,
-        by: &By,
-        birth: &Birth,
+        by: &Actor,
+        birth: &SessionInit,
         customer: Option<&str>,
         text: Option<&str>,
     ) -> Result<(), Refusal> {
         if self.state.phase != Phase::Unborn {
             return Err(Refusal::AlreadyCreated);
         }
-        let own = matches!(by, By::Party(_));
+        let own = matches!(by, Actor::Party(_));
         if own && customer.is_none() {
             return Err(Refusal::Malformed { field: "nick", wants: "is missing" });
         }
-        customer.map_or(Ok(()), check::nick)?;
-        text.map_or(Ok(()), |text| check::text("text", text))?;
-        check::contact(&birth.contact)?;
+        customer.map_or(Ok(()), validate::nick)?;
+        text.map_or(Ok(()), |text| validate::text("text", text))?;
+        validate::contact(&birth.contact)?;
         let rank = match by {
-            By::Party(_) => Rank::Customer,
-            By::Staff(_) => Rank::Agent,
-            By::Integration(_) | By::System => Rank::Program,
+            Actor::Party(_) => Rank::Customer,
+            Actor::Staff(_) => Rank::Agent,
+            Actor::Integration(_) | Actor::System => Rank::Program,
         };
-        if !birth.data.keys().all(|key| talk::may_write(rank, key)) {
+        if !birth.data.keys().all(|key| messages::may_write(rank, key)) {
             return Err(Refusal::WrongNamespace);
         }
-        check::data(&std::collections::BTreeMap::new(), &birth.data, &[])?;
-        let by = if own { By::Party(PartyId(1)) } else { by.clone() };
+        validate::data(&std::collections::BTreeMap::new(), &birth.data, &[])?;
+        let by = if own { Actor::Party(PartyId(1)) } else { by.clone() };
         // Staff only: it carries contact attributes and name spaces that the customer does not see.
-        let created = Birth { creator: by.clone(), ..birth.clone() };
-        self.push(by.clone(), Audience::Staff, What::Created(created));
+        let created = SessionInit { creator: by.clone(), ..birth.clone() };
+        self.push(by.clone(), Audience::Staff, EventKind::Created(created));
         self.first_parties(&by, customer, text);
         Ok(())
     }
 
-    fn first_parties(&mut self, by: &By, customer: Option<&str>, text: Option<&str>) {
+    fn first_parties(&mut self, by: &Actor, customer: Option<&str>, text: Option<&str>) {
         let mut speaker = by.clone();
-        if let By::Staff(agent) = by {
+        if let Actor::Staff(agent) = by {
             let party =
                 self.newcomer(self.rules.role_of(agent), self.nick_of(agent), Some(agent), Audience::All);
-            speaker = By::Party(self.enter(by, party));
+            speaker = Actor::Party(self.enter(by, party));
         }
         if let Some(nick) = customer {
             let party = self.newcomer(Role::Customer, nick.to_owned(), None, Audience::All);
-            speaker = By::Party(self.enter(by, party));
+            speaker = Actor::Party(self.enter(by, party));
         }
         if let Some(text) = text {
-            self.push(speaker, Audience::All, What::said(text));
+            self.push(speaker, Audience::All, EventKind::said(text));
         }
     }
 
@@ -78,9 +78,9 @@ impl Case<'_> {
     }
 
     /// Lets a party enter and makes it the receipt.
-    pub(super) fn enter(&mut self, by: &By, party: Party) -> PartyId {
+    pub(super) fn enter(&mut self, by: &Actor, party: Party) -> PartyId {
         let id = party.id;
-        self.push(by.clone(), party.audience, What::Joined(party));
+        self.push(by.clone(), party.audience, EventKind::Joined(party));
         self.receipt = Receipt::Joined { party: id };
         id
     }
@@ -97,7 +97,7 @@ impl Case<'_> {
         (nick, agent, holder): (&str, Option<&AgentId>, Option<&MessageId>),
         audience: Audience,
     ) -> Result<(), Refusal> {
-        check::nick(nick)?;
+        validate::nick(nick)?;
         let agent = agent.or(caller.agent);
         self.may_join(caller, role, agent, audience)?;
         let agent = agent.filter(|_| matches!(role, Role::Agent | Role::Supervisor));
@@ -147,7 +147,7 @@ impl Case<'_> {
         let (party, audience) = (here.party.id, here.party.audience);
         // Whoever the customer does not see cannot end the chat by leaving it.
         let then = if caller.open() { then } else { AfterLeave::Keep };
-        self.push(caller.by.clone(), audience, What::Left { party, reason: LeaveReason::Own, then });
+        self.push(caller.by.clone(), audience, EventKind::Left { party, reason: LeaveReason::Own, then });
         Ok(())
     }
 
@@ -161,7 +161,7 @@ impl Case<'_> {
         if staff && audience == Audience::Supervisors {
             return Err(Refusal::NoParty);
         }
-        let what = What::Left { party, reason: LeaveReason::Removed, then: AfterLeave::Keep };
+        let what = EventKind::Left { party, reason: LeaveReason::Removed, then: AfterLeave::Keep };
         self.push(caller.by.clone(), audience, what);
         Ok(())
     }
@@ -174,7 +174,7 @@ impl Case<'_> {
         if caller.here.is_none() && !caller.manages() {
             return Err(Refusal::NotInSession);
         }
-        self.push(caller.by.clone(), Audience::All, What::Closed { why: CloseWhy::Asked });
+        self.push(caller.by.clone(), Audience::All, EventKind::Closed { why: CloseWhy::Asked });
         Ok(())
     }
 }
@@ -183,6 +183,6 @@ impl crate::session::Session {
     /// Whether this agent has had the interaction, or created it.
     pub(super) fn has_served(&self, agent: &AgentId) -> bool {
         let creator = self.birth.as_ref().map(|birth| &birth.creator);
-        self.tally.agents.contains(agent) || creator == Some(&By::Staff(agent.clone()))
+        self.tally.agents.contains(agent) || creator == Some(&Actor::Staff(agent.clone()))
     }
 }

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::limits;
-use crate::words::{AgentId, SessionId, Time};
+use crate::types::{AgentId, SessionId, Time};
 
 /// What a session seeks.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub struct Seek {
 }
 
 /// Place in a line; smaller is served first.
-pub(super) type Place = (Reverse<i32>, Time, SessionId);
+pub(super) type QueuePosition = (Reverse<i32>, Time, SessionId);
 
 /// What a seek waits for, apart from an agent.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,26 +46,26 @@ struct Waiting {
 }
 
 impl Waiting {
-    fn place(&self, session: SessionId) -> Place {
+    fn place(&self, session: SessionId) -> QueuePosition {
         (Reverse(self.seek.priority), self.seek.since, session)
     }
 }
 
 #[derive(Clone, Debug, Default)]
-struct Line {
+struct WaitQueue {
     /// Everyone.
-    all: BTreeSet<Place>,
+    all: BTreeSet<QueuePosition>,
     /// Those who may be proposed to anybody.
-    open: BTreeSet<Place>,
+    open: BTreeSet<QueuePosition>,
 }
 
 /// The lines of all queues of the group.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lines {
     seeks: BTreeMap<SessionId, Waiting>,
-    lines: BTreeMap<String, Line>,
+    lines: BTreeMap<String, WaitQueue>,
     /// Those who wait for one agent only.
-    preferring: BTreeMap<AgentId, BTreeSet<Place>>,
+    preferring: BTreeMap<AgentId, BTreeSet<QueuePosition>>,
 }
 
 impl Lines {
@@ -210,19 +210,19 @@ impl Lines {
     }
 
     /// The first of this queue, behind `after`, who may be proposed to anybody.
-    pub(super) fn open_after(&self, queue: &str, after: Option<Place>) -> Option<Place> {
+    pub(super) fn open_after(&self, queue: &str, after: Option<QueuePosition>) -> Option<QueuePosition> {
         use std::ops::Bound::{Excluded, Unbounded};
         let from = after.map_or(Unbounded, Excluded);
         self.lines.get(queue)?.open.range((from, Unbounded)).next().copied()
     }
 
     /// The agents somebody waits for, with the first of those.
-    pub(super) fn preferred(&self) -> impl Iterator<Item = (&AgentId, Place)> {
+    pub(super) fn preferred(&self) -> impl Iterator<Item = (&AgentId, QueuePosition)> {
         self.preferring.iter().filter_map(|(agent, places)| Some((agent, *places.first()?)))
     }
 
     /// The first who waits for this agent only.
-    pub(super) fn first_preferring(&self, agent: &AgentId) -> Option<Place> {
+    pub(super) fn first_preferring(&self, agent: &AgentId) -> Option<QueuePosition> {
         self.preferring.get(agent)?.first().copied()
     }
 }

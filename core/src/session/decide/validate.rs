@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 use crate::limits;
 use crate::session::Refusal;
 use crate::session::content::Rich;
-use crate::session::event::{By, Notice};
-use crate::session::input::{Act, Ask, BotAct};
+use crate::session::event::{Actor, Notice};
+use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::masked::is_shared;
-use crate::session::outside::BOT_ACTS;
+use crate::session::outbound::BOT_ACTS;
 
 const EMPTY: &str = "is empty";
 const CONTROLS: &str = "contains control characters";
@@ -34,10 +34,10 @@ impl Act {
 
 /// The input, if it is small enough to be masked. Nobody would receive the rejection of a response that the
 /// node fetched itself, so an oversized bot turn fails and oversized userdata from a webhook is dropped.
-pub(super) fn bounded(ask: &Ask) -> Result<Cow<'_, Ask>, Refusal> {
+pub(super) fn bounded(ask: &ActRequest) -> Result<Cow<'_, ActRequest>, Refusal> {
     let Err(refusal) = ask.act.check_size() else { return Ok(Cow::Borrowed(ask)) };
     let act = match &ask.act {
-        Act::Turn { party, seq, .. } if ask.by == By::System => {
+        Act::Turn { party, seq, .. } if ask.by == Actor::System => {
             Act::Turn { party: *party, seq: *seq, acts: Vec::new(), done: Some("failed".into()) }
         }
         Act::Answer { seq, result, keep } => {
@@ -49,7 +49,7 @@ pub(super) fn bounded(ask: &Ask) -> Result<Cow<'_, Ask>, Refusal> {
         }
         _ => return Err(refusal),
     };
-    Ok(Cow::Owned(Ask { by: ask.by.clone(), id: ask.id.clone(), after: ask.after, act }))
+    Ok(Cow::Owned(ActRequest { by: ask.by.clone(), id: ask.id.clone(), after: ask.after, act }))
 }
 
 /// Size limits, each multiplied by `slack`.

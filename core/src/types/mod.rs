@@ -1,14 +1,6 @@
-//! The nouns that every module shares: identities, time, audience; and how people write them down. Never holds behaviour of a machine and
-//! never touches IO.
+//! Types that every module shares: identifiers, time, audience and role.
 
-pub mod email;
 pub mod file;
-pub mod lookalike;
-pub mod matching;
-#[cfg(test)]
-mod matching_tests;
-pub mod saved;
-pub mod typed;
 
 use std::fmt;
 

@@ -7,7 +7,7 @@ use toml::de::Error;
 
 use super::read_date;
 use crate::limits;
-use crate::words::lookalike::Lookalike;
+use crate::text::lookalike::Lookalike;
 
 /// The first [`limits::PROBLEMS_MAX`] errors with their lines, at most one for each line.
 #[must_use]

@@ -10,12 +10,12 @@ use parking_lot::Mutex;
 
 use super::super::life::{accepted, auditor, center, customer, session};
 use super::{Fleet, Node, Ship, fleet_with, node, play};
-use crate::session::event::{By, Event, StepState, What};
+use crate::session::event::{Actor, Event, EventKind, StepState};
 use crate::session::input::{Act, BotAct};
-use crate::session::outside::{OutboundRequest, Turn};
-use crate::shard::api::outside::{Answer, Outside, Request};
+use crate::session::outbound::{OutboundRequest, Turn};
+use crate::shard::api::outbound::{Answer, Outside, Request};
 use crate::store::rows::Pending;
-use crate::words::{Audience, PartyId, SessionId};
+use crate::types::{Audience, PartyId, SessionId};
 
 /// Owners that die in a test, and conversations meanwhile.
 const KILLS: usize = 6;
@@ -55,7 +55,7 @@ queue = "support"
 struct Station {
     heard: Mutex<BTreeMap<String, (BTreeSet<String>, usize)>>,
     /// Answers that are given twice, the second time by another way and in other words.
-    again: Mutex<Vec<(SessionId, PartyId, crate::words::Seq)>>,
+    again: Mutex<Vec<(SessionId, PartyId, crate::types::Seq)>>,
 }
 
 impl Station {
@@ -129,13 +129,13 @@ async fn kill_owners(fleet: &Fleet, ships: &Mutex<Vec<Ship>>, kills: usize) {
 }
 
 async fn talk(node: &Node, id: SessionId, fails: bool) {
-    let birth = crate::session::event::Birth {
+    let birth = crate::session::event::SessionInit {
         service: "shop".into(),
         unit: "demo".into(),
         config: 1,
         contact: BTreeMap::new(),
         identity: None,
-        creator: By::Party(PartyId(1)),
+        creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
     };
     let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
@@ -166,11 +166,11 @@ async fn insist(node: &Node, id: SessionId, name: &str, act: Act) {
 }
 
 fn is_bot(event: &Event) -> bool {
-    matches!(&event.what, What::Joined(party) if party.role == crate::words::Role::Bot)
+    matches!(&event.what, EventKind::Joined(party) if party.role == crate::types::Role::Bot)
 }
 
 fn is_handed_over(events: &[Arc<Event>]) -> bool {
-    events.iter().any(|event| matches!(event.what, What::Queued { .. }))
+    events.iter().any(|event| matches!(event.what, EventKind::Queued { .. }))
 }
 
 /// Waits until every message is answered, or the customer waits for an agent.
@@ -178,7 +178,7 @@ async fn ends(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
     loop {
         if let Ok(events) = node.all(id).await {
             let answers = events.iter().filter(
-                |event| matches!(&event.what, What::Message { text, .. } if text.starts_with("re: ")),
+                |event| matches!(&event.what, EventKind::Message { text, .. } if text.starts_with("re: ")),
             );
             if answers.count() >= SAID || is_handed_over(&events) {
                 return events;
@@ -192,7 +192,7 @@ async fn ends(node: &Node, id: SessionId) -> Vec<Arc<Event>> {
 fn judge(events: &[Arc<Event>]) {
     let said = |is: fn(&str) -> bool| -> Vec<String> {
         let text = events.iter().filter_map(|event| match &event.what {
-            What::Message { text, .. } if is(text) => Some(text.trim_start_matches("re: ").to_owned()),
+            EventKind::Message { text, .. } if is(text) => Some(text.trim_start_matches("re: ").to_owned()),
             _ => None,
         });
         text.collect()
@@ -200,9 +200,9 @@ fn judge(events: &[Arc<Event>]) {
     let (asked, answered) = (said(|text| !text.starts_with("re: ")), said(|text| text.starts_with("re: ")));
     assert_eq!(asked[..answered.len()], answered, "each once, in order");
     assert!(answered.len() == SAID || is_handed_over(events), "answered or handed over");
-    let tickets = events
-        .iter()
-        .filter(|event| matches!(&event.what, What::Data { set, .. } if set.contains_key("system.ticket")));
+    let tickets = events.iter().filter(
+        |event| matches!(&event.what, EventKind::Data { set, .. } if set.contains_key("system.ticket")),
+    );
     assert_eq!(tickets.count(), 1, "one answer is recorded");
 }
 
@@ -234,7 +234,7 @@ fn owners_die_and_everybody_outside_hears_it_once_more_at_most_in_the_same_words
 /// Every call that was begun was heard.
 fn heard_all(station: &Station, id: SessionId, events: &[Arc<Event>]) -> usize {
     let begun = events.iter().filter(|event| {
-        matches!(&event.what, What::Step { state: StepState::Entered(step), .. } if !step.request.is_empty())
+        matches!(&event.what, EventKind::Step { state: StepState::Entered(step), .. } if !step.request.is_empty())
     });
     let heard = station.heard.lock();
     begun.map(|event| assert!(heard.contains_key(&format!("{id}.0.{}", event.seq)), "it was heard")).count()

@@ -3,12 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use super::credentials::{
+use super::flow::credentials::{
     check_line, check_private_key, check_signing_secret, check_smtp_url, check_token, check_url,
     has_password, smtp_tls,
 };
 use crate::center::Secret;
-use crate::center::entries::{Entry, Written, duration, list, pairs, plain, secret, secret_if, text};
+use crate::center::export::{Entry, Written, duration, list, pairs, plain, secret, secret_if, text};
 use crate::center::fields::Fields;
 use crate::limits;
 

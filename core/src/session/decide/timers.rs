@@ -1,12 +1,12 @@
 //! Time: every deadline, computed from the state and from who was seen, and what happens when it comes. The same list
 //! says when to wake up and what to do then, so that the two cannot disagree. `docs/reference/endings.md` has a row for each.
 
-use super::Case;
+use super::DecisionBuilder;
 use crate::center::{ServiceText, Timers};
 use crate::limits;
-use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, LeaveReason, OfferEnd, StopWhy, What};
-use crate::session::{Decision, Phase, Presence, Present, Rules, Session};
-use crate::words::{Audience, PartyId, Time};
+use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, StopWhy};
+use crate::session::{Decision, DecisionContext, Phase, Presence, Present, Session};
+use crate::types::{Audience, PartyId, Time};
 
 /// Typing defers an idle deadline until this long after the last keystroke: `idle_close_after`, within these
 /// bounds in milliseconds.
@@ -42,13 +42,13 @@ impl Session {
     /// When this session wants an [`crate::session::input::Input::Clock`] at the latest; a moment that has passed means
     /// at once, as does a session whose journal was torn. To be asked again after every change of the state or of `presence`.
     #[must_use]
-    pub fn next_wake(&self, presence: &Presence, rules: &Rules<'_>) -> Option<Time> {
+    pub fn next_wake(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<Time> {
         self.earliest(presence, rules).map(|(at, _)| at)
     }
 
-    pub(super) fn tick(&self, presence: &mut Presence, rules: &Rules<'_>, now: Time) -> Decision {
+    pub(super) fn tick(&self, presence: &mut Presence, rules: &DecisionContext<'_>, now: Time) -> Decision {
         presence.prune(self);
-        let mut case = Case::new(self, rules, now);
+        let mut case = DecisionBuilder::new(self, rules, now);
         case.settle();
         while let Some((_, due)) = case.state.earliest(presence, rules).filter(|(at, _)| *at <= now) {
             if case.drafts.len() >= limits::DECISION_EVENTS {
@@ -60,7 +60,7 @@ impl Session {
         case.close_out()
     }
 
-    fn earliest(&self, presence: &Presence, rules: &Rules<'_>) -> Option<(Time, Due)> {
+    fn earliest(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<(Time, Due)> {
         let mut first: Option<(Time, Due)> = None;
         let mut each = |at: Time, due: Due| {
             if first.is_none_or(|(before, _)| at < before) {
@@ -85,7 +85,7 @@ impl Session {
         &self,
         here: &Present,
         presence: &Presence,
-        rules: &Rules<'_>,
+        rules: &DecisionContext<'_>,
         each: &mut impl FnMut(Time, Due),
     ) {
         let timers = &rules.service.timers;
@@ -108,7 +108,7 @@ impl Session {
         }
     }
 
-    fn waits(&self, presence: &Presence, rules: &Rules<'_>, each: &mut impl FnMut(Time, Due)) {
+    fn waits(&self, presence: &Presence, rules: &DecisionContext<'_>, each: &mut impl FnMut(Time, Due)) {
         let timers = &rules.service.timers;
         if let Some(offer) = &self.line.offer {
             each(offer.deadline, Due::OfferLapse);
@@ -155,7 +155,7 @@ impl Session {
         }
     }
 
-    fn after_close(&self, rules: &Rules<'_>, each: &mut impl FnMut(Time, Due)) {
+    fn after_close(&self, rules: &DecisionContext<'_>, each: &mut impl FnMut(Time, Due)) {
         let timers = &rules.service.timers;
         let closed = self.closed.map_or(self.born_at, |closed| closed.at);
         let grace =
@@ -174,30 +174,30 @@ impl Session {
     }
 }
 
-impl Case<'_> {
+impl DecisionBuilder<'_> {
     fn fire(&mut self, due: Due) {
         match due {
-            Due::Away(party) => self.of(party, What::Away(party)),
-            Due::Back(party) => self.of(party, What::Back(party)),
+            Due::Away(party) => self.of(party, EventKind::Away(party)),
+            Due::Back(party) => self.of(party, EventKind::Back(party)),
             Due::Absent(party) => {
                 let (reason, then) = (LeaveReason::Absent, AfterLeave::Keep);
-                self.of(party, What::Left { party, reason, then });
+                self.of(party, EventKind::Left { party, reason, then });
             }
             Due::OfferLapse => self.withdraw(OfferEnd::TimedOut),
             Due::LongestWait => {
                 self.say_service_text(ServiceText::Waited);
-                self.system(Audience::All, What::Closed { why: CloseWhy::LongestWait });
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait });
             }
-            Due::Invitation => self.system(Audience::All, What::Closed { why: CloseWhy::LongestWait }),
+            Due::Invitation => self.system(Audience::All, EventKind::Closed { why: CloseWhy::LongestWait }),
             Due::IdleAlert => {
                 let timers = &self.rules.service.timers;
                 let second = timers.idle_alert2_after.filter(|_| self.state.idle_closes.is_none());
                 let close_after = self.state.idle.close_after.unwrap_or(timers.idle_close_after);
                 let closes_at = self.now.plus(second.unwrap_or(0)).plus(close_after);
-                self.system(Audience::All, What::IdleAlert { closes_at });
+                self.system(Audience::All, EventKind::IdleAlert { closes_at });
                 self.say_service_text(ServiceText::Idle);
             }
-            Due::IdleClose => self.system(Audience::All, What::Closed { why: CloseWhy::Idle }),
+            Due::IdleClose => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle }),
             Due::WrapUp => self.conclude_late(),
             Due::Step(result) => self.end_step(result),
             Due::Announce => self.announce_again(),
@@ -205,12 +205,12 @@ impl Case<'_> {
             // `settle` has done it.
             Due::Mend => {}
             Due::PostMax if self.state.line.work.is_some() => self.conclude_late(),
-            Due::PostMax => self.system(Audience::Staff, What::Stopped { why: StopWhy::TooLong }),
+            Due::PostMax => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::TooLong }),
         }
     }
 
     /// Something about a party, for those who may know that it is here.
-    pub(super) fn of(&mut self, party: PartyId, what: What) {
+    pub(super) fn of(&mut self, party: PartyId, what: EventKind) {
         let audience = self.state.find(party).map_or(Audience::Staff, |here| here.party.audience);
         self.system(audience, what);
     }
@@ -218,14 +218,14 @@ impl Case<'_> {
     /// Ends the open offer, if there is one.
     pub(super) fn withdraw(&mut self, why: OfferEnd) {
         if let Some(reservation) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
-            self.system(Audience::Staff, What::OfferEnded { reservation, why });
+            self.system(Audience::Staff, EventKind::OfferEnded { reservation, why });
         }
     }
 
     fn conclude_late(&mut self) {
         if let Some(work) = self.state.line.work.clone() {
             let why = ConcludeWhy::TooLong;
-            let what = What::Concluded { reservation: work.reservation, agent: work.agent, why };
+            let what = EventKind::Concluded { reservation: work.reservation, agent: work.agent, why };
             self.system(Audience::Staff, what);
             self.requeue_follow_up();
         }

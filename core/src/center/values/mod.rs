@@ -14,8 +14,8 @@ pub use duration::{read_duration, write_duration};
 pub(super) use opening::{Range, read_open, write_open};
 pub use size::{read_size, write_size};
 
-use crate::words::lookalike::Lookalike;
-use crate::words::typed::fold;
+use crate::text::lookalike::Lookalike;
+use crate::text::normalize::fold;
 
 /// Names of units, services, queues, hours and keys.
 pub(super) fn is_name(text: &str) -> bool {

@@ -4,14 +4,15 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use super::file::{AT_CLOSING, MONITORING, PASSWORDS, ROLES};
-use super::flow::{file as flow, outside};
+use super::flow::file as flow;
+use super::integrations;
 use super::secret::REFERENCE;
 use super::service::files::SCAN;
 use super::service::gms::REPEATS;
 use super::service::masks::LIVE;
 use super::service::timers::write_idle;
 use super::sign_in::{EMAIL_VERIFIED, EmailVerified};
-use super::written::{write_duration, write_open, write_size};
+use super::values::{write_duration, write_open, write_size};
 use super::{
     Agent, ApiKey, AtClosing, Center, FIELD_KINDS, Files, FormField, Gms, Group, Hours, Label, Monitoring,
     Pattern, Queue, Rate, Secret, Service, SignIn, StaffRole, Texts, Timers, Unit,
@@ -102,9 +103,10 @@ pub(super) fn entries(center: &Center) -> BTreeMap<(usize, String), Entry> {
             flow.steps.iter().map(move |step| ((FLOW, format!("{name}.{}", step.name)), flow::written(step)));
         steps.chain([((FLOW, name.clone()), vec![("order", list(&order))])])
     });
-    let bots = center.bots.iter().map(|(name, bot)| ((10, name.clone()), outside::of_bot(bot)));
-    let webhooks = center.webhooks.iter().map(|(name, to)| ((11, name.clone()), outside::of_webhook(to)));
-    let mail = center.mail.iter().map(|mail| ((MAIL, String::new()), outside::of_mail(mail)));
+    let bots = center.bots.iter().map(|(name, bot)| ((10, name.clone()), integrations::of_bot(bot)));
+    let webhooks =
+        center.webhooks.iter().map(|(name, to)| ((11, name.clone()), integrations::of_webhook(to)));
+    let mail = center.mail.iter().map(|mail| ((MAIL, String::new()), integrations::of_mail(mail)));
     let all = units.chain(hours).chain(queues).chain(services).chain(agents).chain(keys);
     let masks = center.masks.iter().map(|(name, mask)| ((13, name.clone()), of_mask(mask)));
     let all = all.chain(ways).chain(groups).chain(gms).chain(flows).chain(bots);

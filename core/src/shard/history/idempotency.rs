@@ -4,20 +4,20 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::session::event::{By, Event, Notice, What};
-use crate::session::input::{Act, Ask};
+use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::Receipt;
-use crate::words::PartyId;
-use crate::words::file::FileId;
-use crate::words::typed::{fold, line, lines};
+use crate::text::normalize::{fold, line, lines};
+use crate::types::PartyId;
+use crate::types::file::FileId;
 
 /// The first result again, or a refusal when the content is another.
 ///
 /// # Errors
 /// [`Refusal::IdReused`] or, for a create, [`Refusal::AlreadyCreated`].
-pub fn answer(ask: &Ask, event: &Event) -> Result<Receipt, Refusal> {
-    if let (Act::Join { holder: Some(_), .. }, What::Joined(_)) = (&ask.act, &event.what) {
+pub fn answer(ask: &ActRequest, event: &Event) -> Result<Receipt, Refusal> {
+    if let (Act::Join { holder: Some(_), .. }, EventKind::Joined(_)) = (&ask.act, &event.what) {
         if !is_holder(ask, event) {
             return Err(Refusal::InvitationUsed);
         }
@@ -26,8 +26,8 @@ pub fn answer(ask: &Ask, event: &Event) -> Result<Receipt, Refusal> {
         return Err(if created { Refusal::AlreadyCreated } else { Refusal::IdReused });
     }
     let party = match &event.what {
-        What::Joined(party) => Some(party.id),
-        What::Created(birth) if matches!(birth.creator, By::Party(_)) => Some(PartyId(1)),
+        EventKind::Joined(party) => Some(party.id),
+        EventKind::Created(birth) if matches!(birth.creator, Actor::Party(_)) => Some(PartyId(1)),
         _ => None,
     };
     Ok(Receipt { seq: event.seq, at: event.at, repeated: true, party, masked: event.masked })
@@ -42,8 +42,10 @@ pub fn with_masked_of(receipt: Receipt, later: impl Iterator<Item = Arc<Event>>)
 
 /// Whether the invitation by which the event's party came is in the same hands. A node of the first release notes no holder: then it is a
 /// repeat to the letter.
-fn is_holder(ask: &Ask, event: &Event) -> bool {
-    let (Act::Join { holder, nick, .. }, What::Joined(party)) = (&ask.act, &event.what) else { return false };
+fn is_holder(ask: &ActRequest, event: &Event) -> bool {
+    let (Act::Join { holder, nick, .. }, EventKind::Joined(party)) = (&ask.act, &event.what) else {
+        return false;
+    };
     event.id == *holder || party.holder == *holder || (party.holder.is_none() && same_line(nick, &party.nick))
 }
 
@@ -81,18 +83,18 @@ fn same_notice(one: &Notice, two: &Notice) -> bool {
 /// Whether an act may have made an event in which something was hidden: what was typed there is not known any more.
 fn same_kind(act: &Act, event: &Event) -> bool {
     match (act, &event.what) {
-        (Act::Create { birth, .. }, What::Created(stored)) => {
+        (Act::Create { birth, .. }, EventKind::Created(stored)) => {
             birth.service == stored.service
                 && birth.identity == stored.identity
                 && birth.creator == stored.creator
         }
-        (Act::Join { role, agent, .. }, What::Joined(stored)) => {
+        (Act::Join { role, agent, .. }, EventKind::Joined(stored)) => {
             *role == stored.role && *agent == stored.agent
         }
-        (Act::Notice { notice, .. }, What::Notice(stored)) => {
+        (Act::Notice { notice, .. }, EventKind::Notice(stored)) => {
             std::mem::discriminant(notice) == std::mem::discriminant(stored)
         }
-        (Act::Data { set, .. }, What::Data { set: stored, .. }) => {
+        (Act::Data { set, .. }, EventKind::Data { set: stored, .. }) => {
             // A masked key is stored under another name, in the same namespace.
             let renamed = |key: &String| {
                 let mut unmatched = set.keys().filter(|typed| !stored.contains_key(*typed));
@@ -101,10 +103,10 @@ fn same_kind(act: &Act, event: &Event) -> bool {
             stored.len() <= set.len() && stored.keys().all(|key| set.contains_key(key) || renamed(key))
         }
         (Act::Answer { .. } | Act::Turn { .. }, _)
-        | (Act::Send { .. }, What::Message { .. })
-        | (Act::Note { .. }, What::Note { .. })
-        | (Act::Disposition { .. }, What::Disposition { .. })
-        | (Act::Conclude { .. }, What::Note { .. } | What::Disposition { .. }) => true,
+        | (Act::Send { .. }, EventKind::Message { .. })
+        | (Act::Note { .. }, EventKind::Note { .. })
+        | (Act::Disposition { .. }, EventKind::Disposition { .. })
+        | (Act::Conclude { .. }, EventKind::Note { .. } | EventKind::Disposition { .. }) => true,
         _ => false,
     }
 }
@@ -114,18 +116,18 @@ fn same_content(act: &Act, event: &Event) -> bool {
         return same_kind(act, event);
     }
     match (act, &event.what) {
-        (Act::Send { text, rich, audience }, What::Message { text: stored, rich: kept }) => {
+        (Act::Send { text, rich, audience }, EventKind::Message { text: stored, rich: kept }) => {
             // Where not all nodes could read it yet, the text alone was kept.
             same_text(text, stored)
                 && (rich == kept || kept.is_none())
-                && (*audience == event.audience || event.audience != crate::words::Audience::All)
+                && (*audience == event.audience || event.audience != crate::types::Audience::All)
         }
-        (Act::Notice { notice, .. }, What::Notice(stored)) => same_notice(notice, stored),
-        (Act::Data { set, remove }, What::Data { set: stored_set, removed }) => {
+        (Act::Notice { notice, .. }, EventKind::Notice(stored)) => same_notice(notice, stored),
+        (Act::Data { set, remove }, EventKind::Data { set: stored_set, removed }) => {
             stored_set.iter().all(|(key, value)| set.get(key).is_some_and(|own| same_text(own, value)))
                 && removed.iter().all(|key| remove.contains(key))
         }
-        (Act::Create { birth, .. }, What::Created(stored)) => {
+        (Act::Create { birth, .. }, EventKind::Created(stored)) => {
             birth.service == stored.service
                 && same_values(&birth.contact, &stored.contact)
                 && same_values(&birth.data, &stored.data)
@@ -133,33 +135,33 @@ fn same_content(act: &Act, event: &Event) -> bool {
                 && birth.creator == stored.creator
         }
         // Staff's nicknames come from the configuration, which may have changed since.
-        (Act::Join { role, agent, nick, .. }, What::Joined(stored)) => {
+        (Act::Join { role, agent, nick, .. }, EventKind::Joined(stored)) => {
             *role == stored.role
                 && *agent == stored.agent
                 && (agent.is_some() || same_line(nick, &stored.nick))
         }
-        (Act::Note { text }, What::Note { text: stored }) => same_text(text, stored),
-        (Act::Disposition { code }, What::Disposition { code: stored }) => fold(code) == fold(stored),
-        (Act::Transfer { target }, What::Transferred(stored)) => target == stored,
-        (Act::Accept { reservation }, What::Assigned { reservation: stored, .. })
-        | (Act::Decline { reservation }, What::OfferEnded { reservation: stored, .. }) => {
+        (Act::Note { text }, EventKind::Note { text: stored }) => same_text(text, stored),
+        (Act::Disposition { code }, EventKind::Disposition { code: stored }) => fold(code) == fold(stored),
+        (Act::Transfer { target }, EventKind::Transferred(stored)) => target == stored,
+        (Act::Accept { reservation }, EventKind::Assigned { reservation: stored, .. })
+        | (Act::Decline { reservation }, EventKind::OfferEnded { reservation: stored, .. }) => {
             reservation == stored
         }
-        (Act::RemoveFile { file }, What::FileGone { file: stored, .. }) => file == stored,
-        (Act::Remove { party }, What::Left { party: stored, .. }) => party == stored,
+        (Act::RemoveFile { file }, EventKind::FileGone { file: stored, .. }) => file == stored,
+        (Act::Remove { party }, EventKind::Left { party: stored, .. }) => party == stored,
         // What came too late changed nothing, and what was in time came of one answer.
         (Act::Answer { .. } | Act::Turn { .. }, _) => true,
         // The first event of these may be any of several, and their content is in what follows.
-        (Act::Leave { .. }, What::Left { .. })
-        | (Act::Close, What::Closed { .. })
-        | (Act::Transfer { .. }, What::Concluded { .. })
+        (Act::Leave { .. }, EventKind::Left { .. })
+        | (Act::Close, EventKind::Closed { .. })
+        | (Act::Transfer { .. }, EventKind::Concluded { .. })
         | (
             Act::Conclude { .. },
-            What::Concluded { .. }
-            | What::Disposition { .. }
-            | What::Note { .. }
-            | What::Closed { .. }
-            | What::Left { .. },
+            EventKind::Concluded { .. }
+            | EventKind::Disposition { .. }
+            | EventKind::Note { .. }
+            | EventKind::Closed { .. }
+            | EventKind::Left { .. },
         ) => true,
         _ => false,
     }
@@ -169,31 +171,31 @@ fn same_content(act: &Act, event: &Event) -> bool {
 mod tests {
     use super::*;
     use crate::session::event::Party;
-    use crate::words::{Audience, MessageId, Role, Seq, Time};
+    use crate::types::{Audience, MessageId, Role, Seq, Time};
 
-    fn event(what: What) -> Event {
+    fn event(what: EventKind) -> Event {
         let id = Some(MessageId("invited-1".into()));
-        Event { seq: Seq(3), at: Time(9), by: By::System, audience: Audience::All, id, masked: 0, what }
+        Event { seq: Seq(3), at: Time(9), by: Actor::System, audience: Audience::All, id, masked: 0, what }
     }
 
-    fn ask(act: Act) -> Ask {
-        Ask { by: By::System, id: MessageId("invited-1".into()), after: None, act }
+    fn ask(act: Act) -> ActRequest {
+        ActRequest { by: Actor::System, id: MessageId("invited-1".into()), after: None, act }
     }
 
     #[test]
     fn what_the_first_release_stored_as_it_was_typed_is_repeated() {
-        let stored = event(What::said("Rue 12\r\nLyon"));
+        let stored = event(EventKind::said("Rue 12\r\nLyon"));
         for (text, same) in [("Rue 12\r\nLyon", true), ("Rue 12\nLyon", true), ("Rue 12 Lyon", false)] {
             let send = ask(Act::say(text, Audience::All).plain());
             assert_eq!(answer(&send, &stored).is_ok(), same, "{text:?}");
         }
-        let stored = event(What::Disposition { code: "R\u{fc}ckruf".into() });
+        let stored = event(EventKind::Disposition { code: "R\u{fc}ckruf".into() });
         assert!(answer(&ask(Act::Disposition { code: "ru\u{308}ckruf ".into() }), &stored).is_ok());
     }
 
     #[test]
     fn what_was_masked_is_repeated_as_it_was_typed() {
-        let stored = |masked| Event { masked, ..event(What::said("************1111")) };
+        let stored = |masked| Event { masked, ..event(EventKind::said("************1111")) };
         let send = ask(Act::say("4111111111111111", Audience::All));
         assert!(answer(&send, &stored(1)).is_ok());
         assert_eq!(answer(&send, &stored(0)), Err(Refusal::IdReused), "somebody typed the stars");
@@ -208,7 +210,7 @@ mod tests {
         let joined = |holder: Option<&str>| {
             let holder = holder.map(|holder| MessageId(holder.into()));
             let (role, audience) = (Role::Customer, Audience::All);
-            event(What::Joined(Party {
+            event(EventKind::Joined(Party {
                 id: PartyId(1),
                 role,
                 nick: "Kim".into(),

@@ -10,7 +10,7 @@ use std::fmt::Write as _;
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::Center;
-use super::entries::{Entry, KINDS, entries, quoted};
+use super::export::{Entry, KINDS, entries, quoted};
 use crate::limits;
 
 /// Where the configuration as it was applied begins; the digest of all above follows.

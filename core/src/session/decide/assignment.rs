@@ -1,15 +1,17 @@
 //! The agents' work: taking and turning down offers, sending on, filing, finishing. Never keeps an agent's capacity:
 //! that lives in the agent's journal, which the state's outbox tells.
 
-use super::{Caller, Case, Rank, check};
+use super::{Caller, DecisionBuilder, Rank, validate};
 use crate::center::StaffRole;
 use crate::limits;
-use crate::session::event::{AfterLeave, By, CloseWhy, ConcludeWhy, LeaveReason, OfferEnd, Target, What};
+use crate::session::event::{
+    Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Target,
+};
 use crate::session::{Phase, Receipt, Refusal};
-use crate::words::typed::fold;
-use crate::words::{AgentId, Audience, PartyId, ReservationId};
+use crate::text::normalize::fold;
+use crate::types::{AgentId, Audience, PartyId, ReservationId};
 
-impl Case<'_> {
+impl DecisionBuilder<'_> {
     /// The agent takes the offer and is in the session with the same decision.
     pub(super) fn accept(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
         let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
@@ -25,7 +27,7 @@ impl Case<'_> {
             return Ok(());
         }
         self.offered(agent, reservation)?;
-        let what = What::Assigned { reservation, agent: agent.clone() };
+        let what = EventKind::Assigned { reservation, agent: agent.clone() };
         self.push(caller.by.clone(), Audience::Staff, what);
         if self.state.phase == Phase::Offline {
             return Ok(());
@@ -39,7 +41,7 @@ impl Case<'_> {
             Some(here) => self.part(caller, here.party.id, LeaveReason::Own),
             None => {}
         }
-        let by = By::Staff(agent.clone());
+        let by = Actor::Staff(agent.clone());
         let party = self.newcomer(self.rules.role_of(agent), self.nick_of(agent), Some(agent), Audience::All);
         self.enter(&by, party);
         Ok(())
@@ -48,7 +50,7 @@ impl Case<'_> {
     pub(super) fn decline(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
         let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
         self.offered(agent, reservation)?;
-        let what = What::OfferEnded { reservation, why: OfferEnd::Declined };
+        let what = EventKind::OfferEnded { reservation, why: OfferEnd::Declined };
         self.push(caller.by.clone(), Audience::Staff, what);
         Ok(())
     }
@@ -61,7 +63,7 @@ impl Case<'_> {
 
     fn part(&mut self, caller: &Caller<'_>, party: PartyId, reason: LeaveReason) {
         let Some(audience) = self.state.find(party).map(|here| here.party.audience) else { return };
-        self.push(caller.by.clone(), audience, What::Left { party, reason, then: AfterLeave::Keep });
+        self.push(caller.by.clone(), audience, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }
 
     /// Whose work the caller finishes or sends on: their own; for programs and supervisors, whoever's it is. An agent
@@ -98,17 +100,17 @@ impl Case<'_> {
             return self.conclude_bot(caller, (bot.party.id, work.clone()), disposition, note);
         }
         let disposition = disposition.map(|code| self.code(code)).transpose()?;
-        note.map_or(Ok(()), |note| check::text("note", note))?;
+        note.map_or(Ok(()), |note| validate::text("note", note))?;
         let audience = caller.staff_audience();
         if let Some(code) = disposition {
-            self.push(caller.by.clone(), audience, What::Disposition { code });
+            self.push(caller.by.clone(), audience, EventKind::Disposition { code });
         }
         if let Some(text) = note {
-            self.push(caller.by.clone(), audience, What::Note { text: text.to_owned() });
+            self.push(caller.by.clone(), audience, EventKind::Note { text: text.to_owned() });
         }
         let worker = work.as_ref().map(|(agent, _)| agent).or(caller.agent).cloned();
         if let Some((agent, reservation)) = work {
-            let what = What::Concluded { reservation, agent, why: ConcludeWhy::Done };
+            let what = EventKind::Concluded { reservation, agent, why: ConcludeWhy::Done };
             self.push(caller.by.clone(), Audience::Staff, what);
         }
         if self.state.phase == Phase::Online {
@@ -117,7 +119,7 @@ impl Case<'_> {
                 Some(party) if self.state.served_but(Some(party)) => {
                     self.part(caller, party, LeaveReason::Own)
                 }
-                _ => self.push(caller.by.clone(), Audience::All, What::Closed { why: CloseWhy::Asked }),
+                _ => self.push(caller.by.clone(), Audience::All, EventKind::Closed { why: CloseWhy::Asked }),
             }
         }
         Ok(())
@@ -132,12 +134,12 @@ impl Case<'_> {
         summary: Option<&str>,
     ) -> Result<(), Refusal> {
         let result = result.unwrap_or("done");
-        check::name("disposition", result, limits::NAME_CHARS)?;
-        summary.map_or(Ok(()), |summary| check::text("note", summary))?;
+        validate::name("disposition", result, limits::NAME_CHARS)?;
+        summary.map_or(Ok(()), |summary| validate::text("note", summary))?;
         self.push(
             caller.by.clone(),
             Audience::Staff,
-            What::Concluded { reservation, agent, why: ConcludeWhy::Done },
+            EventKind::Concluded { reservation, agent, why: ConcludeWhy::Done },
         );
         self.keep(
             summary.iter().map(|summary| ("system.summary".to_owned(), (*summary).to_owned())).collect(),
@@ -152,18 +154,18 @@ impl Case<'_> {
         let work = self.whose(caller)?;
         let (queue, priority) = self.destination(target)?;
         if let Some(offer) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
-            let what = What::OfferEnded { reservation: offer, why: OfferEnd::Withdrawn };
+            let what = EventKind::OfferEnded { reservation: offer, why: OfferEnd::Withdrawn };
             self.push(caller.by.clone(), Audience::Staff, what);
         }
         let own = caller.agent.filter(|_| caller.rank == Rank::Agent).cloned();
         let worker = work.as_ref().map(|(agent, _)| agent.clone()).or(own);
         if let Some((agent, reservation)) = work {
-            let what = What::Concluded { reservation, agent, why: ConcludeWhy::Transferred };
+            let what = EventKind::Concluded { reservation, agent, why: ConcludeWhy::Transferred };
             self.push(caller.by.clone(), Audience::Staff, what);
         }
-        self.push(caller.by.clone(), Audience::Staff, What::Transferred(target.clone()));
+        self.push(caller.by.clone(), Audience::Staff, EventKind::Transferred(target.clone()));
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
-        self.push(caller.by.clone(), Audience::All, What::Queued { queue, priority, since });
+        self.push(caller.by.clone(), Audience::All, EventKind::Queued { queue, priority, since });
         if let Some(party) = worker.and_then(|agent| self.state.party_of(&agent)) {
             self.part(caller, party, LeaveReason::Transferred);
         }
@@ -190,15 +192,15 @@ impl Case<'_> {
 
     pub(super) fn note(&mut self, caller: &Caller<'_>, text: &str) -> Result<(), Refusal> {
         self.may_annotate(caller)?;
-        check::text("note", text)?;
-        self.push(caller.by.clone(), caller.staff_audience(), What::Note { text: text.to_owned() });
+        validate::text("note", text)?;
+        self.push(caller.by.clone(), caller.staff_audience(), EventKind::Note { text: text.to_owned() });
         Ok(())
     }
 
     pub(super) fn disposition(&mut self, caller: &Caller<'_>, code: &str) -> Result<(), Refusal> {
         self.may_annotate(caller)?;
         let code = self.code(code)?;
-        self.push(caller.by.clone(), caller.staff_audience(), What::Disposition { code });
+        self.push(caller.by.clone(), caller.staff_audience(), EventKind::Disposition { code });
         Ok(())
     }
 
@@ -211,7 +213,7 @@ impl Case<'_> {
 
     /// The code that is meant: the service's own, however it was typed; any where the service names none.
     fn code(&self, code: &str) -> Result<String, Refusal> {
-        check::name("disposition", code, limits::NAME_CHARS)?;
+        validate::name("disposition", code, limits::NAME_CHARS)?;
         let codes = &self.rules.service.dispositions;
         let exactly = codes.iter().find(|known| *known == code);
         match exactly.or_else(|| codes.iter().find(|known| fold(known) == fold(code))) {

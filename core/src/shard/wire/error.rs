@@ -5,7 +5,7 @@ use crate::session::Refusal;
 use crate::shard::api::RequestError;
 use crate::store::codec::fields::{DecodeError, Fields, Writer};
 use crate::store::journal::Epoch;
-use crate::words::Seq;
+use crate::types::Seq;
 
 const KIND: u64 = 1;
 const REFUSAL: u64 = 2;

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use super::{Caller, Case, Rank, check};
-use crate::center::flow::steps::Verb;
+use super::{Caller, DecisionBuilder, Rank, validate};
+use crate::center::flow::steps::StepAction;
 use crate::limits;
-use crate::session::event::{AfterLeave, By, LeaveReason, Notice, OfferEnd, What};
+use crate::session::event::{Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
 use crate::session::input::BotAct;
-use crate::session::outside::{BOT_ACTS, BOT_TURNS};
-use crate::session::{Asked, Refusal, Rules, Session};
-use crate::words::{Audience, PartyId, Seq, Time};
+use crate::session::outbound::{BOT_ACTS, BOT_TURNS};
+use crate::session::{Asked, DecisionContext, Refusal, Session};
+use crate::types::{Audience, PartyId, Seq, Time};
 
 /// The result of a step whose bot gave no answer.
 const FAILED: &str = "failed";
@@ -18,7 +18,7 @@ const FAILED: &str = "failed";
 impl Session {
     /// When the bot must have answered: at once if the configuration has lost it, or it has left too much
     /// open.
-    pub(super) fn bot_due(&self, rules: &Rules<'_>) -> Option<Time> {
+    pub(super) fn bot_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let bot = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?.bot.as_ref()?;
         let known = rules.center.bots.get(&bot.name).filter(|_| bot.turns.len() <= BOT_TURNS);
         match known {
@@ -34,15 +34,15 @@ impl Session {
         }
         for act in acts {
             match act {
-                BotAct::Say(text) => check::text("say", text)?,
-                BotAct::Show(text, rich) => check::text("say", text).and_then(|()| rich.check())?,
-                BotAct::Set(set) if set.keys().all(|key| super::talk::may_write(Rank::Program, key)) => {
-                    check::data(&self.data, set, &[])?;
+                BotAct::Say(text) => validate::text("say", text)?,
+                BotAct::Show(text, rich) => validate::text("say", text).and_then(|()| rich.check())?,
+                BotAct::Set(set) if set.keys().all(|key| super::messages::may_write(Rank::Program, key)) => {
+                    validate::data(&self.data, set, &[])?;
                 }
                 BotAct::Set(_) => return Err(Refusal::WrongNamespace),
             }
         }
-        done.map_or(Ok(()), |done| check::name("done", done, limits::NICK_CHARS))
+        done.map_or(Ok(()), |done| validate::name("done", done, limits::NICK_CHARS))
     }
 
     /// Why the clock is about to fail the bot, unless the failure of the request itself reports that.
@@ -50,7 +50,7 @@ impl Session {
     pub(crate) fn bot_overdue(
         &self,
         deferred: Option<Asked>,
-        rules: &Rules<'_>,
+        rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<&'static str> {
         self.bot_due(rules).filter(|due| *due <= now)?;
@@ -71,7 +71,7 @@ impl Session {
     }
 }
 
-impl Case<'_> {
+impl DecisionBuilder<'_> {
     /// A call or a letter has come to an end.
     pub(super) fn hear_outside(
         &mut self,
@@ -110,18 +110,18 @@ impl Case<'_> {
         let checked = self.state.check_turn(acts, done);
         // A refusal of what came as the answer to our request would reach nobody, and the customer would wait
         // for nothing.
-        if done == Some(FAILED) || (checked.is_err() && caller.by == By::System) {
+        if done == Some(FAILED) || (checked.is_err() && caller.by == Actor::System) {
             self.bot_fails();
             return Ok(());
         }
         checked?;
-        let by = By::Party(party);
-        self.push(by.clone(), Audience::All, What::Notice(Notice::Read(seq)));
+        let by = Actor::Party(party);
+        self.push(by.clone(), Audience::All, EventKind::Notice(Notice::Read(seq)));
         for act in acts {
             match act {
-                BotAct::Say(text) => self.push(by.clone(), Audience::All, What::said(text)),
+                BotAct::Say(text) => self.push(by.clone(), Audience::All, EventKind::said(text)),
                 BotAct::Show(text, rich) => {
-                    let what = What::Message { text: text.clone(), rich: Some(rich.clone()) };
+                    let what = EventKind::Message { text: text.clone(), rich: Some(rich.clone()) };
                     self.push(by.clone(), Audience::All, what);
                 }
                 BotAct::Set(set) => self.keep(set.clone()),
@@ -142,7 +142,8 @@ impl Case<'_> {
     /// step names the result.
     fn end_bot(&mut self, result: &str) {
         let step = self.state.own_step(self.rules);
-        if step.is_some_and(|step| matches!(step.verb, Verb::Queue(_)) && !step.on.contains_key(result)) {
+        if step.is_some_and(|step| matches!(step.verb, StepAction::Queue(_)) && !step.on.contains_key(result))
+        {
             self.bot_leaves();
         } else {
             self.withdraw(OfferEnd::Withdrawn);
@@ -154,8 +155,8 @@ impl Case<'_> {
     pub(super) fn bot_leaves(&mut self) {
         let Some(party) = self.state.own_bot() else { return };
         if self.state.find(party).is_some() {
-            let what = What::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
-            self.push(By::Party(party), Audience::All, what);
+            let what = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
+            self.push(Actor::Party(party), Audience::All, what);
         }
     }
 }

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::session::input::BotAct;
-use crate::session::outside::OutboundRequest;
+use crate::session::outbound::OutboundRequest;
 use crate::store::rows::Pending;
-use crate::words::SessionId;
+use crate::types::SessionId;
 
 /// Sends requests to external systems.
 pub trait Outside: Send + Sync + 'static {

@@ -7,18 +7,18 @@ use std::time::Duration;
 use super::journal::{Machine, OpenJournal, PendingInput};
 use super::{Done, Key, Worker, open};
 use crate::limits;
-use crate::session::event::{By, Event, Notice, What};
-use crate::session::input::{Act, Ask};
-use crate::session::outside::{EntryKind, OutboundRequest, TranscriptEntry};
+use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::input::{Act, ActRequest};
+use crate::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry};
 use crate::session::{Asked, Session};
-use crate::shard::api::Who;
+use crate::shard::api::Principal;
 use crate::shard::api::messages::{Reply, ToSession};
-use crate::shard::api::outside::{Answer, Request};
+use crate::shard::api::outbound::{Answer, Request};
 use crate::shard::config::centers::Place;
 use crate::shard::history::reading;
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
-use crate::words::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
+use crate::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
 
 /// Events before a bot's turn that are searched for its transcript.
 const TURN_EVENTS: u64 = 200;
@@ -122,9 +122,9 @@ impl Worker {
             log_failure(session, &format!("invalid response: {refusal}"));
         }
         let id = MessageId(format!("outside-{:032x}", self.shared.runtime.random()));
-        let ask = Ask { by: By::System, id, after: None, act };
-        let who = Who { by: By::System, roles: Vec::new(), units: Vec::new() };
-        self.deliver(key, PendingInput::Session(ToSession::Ask(who, ask, Reply::Nobody)));
+        let ask = ActRequest { by: Actor::System, id, after: None, act };
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        self.deliver(key, PendingInput::Session(ToSession::Act(who, ask, Reply::Nobody)));
     }
 }
 
@@ -152,18 +152,18 @@ impl TranscriptBuilder {
     }
 
     fn entry(&mut self, event: &Event) -> Option<TranscriptEntry> {
-        let party = if let By::Party(party) = event.by { Some(party) } else { None };
+        let party = if let Actor::Party(party) = event.by { Some(party) } else { None };
         let (text, kind) = match &event.what {
-            What::Message { text, rich } => (text, EntryKind::Message(rich.clone())),
-            What::Notice(Notice::Url(url)) => (url, EntryKind::Url),
-            What::Notice(Notice::File { name, bytes, mime, .. }) => {
+            EventKind::Message { text, rich } => (text, EntryKind::Message(rich.clone())),
+            EventKind::Notice(Notice::Url(url)) => (url, EntryKind::Url),
+            EventKind::Notice(Notice::File { name, bytes, mime, .. }) => {
                 (name, EntryKind::File { bytes: *bytes, mime: mime.clone() })
             }
-            What::Notice(Notice::Nick(nick)) => {
+            EventKind::Notice(Notice::Nick(nick)) => {
                 self.authors.get_mut(&party?)?.1.clone_from(nick);
                 return None;
             }
-            What::Joined(joined) => {
+            EventKind::Joined(joined) => {
                 self.authors.insert(joined.id, (joined.role, joined.nick.clone()));
                 return None;
             }

@@ -3,13 +3,15 @@
 
 use std::collections::BTreeMap;
 
-use super::{Caller, Rank, check};
+use super::{Caller, Rank, validate};
 use crate::center::Rate;
 use crate::session::content::{self, Rich};
-use crate::session::event::{By, Notice, What};
+use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
-use crate::session::{Decision, Draft, Ephemeral, Hidden, Phase, Presence, Refusal, Rules, Session, masked};
-use crate::words::{Audience, PartyId, Role, Time};
+use crate::session::{
+    Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Refusal, Session, masked,
+};
+use crate::types::{Audience, PartyId, Role, Time};
 
 impl Session {
     /// The decision on an act of talk; `None` if the act is another.
@@ -17,14 +19,14 @@ impl Session {
         &self,
         caller: &Caller<'_>,
         act: &Act,
-        rules: &Rules<'_>,
+        rules: &DecisionContext<'_>,
     ) -> Result<Option<Decision>, Refusal> {
         let decision = match act {
             Act::Send { text, rich, audience } => {
-                check::text("text", text)?;
+                validate::text("text", text)?;
                 let rich = rich.as_ref().map(|rich| self.beside(rich, rules)).transpose()?.flatten();
                 let audience = self.heard_by(caller, *audience)?;
-                caller.says(audience, What::Message { text: text.clone(), rich })
+                caller.says(audience, EventKind::Message { text: text.clone(), rich })
             }
             Act::Notice { notice, audience } => self.notice(caller, notice, *audience)?,
             Act::Typing { on, preview } => self.typing(caller, *on, preview.as_deref())?,
@@ -37,7 +39,11 @@ impl Session {
     }
 
     /// What is kept of a message beside its text: nothing where a node could not read it, for the text says the same.
-    pub(super) fn beside(&self, rich: &Rich, rules: &Rules<'_>) -> Result<Option<Box<Rich>>, Refusal> {
+    pub(super) fn beside(
+        &self,
+        rich: &Rich,
+        rules: &DecisionContext<'_>,
+    ) -> Result<Option<Box<Rich>>, Refusal> {
         rich.check()?;
         if let (Rich::Answer(answer), Some(question)) = (rich, &self.question) {
             question.check(answer)?;
@@ -46,7 +52,7 @@ impl Session {
     }
 
     fn notice(&self, caller: &Caller<'_>, notice: &Notice, audience: Audience) -> Result<Decision, Refusal> {
-        check::notice(notice)?;
+        validate::notice(notice)?;
         let audience = self.heard_by(caller, audience)?;
         if let Notice::Read(seq) = notice {
             let here = caller.here.ok_or(Refusal::NotInSession)?;
@@ -60,12 +66,12 @@ impl Session {
                 return Ok(Decision::default());
             }
         }
-        Ok(caller.says(audience, What::Notice(notice.clone())))
+        Ok(caller.says(audience, EventKind::Notice(notice.clone())))
     }
 
     fn typing(&self, caller: &Caller<'_>, on: bool, preview: Option<&str>) -> Result<Decision, Refusal> {
         let here = caller.here.ok_or(Refusal::NotInSession)?;
-        check::preview(preview.unwrap_or_default())?;
+        validate::preview(preview.unwrap_or_default())?;
         let ephemeral = Ephemeral {
             party: here.party.id,
             audience: self.heard_by(caller, Audience::All)?,
@@ -88,7 +94,7 @@ impl Session {
                 return Err(Refusal::WrongNamespace);
             }
         }
-        check::data(&self.data, set, remove)?;
+        validate::data(&self.data, set, remove)?;
         let mut decision = Decision::default();
         for (shared, audience) in [(true, Audience::All), (false, Audience::Staff)] {
             let audience = if caller.open() { audience } else { caller.staff_audience() };
@@ -99,7 +105,12 @@ impl Session {
         Ok(decision)
     }
 
-    fn data_change(&self, set: &BTreeMap<String, String>, remove: &[String], shared: bool) -> Option<What> {
+    fn data_change(
+        &self,
+        set: &BTreeMap<String, String>,
+        remove: &[String],
+        shared: bool,
+    ) -> Option<EventKind> {
         let of = |key: &str| masked::is_shared(key) == shared;
         let removed: Vec<String> =
             remove.iter().filter(|key| of(key) && self.data.contains_key(*key)).cloned().collect();
@@ -108,7 +119,7 @@ impl Session {
             .filter(|(key, value)| of(key) && !remove.contains(key) && self.data.get(*key) != Some(value))
             .map(|(key, value)| (key.clone(), value.clone()))
             .collect();
-        (!set.is_empty() || !removed.is_empty()).then_some(What::Data { set, removed })
+        (!set.is_empty() || !removed.is_empty()).then_some(EventKind::Data { set, removed })
     }
 
     /// Whether the caller may write about the interaction: whoever is in it, programs, and, after the close or while it
@@ -158,13 +169,13 @@ impl Session {
 
 impl Caller<'_> {
     /// One event of the caller; an away party that says something is back.
-    fn says(&self, audience: Audience, what: What) -> Decision {
+    fn says(&self, audience: Audience, what: EventKind) -> Decision {
         let mut drafts = Vec::with_capacity(1);
         drafts.push(Draft { by: self.by.clone(), audience, id: None, what, hidden: Hidden::default() });
         if let Some(here) = self.here.filter(|here| here.away.is_some()) {
-            let what = What::Back(here.party.id);
+            let what = EventKind::Back(here.party.id);
             let (audience, hidden) = (here.party.audience, Hidden::default());
-            drafts.push(Draft { by: By::System, audience, id: None, what, hidden });
+            drafts.push(Draft { by: Actor::System, audience, id: None, what, hidden });
         }
         Decision { drafts, ..Decision::default() }
     }

@@ -4,12 +4,12 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::center::flow::outside::{Bot, Mail, Webhook};
-use crate::center::flow::steps::{Step, Verb};
+use crate::center::flow::steps::{Step, StepAction};
+use crate::center::integrations::{Bot, Mail, Webhook};
 use crate::masking::Masks;
 use crate::session::content::{Answer, Rich};
-use crate::session::{Asked, Rules, Session};
-use crate::words::{PartyId, Role, Seq, Time};
+use crate::session::{Asked, DecisionContext, Session};
+use crate::types::{PartyId, Role, Seq, Time};
 
 /// Unanswered turns beyond which a bot has failed.
 pub(crate) const BOT_TURNS: usize = 64;
@@ -175,7 +175,7 @@ impl Session {
     pub fn outbound_request(
         &self,
         asked: Asked,
-        rules: &Rules<'_>,
+        rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<(OutboundRequest, u64)> {
         let own = self.flow.as_ref()?.own.as_ref()?;
@@ -212,7 +212,7 @@ impl Session {
             .iter()
             .filter_map(|(key, value)| Some((key.strip_prefix(DATA)?.to_owned(), value.clone())));
         let keep = match self.own_step(rules) {
-            Some(Step { verb: Verb::Call(call), .. }) => call.keep.clone(),
+            Some(Step { verb: StepAction::Call(call), .. }) => call.keep.clone(),
             _ => BTreeMap::new(),
         };
         Some((OutboundRequest::Call { name, to, data: data.collect(), keep }, within))

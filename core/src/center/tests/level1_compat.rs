@@ -1,6 +1,6 @@
 //! What the release before reads of a configuration, and that nothing is lost by it.
 
-use super::super::before::{applied, stored};
+use super::super::level1_compat::{applied, stored};
 use super::good;
 
 const OLD: &str =

@@ -1,7 +1,7 @@
 //! Characters that look like others and are not: word processors, phones and chats put them where a file wants plain ones. Never
 //! changes a text: it says what stands there and what belongs there.
 
-use super::typed::is_invisible;
+use super::normalize::is_invisible;
 
 /// A character that was taken for another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

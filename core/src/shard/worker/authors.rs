@@ -6,13 +6,13 @@ use std::sync::Arc;
 
 use super::journal::{Item, Machine, OpenJournal};
 use crate::limits;
-use crate::session::event::{By, Event, Notice, Party, What};
+use crate::session::event::{Actor, Event, EventKind, Notice, Party};
 use crate::session::{Ephemeral, Level, Reader};
 use crate::shard::api::{EventPage, Voice};
 use crate::shard::history::reading;
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
-use crate::words::{JournalId, PartyId, Seq, Time};
+use crate::types::{JournalId, PartyId, Seq, Time};
 
 /// Adds to a page who is here and who types, and of those who have left whom the events in memory name.
 pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, now: Time) {
@@ -38,7 +38,7 @@ fn voice(party: &Party, is_here: bool) -> Voice {
 /// Who wrote the events of a page, or left in them, and has no name yet.
 fn nameless(page: &EventPage) -> BTreeSet<PartyId> {
     let authors = page.events.iter().filter_map(|event| match (&event.what, &event.by) {
-        (What::Left { party, .. }, _) | (_, By::Party(party)) => Some(*party),
+        (EventKind::Left { party, .. }, _) | (_, Actor::Party(party)) => Some(*party),
         _ => None,
     });
     authors.filter(|party| !page.voices.iter().any(|voice| voice.party == *party)).collect()
@@ -52,8 +52,10 @@ fn learn<'a>(page: &mut EventPage, events: impl Iterator<Item = &'a Arc<Event>>)
     }
     for event in events {
         match (&event.what, &event.by) {
-            (What::Joined(party), _) if missing.contains(&party.id) => page.voices.push(voice(party, false)),
-            (What::Notice(Notice::Nick(nick)), By::Party(party)) if missing.contains(party) => {
+            (EventKind::Joined(party), _) if missing.contains(&party.id) => {
+                page.voices.push(voice(party, false))
+            }
+            (EventKind::Notice(Notice::Nick(nick)), Actor::Party(party)) if missing.contains(party) => {
                 let known = page.voices.iter_mut().find(|voice| voice.party == *party);
                 known.into_iter().for_each(|voice| voice.nick.clone_from(nick));
             }
