@@ -87,6 +87,19 @@ impl Line {
         let is_list = self.ask.starts_with("GET /v1/records?") && self.answer["records"].is_array();
         is_list || (self.ask.starts_with("GET ") && self.answer["state"] == "stopped")
     }
+
+    /// A read that waits for the state in which this request was recorded. A session stops only after the
+    /// agent's journal has confirmed the release; until then every release responds as to a closed chat.
+    fn precondition(&self) -> Option<Self> {
+        let (session, _) = self.ask.strip_prefix("POST ")?.rsplit_once('/')?;
+        (self.answer["code"] == "session_stopped").then(|| Self {
+            to: self.to.clone(),
+            who: self.who.clone(),
+            ask: format!("GET {session}/transcript"),
+            answer: serde_json::json!({"state": "stopped"}),
+            ..Self::default()
+        })
+    }
 }
 
 /// Requests in a row.
@@ -118,6 +131,9 @@ impl Story {
             if !line.before.is_empty() && today >= line.before {
                 eprintln!("\n!!! LEFT OUT: {} could be asked until {}\n", line.ask, line.before);
                 continue;
+            }
+            if let Some(read) = line.precondition() {
+                self.one(&read, node, names).await;
             }
             let (status, answer) = self.one(line, node, names).await;
             played.push((line.clone(), status, answer));
