@@ -37,13 +37,13 @@ const proxy = (door: "public" | "staff") => ({
   rewrite: (path: string) => path.slice(door.length + 1),
 });
 
-/** A part that loads later is named by its folder, too: `src/desk/words/de.ts` becomes desk-de.js. */
+/** A part that loads later is named by its folder, too: `src/desk/i18n/de.ts` becomes desk-de.js. */
 const later = ({ name, facadeModuleId }: { name: string; facadeModuleId: string | null }) => {
   const path =
     facadeModuleId
       ?.split("/src/")[1]
       ?.split("/")
-      .filter((folder) => folder !== "words") ?? [];
+      .filter((folder) => folder !== "i18n") ?? [];
   return `assets/${[...path.slice(0, -1), name].join("-")}.js`;
 };
 
@@ -57,8 +57,8 @@ const output = {
 /** What several pages use is one part, whatever they use of it. */
 const codeSplitting = {
   groups: [
-    { name: "shared", test: /node_modules|src\/(link|look|staff|talk|words)\//, minShareCount: 2 },
-    { name: "board", test: /src\/watch\/(board|words)/, minShareCount: 2 },
+    { name: "shared", test: /node_modules|src\/(conversation|i18n|staff|transport|ui)\//, minShareCount: 2 },
+    { name: "board", test: /src\/watch\/(board|i18n)/, minShareCount: 2 },
   ],
 };
 
@@ -103,7 +103,11 @@ const markdown: ViteUserConfig = {
     ...build,
     outDir: "dist/docs",
     emptyOutDir: false,
-    rolldownOptions: { input: { markdown: file("src/talk/text/markdown.ts") }, preserveEntrySignatures: "strict", output },
+    rolldownOptions: {
+      input: { markdown: file("src/conversation/text/markdown.ts") },
+      preserveEntrySignatures: "strict",
+      output,
+    },
   },
 };
 

@@ -1,8 +1,8 @@
 /** The running conversation: waiting in line, talking, the end and what can be done then. */
 
-import { BubbleIcon, Button, DownloadIcon } from "../look/index.tsx";
-import { Attach, Composer, Pending, Sendings, Timeline, Writing } from "../talk/index.ts";
-import { say } from "../words/index.ts";
+import { Attach, Composer, Pending, Sendings, Timeline, Writing } from "../conversation/index.ts";
+import { say } from "../i18n/index.ts";
+import { BubbleIcon, Button, DownloadIcon } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
 

@@ -2,10 +2,10 @@
 
 import { useSignal } from "@preact/signals";
 import type { TargetedSubmitEvent } from "preact";
-import { Store } from "../link/index.ts";
-import { Button, Field } from "../look/index.tsx";
-import { draft } from "../talk/index.ts";
-import { say } from "../words/index.ts";
+import { draft } from "../conversation/index.ts";
+import { say } from "../i18n/index.ts";
+import { Store } from "../transport/index.ts";
+import { Button, Field } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { known } from "./host.ts";
 import type { Field as Asked, Service } from "./service.ts";

@@ -2,8 +2,8 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, DownloadIcon, Face, MoreIcon } from "../look/index.tsx";
-import { say } from "../words/index.ts";
+import { say } from "../i18n/index.ts";
+import { BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, DownloadIcon, Face, MoreIcon } from "../ui/index.tsx";
 import { isFramed } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";

@@ -2,10 +2,10 @@
 
 import type { Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { Button, CloseIcon, Face } from "../look/index.tsx";
-import { withoutMarkup } from "../talk/index.ts";
-import { day, daysBetween, say, time } from "../words/index.ts";
-import { titled } from "../words/names.ts";
+import { withoutMarkup } from "../conversation/index.ts";
+import { day, daysBetween, say, time } from "../i18n/index.ts";
+import { titled } from "../i18n/names.ts";
+import { Button, CloseIcon, Face } from "../ui/index.tsx";
 import { asked } from "./asked.ts";
 import { Conversation } from "./Conversation.tsx";
 import type { Chat } from "./chat.ts";

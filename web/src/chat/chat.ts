@@ -4,9 +4,9 @@
  */
 
 import { batch, computed, effect, signal } from "@preact/signals";
-import { CustomerLink, call, clock, type Event, type LineState, Problem, Store, untilAnswered } from "../link/index.ts";
-import { draft, said, Talk } from "../talk/index.ts";
-import { language, refused, say } from "../words/index.ts";
+import { draft, said, Talk } from "../conversation/index.ts";
+import { language, refused, say } from "../i18n/index.ts";
+import { CustomerLink, call, clock, type Event, type LineState, Problem, Store, untilAnswered } from "../transport/index.ts";
 import { asked } from "./asked.ts";
 import { data, isShown, known } from "./host.ts";
 import { ring } from "./sound.ts";

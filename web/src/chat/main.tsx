@@ -2,16 +2,16 @@
 
 import { effect, signal } from "@preact/signals";
 import { render } from "preact";
-import { wait } from "../link/index.ts";
-import { tokens } from "../look/colour.ts";
-import { CUSTOMER_LANGUAGES, speak } from "../words/index.ts";
+import { CUSTOMER_LANGUAGES, speak } from "../i18n/index.ts";
+import { wait } from "../transport/index.ts";
+import { tokens } from "../ui/color.ts";
 import { asked, isFramed } from "./asked.ts";
 import { Chat } from "./chat.ts";
 import { tellSite } from "./host.ts";
 import { Page } from "./Page.tsx";
 import { describe, type Service } from "./service.ts";
 
-import "../look/index.tsx";
+import "../ui/index.tsx";
 import "./chat.css";
 
 const root = document.documentElement;

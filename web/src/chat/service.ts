@@ -1,6 +1,6 @@
 /** What the service says of itself before the first word: its form, its hours. Nodes of an older release do not say it. */
 
-import { call, Problem, untilAnswered } from "../link/index.ts";
+import { call, Problem, untilAnswered } from "../transport/index.ts";
 import { asked } from "./asked.ts";
 
 export interface Field {

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from "vitest";
-import { Store } from "../link/index.ts";
+import { Store } from "../transport/index.ts";
 import { request, Visits } from "./visit.ts";
 
 const store = new Store("localStorage", "test.");

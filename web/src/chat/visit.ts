@@ -3,7 +3,7 @@
  * share it, so that they show the same conversation.
  */
 
-import { type Store, uid } from "../link/index.ts";
+import { type Store, uid } from "../transport/index.ts";
 
 export interface Visit {
   /** The creation key. It is stored before it is used, so that a repeat after a reload finds the same session. */

@@ -1,7 +1,7 @@
 /** What is not in the events: the place in line, which is asked for, and the countdown of an idle chat. */
 
 import { signal } from "@preact/signals";
-import { call, clock } from "../link/index.ts";
+import { call, clock } from "../transport/index.ts";
 import type { Created } from "./visit.ts";
 
 interface Look {

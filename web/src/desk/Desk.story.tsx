@@ -1,6 +1,6 @@
-import { clock, type Event, Store } from "../link/index.ts";
+import { Talk, type TalkOptions } from "../conversation/model.ts";
 import { GREETING, type Loose } from "../stories/sample.ts";
-import { Talk, type TalkOptions } from "../talk/talk.ts";
+import { clock, type Event, Store } from "../transport/index.ts";
 import { KeyList } from "./commands/KeyList.tsx";
 import { Line } from "./list/Line.tsx";
 import { Offer } from "./list/Offer.tsx";

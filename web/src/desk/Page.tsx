@@ -2,20 +2,20 @@
 
 import { useSignal } from "@preact/signals";
 import { useCallback, useEffect, useMemo } from "preact/hooks";
-import { Button, CloseIcon } from "../look/index.tsx";
 import { Frame, me, SignIn } from "../staff/index.ts";
+import { Button, CloseIcon } from "../ui/index.tsx";
 import { beginAlarm } from "./alarm/index.ts";
 import { type Command, commands, type Page as PageActs, press } from "./commands/commands.ts";
 import { KeyList } from "./commands/KeyList.tsx";
 import { commandOf } from "./commands/keys.ts";
 import { Palette } from "./commands/Palette.tsx";
+import { sayDesk } from "./i18n.ts";
 import { Lines } from "./list/Lines.tsx";
 import { Status } from "./Status.tsx";
 import { Empty } from "./sheet/Empty.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
 import { Side } from "./side/Side.tsx";
 import { Desk } from "./state/desk.ts";
-import { sayDesk } from "./words.ts";
 
 import "./desk.css";
 

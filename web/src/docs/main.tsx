@@ -4,11 +4,11 @@
  */
 
 import { render } from "preact";
-import { call } from "../link/call.ts";
+import { call } from "../transport/http.ts";
 import { type Api, byTag, type Operation, type Schema, schemaName, typeOf } from "./openapi.ts";
 
-import "../look/tokens.css";
-import "../look/base.css";
+import "../ui/tokens.css";
+import "../ui/base.css";
 import "./docs.css";
 
 /** Text with its `code spans` marked. */

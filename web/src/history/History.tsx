@@ -2,16 +2,16 @@
 
 import { useSignalEffect } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { Store } from "../link/index.ts";
+import { language } from "../i18n/index.ts";
 import { asked } from "../staff/address.ts";
 import { learnChoices } from "../staff/choices.ts";
 import { Frame, type Me, me, SignIn, StaffLine } from "../staff/index.ts";
-import { language } from "../words/index.ts";
+import { Store } from "../transport/index.ts";
 import { Finder } from "./finder/Finder.tsx";
 import { Finds } from "./finds.ts";
+import { sayHistory } from "./i18n.ts";
 import { isBackwards } from "./search.ts";
 import { Sheet } from "./sheet/Sheet.tsx";
-import { sayHistory } from "./words.ts";
 
 import "./history.css";
 

@@ -1,10 +1,10 @@
 /** The records that match, page by page. A new question forgets the answers to the old one. */
 
 import { signal } from "@preact/signals";
-import { call, Problem, type Refusal, untilAnswered } from "../link/index.ts";
 import type { Asked } from "../staff/address.ts";
 import { me, signedOut } from "../staff/index.ts";
 import type { Head } from "../staff/record.ts";
+import { call, Problem, type Refusal, untilAnswered } from "../transport/index.ts";
 import { query } from "./search.ts";
 
 const PAGE = 50;

@@ -3,9 +3,9 @@
  * from the first events of each listed conversation. This works for records of every release.
  */
 
-import { call, type Event, untilAnswered } from "../link/index.ts";
+import { said } from "../conversation/index.ts";
 import { me } from "../staff/index.ts";
-import { said } from "../talk/index.ts";
+import { call, type Event, untilAnswered } from "../transport/index.ts";
 
 export interface Opening {
   nick: string;

@@ -1,10 +1,10 @@
 /** Files to keep: every record that matches, whatever number of pages that is, and single transcripts. */
 
 import { signal } from "@preact/signals";
-import { base, Problem, wait } from "../link/index.ts";
 import type { Asked } from "../staff/address.ts";
 import { me } from "../staff/index.ts";
 import type { Head } from "../staff/record.ts";
+import { base, Problem, wait } from "../transport/index.ts";
 import { query } from "./search.ts";
 
 const PAGE = 500;

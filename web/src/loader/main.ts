@@ -6,8 +6,8 @@
  * conversation, and the button comes back.
  */
 
-import { icon, paintButton, placeFrame } from "./look.ts";
 import { address, ownScript, read, type Settings } from "./settings.ts";
+import { icon, paintButton, placeFrame } from "./style.ts";
 
 type Listener = (detail?: unknown) => void;
 type Message = Record<string, unknown>;

@@ -1,15 +1,15 @@
 /** One response as a form: saved, discarded or deleted. Whatever is refused, what was typed stays. */
 
 import { type Signal, useSignal } from "@preact/signals";
-import { Problem } from "../link/index.ts";
-import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../look/index.tsx";
+import { quoted } from "../i18n/names.ts";
+import { refusedStaff } from "../i18n/staff/errors.ts";
 import { choices } from "../staff/choices.ts";
 import { isAdmin } from "../staff/me.ts";
-import { quoted } from "../words/names.ts";
-import { refusedStaff } from "../words/staff/refused.ts";
+import { Problem } from "../transport/index.ts";
+import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../ui/index.tsx";
 import { Fields } from "./Fields.tsx";
+import { sayResponses as say } from "./i18n.ts";
 import { type Draft, type Library, NEW, type Wording } from "./library.ts";
-import { sayResponses as say } from "./words.ts";
 
 /** Why something was not done; of a mistake in a template only the server knows more. */
 export function reason(problem: unknown): string {

@@ -1,11 +1,11 @@
 /** The fields of a response: its texts by language, shortcut, category and units. They keep nothing. */
 
-import { Field } from "../look/index.tsx";
+import { language } from "../i18n/index.ts";
 import { choices } from "../staff/choices.ts";
 import { isAdmin } from "../staff/me.ts";
-import { language } from "../words/index.ts";
+import { Field } from "../ui/index.tsx";
+import { sayResponses as say } from "./i18n.ts";
 import type { Wording } from "./library.ts";
-import { sayResponses as say } from "./words.ts";
 
 /** Those in which the widget speaks; a file may name any other. */
 const LANGUAGES = ["ar", "de", "en", "es", "fr", "it", "ja", "nl", "pl", "pt", "tr", "zh"];

@@ -2,14 +2,14 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { Store } from "../link/index.ts";
-import { Button, PlusIcon } from "../look/index.tsx";
+import { fold } from "../i18n/fold.ts";
 import { learnChoices } from "../staff/choices.ts";
 import { Frame, type Me, me, SignIn, StaffLine } from "../staff/index.ts";
-import { fold } from "../words/fold.ts";
+import { Store } from "../transport/index.ts";
+import { Button, PlusIcon } from "../ui/index.tsx";
 import { Editor, reason } from "./Editor.tsx";
+import { sayResponses as say } from "./i18n.ts";
 import { type Entry, Library, NEW } from "./library.ts";
-import { sayResponses as say } from "./words.ts";
 
 import "./responses.css";
 

@@ -1,9 +1,9 @@
 /** The standard responses as the server has them, and what was typed and is not saved. Never writes over a change that its reader has not seen. */
 
 import { signal } from "@preact/signals";
-import { backoff, wait } from "../link/base.ts";
-import { call, Problem, Store } from "../link/index.ts";
 import { me } from "../staff/index.ts";
+import { backoff, wait } from "../transport/base.ts";
+import { call, Problem, Store } from "../transport/index.ts";
 
 export interface Wording {
   shortcut: string | null;

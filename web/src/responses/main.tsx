@@ -1,11 +1,11 @@
 /** The page begins here. */
 
 import { render } from "preact";
-import { speak } from "../words/index.ts";
-import { STAFF_LANGUAGES } from "../words/staff.ts";
+import { speak } from "../i18n/index.ts";
+import { STAFF_LANGUAGES } from "../i18n/staff.ts";
 import { Responses } from "./Responses.tsx";
 
-import "../look/index.tsx";
+import "../ui/index.tsx";
 
 const page = document.getElementById("page");
 

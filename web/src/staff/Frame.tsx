@@ -2,12 +2,12 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { base, type LineState } from "../link/index.ts";
-import { Button, DeskIcon, Face, GaugeIcon, HistoryIcon, type Icon, MarkIcon, SlashIcon } from "../look/index.tsx";
-import { clockTime } from "../words/index.ts";
-import { sayStaff } from "../words/staff.ts";
-import type { StaffLine } from "./line.ts";
+import { clockTime } from "../i18n/index.ts";
+import { sayStaff } from "../i18n/staff.ts";
+import { base, type LineState } from "../transport/index.ts";
+import { Button, DeskIcon, Face, GaugeIcon, HistoryIcon, type Icon, MarkIcon, SlashIcon } from "../ui/index.tsx";
 import { isAdmin, isSupervisor, me, signOut } from "./me.ts";
+import type { StaffLine } from "./socket.ts";
 import { asOf, isCurrent, keepTime } from "./time.ts";
 
 import "./frame.css";

@@ -2,14 +2,14 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { untilAnswered } from "../link/call.ts";
-import { Problem } from "../link/index.ts";
-import { Button, Field, MarkIcon } from "../look/index.tsx";
-import { refusedStaff } from "../words/staff/refused.ts";
-import { sayStaff } from "../words/staff.ts";
+import { refusedStaff } from "../i18n/staff/errors.ts";
+import { sayStaff } from "../i18n/staff.ts";
+import { untilAnswered } from "../transport/http.ts";
+import { Problem } from "../transport/index.ts";
+import { Button, Field, MarkIcon } from "../ui/index.tsx";
 import { browserStore, SIGN_OUT_UNCONFIRMED, signedOutBy, signIn } from "./me.ts";
 import { begin, type Failure, fetchMethods, finish, isReturning, type Methods, takeFailure } from "./sso/flow.ts";
-import { saySso } from "./sso/words.ts";
+import { saySso } from "./sso/i18n.ts";
 
 import "./frame.css";
 import "./sso/sso.css";

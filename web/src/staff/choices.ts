@@ -1,8 +1,8 @@
 /** What there is to choose from: queues, colleagues, results. Older servers do not say it; then people write names by hand. */
 
 import { signal } from "@preact/signals";
-import { call, Problem } from "../link/index.ts";
-import { titled } from "../words/names.ts";
+import { titled } from "../i18n/names.ts";
+import { call, Problem } from "../transport/index.ts";
 
 export interface Choices {
   version: number;

@@ -1,8 +1,8 @@
 /** Who is signed in on this page. The sign-in lives as long as the tab; only the name of the device outlives it. */
 
 import { computed, signal } from "@preact/signals";
-import { backoff, wait } from "../link/base.ts";
-import { call, Problem, Store, uid } from "../link/index.ts";
+import { backoff, wait } from "../transport/base.ts";
+import { call, Problem, Store, uid } from "../transport/index.ts";
 
 export interface Me {
   token: string;

@@ -1,7 +1,7 @@
 /** A conversation of the records, to be read like one that is open: nobody can write into it. */
 
-import { call, type Event, Store } from "../link/index.ts";
-import { Talk } from "../talk/talk.ts";
+import { Talk } from "../conversation/model.ts";
+import { call, type Event, Store } from "../transport/index.ts";
 import { me } from "./me.ts";
 
 /** The head of a record, as lists show it. */

@@ -1,7 +1,7 @@
 /** The time on staff pages: the server's, once a second. It stands still while the server is not heard, so that no figure pretends. */
 
 import { signal } from "@preact/signals";
-import { clock } from "../link/index.ts";
+import { clock } from "../transport/index.ts";
 
 /** Milliseconds of silence after which what a page shows is no longer called current. */
 const CURRENT = 5000;

@@ -1,13 +1,13 @@
 /**
  * Every component in its states: `npm run dev`, then /stories. A component's stories lie beside it in a file `NAME.story.tsx` that
- * exports them by name; the address picks one: /stories#talk/Timeline.
+ * exports them by name; the address picks one: /stories#conversation/Timeline.
  */
 
 import { signal } from "@preact/signals";
 import { type ComponentType, render } from "preact";
-import { CUSTOMER_LANGUAGES, speak } from "../words/index.ts";
+import { CUSTOMER_LANGUAGES, speak } from "../i18n/index.ts";
 
-import "../look/index.tsx";
+import "../ui/index.tsx";
 import "./stories.css";
 
 type Stories = Record<string, ComponentType>;

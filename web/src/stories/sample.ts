@@ -1,7 +1,7 @@
 /** Conversations for stories and tests: a `Talk` without a server, given events as a server would. */
 
-import { type Event, Store } from "../link/index.ts";
-import { Talk } from "../talk/index.ts";
+import { Talk } from "../conversation/index.ts";
+import { type Event, Store } from "../transport/index.ts";
 
 export type Loose = { type: Event["type"]; [field: string]: unknown };
 

@@ -1,13 +1,13 @@
 /** What is asked before a conversation is handed on or closed. */
 
 import { useSignal } from "@preact/signals";
-import { Button, Field } from "../look/index.tsx";
+import { isolate } from "../i18n/index.ts";
 import { choices, queueTitle } from "../staff/choices.ts";
 import { type Choice, Choose, meant } from "../staff/parts/Choose.tsx";
 import { Dialog } from "../staff/parts/Dialog.tsx";
-import { isolate } from "../words/index.ts";
-import type { Asks, Floor } from "./floor.ts";
-import { sayWatch } from "./words.ts";
+import { Button, Field } from "../ui/index.tsx";
+import { sayWatch } from "./i18n.ts";
+import type { Asks, Floor } from "./state.ts";
 
 export function Dialogs({ floor }: { floor: Floor }) {
   const asks = floor.asks.value;

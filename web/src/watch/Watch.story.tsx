@@ -1,6 +1,6 @@
 import { choices } from "../staff/choices.ts";
 import type { Board } from "./board/board.ts";
-import { Floor } from "./floor.ts";
+import { Floor } from "./state.ts";
 import { Whole } from "./Watch.tsx";
 
 import "./watch.css";

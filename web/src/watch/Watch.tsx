@@ -2,11 +2,11 @@
 
 import { useSignal, useSignalEffect } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { Button, CloseIcon, GaugeIcon } from "../look/index.tsx";
+import { duration } from "../i18n/index.ts";
 import { ask, asked } from "../staff/address.ts";
 import { choices } from "../staff/choices.ts";
 import { Frame, isSupervisor, type Me, me, now, pageAddress, SignIn, way } from "../staff/index.ts";
-import { duration } from "../words/index.ts";
+import { Button, CloseIcon, GaugeIcon } from "../ui/index.tsx";
 import { Dialogs } from "./Asks.tsx";
 import { Agents } from "./board/Agents.tsx";
 import type { Board } from "./board/board.ts";
@@ -15,9 +15,9 @@ import { People } from "./board/People.tsx";
 import { Queues } from "./board/Queues.tsx";
 import { Tiles } from "./board/Tiles.tsx";
 import { inUnit } from "./board/unit.ts";
-import { Floor } from "./floor.ts";
-import { Seats } from "./seats/Seats.tsx";
-import { sayWatch } from "./words.ts";
+import { sayWatch } from "./i18n.ts";
+import { Seats } from "./monitored/ChatGrid.tsx";
+import { Floor } from "./state.ts";
 
 import "./watch.css";
 

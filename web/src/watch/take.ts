@@ -4,10 +4,10 @@
  */
 
 import { signal } from "@preact/signals";
-import { type AgentState, call, type Frame, type Offer, uid, untilAnswered } from "../link/index.ts";
 import { me } from "../staff/index.ts";
-import type { Floor } from "./floor.ts";
-import { sayWatch } from "./words.ts";
+import { type AgentState, call, type Frame, type Offer, uid, untilAnswered } from "../transport/index.ts";
+import { sayWatch } from "./i18n.ts";
+import type { Floor } from "./state.ts";
 
 /** Milliseconds after which an offer that did not come will not come. */
 const PATIENCE = 30_000;

@@ -1,11 +1,11 @@
 /** Rings when somebody is offered, and says when somebody has written, wherever the agent looks. It never takes the focus. */
 
 import { computed, effect, signal } from "@preact/signals";
-import { type Offer, Store } from "../../link/index.ts";
-import { isolate } from "../../words/index.ts";
+import { isolate } from "../../i18n/index.ts";
+import { type Offer, Store } from "../../transport/index.ts";
+import { customerName, sayDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { isFocused } from "../state/focus.ts";
-import { customerName, sayDesk } from "../words.ts";
 import { chime, ring, wakeBell } from "./bell.ts";
 import { showSign } from "./sign.ts";
 import { Tabs } from "./tabs.ts";

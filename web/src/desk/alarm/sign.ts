@@ -1,6 +1,6 @@
 /** What shows of the desk while its tab is in the background: its title and its icon. */
 
-import { MARK } from "../../look/mark.ts";
+import { MARK } from "../../ui/logo.ts";
 
 const draw = (ground: string, ink: string, more = ""): string =>
   `data:image/svg+xml,${encodeURIComponent(

@@ -3,7 +3,7 @@
  * locks (plain http), each tab speaks for itself.
  */
 
-import { uid } from "../../link/index.ts";
+import { uid } from "../../transport/index.ts";
 
 interface Word {
   tab: string;

@@ -1,9 +1,9 @@
 /** All keys of the desk. A press on one, then on the new keys, changes it. */
 
 import { useSignal } from "@preact/signals";
-import { Button } from "../../look/index.tsx";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
-import { sayDesk } from "../words.ts";
+import { Button } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 import { changeKey, FIXED, KEYS, type KeyName, keyOf, pressed } from "./keys.ts";
 
 import "./palette.css";

@@ -2,10 +2,10 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { SearchIcon } from "../../look/index.tsx";
+import { fold } from "../../i18n/fold.ts";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
-import { fold } from "../../words/fold.ts";
-import { sayDesk } from "../words.ts";
+import { SearchIcon } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 import type { Command } from "./commands.ts";
 import { keyOf } from "./keys.ts";
 

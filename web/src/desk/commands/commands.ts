@@ -1,6 +1,8 @@
 /** Everything that can be done on the desk, once: the palette lists it, the keys do it. */
 
-import type { Icon } from "../../look/index.tsx";
+import { signOut } from "../../staff/index.ts";
+import { toggleMenu } from "../../staff/parts/Menu.tsx";
+import type { Icon } from "../../ui/index.tsx";
 import {
   AnchorIcon,
   BellIcon,
@@ -15,15 +17,13 @@ import {
   TransferIcon,
   UpIcon,
   WebIcon,
-} from "../../look/index.tsx";
-import { signOut } from "../../staff/index.ts";
-import { toggleMenu } from "../../staff/parts/Menu.tsx";
+} from "../../ui/index.tsx";
 import { LOUDNESS, type Loudness, loudness, setLoudness } from "../alarm/index.ts";
+import { customerName, sayDesk } from "../i18n.ts";
 import { reasonName, reasons } from "../list/Own.tsx";
 import { TRANSFER } from "../sheet/Transfer.tsx";
 import { FINISH } from "../side/Finish.tsx";
 import type { Desk } from "../state/desk.ts";
-import { customerName, sayDesk } from "../words.ts";
 import type { KeyName } from "./keys.ts";
 
 export interface Command {

@@ -1,7 +1,7 @@
 /** The keys of the desk, in one table. People may change them in the list that `?` opens; theirs stay on the computer. */
 
 import { signal } from "@preact/signals";
-import { Store } from "../../link/index.ts";
+import { Store } from "../../transport/index.ts";
 
 /** Every command; those without a key are in the palette alone. */
 export const KEYS = {

@@ -1,12 +1,12 @@
 /** One conversation in the list: two lines while its customer waits, one when it was answered. */
 
 import { useMemo } from "preact/hooks";
-import { WebIcon } from "../../look/index.tsx";
+import { withoutMarkup } from "../../conversation/index.ts";
+import { day, daysBetween, duration, time } from "../../i18n/index.ts";
 import { now, secondsSince } from "../../staff/index.ts";
-import { withoutMarkup } from "../../talk/index.ts";
-import { day, daysBetween, duration, time } from "../../words/index.ts";
+import { WebIcon } from "../../ui/index.tsx";
+import { customerName, sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { customerName, sayDesk } from "../words.ts";
 
 /** Seconds in which customers should have an answer; the tideline is full then. */
 const GOAL = 300;

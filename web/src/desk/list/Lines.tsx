@@ -2,10 +2,10 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { isolate } from "../../words/index.ts";
+import { isolate } from "../../i18n/index.ts";
+import { customerName, sayDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { hold, type Order, PARTS, type Part } from "../state/order.ts";
-import { customerName, sayDesk } from "../words.ts";
 import { Line } from "./Line.tsx";
 import { Offer } from "./Offer.tsx";
 import { Own } from "./Own.tsx";

@@ -1,12 +1,12 @@
 /** Somebody who is offered: who, what, since when, and how long the offer stands. The first one rings, the others take one line each. */
 
-import { Button, CloseIcon, WebIcon } from "../../look/index.tsx";
+import { duration, isolate } from "../../i18n/index.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { now, secondsSince } from "../../staff/index.ts";
-import { duration, isolate } from "../../words/index.ts";
+import { Button, CloseIcon, WebIcon } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
+import { customerName, sayDesk } from "../i18n.ts";
 import type { Offered } from "../state/offers.ts";
-import { customerName, sayDesk } from "../words.ts";
 
 interface OfferProps {
   offer: Offered;

@@ -1,12 +1,12 @@
 /** The agent's own state: ready with one press, not ready with a reason. */
 
-import { Button, DownIcon, SearchIcon } from "../../look/index.tsx";
 import { choices } from "../../staff/choices.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
+import { Button, DownIcon, SearchIcon } from "../../ui/index.tsx";
 import { allowNotifications } from "../alarm/index.ts";
 import { keyOf } from "../commands/keys.ts";
+import { sayDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
-import { sayDesk } from "../words.ts";
 
 /** Where the server names no reasons. */
 const REASONS = ["break", "lunch", "after call work", "training"];

@@ -1,8 +1,8 @@
 /** The file of a standard response, until the message that it goes with is sent. */
 
 import type { Signal } from "@preact/signals";
-import { Button, CloseIcon, FileIcon } from "../../look/index.tsx";
-import { sayDesk } from "../words.ts";
+import { Button, CloseIcon, FileIcon } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 
 /** What a draft holds of it. */
 export const attached = (draft: string): [response: string, name: string] => JSON.parse(draft);

@@ -1,9 +1,9 @@
 /** What goes along with the message that is being written: choices to write, or what a standard response shows. */
 
 import type { Signal } from "@preact/signals";
-import { Button, CloseIcon } from "../../look/index.tsx";
-import { Shown } from "../../talk/index.ts";
-import { sayDesk } from "../words.ts";
+import { Shown } from "../../conversation/index.ts";
+import { Button, CloseIcon } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 import { beside } from "./choices.ts";
 
 interface BesideProps {

@@ -1,8 +1,8 @@
 /** The list above the composer, and beside it how the customer will see the chosen one. */
 
 import { useEffect, useRef } from "preact/hooks";
-import { lead, Shown, Text } from "../../talk/index.ts";
-import { sayDesk } from "../words.ts";
+import { lead, Shown, Text } from "../../conversation/index.ts";
+import { sayDesk } from "../i18n.ts";
 import { FileName } from "./Attached.tsx";
 import type { Finder, StandardResponse } from "./finder.ts";
 

@@ -1,8 +1,8 @@
 /** Standard responses: found while one types after a slash, filled in by the server for this conversation. */
 
 import { signal } from "@preact/signals";
-import { type Content, call } from "../../link/index.ts";
 import { me } from "../../staff/index.ts";
+import { type Content, call } from "../../transport/index.ts";
 
 export interface StandardResponse {
   name: string;

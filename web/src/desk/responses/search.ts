@@ -2,7 +2,7 @@
 
 import type { Signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { isSend } from "../../talk/index.ts";
+import { isSend } from "../../conversation/index.ts";
 import { Finder, typedIn, withResponse } from "./finder.ts";
 
 interface Search {

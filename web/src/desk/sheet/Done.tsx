@@ -1,12 +1,12 @@
 /** In place of the composer, when nothing more can be said: what is left to do, and who waits next. */
 
 import { useEffect, useRef } from "preact/hooks";
-import { Button } from "../../look/index.tsx";
+import { isolate } from "../../i18n/index.ts";
 import { resultName } from "../../staff/choices.ts";
-import { isolate } from "../../words/index.ts";
+import { Button } from "../../ui/index.tsx";
+import { customerName, sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { customerName, sayDesk } from "../words.ts";
 
 interface DoneProps {
   desk: Desk;

@@ -1,11 +1,11 @@
 /** No conversation is open: whether one will come by itself. */
 
-import { Button } from "../../look/index.tsx";
-import { isolate } from "../../words/index.ts";
+import { isolate } from "../../i18n/index.ts";
+import { Button } from "../../ui/index.tsx";
 import { allowNotifications } from "../alarm/index.ts";
 import { keyOf } from "../commands/keys.ts";
+import { customerName, sayDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
-import { customerName, sayDesk } from "../words.ts";
 
 export function Empty({ desk }: { desk: Desk }) {
   const isReady = desk.own.value?.state === "ready";

@@ -1,9 +1,9 @@
 /** What is done seldom with a conversation that is open. */
 
-import { Button, MoreIcon } from "../../look/index.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
+import { Button, MoreIcon } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { sayDesk } from "../words.ts";
 
 export function More({ one, isServing }: { one: Conversation; isServing: boolean }) {
   return (

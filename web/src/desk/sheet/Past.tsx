@@ -2,18 +2,18 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { Problem } from "../../link/index.ts";
-import { Button } from "../../look/index.tsx";
+import { type Talk, Timeline } from "../../conversation/index.ts";
+import { whisperTo } from "../../conversation/staff.ts";
+import { day } from "../../i18n/index.ts";
+import { refusedStaff } from "../../i18n/staff/errors.ts";
 import { serviceTitle } from "../../staff/choices.ts";
+import { authorOf } from "../../staff/describe.ts";
 import { type Head, readRecord } from "../../staff/record.ts";
-import { authorOf } from "../../staff/tell.ts";
-import { type Talk, Timeline } from "../../talk/index.ts";
-import { whisperTo } from "../../talk/staff.ts";
-import { day } from "../../words/index.ts";
-import { refusedStaff } from "../../words/staff/refused.ts";
+import { Problem } from "../../transport/index.ts";
+import { Button } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { sayDesk } from "../words.ts";
-import { tellDesk } from "./tell.ts";
+import { tellDesk } from "./describe.ts";
 
 export function Past({ one, past }: { one: Conversation; past: Head }) {
   const talk = useSignal<Talk | null>(null);

@@ -1,22 +1,22 @@
 /** The open conversation: what was said, what is on its way, and where the next word is written. */
 
-import type { Entry } from "../../link/index.ts";
-import { Button, HushIcon, OfflineIcon, RightIcon, SaidIcon } from "../../look/index.tsx";
+import { Pending, Sendings, Timeline, Writing } from "../../conversation/index.ts";
+import { originalUntil, whisperTo } from "../../conversation/staff.ts";
+import { clockTime, duration, isolate } from "../../i18n/index.ts";
+import { refusedStaff } from "../../i18n/staff/errors.ts";
 import { queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { authorOf } from "../../staff/describe.ts";
 import { asOf, isCurrent, now } from "../../staff/index.ts";
-import { authorOf } from "../../staff/tell.ts";
-import { Pending, Sendings, Timeline, Writing } from "../../talk/index.ts";
-import { originalUntil, whisperTo } from "../../talk/staff.ts";
-import { clockTime, duration, isolate } from "../../words/index.ts";
-import { refusedStaff } from "../../words/staff/refused.ts";
+import type { Entry } from "../../transport/index.ts";
+import { Button, HushIcon, OfflineIcon, RightIcon, SaidIcon } from "../../ui/index.tsx";
+import { customerName, sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { customerName, sayDesk } from "../words.ts";
 import { Done } from "./Done.tsx";
+import { tellDesk } from "./describe.ts";
 import { More } from "./More.tsx";
 import { Past } from "./Past.tsx";
 import { Transfer } from "./Transfer.tsx";
-import { tellDesk } from "./tell.ts";
 import { Write } from "./Write.tsx";
 
 import "./sheet.css";

@@ -1,14 +1,14 @@
 /** Hands the conversation to another queue or to a colleague, with a word for whoever takes it. */
 
 import { useSignal } from "@preact/signals";
-import { Button, Field, TransferIcon } from "../../look/index.tsx";
+import { isolate } from "../../i18n/index.ts";
 import { choices, queueTitle } from "../../staff/choices.ts";
 import { me } from "../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
-import { isolate } from "../../words/index.ts";
+import { Button, Field, TransferIcon } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { sayDesk } from "../words.ts";
 
 const AGENT = "agent ";
 const QUEUE = "queue ";

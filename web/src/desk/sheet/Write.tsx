@@ -1,10 +1,11 @@
 /** The composer of the desk: to the customer, or to colleagues; then it turns plum before the first letter. */
 
 import { useSignal } from "@preact/signals";
-import { Button, HushIcon, ListIcon, SendIcon, SlashIcon } from "../../look/index.tsx";
-import { Attach, Composer } from "../../talk/index.ts";
-import { isolate, say } from "../../words/index.ts";
+import { Attach, Composer } from "../../conversation/index.ts";
+import { isolate, say } from "../../i18n/index.ts";
+import { Button, HushIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
+import { sayDesk } from "../i18n.ts";
 import { Attached, attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
 import { beside, withChoices } from "../responses/choices.ts";
@@ -12,7 +13,6 @@ import { RESPONSES, Responses } from "../responses/Responses.tsx";
 import { useSearch } from "../responses/search.ts";
 import type { Conversation, To } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
-import { sayDesk } from "../words.ts";
 
 interface WriteProps {
   desk: Desk;

@@ -1,13 +1,13 @@
 /** Earlier conversations of the same person. One opens in place of the timeline, so that the answer can be written beside it. */
 
 import { useSignal, useSignalEffect } from "@preact/signals";
-import { Button, WebIcon } from "../../look/index.tsx";
+import { day } from "../../i18n/index.ts";
 import { choices, resultName, serviceTitle } from "../../staff/choices.ts";
 import type { Head } from "../../staff/record.ts";
-import { day } from "../../words/index.ts";
+import { Button, WebIcon } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { findPast } from "../state/past.ts";
-import { sayDesk } from "../words.ts";
 
 const SHOWN = 5;
 

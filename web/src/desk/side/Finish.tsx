@@ -1,13 +1,13 @@
 /** What came of it, and a word for the next colleague; then the conversation is done. */
 
 import { useSignal } from "@preact/signals";
-import { Button, CheckIcon, Field } from "../../look/index.tsx";
+import { isolate, say } from "../../i18n/index.ts";
 import { choices, resultName } from "../../staff/choices.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
-import { isolate, say } from "../../words/index.ts";
+import { Button, CheckIcon, Field } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
+import { sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { sayDesk } from "../words.ts";
 
 export const FINISH = "finish";
 

@@ -1,13 +1,13 @@
 /** What colleagues have written down about this conversation; it stays with its record. */
 
 import { useSignal } from "@preact/signals";
-import type { EventOf } from "../../link/index.ts";
-import { Button, PlusIcon } from "../../look/index.tsx";
+import { Text } from "../../conversation/index.ts";
+import { time } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
-import { Text } from "../../talk/index.ts";
-import { time } from "../../words/index.ts";
+import type { EventOf } from "../../transport/index.ts";
+import { Button, PlusIcon } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { sayDesk } from "../words.ts";
 
 const authorOf = ({ by, by_staff }: EventOf<"note">, { talk }: Conversation): string => {
   if (talk.isMine(by)) return sayDesk("people.you");

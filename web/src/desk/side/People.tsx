@@ -1,9 +1,9 @@
 /** Who is in the conversation, and who of them the customer does not see. */
 
-import { BotIcon, Face } from "../../look/index.tsx";
+import { BotIcon, Face } from "../../ui/index.tsx";
+import { customerName, sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Here } from "../state/facts.ts";
-import { customerName, sayDesk } from "../words.ts";
 
 export function People({ one }: { one: Conversation }) {
   const { here, me } = one.facts.value;

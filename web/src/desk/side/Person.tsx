@@ -1,10 +1,10 @@
 /** Who writes, and whether that is proved or only said; what the site told about them. */
 
-import { Face, ProvedIcon, SaidIcon } from "../../look/index.tsx";
-import { Linked } from "../../talk/index.ts";
-import { isolate, languageName } from "../../words/index.ts";
+import { Linked } from "../../conversation/index.ts";
+import { isolate, languageName } from "../../i18n/index.ts";
+import { Face, ProvedIcon, SaidIcon } from "../../ui/index.tsx";
+import { customerName, sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { customerName, sayDesk } from "../words.ts";
 
 const KNOWN: Record<string, Parameters<typeof sayDesk>[0]> = {
   email: "person.email",

@@ -1,8 +1,8 @@
 /** The right side: who the customer is, what was before, who is here, and what came of it. */
 
-import { Button, CloseIcon } from "../../look/index.tsx";
+import { Button, CloseIcon } from "../../ui/index.tsx";
+import { sayDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import { sayDesk } from "../words.ts";
 import { Earlier } from "./Earlier.tsx";
 import { Finish } from "./Finish.tsx";
 import { Notes } from "./Notes.tsx";

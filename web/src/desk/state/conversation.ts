@@ -1,10 +1,10 @@
 /** One conversation of the desk: its talk, what follows from its events, and what was written for it but not sent. */
 
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import type { Entry, Store } from "../../link/index.ts";
+import { draft, said, type Talk } from "../../conversation/index.ts";
 import type { StaffLine } from "../../staff/index.ts";
 import type { Head } from "../../staff/record.ts";
-import { draft, said, type Talk } from "../../talk/index.ts";
+import type { Entry, Store } from "../../transport/index.ts";
 import { type Facts, follow, NOTHING } from "./facts.ts";
 
 /** Whom the composer speaks to. */

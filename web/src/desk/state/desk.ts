@@ -1,9 +1,19 @@
 /** The desk of one agent: conversations, offers, the own state, and everything that can be done with them. It draws nothing. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
-import { type AgentState, call, clock, type Frame, type Offer, Problem, Store, uid, untilAnswered } from "../../link/index.ts";
+import { refusedStaff } from "../../i18n/staff/errors.ts";
 import { type Me, StaffLine } from "../../staff/index.ts";
-import { refusedStaff } from "../../words/staff/refused.ts";
+import {
+  type AgentState,
+  call,
+  clock,
+  type Frame,
+  type Offer,
+  Problem,
+  Store,
+  uid,
+  untilAnswered,
+} from "../../transport/index.ts";
 import { type Board, followBoard } from "./board.ts";
 import { Conversation } from "./conversation.ts";
 import { isFocused } from "./focus.ts";

@@ -1,6 +1,6 @@
 /** What the desk has to know of a conversation, gathered event by event: who it is, who waits for whom, what is left to do. Pure. */
 
-import type { Event, EventOf, Party } from "../../link/index.ts";
+import type { Event, EventOf, Party } from "../../transport/index.ts";
 
 /** `taking`: an accepted offer awaits the server's confirmation. `wrap-up`: closed, but not yet concluded. */
 export type Phase = "taking" | "open" | "wrap-up" | "done";

@@ -1,7 +1,7 @@
 /** Who is offered to this agent just now. An offer goes when the server says so, or a moment after its time. */
 
 import { signal } from "@preact/signals";
-import { clock, type Offer } from "../../link/index.ts";
+import { clock, type Offer } from "../../transport/index.ts";
 
 /** Milliseconds that the server may be late with the end of an offer, and with showing again what still stands after a loss. */
 const LATE = 2000;

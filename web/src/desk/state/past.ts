@@ -1,8 +1,8 @@
 /** Earlier conversations of the person that one talks to. */
 
-import { call } from "../../link/index.ts";
 import { me } from "../../staff/index.ts";
 import type { Head } from "../../staff/record.ts";
+import { call } from "../../transport/index.ts";
 import type { Facts } from "./facts.ts";
 
 const token = () => me.peek()?.token ?? "";

@@ -1,6 +1,6 @@
 /** Throws away what the browser kept of conversations that this desk has not seen for long. */
 
-import type { Store } from "../../link/index.ts";
+import type { Store } from "../../transport/index.ts";
 
 /** Milliseconds that an unsent text is kept for a conversation that does not come back: a week. */
 const KEPT = 7 * 86_400_000;

@@ -1,11 +1,11 @@
 /** The filters that hold; a press takes one away. Who is looked for stands in the field above. */
 
-import { CloseIcon } from "../../look/index.tsx";
+import { isolate, language } from "../../i18n/index.ts";
 import { type Asked, ask, asked } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
-import { isolate, language } from "../../words/index.ts";
+import { CloseIcon } from "../../ui/index.tsx";
+import { sayHistory } from "../i18n.ts";
 import { FILTERS, type Filter, toDay } from "../search.ts";
-import { sayHistory } from "../words.ts";
 
 const dayWord = (filter: "from" | "to", said: string): string => {
   const chosen = toDay(filter, said);

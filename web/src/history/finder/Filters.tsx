@@ -1,15 +1,15 @@
 /** All filters in one form. It opens with what holds now. */
 
 import { type Signal, useSignal } from "@preact/signals";
-import { Button, Field, PlusIcon } from "../../look/index.tsx";
+import { isolate } from "../../i18n/index.ts";
 import { type Asked, ask, asked } from "../../staff/address.ts";
 import { agentName, choices, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
 import { isSupervisor } from "../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
-import { isolate } from "../../words/index.ts";
+import { Button, Field, PlusIcon } from "../../ui/index.tsx";
+import { sayHistory } from "../i18n.ts";
 import { fromDay, STATES, toDay } from "../search.ts";
-import { sayHistory } from "../words.ts";
 
 export function Filters() {
   return (

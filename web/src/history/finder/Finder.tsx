@@ -2,12 +2,12 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { Button, SearchIcon } from "../../look/index.tsx";
+import { isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
-import { isolate } from "../../words/index.ts";
+import { Button, SearchIcon } from "../../ui/index.tsx";
 import type { Finds } from "../finds.ts";
+import { sayHistory } from "../i18n.ts";
 import { FILTERS, isBackwards } from "../search.ts";
-import { sayHistory } from "../words.ts";
 import { Chips } from "./Chips.tsx";
 import { Filters } from "./Filters.tsx";
 import { Hit } from "./Hit.tsx";

@@ -2,12 +2,12 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { day, daysBetween, fullTime, time } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
 import type { Head } from "../../staff/record.ts";
-import { day, daysBetween, fullTime, time } from "../../words/index.ts";
+import { sayHistory } from "../i18n.ts";
 import { loadOpening, type Opening } from "../opening.ts";
-import { sayHistory } from "../words.ts";
 
 /** The customer's name, or the best other detail that identifies them. */
 export const nameOf = ({ contact, identity }: Pick<Head, "contact" | "identity">, nick = ""): string =>

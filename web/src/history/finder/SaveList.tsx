@@ -1,11 +1,11 @@
 /** Saves all that match as a file, and says how far it is. */
 
 import { useSignal } from "@preact/signals";
-import { Button, DownloadIcon } from "../../look/index.tsx";
 import { asked } from "../../staff/address.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
+import { Button, DownloadIcon } from "../../ui/index.tsx";
+import { sayHistory } from "../i18n.ts";
 import { saveList, saving } from "../save.ts";
-import { sayHistory } from "../words.ts";
 
 export function SaveList() {
   const isFailed = useSignal(false);

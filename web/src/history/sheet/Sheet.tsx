@@ -2,20 +2,20 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { call, Problem } from "../../link/index.ts";
-import { Button, DownloadIcon, RightIcon } from "../../look/index.tsx";
+import { type Talk, Timeline } from "../../conversation/index.ts";
+import { whisperTo } from "../../conversation/staff.ts";
+import { clockTime, day, duration, isolate, time } from "../../i18n/index.ts";
 import { ask } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
+import { authorOf, tellByName } from "../../staff/describe.ts";
 import { me } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { type Head, readRecord } from "../../staff/record.ts";
-import { authorOf, tellByName } from "../../staff/tell.ts";
-import { type Talk, Timeline } from "../../talk/index.ts";
-import { whisperTo } from "../../talk/staff.ts";
-import { clockTime, day, duration, isolate, time } from "../../words/index.ts";
+import { call, Problem } from "../../transport/index.ts";
+import { Button, DownloadIcon, RightIcon } from "../../ui/index.tsx";
 import { nameOf } from "../finder/Hit.tsx";
+import { sayHistory } from "../i18n.ts";
 import { saveTranscript } from "../save.ts";
-import { sayHistory } from "../words.ts";
 import { sum } from "./sum.ts";
 
 interface Read {

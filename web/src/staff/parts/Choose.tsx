@@ -5,8 +5,8 @@
 
 import { useSignal } from "@preact/signals";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
-import { fold } from "../../words/fold.ts";
-import { sayStaff } from "../../words/staff.ts";
+import { fold } from "../../i18n/fold.ts";
+import { sayStaff } from "../../i18n/staff.ts";
 
 import "./parts.css";
 

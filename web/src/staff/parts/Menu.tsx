@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { useId, useRef } from "preact/hooks";
-import { Button, type Icon } from "../../look/index.tsx";
+import { Button, type Icon } from "../../ui/index.tsx";
 
 import "./parts.css";
 

@@ -1,7 +1,7 @@
 /** Single sign-on in the browser: the authorization code flow with PKCE. The tab keeps the pending sign-in, no node does. */
 
-import { base, call, Problem, uid } from "../../link/index.ts";
-import { quoted } from "../../words/names.ts";
+import { quoted } from "../../i18n/names.ts";
+import { base, call, Problem, uid } from "../../transport/index.ts";
 import { browserStore, device, type Me, persist, staffStore } from "../me.ts";
 
 /** One entry of `GET /v1/sign-in`. */

@@ -1,11 +1,11 @@
 /** Agents by what they can take. One press follows all conversations of one, also those that come. */
 
-import { EyeIcon } from "../../look/index.tsx";
+import { duration, isolate } from "../../i18n/index.ts";
 import { ask } from "../../staff/address.ts";
 import { secondsSince } from "../../staff/index.ts";
-import { duration, isolate } from "../../words/index.ts";
-import type { Floor } from "../floor.ts";
-import { sayWatch } from "../words.ts";
+import { EyeIcon } from "../../ui/index.tsx";
+import { sayWatch } from "../i18n.ts";
+import type { Floor } from "../state.ts";
 import { type AgentRow, type Group, groups } from "./board.ts";
 
 export function Agents({ agents, floor }: { agents: readonly AgentRow[]; floor: Floor }) {

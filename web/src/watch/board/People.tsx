@@ -1,13 +1,13 @@
 /** Who waits and who is served, as the filters say. What can be done appears in the row that has the pointer or the focus. */
 
 import { useSignal } from "@preact/signals";
-import { Button, SearchIcon } from "../../look/index.tsx";
+import { duration, isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { duration, isolate } from "../../words/index.ts";
-import type { Floor } from "../floor.ts";
-import { sayWatch } from "../words.ts";
+import { Button, SearchIcon } from "../../ui/index.tsx";
+import { sayWatch } from "../i18n.ts";
+import type { Floor } from "../state.ts";
 import { type Board, choose, type Person, people } from "./board.ts";
 import { limit, waitOf } from "./limit.ts";
 import { useStill } from "./still.ts";

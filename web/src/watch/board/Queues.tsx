@@ -1,10 +1,10 @@
 /** The queues, the worst first. The name of one lists its conversations. */
 
+import { duration } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { duration } from "../../words/index.ts";
-import { sayWatch } from "../words.ts";
+import { sayWatch } from "../i18n.ts";
 import { type QueueRow, worstFirst } from "./board.ts";
 import { waitOf } from "./limit.ts";
 import { useStill } from "./still.ts";

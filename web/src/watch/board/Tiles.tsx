@@ -1,9 +1,9 @@
 /** The four figures that say how the hour goes; the same on the page and on the wall. */
 
+import { duration } from "../../i18n/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { duration } from "../../words/index.ts";
-import { sayWatch } from "../words.ts";
+import { sayWatch } from "../i18n.ts";
 import type { Board } from "./board.ts";
 import { type Heat, limit, waitOf } from "./limit.ts";
 import { minutes, type Trend } from "./trend.ts";

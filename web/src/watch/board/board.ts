@@ -1,6 +1,6 @@
 /** The board as the server tells it, and what a supervisor wants to know of it: who waits longest, where nobody is, who has room. Pure. */
 
-import { fold } from "../../words/fold.ts";
+import { fold } from "../../i18n/fold.ts";
 
 export interface QueueRow {
   queue: string;

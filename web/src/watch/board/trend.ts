@@ -1,7 +1,7 @@
 /** How many waited in each queue, minute by minute, for as long as this page has seen it: one hour at most. */
 
 import { signal } from "@preact/signals";
-import type { Store } from "../../link/index.ts";
+import type { Store } from "../../transport/index.ts";
 import type { QueueRow } from "./board.ts";
 
 /** Minutes that are kept. */

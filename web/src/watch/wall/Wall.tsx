@@ -5,17 +5,17 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { type Frame, Store, uid } from "../../link/index.ts";
+import { duration } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
 import { choices, learnChoices, queueTitle } from "../../staff/choices.ts";
 import { AsOf, isCurrent, type Me, me, SignIn, StaffLine } from "../../staff/index.ts";
 import { keepTime } from "../../staff/time.ts";
-import { duration } from "../../words/index.ts";
+import { type Frame, Store, uid } from "../../transport/index.ts";
 import { type Board, type QueueRow, worstFirst } from "../board/board.ts";
 import { waitOf } from "../board/limit.ts";
 import { Tiles } from "../board/Tiles.tsx";
 import { inUnit } from "../board/unit.ts";
-import { sayWatch } from "../words.ts";
+import { sayWatch } from "../i18n.ts";
 import { nightly } from "./nightly.ts";
 
 import "./wall.css";

@@ -1,7 +1,7 @@
 /** A page that is open for weeks loads itself anew each night, when a server answers. */
 
-import { call } from "../../link/index.ts";
 import { me } from "../../staff/index.ts";
+import { call } from "../../transport/index.ts";
 
 /** The hour, by the clock of the room. */
 const HOUR = 4;

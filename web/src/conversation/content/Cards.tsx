@@ -1,0 +1,35 @@
+/** Cards beside each other, each with a picture and something to do. */
+
+import { Linked } from "../text/Text.tsx";
+import { Choice, leave } from "./Choices.tsx";
+import { Page, Picture } from "./Links.tsx";
+import type { PartProps } from "./RichContent.tsx";
+
+export function Cards({ content, given, pick, pictures }: PartProps) {
+  return (
+    <ul class="deck">
+      {content.items.map(({ title, text, image, actions = [] }, at) => (
+        <li key={at} class="slide">
+          {pictures && <Picture url={image} />}
+          <b dir="auto">{title}</b>
+          {text && (
+            <span class="soft" dir="auto">
+              <Linked text={text} />
+            </span>
+          )}
+          {actions.map(({ id = "", title, url }) =>
+            url ? (
+              <Page key={title} url={url} title={title} />
+            ) : pick ? (
+              <button key={id} type="button" class="reply" onClick={leave(() => pick({ picked: [id] }))}>
+                {title}
+              </button>
+            ) : (
+              <Choice key={id} item={{ title }} isPicked={!!given?.picked?.includes(id)} />
+            ),
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,116 @@
+import { type Loose, sampleTalk } from "../../stories/sample.ts";
+import { type Content, Store } from "../../transport/index.ts";
+import { Composer, draft, Pending, Timeline } from "../index.ts";
+
+import "../../chat/chat.css";
+
+const HOUR = 3_600_000;
+const at = (hours: number) => new Date(Math.ceil(Date.now() / HOUR) * HOUR + hours * HOUR).toISOString();
+
+const KINDS: [string, Content][] = [
+  [
+    "I am sorry to hear that. What would help you most?\n1 A new part\n2 Money back\n3 Talk to a person",
+    {
+      type: "quick_replies",
+      items: [
+        { id: "part", title: "A new part" },
+        { id: "money", title: "Money back" },
+        { id: "person", title: "Talk to a person" },
+      ],
+    },
+  ],
+  [
+    "Which delivery suits you?",
+    {
+      type: "list",
+      items: [
+        { id: "today", title: "Today", text: "until 18:00", section: "Parcel" },
+        { id: "tomorrow", title: "Tomorrow", text: "from 9:00", section: "Parcel" },
+        { id: "shop", title: "I come to the shop", section: "No parcel" },
+      ],
+    },
+  ],
+  [
+    "Which parts do you need?",
+    {
+      type: "list",
+      multiple: true,
+      button: "Order these",
+      items: [
+        { id: "lid", title: "Lid", text: "glass" },
+        { id: "crank", title: "Crank" },
+      ],
+    },
+  ],
+  [
+    "When may we call you?",
+    {
+      type: "time",
+      items: [20, 21, 22, 44, 45].map((hours) => ({ id: `t${hours}`, title: at(hours), at: at(hours), minutes: 30 })),
+    },
+  ],
+  [
+    "Please tell us a little more.",
+    {
+      type: "form",
+      items: [
+        { id: "order", title: "Order number", required: true },
+        { id: "mail", title: "E-mail", input: "email" },
+        { id: "size", title: "Size", input: "choice", choices: ["Small", "Large"] },
+      ],
+    },
+  ],
+  [
+    "These two fit your grinder.",
+    {
+      type: "cards",
+      items: [
+        { title: "Steel lid", text: "Leaves today", actions: [{ id: "steel", title: "Take it" }] },
+        {
+          title: "Glass lid",
+          text: "Leaves on Thursday",
+          actions: [
+            { id: "glass", title: "Take it" },
+            { title: "More about it", url: "https://example.org/lid" },
+          ],
+        },
+      ],
+    },
+  ],
+  [
+    "How to change the lid: https://example.org/care",
+    { type: "link", items: [{ title: "How to change the lid", url: "https://example.org/care" }] },
+  ],
+];
+
+const PEOPLE: Loose[] = [
+  { type: "joined", party: { party: 1, role: "customer", nick: "Leyla" } },
+  { type: "joined", party: { party: 2, role: "agent", nick: "Ann", agent: "ann" } },
+];
+const asked = KINDS.map(([text, content]): Loose => ({ type: "message", by: 2, text, content }));
+const answered: Loose[] = [
+  { type: "message", by: 1, text: "A new part", answer: { to: 4, picked: ["part"] } },
+  { type: "message", by: 1, text: "Today", answer: { to: 5, picked: ["today"] } },
+  { type: "message", by: 1, text: "Lid, Crank", answer: { to: 6, picked: ["lid", "crank"] } },
+  { type: "message", by: 1, text: "Order number: 4711", answer: { to: 8, values: { order: "4711" } } },
+];
+const store = new Store("sessionStorage", "stories.");
+
+/** Talks are made once: a page that made one while it is drawn would be drawn for ever. */
+const talkOf = (reader: "customer" | "agent", events: Loose[]) => ({ reader, talk: sampleTalk(reader, [...PEOPLE, ...events]) });
+const open = talkOf("customer", asked);
+const staff = talkOf("agent", [...asked, ...answered]);
+const after = talkOf("customer", [...asked, ...answered]);
+
+const Sheet = ({ talk, reader }: ReturnType<typeof talkOf>) => (
+  <div class={reader === "customer" ? "sheet chat" : "sheet"}>
+    <Timeline talk={talk} {...(reader === "customer" ? { customer: (text, answer) => talk.say(text, { answer }) } : {})}>
+      <Pending talk={talk} onTakeBack={() => {}} />
+    </Timeline>
+    <Composer draft={draft(store, talk.session)} onSend={(said) => talk.say(said)} />
+  </div>
+);
+
+export const AsTheCustomerAnswers = () => <Sheet {...open} />;
+export const AsTheAgentSeesIt = () => <Sheet {...staff} />;
+export const AsTheCustomerSeesItAfterwards = () => <Sheet {...after} />;

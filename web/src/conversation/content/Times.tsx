@@ -1,0 +1,37 @@
+/** Times to choose from, by day, in the reader's own time zone. */
+
+import { day, fullTime, time } from "../../i18n/index.ts";
+import type { ContentItem } from "../../transport/index.ts";
+import { grouped } from "./answers.ts";
+import { Choice, leave } from "./Choices.tsx";
+import type { PartProps } from "./RichContent.tsx";
+
+const span = ({ at = "", minutes }: ContentItem): string =>
+  minutes ? `${time(at)} – ${time(Date.parse(at) + minutes * 60_000)}` : time(at);
+
+export function Times({ content, given, pick }: PartProps) {
+  return (
+    <div class="rich">
+      {grouped(content.items, ({ at = "" }) => day(at)).map(([name, own]) => (
+        <div key={name} class="picks times" role="group" aria-label={name}>
+          <b class="section">{name}</b>
+          {own.map((item) =>
+            pick ? (
+              <button
+                key={item.id}
+                type="button"
+                class="reply"
+                title={fullTime(item.at ?? "")}
+                onClick={leave(() => pick({ picked: [item.id ?? ""] }))}
+              >
+                {span(item)}
+              </button>
+            ) : (
+              <Choice key={item.id} item={{ title: span(item) }} isPicked={!!given?.picked?.includes(item.id ?? "")} />
+            ),
+          )}
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,13 @@
+/** The line between two days: "Today", "Yesterday", then the date. It changes its word at midnight. */
+
+import { signal } from "@preact/signals";
+import { day } from "../../i18n/index.ts";
+
+const now = signal(Date.now());
+setInterval(() => {
+  if (new Date().getDate() !== new Date(now.value).getDate()) now.value = Date.now();
+}, 30_000);
+
+export function Day({ at }: { at: string }) {
+  return <p class="day">{day(at, now.value)}</p>;
+}

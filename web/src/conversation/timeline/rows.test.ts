@@ -1,0 +1,34 @@
+import { expect, test } from "vitest";
+import type { Event } from "../../transport/index.ts";
+import { isSend } from "../composer/keys.ts";
+import { rows } from "./rows.ts";
+
+const talk = { isMine: (by: number | undefined) => by === 1, party: () => undefined };
+const say = (seq: number, by: number, at: string): Event => ({ seq, by, at, type: "message", text: "x", audience: "all" });
+const tell = () => null;
+
+test("a line stands between two days, also where one message follows another closely", () => {
+  const days = rows([say(2, 1, "2026-12-23T12:00:00"), say(3, 1, "2026-12-24T12:00:00")], { talk, tell });
+  expect(days.map((row) => row.kind)).toEqual(["day", "message", "day", "message"]);
+});
+
+test("face and time stand at the last message of a run", () => {
+  const run = rows([say(2, 1, "2026-12-24T12:00:00"), say(3, 1, "2026-12-24T12:00:20"), say(4, 2, "2026-12-24T12:00:30")], {
+    talk,
+    tell,
+  });
+  expect(run.flatMap((row) => (row.kind === "message" ? [row.last] : []))).toEqual([false, true, true]);
+});
+
+test("the first unread event is marked once", () => {
+  const list = [2, 3, 4, 5].map((seq) => say(seq, 2, "2026-12-24T12:00:00"));
+  expect(rows(list, { talk, tell, unread: 4 }).map((row) => row.key)).toEqual(["d2", "e2", "e3", "new", "e4", "e5"]);
+});
+
+test("an Enter that ends a composition sends nothing, in Safari too", () => {
+  const enter = { key: "Enter", shiftKey: false, isComposing: false, keyCode: 13 };
+  expect(isSend(enter)).toBe(true);
+  expect(isSend({ ...enter, isComposing: true })).toBe(false);
+  expect(isSend({ ...enter, keyCode: 229 })).toBe(false);
+  expect(isSend({ ...enter, shiftKey: true })).toBe(false);
+});

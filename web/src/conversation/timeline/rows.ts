@@ -1,0 +1,57 @@
+/** From events to the rows of a timeline: days, messages in runs of one speaker, lines between them. Pure. */
+
+import { daysBetween } from "../../i18n/time.ts";
+import type { Event, EventOf } from "../../transport/index.ts";
+import type { Talk } from "../model.ts";
+import type { Tell } from "./describe.ts";
+
+export type Row =
+  | { kind: "day"; key: string; at: string }
+  | { kind: "new"; key: string }
+  | { kind: "line"; key: string; event: Event; text: string }
+  | { kind: "link"; key: string; event: EventOf<"notice"> }
+  | { kind: "file"; key: string; event: EventOf<"notice">; isGone: boolean }
+  | { kind: "message"; key: string; event: EventOf<"message"> | EventOf<"note">; mine: boolean; last: boolean };
+
+export interface RowsOptions {
+  talk: Pick<Talk, "isMine" | "party">;
+  tell: (event: Event) => ReturnType<Tell>;
+  /** The first event that the reader has not seen. */
+  unread?: number | undefined;
+}
+
+const key = (event: Event): string => `e${event.seq}`;
+
+export function rows(events: readonly Event[], { talk, tell, unread }: RowsOptions): Row[] {
+  const out: Row[] = [];
+  const gone = new Set(events.flatMap((event) => (event.type === "file_gone" ? [event.of] : [])));
+  let before: Event | undefined;
+  for (const event of events) {
+    const row = rowOf(event, talk, tell, gone);
+    if (!row) continue;
+    if (!before || daysBetween(before.at, event.at) !== 0) out.push({ kind: "day", key: `d${event.seq}`, at: event.at });
+    if (unread !== undefined && event.seq >= unread && (before?.seq ?? 0) < unread) out.push({ kind: "new", key: "new" });
+    endRun(out.at(-1), row);
+    out.push(row);
+    before = event;
+  }
+  return out;
+}
+
+function rowOf(event: Event, talk: RowsOptions["talk"], tell: RowsOptions["tell"], gone: Set<number>): Row | null {
+  if (event.type === "message" || event.type === "note") {
+    return { kind: "message", key: key(event), event, mine: talk.isMine(event.by), last: true };
+  }
+  if (event.type === "notice" && event.kind === "url") return { kind: "link", key: key(event), event };
+  if (event.type === "notice" && event.here) return { kind: "file", key: key(event), event, isGone: gone.has(event.seq) };
+  const text = tell(event);
+  return text === null ? null : { kind: "line", key: key(event), event, text };
+}
+
+/** A face and a time stand at the last message of a run. */
+function endRun(previous: Row | undefined, next: Row): void {
+  if (previous?.kind !== "message" || next.kind !== "message") return;
+  const isSame = previous.event.by === next.event.by && previous.event.audience === next.event.audience;
+  const isSoon = Date.parse(next.event.at) - Date.parse(previous.event.at) < 60_000;
+  if (isSame && isSoon) previous.last = false;
+}

@@ -1,0 +1,36 @@
+/** What happened and what to do, in the reader's words, for the codes of docs/reference/errors.md. Never a field's name or a parser's rule. */
+
+import type { Refusal } from "../transport/http.ts";
+import { say } from "./customer.ts";
+import { size } from "./size.ts";
+
+type Key = Parameters<typeof say>[0];
+
+const KEYS: Record<string, Key> = {
+  too_large: "refused.tooLong",
+  malformed_field: "refused.text",
+  session_closed: "refused.ended",
+  session_stopped: "refused.ended",
+  not_in_session: "refused.gone",
+  wrong_session: "refused.gone",
+  no_session: "refused.gone",
+  token_missing: "refused.gone",
+  token_bad: "refused.gone",
+  token_expired: "refused.gone",
+  too_fast: "refused.busy",
+  too_many: "refused.busy",
+  too_many_sessions: "refused.busy",
+  no_service: "refused.service",
+  identity_required: "refused.signIn",
+  identity_bad: "refused.signIn",
+  file_too_large: "refused.fileLarge",
+  files_full: "refused.fileFull",
+  too_many_files: "refused.fileFull",
+  file_type: "refused.fileType",
+  file_harmful: "refused.fileHarmful",
+  no_agent_yet: "refused.fileEarly",
+  files_off: "refused.files",
+  no_file_store: "refused.files",
+};
+
+export const refused = ({ code = "", limit = 0 }: Refusal): string => say(KEYS[code] ?? "refused.other", { size: size(limit) });

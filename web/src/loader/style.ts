@@ -1,0 +1,75 @@
+/** How button and frame look on the site. Set through the DOM, which any content policy allows. */
+
+import { onColour, parse } from "../ui/color.ts";
+import type { Settings } from "./settings.ts";
+
+type Rules = Partial<Record<keyof CSSStyleDeclaration, string>>;
+
+export const style = (node: HTMLElement, rules: Rules): void => void Object.assign(node.style, rules);
+
+/** Above all that a site may have. */
+const TOP = "2147483000";
+const ICON =
+  "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z";
+
+export const isPhone = (): boolean => matchMedia("(max-width: 600px)").matches;
+
+/** Made part by part: a site that requires trusted types forbids markup. */
+export function icon(): SVGElement {
+  const [svg, path] = ["svg", "path"].map((name) => document.createElementNS("http://www.w3.org/2000/svg", name)) as [
+    SVGElement,
+    SVGElement,
+  ];
+  svg.setAttribute("viewBox", "0 0 16 16");
+  svg.setAttribute("aria-hidden", "true");
+  path.setAttribute("d", ICON);
+  Object.assign(svg.style, { width: "28px", fill: "none", stroke: "currentColor", strokeWidth: "1.2", strokeLinejoin: "round" });
+  svg.append(path);
+  return svg;
+}
+
+const side = ({ side }: Settings): Rules => (side === "start" ? { insetInlineStart: "24px" } : { insetInlineEnd: "24px" });
+
+export function paintButton(button: HTMLElement, settings: Settings, isShown: boolean): void {
+  const isDark = settings.theme ? settings.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
+  const own = parse(settings.accent) ?? (isDark ? ([103, 197, 218] as const) : ([11, 95, 116] as const));
+  style(button, {
+    position: "fixed",
+    bottom: "24px",
+    zIndex: TOP,
+    display: isShown ? "flex" : "none",
+    alignItems: "center",
+    gap: "10px",
+    height: "60px",
+    padding: settings.label ? "0 22px 0 18px" : "0 16px",
+    border: "0",
+    borderRadius: "30px",
+    background: `rgb(${own})`,
+    color: onColour(own),
+    font: "600 16px/1 system-ui, sans-serif",
+    cursor: "pointer",
+    boxShadow: "0 1px 2px rgb(8 30 36 / .08), 0 8px 24px rgb(8 30 36 / .2)",
+    ...side(settings),
+  });
+}
+
+/** On phones the whole screen; else a card in the corner, or the first words of a new message above the button. */
+export function placeFrame(frame: HTMLElement, state: "open" | "peek" | "closed", settings: Settings): void {
+  const isWhole = state === "open" && isPhone();
+  const [width, height] = state === "peek" ? ["332px", "132px"] : ["400px", "min(720px, calc(100dvh - 48px))"];
+  style(frame, {
+    position: "fixed",
+    inset: isWhole ? "0" : "auto",
+    bottom: isWhole ? "0" : state === "peek" ? "92px" : "24px",
+    zIndex: TOP,
+    display: state === "closed" ? "none" : "block",
+    width: isWhole ? "100%" : width,
+    maxWidth: isWhole ? "" : "calc(100vw - 48px)",
+    height: isWhole ? "100%" : height,
+    border: "0",
+    borderRadius: isWhole || state === "peek" ? "0" : "20px",
+    boxShadow: isWhole || state === "peek" ? "none" : "0 2px 6px rgb(8 30 36 / .1), 0 24px 64px rgb(8 30 36 / .24)",
+    colorScheme: settings.theme || "light dark",
+    ...(isWhole ? {} : side(settings)),
+  });
+}

@@ -1,7 +1,0 @@
-/** Languages: texts, plurals, dates, direction, and words for refusals. */
-
-export { CUSTOMER_LANGUAGES, type CustomerTexts, say } from "./customer.ts";
-export { refused } from "./refused.ts";
-export { size } from "./size.ts";
-export { choose, isolate, language, speak, speaker, type Text, type Texts } from "./speak.ts";
-export * from "./when.ts";
