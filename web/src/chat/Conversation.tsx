@@ -1,54 +1,54 @@
 /** The running conversation: waiting in line, talking, the end and what can be done then. */
 
-import { Attach, Composer, Pending, Sendings, Timeline, Writing } from "../conversation/index.ts";
-import { say } from "../i18n/index.ts";
+import { Attach, Composer, Pending, Timeline, TypingIndicator, Uploads } from "../conversation/index.ts";
+import { t } from "../i18n/index.ts";
 import { BubbleIcon, Button, DownloadIcon } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
 
 export function Conversation({ chat, title }: { chat: Chat; title: string }) {
-  const talk = chat.talk.value;
+  const model = chat.model.value;
   const hasEnded = chat.ended.value !== "";
   // After the end the service may still ask something.
   const isOver = hasEnded && !chat.asks.value;
   const place = chat.place.number.value;
   return (
-    <section id="chat" hidden={!talk} aria-label={title}>
-      {talk && (
+    <section id="chat" hidden={!model} aria-label={title}>
+      {model && (
         <Timeline
-          key={talk.session}
-          talk={talk}
+          key={model.session}
+          model={model}
           id="log"
-          customer={isOver ? "over" : (text, answer) => talk.say(text, { answer })}
+          customer={isOver ? "over" : (text, answer) => model.send(text, { answer })}
         >
-          <Writing talk={talk} />
-          <Pending talk={talk} id="pending" onTakeBack={(text) => (chat.text.value = join(chat.text.value, text))} />
-          <Sendings talk={talk} />
-          {chat.ended.value === "token" && <p class="event">{say("refused.gone")}</p>}
+          <TypingIndicator model={model} />
+          <Pending model={model} id="pending" onEdit={(text) => (chat.text.value = join(chat.text.value, text))} />
+          <Uploads model={model} />
+          {chat.ended.value === "token" && <p class="event">{t("refused.gone")}</p>}
         </Timeline>
       )}
       <div id="queue" class="place" role="status" hidden={place === null}>
-        {place !== null && <b>{place ? say("wait.place", { count: place }) : say("wait.moment")}</b>}
-        {!!place && <p class="soft">{say("wait.more")}</p>}
+        {place !== null && <b>{place ? t("wait.place", { count: place }) : t("wait.moment")}</b>}
+        {!!place && <p class="soft">{t("wait.more")}</p>}
       </div>
       <Notices chat={chat} />
-      {talk && !isOver && (
+      {model && !isOver && (
         <Composer
           id="text"
           formId="composer"
           draft={chat.text}
           focus={document.hasFocus()}
-          before={<Attach talk={talk} />}
+          before={<Attach model={model} />}
           onSend={(text) => chat.say(text)}
           onTyping={(on, text) => chat.typing(on, text)}
         />
       )}
       <div id="after" hidden={!hasEnded}>
-        <Button main id="again" icon={BubbleIcon} onClick={() => chat.again()}>
-          {say("menu.new")}
+        <Button primary id="again" icon={BubbleIcon} onClick={() => chat.again()}>
+          {t("menu.new")}
         </Button>
-        <Button icon={DownloadIcon} onClick={() => talk && save(talk, title)}>
-          {say("menu.save")}
+        <Button icon={DownloadIcon} onClick={() => model && save(model, title)}>
+          {t("menu.save")}
         </Button>
       </div>
     </section>
@@ -60,10 +60,10 @@ function Notices({ chat }: { chat: Chat }) {
   return (
     <>
       <p id="idle" class="notice" role="alert" hidden={left === null}>
-        {left ? say("idle.left", { count: left }) : say("idle.over")}
+        {left ? t("idle.left", { count: left }) : t("idle.over")}
       </p>
       <p class="notice" role="status" hidden={chat.line.value !== "reconnecting"}>
-        {say("line.reconnecting")}
+        {t("line.reconnecting")}
       </p>
     </>
   );

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import type { TargetedSubmitEvent } from "preact";
 import { draft } from "../conversation/index.ts";
-import { say } from "../i18n/index.ts";
+import { t } from "../i18n/index.ts";
 import { Store } from "../transport/index.ts";
 import { Button, Field } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
@@ -22,7 +22,7 @@ const TYPES: Record<Asked["kind"], "text" | "email" | "tel"> = {
 const COMPLETE: Record<string, string> = { name: "name", email: "email", phone: "tel" };
 
 /** The name, where the service does not say what it wants to know. */
-const NAME = (): Asked[] => [{ name: "name", label: say("form.name"), kind: "text", required: true, choices: [] }];
+const NAME = (): Asked[] => [{ name: "name", label: t("form.name"), kind: "text", required: true, choices: [] }];
 
 type Troubles = Record<string, string>;
 
@@ -31,8 +31,8 @@ export function check(fields: readonly Asked[], values: Record<string, string>):
   const troubles: Troubles = {};
   for (const { name, kind, required } of fields) {
     const value = values[name]?.trim() ?? "";
-    if (required && !value) troubles[name] = say("form.missing");
-    else if (kind === "email" && value && !/^\S+@\S+\.\S+$/.test(value)) troubles[name] = say("form.email");
+    if (required && !value) troubles[name] = t("form.missing");
+    else if (kind === "email" && value && !/^\S+@\S+\.\S+$/.test(value)) troubles[name] = t("form.email");
   }
   return troubles;
 }
@@ -76,7 +76,7 @@ export function Form({ chat, service, hidden }: FormProps) {
   return (
     <form id="welcome" class="form" hidden={hidden} onSubmit={submit} noValidate>
       <Field
-        label={say("form.question")}
+        label={t("form.question")}
         id="first"
         name="first"
         lines={3}
@@ -91,8 +91,8 @@ export function Form({ chat, service, hidden }: FormProps) {
       <p id="trouble" class={chat.trouble.value ? "trouble" : "unseen"} role="alert">
         {chat.trouble.value || Object.values(troubles.value)[0]}
       </p>
-      <Button type="submit" main aria-disabled={isBusy}>
-        {say(isBusy ? "line.connecting" : "form.start")}
+      <Button type="submit" primary aria-disabled={isBusy}>
+        {t(isBusy ? "line.connecting" : "form.start")}
       </Button>
     </form>
   );
@@ -105,18 +105,18 @@ function AskedField({ field, trouble }: { field: Asked; trouble: string | undefi
   return (
     <Field
       label={label}
-      hint={required ? "" : say("form.optional")}
+      hint={required ? "" : t("form.optional")}
       id={name === "name" ? "nick" : `field-${name}`}
       name={`field.${name}`}
       type={TYPES[kind]}
       autocomplete={(COMPLETE[name] ?? "off") as "on"}
       maxLength={name === "name" ? 128 : 1000}
       aria-required={required}
-      trouble={trouble}
+      error={trouble}
       value={kept.value || given || ""}
       {...(kind === "long" ? { lines: 2 } : {})}
       {...(kind === "choice"
-        ? { choices: choices.map((choice) => ({ value: choice, label: choice })), none: say("form.choose") }
+        ? { choices: choices.map((choice) => ({ value: choice, label: choice })), emptyLabel: t("form.choose") }
         : {})}
       onInput={({ currentTarget }) => {
         kept.value = currentTarget.value;

@@ -2,8 +2,8 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { say } from "../i18n/index.ts";
-import { BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, DownloadIcon, Face, MoreIcon } from "../ui/index.tsx";
+import { t } from "../i18n/index.ts";
+import { Avatar, BellIcon, BubbleIcon, Button, CheckIcon, CloseIcon, DownIcon, DownloadIcon, MoreIcon } from "../ui/index.tsx";
 import { isFramed } from "./asked.ts";
 import type { Chat } from "./chat.ts";
 import { save } from "./copy.ts";
@@ -15,21 +15,21 @@ export function Header({ chat, title }: { chat: Chat; title: string }) {
   const state = chat.line.value;
   return (
     <header>
-      {partner && <Face name={partner.nick ?? ""} ours />}
+      {partner && <Avatar name={partner.nick ?? ""} highlighted />}
       <div class="grow">
         <h1 id="title" class="cut" dir="auto">
           {partner?.nick || title}
         </h1>
         <p id="line" class="cut" role="status" data-state={state}>
           {state === "connected" && partner
-            ? `${title}, ${say("line.here")}`
+            ? `${title}, ${t("line.here")}`
             : state && state !== "reconnecting"
-              ? say(`line.${state}`)
+              ? t(`line.${state}`)
               : ""}
         </p>
       </div>
-      {chat.talk.value && <Menu chat={chat} title={title} />}
-      {isFramed && <Button bare only={say("menu.close")} icon={DownIcon} onClick={() => tellSite("close")} />}
+      {chat.model.value && <Menu chat={chat} title={title} />}
+      {isFramed && <Button bare iconLabel={t("menu.close")} icon={DownIcon} onClick={() => tellSite("close")} />}
     </header>
   );
 }
@@ -37,7 +37,7 @@ export function Header({ chat, title }: { chat: Chat; title: string }) {
 function Menu({ chat, title }: { chat: Chat; title: string }) {
   const isOpen = useSignal(false);
   const menu = useRef<HTMLDivElement>(null);
-  const talk = chat.talk.value;
+  const model = chat.model.value;
 
   useEffect(() => {
     const away = (event: Event) => {
@@ -68,7 +68,7 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
     >
       <Button
         bare
-        only={say("menu.open")}
+        iconLabel={t("menu.open")}
         icon={MoreIcon}
         aria-expanded={isOpen.value}
         onClick={() => {
@@ -76,8 +76,8 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
         }}
       />
       <div class="items" hidden={!isOpen.value}>
-        <Button bare icon={DownloadIcon} onClick={then(() => talk && save(talk, title))}>
-          {say("menu.save")}
+        <Button bare icon={DownloadIcon} onClick={then(() => model && save(model, title))}>
+          {t("menu.save")}
         </Button>
         <Button
           bare
@@ -87,16 +87,16 @@ function Menu({ chat, title }: { chat: Chat; title: string }) {
             hasSound.value = !hasSound.value;
           }}
         >
-          {say("menu.sound")}
+          {t("menu.sound")}
           {hasSound.value ? <CheckIcon /> : null}
         </Button>
         {chat.ended.value ? (
           <Button bare icon={BubbleIcon} onClick={then(() => chat.again())}>
-            {say("menu.new")}
+            {t("menu.new")}
           </Button>
         ) : (
           <Button bare id="end" icon={CloseIcon} onClick={then(() => chat.end())}>
-            {say("menu.end")}
+            {t("menu.end")}
           </Button>
         )}
       </div>

@@ -3,9 +3,9 @@
 import type { Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { withoutMarkup } from "../conversation/index.ts";
-import { day, daysBetween, say, time } from "../i18n/index.ts";
-import { titled } from "../i18n/names.ts";
-import { Button, CloseIcon, Face } from "../ui/index.tsx";
+import { day, daysBetween, t, time } from "../i18n/index.ts";
+import { displayTitle } from "../i18n/names.ts";
+import { Avatar, Button, CloseIcon } from "../ui/index.tsx";
 import { asked } from "./asked.ts";
 import { Conversation } from "./Conversation.tsx";
 import type { Chat } from "./chat.ts";
@@ -15,7 +15,7 @@ import { isShown, tellSite } from "./host.ts";
 import type { Service } from "./service.ts";
 
 export function Page({ chat, service: { value: service } }: { chat: Chat; service: Signal<Service | null> }) {
-  const title = asked.title || titled(asked.service, service?.title);
+  const title = asked.title || displayTitle(asked.service, service?.title);
   const isForm = chat.view.value !== "talk";
   const unread = chat.unread.value;
   document.title = unread ? `(${unread}) ${title}` : title;
@@ -45,12 +45,12 @@ export function Page({ chat, service: { value: service } }: { chat: Chat; servic
 function Peek({ name, text, onClose }: { name: string; text: string; onClose: () => void }) {
   return (
     <div class="peek">
-      <Face name={name} ours />
-      <button type="button" class="said" aria-label={say("peek.open")} onClick={() => tellSite("open")}>
+      <Avatar name={name} highlighted />
+      <button type="button" class="said" aria-label={t("peek.open")} onClick={() => tellSite("open")}>
         <b dir="auto">{name}</b>
         <span dir="auto">{withoutMarkup(text)}</span>
       </button>
-      <Button bare only={say("menu.close")} icon={CloseIcon} onClick={onClose} />
+      <Button bare iconLabel={t("menu.close")} icon={CloseIcon} onClick={onClose} />
     </div>
   );
 }
@@ -59,7 +59,7 @@ function Greeting({ service }: { service: Service | null }) {
   const isClosed = service?.open === false;
   return (
     <div class="hello">
-      <h2>{isClosed ? opens(service.opens_at) : say("form.hello")}</h2>
+      <h2>{isClosed ? opens(service.opens_at) : t("form.hello")}</h2>
       {service?.greeting && !isClosed && <p dir="auto">{service.greeting}</p>}
       <svg class="wave" viewBox="0 0 400 26" preserveAspectRatio="none" aria-hidden="true">
         <path d="M0 12c50 0 50 8 100 8s50-12 100-12 50 10 100 10 50-8 100-8v16H0z" />
@@ -69,7 +69,7 @@ function Greeting({ service }: { service: Service | null }) {
 }
 
 function opens(at: string | null | undefined): string {
-  if (!at) return say("form.closed");
+  if (!at) return t("form.closed");
   const isToday = daysBetween(Date.now(), at) === 0;
-  return isToday ? say("form.opensToday", { time: time(at) }) : say("form.opens", { day: day(at), time: time(at) });
+  return isToday ? t("form.opensToday", { time: time(at) }) : t("form.opens", { day: day(at), time: time(at) });
 }

@@ -4,9 +4,18 @@
  */
 
 import { batch, computed, effect, signal } from "@preact/signals";
-import { draft, said, Talk } from "../conversation/index.ts";
-import { language, refused, say } from "../i18n/index.ts";
-import { CustomerLink, call, clock, type Event, type LineState, Problem, Store, untilAnswered } from "../transport/index.ts";
+import { ConversationModel, draft, messageText } from "../conversation/index.ts";
+import { errorText, language, t } from "../i18n/index.ts";
+import {
+  type ConnectionState,
+  CustomerConnection,
+  call,
+  clock,
+  type Event,
+  Problem,
+  Store,
+  withRetry,
+} from "../transport/index.ts";
 import { asked } from "./asked.ts";
 import { data, isShown, known } from "./host.ts";
 import { ring } from "./sound.ts";
@@ -22,8 +31,8 @@ const store = new Store("localStorage", "holdfast.");
 export class Chat {
   /** The form, the time until the server has answered it, then the conversation until a new one is begun. */
   readonly view = signal<"form" | "starting" | "talk">("form");
-  readonly talk = signal<Talk | null>(null);
-  readonly line = signal<LineState | "">("");
+  readonly model = signal<ConversationModel | null>(null);
+  readonly line = signal<ConnectionState | "">("");
   readonly ended = signal<"" | "over" | "token">("");
   /** Whether the service still asks something after the end. */
   readonly asks = signal(false);
@@ -38,13 +47,13 @@ export class Chat {
   readonly text = draft(store, `draft.${asked.service}`);
   /** Who answers: the last of staff who has joined or spoken. */
   readonly partner = computed(() => {
-    const { value: talk } = this.talk;
-    const here = [...(talk?.parties.value.values() ?? [])].filter(({ role }) => role === "agent" || role === "supervisor");
+    const { value: model } = this.model;
+    const here = [...(model?.parties.value.values() ?? [])].filter(({ role }) => role === "agent" || role === "supervisor");
     return here.at(-1) ?? null;
   });
   private visits: Visits;
   private visit: Visit | null;
-  private link: CustomerLink | null = null;
+  private connection: CustomerConnection | null = null;
   private isInvited = asked.invited !== null;
 
   constructor() {
@@ -74,21 +83,21 @@ export class Chat {
   }
 
   say(text: string): void {
-    this.talk.value?.say(text);
+    this.model.value?.send(text);
   }
 
   typing(on: boolean, preview: string): void {
-    if (this.talk.value?.thread.live) this.link?.carry({ op: "typing", on, ...(on ? { preview } : {}) });
+    if (this.model.value?.thread.live) this.connection?.transmit({ op: "typing", on, ...(on ? { preview } : {}) });
   }
 
   end(): void {
-    this.talk.value?.thread.post({ op: "close" });
+    this.model.value?.thread.post({ op: "close" });
   }
 
   /** Back to the form, with all that was not sent; or to the conversation that another tab has begun meanwhile. */
   again(): void {
     const unsent =
-      this.talk.value?.outbox.value.flatMap(({ frame }) => (frame.op === "send" && frame.text ? [frame.text] : [])) ?? [];
+      this.model.value?.outbox.value.flatMap(({ frame }) => (frame.op === "send" && frame.text ? [frame.text] : [])) ?? [];
     const kept = [this.question.value, ...unsent, this.text.value].filter((text) => text.trim());
     if (this.visit) this.visits.forget(this.visit);
     this.leave();
@@ -111,7 +120,7 @@ export class Chat {
     const headers = { "Idempotency-Key": visit.key };
     try {
       const ask = () => call<Created>("POST", path, { body, headers });
-      const made = await untilAnswered(ask, () => (this.line.value = "reconnecting"));
+      const made = await withRetry(ask, () => (this.line.value = "reconnecting"));
       if (this.visit !== visit) return;
       const { key, nick } = visit;
       const created = { ...made, key, ...only({ nick }) };
@@ -141,31 +150,31 @@ export class Chat {
     this.leave();
     this.visit = visit;
     const { session, party } = visit;
-    const talk = new Talk({
+    const model = new ConversationModel({
       session,
       store,
       isMe: (other) => other.party === party,
-      carry: (frame) => this.link?.carry(frame),
-      renew: () => this.link?.renew(),
-      check: () => this.link?.check(),
+      transmit: (frame) => this.connection?.transmit(frame),
+      reconnect: () => this.connection?.reconnect(),
+      probe: () => this.connection?.probe(),
       token: () => visit.token,
       onEvent: (event) => this.happened(event, visit),
     });
-    this.connect(visit, talk);
+    this.connect(visit, model);
     batch(() => {
-      this.talk.value = talk;
+      this.model.value = model;
       this.ended.value = "";
       this.view.value = "talk";
     });
     void this.renew(visit);
   }
 
-  private connect(visit: Created, talk: Talk): void {
-    this.link = new CustomerLink({
+  private connect(visit: Created, model: ConversationModel): void {
+    this.connection = new CustomerConnection({
       session: visit.session,
       token: visit.token,
-      thread: talk.thread,
-      onTyping: (typing) => talk.typing(typing),
+      thread: model.thread,
+      onTyping: (typing) => model.setTyping(typing),
       onState: (state) => {
         if (!this.ended.value) this.line.value = state;
       },
@@ -174,7 +183,7 @@ export class Chat {
         this.over(why);
       },
     });
-    this.link.start();
+    this.connection.start();
   }
 
   /** A long conversation outlives its token. */
@@ -187,19 +196,19 @@ export class Chat {
   }
 
   private happened(event: Event, visit: Created): void {
-    const talk = this.talk.value;
+    const model = this.model.value;
     if (event.type === "queued") void this.place.wait(visit);
     if (event.type === "joined" && event.party.role === "agent") this.place.over();
     if (event.type === "idle_alert") this.idle.count(event.closes_at);
-    if (talk && calms(event, talk)) this.idle.over();
+    if (model && calms(event, model)) this.idle.over();
     // Of its flow a customer is shown the questions alone.
     if (event.type === "flow") this.asks.value = event.state === "begun";
     if (event.type === "closed" || (event.type === "left" && event.party === visit.party)) this.over("over");
-    const text = said(event);
+    const text = messageText(event);
     if (text === null || event.by === visit.party || clock.now() - Date.parse(event.at) > 60_000) return;
     if (!isLooking()) {
       this.unread.value += 1;
-      if (!isShown.value) this.peek.value = { name: talk?.party(event.by)?.nick ?? "", text };
+      if (!isShown.value) this.peek.value = { name: model?.party(event.by)?.nick ?? "", text };
       ring();
     }
     queueMicrotask(() => this.looked());
@@ -209,7 +218,7 @@ export class Chat {
   private over(why: "over" | "token"): void {
     this.place.over();
     this.idle.over();
-    if (why === "token") this.link?.stop();
+    if (why === "token") this.connection?.stop();
     if (this.ended.value) return;
     this.ended.value = why;
     this.line.value = "ended";
@@ -218,12 +227,12 @@ export class Chat {
   private leave(): void {
     this.place.over();
     this.idle.over();
-    this.link?.stop();
-    this.talk.value?.erase();
-    this.link = null;
+    this.connection?.stop();
+    this.model.value?.dispose();
+    this.connection = null;
     this.visit = null;
     batch(() => {
-      this.talk.value = null;
+      this.model.value = null;
       this.asks.value = false;
       this.ended.value = "";
       this.line.value = "";
@@ -241,22 +250,22 @@ export class Chat {
     if (!isShown.value || !isLooking()) return;
     this.unread.value = 0;
     this.peek.value = null;
-    this.talk.value?.markRead();
+    this.model.value?.markRead();
   }
 }
 
 function why(visit: Visit, problem: unknown): string {
-  if (!(problem instanceof Problem)) return refused({});
+  if (!(problem instanceof Problem)) return errorText({});
   const isUsedUp = visit.invitation && [401, 403, 404, 410].includes(problem.status);
-  return isUsedUp ? say("refused.invitation") : refused(problem.refusal);
+  return isUsedUp ? t("refused.invitation") : errorText(problem.details);
 }
 
 const isLooking = (): boolean =>
   isShown.peek() && document.visibilityState === "visible" && (document.hasFocus() || !isShown.peek());
 
 /** The flow's own reminder is a message too, and calms nobody; neither does a new name or having read something. */
-function calms(event: Event, talk: Talk): boolean {
-  if (event.type === "message") return PEOPLE.includes(talk.party(event.by)?.role ?? "");
+function calms(event: Event, model: ConversationModel): boolean {
+  if (event.type === "message") return PEOPLE.includes(model.party(event.by)?.role ?? "");
   if (event.type === "notice") return !["nick", "read"].includes(event.kind);
   return event.type === "closed";
 }

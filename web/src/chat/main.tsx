@@ -2,9 +2,9 @@
 
 import { effect, signal } from "@preact/signals";
 import { render } from "preact";
-import { CUSTOMER_LANGUAGES, speak } from "../i18n/index.ts";
+import { CUSTOMER_LANGUAGES, setLanguage } from "../i18n/index.ts";
 import { wait } from "../transport/index.ts";
-import { tokens } from "../ui/color.ts";
+import { accentTokens } from "../ui/color.ts";
 import { asked, isFramed } from "./asked.ts";
 import { Chat } from "./chat.ts";
 import { tellSite } from "./host.ts";
@@ -21,7 +21,7 @@ if (["light", "dark"].includes(asked.theme)) root.classList.add(asked.theme);
 /** The site's own colour, in the shade that the reader's light or dark page needs. */
 function paint(): void {
   const isDark = asked.theme ? asked.theme === "dark" : dark.matches;
-  for (const [name, value] of Object.entries(tokens(asked.accent, isDark) ?? {})) root.style.setProperty(name, value);
+  for (const [name, value] of Object.entries(accentTokens(asked.accent, isDark) ?? {})) root.style.setProperty(name, value);
 }
 const dark = matchMedia("(prefers-color-scheme: dark)");
 dark.addEventListener("change", paint);
@@ -32,7 +32,7 @@ const chat = new Chat();
 const service = signal<Service | null>(null);
 // The page is there at once, with a name and a question, which can always be asked for. It is shown a moment later, with its language and
 // the service's own form if they come soon.
-const spoken = speak([asked.language, ...navigator.languages].filter(Boolean), CUSTOMER_LANGUAGES);
+const spoken = setLanguage([asked.language, ...navigator.languages].filter(Boolean), CUSTOMER_LANGUAGES);
 const described = describe(asked.service).then((found) => {
   service.value = found;
 });
@@ -48,4 +48,4 @@ const toWriting = () => {
 };
 window.addEventListener("focus", toWriting);
 toWriting();
-effect(() => tellSite("talking", { on: !!chat.talk.value && !chat.ended.value }));
+effect(() => tellSite("talking", { on: !!chat.model.value && !chat.ended.value }));

@@ -1,6 +1,6 @@
 /** What the service says of itself before the first word: its form, its hours. Nodes of an older release do not say it. */
 
-import { call, Problem, untilAnswered } from "../transport/index.ts";
+import { call, Problem, withRetry } from "../transport/index.ts";
 import { asked } from "./asked.ts";
 
 export interface Field {
@@ -23,7 +23,7 @@ export interface Service {
 export async function describe(service: string): Promise<Service | null> {
   const path = `v1/services/${encodeURIComponent(service)}?language=${encodeURIComponent(asked.language || navigator.language)}`;
   try {
-    return await untilAnswered(() => call<Service>("GET", path));
+    return await withRetry(() => call<Service>("GET", path));
   } catch (problem) {
     if (problem instanceof Problem) return null;
     throw problem;

@@ -1,51 +1,51 @@
-/** What is on its way, and what was refused: with the reason, and a way to take the text back. */
+/** Unsent and rejected writes. A rejected one shows the reason and can be edited or discarded. */
 
 import type { ComponentChildren } from "preact";
-import { refused, say } from "../i18n/index.ts";
-import type { Entry } from "../transport/index.ts";
+import { errorText, t } from "../i18n/index.ts";
+import type { OutboxEntry } from "../transport/index.ts";
 import { Button, ClockIcon } from "../ui/index.tsx";
-import { lead } from "./content/answers.ts";
-import type { Talk } from "./model.ts";
+import { introText } from "./content/answers.ts";
+import type { ConversationModel } from "./model.ts";
 import { Linked } from "./text/Text.tsx";
 
 interface PendingProps {
-  talk: Talk;
-  /** The text of a refused message goes back to where it can be changed. */
-  onTakeBack: (text: string, entry: Entry) => void;
-  /** Words for a refusal; staff pages give `refusedStaff`. */
-  explain?: typeof refused;
-  /** What a write without text was, for its refusal: "Transfer". */
-  nameOfWrite?: (entry: Entry) => string;
-  /** More that can be done with a write, beside it. */
-  acts?: (entry: Entry) => ComponentChildren;
+  model: ConversationModel;
+  /** Returns the text of a rejected message to the composer. */
+  onEdit: (text: string, entry: OutboxEntry) => void;
+  /** Staff pages pass `staffErrorText`. */
+  explain?: typeof errorText;
+  /** Labels a rejected write that has no text, such as "Transfer". */
+  describeWrite?: (entry: OutboxEntry) => string;
+  /** Extra buttons beside a write. */
+  actions?: (entry: OutboxEntry) => ComponentChildren;
   id?: string;
 }
 
-export function Pending({ talk, onTakeBack, explain = refused, nameOfWrite = () => "", acts, id }: PendingProps) {
-  const entries = talk.outbox.value.filter(
+export function Pending({ model, onEdit, explain = errorText, describeWrite = () => "", actions, id }: PendingProps) {
+  const entries = model.outbox.value.filter(
     ({ frame, state }) => frame.op === "send" || (state === "refused" && frame.kind !== "read"),
   );
   return (
-    <div class="pending" id={id} role="group" aria-label={say("talk.pending")}>
+    <div class="pending" id={id} role="group" aria-label={t("talk.pending")}>
       {entries.map((entry) => {
-        const text = entry.frame.text ?? nameOfWrite(entry);
-        const isRefused = entry.state === "refused";
+        const text = entry.frame.text ?? describeWrite(entry);
+        const isRejected = entry.state === "refused";
         return (
           <div key={entry.frame.id} class={`message mine last ${entry.state}`} data-id={entry.frame.id}>
-            <div class="what" {...(isRefused ? { tabIndex: 0 } : {})}>
+            <div class="what" {...(isRejected ? { tabIndex: 0 } : {})}>
               <p class="text" dir="auto">
-                <Linked text={entry.frame.content ? lead(text, entry.frame.content) : text} />
+                <Linked text={entry.frame.content ? introText(text, entry.frame.content) : text} />
               </p>
             </div>
-            {isRefused ? (
-              <Refused entry={entry} why={explain(entry.refusal ?? {})} talk={talk} onTakeBack={onTakeBack} />
+            {isRejected ? (
+              <Rejection entry={entry} reason={explain(entry.refusal ?? {})} model={model} onEdit={onEdit} />
             ) : (
               <span class="at state">
                 <ClockIcon size="small" />
-                {say("talk.sending")}
+                {t("talk.sending")}
               </span>
             )}
-            {acts?.(entry)}
+            {actions?.(entry)}
           </div>
         );
       })}
@@ -53,17 +53,22 @@ export function Pending({ talk, onTakeBack, explain = refused, nameOfWrite = () 
   );
 }
 
-function Refused({ entry, why, talk, onTakeBack }: { entry: Entry; why: string } & Pick<PendingProps, "talk" | "onTakeBack">) {
+function Rejection({
+  entry,
+  reason,
+  model,
+  onEdit,
+}: { entry: OutboxEntry; reason: string } & Pick<PendingProps, "model" | "onEdit">) {
   return (
     <div class="why" role="alert">
-      <p>{why}</p>
+      <p>{reason}</p>
       {entry.frame.text !== undefined && (
-        <Button class="take-back" onClick={() => onTakeBack(talk.takeBack(entry), entry)}>
-          {say("talk.takeBack")}
+        <Button class="take-back" onClick={() => onEdit(model.withdraw(entry), entry)}>
+          {t("talk.takeBack")}
         </Button>
       )}
-      <Button bare class="throw-away" onClick={() => talk.takeBack(entry)}>
-        {say("talk.throwAway")}
+      <Button bare class="throw-away" onClick={() => model.withdraw(entry)}>
+        {t("talk.throwAway")}
       </Button>
     </div>
   );

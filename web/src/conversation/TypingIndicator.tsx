@@ -1,20 +1,20 @@
-/** Who is writing just now; staff see the text, too, where the service allows it. */
+/** Who is typing. Staff also see the text if the service allows it. */
 
-import { say } from "../i18n/index.ts";
-import { Face } from "../ui/index.tsx";
-import type { Talk } from "./model.ts";
+import { t } from "../i18n/index.ts";
+import { Avatar } from "../ui/index.tsx";
+import type { ConversationModel } from "./model.ts";
 import { nameOf } from "./timeline/describe.ts";
 
-export function Writing({ talk }: { talk: Talk }) {
+export function TypingIndicator({ model }: { model: ConversationModel }) {
   return (
     <div class="writing">
-      {[...talk.writing.value].map(([party, preview]) => {
-        const who = talk.parties.value.get(party);
+      {[...model.typists.value].map(([party, preview]) => {
+        const who = model.parties.value.get(party);
         return (
           <div key={party} class="message theirs last">
-            <Face name={who?.nick ?? ""} ours={who?.role !== "customer"} />
+            <Avatar name={who?.nick ?? ""} highlighted={who?.role !== "customer"} />
             <div class="what">
-              <span class="unseen">{say("talk.typing", { name: nameOf(who) })}</span>
+              <span class="unseen">{t("talk.typing", { name: nameOf(who) })}</span>
               {preview ? (
                 <span class="preview" dir="auto">
                   {preview}

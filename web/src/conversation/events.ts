@@ -1,9 +1,9 @@
-/** What people say to each other: words, and files. */
+/** Classifies events for all pages. */
 
 import type { Event } from "../transport/index.ts";
 
-/** Its words, or the name of its file; null for all that nobody said. */
-export function said(event: Event): string | null {
+/** The text of a message or the name of a shared file; null for other events. */
+export function messageText(event: Event): string | null {
   if (event.type === "message") return event.text;
   return event.type === "notice" && event.kind === "file" ? (event.name ?? "") : null;
 }

@@ -1,17 +1,17 @@
-/** The conversation as all pages show it: one set for customer, agent and supervisor. */
+/** The conversation view, shared by the customer, agent and supervisor pages. */
 
 export { Composer } from "./composer/Composer.tsx";
 export { draft } from "./composer/draft.ts";
 export { isSend } from "./composer/keys.ts";
-export { lead, numbered } from "./content/answers.ts";
-export { type Reply, Shown } from "./content/RichContent.tsx";
-export { said } from "./events.ts";
+export { introText, numbered } from "./content/answers.ts";
+export { ContentView, type Reply } from "./content/RichContent.tsx";
+export { messageText } from "./events.ts";
 export { Attach } from "./files/Attach.tsx";
-export { Sendings } from "./files/Uploads.tsx";
-export { Talk } from "./model.ts";
+export { Uploads } from "./files/Uploads.tsx";
+export { ConversationModel } from "./model.ts";
 export { Pending } from "./Pending.tsx";
-export { Writing } from "./TypingIndicator.tsx";
+export { TypingIndicator } from "./TypingIndicator.tsx";
 export { Linked, Text, withoutMarkup } from "./text/Text.tsx";
-export { nameOf, type Tell, tell } from "./timeline/describe.ts";
+export { type DescribeEvent, describeForCustomer, nameOf } from "./timeline/describe.ts";
 export type { Row } from "./timeline/rows.ts";
 export { Timeline } from "./timeline/Timeline.tsx";

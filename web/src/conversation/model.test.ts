@@ -1,40 +1,40 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type Event, Store } from "../transport/index.ts";
-import { Talk } from "./model.ts";
+import { ConversationModel } from "./model.ts";
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
 const message = (seq: number) => ({ event: { seq, at: `t${seq}`, type: "message", by: 1, text: "x" } as Event });
 
-test("a clock that is set back holds up nothing on the screen", () => {
-  const talk = new Talk({
+test("setting the clock back does not delay rendering", () => {
+  const model = new ConversationModel({
     session: "s",
     store: new Store("localStorage", "test."),
     isMe: () => false,
-    carry: () => {},
-    renew: () => {},
+    transmit: () => {},
+    reconnect: () => {},
   });
-  talk.hear(message(1));
+  model.receive(message(1));
   vi.setSystemTime(Date.now() - 3_600_000);
-  talk.hear(message(2));
+  model.receive(message(2));
   vi.advanceTimersByTime(50);
-  expect(talk.events.value.map(({ seq }) => seq)).toEqual([1, 2]);
+  expect(model.events.value.map(({ seq }) => seq)).toEqual([1, 2]);
 });
 
-test("what a mask hid is shown until its time has come, and no longer", () => {
+test("unmasked text is shown only until it expires", () => {
   vi.setSystemTime(Date.parse("2026-12-24T18:00:00Z"));
-  const talk = new Talk({
+  const model = new ConversationModel({
     session: "s",
     store: new Store("localStorage", "test."),
     isMe: () => false,
-    carry: () => {},
-    renew: () => {},
+    transmit: () => {},
+    reconnect: () => {},
   });
   const original = (seq: number, until: string) => ({ original: { seq, until, text: "DE89 3704 0044 0532 0130 00" } });
-  expect(talk.hear(original(1, "2026-12-24T18:10:00Z"))).toBe(true);
-  talk.hear(original(2, "2026-12-24T17:59:00Z"));
-  expect([...talk.originals.value.keys()]).toEqual([1]);
+  expect(model.receive(original(1, "2026-12-24T18:10:00Z"))).toBe(true);
+  model.receive(original(2, "2026-12-24T17:59:00Z"));
+  expect([...model.originals.value.keys()]).toEqual([1]);
   vi.advanceTimersByTime(600_000);
-  expect(talk.originals.value.size).toBe(0);
+  expect(model.originals.value.size).toBe(0);
 });

@@ -1,32 +1,32 @@
-/** What staff are told beside what customers see. It is a file of its own, so that the customer's page does not carry it. */
+/** Event texts and labels for staff. Kept out of index.ts, so that the customer's bundle omits them. */
 
 import { isolate, time } from "../i18n/index.ts";
-import { sayStaff } from "../i18n/staff.ts";
+import { tStaff } from "../i18n/staff.ts";
 import type { Event } from "../transport/index.ts";
-import { nameOf, type Tell, tell } from "./timeline/describe.ts";
+import { type DescribeEvent, describeForCustomer, nameOf } from "./timeline/describe.ts";
 
-export const tellStaff: Tell = (event, talk) => {
+export const describeForStaff: DescribeEvent = (event, model) => {
   switch (event.type) {
     case "queued":
-      return sayStaff("event.queued", { queue: event.queue });
+      return tStaff("event.queued", { queue: event.queue });
     case "offered":
-      return sayStaff("event.offered", { agent: event.agent });
+      return tStaff("event.offered", { agent: event.agent });
     case "assigned":
-      return sayStaff("event.assigned", { agent: event.agent });
+      return tStaff("event.assigned", { agent: event.agent });
     case "concluded":
-      return sayStaff("event.concluded", { agent: event.agent });
+      return tStaff("event.concluded", { agent: event.agent });
     case "transferred":
-      return sayStaff("event.transferred", { to: event.to?.agent ?? event.to?.queue ?? "" });
+      return tStaff("event.transferred", { to: event.to?.agent ?? event.to?.queue ?? "" });
     case "disposition":
-      return sayStaff("event.disposition", { code: event.code });
+      return tStaff("event.disposition", { code: event.code });
     case "data":
-      return sayStaff("event.data", { data: pairs(event.set) });
+      return tStaff("event.data", { data: pairs(event.set) });
     case "idle_alert":
-      return sayStaff("event.idle");
+      return tStaff("event.idle");
     case "stopped":
-      return sayStaff("event.stopped");
+      return tStaff("event.stopped");
     default:
-      return tell(event, talk);
+      return describeForCustomer(event, model);
   }
 };
 
@@ -35,16 +35,16 @@ const pairs = (set: Record<string, string> = {}): string =>
     .map(([key, value]) => `${key} = ${isolate(String(value))}`)
     .join(", ");
 
-/** Said of words that a mask has hidden. */
-export const originalUntil = (until: string): string => sayStaff("talk.original", { time: time(until) });
+/** The note under a message that is temporarily shown unmasked. */
+export const originalNotice = (until: string): string => tStaff("talk.original", { time: time(until) });
 
-/** Whom a whisper is for: "Kim to colleagues". Null for what the customer sees, too. */
-export function whisperTo(event: Event, talk: Parameters<Tell>[1]): string | null {
-  const party = talk.party(event.by);
+/** The label of an internal message, such as "Kim to supervisors"; null if the customer sees the message. */
+export function whisperLabel(event: Event, model: Parameters<DescribeEvent>[1]): string | null {
+  const party = model.party(event.by);
   const sender = event.by_staff ?? event.by_integration;
   const name = !party && sender ? isolate(sender) : nameOf(party);
-  if (event.type === "note") return party || sender ? sayStaff("event.noteFrom", { name }) : sayStaff("event.note");
-  if (typeof event.audience === "object") return sayStaff("event.toOne", { name, only: nameOf(talk.party(event.audience.only)) });
-  if (event.audience === "staff") return sayStaff("event.toColleagues", { name });
-  return event.audience === "supervisors" ? sayStaff("event.toSupervisors", { name }) : null;
+  if (event.type === "note") return party || sender ? tStaff("event.noteFrom", { name }) : tStaff("event.note");
+  if (typeof event.audience === "object") return tStaff("event.toOne", { name, only: nameOf(model.party(event.audience.only)) });
+  if (event.audience === "staff") return tStaff("event.toColleagues", { name });
+  return event.audience === "supervisors" ? tStaff("event.toSupervisors", { name }) : null;
 }

@@ -1,4 +1,4 @@
-import { Talk, type TalkOptions } from "../conversation/model.ts";
+import { ConversationModel, type ModelOptions } from "../conversation/model.ts";
 import { GREETING, type Loose } from "../stories/sample.ts";
 import { clock, type Event, Store } from "../transport/index.ts";
 import { KeyList } from "./commands/KeyList.tsx";
@@ -13,12 +13,19 @@ import "./list/list.css";
 import "./side/side.css";
 
 const store = new Store("sessionStorage", "stories.desk.");
-const open = (session: string, more: Pick<TalkOptions, "onEvent">) =>
-  new Talk({ session, store, isMe: (party) => party.agent === "ann", carry: () => {}, renew: () => {}, ...more });
+const open = (session: string, more: Pick<ModelOptions, "onEvent">) =>
+  new ConversationModel({
+    session,
+    store,
+    isMe: (party) => party.agent === "ann",
+    transmit: () => {},
+    reconnect: () => {},
+    ...more,
+  });
 
 /** A conversation in which these things happened, the last of them so many seconds ago. */
 function conversation(nick: string, ago: number, events: readonly Loose[]): Conversation {
-  const one = new Conversation(`story-${nick}`, { line: { open }, store, agent: "ann" }, true);
+  const one = new Conversation(`story-${nick}`, { socket: { open }, store, agent: "ann" }, true);
   const whole: Loose[] = [
     { type: "created", service: "help", contact: { email: "leyla@example.com" }, data: { "customer.order": "48213, grinder" } },
     { type: "joined", party: { party: 1, role: "customer", nick } },
@@ -26,7 +33,7 @@ function conversation(nick: string, ago: number, events: readonly Loose[]): Conv
   ];
   whole.forEach((event, at) => {
     const when = new Date(clock.now() - (ago + whole.length - 1 - at) * 1000).toISOString();
-    one.talk.hear({ event: { seq: at + 1, at: when, audience: "all", ...event } as Event });
+    one.model.receive({ event: { seq: at + 1, at: when, audience: "all", ...event } as Event });
   });
   return one;
 }

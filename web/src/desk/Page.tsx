@@ -9,7 +9,7 @@ import { type Command, commands, type Page as PageActs, press } from "./commands
 import { KeyList } from "./commands/KeyList.tsx";
 import { commandOf } from "./commands/keys.ts";
 import { Palette } from "./commands/Palette.tsx";
-import { sayDesk } from "./i18n.ts";
+import { tDesk } from "./i18n.ts";
 import { Lines } from "./list/Lines.tsx";
 import { Status } from "./Status.tsx";
 import { Empty } from "./sheet/Empty.tsx";
@@ -75,7 +75,7 @@ function Work({ desk }: { desk: Desk }) {
     isList.value = one === null;
   }, [one]);
   return (
-    <Frame page="" line={desk.line} status={<Status desk={desk} />} onKeys={page.showKeys} class="desk">
+    <Frame page="" socket={desk.socket} status={<Status desk={desk} />} onKeys={page.showKeys} class="desk">
       <main class={isList.value ? "shows-list" : ""}>
         <Lines desk={desk} onCommands={page.showCommands} onOpen={open} />
         {one ? (
@@ -89,7 +89,7 @@ function Work({ desk }: { desk: Desk }) {
         {desk.trouble.value && (
           <p class="toast" role="alert">
             {desk.trouble.value}
-            <Button bare low icon={CloseIcon} only={sayDesk("trouble.close")} onClick={() => (desk.trouble.value = "")} />
+            <Button bare small icon={CloseIcon} iconLabel={tDesk("trouble.close")} onClick={() => (desk.trouble.value = "")} />
           </p>
         )}
       </main>

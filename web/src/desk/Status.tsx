@@ -3,20 +3,20 @@
 import { duration } from "../i18n/index.ts";
 import { queueTitle } from "../staff/choices.ts";
 import { isCurrent, secondsSince } from "../staff/index.ts";
-import type { Entry } from "../transport/index.ts";
+import type { OutboxEntry } from "../transport/index.ts";
 import { isMute, loudness } from "./alarm/index.ts";
-import { sayDesk } from "./i18n.ts";
+import { tDesk } from "./i18n.ts";
 import type { Desk } from "./state/desk.ts";
 
 /** Queues that fit into the bar: those whose people wait longest. */
 const QUEUES = 2;
 
-const isText = ({ frame }: Entry): boolean => frame.op === "send" || frame.op === "note";
+const isText = ({ frame }: OutboxEntry): boolean => frame.op === "send" || frame.op === "note";
 
 export function Status({ desk }: { desk: Desk }) {
   const { value: own } = desk.own;
   const unsent = [...desk.conversations.value.values()].reduce(
-    (sum, { talk }) => sum + talk.outbox.value.filter(isText).length,
+    (sum, { model }) => sum + model.outbox.value.filter(isText).length,
     0,
   );
   const queues = [...(desk.board.value?.queues ?? [])].sort((a, b) => b.waiting - a.waiting).slice(0, QUEUES);
@@ -24,26 +24,26 @@ export function Status({ desk }: { desk: Desk }) {
     <>
       {own && (
         <span>
-          <b>{own.busy ?? 0}</b> {sayDesk("status.room", { capacity: own.capacity ?? 0 })}
+          <b>{own.busy ?? 0}</b> {tDesk("status.room", { capacity: own.capacity ?? 0 })}
         </span>
       )}
       {queues.map(({ queue, waiting, longest_since: since }) => (
         <span key={queue}>
           {queueTitle(queue)}:{" "}
           {waiting
-            ? sayDesk("status.line", { count: waiting, time: since ? duration(secondsSince(since)) : "" })
-            : sayDesk("status.nobody")}
+            ? tDesk("status.line", { count: waiting, time: since ? duration(secondsSince(since)) : "" })
+            : tDesk("status.nobody")}
         </span>
       ))}
       {!isCurrent.value && (
         <>
-          {unsent > 0 && <span>{sayDesk("status.unsent", { count: unsent })}</span>}
-          <button type="button" class="keys" onClick={() => desk.line.check()}>
-            {sayDesk("status.try")}
+          {unsent > 0 && <span>{tDesk("status.unsent", { count: unsent })}</span>}
+          <button type="button" class="keys" onClick={() => desk.socket.probe()}>
+            {tDesk("status.try")}
           </button>
         </>
       )}
-      {isMute.value && loudness.value !== "off" && <span class="mute">{sayDesk("status.mute")}</span>}
+      {isMute.value && loudness.value !== "off" && <span class="mute">{tDesk("status.mute")}</span>}
     </>
   );
 }

@@ -5,11 +5,11 @@ import { useEffect, useMemo } from "preact/hooks";
 import { language } from "../i18n/index.ts";
 import { asked } from "../staff/address.ts";
 import { learnChoices } from "../staff/choices.ts";
-import { Frame, type Me, me, SignIn, StaffLine } from "../staff/index.ts";
+import { Frame, type Me, me, SignIn, StaffSocket } from "../staff/index.ts";
 import { Store } from "../transport/index.ts";
 import { Finder } from "./finder/Finder.tsx";
 import { Finds } from "./finds.ts";
-import { sayHistory } from "./i18n.ts";
+import { tHistory } from "./i18n.ts";
 import { isBackwards } from "./search.ts";
 import { Sheet } from "./sheet/Sheet.tsx";
 
@@ -22,28 +22,28 @@ export function History() {
 
 function Page({ who }: { who: Me }) {
   // The socket keeps the reader signed in and says how current the page is.
-  const line = useMemo(
+  const socket = useMemo(
     () =>
-      new StaffLine(who, {
+      new StaffSocket(who, {
         store: new Store("sessionStorage", "holdfast.history."),
         onFrame: () => {},
-        onUp: () => void learnChoices(me.peek()?.token ?? ""),
+        onConnect: () => void learnChoices(me.peek()?.token ?? ""),
       }),
     [],
   );
   const finds = useMemo(() => new Finds(), []);
   useEffect(() => {
-    line.start();
-    return () => line.stop();
+    socket.start();
+    return () => socket.stop();
   }, []);
   useSignalEffect(() => {
     if (!isBackwards(asked.value)) void finds.search(asked.value);
   });
   const session = asked.value["session"] ?? "";
   return (
-    <Frame page="history" line={line} status={<span>{sayHistory("status.zone", { zone: zone() })}</span>}>
+    <Frame page="history" socket={socket} status={<span>{tHistory("status.zone", { zone: zone() })}</span>}>
       <main class={`past ${session ? "reads" : ""}`}>
-        <h1 class="unseen">{sayHistory("title")}</h1>
+        <h1 class="unseen">{tHistory("title")}</h1>
         <Finder finds={finds} />
         <Sheet session={session} />
       </main>

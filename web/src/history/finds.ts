@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import type { Asked } from "../staff/address.ts";
 import { me, signedOut } from "../staff/index.ts";
 import type { Head } from "../staff/record.ts";
-import { call, Problem, type Refusal, untilAnswered } from "../transport/index.ts";
+import { call, Problem, type ProblemDetails, withRetry } from "../transport/index.ts";
 import { query } from "./search.ts";
 
 const PAGE = 50;
@@ -12,7 +12,7 @@ const PAGE = 50;
 export class Finds {
   readonly heads = signal<readonly Head[]>([]);
   readonly state = signal<"asks" | "more" | "all" | "refused">("asks");
-  readonly refusal = signal<Refusal | null>(null);
+  readonly refusal = signal<ProblemDetails | null>(null);
   /** The server does not answer yet. */
   readonly isSlow = signal(false);
   private asked = "";
@@ -39,7 +39,7 @@ export class Finds {
     this.state.value = "asks";
     const path = `v1/records?${new URLSearchParams([...new URLSearchParams(this.asked), ["limit", String(PAGE)], ...(cursor ? [["cursor", cursor]] : [])])}`;
     try {
-      const page = await untilAnswered(
+      const page = await withRetry(
         () => call<{ records: Head[]; cursor: string | null }>("GET", path, { token: me.peek()?.token ?? "" }),
         () => {
           if (turn === this.turn) this.isSlow.value = true;
@@ -55,7 +55,7 @@ export class Finds {
     } catch (problem) {
       if (!(problem instanceof Problem) || turn !== this.turn) return;
       if (problem.status === 401) signedOut(problem.code);
-      this.refusal.value = problem.refusal;
+      this.refusal.value = problem.details;
       this.heads.value = [];
       this.state.value = "refused";
     } finally {

@@ -1,8 +1,8 @@
-/** The words of the history. */
+/** Translations of the history page. */
 
-import { speaker, type Texts } from "../i18n/translate.ts";
+import { createTranslator, type Texts } from "../i18n/translate.ts";
 import en from "./i18n/en.ts";
 
 export type HistoryTexts = Texts<typeof en>;
 
-export const sayHistory = speaker(en, { de: () => import("./i18n/de.ts") });
+export const tHistory = createTranslator(en, { de: () => import("./i18n/de.ts") });

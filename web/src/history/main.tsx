@@ -1,7 +1,7 @@
 /** The page begins here. */
 
 import { render } from "preact";
-import { speak } from "../i18n/index.ts";
+import { setLanguage } from "../i18n/index.ts";
 import { STAFF_LANGUAGES } from "../i18n/staff.ts";
 import { History } from "./History.tsx";
 
@@ -9,5 +9,5 @@ import "../ui/index.tsx";
 
 const page = document.getElementById("page");
 
-await speak(navigator.languages, STAFF_LANGUAGES);
+await setLanguage(navigator.languages, STAFF_LANGUAGES);
 if (page) render(<History />, page);

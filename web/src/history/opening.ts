@@ -3,9 +3,9 @@
  * from the first events of each listed conversation. This works for records of every release.
  */
 
-import { said } from "../conversation/index.ts";
+import { messageText } from "../conversation/index.ts";
 import { me } from "../staff/index.ts";
-import { call, type Event, untilAnswered } from "../transport/index.ts";
+import { call, type Event, withRetry } from "../transport/index.ts";
 
 export interface Opening {
   nick: string;
@@ -22,8 +22,8 @@ const LENGTH = 200;
 
 export function openingOf(events: readonly Event[]): Opening {
   const customers = events.flatMap((event) => (event.type === "joined" && event.party.role === "customer" ? [event.party] : []));
-  const first = events.find((event) => said(event) && customers.some(({ party }) => party === event.by));
-  return { nick: customers[0]?.nick ?? "", text: ((first && said(first)) ?? "").slice(0, LENGTH) };
+  const first = events.find((event) => messageText(event) && customers.some(({ party }) => party === event.by));
+  return { nick: customers[0]?.nick ?? "", text: ((first && messageText(first)) ?? "").slice(0, LENGTH) };
 }
 
 async function read(session: string, isWanted: () => boolean): Promise<Opening> {
@@ -43,7 +43,7 @@ const lanes: Promise<unknown>[] = [];
 /** Queues the read. Null if the conversation cannot be read; no request is made once `isWanted` is false. */
 export function loadOpening(session: string, isWanted: () => boolean): Promise<Opening | null> {
   const previous = lanes.length < LANES ? Promise.resolve() : (lanes.shift() ?? Promise.resolve());
-  const loaded = previous.then(() => untilAnswered(() => read(session, isWanted))).catch(() => null);
+  const loaded = previous.then(() => withRetry(() => read(session, isWanted))).catch(() => null);
   lanes.push(loaded);
   return loaded;
 }

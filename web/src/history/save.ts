@@ -31,7 +31,7 @@ async function get(path: string): Promise<Response> {
 /** Nodes of 0.2.0 reject `bom`, and one may answer during a rolling upgrade. */
 const getWithBom = (path: string): Promise<Response> =>
   get(`${path}&bom=true`).catch((problem) =>
-    problem instanceof Problem && !problem.again ? get(path) : Promise.reject(problem),
+    problem instanceof Problem && !problem.retryable ? get(path) : Promise.reject(problem),
   );
 
 function hand(parts: string[], type: string, name: string): void {

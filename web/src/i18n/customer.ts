@@ -1,11 +1,11 @@
-/** The words of the customer's pages and of `src/talk`. */
+/** Translations of the customer's page and of `src/conversation`. */
 
 import en from "./customer/en.ts";
-import { speaker, type Texts } from "./translate.ts";
+import { createTranslator, type Texts } from "./translate.ts";
 
 export type CustomerTexts = Texts<typeof en>;
 
-const others = {
+const translations = {
   ar: () => import("./customer/ar.ts"),
   de: () => import("./customer/de.ts"),
   es: () => import("./customer/es.ts"),
@@ -19,7 +19,6 @@ const others = {
   zh: () => import("./customer/zh.ts"),
 };
 
-/** Languages that customers can read. */
-export const CUSTOMER_LANGUAGES = ["en", ...Object.keys(others)];
+export const CUSTOMER_LANGUAGES = ["en", ...Object.keys(translations)];
 
-export const say = speaker(en, others);
+export const t = createTranslator(en, translations);

@@ -1,10 +1,10 @@
-/** What happened and what to do, in the reader's words, for the codes of docs/reference/errors.md. Never a field's name or a parser's rule. */
+/** Texts for the codes of docs/reference/errors.md. They never expose field names or parser rules. */
 
-import type { Refusal } from "../transport/http.ts";
-import { say } from "./customer.ts";
+import type { ProblemDetails } from "../transport/http.ts";
+import { t } from "./customer.ts";
 import { size } from "./size.ts";
 
-type Key = Parameters<typeof say>[0];
+type Key = Parameters<typeof t>[0];
 
 const KEYS: Record<string, Key> = {
   too_large: "refused.tooLong",
@@ -33,4 +33,5 @@ const KEYS: Record<string, Key> = {
   no_file_store: "refused.files",
 };
 
-export const refused = ({ code = "", limit = 0 }: Refusal): string => say(KEYS[code] ?? "refused.other", { size: size(limit) });
+export const errorText = ({ code = "", limit = 0 }: ProblemDetails): string =>
+  t(KEYS[code] ?? "refused.other", { size: size(limit) });

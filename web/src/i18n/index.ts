@@ -1,7 +1,7 @@
-/** Languages: texts, plurals, dates, direction, and words for refusals. */
+/** Translations, plurals, dates, text direction and error texts. */
 
-export { CUSTOMER_LANGUAGES, type CustomerTexts, say } from "./customer.ts";
-export { refused } from "./errors.ts";
+export { CUSTOMER_LANGUAGES, type CustomerTexts, t } from "./customer.ts";
+export { errorText } from "./errors.ts";
 export { size } from "./size.ts";
 export * from "./time.ts";
-export { choose, isolate, language, speak, speaker, type Text, type Texts } from "./translate.ts";
+export { chooseLanguage, createTranslator, isolate, language, setLanguage, type Text, type Texts } from "./translate.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { quoted, titled } from "./names.ts";
+import { displayTitle, quoteNames } from "./names.ts";
 
 test("a name stands in for a missing title, which the server reports as the name", () => {
-  expect([titled("support", "support"), titled("money_back"), titled("shop", "eShop")]).toEqual([
+  expect([displayTitle("support", "support"), displayTitle("money_back"), displayTitle("shop", "eShop")]).toEqual([
     "Support",
     "Money back",
     "eShop",
@@ -10,5 +10,5 @@ test("a name stands in for a missing title, which the server reports as the name
 });
 
 test("server messages have no backticks", () => {
-  expect(quoted("The `email` claim or `sub`")).toBe("The “email” claim or “sub”");
+  expect(quoteNames("The `email` claim or `sub`")).toBe("The “email” claim or “sub”");
 });

@@ -1,4 +1,4 @@
-/** Sizes of files as people read them: "3.2 MB". */
+/** Formats a file size, such as "3.2 MB". */
 
 import { language } from "./translate.ts";
 

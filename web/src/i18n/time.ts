@@ -1,22 +1,22 @@
-/** Times and days as the reader of the page writes them, in the reader's own time zone. */
+/** Formats times and dates in the user's language and time zone. */
 
 import { language } from "./translate.ts";
 
-const made = new Map<string, Intl.DateTimeFormat>();
+const formats = new Map<string, Intl.DateTimeFormat>();
 
-/** Making a format takes longer than using it a hundred times. */
+/** Cached, because creating a format costs more than using it a hundred times. */
 function format(name: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const key = `${language.value} ${name}`;
-  const known = made.get(key);
-  if (known) return known;
-  const fresh = new Intl.DateTimeFormat(language.value, options);
-  made.set(key, fresh);
-  return fresh;
+  const cached = formats.get(key);
+  if (cached) return cached;
+  const created = new Intl.DateTimeFormat(language.value, options);
+  formats.set(key, created);
+  return created;
 }
 
-type When = string | number | Date;
+type Instant = string | number | Date;
 
-/** "German" for "de"; what is no language stays as it is. */
+/** "German" for "de". An invalid code is returned unchanged. */
 export function languageName(code: string): string {
   try {
     return new Intl.DisplayNames([language.value], { type: "language" }).of(code) ?? code;
@@ -26,23 +26,23 @@ export function languageName(code: string): string {
 }
 
 /** "12:02" */
-export const time = (at: When): string => format("time", { hour: "numeric", minute: "2-digit" }).format(new Date(at));
+export const time = (at: Instant): string => format("time", { hour: "numeric", minute: "2-digit" }).format(new Date(at));
 
 /** "12:02:44" */
-export const clockTime = (at: When): string =>
+export const clockTime = (at: Instant): string =>
   format("clock", { hour: "2-digit", minute: "2-digit", second: "2-digit" }).format(new Date(at));
 
 /** "Thursday, 24 December 2026 at 12:02" */
-export const fullTime = (at: When): string => format("full", { dateStyle: "full", timeStyle: "short" }).format(new Date(at));
+export const fullTime = (at: Instant): string => format("full", { dateStyle: "full", timeStyle: "short" }).format(new Date(at));
 
-/** Days from one date to the other by the calendar, whatever the hour and whether a clock was changed between them. */
-export function daysBetween(from: When, to: When): number {
-  const noon = (at: When) => new Date(at).setHours(12, 0, 0, 0);
+/** Calendar days between two dates, regardless of the hour and of daylight saving time. */
+export function daysBetween(from: Instant, to: Instant): number {
+  const noon = (at: Instant) => new Date(at).setHours(12, 0, 0, 0);
   return Math.round((noon(to) - noon(from)) / 86_400_000);
 }
 
-/** "Today", "Yesterday", "Monday, 21 December", with the year when it is another. */
-export function day(at: When, now: When = Date.now()): string {
+/** "Today", "Yesterday" or "Monday, 21 December", with the year if it is not the current one. */
+export function day(at: Instant, now: Instant = Date.now()): string {
   const ago = daysBetween(at, now);
   if (ago === 0 || ago === 1) {
     const word = new Intl.RelativeTimeFormat(language.value, { numeric: "auto" }).format(-ago, "day");
@@ -53,7 +53,7 @@ export function day(at: When, now: When = Date.now()): string {
   return format(isThisYear ? "day" : "year", isThisYear ? options : { ...options, year: "numeric" }).format(new Date(at));
 }
 
-/** "6:12", "1:04:10": a time that runs. */
+/** "6:12" or "1:04:10" */
 export function duration(seconds: number): string {
   const whole = Math.max(0, Math.floor(seconds));
   const two = (part: number) => String(part).padStart(2, "0");

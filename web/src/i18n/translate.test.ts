@@ -1,23 +1,23 @@
 import { afterEach, expect, test } from "vitest";
-import { choose, day, duration, language, speaker } from "./index.ts";
+import { chooseLanguage, createTranslator, day, duration, language } from "./index.ts";
 
 afterEach(() => {
   language.value = "en";
 });
 
-test("plurals follow the language, numbers are written in it, and what is missing stays visible", () => {
-  const say = speaker({ left: { one: "{count} is left", other: "{count} are left" }, hello: "Hello {name}" });
-  expect(say("left", { count: 1 })).toBe("1 is left");
-  expect(say("left", { count: 1200 })).toBe("1,200 are left");
-  expect(say("hello")).toBe("Hello {name}");
+test("plurals and numbers follow the language, and a missing value leaves its placeholder", () => {
+  const t = createTranslator({ left: { one: "{count} is left", other: "{count} are left" }, hello: "Hello {name}" });
+  expect(t("left", { count: 1 })).toBe("1 is left");
+  expect(t("left", { count: 1200 })).toBe("1,200 are left");
+  expect(t("hello")).toBe("Hello {name}");
 });
 
-test("the first language that we have is taken", () => {
-  expect(choose(["sv-SE", "de-AT", "en"], ["en", "de"])).toBe("de");
-  expect(choose(["sv"], ["en", "de"])).toBe("en");
+test("the first available language is chosen", () => {
+  expect(chooseLanguage(["sv-SE", "de-AT", "en"], ["en", "de"])).toBe("de");
+  expect(chooseLanguage(["sv"], ["en", "de"])).toBe("en");
 });
 
-test("days are those of the calendar, not of 24 hours", () => {
+test("days are calendar days, not periods of 24 hours", () => {
   const now = new Date(2026, 11, 24, 0, 10).getTime();
   expect(day(now - 5 * 60_000, now)).toBe("Today");
   expect(day(now - 20 * 60_000, now)).toBe("Yesterday");
@@ -25,6 +25,6 @@ test("days are those of the calendar, not of 24 hours", () => {
   expect(day(now - 400 * 86_400_000, now)).toContain("2025");
 });
 
-test("a time that runs is written like on a clock", () => {
+test("durations are formatted like a stopwatch", () => {
   expect([372, 3850, 5].map(duration)).toEqual(["6:12", "1:04:10", "0:05"]);
 });

@@ -1,69 +1,72 @@
 /**
- * How pages speak: a flat, typed list of texts for each language. English comes with the page and fills what another language lacks;
- * the others are parts of their own that load when they are needed.
+ * Translation with one flat, typed catalog per language. English is bundled with the page and is the
+ * fallback; other languages load on demand.
  */
 
 import { signal } from "@preact/signals";
 
-/** A text with `{names}` to fill in, or its forms by `count` as `Intl.PluralRules` names them. */
-export type Text = string | ({ other: string } & { [form in Intl.LDMLPluralRule]?: string });
-/** All texts of a page in English; the type of every other list. */
+/** A text with `{placeholders}`, or its plural forms by `count`, named as in `Intl.PluralRules`. */
+export type Text = string | ({ other: string } & { [pluralForm in Intl.LDMLPluralRule]?: string });
+/** A catalog with the same keys as the English one. */
 export type Texts<English> = { [key in keyof English]: Text };
 type Values = Record<string, string | number>;
 type Load<English> = () => Promise<{ default: Texts<English> }>;
 
-/** The language of the page, as BCP 47 names it. */
+/** The page's language, as a BCP 47 tag. */
 export const language = signal("en");
 
 const RIGHT_TO_LEFT = ["ar", "fa", "he", "ur"];
-const learners: ((code: string) => Promise<void>)[] = [];
+const loaders: ((code: string) => Promise<void>)[] = [];
 
-/** Keeps a name or a word that people wrote from turning the text round it: it may be of another direction. */
+/** Isolates user text, so that its direction cannot reorder the text around it. */
 export const isolate = (text: string): string => `\u2068${text}\u2069`;
 
-/** A function that says the texts of `english` in the language of the page. */
-export function speaker<English extends Record<string, Text>>(english: English, others: Record<string, Load<English>> = {}) {
-  const book = signal<{ code: string; texts: Texts<English> }>({ code: "en", texts: english });
-  learners.push(async (code) => {
-    const load = others[code];
-    book.value = load ? { code, texts: (await load()).default } : { code: "en", texts: english };
+/** Returns a function that translates the keys of `english` into the page's language. */
+export function createTranslator<English extends Record<string, Text>>(
+  english: English,
+  translations: Record<string, Load<English>> = {},
+) {
+  const catalog = signal<{ code: string; texts: Texts<English> }>({ code: "en", texts: english });
+  loaders.push(async (code) => {
+    const load = translations[code];
+    catalog.value = load ? { code, texts: (await load()).default } : { code: "en", texts: english };
   });
   return (key: keyof English, values: Values = {}): string => {
-    const { code, texts } = book.value;
+    const { code, texts } = catalog.value;
     const text = texts[key] ?? english[key];
-    return fill(typeof text === "object" ? form(text, code, values) : String(text), values, code);
+    return interpolate(typeof text === "object" ? pluralForm(text, code, values) : String(text), values, code);
   };
 }
 
-function form(text: Exclude<Text, string>, code: string, { count = 0 }: Values): string {
+function pluralForm(text: Exclude<Text, string>, code: string, { count = 0 }: Values): string {
   return text[new Intl.PluralRules(code).select(Number(count))] ?? text.other;
 }
 
-function fill(text: string, values: Values, code: string): string {
+function interpolate(text: string, values: Values, code: string): string {
   return text.replace(/\{(\w+)\}/g, (whole, name) => {
     const value = values[name];
     return typeof value === "number" ? new Intl.NumberFormat(code).format(value) : (value ?? whole);
   });
 }
 
-/** The first of the wanted languages that is among those we have; English else. */
-export function choose(wanted: readonly string[], have: readonly string[]): string {
+/** The first wanted language that is available, or English. */
+export function chooseLanguage(wanted: readonly string[], available: readonly string[]): string {
   for (const one of wanted) {
     const code = one.toLowerCase().split(/[-_]/)[0] ?? "";
-    if (have.includes(code)) return code;
+    if (available.includes(code)) return code;
   }
   return "en";
 }
 
-/** Makes the page speak a language, and write in its direction. English remains when a list cannot be loaded. */
-export async function speak(wanted: readonly string[], have: readonly string[]): Promise<void> {
-  const code = choose(wanted, have);
+/** Sets the page's language and text direction. Falls back to English if a catalog fails to load. */
+export async function setLanguage(wanted: readonly string[], available: readonly string[]): Promise<void> {
+  const code = chooseLanguage(wanted, available);
   try {
-    await Promise.all(learners.map((learn) => learn(code)));
+    await Promise.all(loaders.map((load) => load(code)));
   } catch {
-    await Promise.all(learners.map((learn) => learn("en")));
+    await Promise.all(loaders.map((load) => load("en")));
   }
-  // "en-GB" writes dates as its readers do, though its texts are those of "en".
+  // "en-GB" keeps its date format, although it uses the texts of "en".
   language.value = wanted.find((one) => one.toLowerCase().startsWith(code)) ?? code;
   document.documentElement.lang = language.value;
   document.documentElement.dir = RIGHT_TO_LEFT.includes(code) ? "rtl" : "ltr";

@@ -1,20 +1,22 @@
-/** How button and frame look on the site. Set through the DOM, which any content policy allows. */
+/**
+ * Styles of the button and the frame. They are set through the DOM, which any content security policy allows.
+ */
 
-import { onColour, parse } from "../ui/color.ts";
+import { parseColor, textColorOn } from "../ui/color.ts";
 import type { Settings } from "./settings.ts";
 
 type Rules = Partial<Record<keyof CSSStyleDeclaration, string>>;
 
 export const style = (node: HTMLElement, rules: Rules): void => void Object.assign(node.style, rules);
 
-/** Above all that a site may have. */
+/** Above anything on the host page. */
 const TOP = "2147483000";
 const ICON =
   "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z";
 
 export const isPhone = (): boolean => matchMedia("(max-width: 600px)").matches;
 
-/** Made part by part: a site that requires trusted types forbids markup. */
+/** Built from elements, because a site that requires Trusted Types forbids markup. */
 export function icon(): SVGElement {
   const [svg, path] = ["svg", "path"].map((name) => document.createElementNS("http://www.w3.org/2000/svg", name)) as [
     SVGElement,
@@ -32,7 +34,7 @@ const side = ({ side }: Settings): Rules => (side === "start" ? { insetInlineSta
 
 export function paintButton(button: HTMLElement, settings: Settings, isShown: boolean): void {
   const isDark = settings.theme ? settings.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
-  const own = parse(settings.accent) ?? (isDark ? ([103, 197, 218] as const) : ([11, 95, 116] as const));
+  const own = parseColor(settings.accent) ?? (isDark ? ([103, 197, 218] as const) : ([11, 95, 116] as const));
   style(button, {
     position: "fixed",
     bottom: "24px",
@@ -45,7 +47,7 @@ export function paintButton(button: HTMLElement, settings: Settings, isShown: bo
     border: "0",
     borderRadius: "30px",
     background: `rgb(${own})`,
-    color: onColour(own),
+    color: textColorOn(own),
     font: "600 16px/1 system-ui, sans-serif",
     cursor: "pointer",
     boxShadow: "0 1px 2px rgb(8 30 36 / .08), 0 8px 24px rgb(8 30 36 / .2)",
@@ -53,7 +55,7 @@ export function paintButton(button: HTMLElement, settings: Settings, isShown: bo
   });
 }
 
-/** On phones the whole screen; else a card in the corner, or the first words of a new message above the button. */
+/** Full screen on phones; otherwise a card in the corner, or a message preview above the button. */
 export function placeFrame(frame: HTMLElement, state: "open" | "peek" | "closed", settings: Settings): void {
   const isWhole = state === "open" && isPhone();
   const [width, height] = state === "peek" ? ["332px", "132px"] : ["400px", "min(720px, calc(100dvh - 48px))"];

@@ -1,20 +1,20 @@
 /** One response as a form: saved, discarded or deleted. Whatever is refused, what was typed stays. */
 
 import { type Signal, useSignal } from "@preact/signals";
-import { quoted } from "../i18n/names.ts";
-import { refusedStaff } from "../i18n/staff/errors.ts";
+import { quoteNames } from "../i18n/names.ts";
+import { staffErrorText } from "../i18n/staff/errors.ts";
 import { choices } from "../staff/choices.ts";
 import { isAdmin } from "../staff/me.ts";
 import { Problem } from "../transport/index.ts";
 import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../ui/index.tsx";
 import { Fields } from "./Fields.tsx";
-import { sayResponses as say } from "./i18n.ts";
+import { tResponses as t } from "./i18n.ts";
 import { type Draft, type Library, NEW, type Wording } from "./library.ts";
 
 /** Why something was not done; of a mistake in a template only the server knows more. */
 export function reason(problem: unknown): string {
   if (!(problem instanceof Problem)) throw problem;
-  return problem.code === "malformed_field" ? quoted(problem.message) : refusedStaff(problem.refusal);
+  return problem.code === "malformed_field" ? quoteNames(problem.message) : staffErrorText(problem.details);
 }
 
 /** Without what was left empty. */
@@ -42,8 +42,8 @@ interface EditorProps {
 
 /** Saves a draft, or without `to` deletes its response. Answers why not; nothing when it is done. */
 async function store({ library, name, open, saved }: EditorProps, draft: Draft, to: Wording | null): Promise<string> {
-  if (to && Object.keys(to.text).length === 0) return say("text.needed");
-  if (to?.units.length === 0 && !isAdmin.value) return say("units.needed");
+  if (to && Object.keys(to.text).length === 0) return t("text.needed");
+  if (to?.units.length === 0 && !isAdmin.value) return t("units.needed");
   const called = name === NEW ? draft.name.trim() : name;
   if (await library.change(called, draft.from, to)) {
     library.keep(name, null);
@@ -51,10 +51,10 @@ async function store({ library, name, open, saved }: EditorProps, draft: Draft, 
     if (open.value === name) open.value = to && called;
     return "";
   }
-  if (name === NEW) return say("name.taken", { name: called });
+  if (name === NEW) return t("name.taken", { name: called });
   const from = library.entry(name)?.wording ?? null;
   library.keep(name, { ...draft, from });
-  return from ? say("changed", { text: Object.values(from.text).join(" · ") }) : say("deleted");
+  return from ? t("changed", { text: Object.values(from.text).join(" · ") }) : t("deleted");
 }
 
 export function Editor(props: EditorProps) {
@@ -88,12 +88,12 @@ export function Editor(props: EditorProps) {
     >
       <div class="row">
         <h2 class="grow cut" dir="auto">
-          {name || say("new")}
+          {name || t("new")}
         </h2>
         {entry?.has_content && (
           <span class="chip">
             <ListIcon />
-            {say("content")}
+            {t("content")}
           </span>
         )}
         {entry?.file && (
@@ -105,7 +105,7 @@ export function Editor(props: EditorProps) {
         <Button
           bare
           icon={CloseIcon}
-          only={say("back")}
+          iconLabel={t("back")}
           onClick={() => {
             open.value = null;
           }}
@@ -114,7 +114,7 @@ export function Editor(props: EditorProps) {
       <fieldset disabled={isForeign || isBusy.value}>
         {name === NEW && (
           <Field
-            label={say("name")}
+            label={t("name")}
             required
             value={draft.name}
             onInput={({ currentTarget }) => keep({ ...draft, name: currentTarget.value })}
@@ -128,23 +128,23 @@ export function Editor(props: EditorProps) {
         </p>
       )}
       {isForeign ? (
-        <p class="soft">{say("foreign")}</p>
+        <p class="soft">{t("foreign")}</p>
       ) : (
         <div class="row wraps">
-          <Button main type="submit">
-            {say("save")}
+          <Button primary type="submit">
+            {t("save")}
           </Button>
           {typed && (
             <Button bare onClick={() => keep(null)}>
-              {say("discard")}
+              {t("discard")}
             </Button>
           )}
           <span class="grow soft" role="status">
-            {saved.value === name && say("saved")}
+            {saved.value === name && t("saved")}
           </span>
           {entry && (
             <Button bare={!isSure.value} onClick={remove}>
-              {say(isSure.value ? "delete.sure" : "delete")}
+              {t(isSure.value ? "delete.sure" : "delete")}
             </Button>
           )}
         </div>

@@ -4,7 +4,7 @@ import { language } from "../i18n/index.ts";
 import { choices } from "../staff/choices.ts";
 import { isAdmin } from "../staff/me.ts";
 import { Field } from "../ui/index.tsx";
-import { sayResponses as say } from "./i18n.ts";
+import { tResponses as t } from "./i18n.ts";
 import type { Wording } from "./library.ts";
 
 /** Those in which the widget speaks; a file may name any other. */
@@ -31,7 +31,7 @@ export function Fields({ wording, onChange }: FieldsProps) {
         <Field
           key={code}
           lines={4}
-          label={code ? say("text.in", { language: languageName(code) }) : say("text")}
+          label={code ? t("text.in", { language: languageName(code) }) : t("text")}
           value={text}
           onInput={({ currentTarget }) => write(code, currentTarget.value)}
         />
@@ -39,29 +39,29 @@ export function Fields({ wording, onChange }: FieldsProps) {
       <div class="row wraps">
         <select
           class="field"
-          aria-label={say("language.add")}
+          aria-label={t("language.add")}
           value=""
           onChange={({ currentTarget }) => currentTarget.value && write(currentTarget.value, "")}
         >
-          <option value="">{say("language.add")}</option>
+          <option value="">{t("language.add")}</option>
           {LANGUAGES.filter((code) => !(code in wording.text)).map((code) => (
             <option key={code} value={code}>
               {languageName(code)}
             </option>
           ))}
         </select>
-        <p class="soft small-text grow">{say("names", { nick: "{{ nick }}", agent: "{{ agent }}" })}</p>
+        <p class="soft small-text grow">{t("names", { nick: "{{ nick }}", agent: "{{ agent }}" })}</p>
       </div>
       <div class="pair">
         <Field
-          label={say("shortcut")}
-          hint={say("shortcut.hint")}
+          label={t("shortcut")}
+          hint={t("shortcut.hint")}
           value={wording.shortcut ?? ""}
           onInput={({ currentTarget }) => onChange({ shortcut: currentTarget.value })}
         />
         <Field
-          label={say("category")}
-          hint={say("optional")}
+          label={t("category")}
+          hint={t("optional")}
           value={wording.category ?? ""}
           onInput={({ currentTarget }) => onChange({ category: currentTarget.value })}
         />
@@ -78,7 +78,7 @@ function Units({ wording: { units }, onChange }: FieldsProps) {
   return (
     <fieldset>
       <legend>
-        <b>{say("units")}</b> {isAdmin.value && <span class="soft">{say("units.all")}</span>}
+        <b>{t("units")}</b> {isAdmin.value && <span class="soft">{t("units.all")}</span>}
       </legend>
       <div class="row wraps">
         {[...new Set([...titles.keys(), ...units])].map((unit) => (

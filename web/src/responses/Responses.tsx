@@ -4,11 +4,11 @@ import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { fold } from "../i18n/fold.ts";
 import { learnChoices } from "../staff/choices.ts";
-import { Frame, type Me, me, SignIn, StaffLine } from "../staff/index.ts";
+import { Frame, type Me, me, SignIn, StaffSocket } from "../staff/index.ts";
 import { Store } from "../transport/index.ts";
 import { Button, PlusIcon } from "../ui/index.tsx";
 import { Editor, reason } from "./Editor.tsx";
-import { sayResponses as say } from "./i18n.ts";
+import { tResponses as t } from "./i18n.ts";
 import { type Entry, Library, NEW } from "./library.ts";
 
 import "./responses.css";
@@ -27,24 +27,24 @@ function Page({ who }: { who: Me }) {
     await learnChoices(me.peek()?.token ?? "");
     trouble.value = await library.load().then(() => "", reason);
   };
-  const line = useMemo(
+  const socket = useMemo(
     () =>
-      new StaffLine(who, {
+      new StaffSocket(who, {
         store: new Store("sessionStorage", "holdfast.responses."),
         onFrame: () => {},
-        onUp: () => void load(),
+        onConnect: () => void load(),
       }),
     [],
   );
   useEffect(() => {
-    line.start();
-    return () => line.stop();
+    socket.start();
+    return () => socket.stop();
   }, []);
   const entries = library.entries.value;
   return (
-    <Frame page="responses" line={line} status={entries && <span>{say("version", { version: entries.version })}</span>}>
+    <Frame page="responses" socket={socket} status={entries && <span>{t("version", { version: entries.version })}</span>}>
       <main class={`library ${open.value === null ? "" : "edits"}`}>
-        <h1 class="unseen">{say("title")}</h1>
+        <h1 class="unseen">{t("title")}</h1>
         {entries ? (
           <List library={library} open={open} />
         ) : (
@@ -55,7 +55,7 @@ function Page({ who }: { who: Me }) {
         <div class="leaf">
           {entries &&
             (open.value === null ? (
-              <p class="empty">{say("choose")}</p>
+              <p class="empty">{t("choose")}</p>
             ) : (
               <Editor key={open.value} library={library} name={open.value} open={open} saved={saved} />
             ))}
@@ -80,8 +80,8 @@ function List({ library, open }: { library: Library; open: Signal<string | null>
         <input
           type="search"
           class="field"
-          aria-label={say("find")}
-          placeholder={say("find")}
+          aria-label={t("find")}
+          placeholder={t("find")}
           onInput={({ currentTarget }) => {
             typed.value = currentTarget.value;
           }}
@@ -92,10 +92,10 @@ function List({ library, open }: { library: Library; open: Signal<string | null>
             open.value = NEW;
           }}
         >
-          {say("new")}
+          {t("new")}
         </Button>
       </div>
-      {found.length === 0 && <p class="empty">{say("none")}</p>}
+      {found.length === 0 && <p class="empty">{t("none")}</p>}
       <ul>
         {found.map(({ name, wording }) => (
           <li key={name}>
@@ -112,7 +112,7 @@ function List({ library, open }: { library: Library; open: Signal<string | null>
                 </b>
                 {wording.shortcut && <kbd>/{wording.shortcut}</kbd>}
                 <span class="grow" />
-                <span class="soft small-text cut">{library.drafts.value.has(name) ? say("unsaved") : wording.category}</span>
+                <span class="soft small-text cut">{library.drafts.value.has(name) ? t("unsaved") : wording.category}</span>
               </span>
               <span class="soft cut" dir="auto">
                 {wording.text[""] ?? wording.text["en"] ?? Object.values(wording.text)[0]}

@@ -83,7 +83,7 @@ export class Library {
         await this.#write(name, to);
         return true;
       } catch (problem) {
-        const isWorthIt = problem instanceof Problem && (problem.again || problem.code === "version_conflict");
+        const isWorthIt = problem instanceof Problem && (problem.retryable || problem.code === "version_conflict");
         if (!isWorthIt || attempt + 1 >= TRIES) throw problem;
         await wait(backoff(attempt));
       }

@@ -3,18 +3,18 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { clockTime } from "../i18n/index.ts";
-import { sayStaff } from "../i18n/staff.ts";
-import { base, type LineState } from "../transport/index.ts";
-import { Button, DeskIcon, Face, GaugeIcon, HistoryIcon, type Icon, MarkIcon, SlashIcon } from "../ui/index.tsx";
+import { tStaff } from "../i18n/staff.ts";
+import { base, type ConnectionState } from "../transport/index.ts";
+import { Avatar, Button, DeskIcon, GaugeIcon, HistoryIcon, type Icon, LogoIcon, SlashIcon } from "../ui/index.tsx";
 import { isAdmin, isSupervisor, me, signOut } from "./me.ts";
-import type { StaffLine } from "./socket.ts";
+import type { StaffSocket } from "./socket.ts";
 import { asOf, isCurrent, keepTime } from "./time.ts";
 
 import "./frame.css";
 
 export type StaffPage = "" | "watch" | "history" | "responses";
 
-const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof sayStaff>[0]; isShown?: () => boolean }[] = [
+const PAGES: { page: StaffPage; icon: Icon; word: Parameters<typeof tStaff>[0]; isShown?: () => boolean }[] = [
   { page: "", icon: DeskIcon, word: "page.desk" },
   { page: "watch", icon: GaugeIcon, word: "page.watch", isShown: () => isSupervisor.value },
   { page: "history", icon: HistoryIcon, word: "page.history" },
@@ -38,7 +38,7 @@ export const way = (from: StaffPage, to: StaffPage) => ({
 
 interface FrameProps {
   page: StaffPage;
-  line: StaffLine;
+  socket: StaffSocket;
   /** The start of the status bar: the own room, the queue. */
   status?: ComponentChildren;
   /** Opens the list of keys, if the page has one. */
@@ -48,19 +48,19 @@ interface FrameProps {
   children: ComponentChildren;
 }
 
-export function Frame({ page, line, status, onKeys, class: more, children }: FrameProps) {
-  useEffect(() => keepTime(() => line.heard), [line]);
+export function Frame({ page, socket, status, onKeys, class: more, children }: FrameProps) {
+  useEffect(() => keepTime(() => socket.lastReceivedAt), [socket]);
   useEffect(() => {
     if (page === "") window.name = DESK;
   }, [page]);
   return (
     <div class={`staff ${more ?? ""}`}>
-      <nav class="rail" aria-label={sayStaff("page.all")}>
-        <MarkIcon class="mark" />
-        {PAGES.filter(({ isShown }) => isShown?.() ?? true).map(({ page: one, icon: Drawn, word }) => (
+      <nav class="rail" aria-label={tStaff("page.all")}>
+        <LogoIcon class="mark" />
+        {PAGES.filter(({ isShown }) => isShown?.() ?? true).map(({ page: one, icon: IconComponent, word }) => (
           <a key={one} {...way(page, one)} aria-current={one === page ? "page" : undefined}>
-            <Drawn size="large" />
-            <span>{sayStaff(word)}</span>
+            <IconComponent size="large" />
+            <span>{tStaff(word)}</span>
           </a>
         ))}
         <Self />
@@ -71,26 +71,26 @@ export function Frame({ page, line, status, onKeys, class: more, children }: Fra
         <span class="grow" />
         {onKeys && (
           <button type="button" class="keys" onClick={onKeys}>
-            {sayStaff("status.keys")} <kbd>?</kbd>
+            {tStaff("status.keys")} <kbd>?</kbd>
           </button>
         )}
-        <AsOf state={line.state.value} />
+        <AsOf state={socket.state.value} />
       </footer>
     </div>
   );
 }
 
 /** "Current as of 15:21:09": when the server was heard last. */
-export function AsOf({ state }: { state?: LineState }) {
+export function AsOf({ state }: { state?: ConnectionState }) {
   const time = clockTime(asOf.value);
   return (
     <>
       <span id="line" data-state={state} class="row as-of">
         <span class={`dot ${isCurrent.value ? "on" : ""}`} />
-        {sayStaff(isCurrent.value ? "status.current" : "status.lost", { time })}
+        {tStaff(isCurrent.value ? "status.current" : "status.lost", { time })}
       </span>
       <span class="unseen" role="status">
-        {isCurrent.value ? "" : sayStaff("status.away")}
+        {isCurrent.value ? "" : tStaff("status.away")}
       </span>
     </>
   );
@@ -101,15 +101,15 @@ function Self() {
   const name = me.value?.nick ?? me.value?.agent ?? "";
   return (
     <div class="self">
-      <button type="button" popovertarget="self" aria-label={sayStaff("self.menu", { name })} title={name}>
-        <Face name={name} ours />
+      <button type="button" popovertarget="self" aria-label={tStaff("self.menu", { name })} title={name}>
+        <Avatar name={name} highlighted />
       </button>
       <div id="self" popover="auto" class="menu">
         <p>
           <b dir="auto">{name}</b>
         </p>
-        <Button low onClick={() => void signOut()}>
-          {sayStaff("self.signOut")}
+        <Button small onClick={() => void signOut()}>
+          {tStaff("self.signOut")}
         </Button>
       </div>
     </div>

@@ -2,14 +2,14 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { refusedStaff } from "../i18n/staff/errors.ts";
-import { sayStaff } from "../i18n/staff.ts";
-import { untilAnswered } from "../transport/http.ts";
+import { staffErrorText } from "../i18n/staff/errors.ts";
+import { tStaff } from "../i18n/staff.ts";
+import { withRetry } from "../transport/http.ts";
 import { Problem } from "../transport/index.ts";
-import { Button, Field, MarkIcon } from "../ui/index.tsx";
+import { Button, Field, LogoIcon } from "../ui/index.tsx";
 import { browserStore, SIGN_OUT_UNCONFIRMED, signedOutBy, signIn } from "./me.ts";
 import { begin, type Failure, fetchMethods, finish, isReturning, type Methods, takeFailure } from "./sso/flow.ts";
-import { saySso } from "./sso/i18n.ts";
+import { tSso } from "./sso/i18n.ts";
 
 import "./frame.css";
 import "./sso/sso.css";
@@ -19,14 +19,14 @@ interface Trouble {
   detail?: string | undefined;
 }
 
-const describe = (failure: Failure | null): Trouble | null => failure && { text: saySso(failure.reason), detail: failure.detail };
+const describe = (failure: Failure | null): Trouble | null => failure && { text: tSso(failure.reason), detail: failure.detail };
 
 export function SignIn() {
   return (
     <main class="sign-in">
       <div class="methods">
-        <MarkIcon class="mark" />
-        <h1>{sayStaff("signIn.title")}</h1>
+        <LogoIcon class="mark" />
+        <h1>{tStaff("signIn.title")}</h1>
         <Step />
       </div>
     </main>
@@ -38,7 +38,7 @@ function Step() {
   useEffect(() => {
     if (isFinishing) void finish();
   }, [isFinishing]);
-  return isFinishing ? <p role="status">{saySso("finishing")}</p> : <Choice />;
+  return isFinishing ? <p role="status">{tSso("finishing")}</p> : <Choice />;
 }
 
 function Choice() {
@@ -47,7 +47,7 @@ function Choice() {
   const trouble = useSignal<Trouble | null>(null);
   useEffect(() => {
     trouble.value = describe(takeFailure());
-    untilAnswered(fetchMethods).then(
+    withRetry(fetchMethods).then(
       (current) => {
         browserStore.set("methods", current);
         methods.value = current;
@@ -58,7 +58,7 @@ function Choice() {
   }, [methods, trouble]);
   const providers = methods.value?.providers ?? [];
   const why = signedOutBy.value;
-  const ended = why && (why === SIGN_OUT_UNCONFIRMED ? saySso("unconfirmed") : refusedStaff({ code: why }));
+  const ended = why && (why === SIGN_OUT_UNCONFIRMED ? tSso("unconfirmed") : staffErrorText({ code: why }));
   const form = <PasswordForm isMain={providers.length === 0} onTrouble={(text) => (trouble.value = { text })} />;
   const isForAdmins = methods.value?.passwords === "admins";
   return (
@@ -68,14 +68,14 @@ function Choice() {
         {trouble.value?.detail && <small dir="auto">{trouble.value.detail}</small>}
       </p>
       {providers.map(({ provider, title }, at) => (
-        <Button key={provider} main={at === 0} onClick={async () => (trouble.value = describe(await begin(provider)))}>
-          {saySso("continue", { title })}
+        <Button key={provider} primary={at === 0} onClick={async () => (trouble.value = describe(await begin(provider)))}>
+          {tSso("continue", { title })}
         </Button>
       ))}
-      {providers.length > 0 && !isForAdmins && <p class="or soft">{saySso("or")}</p>}
+      {providers.length > 0 && !isForAdmins && <p class="or soft">{tSso("or")}</p>}
       {isForAdmins ? (
         <details>
-          <summary class="soft">{saySso("admins")}</summary>
+          <summary class="soft">{tSso("admins")}</summary>
           {form}
         </details>
       ) : (
@@ -95,7 +95,7 @@ function PasswordForm({ isMain, onTrouble }: { isMain: boolean; onTrouble: (text
       await signIn(text("agent").trim(), text("password"));
     } catch (problem) {
       const isSilent = !(problem instanceof Problem) || problem.status === 0;
-      onTrouble(isSilent ? sayStaff("signIn.silent") : refusedStaff(problem.refusal));
+      onTrouble(isSilent ? tStaff("signIn.silent") : staffErrorText(problem.details));
       isBusy.value = false;
     }
   };
@@ -108,7 +108,7 @@ function PasswordForm({ isMain, onTrouble }: { isMain: boolean; onTrouble: (text
       }}
     >
       <Field
-        label={sayStaff("signIn.name")}
+        label={tStaff("signIn.name")}
         id="agent"
         name="agent"
         autocomplete="username"
@@ -118,15 +118,15 @@ function PasswordForm({ isMain, onTrouble }: { isMain: boolean; onTrouble: (text
         autofocus={isMain}
       />
       <Field
-        label={sayStaff("signIn.password")}
+        label={tStaff("signIn.password")}
         id="password"
         name="password"
         type="password"
         autocomplete="current-password"
         required
       />
-      <Button type="submit" main={isMain} disabled={isBusy.value}>
-        {sayStaff("signIn.go")}
+      <Button type="submit" primary={isMain} disabled={isBusy.value}>
+        {tStaff("signIn.go")}
       </Button>
     </form>
   );

@@ -1,7 +1,7 @@
 /** What there is to choose from: queues, colleagues, results. Older servers do not say it; then people write names by hand. */
 
 import { signal } from "@preact/signals";
-import { titled } from "../i18n/names.ts";
+import { displayTitle } from "../i18n/names.ts";
 import { call, Problem } from "../transport/index.ts";
 
 export interface Choices {
@@ -28,12 +28,12 @@ export async function learnChoices(token: string): Promise<boolean> {
 }
 
 export const queueTitle = (queue: string): string =>
-  titled(queue, choices.value?.queues.find((one) => one.queue === queue)?.title);
+  displayTitle(queue, choices.value?.queues.find((one) => one.queue === queue)?.title);
 
 export const serviceTitle = (service: string): string =>
-  titled(service, choices.value?.services.find((one) => one.service === service)?.title);
+  displayTitle(service, choices.value?.services.find((one) => one.service === service)?.title);
 
 export const agentName = (agent: string): string => choices.value?.agents.find((one) => one.agent === agent)?.nick || agent;
 
 /** What came of a conversation: "money_back" is the center's word, people read "Money back". */
-export const resultName = (code: string): string => titled(code);
+export const resultName = (code: string): string => displayTitle(code);

@@ -1,13 +1,13 @@
-/** What staff are told of events, with people and queues by the names that they go by. */
+/** Event texts for staff, with the display names of agents, queues and dispositions. */
 
-import type { Talk, Tell } from "../conversation/index.ts";
-import { tellStaff } from "../conversation/staff.ts";
+import type { ConversationModel, DescribeEvent } from "../conversation/index.ts";
+import { describeForStaff } from "../conversation/staff.ts";
 import { isolate } from "../i18n/index.ts";
-import { sayStaff } from "../i18n/staff.ts";
+import { tStaff } from "../i18n/staff.ts";
 import type { Event } from "../transport/index.ts";
 import { agentName, queueTitle, resultName } from "./choices.ts";
 
-function named(event: Event): Event {
+function withNames(event: Event): Event {
   switch (event.type) {
     case "queued":
       return { ...event, queue: queueTitle(event.queue) };
@@ -26,15 +26,16 @@ function named(event: Event): Event {
   }
 }
 
-/** That somebody was offered it and took it is said by their coming. */
-const UNTOLD = ["offered", "assigned"];
+/** The `joined` event already shows that an agent was offered the conversation and accepted it. */
+const HIDDEN = ["offered", "assigned"];
 
-export const tellByName: Tell = (event, talk) => (UNTOLD.includes(event.type) ? null : tellStaff(named(event), talk));
+export const describeWithNames: DescribeEvent = (event, model) =>
+  HIDDEN.includes(event.type) ? null : describeForStaff(withNames(event), model);
 
 /** The author of a message, such as "Ann · Agent". */
-export function authorOf({ by, by_staff, by_integration }: Event, talk: Talk): string {
-  const party = talk.parties.value.get(by ?? 0);
+export function authorOf({ by, by_staff, by_integration }: Event, model: ConversationModel): string {
+  const party = model.parties.value.get(by ?? 0);
   const role = party?.role ?? (by_staff ? "agent" : by_integration ? "integration" : "flow");
   const name = party?.nick || (by_staff ? agentName(by_staff) : by_integration);
-  return [role !== "flow" && name && isolate(name), sayStaff(`role.${role}`)].filter(Boolean).join(" · ");
+  return [role !== "flow" && name && isolate(name), tStaff(`role.${role}`)].filter(Boolean).join(" · ");
 }

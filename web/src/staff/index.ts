@@ -3,5 +3,5 @@
 export { AsOf, Frame, pageAddress, type StaffPage, way } from "./Frame.tsx";
 export { isSupervisor, type Me, me, signedOut, signOut, staffStore } from "./me.ts";
 export { SignIn } from "./SignIn.tsx";
-export { StaffLine } from "./socket.ts";
+export { StaffSocket } from "./socket.ts";
 export { asOf, isCurrent, now, secondsSince } from "./time.ts";

@@ -1,6 +1,6 @@
 /** A conversation of the records, to be read like one that is open: nobody can write into it. */
 
-import { Talk } from "../conversation/model.ts";
+import { ConversationModel } from "../conversation/model.ts";
 import { call, type Event, Store } from "../transport/index.ts";
 import { me } from "./me.ts";
 
@@ -23,18 +23,18 @@ export interface Head {
 }
 
 /** Reads the whole of it. `through` names a conversation that gives the right to. */
-export async function readRecord(session: string, through = ""): Promise<Talk> {
+export async function readRecord(session: string, through = ""): Promise<ConversationModel> {
   const path = `v1/records/${session}/transcript${through && `?through=${through}`}`;
-  const { events } = await call<{ events: Event[] }>("GET", path, { token: me.peek()?.token ?? "", limit: 60_000 });
-  const talk = new Talk({
+  const { events } = await call<{ events: Event[] }>("GET", path, { token: me.peek()?.token ?? "", timeoutMs: 60_000 });
+  const model = new ConversationModel({
     session,
     store: new Store("sessionStorage", "holdfast.past."),
     isMe: (party) => party.agent === me.peek()?.agent,
     token: () => me.peek()?.token ?? "",
     through,
-    carry: () => {},
-    renew: () => {},
+    transmit: () => {},
+    reconnect: () => {},
   });
-  for (const event of events) talk.hear({ event });
-  return talk;
+  for (const event of events) model.receive({ event });
+  return model;
 }

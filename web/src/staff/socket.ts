@@ -1,163 +1,171 @@
 /**
- * The one socket of a staff page: it comes back by itself, carries every conversation that the page has open, and keeps the sign-in
- * fresh. What else the server says goes to the page.
+ * The single socket of a staff page. It reconnects, carries all open conversations and renews the token.
+ * Other frames go to the page.
  */
 
 import { signal } from "@preact/signals";
-import { Talk, type TalkOptions } from "../conversation/model.ts";
-import { call, type Frame, type LineState, Problem, type Store, Wire, wait } from "../transport/index.ts";
+import { ConversationModel, type ModelOptions } from "../conversation/model.ts";
+import { type ConnectionState, call, type Frame, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
 import { type Me, me, remember, signedOut } from "./me.ts";
 
 interface StaffFrame extends Frame {
   token?: { token: string; expires_at: string };
 }
 
-export interface StaffLineOptions {
-  /** Where conversations keep what is not answered yet. */
+export interface StaffSocketOptions {
+  /** Holds the outboxes of the conversations. */
   store: Store;
-  /** What is about no conversation that is open here: offers, the own state, the board, other people's conversations. */
+  /**
+   * Receives frames that no open conversation handles: offers, agent state, the board, other conversations.
+   */
   onFrame: (frame: Frame) => void;
-  /** The connection is there (again), and its `watch` frames were sent. */
-  onUp?: () => void;
+  /** Called on every connection, after its `watch` frames were sent. */
+  onConnect?: () => void;
 }
 
-/** Milliseconds before its end at which a token is renewed, and the pause after a failure. */
-const RENEW = { before: 30 * 60_000, again: 60_000 };
-/** A timer cannot wait for longer. */
-const LONGEST = 2 ** 31 - 1;
+/** How long before expiry a token is renewed, and the delay after a failed renewal. */
+const RENEW_MS = { before: 30 * 60_000, retry: 60_000 };
+/** The limit of `setTimeout`. */
+const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
-export class StaffLine {
-  readonly state = signal<LineState>("connecting");
-  /** The conversations that are open on this page. */
-  readonly talks = signal<ReadonlyMap<string, Talk>>(new Map());
-  private readonly options: StaffLineOptions;
-  private readonly wire: Wire;
-  private renewal: ReturnType<typeof setTimeout> | undefined;
-  /** Conversations that the server begins anew with each connection. */
-  private readonly fed = new Set<string>();
-  /** Conversations that the server sends by itself and this page does not show. */
-  private readonly strays = new Set<string>();
+export class StaffSocket {
+  readonly state = signal<ConnectionState>("connecting");
+  /** The open conversations, by session. */
+  readonly models = signal<ReadonlyMap<string, ConversationModel>>(new Map());
+  private readonly options: StaffSocketOptions;
+  private readonly socket: ReconnectingSocket;
+  private renewTimer: ReturnType<typeof setTimeout> | undefined;
+  /** Conversations that the server streams unrequested on every connection. */
+  private readonly resumedByServer = new Set<string>();
+  /** Conversations that the server is streaming but that are not open here. */
+  private readonly unopened = new Set<string>();
 
-  constructor(who: Me, options: StaffLineOptions) {
+  constructor(who: Me, options: StaffSocketOptions) {
     this.options = options;
-    this.wire = new Wire({
-      path: () => `v1/agents/me/ws?watches=${this.talks.value.size - this.fed.size}`,
+    this.socket = new ReconnectingSocket({
+      path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
       token: () => me.value?.token ?? who.token,
-      onFrame: (frame) => this.hear(frame),
-      onUp: () => this.up(),
-      onDown: () => {
-        for (const talk of this.talks.value.values()) talk.thread.down();
+      onFrame: (frame) => this.receive(frame),
+      onConnect: () => this.onConnect(),
+      onDisconnect: () => {
+        for (const model of this.models.value.values()) model.thread.disconnected();
         this.state.value = "reconnecting";
       },
       onEnd: () => this.end("token_expired"),
       onLost: (attempt) => this.isStillSignedIn(attempt),
-      busy: () => [...this.talks.value.values()].some((talk) => talk.thread.busy),
+      busy: () => [...this.models.value.values()].some((model) => model.thread.busy),
     });
   }
 
   start(): void {
-    this.wire.start();
-    this.keepSignedIn();
+    this.socket.start();
+    this.scheduleRenewal();
   }
 
   stop(): void {
-    clearTimeout(this.renewal);
-    this.wire.stop();
-    for (const talk of this.talks.value.values()) talk.thread.down();
+    clearTimeout(this.renewTimer);
+    this.socket.stop();
+    for (const model of this.models.value.values()) model.thread.disconnected();
     this.state.value = "ended";
   }
 
-  /** When the server was heard last, in milliseconds of our clock. */
-  get heard(): number {
-    return this.wire.heard;
+  /** By the local clock, in milliseconds. */
+  get lastReceivedAt(): number {
+    return this.socket.lastReceivedAt;
   }
 
   send(frame: { op: string; [field: string]: unknown }): boolean {
-    return this.wire.send(frame);
+    return this.socket.send(frame);
   }
 
-  /** Asks for a sign of life, or connects at once where the next attempt is planned for later. */
-  check(): void {
-    this.wire.check();
+  /** Pings the server, or connects at once if a retry is scheduled. */
+  probe(): void {
+    this.socket.probe();
   }
 
   /**
-   * The talk of a session, begun when it is not open yet. `isBegun`: the server sends it by itself, as what is one's own or will be
-   * with the offer that is taken; asking for it would be refused, or hold up the answer. `isFed`: it does so with each connection, as
-   * what is followed because of an agent, so it is never asked for.
+   * Opens a conversation unless it is open. `serverStarts`: it is or will be assigned to this agent, so the
+   * server streams it unrequested; a `watch` would be rejected or delay the acknowledgement. `serverResumes`:
+   * it belongs to a followed agent, so the server does that on every connection and it is never requested.
    */
   open(
     session: string,
-    { isBegun, isFed, ...more }: Pick<TalkOptions, "onEvent"> & { isBegun?: boolean; isFed?: boolean } = {},
-  ): Talk {
-    const known = this.talks.value.get(session);
+    {
+      serverStarts,
+      serverResumes,
+      ...more
+    }: Pick<ModelOptions, "onEvent"> & { serverStarts?: boolean; serverResumes?: boolean } = {},
+  ): ConversationModel {
+    const known = this.models.value.get(session);
     if (known) return known;
-    const talk = new Talk({
+    const model = new ConversationModel({
       session,
       store: this.options.store,
       isMe: (party) => party.agent === me.value?.agent,
       token: () => me.peek()?.token ?? "",
-      carry: (frame) => void this.wire.send({ ...frame, session }),
-      renew: () => this.wire.renew(),
-      check: () => this.wire.check(),
+      transmit: (frame) => void this.socket.send({ ...frame, session }),
+      reconnect: () => this.socket.reconnect(),
+      probe: () => this.socket.probe(),
       ...more,
     });
-    this.talks.value = new Map(this.talks.value).set(session, talk);
-    if (isFed) this.fed.add(session);
-    // Asked for anew, so that it comes from its first event.
-    if (this.strays.delete(session) && !isBegun && !isFed) this.wire.send({ op: "unwatch", session });
-    if (isBegun || isFed ? this.wire.open : this.wire.send({ op: "watch", session, from: talk.thread.resume() }))
-      talk.thread.up();
-    return talk;
+    this.models.value = new Map(this.models.value).set(session, model);
+    if (serverResumes) this.resumedByServer.add(session);
+    // Restarts the stream, so that it begins at the first event.
+    if (this.unopened.delete(session) && !serverStarts && !serverResumes) this.socket.send({ op: "unwatch", session });
+    if (
+      serverStarts || serverResumes ? this.socket.open : this.socket.send({ op: "watch", session, from: model.thread.resume() })
+    )
+      model.thread.connected();
+    return model;
   }
 
-  /** From now on the page asks for what the server has begun by itself so far. */
-  own(session: string): void {
-    this.fed.delete(session);
+  /** From now on, the page requests this conversation itself after a reconnect. */
+  adopt(session: string): void {
+    this.resumedByServer.delete(session);
   }
 
-  /** Asks for a conversation again whose stream the server has ended. */
-  again(session: string): void {
-    const talk = this.talks.value.get(session);
-    if (talk && this.wire.send({ op: "watch", session, from: talk.thread.resume() })) talk.thread.up();
+  /** Requests a conversation again after the server has ended its stream. */
+  rewatch(session: string): void {
+    const model = this.models.value.get(session);
+    if (model && this.socket.send({ op: "watch", session, from: model.thread.resume() })) model.thread.connected();
   }
 
-  /** Shows a conversation no longer, and forgets what the browser kept of it. */
-  shut(session: string): void {
-    const talk = this.talks.value.get(session);
-    if (!talk) return;
-    this.wire.send({ op: "unwatch", session });
-    this.fed.delete(session);
-    talk.erase();
-    const rest = new Map(this.talks.value);
+  /** Closes a conversation and deletes its browser storage. */
+  close(session: string): void {
+    const model = this.models.value.get(session);
+    if (!model) return;
+    this.socket.send({ op: "unwatch", session });
+    this.resumedByServer.delete(session);
+    model.dispose();
+    const rest = new Map(this.models.value);
     rest.delete(session);
-    this.talks.value = rest;
+    this.models.value = rest;
   }
 
-  private up(): void {
-    this.strays.clear();
+  private onConnect(): void {
+    this.unopened.clear();
     this.state.value = "connected";
-    // As many as the path has announced, and nothing between them.
-    for (const { session, thread } of this.talks.value.values()) {
-      if (!this.fed.has(session)) this.wire.send({ op: "watch", session, from: thread.resume() });
+    // Exactly as many as the URL announced, with no other frame in between.
+    for (const { session, thread } of this.models.value.values()) {
+      if (!this.resumedByServer.has(session)) this.socket.send({ op: "watch", session, from: thread.resume() });
     }
-    for (const { thread } of this.talks.value.values()) thread.up();
-    this.options.onUp?.();
+    for (const { thread } of this.models.value.values()) thread.connected();
+    this.options.onConnect?.();
   }
 
-  private hear(frame: StaffFrame): void {
+  private receive(frame: StaffFrame): void {
     if (frame.token && me.value) {
       remember({ ...me.value, ...frame.token });
-      this.keepSignedIn();
+      this.scheduleRenewal();
     }
     const session = frame.session ?? frame.ack?.session ?? frame.refused?.session;
-    const talk = session ? this.talks.value.get(session) : undefined;
-    if (talk?.hear(frame)) return;
-    if (session && frame.event) this.strays.add(session);
+    const model = session ? this.models.value.get(session) : undefined;
+    if (model?.receive(frame)) return;
+    if (session && frame.event) this.unopened.add(session);
     this.options.onFrame(frame);
   }
 
-  /** A refused token closes a WebSocket without saying why; a plain request says it. */
+  /** A WebSocket that is rejected for its token gives no reason, but an HTTP request does. */
   private async isStillSignedIn(attempt: number): Promise<boolean> {
     this.state.value = "reconnecting";
     if (attempt % 3 !== 0) return true;
@@ -176,14 +184,14 @@ export class StaffLine {
     signedOut(why);
   }
 
-  /** Asks for a new token in time. A server that gives none lets the old one run out. */
-  private keepSignedIn(): void {
-    clearTimeout(this.renewal);
-    const ends = Date.parse(me.value?.expires_at ?? "");
-    if (Number.isNaN(ends)) return;
-    const left = ends - Date.now();
-    const later = Math.min(LONGEST, Math.max(0, left - Math.min(RENEW.before, left / 2)));
-    this.renewal = setTimeout(() => void this.renew(), later);
+  /** If the server issues no new token, the old one simply expires. */
+  private scheduleRenewal(): void {
+    clearTimeout(this.renewTimer);
+    const expiresAt = Date.parse(me.value?.expires_at ?? "");
+    if (Number.isNaN(expiresAt)) return;
+    const left = expiresAt - Date.now();
+    const delay = Math.min(MAX_TIMEOUT_MS, Math.max(0, left - Math.min(RENEW_MS.before, left / 2)));
+    this.renewTimer = setTimeout(() => void this.renew(), delay);
   }
 
   private async renew(): Promise<void> {
@@ -192,9 +200,9 @@ export class StaffLine {
     try {
       remember({ ...value, ...(await call<Me>("POST", "v1/agents/me/token", { token: value.token, body: {} })) });
     } catch (problem) {
-      if (!(problem instanceof Problem) || !problem.again) return;
-      await wait(RENEW.again);
+      if (!(problem instanceof Problem) || !problem.retryable) return;
+      await wait(RENEW_MS.retry);
     }
-    this.keepSignedIn();
+    this.scheduleRenewal();
   }
 }

@@ -13,10 +13,10 @@ export const isCurrent = signal(true);
 export const asOf = signal(clock.now());
 
 /** Follows `heard`, the moment of the last frame by our clock. Returns how to end that. */
-export function keepTime(heard: () => number): () => void {
+export function keepTime(lastReceivedAt: () => number): () => void {
   const began = Date.now();
   const beat = () => {
-    const last = heard();
+    const last = lastReceivedAt();
     // A page that has just been opened has lost nothing yet.
     isCurrent.value = Date.now() - (last || began) < CURRENT;
     if (last) asOf.value = last + clock.skew;

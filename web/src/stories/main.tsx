@@ -5,7 +5,7 @@
 
 import { signal } from "@preact/signals";
 import { type ComponentType, render } from "preact";
-import { CUSTOMER_LANGUAGES, speak } from "../i18n/index.ts";
+import { CUSTOMER_LANGUAGES, setLanguage } from "../i18n/index.ts";
 
 import "../ui/index.tsx";
 import "./stories.css";
@@ -39,7 +39,10 @@ function Page() {
           <option value="light">light</option>
           <option value="dark">dark</option>
         </select>
-        <select aria-label="Language" onChange={({ currentTarget }) => void speak([currentTarget.value], CUSTOMER_LANGUAGES)}>
+        <select
+          aria-label="Language"
+          onChange={({ currentTarget }) => void setLanguage([currentTarget.value], CUSTOMER_LANGUAGES)}
+        >
           {CUSTOMER_LANGUAGES.map((code) => (
             <option key={code}>{code}</option>
           ))}

@@ -1,27 +1,27 @@
-/** Conversations for stories and tests: a `Talk` without a server, given events as a server would. */
+/** Conversations for stories and tests: a `ConversationModel` that is fed events directly. */
 
-import { Talk } from "../conversation/index.ts";
+import { ConversationModel } from "../conversation/index.ts";
 import { type Event, Store } from "../transport/index.ts";
 
 export type Loose = { type: Event["type"]; [field: string]: unknown };
 
 const HERE = { customer: 1, agent: 2 };
 
-/** The talk as one of its people sees it, after these events. Their `seq` and times are filled in. */
-export function sampleTalk(reader: keyof typeof HERE, events: readonly Loose[]): Talk {
-  const talk = new Talk({
+/** The conversation as one party sees it, after these events. Their `seq` and times are filled in. */
+export function sampleModel(reader: keyof typeof HERE, events: readonly Loose[]): ConversationModel {
+  const model = new ConversationModel({
     session: `sample-${reader}-${Math.random()}`,
     store: new Store("sessionStorage", "stories."),
     isMe: (party) => party.party === HERE[reader],
-    carry: () => {},
-    renew: () => {},
+    transmit: () => {},
+    reconnect: () => {},
   });
   const began = Date.now() - events.length * 60_000;
   events.forEach((event, at) => {
     const full = { seq: at + 2, at: new Date(began + at * 60_000).toISOString(), audience: "all", ...event };
-    talk.hear({ event: full as Event });
+    model.receive({ event: full as Event });
   });
-  return talk;
+  return model;
 }
 
 export const GREETING: Loose[] = [

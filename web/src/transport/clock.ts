@@ -1,10 +1,10 @@
-/** The server's time, for countdowns on devices whose clock is wrong. Exact to about a second. */
+/** The server's time to about a second, for countdowns on devices with a wrong clock. */
 export const clock = {
   /** Milliseconds by which the server's clock is ahead of ours. */
   skew: 0,
 
-  /** Learns from the `Date` header of an answer. */
-  note(header: string | null): void {
+  /** Estimates the skew from the `Date` header of a response. */
+  sync(header: string | null): void {
     const ahead = Date.parse(header ?? "") + 500 - Date.now();
     if (!Number.isNaN(ahead)) clock.skew = Math.abs(ahead) > 2000 ? ahead : 0;
   },

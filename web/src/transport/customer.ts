@@ -1,12 +1,12 @@
 /**
- * A customer's line to one session: WebSocket first, long poll where a proxy breaks WebSockets. Ordering and repeating are the
- * `Thread`'s, this file only carries.
+ * A customer's connection to one session: a WebSocket, or long polling where a proxy breaks WebSockets.
+ * Ordering and retries are left to the `Thread`.
  */
 
 import { backoff, wait } from "./base.ts";
 import type { Ack, Event, Frame, Typing, Write } from "./frames.ts";
 import { call, Problem } from "./http.ts";
-import { Wire } from "./socket.ts";
+import { ReconnectingSocket } from "./socket.ts";
 import { dispatch, type Thread } from "./thread.ts";
 
 const ROUTES: Record<string, string> = {
@@ -18,15 +18,15 @@ const ROUTES: Record<string, string> = {
   close: "close",
 };
 
-export type LineState = "connecting" | "connected" | "reconnecting" | "ended";
+export type ConnectionState = "connecting" | "connected" | "reconnecting" | "ended";
 
-export interface CustomerLinkOptions {
+export interface CustomerConnectionOptions {
   session: string;
   token: string;
   thread: Thread;
   onTyping: (typing: Typing) => void;
-  onState: (state: LineState) => void;
-  /** The session is over, or this token opens it no longer. */
+  onState: (state: ConnectionState) => void;
+  /** The session has ended, or the token is no longer valid for it. */
   onEnd: (why: "over" | "token") => void;
 }
 
@@ -37,86 +37,87 @@ interface EventPage {
 }
 
 /** Connects `thread` to its session and keeps it connected until `stop` or the end of the session. */
-export class CustomerLink {
-  private readonly options: CustomerLinkOptions;
+export class CustomerConnection {
+  private readonly options: CustomerConnectionOptions;
   private readonly path: string;
-  private readonly wire: Wire;
+  private readonly socket: ReconnectingSocket;
   private polling = false;
-  private ended = false;
+  private stopped = false;
 
-  constructor(options: CustomerLinkOptions) {
+  constructor(options: CustomerConnectionOptions) {
     const { thread, onState, onEnd } = options;
     this.options = options;
     this.path = `v1/sessions/${options.session}`;
-    this.wire = new Wire({
+    this.socket = new ReconnectingSocket({
       path: () => `${this.path}/ws?from=${thread.resume()}`,
       token: options.token,
-      onFrame: (frame) => this.frame(frame),
-      onUp: () => {
+      onFrame: (frame) => this.receive(frame),
+      onConnect: () => {
         this.polling = false;
         onState("connected");
-        thread.up();
+        thread.connected();
       },
-      onDown: () => {
-        thread.down();
+      onDisconnect: () => {
+        thread.disconnected();
         onState("reconnecting");
       },
       onEnd: (code) => onEnd(code === 4001 ? "token" : "over"),
-      onLost: (attempt) => this.lost(attempt),
+      onLost: (attempt) => this.onLost(attempt),
       busy: () => thread.busy,
     });
   }
 
   start(): void {
     this.options.onState("connecting");
-    this.wire.start();
+    this.socket.start();
   }
 
   stop(): void {
-    this.ended = true;
+    this.stopped = true;
     this.polling = false;
-    this.wire.stop();
-    this.options.thread.down();
+    this.socket.stop();
+    this.options.thread.disconnected();
   }
 
-  /** The thread begins anew: everything is read again. */
-  renew(): void {
-    if (this.polling) this.options.thread.up();
-    else this.wire.renew();
+  /** Reconnects after the thread was rewound, so that all events are read again. */
+  reconnect(): void {
+    if (this.polling) this.options.thread.connected();
+    else this.socket.reconnect();
   }
 
-  /** Asks a silent connection for a sign of life. */
-  check(): void {
-    this.wire.check();
+  probe(): void {
+    this.socket.probe();
   }
 
-  /** Carries a thread's write, or a typing sign, which nobody repeats. */
-  carry(frame: Write | { op: "typing"; on: boolean; preview?: string }): void {
+  /** Sends a write of the thread, or a typing notification, which is never retried. */
+  transmit(frame: Write | { op: "typing"; on: boolean; preview?: string }): void {
     if (this.polling) void this.post(frame);
-    else this.wire.send(frame);
+    else this.socket.send(frame);
   }
 
-  private frame(frame: Frame): void {
+  private receive(frame: Frame): void {
     if (frame.typing) this.options.onTyping(frame.typing);
     else dispatch(this.options.thread, frame);
   }
 
-  /** After a third failed attempt: is it only the WebSocket that fails, or is the session over for this token? */
-  private async lost(attempt: number): Promise<boolean> {
-    // While the long poll carries us, a WebSocket that fails once more is no news, and is tried again seldom.
+  /**
+   * After every third failure, checks over HTTP whether only WebSockets fail or the session is inaccessible.
+   */
+  private async onLost(attempt: number): Promise<boolean> {
+    // While polling works, another WebSocket failure is expected, so it is retried rarely.
     if (this.polling) return wait(30_000).then(() => true);
     this.options.onState("reconnecting");
     if (attempt < 3 || attempt % 3 !== 0) return true;
     try {
       await this.fetch(0);
     } catch (problem) {
-      return !this.refusedForGood(problem);
+      return !this.stopIfFatal(problem);
     }
     void this.poll();
     return true;
   }
 
-  private refusedForGood(problem: unknown): boolean {
+  private stopIfFatal(problem: unknown): boolean {
     if (!(problem instanceof Problem) || ![401, 403, 404, 410].includes(problem.status)) return false;
     this.stop();
     this.options.onEnd(problem.status === 410 ? "over" : "token");
@@ -126,7 +127,7 @@ export class CustomerLink {
   private async fetch(seconds: number): Promise<EventPage> {
     const { thread, token } = this.options;
     const path = `${this.path}/events?from=${thread.seq}&wait=${seconds}&limit=500`;
-    const page = await call<EventPage>("GET", path, { token, limit: (seconds + 10) * 1000 }).catch((problem) => {
+    const page = await call<EventPage>("GET", path, { token, timeoutMs: (seconds + 10) * 1000 }).catch((problem) => {
       if (problem.code === "rewound") thread.rewind();
       throw problem;
     });
@@ -134,18 +135,18 @@ export class CustomerLink {
     return page;
   }
 
-  /** Long poll until a WebSocket opens after all; the wire goes on trying beside it, seldom. */
+  /** Polls until a WebSocket opens. The socket keeps retrying in the background. */
   private async poll(): Promise<void> {
     const { thread, onState } = this.options;
     this.polling = true;
     onState("connected");
-    thread.up();
-    for (let attempt = 0; this.polling && !this.ended; ) {
+    thread.connected();
+    for (let attempt = 0; this.polling && !this.stopped; ) {
       try {
         await this.fetch(20);
         attempt = 0;
       } catch (problem) {
-        if (this.refusedForGood(problem)) return;
+        if (this.stopIfFatal(problem)) return;
         attempt += 1;
         onState("reconnecting");
         await wait(backoff(attempt));
@@ -159,12 +160,12 @@ export class CustomerLink {
     const { op, id, ...rest } = frame;
     const body = op === "typing" ? rest : { id, ...rest };
     try {
-      const answer = await call<Ack | null>("POST", `${this.path}/${ROUTES[op]}`, { token, body });
-      if (id) thread.answered({ ...answer, id });
+      const ack = await call<Ack | null>("POST", `${this.path}/${ROUTES[op]}`, { token, body });
+      if (id) thread.acknowledge({ ...ack, id });
     } catch (problem) {
       if (!id || !(problem instanceof Problem)) return;
-      const { status, code, message, retry } = problem;
-      thread.refused({ ...problem.refusal, id, status, code, detail: message, retry_ms: retry });
+      const { status, code, message, retryAfterMs } = problem;
+      thread.reject({ ...problem.details, id, status, code, detail: message, retry_ms: retryAfterMs });
     }
   }
 }

@@ -1,6 +1,6 @@
 /** What server and pages say to each other: docs/integration/api.md, sections "Events" and "Live: WebSocket". */
 
-import type { Refusal } from "./http.ts";
+import type { ProblemDetails } from "./http.ts";
 
 export type Role = "customer" | "agent" | "supervisor" | "bot" | "flow" | "integration";
 export type Audience = "all" | "staff" | "supervisors" | { only: number };
@@ -120,7 +120,7 @@ export interface Ack {
   session?: string;
 }
 
-export interface Refused extends Refusal {
+export interface Rejection extends ProblemDetails {
   id?: string;
   session?: string;
 }
@@ -168,7 +168,7 @@ export interface AgentState {
 export interface Frame {
   event?: Event;
   ack?: Ack;
-  refused?: Refused;
+  refused?: Rejection;
   typing?: Typing;
   original?: Original;
   pong?: boolean;

@@ -1,10 +1,10 @@
-/** Requests of the API, and what the server says instead of yes. */
+/** HTTP requests to the API, and their errors. */
 
 import { backoff, base, wait } from "./base.ts";
 import { clock } from "./clock.ts";
 
 /** The fields of a refusal that pages use; all of them are in docs/reference/errors.md. */
-export interface Refusal {
+export interface ProblemDetails {
   code?: string;
   status?: number;
   title?: string;
@@ -14,43 +14,40 @@ export interface Refusal {
   retry_ms?: number;
 }
 
-/** Whether the outcome is unknown or the time was wrong, so that the same write may be repeated. */
-export const isAgain = (status: number): boolean => status === 0 || status === 429 || status >= 500;
+/** Whether the outcome is unknown or the request was throttled, so that the same write may be retried. */
+export const isRetryable = (status: number): boolean => status === 0 || status === 429 || status >= 500;
 
-/** What the server said instead of yes, or that it said nothing (`status` 0). */
+/** An error response, or the lack of a response (`status` 0). */
 export class Problem extends Error {
   readonly status: number;
   readonly code: string;
-  readonly refusal: Refusal;
-  /** Milliseconds that the server asks us to wait. */
-  readonly retry: number;
+  readonly details: ProblemDetails;
+  readonly retryAfterMs: number;
 
-  constructor(status: number, refusal?: Refusal | null, retryAfter?: string | null) {
-    const said = refusal?.detail || refusal?.title;
-    super(said || (status ? `the server returned HTTP ${status}` : "the server cannot be reached"));
+  constructor(status: number, refusal?: ProblemDetails | null, retryAfter?: string | null) {
+    const message = refusal?.detail || refusal?.title;
+    super(message || (status ? `the server returned HTTP ${status}` : "the server cannot be reached"));
     this.status = status;
-    this.refusal = refusal ?? {};
+    this.details = refusal ?? {};
     this.code = refusal?.code ?? "";
-    this.retry = Number(retryAfter) > 0 ? Number(retryAfter) * 1000 : 0;
+    this.retryAfterMs = Number(retryAfter) > 0 ? Number(retryAfter) * 1000 : 0;
   }
 
-  /** Whether the same write may be repeated. */
-  get again(): boolean {
-    return isAgain(this.status);
+  get retryable(): boolean {
+    return isRetryable(this.status);
   }
 }
 
-export interface Request {
+export interface RequestOptions {
   token?: string;
   body?: unknown;
   headers?: Record<string, string>;
-  /** Milliseconds until the answer is given up. */
-  limit?: number;
+  timeoutMs?: number;
 }
 
-/** One request. Throws a `Problem` for everything but success. */
-export async function call<T>(method: string, path: string, request: Request = {}): Promise<T> {
-  const { token, body, headers = {}, limit = 10_000 } = request;
+/** Sends one request, and throws a `Problem` unless it succeeds. */
+export async function call<T>(method: string, path: string, request: RequestOptions = {}): Promise<T> {
+  const { token, body, headers = {}, timeoutMs = 10_000 } = request;
   let response: Response;
   let text: string;
   try {
@@ -62,19 +59,19 @@ export async function call<T>(method: string, path: string, request: Request = {
         ...headers,
       },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-      signal: AbortSignal.timeout(limit),
+      signal: AbortSignal.timeout(timeoutMs),
     });
     text = await response.text();
   } catch {
     throw new Problem(0);
   }
-  clock.note(response.headers.get("Date"));
+  clock.sync(response.headers.get("Date"));
   const data = parse(text);
   if (response.ok) return data as T;
-  throw new Problem(response.status, data as Refusal | null, response.headers.get("Retry-After"));
+  throw new Problem(response.status, data as ProblemDetails | null, response.headers.get("Retry-After"));
 }
 
-/** An intermediary's error page is no JSON. */
+/** A proxy's error page is not JSON. */
 function parse(text: string): unknown {
   try {
     return text ? JSON.parse(text) : null;
@@ -83,15 +80,15 @@ function parse(text: string): unknown {
   }
 }
 
-/** Repeats `ask` until it succeeds or is refused for good. Only for requests that carry an id or change nothing. */
-export async function untilAnswered<T>(ask: () => Promise<T>, onWait: (problem: Problem) => void = () => {}): Promise<T> {
+/** Retries until success or a permanent error. The request must be idempotent. */
+export async function withRetry<T>(request: () => Promise<T>, onRetry: (problem: Problem) => void = () => {}): Promise<T> {
   for (let attempt = 0; ; attempt += 1) {
     try {
-      return await ask();
+      return await request();
     } catch (problem) {
-      if (!(problem instanceof Problem) || !problem.again) throw problem;
-      onWait(problem);
-      await wait(Math.max(problem.retry, backoff(attempt)));
+      if (!(problem instanceof Problem) || !problem.retryable) throw problem;
+      onRetry(problem);
+      await wait(Math.max(problem.retryAfterMs, backoff(attempt)));
     }
   }
 }

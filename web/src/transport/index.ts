@@ -1,10 +1,10 @@
-/** Keeps conversations going over connections that die. It never renders anything and never decides what a write says. */
+/** Keeps conversations going over unreliable connections. It renders nothing and composes no writes. */
 
 export { backoff, base, uid, wait } from "./base.ts";
 export { clock } from "./clock.ts";
-export { CustomerLink, type LineState } from "./customer.ts";
+export { type ConnectionState, CustomerConnection } from "./customer.ts";
 export type * from "./frames.ts";
-export { call, isAgain, Problem, type Refusal, untilAnswered } from "./http.ts";
-export { Wire } from "./socket.ts";
+export { call, isRetryable, Problem, type ProblemDetails, withRetry } from "./http.ts";
+export { ReconnectingSocket } from "./socket.ts";
 export { Store } from "./store.ts";
-export { dispatch, type Entry, Thread } from "./thread.ts";
+export { dispatch, type OutboxEntry, Thread } from "./thread.ts";

@@ -1,61 +1,62 @@
-/** A WebSocket that comes back: short connect limits, jitter, and a ping before a silence is believed. */
+/** A reconnecting WebSocket, with short connect timeouts, jitter, and pings to detect a dead connection. */
 
 import { backoff, base } from "./base.ts";
 import type { Frame } from "./frames.ts";
 
-/** Milliseconds of silence after which a connection is asked for a sign of life: while somebody looks at the page, and else. */
-const SILENCE = { visible: 1500, hidden: 25_000 };
-/** How long the answer may take; twice as long each time that it was too long, for networks that are slow. */
-const ANSWER = { first: 2000, longest: 16_000 };
+/** The silence after which a ping is sent, by page visibility. */
+const PING_AFTER_MS = { visible: 1500, hidden: 25_000 };
+/** Doubles after each timeout, for slow networks. */
+const PONG_TIMEOUT_MS = { first: 2000, longest: 16_000 };
 
 /**
- * Where nothing was said for a while, others come back first after a loss: when a node dies, those who talk must not stand in a
- * line with the many who do not. Whoever begins to say something comes back at once.
+ * An idle client delays its reconnect, so that active clients do not queue behind the many idle ones when a
+ * node fails. Sending a frame reconnects at once.
  */
-const QUIET = { after: 15_000, longest: 3000 };
+const IDLE_MS = { after: 15_000, longest: 3000 };
 
-export interface WireOptions {
-  /** The address, asked for anew for each attempt. */
+export interface SocketOptions {
+  /** Evaluated for each attempt. */
   path: () => string;
-  /** Asked for anew for each attempt, where it is renewed meanwhile. */
+  /** A function is evaluated for each attempt, for tokens that are renewed. */
   token: string | (() => string);
   onFrame: (frame: Frame) => void;
-  onUp: () => void;
-  onDown: () => void;
-  /** The server ended it for good: 4001 the token, 4002 the session. */
+  onConnect: () => void;
+  onDisconnect: () => void;
+  /** The server closed it permanently: 4001 for the token, 4002 for the session. */
   onEnd: (code: number) => void;
-  /** An attempt was lost; false ends the trying. */
+  /** Called after each failed attempt; false stops reconnecting. */
   onLost?: (attempt: number) => boolean | Promise<boolean>;
-  /** Whether a write has no answer yet, so that a change of nodes can wait for it. */
+  /** Whether a write is unacknowledged, so that a move to another node can wait for it. */
   busy?: () => boolean;
 }
 
 type Timer = ReturnType<typeof setTimeout>;
 
-export class Wire {
-  /** When the server was heard last, in milliseconds of our clock: "current as of". */
-  heard = 0;
-  private readonly options: WireOptions;
+export class ReconnectingSocket {
+  /** By the local clock, in milliseconds. */
+  lastReceivedAt = 0;
+  private readonly options: SocketOptions;
   private socket: WebSocket | null = null;
-  private greeted = false;
-  private ended = false;
+  private opened = false;
+  private stopped = false;
   private attempt = 0;
-  private said = Date.now();
-  private asked = 0;
-  private answer = ANSWER.first;
-  private beat: Timer | undefined;
-  private limit: Timer | undefined;
-  private again: Timer | null = null;
+  private lastActiveAt = Date.now();
+  private pingSentAt = 0;
+  private pongTimeout = PONG_TIMEOUT_MS.first;
+  private pingTimer: Timer | undefined;
+  private connectTimer: Timer | undefined;
+  private retryTimer: Timer | null = null;
 
-  constructor(options: WireOptions) {
+  constructor(options: SocketOptions) {
     this.options = options;
   }
 
   start(): void {
     window.addEventListener("online", this.wake);
     document.addEventListener("visibilitychange", this.wake);
-    this.beat = setInterval(() => {
-      if (this.open && !this.asked && Date.now() - this.heard > SILENCE[document.visibilityState]) this.check();
+    this.pingTimer = setInterval(() => {
+      if (this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > PING_AFTER_MS[document.visibilityState])
+        this.probe();
     }, 500);
     this.connect();
   }
@@ -63,99 +64,100 @@ export class Wire {
   stop(): void {
     window.removeEventListener("online", this.wake);
     document.removeEventListener("visibilitychange", this.wake);
-    clearInterval(this.beat);
-    if (this.again) clearTimeout(this.again);
-    this.ended = true;
-    this.forget();
+    clearInterval(this.pingTimer);
+    if (this.retryTimer) clearTimeout(this.retryTimer);
+    this.stopped = true;
+    this.closeSocket();
   }
 
   get open(): boolean {
-    return this.socket?.readyState === WebSocket.OPEN && this.greeted;
+    return this.socket?.readyState === WebSocket.OPEN && this.opened;
   }
 
   send(frame: { op: string; [field: string]: unknown }): boolean {
-    if (frame.op !== "ping") this.said = Date.now();
+    if (frame.op !== "ping") this.lastActiveAt = Date.now();
     if (!this.open) {
-      if (this.again) this.connect();
+      if (this.retryTimer) this.connect();
       return false;
     }
     this.socket?.send(JSON.stringify(frame));
     return true;
   }
 
-  /** Asks a silent connection for a sign of life, and waits for a moment. */
-  check(): void {
-    if (this.again) return this.connect();
+  /** Sends a ping, and drops the connection unless a frame arrives in time. */
+  probe(): void {
+    if (this.retryTimer) return this.connect();
     if (!this.open) return;
-    const asked = Date.now();
+    const sentAt = Date.now();
     const socket = this.socket;
-    this.asked = asked;
+    this.pingSentAt = sentAt;
     this.send({ op: "ping" });
     setTimeout(() => {
-      this.asked = 0;
-      if (this.socket !== socket || this.heard >= asked) return;
-      this.answer = Math.min(ANSWER.longest, this.answer * 2);
+      this.pingSentAt = 0;
+      if (this.socket !== socket || this.lastReceivedAt >= sentAt) return;
+      this.pongTimeout = Math.min(PONG_TIMEOUT_MS.longest, this.pongTimeout * 2);
       void this.drop();
-    }, this.answer);
+    }, this.pongTimeout);
   }
 
-  /** Connects anew, so that everything is read from where the page is now. */
-  renew(): void {
+  /** Opens a new connection, which resumes at the page's current position. */
+  reconnect(): void {
     if (this.socket) void this.drop();
   }
 
   private readonly wake = (): void => {
-    if (document.visibilityState === "visible") this.check();
+    if (document.visibilityState === "visible") this.probe();
   };
 
   private connect(): void {
-    if (this.again) clearTimeout(this.again);
-    this.again = null;
+    if (this.retryTimer) clearTimeout(this.retryTimer);
+    this.retryTimer = null;
     const url = new URL(this.options.path(), base);
     url.protocol = url.protocol.replace("http", "ws");
     const { token } = this.options;
     const socket = new WebSocket(url, ["holdfast.v1", `bearer.${typeof token === "string" ? token : token()}`]);
     this.socket = socket;
-    this.greeted = false;
-    // One second finds a dead node fast; a slow network gets more after it has failed twice.
-    const patience = Math.min(8000, 1000 * 2 ** Math.max(0, this.attempt - 1));
-    this.limit = setTimeout(() => void this.drop(), patience);
-    socket.onopen = () => this.up();
-    socket.onmessage = ({ data }) => this.hear(socket, JSON.parse(data));
+    this.opened = false;
+    // One second detects a dead node quickly. A slow network gets longer after two failures.
+    const timeout = Math.min(8000, 1000 * 2 ** Math.max(0, this.attempt - 1));
+    this.connectTimer = setTimeout(() => void this.drop(), timeout);
+    socket.onopen = () => this.onOpen();
+    socket.onmessage = ({ data }) => this.receive(socket, JSON.parse(data));
     socket.onclose = ({ code }) => void this.drop(code);
   }
 
-  private hear(socket: WebSocket, frame: Frame): void {
-    this.heard = Date.now();
-    // A network that is quick again is given no more time than before.
-    if (this.asked && this.heard - this.asked < ANSWER.first) this.answer = ANSWER.first;
-    if (!frame.pong) this.said = this.heard;
-    if (frame.resume) this.move(socket, Date.now() + frame.resume.within_ms / 2);
+  private receive(socket: WebSocket, frame: Frame): void {
+    this.lastReceivedAt = Date.now();
+    // A fast response resets the timeout.
+    if (this.pingSentAt && this.lastReceivedAt - this.pingSentAt < PONG_TIMEOUT_MS.first)
+      this.pongTimeout = PONG_TIMEOUT_MS.first;
+    if (!frame.pong) this.lastActiveAt = this.lastReceivedAt;
+    if (frame.resume) this.migrate(socket, Date.now() + frame.resume.within_ms / 2);
     else this.options.onFrame(frame);
   }
 
-  /** The node is about to stop: another one goes on, as soon as nothing is unanswered here. */
-  private move(socket: WebSocket, until: number): void {
+  /** The node is about to stop: moves to another one as soon as all writes are acknowledged. */
+  private migrate(socket: WebSocket, until: number): void {
     if (this.socket !== socket) return;
     if (this.isBusy() && Date.now() < until) {
-      setTimeout(() => this.move(socket, until), 20);
+      setTimeout(() => this.migrate(socket, until), 20);
       return;
     }
-    this.forget();
-    this.options.onDown();
+    this.closeSocket();
+    this.options.onDisconnect();
     this.connect();
   }
 
-  private up(): void {
-    clearTimeout(this.limit);
+  private onOpen(): void {
+    clearTimeout(this.connectTimer);
     this.attempt = 0;
-    this.heard = Date.now();
-    this.greeted = true;
-    this.options.onUp();
+    this.lastReceivedAt = Date.now();
+    this.opened = true;
+    this.options.onConnect();
   }
 
-  private forget(): void {
-    clearTimeout(this.limit);
+  private closeSocket(): void {
+    clearTimeout(this.connectTimer);
     const socket = this.socket;
     this.socket = null;
     if (!socket) return;
@@ -167,25 +169,24 @@ export class Wire {
     return this.options.busy?.() ?? false;
   }
 
-  /** How long a first attempt waits for those who have something to say. */
-  private leisure(): number {
-    const isQuiet = this.attempt === 1 && !this.isBusy() && Date.now() - this.said > QUIET.after;
-    return isQuiet ? Math.random() * QUIET.longest : 0;
+  private idleDelay(): number {
+    const isIdle = this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > IDLE_MS.after;
+    return isIdle ? Math.random() * IDLE_MS.longest : 0;
   }
 
   private async drop(code?: number): Promise<void> {
-    const wasUp = this.greeted;
-    this.forget();
-    this.greeted = false;
-    if (wasUp) this.options.onDown();
+    const wasOpen = this.opened;
+    this.closeSocket();
+    this.opened = false;
+    if (wasOpen) this.options.onDisconnect();
     if (code === 4001 || code === 4002) {
       this.stop();
       return this.options.onEnd(code);
     }
     this.attempt += 1;
-    // The first attempt after a loss is nearly immediate: most losses are one dead node behind a balancer.
-    const goesOn = await (this.options.onLost?.(this.attempt) ?? true);
-    if (!goesOn || this.ended || this.socket || this.again) return;
-    this.again = setTimeout(() => this.connect(), backoff(this.attempt) + this.leisure());
+    // The first retry is almost immediate: most losses are one dead node behind a load balancer.
+    const shouldRetry = await (this.options.onLost?.(this.attempt) ?? true);
+    if (!shouldRetry || this.stopped || this.socket || this.retryTimer) return;
+    this.retryTimer = setTimeout(() => this.connect(), backoff(this.attempt) + this.idleDelay());
   }
 }

@@ -1,9 +1,8 @@
-/** What a page remembers in the browser: JSON values under a prefix. */
+/** JSON values in browser storage, under a key prefix. */
 
 type Area = Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">;
 
-/** An area in memory, where the browser forbids storage. */
-function memory(): Area {
+function memoryArea(): Area {
   const map = new Map<string, string>();
   return {
     getItem: (key) => map.get(key) ?? null,
@@ -16,7 +15,7 @@ function memory(): Area {
   };
 }
 
-/** Storage that goes on in memory where the browser forbids it (private mode, a frame on a strict site). */
+/** Falls back to memory where the browser forbids storage (private mode, or a frame on a strict site). */
 export class Store {
   readonly prefix: string;
   private readonly area: Area;
@@ -28,7 +27,7 @@ export class Store {
       found = window[area];
       found.getItem("probe");
     } catch {
-      found = memory();
+      found = memoryArea();
     }
     this.area = found;
   }
@@ -41,7 +40,7 @@ export class Store {
     }
   }
 
-  /** A full storage only costs the memory of a reload; the page itself goes on. */
+  /** If storage is full, the page keeps working and only loses this value on reload. */
   set(key: string, value: unknown): void {
     try {
       this.area.setItem(this.prefix + key, JSON.stringify(value));

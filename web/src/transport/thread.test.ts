@@ -5,12 +5,12 @@ const store = new Store("localStorage", "test.");
 let sent: Write[] = [];
 let shown: Event[] = [];
 const onRewind = vi.fn();
-const onDoubt = vi.fn();
+const onUnverified = vi.fn();
 
 const message = (seq: number, more: Partial<Event> = {}): Event =>
   ({ seq, at: `t${seq}`, type: "message", text: `m${seq}`, ...more }) as Event;
 
-function thread(): Thread {
+function newThread(): Thread {
   return new Thread({
     name: "session.s",
     store,
@@ -18,7 +18,7 @@ function thread(): Thread {
     onEvent: (event) => shown.push(event),
     onOutbox: () => {},
     onRewind,
-    onDoubt,
+    onUnverified,
   });
 }
 
@@ -32,103 +32,103 @@ beforeEach(() => {
 
 describe("the outbox", () => {
   test("sends one write at a time, in the order of writing", () => {
-    const one = thread();
-    one.up();
-    const [first, second] = [one.post({ op: "send", text: "a" }), one.post({ op: "send", text: "b" })];
+    const thread = newThread();
+    thread.connected();
+    const [first, second] = [thread.post({ op: "send", text: "a" }), thread.post({ op: "send", text: "b" })];
     expect(sent.map((frame) => frame.id)).toEqual([first]);
-    one.answered({ id: first, seq: 1 });
+    thread.acknowledge({ id: first, seq: 1 });
     expect(sent.map((frame) => frame.id)).toEqual([first, second]);
   });
 
-  test("repeats an unanswered write under the same id after a reload", () => {
-    const before = thread();
-    before.up();
+  test("resends an unacknowledged write under the same id after a reload", () => {
+    const before = newThread();
+    before.connected();
     const id = before.post({ op: "send", text: "a" });
-    const after = thread();
-    after.up();
+    const after = newThread();
+    after.connected();
     expect(sent.map((frame) => frame.id)).toEqual([id, id]);
   });
 
-  test("repeats what has an unknown outcome, and keeps its place", () => {
-    const one = thread();
-    one.up();
-    const id = one.post({ op: "send", text: "a" });
-    one.post({ op: "send", text: "b" });
-    one.refused({ id, status: 503, code: "unknown" });
+  test("retries a write with an unknown outcome before sending the next", () => {
+    const thread = newThread();
+    thread.connected();
+    const id = thread.post({ op: "send", text: "a" });
+    thread.post({ op: "send", text: "b" });
+    thread.reject({ id, status: 503, code: "unknown" });
     expect(sent).toHaveLength(1);
     vi.advanceTimersByTime(1100);
     expect(sent.map((frame) => frame.text)).toEqual(["a", "a"]);
   });
 
-  test("keeps a refused text over a reload until it is taken back", () => {
-    const before = thread();
-    before.up();
+  test("keeps rejected text across a reload until it is removed", () => {
+    const before = newThread();
+    before.connected();
     const id = before.post({ op: "send", text: "too long" });
-    before.refused({ id, status: 413, code: "too_large" });
-    const after = thread();
+    before.reject({ id, status: 413, code: "too_large" });
+    const after = newThread();
     expect(after.outbox.map((entry) => [entry.state, entry.frame.text])).toEqual([["refused", "too long"]]);
-    for (const entry of after.outbox) after.settle(entry);
-    expect(thread().outbox).toEqual([]);
+    for (const entry of after.outbox) after.remove(entry);
+    expect(newThread().outbox).toEqual([]);
   });
 
-  test("lets go of a write when its event is shown", () => {
-    const one = thread();
-    one.up();
-    const id = one.post({ op: "send", text: "a" });
-    one.accept(message(1, { id }));
-    expect(one.outbox).toEqual([]);
+  test("removes a write when its event arrives", () => {
+    const thread = newThread();
+    thread.connected();
+    const id = thread.post({ op: "send", text: "a" });
+    thread.accept(message(1, { id }));
+    expect(thread.outbox).toEqual([]);
     expect(store.keys("session.s.out.")).toEqual([]);
   });
 });
 
 describe("events", () => {
-  test("are shown once", () => {
-    const one = thread();
-    for (const seq of [1, 2, 2, 1, 3]) one.accept(message(seq));
+  test("are delivered once", () => {
+    const thread = newThread();
+    for (const seq of [1, 2, 2, 1, 3]) thread.accept(message(seq));
     expect(shown.map((event) => event.seq)).toEqual([1, 2, 3]);
   });
 
-  test("a new connection begins one event before the end, and its proof is asked for", () => {
-    const one = thread();
-    one.accept(message(1));
-    one.accept(message(2));
-    expect(one.resume()).toBe(1);
-    dispatch(one, { event: message(2) });
-    dispatch(one, { event: message(3) });
+  test("a new connection repeats the last event to verify the history", () => {
+    const thread = newThread();
+    thread.accept(message(1));
+    thread.accept(message(2));
+    expect(thread.resume()).toBe(1);
+    dispatch(thread, { event: message(2) });
+    dispatch(thread, { event: message(3) });
     expect(shown).toHaveLength(3);
     expect(onRewind).not.toHaveBeenCalled();
   });
 
-  test("another event in the place of the last one means a restored server: all is read and said again", () => {
-    const one = thread();
-    one.accept(message(1));
-    one.accept(message(2));
-    one.up();
-    const id = one.post({ op: "send", text: "a" });
-    one.resume();
-    dispatch(one, { event: message(2, { at: "another time" }) });
+  test("a different last event means a restored server: events are reread and writes resent", () => {
+    const thread = newThread();
+    thread.accept(message(1));
+    thread.accept(message(2));
+    thread.connected();
+    const id = thread.post({ op: "send", text: "a" });
+    thread.resume();
+    dispatch(thread, { event: message(2, { at: "another time" }) });
     expect(onRewind).toHaveBeenCalledOnce();
-    expect(one.seq).toBe(0);
-    one.up();
+    expect(thread.seq).toBe(0);
+    thread.connected();
     expect(sent.at(-1)).toMatchObject({ id, after: 0 });
   });
 
-  test("a connection that proves nothing is doubted, and asked from the very end", () => {
-    const one = thread();
-    one.accept(message(1));
-    one.accept(message(2));
-    expect(one.resume()).toBe(1);
-    one.up();
+  test("after a connection that repeats nothing, the next one starts after the last event", () => {
+    const thread = newThread();
+    thread.accept(message(1));
+    thread.accept(message(2));
+    expect(thread.resume()).toBe(1);
+    thread.connected();
     vi.advanceTimersByTime(3000);
-    expect(onDoubt).toHaveBeenCalledOnce();
-    expect(one.resume()).toBe(2);
+    expect(onUnverified).toHaveBeenCalledOnce();
+    expect(thread.resume()).toBe(2);
   });
 });
 
-test("a write says whether it has ever left the page, also after a reload", () => {
-  const before = thread();
+test("a write records that it was sent, even across a reload", () => {
+  const before = newThread();
   before.post({ op: "send", text: "a" });
   expect(before.outbox[0]?.tried).toBeUndefined();
-  before.up();
-  expect(thread().outbox[0]?.tried).toBe(true);
+  before.connected();
+  expect(newThread().outbox[0]?.tried).toBe(true);
 });

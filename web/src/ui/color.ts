@@ -1,14 +1,14 @@
-/** A site's own colour, made readable: whatever is given, text on it and text in it keep a contrast of 4.5. */
+/** Adjusts a site's accent color, so that text in it and on it has a contrast of at least 4.5. */
 
 type Rgb = readonly [number, number, number];
 
-export function parse(colour: string): Rgb | null {
-  const hex = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(colour.trim())?.[1];
+export function parseColor(color: string): Rgb | null {
+  const hex = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(color.trim())?.[1];
   const parts = hex?.match(hex.length === 3 ? /./g : /../g);
   return parts ? (parts.map((part) => Number.parseInt(part.repeat(3 - part.length), 16)) as unknown as Rgb) : null;
 }
 
-const write = (rgb: Rgb): string => `#${rgb.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
+const toHex = (rgb: Rgb): string => `#${rgb.map((part) => Math.round(part).toString(16).padStart(2, "0")).join("")}`;
 
 /** Relative luminance and contrast as WCAG defines them. */
 function luminance(rgb: Rgb): number {
@@ -19,8 +19,8 @@ function luminance(rgb: Rgb): number {
   return 0.2126 * r + 0.7152 * g + 0.0722 * b;
 }
 
-/** Black or white, whichever can be read on the colour: one of them always can. */
-export const onColour = (rgb: Rgb): string => (luminance(rgb) > 0.179 ? "#000" : "#fff");
+/** Black or white, whichever is readable on the color. One of them always is. */
+export const textColorOn = (rgb: Rgb): string => (luminance(rgb) > 0.179 ? "#000" : "#fff");
 
 export function contrast(one: Rgb, other: Rgb): number {
   const [high, low] = [luminance(one), luminance(other)].sort((a, b) => b - a) as [number, number];
@@ -33,30 +33,30 @@ const BLACK: Rgb = [0, 0, 0];
 const mix = (from: Rgb, to: Rgb, share: number): Rgb =>
   from.map((part, at) => part + ((to[at] ?? 0) - part) * share) as unknown as Rgb;
 
-/** The colour, moved towards black or white until it can be read on `ground`. */
-function readable(colour: Rgb, ground: Rgb): Rgb {
-  const goal = luminance(ground) > 0.4 ? BLACK : WHITE;
+/** The color, moved toward black or white until it is readable on `background`. */
+function readable(color: Rgb, background: Rgb): Rgb {
+  const goal = luminance(background) > 0.4 ? BLACK : WHITE;
   for (let share = 0; share < 1; share += 0.04) {
-    const moved = mix(colour, goal, share);
-    // A little more than 4.5: browsers round.
-    if (contrast(moved, ground) >= 4.6) return moved;
+    const moved = mix(color, goal, share);
+    // Slightly above 4.5, because browsers round.
+    if (contrast(moved, background) >= 4.6) return moved;
   }
   return goal;
 }
 
-/** The tokens that a site's colour sets, for a light or a dark page; null if it is no colour. */
-export function tokens(colour: string, isDark: boolean): Record<string, string> | null {
-  const given = parse(colour);
+/** The CSS variables for an accent color on a light or dark page; null if the color is invalid. */
+export function accentTokens(color: string, isDark: boolean): Record<string, string> | null {
+  const given = parseColor(color);
   if (!given) return null;
-  const paper: Rgb = isDark ? [31, 41, 44] : WHITE;
-  const accent = readable(given, paper);
+  const surface: Rgb = isDark ? [31, 41, 44] : WHITE;
+  const accent = readable(given, surface);
   const call = readable(given, WHITE);
   const on = contrast(accent, WHITE) >= 4.5 ? WHITE : BLACK;
   return {
-    "--accent": write(accent),
-    "--on-accent": write(on),
-    "--call": write(call),
-    "--on-call": write(WHITE),
-    "--mine": write(mix(given, paper, 0.84)),
+    "--accent": toHex(accent),
+    "--on-accent": toHex(on),
+    "--call": toHex(call),
+    "--on-call": toHex(WHITE),
+    "--mine": toHex(mix(given, surface, 0.84)),
   };
 }

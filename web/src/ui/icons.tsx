@@ -1,15 +1,15 @@
 /**
- * Icons: drawn on 16 px, line 1.5, round ends, no fill, no company's logo. Each has its word beside it or as the label of its button;
- * none speaks by itself. `turn` is for arrows that mean "onward": they turn round in right-to-left pages.
+ * Icons on a 16 px grid, with round 1.5 px strokes, no fill and no company logos. They are decorative: each
+ * needs a text beside it or a button label. `mirror` flips a forward arrow on right-to-left pages.
  */
 
 import type { ComponentChildren, JSX } from "preact";
-import { MARK } from "./logo.ts";
+import { LOGO_PATH } from "./logo.ts";
 
 interface IconProps {
-  /** Pixels at the reader's usual text size: 14, 16 or 20. */
+  /** 14 or 20 px instead of 16, at the default font size. */
   size?: "small" | "large";
-  turn?: boolean;
+  mirror?: boolean;
   class?: string;
 }
 
@@ -17,13 +17,13 @@ export type Icon = (props: IconProps) => JSX.Element;
 
 const icon =
   (draw: () => ComponentChildren): Icon =>
-  ({ size, turn, class: more }) => (
-    <svg class={`icon ${size ?? ""} ${turn ? "turn" : ""} ${more ?? ""}`} viewBox="0 0 16 16" aria-hidden="true">
+  ({ size, mirror, class: more }) => (
+    <svg class={`icon ${size ?? ""} ${mirror ? "turn" : ""} ${more ?? ""}`} viewBox="0 0 16 16" aria-hidden="true">
       {draw()}
     </svg>
   );
 
-export const MarkIcon = /* @__PURE__ */ icon(() => <path d={MARK} transform="scale(0.667)" stroke-width="1.7" />);
+export const LogoIcon = /* @__PURE__ */ icon(() => <path d={LOGO_PATH} transform="scale(0.667)" stroke-width="1.7" />);
 export const DeskIcon = /* @__PURE__ */ icon(() => (
   <>
     <rect x="2" y="2.5" width="12" height="11" rx="2" />
@@ -110,14 +110,14 @@ export const TransferIcon = /* @__PURE__ */ icon(() => (
   <path d="M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" />
 ));
 export const MoreIcon = /* @__PURE__ */ icon(() => <path d="M3.5 8h0M8 8h0M12.5 8h0" stroke-width="2" />);
-export const ProvedIcon = /* @__PURE__ */ icon(() => (
+export const VerifiedIcon = /* @__PURE__ */ icon(() => (
   <>
     <path d="M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" />
     <path d="M5.8 8l1.6 1.6 3-3.4" />
   </>
 ));
 export const CheckIcon = /* @__PURE__ */ icon(() => <path d="M3.3 8.6l3 3 6.4-7.2" />);
-export const HushIcon = /* @__PURE__ */ icon(() => (
+export const EyeOffIcon = /* @__PURE__ */ icon(() => (
   <path d="M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" />
 ));
 export const EyeIcon = /* @__PURE__ */ icon(() => (
@@ -126,7 +126,7 @@ export const EyeIcon = /* @__PURE__ */ icon(() => (
     <circle cx="8" cy="8" r="1.7" />
   </>
 ));
-export const TwiceIcon = /* @__PURE__ */ icon(() => (
+export const CopyIcon = /* @__PURE__ */ icon(() => (
   <>
     <rect x="2.5" y="2.5" width="8" height="8" rx="1.5" />
     <path d="M13.5 6v6a1.5 1.5 0 0 1-1.5 1.5H6" />
@@ -160,7 +160,7 @@ export const SmileIcon = /* @__PURE__ */ icon(() => (
 ));
 export const ListIcon = /* @__PURE__ */ icon(() => <path d="M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" />);
 export const SendIcon = /* @__PURE__ */ icon(() => <path d="M3 8h9.5M8.5 4l4 4-4 4" />);
-export const SaidIcon = /* @__PURE__ */ icon(() => (
+export const UnverifiedIcon = /* @__PURE__ */ icon(() => (
   <path stroke-dasharray="2 2.2" d="M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" />
 ));
 export const AddPersonIcon = /* @__PURE__ */ icon(() => (

@@ -1,4 +1,4 @@
-/** The parts that all pages are made of: buttons, fields, faces. They know no conversation and no server. */
+/** Basic components of all pages: buttons, fields and avatars. They depend on no conversation or server. */
 
 import type { ComponentChildren, JSX } from "preact";
 import { useId } from "preact/hooks";
@@ -11,23 +11,22 @@ export * from "./icons.tsx";
 
 type ButtonProps = Omit<JSX.IntrinsicElements["button"], "icon" | "label"> & {
   /** The one filled button of a view. */
-  main?: boolean;
-  /** Without a border, for what is beside the point. */
+  primary?: boolean;
+  /** Without a border, for secondary actions. */
   bare?: boolean;
-  /** Smaller, for lists. */
-  low?: boolean;
+  small?: boolean;
   icon?: Icon;
-  /** Shows the icon alone; the word is the button's label and its hint. */
-  only?: string;
+  /** For a button that shows only its icon: the accessible label and tooltip. */
+  iconLabel?: string;
   children?: ComponentChildren;
 };
 
-export function Button({ main, bare, low, icon: Drawn, only, children, class: more, ...rest }: ButtonProps) {
-  const kind = [main && "main", bare && "bare", low && "low", only && "only", more].filter(Boolean).join(" ");
-  const named = only ? { "aria-label": only, title: only } : {};
+export function Button({ primary, bare, small, icon: IconComponent, iconLabel, children, class: more, ...rest }: ButtonProps) {
+  const kind = [primary && "main", bare && "bare", small && "low", iconLabel && "only", more].filter(Boolean).join(" ");
+  const labels = iconLabel ? { "aria-label": iconLabel, title: iconLabel } : {};
   return (
-    <button type="button" class={`button ${kind}`} {...named} {...rest}>
-      {Drawn && <Drawn />}
+    <button type="button" class={`button ${kind}`} {...labels} {...rest}>
+      {IconComponent && <IconComponent />}
       {children}
     </button>
   );
@@ -35,32 +34,36 @@ export function Button({ main, bare, low, icon: Drawn, only, children, class: mo
 
 type FieldProps = Omit<JSX.IntrinsicElements["input"], "label" | "ref" | "list"> & {
   label: ComponentChildren;
-  /** Stands beside the label: "if you like". */
+  /** Shown beside the label, such as "optional". */
   hint?: ComponentChildren;
-  /** What is wrong with it, in the reader's words. */
-  trouble?: string | undefined;
-  /** Several lines of text. */
+  error?: string | undefined;
+  /** Renders a textarea with this many rows. */
   lines?: number;
-  /** A list to choose from, instead of text. */
+  /** Renders a select instead of a text input. */
   choices?: readonly { value: string; label: string }[] | undefined;
-  /** Opens the list with a line that chooses nothing. */
-  none?: string | undefined;
+  /** Adds an empty first option with this label. */
+  emptyLabel?: string | undefined;
 };
 
-/** A field with its label above it. It keeps its own text: read it from the form when that is sent. */
-export function Field({ label, hint, trouble, lines, choices, none, id, class: more, ...rest }: FieldProps) {
-  const made = useId();
-  const own = id ?? made;
-  const about = trouble ? `${own}-trouble` : undefined;
-  const shared = { id: own, class: `field ${more ?? ""}`, "aria-describedby": about, "aria-invalid": trouble ? true : undefined };
+/** A labeled field. It is uncontrolled: read its value from the form on submit. */
+export function Field({ label, hint, error, lines, choices, emptyLabel, id, class: more, ...rest }: FieldProps) {
+  const generatedId = useId();
+  const fieldId = id ?? generatedId;
+  const errorId = error ? `${fieldId}-trouble` : undefined;
+  const shared = {
+    id: fieldId,
+    class: `field ${more ?? ""}`,
+    "aria-describedby": errorId,
+    "aria-invalid": error ? true : undefined,
+  };
   return (
     <div class="labelled">
-      <label class="label" for={own as string}>
+      <label class="label" for={fieldId as string}>
         {label} {hint && <span class="soft">{hint}</span>}
       </label>
       {choices ? (
         <select {...(shared as object)} {...(rest as object)}>
-          {none !== undefined && <option value="">{none}</option>}
+          {emptyLabel !== undefined && <option value="">{emptyLabel}</option>}
           {choices.map((choice) => (
             <option key={choice.value} value={choice.value}>
               {choice.label}
@@ -72,21 +75,31 @@ export function Field({ label, hint, trouble, lines, choices, none, id, class: m
       ) : (
         <input dir="auto" {...(shared as object)} {...(rest as object)} />
       )}
-      {trouble && (
-        <p class="trouble" id={about}>
-          {trouble}
+      {error && (
+        <p class="trouble" id={errorId}>
+          {error}
         </p>
       )}
     </div>
   );
 }
 
-/** A person without a picture: the first letter of the name. */
-export function Face({ name, ours, icon: Drawn, class: more }: { name?: string; ours?: boolean; icon?: Icon; class?: string }) {
+/** The first letter of a name, or an icon. */
+export function Avatar({
+  name,
+  highlighted,
+  icon: IconComponent,
+  class: more,
+}: {
+  name?: string;
+  highlighted?: boolean;
+  icon?: Icon;
+  class?: string;
+}) {
   const letter = [...(name ?? "").trim()][0]?.toLocaleUpperCase();
   return (
-    <span class={`face ${ours ? "ours" : ""} ${more ?? ""}`} aria-hidden="true">
-      {Drawn ? <Drawn /> : letter}
+    <span class={`face ${highlighted ? "ours" : ""} ${more ?? ""}`} aria-hidden="true">
+      {IconComponent ? <IconComponent /> : letter}
     </span>
   );
 }

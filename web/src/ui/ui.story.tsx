@@ -1,14 +1,14 @@
-import { BotIcon, Button, Face, Field, SendIcon } from "./index.tsx";
+import { Avatar, BotIcon, Button, Field, SendIcon } from "./index.tsx";
 
 export const Buttons = () => (
   <p class="row">
-    <Button main icon={SendIcon}>
+    <Button primary icon={SendIcon}>
       Send
     </Button>
     <Button>Transfer</Button>
     <Button bare>Later</Button>
-    <Button only="Send" icon={SendIcon} />
-    <Button low>Read</Button>
+    <Button iconLabel="Send" icon={SendIcon} />
+    <Button small>Read</Button>
     <Button disabled>Not now</Button>
   </p>
 );
@@ -16,16 +16,16 @@ export const Buttons = () => (
 export const Fields = () => (
   <div style={{ display: "grid", gap: "12px", maxWidth: "20rem" }}>
     <Field label="Name" value="Leyla" />
-    <Field label="E-mail" hint="if you like" trouble="This is not an e-mail address yet" value="leyla@" />
-    <Field label="Topic" none="Please choose" choices={[{ value: "a", label: "An order" }]} />
+    <Field label="Email" hint="optional" error="Enter a valid email address" value="leyla@" />
+    <Field label="Topic" emptyLabel="Please choose" choices={[{ value: "a", label: "An order" }]} />
     <Field label="Question" lines={3} />
   </div>
 );
 
-export const Faces = () => (
+export const Avatars = () => (
   <p class="row">
-    <Face name="Leyla" />
-    <Face name="Ann" ours />
-    <Face icon={BotIcon} />
+    <Avatar name="Leyla" />
+    <Avatar name="Ann" highlighted />
+    <Avatar icon={BotIcon} />
   </p>
 );

@@ -6,13 +6,17 @@ import { choices, queueTitle } from "../staff/choices.ts";
 import { type Choice, Choose, meant } from "../staff/parts/Choose.tsx";
 import { Dialog } from "../staff/parts/Dialog.tsx";
 import { Button, Field } from "../ui/index.tsx";
-import { sayWatch } from "./i18n.ts";
-import type { Asks, Floor } from "./state.ts";
+import { tWatch } from "./i18n.ts";
+import type { DialogRequest, SupervisorState } from "./state.ts";
 
-export function Dialogs({ floor }: { floor: Floor }) {
-  const asks = floor.asks.value;
+export function Dialogs({ supervisor }: { supervisor: SupervisorState }) {
+  const asks = supervisor.dialog.value;
   if (!asks) return null;
-  return asks.what === "hand" ? <HandOn key={asks.session} asks={asks} floor={floor} /> : <Close asks={asks} floor={floor} />;
+  return asks.what === "hand" ? (
+    <HandOn key={asks.session} asks={asks} supervisor={supervisor} />
+  ) : (
+    <Close asks={asks} supervisor={supervisor} />
+  );
 }
 
 /** Queues and colleagues in one list; what they are stands before the name, for both may be called alike. */
@@ -20,44 +24,44 @@ function targets(): Choice[] {
   const queues = choices.value?.queues ?? [];
   const agents = choices.value?.agents ?? [];
   return [
-    ...queues.map(({ queue }) => ({ value: `queue ${queue}`, label: queueTitle(queue), group: sayWatch("hand.queue") })),
+    ...queues.map(({ queue }) => ({ value: `queue ${queue}`, label: queueTitle(queue), group: tWatch("hand.queue") })),
     ...agents.map(({ agent, nick, queues: own }) => ({
       value: `agent ${agent}`,
       label: nick || agent,
       hint: own.map(queueTitle).join(", "),
-      group: sayWatch("hand.colleague"),
+      group: tWatch("hand.colleague"),
     })),
   ];
 }
 
 interface AskProps {
-  asks: Asks;
-  floor: Floor;
+  asks: DialogRequest;
+  supervisor: SupervisorState;
 }
 
-function HandOn({ asks: { session, name }, floor }: AskProps) {
+function HandOn({ asks: { session, name }, supervisor }: AskProps) {
   const text = useSignal("");
   const trouble = useSignal("");
   const all = targets();
-  const close = () => (floor.asks.value = null);
+  const close = () => (supervisor.dialog.value = null);
   const submit = (form: HTMLFormElement) => {
     const fields = new FormData(form);
     const typed = String(fields.get("target") ?? "").trim();
     const choice = meant(all, typed);
     if (!choice) {
-      trouble.value = sayWatch("hand.unknown", { name: isolate(typed) });
+      trouble.value = tWatch("hand.unknown", { name: isolate(typed) });
       return;
     }
     const [kind = "", id = ""] = choice.value.split(/ (.*)/s);
     close();
-    void floor.handOn(
+    void supervisor.transfer(
       session,
       kind === "agent" ? { agent: id } : { queue: id },
       choice.label,
       String(fields.get("word") ?? "").trim(),
     );
   };
-  const title = sayWatch("hand.title", { name: isolate(name) });
+  const title = tWatch("hand.title", { name: isolate(name) });
   return (
     <Dialog label={title} class="ask" onClose={close}>
       <form
@@ -69,7 +73,7 @@ function HandOn({ asks: { session, name }, floor }: AskProps) {
         <h2>{title}</h2>
         <Choose
           name="target"
-          label={sayWatch("hand.to")}
+          label={tWatch("hand.to")}
           choices={all}
           text={text.value}
           onText={(next) => {
@@ -78,37 +82,37 @@ function HandOn({ asks: { session, name }, floor }: AskProps) {
           }}
           trouble={trouble.value}
         />
-        <Field label={sayWatch("hand.note")} name="word" lines={2} />
+        <Field label={tWatch("hand.note")} name="word" lines={2} />
         <div class="row">
-          <Button type="submit" main>
-            {sayWatch("hand.go")}
+          <Button type="submit" primary>
+            {tWatch("hand.go")}
           </Button>
-          <Button onClick={close}>{sayWatch("dialog.cancel")}</Button>
+          <Button onClick={close}>{tWatch("dialog.cancel")}</Button>
         </div>
       </form>
     </Dialog>
   );
 }
 
-function Close({ asks: { session, name }, floor }: AskProps) {
-  const close = () => (floor.asks.value = null);
-  const title = sayWatch("close.title", { name: isolate(name) });
+function Close({ asks: { session, name }, supervisor }: AskProps) {
+  const close = () => (supervisor.dialog.value = null);
+  const title = tWatch("close.title", { name: isolate(name) });
   return (
     <Dialog label={title} class="ask" onClose={close}>
       <form
         onSubmit={(sent) => {
           sent.preventDefault();
           close();
-          void floor.close(session);
+          void supervisor.close(session);
         }}
       >
         <h2>{title}</h2>
-        <p>{sayWatch("close.what")}</p>
+        <p>{tWatch("close.what")}</p>
         <div class="row">
-          <Button type="submit" main>
-            {sayWatch("act.close")}
+          <Button type="submit" primary>
+            {tWatch("act.close")}
           </Button>
-          <Button onClick={close}>{sayWatch("dialog.cancel")}</Button>
+          <Button onClick={close}>{tWatch("dialog.cancel")}</Button>
         </div>
       </form>
     </Dialog>

@@ -1,6 +1,6 @@
 import { choices } from "../staff/choices.ts";
 import type { Board } from "./board/board.ts";
-import { Floor } from "./state.ts";
+import { SupervisorState } from "./state.ts";
 import { Whole } from "./Watch.tsx";
 
 import "./watch.css";
@@ -62,10 +62,10 @@ const board: Board = {
 };
 
 choices.value = { version: 1, units: [], queues: [], agents: [], services: [], reasons: [] };
-const floor = new Floor({ token: "", agent: "sue" });
+const supervisor = new SupervisorState({ token: "", agent: "sue" });
 
 export const TheBoard = () => (
   <main class="page">
-    <Whole floor={floor} board={board} />
+    <Whole supervisor={supervisor} board={board} />
   </main>
 );

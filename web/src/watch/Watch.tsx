@@ -15,9 +15,9 @@ import { People } from "./board/People.tsx";
 import { Queues } from "./board/Queues.tsx";
 import { Tiles } from "./board/Tiles.tsx";
 import { inUnit } from "./board/unit.ts";
-import { sayWatch } from "./i18n.ts";
-import { Seats } from "./monitored/ChatGrid.tsx";
-import { Floor } from "./state.ts";
+import { tWatch } from "./i18n.ts";
+import { ChatGrid } from "./monitored/ChatGrid.tsx";
+import { SupervisorState } from "./state.ts";
 
 import "./watch.css";
 
@@ -27,54 +27,62 @@ export function Watch() {
 }
 
 function Page({ who }: { who: Me }) {
-  const floor = useMemo(() => new Floor(who), []);
+  const supervisor = useMemo(() => new SupervisorState(who), []);
   useEffect(() => {
-    floor.start();
-    return () => floor.stop();
+    supervisor.start();
+    return () => supervisor.stop();
   }, []);
-  const board = floor.board.value;
-  const isWatching = floor.seats.value.length > 0 || floor.followed.value.length > 0;
+  const board = supervisor.board.value;
+  const isWatching = supervisor.chats.value.length > 0 || supervisor.followed.value.length > 0;
   return (
-    <Frame page="watch" line={floor.line} status={<Own floor={floor} />}>
+    <Frame page="watch" socket={supervisor.socket} status={<Own supervisor={supervisor} />}>
       <main class={`page ${isWatching ? "watching" : ""}`}>
         <header>
-          <h1>{sayWatch("title")}</h1>
+          <h1>{tWatch("title")}</h1>
           <Units />
           <Limit />
           <span class="grow" />
           <a class="button bare low" href={wall()} target="_blank" rel="noopener opener">
             <GaugeIcon />
-            {sayWatch("wall.open")}
+            {tWatch("wall.open")}
           </a>
         </header>
-        <News floor={floor} />
-        {isSupervisor.value ? board ? <Whole floor={floor} board={board} /> : <Waits isOld={floor.isOld.value} /> : <Need />}
+        <News supervisor={supervisor} />
+        {isSupervisor.value ? (
+          board ? (
+            <Whole supervisor={supervisor} board={board} />
+          ) : (
+            <Waits isOld={supervisor.isUnsupported.value} />
+          )
+        ) : (
+          <Need />
+        )}
       </main>
-      <Dialogs floor={floor} />
+      <Dialogs supervisor={supervisor} />
     </Frame>
   );
 }
 
 /** The board; beside what is followed it is narrower. */
-export function Whole({ floor, board }: { floor: Floor; board: Board }) {
-  const trend = floor.trends.trend.value;
+export function Whole({ supervisor, board }: { supervisor: SupervisorState; board: Board }) {
+  const trend = supervisor.trends.trend.value;
   const seen = inUnit(board, asked.value["unit"] ?? "");
-  const isWatching = floor.seats.value.length > 0 || floor.followed.value.length > 0;
+  const isWatching = supervisor.chats.value.length > 0 || supervisor.followed.value.length > 0;
   return (
     <>
       {board.partial && (
         <p class="notice" role="status">
-          {sayWatch("board.partial")}
+          {tWatch("board.partial")}
         </p>
       )}
       <Tiles board={seen} trend={trend} />
       <div class="split">
         <div class="stack">
           <Queues queues={seen.queues} trend={trend} />
-          <People floor={floor} board={board} />
-          {isWatching && <Agents agents={seen.agents} floor={floor} />}
+          <People supervisor={supervisor} board={board} />
+          {isWatching && <Agents agents={seen.agents} supervisor={supervisor} />}
         </div>
-        {isWatching ? <Seats floor={floor} /> : <Agents agents={seen.agents} floor={floor} />}
+        {isWatching ? <ChatGrid supervisor={supervisor} /> : <Agents agents={seen.agents} supervisor={supervisor} />}
       </div>
     </>
   );
@@ -83,7 +91,7 @@ export function Whole({ floor, board }: { floor: Floor; board: Board }) {
 function Units() {
   const units = choices.value?.units ?? [];
   if (units.length < 2) return null;
-  const label = sayWatch("filter.unit");
+  const label = tWatch("filter.unit");
   return (
     <select
       class="pick"
@@ -92,7 +100,7 @@ function Units() {
       value={asked.value["unit"] ?? ""}
       onChange={({ currentTarget }) => ask({ unit: currentTarget.value })}
     >
-      <option value="">{sayWatch("filter.units")}</option>
+      <option value="">{tWatch("filter.units")}</option>
       {units.map(({ unit, title }) => (
         <option key={unit} value={unit}>
           {title || unit}
@@ -103,7 +111,7 @@ function Units() {
 }
 
 function Limit() {
-  const label = sayWatch("filter.limit");
+  const label = tWatch("filter.limit");
   const all = [...new Set([...LIMITS, limit.value])].sort((a, b) => a - b);
   return (
     <select
@@ -118,7 +126,7 @@ function Limit() {
     >
       {all.map((seconds) => (
         <option key={seconds} value={seconds}>
-          {sayWatch("filter.limitIs", { time: duration(seconds) })}
+          {tWatch("filter.limitIs", { time: duration(seconds) })}
         </option>
       ))}
     </select>
@@ -132,43 +140,49 @@ function wall(): string {
 }
 
 /** How the last thing went that the supervisor did. It goes by itself when it was good. */
-function News({ floor }: { floor: Floor }) {
-  const news = floor.news.value;
+function News({ supervisor }: { supervisor: SupervisorState }) {
+  const news = supervisor.feedback.value;
   const since = useSignal(0);
   useSignalEffect(() => {
-    if (floor.news.value) since.value = now.peek();
+    if (supervisor.feedback.value) since.value = now.peek();
   });
   useSignalEffect(() => {
     const isOld = now.value - since.value > 8000;
-    if (isOld && floor.news.peek()?.isBad === false) floor.news.value = null;
+    if (isOld && supervisor.feedback.peek()?.isError === false) supervisor.feedback.value = null;
   });
   return (
-    <div role={news?.isBad ? "alert" : "status"} class={`news ${news?.isBad ? "bad" : ""}`}>
+    <div role={news?.isError ? "alert" : "status"} class={`news ${news?.isError ? "bad" : ""}`}>
       {news && (
         <>
           <span class="grow">{news.text}</span>
-          <Button bare low only={sayWatch("news.away")} icon={CloseIcon} onClick={() => (floor.news.value = null)} />
+          <Button
+            bare
+            small
+            iconLabel={tWatch("news.away")}
+            icon={CloseIcon}
+            onClick={() => (supervisor.feedback.value = null)}
+          />
         </>
       )}
     </div>
   );
 }
 
-function Own({ floor }: { floor: Floor }) {
-  const busy = floor.take.own.value?.busy ?? 0;
-  return <span>{busy ? sayWatch("status.own", { count: busy }) : sayWatch("status.watch")}</span>;
+function Own({ supervisor }: { supervisor: SupervisorState }) {
+  const busy = supervisor.take.own.value?.busy ?? 0;
+  return <span>{busy ? tWatch("status.own", { count: busy }) : tWatch("status.watch")}</span>;
 }
 
 const Waits = ({ isOld }: { isOld: boolean }) => (
   <p class="empty" role="status">
-    {sayWatch(isOld ? "board.old" : "board.waits")}
+    {tWatch(isOld ? "board.old" : "board.waits")}
   </p>
 );
 
 const Need = () => (
   <div class="empty">
-    <h2>{sayWatch("need.supervisor")}</h2>
-    <p>{sayWatch("need.how")}</p>
-    <a {...way("watch", "")}>{sayWatch("seat.desk")}</a>
+    <h2>{tWatch("need.supervisor")}</h2>
+    <p>{tWatch("need.how")}</p>
+    <a {...way("watch", "")}>{tWatch("seat.desk")}</a>
   </div>
 );

@@ -1,8 +1,8 @@
-/** The words of the watch. */
+/** Translations of the supervisor's page. */
 
-import { speaker, type Texts } from "../i18n/translate.ts";
+import { createTranslator, type Texts } from "../i18n/translate.ts";
 import en from "./i18n/en.ts";
 
 export type WatchTexts = Texts<typeof en>;
 
-export const sayWatch = speaker(en, { de: () => import("./i18n/de.ts") });
+export const tWatch = createTranslator(en, { de: () => import("./i18n/de.ts") });

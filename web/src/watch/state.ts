@@ -1,16 +1,16 @@
-/** All that the watch knows and does: the board, the conversations that are open beside each other, the agents who are followed. */
+/** The state of the supervisor's page: the board, monitored conversations and followed agents. */
 
 import { computed, effect, signal } from "@preact/signals";
 import { isolate } from "../i18n/index.ts";
-import { refusedStaff } from "../i18n/staff/errors.ts";
+import { staffErrorText } from "../i18n/staff/errors.ts";
 import { choices, learnChoices } from "../staff/choices.ts";
-import { type Me, me, now, StaffLine } from "../staff/index.ts";
-import { call, type Frame, Problem, type Refused, Store, uid, untilAnswered } from "../transport/index.ts";
+import { type Me, me, now, StaffSocket } from "../staff/index.ts";
+import { call, type Frame, Problem, type Rejection, Store, uid, withRetry } from "../transport/index.ts";
 import type { Board } from "./board/board.ts";
 import { Trends } from "./board/trend.ts";
-import { sayWatch } from "./i18n.ts";
-import { Seat } from "./monitored/chat.ts";
-import type { Part } from "./monitored/summary.ts";
+import { tWatch } from "./i18n.ts";
+import { MonitoredChat } from "./monitored/chat.ts";
+import type { Mode } from "./monitored/summary.ts";
 import { Take } from "./take.ts";
 
 interface WatchFrame extends Frame {
@@ -18,220 +18,220 @@ interface WatchFrame extends Frame {
   followed?: { agent: string; session: string; over?: boolean };
 }
 
-/** What a supervisor is told about something that they did. */
-export interface News {
+/** The result of the supervisor's last action. */
+export interface Feedback {
   text: string;
-  isBad: boolean;
+  isError: boolean;
 }
 
-/** What a dialog asks about one conversation. */
-export interface Asks {
+export interface DialogRequest {
   what: "hand" | "close";
   session: string;
   name: string;
 }
 
-/** Milliseconds in which the first events of a conversation arrive together. */
-const SETTLE = 200;
+/** The time in which the first events of a conversation arrive. */
+const SETTLE_MS = 200;
 
 const store = new Store("sessionStorage", "holdfast.watch.");
 
-export class Floor {
-  readonly line: StaffLine;
+export class SupervisorState {
+  readonly socket: StaffSocket;
   readonly board = signal<Board | null>(null);
-  /** Conversations side by side, in the order in which they were opened. */
-  readonly seats = signal<readonly Seat[]>([]);
-  /** Agents all of whose conversations are followed. */
+  /** In the order in which they were opened. */
+  readonly chats = signal<readonly MonitoredChat[]>([]);
+  /** Agents whose conversations are all monitored. */
   readonly followed = signal<readonly string[]>(store.get<string[]>("followed") ?? []);
-  readonly news = signal<News | null>(null);
-  readonly asks = signal<Asks | null>(null);
+  readonly feedback = signal<Feedback | null>(null);
+  readonly dialog = signal<DialogRequest | null>(null);
   readonly trends = new Trends(store);
   readonly take: Take;
   readonly me: string;
-  /** The server does not know the board. */
-  readonly isOld = signal(false);
-  private ends = () => {};
-  /** The id under which the board was asked for. */
-  private question = "";
-  /** Which agent each question to follow one is about. */
-  private readonly asked = new Map<string, string>();
+  /** The server's release has no board. */
+  readonly isUnsupported = signal(false);
+  private stopTrends = () => {};
+  private boardRequestId = "";
+  /** The agent of each `follow` request, by request id. */
+  private readonly followRequests = new Map<string, string>();
 
   constructor(who: Me) {
     this.me = who.agent;
-    this.line = new StaffLine(who, { store, onFrame: (frame) => this.hear(frame), onUp: () => this.up() });
+    this.socket = new StaffSocket(who, { store, onFrame: (frame) => this.receive(frame), onConnect: () => this.onConnect() });
     this.take = new Take(this);
   }
 
   start(): void {
-    // Also when nothing changes: a minute in which nobody looked is none in which nobody waited.
+    // Samples every minute even without changes, because the trend treats a missing minute as unobserved.
     const minute = computed(() => Math.floor(now.value / 60_000));
-    this.ends = effect(() => {
+    this.stopTrends = effect(() => {
       if (this.board.value) this.trends.add(this.board.value.queues, minute.value * 60_000);
     });
-    for (const session of store.get<string[]>("seats") ?? []) this.look(session);
-    this.line.start();
+    for (const session of store.get<string[]>("seats") ?? []) this.monitor(session);
+    this.socket.start();
   }
 
   stop(): void {
-    this.ends();
-    this.line.stop();
+    this.stopTrends();
+    this.socket.stop();
   }
 
-  /** Looks into a conversation, unseen. */
-  look(session: string): void {
-    if (this.seats.value.some((seat) => seat.session === session)) return;
-    const seat = new Seat(session, { line: this.line, store, me: this.me });
-    this.keep([...this.seats.value, seat]);
-    // Who is there already keeps the part that they have, so what was said has to be known first.
-    const ends = effect(() => {
-      if (seat.talk.events.value.length) setTimeout(() => this.enter(seat, ends), SETTLE);
+  /** Starts monitoring a conversation silently. */
+  monitor(session: string): void {
+    if (this.chats.value.some((chat) => chat.session === session)) return;
+    const chat = new MonitoredChat(session, { socket: this.socket, store, me: this.me });
+    this.setChats([...this.chats.value, chat]);
+    // A supervisor who has already joined keeps their mode, so the events must arrive first.
+    const stopEffect = effect(() => {
+      if (chat.model.events.value.length) setTimeout(() => this.enter(chat, stopEffect), SETTLE_MS);
     });
   }
 
-  private enter(seat: Seat, ends: () => void, as: Part = "none"): void {
-    ends();
-    const { part, agent, isClosed } = seat.about.value;
-    const isNeeded = part === "none" && agent !== this.me && !isClosed && this.seats.value.includes(seat);
-    if (isNeeded && seat.talk.outbox.value.length === 0) seat.join(as === "none" ? "unseen" : as);
+  private enter(chat: MonitoredChat, stopEffect: () => void, as: Mode = "none"): void {
+    stopEffect();
+    const { mode, agent, isClosed } = chat.summary.value;
+    const isNeeded = mode === "none" && agent !== this.me && !isClosed && this.chats.value.includes(chat);
+    if (isNeeded && chat.model.outbox.value.length === 0) chat.join(as === "none" ? "unseen" : as);
   }
 
-  /** Takes part in another way. What was only followed is the supervisor's own business from then on, also after a loss of the connection. */
-  join(seat: Seat, part: Exclude<Part, "none">): void {
-    seat.followed = "";
-    this.line.own(seat.session);
-    this.keep(this.seats.value);
-    seat.join(part);
+  /** Changes the mode. A followed chat becomes the supervisor's own, and stays so after a reconnect. */
+  join(chat: MonitoredChat, mode: Exclude<Mode, "none">): void {
+    chat.followed = "";
+    this.socket.adopt(chat.session);
+    this.setChats(this.chats.value);
+    chat.join(mode);
   }
 
-  /** Ends the look. Whoever serves the customer stays with them: that goes on at the desk. */
-  leave(seat: Seat): void {
-    const { own, agent } = seat.about.value;
-    this.drop(seat.session);
-    // biome-ignore lint/suspicious/noThenProperty: the API calls it so.
-    if (own && agent !== this.me) void this.act("leave", seat.session, { then: "keep" }).catch(() => null);
+  /**
+   * Stops monitoring. A supervisor who is assigned to the conversation stays in it, and continues on the
+   * desk.
+   */
+  leave(chat: MonitoredChat): void {
+    const { ownParty, agent } = chat.summary.value;
+    this.drop(chat.session);
+    // biome-ignore lint/suspicious/noThenProperty: the field name of the API.
+    if (ownParty && agent !== this.me) void this.act("leave", chat.session, { then: "keep" }).catch(() => null);
   }
 
-  /** Follows all conversations of an agent, also those that come. */
+  /** Monitors all current and future conversations of an agent. */
   follow(agent: string): void {
     if (this.followed.value.includes(agent)) return;
-    this.remember([...this.followed.value, agent]);
-    this.ask(agent);
+    this.setFollowed([...this.followed.value, agent]);
+    this.requestFollow(agent);
   }
 
-  private ask(agent: string): void {
+  private requestFollow(agent: string): void {
     const id = uid();
-    this.asked.set(id, agent);
-    this.line.send({ op: "follow", id, what: `agent:${agent}` });
+    this.followRequests.set(id, agent);
+    this.socket.send({ op: "follow", id, what: `agent:${agent}` });
   }
 
   unfollow(agent: string): void {
-    this.remember(this.followed.value.filter((one) => one !== agent));
-    this.line.send({ op: "unfollow", id: uid(), what: `agent:${agent}` });
-    for (const seat of this.seats.value) if (seat.followed === agent) this.drop(seat.session);
+    this.setFollowed(this.followed.value.filter((one) => one !== agent));
+    this.socket.send({ op: "unfollow", id: uid(), what: `agent:${agent}` });
+    for (const chat of this.chats.value) if (chat.followed === agent) this.drop(chat.session);
   }
 
-  /** Takes what is over from the page. */
-  clear(): void {
-    for (const seat of this.seats.value) if (seat.about.value.isOver) this.drop(seat.session);
+  dismissEnded(): void {
+    for (const chat of this.chats.value) if (chat.summary.value.isOver) this.drop(chat.session);
   }
 
-  /** Hands a conversation to a queue or an agent, with a word for whoever takes it. */
-  async handOn(session: string, to: { agent: string } | { queue: string }, name: string, note = ""): Promise<void> {
-    await this.tell(sayWatch("done.handed", { name: isolate(name) }), async () => {
+  /** Transfers a conversation to a queue or an agent, with an optional note. */
+  async transfer(session: string, to: { agent: string } | { queue: string }, name: string, note = ""): Promise<void> {
+    await this.report(tWatch("done.handed", { name: isolate(name) }), async () => {
       if (note) await this.act("notes", session, { text: note });
       await this.act("transfer", session, to);
     });
   }
 
   async close(session: string): Promise<void> {
-    await this.tell(sayWatch("done.closed"), () => this.act("close", session));
+    await this.report(tWatch("done.closed"), () => this.act("close", session));
   }
 
-  /** One write about a conversation, repeated under its id until it is answered. */
+  /** Performs one act, retrying it under the same id. */
   async act(what: string, session: string, body: object = {}): Promise<void> {
     const id = uid();
-    await untilAnswered(() =>
+    await withRetry(() =>
       call("POST", `v1/sessions/${session}/${what}`, { token: me.value?.token ?? "", body: { id, ...body } }),
     );
   }
 
-  /** Does something and says how it went. */
-  async tell(done: string, work: () => Promise<void>): Promise<void> {
+  /** Runs an action and shows its result. */
+  async report(done: string, work: () => Promise<void>): Promise<void> {
     try {
       await work();
-      this.news.value = { text: done, isBad: false };
+      this.feedback.value = { text: done, isError: false };
     } catch (problem) {
       if (!(problem instanceof Problem)) throw problem;
-      this.news.value = { text: refusedStaff(problem.refusal), isBad: true };
+      this.feedback.value = { text: staffErrorText(problem.details), isError: true };
     }
   }
 
-  private up(): void {
+  private onConnect(): void {
     void learnChoices(me.value?.token ?? "");
-    this.question = uid();
-    this.line.send({ op: "follow", id: this.question, what: "board" });
-    this.asked.clear();
-    for (const agent of this.followed.value) this.ask(agent);
+    this.boardRequestId = uid();
+    this.socket.send({ op: "follow", id: this.boardRequestId, what: "board" });
+    this.followRequests.clear();
+    for (const agent of this.followed.value) this.requestFollow(agent);
   }
 
-  private hear(frame: WatchFrame): void {
+  private receive(frame: WatchFrame): void {
     const { board, followed, refused } = frame;
     if (board) {
       this.board.value = board;
-      this.isKnown(board);
+      this.refreshChoices(board);
     }
-    if (followed?.over) this.over(followed.session, followed.agent);
-    else if (followed && !this.seats.value.some(({ session }) => session === followed.session)) {
-      this.keep([
-        ...this.seats.value,
-        new Seat(followed.session, { line: this.line, store, me: this.me, followed: followed.agent }),
+    if (followed?.over) this.onFollowEnded(followed.session, followed.agent);
+    else if (followed && !this.chats.value.some(({ session }) => session === followed.session)) {
+      this.setChats([
+        ...this.chats.value,
+        new MonitoredChat(followed.session, { socket: this.socket, store, me: this.me, followed: followed.agent }),
       ]);
     }
-    if (board) this.isOld.value = false;
-    else if (refused && refused.id === this.question) this.isOld.value = true;
-    else if (refused) this.refused(refused);
-    this.take.hear(frame);
+    if (board) this.isUnsupported.value = false;
+    else if (refused && refused.id === this.boardRequestId) this.isUnsupported.value = true;
+    else if (refused) this.onRejected(refused);
+    this.take.receive(frame);
   }
 
-  private refused(refused: Refused): void {
-    const agent = this.asked.get(refused.id ?? "");
-    if (agent) this.remember(this.followed.value.filter((one) => one !== agent));
-    this.news.value = { text: refusedStaff(refused), isBad: true };
+  private onRejected(refused: Rejection): void {
+    const agent = this.followRequests.get(refused.id ?? "");
+    if (agent) this.setFollowed(this.followed.value.filter((one) => one !== agent));
+    this.feedback.value = { text: staffErrorText(refused), isError: true };
   }
 
-  /** A queue that the page has no name for was made while it was open. */
-  private isKnown({ queues }: Board): void {
+  /** An unknown queue was created after the page loaded its choices. */
+  private refreshChoices({ queues }: Board): void {
     const names = new Set(choices.value?.queues.map(({ queue }) => queue));
     if (choices.value && queues.some(({ queue }) => !names.has(queue))) void learnChoices(me.value?.token ?? "");
   }
 
-  /** The agent has it no longer. What was read stays until it is put away. */
-  private over(session: string, agent: string): void {
-    const seat = this.seats.value.find((one) => one.session === session);
-    if (!seat || seat.about.value.isClosed) return;
-    if (seat.followed === agent) return this.drop(session);
-    // The server has ended the stay that it began; the supervisor has made it their own since then.
-    const { part } = seat.about.value;
-    this.line.again(session);
+  /** The agent no longer has the conversation. A closed one stays visible until it is dismissed. */
+  private onFollowEnded(session: string, agent: string): void {
+    const chat = this.chats.value.find((one) => one.session === session);
+    if (!chat || chat.summary.value.isClosed) return;
+    if (chat.followed === agent) return this.drop(session);
+    // The server has ended the participation that it started, but the supervisor has since adopted the chat.
+    const { mode } = chat.summary.value;
+    this.socket.rewatch(session);
     setTimeout(() => {
-      if (seat.about.value.part === "none") this.enter(seat, () => {}, part);
-    }, SETTLE);
+      if (chat.summary.value.mode === "none") this.enter(chat, () => {}, mode);
+    }, SETTLE_MS);
   }
 
   private drop(session: string): void {
-    this.line.shut(session);
-    this.keep(this.seats.value.filter((seat) => seat.session !== session));
+    this.socket.close(session);
+    this.setChats(this.chats.value.filter((chat) => chat.session !== session));
   }
 
-  private keep(seats: readonly Seat[]): void {
-    this.seats.value = seats;
+  private setChats(chats: readonly MonitoredChat[]): void {
+    this.chats.value = chats;
     store.set(
       "seats",
-      seats.filter(({ followed }) => !followed).map(({ session }) => session),
+      chats.filter(({ followed }) => !followed).map(({ session }) => session),
     );
   }
 
-  private remember(agents: readonly string[]): void {
+  private setFollowed(agents: readonly string[]): void {
     this.followed.value = agents;
     store.set("followed", agents);
   }

@@ -5,16 +5,16 @@
 
 import { signal } from "@preact/signals";
 import { me } from "../staff/index.ts";
-import { type AgentState, call, type Frame, type Offer, uid, untilAnswered } from "../transport/index.ts";
-import { sayWatch } from "./i18n.ts";
-import type { Floor } from "./state.ts";
+import { type AgentState, call, type Frame, type Offer, uid, withRetry } from "../transport/index.ts";
+import { tWatch } from "./i18n.ts";
+import type { SupervisorState } from "./state.ts";
 
 /** Milliseconds after which an offer that did not come will not come. */
 const PATIENCE = 30_000;
 
 const post = (path: string, body: object) => {
   const full = { id: uid(), ...body };
-  return untilAnswered(() => call("POST", path, { token: me.value?.token ?? "", body: full }));
+  return withRetry(() => call("POST", path, { token: me.value?.token ?? "", body: full }));
 };
 
 export class Take {
@@ -22,12 +22,12 @@ export class Take {
   readonly own = signal<AgentState | null>(null);
   /** Sent here, and not offered yet. */
   readonly wanted = signal<ReadonlySet<string>>(new Set());
-  private readonly floor: Floor;
+  private readonly supervisor: SupervisorState;
   /** The state to go back to. */
   private before: Pick<AgentState, "state" | "reason"> | null = null;
 
-  constructor(floor: Floor) {
-    this.floor = floor;
+  constructor(supervisor: SupervisorState) {
+    this.supervisor = supervisor;
   }
 
   /** Whether there is room for a conversation of one's own. */
@@ -38,9 +38,9 @@ export class Take {
 
   async go(session: string): Promise<void> {
     this.want(session, true);
-    await this.floor.tell(sayWatch("take.comes"), async () => {
+    await this.supervisor.report(tWatch("take.comes"), async () => {
       try {
-        await this.floor.act("transfer", session, { agent: me.value?.agent ?? "" });
+        await this.supervisor.act("transfer", session, { agent: me.value?.agent ?? "" });
         await this.ready();
       } catch (problem) {
         this.want(session, false);
@@ -50,7 +50,7 @@ export class Take {
     });
   }
 
-  hear({ agent, offer }: Frame): void {
+  receive({ agent, offer }: Frame): void {
     if (agent) this.own.value = agent;
     if (offer) void this.answer(offer);
   }
@@ -60,15 +60,18 @@ export class Take {
     // Others come only because of the moment in which the supervisor is ready; the next agent gets them at once.
     if (!isWanted && !this.before) return;
     if (!isWanted) return void post(`v1/offers/${reservation}/decline`, { session }).catch(() => null);
-    await this.floor.tell(sayWatch("take.done"), async () => void (await post(`v1/offers/${reservation}/accept`, { session })));
-    this.floor.look(session);
+    await this.supervisor.report(
+      tWatch("take.done"),
+      async () => void (await post(`v1/offers/${reservation}/accept`, { session })),
+    );
+    this.supervisor.monitor(session);
     this.want(session, false);
   }
 
   private givesUp(session: string): void {
     if (!this.wanted.value.has(session)) return;
     this.want(session, false);
-    this.floor.news.value = { text: sayWatch("take.late"), isBad: true };
+    this.supervisor.feedback.value = { text: tWatch("take.late"), isError: true };
   }
 
   private want(session: string, on: boolean): void {

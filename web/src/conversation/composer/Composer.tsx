@@ -1,71 +1,67 @@
-/**
- * Where people write. Enter sends, Shift and Enter break the line, and an input method that is composing keeps its Enter. The draft is a
- * signal that the page keeps over reloads (`kept` in draft.ts).
- */
+/** The message input. Enter sends, except while an input method is composing; Shift+Enter breaks the line. */
 
 import type { Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { say } from "../../i18n/index.ts";
+import { t } from "../../i18n/index.ts";
 import { Button, UpIcon } from "../../ui/index.tsx";
 import { isSend } from "./keys.ts";
-import { TypingSign } from "./typing.ts";
+import { TypingNotifier } from "./typing.ts";
 
-/** Whether the browser fits the box to its text by itself. Asking for the height costs a layout of the page with every letter. */
-const GROWS = typeof CSS !== "undefined" && CSS.supports?.("field-sizing", "content");
+/** Whether the browser sizes the textarea itself. Measuring it forces a layout on every keystroke. */
+const HAS_FIELD_SIZING = typeof CSS !== "undefined" && CSS.supports?.("field-sizing", "content");
 
 interface ComposerProps {
   draft: Signal<string>;
   onSend: (text: string) => void;
-  /** Told at most once a second, with the newest text in the end. */
+  /** Called at most once a second; the last call has the latest text. */
   onTyping?: (on: boolean, text: string) => void;
-  /** Keys that the page wants before the composer has them; true: taken. */
+  /** Lets the page handle a key first; true means that it did. */
   onKey?: (key: KeyboardEvent) => boolean;
   label?: string;
   hint?: string;
   id?: string;
-  /** Of the form around the text. */
   formId?: string;
   name?: string;
   class?: string;
-  /** Before the text: files, responses. */
   before?: ComponentChildren;
-  /** After the text, in place of the round button. */
+  /** Replaces the send button. */
   after?: ComponentChildren;
   focus?: boolean;
-  /** A list that the keys of the composer choose from: its id, and that of the row. */
+  /** The ids of a suggestion list that the composer's keys control, and of its active row. */
   list?: { id: string; row: string } | undefined;
 }
 
 export function Composer(props: ComposerProps) {
   const { draft, onSend, onTyping, onKey, before, after, focus } = props;
-  const box = useRef<HTMLTextAreaElement>(null);
+  const textarea = useRef<HTMLTextAreaElement>(null);
   const latest = useRef(onTyping);
   latest.current = onTyping;
-  const sign = useMemo(() => new TypingSign((on, text) => latest.current?.(on, text)), []);
+  const notifier = useMemo(() => new TypingNotifier((on, text) => latest.current?.(on, text)), []);
   const text = draft.value;
 
-  // The box keeps its own text, so that nothing disturbs an input method; only a draft that came from elsewhere is put into it.
+  // The textarea is uncontrolled, so that an input method is never disturbed. Only outside changes are copied
+  // in.
   useLayoutEffect(() => {
-    const { current } = box;
+    const { current } = textarea;
     if (!current) return;
     if (current.value !== text) current.value = text;
-    if (GROWS) return;
+    if (HAS_FIELD_SIZING) return;
     current.style.height = "auto";
     current.style.height = `${current.scrollHeight}px`;
   }, [text]);
   useEffect(() => {
-    if (focus && !document.activeElement?.closest("[popover]")) box.current?.focus();
-    return () => sign.stop();
+    if (focus && !document.activeElement?.closest("[popover]")) textarea.current?.focus();
+    return () => notifier.stop();
   }, []);
 
   const send = () => {
-    const said = box.current?.value.trimEnd() ?? "";
-    if (!said.trim()) return;
+    const message = textarea.current?.value.trimEnd() ?? "";
+    if (!message.trim()) return;
     draft.value = "";
-    sign.stop();
-    onSend(said);
-    box.current?.focus();
+    notifier.stop();
+    onSend(message);
+    textarea.current?.focus();
   };
   return (
     <form
@@ -78,20 +74,20 @@ export function Composer(props: ComposerProps) {
     >
       {before}
       <textarea
-        ref={box}
+        ref={textarea}
         id={props.id}
         name={props.name ?? "text"}
         rows={1}
         dir="auto"
-        aria-label={props.label ?? say("write.label")}
-        placeholder={props.hint ?? say("write.hint")}
+        aria-label={props.label ?? t("write.label")}
+        placeholder={props.hint ?? t("write.hint")}
         enterkeyhint="send"
         {...(props.list
           ? { "aria-autocomplete": "list", "aria-controls": props.list.id, "aria-activedescendant": props.list.row }
           : {})}
         onInput={({ currentTarget }) => {
           draft.value = currentTarget.value;
-          sign.typed(currentTarget.value);
+          notifier.typed(currentTarget.value);
         }}
         onKeyDown={(key) => {
           if (onKey?.(key) || !isSend(key)) return;
@@ -99,7 +95,7 @@ export function Composer(props: ComposerProps) {
           send();
         }}
       />
-      {after ?? <Button type="submit" main only={say("write.send")} icon={UpIcon} class="send" />}
+      {after ?? <Button type="submit" primary iconLabel={t("write.send")} icon={UpIcon} class="send" />}
     </form>
   );
 }

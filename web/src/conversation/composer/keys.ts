@@ -1,8 +1,7 @@
-/** Keys of the composer. */
+/** Keyboard handling of the composer. */
 
 /**
- * Whether a key sends what was written. While an input method composes, Enter only ends the composition: Safari says so after the end,
- * by the key code 229 alone.
+ * During composition, Enter only ends it. Safari reports that Enter afterwards, marked only by key code 229.
  */
 export function isSend(key: Pick<KeyboardEvent, "key" | "shiftKey" | "isComposing" | "keyCode">): boolean {
   return key.key === "Enter" && !key.shiftKey && !key.isComposing && key.keyCode !== 229;

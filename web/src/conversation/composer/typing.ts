@@ -1,41 +1,43 @@
-/** The sign that somebody types: at most one a second, always with the newest text in the end, and off after five quiet seconds. */
+/**
+ * Throttles typing notifications. The latest text is always sent, and an idle user stops counting as typing.
+ */
 
-const PACE = 1000;
-const QUIET = 5000;
+const INTERVAL_MS = 1000;
+const IDLE_MS = 5000;
 
 type Timer = ReturnType<typeof setTimeout>;
 
-export class TypingSign {
-  private readonly tell: (on: boolean, text: string) => void;
-  private last = -PACE;
+export class TypingNotifier {
+  private readonly notify: (on: boolean, text: string) => void;
+  private sentAt = -INTERVAL_MS;
   private isOn = false;
-  private off: Timer | undefined;
-  private later: Timer | undefined;
+  private idleTimer: Timer | undefined;
+  private sendTimer: Timer | undefined;
 
-  constructor(tell: (on: boolean, text: string) => void) {
-    this.tell = tell;
+  constructor(notify: (on: boolean, text: string) => void) {
+    this.notify = notify;
   }
 
   typed(text: string): void {
     if (!text) return this.stop();
-    clearTimeout(this.off);
-    clearTimeout(this.later);
-    this.off = setTimeout(() => this.stop(), QUIET);
-    this.later = setTimeout(() => this.say(text), Math.max(0, this.last + PACE - performance.now()));
+    clearTimeout(this.idleTimer);
+    clearTimeout(this.sendTimer);
+    this.idleTimer = setTimeout(() => this.stop(), IDLE_MS);
+    this.sendTimer = setTimeout(() => this.send(text), Math.max(0, this.sentAt + INTERVAL_MS - performance.now()));
   }
 
   stop(): void {
-    clearTimeout(this.off);
-    clearTimeout(this.later);
+    clearTimeout(this.idleTimer);
+    clearTimeout(this.sendTimer);
     if (!this.isOn) return;
     this.isOn = false;
-    this.last = -PACE;
-    this.tell(false, "");
+    this.sentAt = -INTERVAL_MS;
+    this.notify(false, "");
   }
 
-  private say(text: string): void {
+  private send(text: string): void {
     this.isOn = true;
-    this.last = performance.now();
-    this.tell(true, text);
+    this.sentAt = performance.now();
+    this.notify(true, text);
   }
 }

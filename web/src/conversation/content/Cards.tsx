@@ -1,8 +1,8 @@
-/** Cards beside each other, each with a picture and something to do. */
+/** A row of cards, each with a picture and actions. */
 
 import { Linked } from "../text/Text.tsx";
-import { Choice, leave } from "./Choices.tsx";
-import { Page, Picture } from "./Links.tsx";
+import { Choice, keepFocus } from "./Choices.tsx";
+import { PageLink, Picture } from "./Links.tsx";
 import type { PartProps } from "./RichContent.tsx";
 
 export function Cards({ content, given, pick, pictures }: PartProps) {
@@ -19,9 +19,9 @@ export function Cards({ content, given, pick, pictures }: PartProps) {
           )}
           {actions.map(({ id = "", title, url }) =>
             url ? (
-              <Page key={title} url={url} title={title} />
+              <PageLink key={title} url={url} title={title} />
             ) : pick ? (
-              <button key={id} type="button" class="reply" onClick={leave(() => pick({ picked: [id] }))}>
+              <button key={id} type="button" class="reply" onClick={keepFocus(() => pick({ picked: [id] }))}>
                 {title}
               </button>
             ) : (

@@ -1,7 +1,7 @@
-/** Quick replies and lists. One choice is sent as it is pressed, several with a button. */
+/** Quick replies and lists. A single choice is sent on click, a multiple choice with a button. */
 
 import type { TargetedSubmitEvent } from "preact";
-import { say } from "../../i18n/index.ts";
+import { t } from "../../i18n/index.ts";
 import type { ContentItem } from "../../transport/index.ts";
 import { Button, CheckIcon, RightIcon } from "../../ui/index.tsx";
 import { grouped } from "./answers.ts";
@@ -29,9 +29,9 @@ export function Choices({ content, given, pick }: PartProps) {
     return (
       <div class="rich">
         {parts((item) => (
-          <button key={item.id} type="button" class="reply" onClick={leave(() => pick({ picked: [item.id ?? ""] }))}>
-            <Words item={item} />
-            <RightIcon turn />
+          <button key={item.id} type="button" class="reply" onClick={keepFocus(() => pick({ picked: [item.id ?? ""] }))}>
+            <ItemLabel item={item} />
+            <RightIcon mirror />
           </button>
         ))}
       </div>
@@ -40,31 +40,31 @@ export function Choices({ content, given, pick }: PartProps) {
   const submit = (event: TargetedSubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
     const picked = new FormData(event.currentTarget).getAll("picked").map(String);
-    if (picked.length) leave(() => pick({ picked }))(event);
+    if (picked.length) keepFocus(() => pick({ picked }))(event);
   };
   return (
     <form class="rich" onSubmit={submit}>
       {parts((item) => (
         <label key={item.id} class="reply">
           <input type="checkbox" name="picked" value={item.id} />
-          <Words item={item} />
+          <ItemLabel item={item} />
         </label>
       ))}
-      <Button type="submit" main>
-        {button || say("write.send")}
+      <Button type="submit" primary>
+        {button || t("write.send")}
       </Button>
     </form>
   );
 }
 
-const Words = ({ item: { title, text } }: { item: ContentItem }) => (
+const ItemLabel = ({ item: { title, text } }: { item: ContentItem }) => (
   <span class="grow" dir="auto">
     <b>{title}</b>
     {text && <span class="soft">{text}</span>}
   </span>
 );
 
-/** One choice where nothing can be chosen; what was chosen has a tick. */
+/** A read-only choice, with a check mark if it was picked. */
 export function Choice({ item, isPicked }: { item: { title?: string; text?: string }; isPicked: boolean }) {
   return (
     <span class={`reply ${isPicked ? "picked" : ""}`} dir="auto" title={item.text}>
@@ -74,11 +74,11 @@ export function Choice({ item, isPicked }: { item: { title?: string; text?: stri
   );
 }
 
-/** What is pressed goes away with its answer: the keyboard goes on in the conversation, and no phone opens its own. */
-export const leave =
-  (act: () => void) =>
+/** Answering removes the control. Focus moves to the timeline, where it opens no on-screen keyboard. */
+export const keepFocus =
+  (action: () => void) =>
   ({ currentTarget }: { currentTarget: EventTarget | null }): void => {
-    const roll = currentTarget instanceof Element ? currentTarget.closest<HTMLElement>(".roll") : null;
-    act();
-    roll?.focus({ preventScroll: true });
+    const timeline = currentTarget instanceof Element ? currentTarget.closest<HTMLElement>(".roll") : null;
+    action();
+    timeline?.focus({ preventScroll: true });
   };

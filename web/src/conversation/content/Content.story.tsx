@@ -1,4 +1,4 @@
-import { type Loose, sampleTalk } from "../../stories/sample.ts";
+import { type Loose, sampleModel } from "../../stories/sample.ts";
 import { type Content, Store } from "../../transport/index.ts";
 import { Composer, draft, Pending, Timeline } from "../index.ts";
 
@@ -96,21 +96,24 @@ const answered: Loose[] = [
 ];
 const store = new Store("sessionStorage", "stories.");
 
-/** Talks are made once: a page that made one while it is drawn would be drawn for ever. */
-const talkOf = (reader: "customer" | "agent", events: Loose[]) => ({ reader, talk: sampleTalk(reader, [...PEOPLE, ...events]) });
-const open = talkOf("customer", asked);
-const staff = talkOf("agent", [...asked, ...answered]);
-const after = talkOf("customer", [...asked, ...answered]);
+/** Models are created once: creating one during rendering would rerender forever. */
+const modelOf = (reader: "customer" | "agent", events: Loose[]) => ({
+  reader,
+  model: sampleModel(reader, [...PEOPLE, ...events]),
+});
+const open = modelOf("customer", asked);
+const staff = modelOf("agent", [...asked, ...answered]);
+const after = modelOf("customer", [...asked, ...answered]);
 
-const Sheet = ({ talk, reader }: ReturnType<typeof talkOf>) => (
+const Sheet = ({ model, reader }: ReturnType<typeof modelOf>) => (
   <div class={reader === "customer" ? "sheet chat" : "sheet"}>
-    <Timeline talk={talk} {...(reader === "customer" ? { customer: (text, answer) => talk.say(text, { answer }) } : {})}>
-      <Pending talk={talk} onTakeBack={() => {}} />
+    <Timeline model={model} {...(reader === "customer" ? { customer: (text, answer) => model.send(text, { answer }) } : {})}>
+      <Pending model={model} onEdit={() => {}} />
     </Timeline>
-    <Composer draft={draft(store, talk.session)} onSend={(said) => talk.say(said)} />
+    <Composer draft={draft(store, model.session)} onSend={(said) => model.send(said)} />
   </div>
 );
 
-export const AsTheCustomerAnswers = () => <Sheet {...open} />;
-export const AsTheAgentSeesIt = () => <Sheet {...staff} />;
-export const AsTheCustomerSeesItAfterwards = () => <Sheet {...after} />;
+export const Customer = () => <Sheet {...open} />;
+export const Agent = () => <Sheet {...staff} />;
+export const CustomerAfterAnswering = () => <Sheet {...after} />;

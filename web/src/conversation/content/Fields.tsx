@@ -1,13 +1,13 @@
-/** A form: filled in by customers, a list of what is asked for everybody else, with what was answered. */
+/** A form for the customer. Everyone else sees its questions and answers. */
 
 import type { TargetedSubmitEvent } from "preact";
-import { say } from "../../i18n/index.ts";
+import { t } from "../../i18n/index.ts";
 import { Button, Field } from "../../ui/index.tsx";
-import { leave } from "./Choices.tsx";
+import { keepFocus } from "./Choices.tsx";
 import type { PartProps } from "./RichContent.tsx";
 
 const TYPES: Record<string, "email" | "tel" | "date"> = { email: "email", phone: "tel", date: "date" };
-const COMPLETE: Record<string, string> = { email: "email", phone: "tel" };
+const AUTOCOMPLETE: Record<string, string> = { email: "email", phone: "tel" };
 
 export function Fields({ content, given, pick }: PartProps) {
   const { items, button } = content;
@@ -27,7 +27,7 @@ export function Fields({ content, given, pick }: PartProps) {
     event.preventDefault();
     const all = [...new FormData(event.currentTarget)].map(([id, value]) => [id, String(value).trim()] as const);
     const values = Object.fromEntries(all.filter(([, value]) => value));
-    if (Object.keys(values).length) leave(() => pick({ values }))(event);
+    if (Object.keys(values).length) keepFocus(() => pick({ values }))(event);
   };
   return (
     <form class="rich slide" onSubmit={submit}>
@@ -36,17 +36,17 @@ export function Fields({ content, given, pick }: PartProps) {
           key={id}
           name={id}
           label={title}
-          hint={text ?? (required ? undefined : say("form.optional"))}
+          hint={text ?? (required ? undefined : t("form.optional"))}
           required={required}
           type={TYPES[input] ?? "text"}
           inputMode={input === "number" ? "decimal" : undefined}
-          autocomplete={COMPLETE[input] ?? "on"}
+          autocomplete={AUTOCOMPLETE[input] ?? "on"}
           choices={input === "choice" ? choices?.map((value) => ({ value, label: value })) : undefined}
-          none={say("form.choose")}
+          emptyLabel={t("form.choose")}
         />
       ))}
-      <Button type="submit" main>
-        {button || say("write.send")}
+      <Button type="submit" primary>
+        {button || t("write.send")}
       </Button>
     </form>
   );

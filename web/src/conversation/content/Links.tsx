@@ -1,4 +1,4 @@
-/** A page or a medium that somebody may open. Pictures of other sites are loaded on the customer's page only. */
+/** Links and media. Pictures from other sites are loaded only on the customer's page. */
 
 import { FileIcon, GlobeIcon, RightIcon } from "../../ui/index.tsx";
 import { safeHref } from "../text/links.ts";
@@ -11,7 +11,7 @@ export function Links({ content, pictures }: PartProps) {
       {content.items.map(({ title, text, image, url, file }, at) => (
         <div key={at} class="slide">
           {pictures && <Picture url={image ?? (content.type === "media" ? url : undefined)} />}
-          {url ? <Page url={url} title={title || host(url)} /> : <Named title={title} file={file} />}
+          {url ? <PageLink url={url} title={title || host(url)} /> : <FileLabel title={title} file={file} />}
           {text && (
             <span class="soft" dir="auto">
               <Linked text={text} />
@@ -23,7 +23,7 @@ export function Links({ content, pictures }: PartProps) {
   );
 }
 
-const Named = ({ title, file }: { title: string | undefined; file: number | undefined }) => (
+const FileLabel = ({ title, file }: { title: string | undefined; file: number | undefined }) => (
   <span class="row" data-file={file}>
     <FileIcon />
     <b dir="auto">{title}</b>
@@ -36,7 +36,7 @@ const host = (url: string): string => {
 };
 
 /** Anything but https stays plain text. */
-export function Page({ url, title }: { url: string; title: string }) {
+export function PageLink({ url, title }: { url: string; title: string }) {
   if (!/^https:\/\//i.test(url)) return <span dir="auto">{title}</span>;
   return (
     <a class="reply" href={url} target="_blank" rel="noopener noreferrer nofollow" title={url}>
@@ -44,12 +44,12 @@ export function Page({ url, title }: { url: string; title: string }) {
       <span class="grow" dir="auto">
         {title}
       </span>
-      <RightIcon turn />
+      <RightIcon mirror />
     </a>
   );
 }
 
-/** A picture that cannot be loaded, or is none, leaves no hole. */
+/** Hidden if it fails to load. */
 export function Picture({ url }: { url: string | undefined }) {
   if (!url || !/^https:\/\//i.test(url)) return null;
   return (

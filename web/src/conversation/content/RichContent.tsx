@@ -1,9 +1,9 @@
-/** What a message has beside its text: to answer for customers, to look at for everybody else. A kind of a later release shows its text alone. */
+/** Structured content, which only the customer can answer. An unknown type shows just the message text. */
 
 import type { ComponentType } from "preact";
 import type { Answer, Content, ContentType, EventOf } from "../../transport/index.ts";
-import type { Talk } from "../model.ts";
-import { wordsOf } from "./answers.ts";
+import type { ConversationModel } from "../model.ts";
+import { answerText } from "./answers.ts";
 import { Cards } from "./Cards.tsx";
 import { Choices } from "./Choices.tsx";
 import { Fields } from "./Fields.tsx";
@@ -12,16 +12,15 @@ import { Times } from "./Times.tsx";
 
 import "./content.css";
 
-/** Says an answer: its words, and what they mean. */
+/** Sends an answer as text and as structured data. */
 export type Reply = (text: string, answer: Answer) => void;
 
 export interface PartProps {
   content: Content;
-  /** The answer that was given, if there is one. */
   given: Partial<Answer> | undefined;
-  /** Absent where one only looks. */
+  /** Absent when read-only. */
   pick: ((answer: Omit<Answer, "to">) => void) | undefined;
-  /** Whether pictures of other sites are loaded. */
+  /** Whether to load pictures from other sites. */
   pictures: boolean;
 }
 
@@ -35,29 +34,28 @@ const PARTS: Record<ContentType, ComponentType<PartProps>> = {
   media: Links,
 };
 
-/** Only content, such as a message that is not sent yet. */
-export function Shown({ content, given, pick, pictures = false }: Pick<PartProps, "content"> & Partial<PartProps>) {
+/** Content without an event, such as the preview of an unsent message. */
+export function ContentView({ content, given, pick, pictures = false }: Pick<PartProps, "content"> & Partial<PartProps>) {
   const Part = PARTS[content.type];
   return Part ? <Part content={content} given={given} pick={pick} pictures={pictures} /> : null;
 }
 
 interface RichProps {
   event: EventOf<"message">;
-  talk: Talk;
-  /** The reader is the customer: they may answer, unless it is over. */
+  model: ConversationModel;
+  /** Set on the customer's page; "over" once answers are no longer possible. */
   customer: Reply | "over" | undefined;
 }
 
-/** The content of a message that was said. */
-export function Rich({ event, talk, customer }: RichProps) {
+export function RichContent({ event, model, customer }: RichProps) {
   const { content, seq } = event;
   if (!content) return null;
-  const sent = talk.outbox.value.find(({ frame, state }) => frame.answer?.to === seq && state !== "refused");
-  const given = talk.answers.value.get(seq) ?? sent?.frame.answer;
-  if (!customer) return <Shown content={content} given={given} />;
-  const isOver = customer === "over" || !!given || (content.type === "quick_replies" && talk.hasSpokenSince(seq));
-  // Customers see their answer below the question. Cards stay: one looks at them, too.
+  const sent = model.outbox.value.find(({ frame, state }) => frame.answer?.to === seq && state !== "refused");
+  const given = model.answers.value.get(seq) ?? sent?.frame.answer;
+  if (!customer) return <ContentView content={content} given={given} />;
+  const isOver = customer === "over" || !!given || (content.type === "quick_replies" && model.hasSentSince(seq));
+  // Customers see their answer below the question. Cards, links and media remain worth showing.
   if (isOver && !["cards", "link", "media"].includes(content.type)) return null;
-  const pick = isOver ? undefined : (answer: Omit<Answer, "to">) => customer(wordsOf(content, answer), { to: seq, ...answer });
-  return <Shown content={content} given={given} pick={pick} pictures />;
+  const pick = isOver ? undefined : (answer: Omit<Answer, "to">) => customer(answerText(content, answer), { to: seq, ...answer });
+  return <ContentView content={content} given={given} pick={pick} pictures />;
 }

@@ -1,9 +1,9 @@
-/** Times to choose from, by day, in the reader's own time zone. */
+/** Time slots by day, in the user's time zone. */
 
 import { day, fullTime, time } from "../../i18n/index.ts";
 import type { ContentItem } from "../../transport/index.ts";
 import { grouped } from "./answers.ts";
-import { Choice, leave } from "./Choices.tsx";
+import { Choice, keepFocus } from "./Choices.tsx";
 import type { PartProps } from "./RichContent.tsx";
 
 const span = ({ at = "", minutes }: ContentItem): string =>
@@ -22,7 +22,7 @@ export function Times({ content, given, pick }: PartProps) {
                 type="button"
                 class="reply"
                 title={fullTime(item.at ?? "")}
-                onClick={leave(() => pick({ picked: [item.id ?? ""] }))}
+                onClick={keepFocus(() => pick({ picked: [item.id ?? ""] }))}
               >
                 {span(item)}
               </button>

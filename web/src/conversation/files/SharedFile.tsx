@@ -1,71 +1,71 @@
-/** A file that somebody has sent: a picture in its place, anything else as a card that saves it. */
+/** A shared file: an inline picture, or a download card. */
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { fullTime, isolate, say, size, time } from "../../i18n/index.ts";
+import { fullTime, isolate, size, t, time } from "../../i18n/index.ts";
 import type { EventOf } from "../../transport/index.ts";
-import { Button, CloseIcon, DownloadIcon, Face, FileIcon, HushIcon } from "../../ui/index.tsx";
-import type { Talk } from "../model.ts";
+import { Avatar, Button, CloseIcon, DownloadIcon, EyeOffIcon, FileIcon } from "../../ui/index.tsx";
+import type { ConversationModel } from "../model.ts";
 import { Author } from "../timeline/Author.tsx";
 
-/** What the server lets a page show in place. */
-const SHOWN = ["image/png", "image/jpeg", "image/gif", "image/webp"];
+/** The types that the server allows inline. */
+const INLINE_TYPES = ["image/png", "image/jpeg", "image/gif", "image/webp"];
 
 interface SharedFileProps {
   event: EventOf<"notice">;
-  talk: Talk;
-  /** Whether it was deleted since. */
+  model: ConversationModel;
+  /** Whether it has been deleted. */
   isGone: boolean;
-  /** "Kim to colleagues", for what not everybody sees. */
+  /** The label of an internal message; null if the customer sees it. */
   whisper: string | null;
   /** Name and role of the sender, on staff pages. */
   author: string | undefined;
-  /** Whether the reader may have anybody's file deleted. */
+  /** Staff may delete anyone's file. */
   isStaff: boolean;
 }
 
-export function SharedFile({ event, talk, isGone, whisper, author, isStaff }: SharedFileProps) {
+export function SharedFile({ event, model, isGone, whisper, author, isStaff }: SharedFileProps) {
   const { name = "", bytes = 0, mime = "", seq, by, at } = event;
-  const isMine = talk.isMine(by);
-  const trouble = useSignal(false);
+  const isMine = model.isMine(by);
+  const failed = useSignal(false);
   const open = () =>
-    talk.files?.link(seq, true).then(
+    model.files?.link(seq, true).then(
       ({ url }) => {
-        trouble.value = false;
+        failed.value = false;
         location.assign(`${url}?download=1`);
       },
-      () => (trouble.value = true),
+      () => (failed.value = true),
     );
-  const isPicture = SHOWN.includes(mime) && !!talk.files && !trouble.value;
+  const isPicture = INLINE_TYPES.includes(mime) && !!model.files && !failed.value;
   return (
     <div
-      class={`message shared last ${whisper ? "whisper" : isMine ? "mine" : `theirs ${talk.party(by)?.role ?? ""}`}`}
+      class={`message shared last ${whisper ? "whisper" : isMine ? "mine" : `theirs ${model.party(by)?.role ?? ""}`}`}
       data-seq={seq}
       data-id={event.id}
     >
-      {whisper && <HushIcon />}
-      {!whisper && !isMine && <Face name={talk.party(by)?.nick ?? ""} ours />}
+      {whisper && <EyeOffIcon />}
+      {!whisper && !isMine && <Avatar name={model.party(by)?.nick ?? ""} highlighted />}
       <div class={`what ${isPicture && !isGone ? "picture" : "file"}`}>
-        {whisper ? <b>{whisper}</b> : <Author label={author} by={by} talk={talk} />}
+        {whisper ? <b>{whisper}</b> : <Author label={author} by={by} model={model} />}
         {isGone ? (
-          <p class="soft">{say("file.gone", { file: isolate(name) })}</p>
+          <p class="soft">{t("file.gone", { file: isolate(name) })}</p>
         ) : isPicture ? (
-          <Picture seq={seq} name={name} talk={talk} onTrouble={() => (trouble.value = true)} />
+          <Picture seq={seq} name={name} model={model} onError={() => (failed.value = true)} />
         ) : (
-          <button type="button" class="open" onClick={open} disabled={!talk.files}>
+          <button type="button" class="open" onClick={open} disabled={!model.files}>
             <FileIcon size="large" />
             <span class="cut" dir="auto">
               {name}
             </span>
             <span class="soft">{size(bytes)}</span>
-            {talk.files && <DownloadIcon />}
-            {talk.files && <span class="unseen">{say("file.save")}</span>}
+            {model.files && <DownloadIcon />}
+            {model.files && <span class="unseen">{t("file.save")}</span>}
           </button>
         )}
-        {trouble.value && !isGone && <p class="trouble">{say("file.trouble")}</p>}
+        {failed.value && !isGone && <p class="trouble">{t("file.trouble")}</p>}
       </div>
       <span class="at">
-        {!isGone && talk.files?.through === "" && (isMine || isStaff) && <Remove seq={seq} name={name} talk={talk} />}
+        {!isGone && model.files?.through === "" && (isMine || isStaff) && <Remove seq={seq} name={name} model={model} />}
         <time dateTime={at} title={fullTime(at)}>
           {time(at)}
         </time>
@@ -74,28 +74,29 @@ export function SharedFile({ event, talk, isGone, whisper, author, isStaff }: Sh
   );
 }
 
-function Picture({ seq, name, talk, onTrouble }: { seq: number; name: string; talk: Talk; onTrouble: () => void }) {
+function Picture({ seq, name, model, onError }: { seq: number; name: string; model: ConversationModel; onError: () => void }) {
   const url = useSignal("");
   const tries = useSignal(0);
-  const ask = (isFresh: boolean) => talk.files?.link(seq, isFresh).then((link) => (url.value = link.url), onTrouble);
-  useEffect(() => void ask(false), [seq]);
-  // Links expire, so every click fetches a new one. The tab opens first: browsers allow that only during the click.
+  const load = (isFresh: boolean) => model.files?.link(seq, isFresh).then((link) => (url.value = link.url), onError);
+  useEffect(() => void load(false), [seq]);
+  // Links expire, so every click fetches a new one. The tab opens first: browsers allow that only during the
+  // click.
   const open = (click: MouseEvent) => {
     if (click.button > 1) return;
     click.preventDefault();
     const tab = window.open("about:blank");
     if (tab) tab.opener = null;
-    talk.files?.link(seq, true).then(
+    model.files?.link(seq, true).then(
       (link) => (tab ? tab.location.replace(link.url) : location.assign(`${link.url}?download=1`)),
       () => {
         tab?.close();
-        onTrouble();
+        onError();
       },
     );
   };
   // The context menu and dragging use the address in the page. If this fails, the picture stays as it is.
   const refresh = () =>
-    talk.files?.link(seq).then(
+    model.files?.link(seq).then(
       (link) => (url.value = link.url),
       () => {},
     );
@@ -108,36 +109,36 @@ function Picture({ seq, name, talk, onTrouble }: { seq: number; name: string; ta
       onAuxClick={open}
       onPointerEnter={refresh}
       onFocus={refresh}
-      aria-label={say("file.open", { file: isolate(name) })}
+      aria-label={t("file.open", { file: isolate(name) })}
     >
       <img
         src={url.value || undefined}
         alt={name}
         onLoad={() => (tries.value = 0)}
         onError={() => {
-          // The link may have ended since it was asked for.
+          // The link may have expired.
           if (!url.value) return;
           tries.value += 1;
-          if (tries.value > 1) onTrouble();
-          else void ask(true);
+          if (tries.value > 1) onError();
+          else void load(true);
         }}
       />
     </a>
   );
 }
 
-/** Nothing brings a file back, so it is asked twice; in a frame on another site a page has no dialogs. */
-function Remove({ seq, name, talk }: { seq: number; name: string; talk: Talk }) {
-  const isSure = useSignal(false);
+/** Deletion is permanent, so it takes two clicks. A cross-origin frame cannot open a confirmation dialog. */
+function Remove({ seq, name, model }: { seq: number; name: string; model: ConversationModel }) {
+  const isConfirming = useSignal(false);
   const remove = () => {
-    if (isSure.value) void talk.files?.remove(seq).catch(() => (isSure.value = false));
-    isSure.value = true;
+    if (isConfirming.value) void model.files?.remove(seq).catch(() => (isConfirming.value = false));
+    isConfirming.value = true;
   };
-  return isSure.value ? (
-    <Button low class="remove" onClick={remove} onBlur={() => (isSure.value = false)}>
-      {say("file.sure")}
+  return isConfirming.value ? (
+    <Button small class="remove" onClick={remove} onBlur={() => (isConfirming.value = false)}>
+      {t("file.sure")}
     </Button>
   ) : (
-    <Button bare low class="remove" only={say("file.remove", { file: isolate(name) })} icon={CloseIcon} onClick={remove} />
+    <Button bare small class="remove" iconLabel={t("file.remove", { file: isolate(name) })} icon={CloseIcon} onClick={remove} />
   );
 }

@@ -1,48 +1,50 @@
-/** Files on their way, with how much has left, and those that were refused, with the reason. */
+/** Uploads with their progress, and rejected ones with the reason. */
 
-import { isolate, refused, say, size } from "../../i18n/index.ts";
+import { errorText, isolate, size, t } from "../../i18n/index.ts";
 import { Button, CloseIcon, FileIcon } from "../../ui/index.tsx";
-import type { Talk } from "../model.ts";
-import type { Sending } from "./files.ts";
+import type { ConversationModel } from "../model.ts";
+import type { Upload } from "./files.ts";
 
-/** Refusals that the same file would meet again. */
-const FOR_GOOD = [410, 413, 415, 422];
+/** Statuses for which a retry is pointless. */
+const PERMANENT = [410, 413, 415, 422];
 
-export function Sendings({ talk }: { talk: Talk }) {
-  const { files } = talk;
-  if (!files?.sending.value.length) return null;
+export function Uploads({ model }: { model: ConversationModel }) {
+  const { files } = model;
+  if (!files?.uploads.value.length) return null;
   return (
-    <div class="pending files" role="group" aria-label={say("file.pending")}>
-      {files.sending.value.map((one) => (
-        <One key={one.id} one={one} talk={talk} />
+    <div class="pending files" role="group" aria-label={t("file.pending")}>
+      {files.uploads.value.map((one) => (
+        <UploadRow key={one.id} upload={one} model={model} />
       ))}
     </div>
   );
 }
 
-function One({ one: { id, file, sent, audience, refusal }, talk }: { one: Sending; talk: Talk }) {
+function UploadRow({ upload: { id, file, sent, audience, error }, model }: { upload: Upload; model: ConversationModel }) {
   const name = isolate(file.name);
-  const drop = () => talk.files?.drop(id);
+  const drop = () => model.files?.cancel(id);
   return (
-    <div class={`message mine last ${refusal ? "refused" : "sending"} ${audience === "all" ? "" : "hushed"}`}>
+    <div class={`message mine last ${error ? "refused" : "sending"} ${audience === "all" ? "" : "hushed"}`}>
       <div class="what file">
         <FileIcon size="large" />
         <span class="cut grow" dir="auto">
           {file.name}
         </span>
-        {!refusal && <Button bare low class="drop" only={say("file.cancel", { file: name })} icon={CloseIcon} onClick={drop} />}
-        {!refusal && <progress max={file.size || 1} value={sent} aria-label={say("file.progress", { file: name })} />}
+        {!error && (
+          <Button bare small class="drop" iconLabel={t("file.cancel", { file: name })} icon={CloseIcon} onClick={drop} />
+        )}
+        {!error && <progress max={file.size || 1} value={sent} aria-label={t("file.progress", { file: name })} />}
       </div>
-      {refusal ? (
+      {error ? (
         <div class="why" role="alert">
-          <p>{refused(refusal)}</p>
-          {!FOR_GOOD.includes(refusal.status ?? 0) && <Button onClick={() => talk.files?.again(id)}>{say("file.again")}</Button>}
+          <p>{errorText(error)}</p>
+          {!PERMANENT.includes(error.status ?? 0) && <Button onClick={() => model.files?.retry(id)}>{t("file.again")}</Button>}
           <Button bare onClick={drop}>
-            {say("talk.throwAway")}
+            {t("talk.throwAway")}
           </Button>
         </div>
       ) : (
-        <span class="at">{file.size > 0 && say("file.sent", { sent: size(sent), all: size(file.size) })}</span>
+        <span class="at">{file.size > 0 && t("file.sent", { sent: size(sent), all: size(file.size) })}</span>
       )}
     </div>
   );

@@ -1,49 +1,50 @@
 /**
- * The files of one conversation: what is being sent, one after the other, and links to what was. A file travels under one id until it is
- * answered, so that a lost answer sends nobody a second copy.
+ * The files of one conversation: sequential uploads, and download links. An upload keeps its id across
+ * retries, so a lost response creates no duplicate.
  */
 
 import { signal } from "@preact/signals";
-import { backoff, base, call, isAgain, type Refusal, uid, wait } from "../../transport/index.ts";
+import { backoff, base, call, isRetryable, type ProblemDetails, uid, wait } from "../../transport/index.ts";
 
-export interface Limits {
+export interface FileLimits {
   allowed: boolean;
   largest: number;
   types: string[];
 }
 
-/** A file on its way. */
-export interface Sending {
+export interface Upload {
   id: string;
   file: File;
   audience: string;
-  /** The standard response whose file it is: the server has the bytes. */
+  /** The standard response that the file belongs to. The server already has its bytes. */
   response?: string;
-  /** Bytes that have left. */
+  /** Bytes uploaded. */
   sent: number;
-  refusal?: Refusal;
+  error?: ProblemDetails;
 }
 
-export interface Link {
+export interface FileLink {
   url: string;
   expires_at: string;
 }
 
-/** How often a file is sent again by itself to a server that answers. */
-const TRIES = 4;
-/** Milliseconds for which a link is reused. The server accepts it for five minutes. */
-const LINK_REUSE = 240_000;
+/** Automatic retries while the server responds with an error. */
+const MAX_RETRIES = 4;
+/** The server accepts a link for five minutes. */
+const LINK_REUSE_MS = 240_000;
 
 export class Files {
-  readonly sending = signal<readonly Sending[]>([]);
-  /** Unknown until the server has said it; nodes of an earlier release say nothing. */
-  readonly limits = signal<Limits | null>(null);
-  /** The current conversation that gives read access to these files; empty if the reader has direct access. */
+  readonly uploads = signal<readonly Upload[]>([]);
+  /** Null until loaded. Nodes of an earlier release do not report limits. */
+  readonly limits = signal<FileLimits | null>(null);
+  /**
+   * The current conversation that gives read access to these files; empty if the reader has direct access.
+   */
   readonly through: string;
   private readonly path: string;
   private readonly token: () => string;
-  private readonly links = new Map<number, { link: Promise<Link>; until: number }>();
-  private now: { id: string; request: XMLHttpRequest } | null = null;
+  private readonly links = new Map<number, { link: Promise<FileLink>; until: number }>();
+  private current: { id: string; request: XMLHttpRequest } | null = null;
   private isBusy = false;
 
   constructor(session: string, token: () => string, through = "") {
@@ -52,9 +53,9 @@ export class Files {
     this.token = token;
   }
 
-  async ask(): Promise<void> {
+  async loadLimits(): Promise<void> {
     if (this.limits.value) return;
-    this.limits.value = await call<Limits>("GET", this.path, { token: this.token() }).catch(() => null);
+    this.limits.value = await call<FileLimits>("GET", this.path, { token: this.token() }).catch(() => null);
   }
 
   add(files: Iterable<File>, audience = "all"): void {
@@ -64,78 +65,78 @@ export class Files {
       file,
       audience,
       sent: 0,
-      // Nobody waits for gigabytes to learn that.
-      ...(file.size > largest ? { refusal: { code: "file_too_large", status: 413, limit: largest } } : {}),
+      // Rejected locally, so that the user need not wait for the upload to fail.
+      ...(file.size > largest ? { error: { code: "file_too_large", status: 413, limit: largest } } : {}),
     }));
-    this.sending.value = [...this.sending.value, ...more];
+    this.uploads.value = [...this.uploads.value, ...more];
     void this.run();
   }
 
-  addOfResponse(response: string, name: string): void {
-    this.sending.value = [...this.sending.value, { id: uid(), file: new File([], name), audience: "all", response, sent: 0 }];
+  addFromResponse(response: string, name: string): void {
+    this.uploads.value = [...this.uploads.value, { id: uid(), file: new File([], name), audience: "all", response, sent: 0 }];
     void this.run();
   }
 
-  /** Sends it no longer, or forgets that it was refused. */
-  drop(id: string): void {
-    if (this.now?.id === id) this.now.request.abort();
-    this.sending.value = this.sending.value.filter((one) => one.id !== id);
+  /** Cancels an upload or dismisses a rejected one. */
+  cancel(id: string): void {
+    if (this.current?.id === id) this.current.request.abort();
+    this.uploads.value = this.uploads.value.filter((upload) => upload.id !== id);
   }
 
-  again(id: string): void {
-    // The server has said that it did not take the other.
-    this.change(id, ({ refusal: _, ...one }) => ({ ...one, id: uid(), sent: 0 }));
+  retry(id: string): void {
+    // The server rejected the old id, so this is a new upload.
+    this.update(id, ({ error: _, ...one }) => ({ ...one, id: uid(), sent: 0 }));
     void this.run();
   }
 
-  /** Where a file is, for a few minutes: asked for once for all who show it. */
-  link(seq: number, isFresh = false): Promise<Link> {
-    const known = this.links.get(seq);
+  /** A short-lived download link, cached for all components that show the file. */
+  link(seq: number, isFresh = false): Promise<FileLink> {
+    const cached = this.links.get(seq);
     // The wall clock, because timers stop while the device sleeps.
-    if (known && !isFresh && Date.now() < known.until) return known.link;
-    const asked = call<Link>("GET", `${this.path}/${seq}${this.through && `?through=${this.through}`}`, {
+    if (cached && !isFresh && Date.now() < cached.until) return cached.link;
+    const pending = call<FileLink>("GET", `${this.path}/${seq}${this.through && `?through=${this.through}`}`, {
       token: this.token(),
     }).then((link) => ({
       ...link,
       url: new URL(link.url.slice(1), base).href,
     }));
-    asked.catch(() => this.links.delete(seq));
-    this.links.set(seq, { link: asked, until: Date.now() + LINK_REUSE });
-    return asked;
+    pending.catch(() => this.links.delete(seq));
+    this.links.set(seq, { link: pending, until: Date.now() + LINK_REUSE_MS });
+    return pending;
   }
 
   remove(seq: number): Promise<unknown> {
     return call("DELETE", `${this.path}/${seq}`, { token: this.token() });
   }
 
-  private change(id: string, how: (one: Sending) => Sending): void {
-    this.sending.value = this.sending.value.map((one) => (one.id === id ? how(one) : one));
+  private update(id: string, change: (upload: Upload) => Upload): void {
+    this.uploads.value = this.uploads.value.map((upload) => (upload.id === id ? change(upload) : upload));
   }
 
   private async run(): Promise<void> {
     if (this.isBusy) return;
     this.isBusy = true;
     for (let attempt = 0; ; ) {
-      const next = this.sending.value.find((one) => !one.refusal);
+      const next = this.uploads.value.find((upload) => !upload.error);
       if (!next) break;
-      const refusal = await this.post(next);
-      // Without a line it waits; a server that says no each time is asked by its reader.
-      const isOver = refusal?.code === "no_file_store" || (attempt >= TRIES && !!refusal?.status);
-      if (refusal && isAgain(refusal.status ?? 0) && !isOver) {
-        this.change(next.id, (one) => ({ ...one, sent: 0 }));
-        await wait(Math.max(refusal.retry_ms ?? 0, backoff(attempt)));
+      const error = await this.post(next);
+      // Offline, it retries indefinitely. If the server keeps failing, the user decides.
+      const givesUp = error?.code === "no_file_store" || (attempt >= MAX_RETRIES && !!error?.status);
+      if (error && isRetryable(error.status ?? 0) && !givesUp) {
+        this.update(next.id, (upload) => ({ ...upload, sent: 0 }));
+        await wait(Math.max(error.retry_ms ?? 0, backoff(attempt)));
         attempt += 1;
         continue;
       }
       attempt = 0;
-      if (refusal) this.change(next.id, (one) => ({ ...one, refusal }));
-      else this.drop(next.id);
+      if (error) this.update(next.id, (upload) => ({ ...upload, error }));
+      else this.cancel(next.id);
     }
     this.isBusy = false;
   }
 
-  /** What the server says against it. `fetch` does not tell how much has left. */
-  private post({ id, file, audience, response }: Sending): Promise<Refusal | null> {
+  /** Resolves to the error, if any. Uses XMLHttpRequest because `fetch` reports no upload progress. */
+  private post({ id, file, audience, response }: Upload): Promise<ProblemDetails | null> {
     return new Promise((done) => {
       const request = new XMLHttpRequest();
       const name = encodeURIComponent(file.name || "file");
@@ -143,21 +144,21 @@ export class Files {
       request.open("POST", new URL(`${to}&id=${id}`, new URL(this.path, base)));
       request.setRequestHeader("Authorization", `Bearer ${this.token()}`);
       request.setRequestHeader("Content-Type", "application/octet-stream");
-      request.upload.onprogress = ({ loaded }) => this.change(id, (one) => ({ ...one, sent: loaded }));
+      request.upload.onprogress = ({ loaded }) => this.update(id, (upload) => ({ ...upload, sent: loaded }));
       request.onloadend = () => {
-        this.now = null;
+        this.current = null;
         const { status, responseText } = request;
-        done(status >= 200 && status < 300 ? null : { ...read(responseText), status });
+        done(status >= 200 && status < 300 ? null : { ...parseProblem(responseText), status });
       };
-      this.now = { id, request };
+      this.current = { id, request };
       request.send(file);
     });
   }
 }
 
-function read(text: string): Refusal {
+function parseProblem(text: string): ProblemDetails {
   try {
-    return JSON.parse(text) as Refusal;
+    return JSON.parse(text) as ProblemDetails;
   } catch {
     return {};
   }

@@ -1,10 +1,10 @@
 /** Who wrote a message: a visible label on staff pages, and text for screen readers in the widget. */
 
-import { say } from "../../i18n/index.ts";
-import type { Talk } from "../model.ts";
+import { t } from "../../i18n/index.ts";
+import type { ConversationModel } from "../model.ts";
 import { nameOf } from "./describe.ts";
 
-export function Author({ label, by, talk }: { label: string | undefined; by: number | undefined; talk: Talk }) {
+export function Author({ label, by, model }: { label: string | undefined; by: number | undefined; model: ConversationModel }) {
   if (label) return <p class="author">{label}</p>;
-  return <span class="unseen">{talk.isMine(by) ? say("talk.you") : nameOf(talk.parties.value.get(by ?? 0))}: </span>;
+  return <span class="unseen">{model.isMine(by) ? t("talk.you") : nameOf(model.parties.value.get(by ?? 0))}: </span>;
 }

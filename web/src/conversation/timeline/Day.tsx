@@ -1,4 +1,4 @@
-/** The line between two days: "Today", "Yesterday", then the date. It changes its word at midnight. */
+/** The separator between days: "Today", "Yesterday" or the date. It updates at midnight. */
 
 import { signal } from "@preact/signals";
 import { day } from "../../i18n/index.ts";

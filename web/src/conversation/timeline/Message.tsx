@@ -1,11 +1,11 @@
 /** One message. Bots and staff may use Markdown; a customer's text is shown as typed, with links. */
 
-import { fullTime, say, time } from "../../i18n/index.ts";
+import { fullTime, t, time } from "../../i18n/index.ts";
 import type { EventOf } from "../../transport/index.ts";
-import { BotIcon, CheckIcon, ChecksIcon, Face, HushIcon } from "../../ui/index.tsx";
-import { lead } from "../content/answers.ts";
-import { type Reply, Rich } from "../content/RichContent.tsx";
-import type { Talk } from "../model.ts";
+import { Avatar, BotIcon, CheckIcon, ChecksIcon, EyeOffIcon } from "../../ui/index.tsx";
+import { introText } from "../content/answers.ts";
+import { type Reply, RichContent } from "../content/RichContent.tsx";
+import type { ConversationModel } from "../model.ts";
 import { Text } from "../text/Text.tsx";
 import { Author } from "./Author.tsx";
 import { nameOf } from "./describe.ts";
@@ -13,26 +13,26 @@ import type { Row } from "./rows.ts";
 
 interface MessageProps {
   row: Row & { kind: "message" };
-  talk: Talk;
-  /** The reader is the customer, who may answer what is asked unless it is over. */
+  model: ConversationModel;
+  /** Set on the customer's page; "over" once answers are no longer possible. */
   customer: Reply | "over" | undefined;
-  /** "Kim to colleagues", for what not everybody sees. */
+  /** The label of an internal message; null if the customer sees it. */
   whisper: string | null;
   /** Name and role of the author, on staff pages. */
   author: string | undefined;
-  /** Said of what a mask has hidden and staff see for a while. */
+  /** The note under text that staff temporarily see unmasked. */
   original: ((until: string) => string) | undefined;
 }
 
-/** The words; for a while those that a mask has hidden. */
+/** The message text, unmasked while staff may see the original. */
 function Body({
   event,
-  talk,
+  model,
   original,
   shown = event.text,
-}: { event: EventOf<"message"> | EventOf<"note">; shown?: string } & Pick<MessageProps, "talk" | "original">) {
-  const typed = original && talk.originals.value.get(event.seq);
-  const role = talk.party(event.by)?.role;
+}: { event: EventOf<"message"> | EventOf<"note">; shown?: string } & Pick<MessageProps, "model" | "original">) {
+  const typed = original && model.originals.value.get(event.seq);
+  const role = model.party(event.by)?.role;
   // An unknown party could be a customer. Without a party, the message is from a flow or an integration.
   const markdown = event.by === undefined || (role !== undefined && role !== "customer");
   return (
@@ -43,75 +43,75 @@ function Body({
   );
 }
 
-const When = ({ at }: { at: string }) => (
+const Timestamp = ({ at }: { at: string }) => (
   <time dateTime={at} title={fullTime(at)}>
     {time(at)}
   </time>
 );
 
-export function Message({ row, talk, customer, whisper, author, original }: MessageProps) {
+export function Message({ row, model, customer, whisper, author, original }: MessageProps) {
   const { event, mine, last } = row;
-  if (whisper !== null) return <Whisper event={event} to={whisper} talk={talk} original={original} />;
-  const party = talk.parties.value.get(event.by ?? 0);
+  if (whisper !== null) return <Whisper event={event} to={whisper} model={model} original={original} />;
+  const party = model.parties.value.get(event.by ?? 0);
   const content = event.type === "message" ? event.content : undefined;
-  const rich = event.type === "message" && <Rich event={event} talk={talk} customer={customer} />;
+  const rich = event.type === "message" && <RichContent event={event} model={model} customer={customer} />;
   const isBot = !party || party.role === "bot" || party.role === "flow";
   const side = mine ? "mine" : `theirs ${!party || party.role === "flow" ? "system" : party.role}`;
   return (
     <div class={`message ${side} ${last ? "last" : ""}`} data-seq={event.seq} data-id={event.id}>
       {!mine &&
         (last ? (
-          <Face name={party?.nick ?? ""} ours={!isBot} {...(isBot ? { icon: BotIcon } : {})} />
+          <Avatar name={party?.nick ?? ""} highlighted={!isBot} {...(isBot ? { icon: BotIcon } : {})} />
         ) : (
           <span class="face none" />
         ))}
       <div class="what">
-        <Author label={author} by={event.by} talk={talk} />
-        <Body event={event} talk={talk} original={original} shown={content ? lead(event.text, content) : event.text} />
+        <Author label={author} by={event.by} model={model} />
+        <Body event={event} model={model} original={original} shown={content ? introText(event.text, content) : event.text} />
         {!customer && rich}
       </div>
       {customer && rich}
       <span class="at">
-        {mine && <Mark seq={event.seq} talk={talk} />}
-        <When at={event.at} />
+        {mine && <Receipt seq={event.seq} model={model} />}
+        <Timestamp at={event.at} />
       </span>
     </div>
   );
 }
 
-/** One tick: it is stored. Two: somebody has read it. */
-function Mark({ seq, talk }: { seq: number; talk: Talk }) {
-  const isRead = talk.read.value >= seq;
+/** One check mark means stored, two mean read. */
+function Receipt({ seq, model }: { seq: number; model: ConversationModel }) {
+  const isRead = model.read.value >= seq;
   return (
     <>
       {isRead ? <ChecksIcon size="small" /> : <CheckIcon size="small" />}
-      <span class="mark">{say(isRead ? "talk.read" : "talk.sent")}</span>
+      <span class="mark">{t(isRead ? "talk.read" : "talk.sent")}</span>
     </>
   );
 }
 
-/** Plum, the full width, a bar instead of a bubble, a closed eye: customers never see it. */
+/** An internal message, styled so that it cannot be mistaken for one that the customer sees. */
 function Whisper({ event, to, ...shown }: Parameters<typeof Body>[0] & { to: string }) {
   return (
     <div class={`message whisper ${event.type}`} data-seq={event.seq} data-id={event.id}>
-      <HushIcon />
+      <EyeOffIcon />
       <div class="what">
         <b>{to}</b>
         <Body event={event} {...shown} />
       </div>
       <span class="at">
-        <When at={event.at} />
+        <Timestamp at={event.at} />
       </span>
     </div>
   );
 }
 
-/** A link that somebody may follow; anything but http and https stays plain text. */
-export function SharedLink({ event, talk }: { event: EventOf<"notice">; talk: Talk }) {
+/** Anything but http and https stays plain text. */
+export function SharedLink({ event, model }: { event: EventOf<"notice">; model: ConversationModel }) {
   const url = event.url ?? "";
   return (
     <p class="event" data-seq={event.seq}>
-      {say("talk.shared", { name: talk.isMine(event.by) ? say("talk.you") : nameOf(talk.parties.value.get(event.by ?? 0)) })}{" "}
+      {t("talk.shared", { name: model.isMine(event.by) ? t("talk.you") : nameOf(model.parties.value.get(event.by ?? 0)) })}{" "}
       {/^https?:\/\//i.test(url) ? (
         <a href={url} target="_blank" rel="noopener noreferrer nofollow" dir="auto">
           {url}

@@ -1,52 +1,52 @@
 /**
- * The events of one session, oldest first, with what is on its way below them. It stays at the end while its reader is there, keeps
- * its place while somebody reads further up, and draws no more than a few screens of a long conversation.
+ * The events of one session, oldest first. It follows new events while scrolled to the end, otherwise keeps
+ * its position, and renders only a few screens of a long conversation.
  */
 
 import { computed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { say } from "../../i18n/index.ts";
+import { t } from "../../i18n/index.ts";
 import type { Event } from "../../transport/index.ts";
 import type { Reply } from "../content/RichContent.tsx";
 import { SharedFile } from "../files/SharedFile.tsx";
-import type { Talk } from "../model.ts";
+import type { ConversationModel } from "../model.ts";
 import { loadMarkdown } from "../text/Text.tsx";
 import { Day } from "./Day.tsx";
-import { type Tell, tell as tellCustomer } from "./describe.ts";
+import { type DescribeEvent, describeForCustomer as tellCustomer } from "./describe.ts";
 import { Message, SharedLink } from "./Message.tsx";
 import { type Row, rows } from "./rows.ts";
 
 import "../conversation.css";
 
-/** Rows that are drawn at first, and more each time that somebody looks further up. */
-const STEP = 120;
-/** Pixels from the end within which somebody counts as being at the end. */
-const NEAR = 80;
+/** Rows rendered at first, and added each time the user scrolls to the top. */
+const PAGE_ROWS = 120;
+/** The distance from an edge that counts as being at it. */
+const NEAR_PX = 80;
 
 interface TimelineProps {
-  talk: Talk;
-  /** What is said about events that are no messages; staff pages give `tellStaff`. */
-  tell?: Tell;
-  /** For whom a message is, if not for all: `whisperTo` on staff pages. */
-  whisper?: (event: Row & { kind: "message" | "file" }, talk: Talk) => string | null;
+  model: ConversationModel;
+  /** Describes events other than messages. Defaults to the customer's texts. */
+  describe?: DescribeEvent;
+  /** Labels internal messages: `whisperLabel` on staff pages. */
+  whisper?: (event: Row & { kind: "message" | "file" }, model: ConversationModel) => string | null;
   /** The label of a message's author: `authorOf` on staff pages. */
-  author?: (event: Event, talk: Talk) => string;
-  /** The reader is the customer, who may answer what is asked; or could until it was over. */
+  author?: (event: Event, model: ConversationModel) => string;
+  /** Set on the customer's page; "over" once answers are no longer possible. */
   customer?: Reply | "over";
-  /** What is said of a message whose masked words staff see for a while: `originalUntil` on staff pages. */
+  /** The note under unmasked text: `originalNotice` on staff pages. */
   original?: (until: string) => string;
-  /** The first event that the reader has not seen: "New" stands above it. */
+  /** The first unread event, which gets a "New" marker. */
   unread?: number | undefined;
-  /** The id of the log. */
+  /** The id of the log element. */
   id?: string;
-  /** Stands below the events: `Pending`, who is writing. */
+  /** Rendered below the events, such as `Pending` and `TypingIndicator`. */
   children?: ComponentChildren;
 }
 
 export function Timeline({
-  talk,
-  tell = tellCustomer,
+  model,
+  describe = tellCustomer,
   whisper,
   author,
   original,
@@ -55,72 +55,80 @@ export function Timeline({
   id,
   children,
 }: TimelineProps) {
-  const roll = useRef<HTMLDivElement>(null);
+  const scroller = useRef<HTMLDivElement>(null);
   const atEnd = useRef(true);
   const top = useRef(0);
   const fromEnd = useRef(0);
-  const shown = useSignal(STEP);
+  const shown = useSignal(PAGE_ROWS);
   const all = useMemo(
     () =>
       computed(() => {
-        talk.parties.value;
-        return rows(talk.events.value, { talk, tell: (event) => tell(event, talk), unread });
+        model.parties.value;
+        return rows(model.events.value, { model, describe: (event) => describe(event, model), unread });
       }),
-    [talk, tell, unread],
+    [model, describe, unread],
   );
   const list = all.value.slice(-shown.value);
   const hasMore = list.length < all.value.length;
   const toEnd = () => {
-    const { current } = roll;
+    const { current } = scroller;
     if (current && atEnd.current) current.scrollTop = current.scrollHeight;
   };
   const earlier = () => {
-    const { current } = roll;
+    const { current } = scroller;
     if (!current || !hasMore) return;
     fromEnd.current = current.scrollHeight - current.scrollTop;
-    shown.value += STEP;
+    shown.value += PAGE_ROWS;
   };
   const scrolled = () => {
-    const { current } = roll;
+    const { current } = scroller;
     if (!current) return;
-    // Only who goes up leaves the end: a picture that has just come makes the way longer, and nobody has moved.
+    // Only scrolling up leaves the end: a picture that loads adds height although the user has not moved.
     const isUp = current.scrollTop < top.current;
     top.current = current.scrollTop;
-    const isNear = current.scrollHeight - current.scrollTop - current.clientHeight < NEAR;
+    const isNear = current.scrollHeight - current.scrollTop - current.clientHeight < NEAR_PX;
     atEnd.current = isNear || (atEnd.current && !isUp);
-    if (current.scrollTop < NEAR) earlier();
-    else if (atEnd.current && shown.value > STEP) shown.value = STEP;
+    if (current.scrollTop < NEAR_PX) earlier();
+    else if (atEnd.current && shown.value > PAGE_ROWS) shown.value = PAGE_ROWS;
   };
 
-  // What was added above must not move what is being read.
+  // Rows added above must not shift what the user is reading.
   useLayoutEffect(() => {
-    if (roll.current && fromEnd.current) roll.current.scrollTop = roll.current.scrollHeight - fromEnd.current;
+    if (scroller.current && fromEnd.current) scroller.current.scrollTop = scroller.current.scrollHeight - fromEnd.current;
     fromEnd.current = 0;
   }, [shown.value]);
   useLayoutEffect(toEnd);
   useLayoutEffect(() => void loadMarkdown(), []);
   useEffect(() => {
-    const { current } = roll;
+    const { current } = scroller;
     if (!current) return;
-    const watch = new ResizeObserver(toEnd);
-    watch.observe(current);
-    for (const child of current.children) watch.observe(child);
-    return () => watch.disconnect();
+    const observer = new ResizeObserver(toEnd);
+    observer.observe(current);
+    for (const child of current.children) observer.observe(child);
+    return () => observer.disconnect();
   }, []);
 
   return (
-    // A group and no landmark: a page may show several conversations.
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard.
-    <section class="roll" ref={roll} onScroll={scrolled} tabIndex={0} role="group" aria-label={say("talk.messages")}>
+    // A group rather than a landmark, because a page may show several conversations.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard.
+    <section class="roll" ref={scroller} onScroll={scrolled} tabIndex={0} role="group" aria-label={t("talk.messages")}>
       <div class={author ? "flow authored" : "flow"}>
         {hasMore && (
           <button type="button" class="button bare earlier" onClick={earlier}>
-            {say("talk.earlier")}
+            {t("talk.earlier")}
           </button>
         )}
-        <div class="log" id={id} role="log" aria-label={say("talk.messages")} aria-relevant="additions">
+        <div class="log" id={id} role="log" aria-label={t("talk.messages")} aria-relevant="additions">
           {list.map((row) => (
-            <Line key={row.key} row={row} talk={talk} whisper={whisper} author={author} original={original} customer={customer} />
+            <TimelineRow
+              key={row.key}
+              row={row}
+              model={model}
+              whisper={whisper}
+              author={author}
+              original={original}
+              customer={customer}
+            />
           ))}
         </div>
         {children}
@@ -129,16 +137,16 @@ export function Timeline({
   );
 }
 
-type LineProps = { row: Row; talk: Talk } & {
+type RowProps = { row: Row; model: ConversationModel } & {
   [Key in "whisper" | "author" | "original" | "customer"]: TimelineProps[Key];
 };
 
-function Line({ row, talk, whisper, author, original, customer }: LineProps) {
+function TimelineRow({ row, model, whisper, author, original, customer }: RowProps) {
   switch (row.kind) {
     case "day":
       return <Day at={row.at} />;
     case "new":
-      return <p class="fresh">{say("talk.new")}</p>;
+      return <p class="fresh">{t("talk.new")}</p>;
     case "line":
       return (
         <p class={`event ${row.event.type}`} data-seq={row.event.seq}>
@@ -146,26 +154,26 @@ function Line({ row, talk, whisper, author, original, customer }: LineProps) {
         </p>
       );
     case "link":
-      return <SharedLink event={row.event} talk={talk} />;
+      return <SharedLink event={row.event} model={model} />;
     case "file":
       return (
         <SharedFile
           event={row.event}
           isGone={row.isGone}
-          talk={talk}
+          model={model}
           isStaff={!!whisper}
-          author={author?.(row.event, talk)}
-          whisper={whisper?.(row, talk) ?? null}
+          author={author?.(row.event, model)}
+          whisper={whisper?.(row, model) ?? null}
         />
       );
     case "message":
       return (
         <Message
           row={row}
-          talk={talk}
+          model={model}
           customer={customer}
-          whisper={whisper?.(row, talk) ?? null}
-          author={author?.(row.event, talk)}
+          whisper={whisper?.(row, model) ?? null}
+          author={author?.(row.event, model)}
           original={original}
         />
       );

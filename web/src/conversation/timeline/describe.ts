@@ -1,27 +1,26 @@
-/** What pages say about an event that is no message: one line, or nothing. */
+/** The timeline's one-line texts for events other than messages. */
 
-import { isolate, say } from "../../i18n/index.ts";
+import { isolate, t } from "../../i18n/index.ts";
 import type { Event, Party } from "../../transport/index.ts";
-import type { Talk } from "../model.ts";
+import type { ConversationModel } from "../model.ts";
 
-export type Tell = (event: Event, talk: Talk) => string | null;
+export type DescribeEvent = (event: Event, model: ConversationModel) => string | null;
 
-const ENDS: Record<string, Parameters<typeof say>[0]> = {
+const CLOSE_TEXTS: Record<string, Parameters<typeof t>[0]> = {
   empty: "talk.endedEmpty",
   longest_wait: "talk.endedWait",
   idle: "talk.endedIdle",
 };
 
-/** The name of a party as the reader knows it. */
 export function nameOf(party: Party | undefined): string {
-  return isolate(party?.nick || say("talk.someone"));
+  return isolate(party?.nick || t("talk.someone"));
 }
 
-/** What customers are told. Of themselves they hear nothing that they have just done. */
-export const tell: Tell = (event, talk) => {
-  const about = (key: Parameters<typeof say>[0], party: number | undefined): string | null => {
-    const who = talk.party(party);
-    return talk.isMine(party) || !who || who.role === "flow" ? null : say(key, { name: nameOf(who) });
+/** What customers see. Their own actions are not reported back to them. */
+export const describeForCustomer: DescribeEvent = (event, model) => {
+  const about = (key: Parameters<typeof t>[0], party: number | undefined): string | null => {
+    const who = model.party(party);
+    return model.isMine(party) || !who || who.role === "flow" ? null : t(key, { name: nameOf(who) });
   };
   switch (event.type) {
     case "joined":
@@ -33,10 +32,10 @@ export const tell: Tell = (event, talk) => {
     case "back":
       return about("talk.back", event.party);
     case "closed":
-      return say(ENDS[event.why] ?? "talk.ended");
+      return t(CLOSE_TEXTS[event.why] ?? "talk.ended");
     case "notice":
-      if (event.kind === "nick") return say("talk.renamed", { name: isolate(event.nick ?? "") });
-      if (event.kind === "file") return say("talk.file", { name: nameOf(talk.party(event.by)), file: isolate(event.name ?? "") });
+      if (event.kind === "nick") return t("talk.renamed", { name: isolate(event.nick ?? "") });
+      if (event.kind === "file") return t("talk.file", { name: nameOf(model.party(event.by)), file: isolate(event.name ?? "") });
       return null;
     default:
       return null;

@@ -3,26 +3,29 @@ import type { Event } from "../../transport/index.ts";
 import { isSend } from "../composer/keys.ts";
 import { rows } from "./rows.ts";
 
-const talk = { isMine: (by: number | undefined) => by === 1, party: () => undefined };
-const say = (seq: number, by: number, at: string): Event => ({ seq, by, at, type: "message", text: "x", audience: "all" });
-const tell = () => null;
+const model = { isMine: (by: number | undefined) => by === 1, party: () => undefined };
+const message = (seq: number, by: number, at: string): Event => ({ seq, by, at, type: "message", text: "x", audience: "all" });
+const describe = () => null;
 
-test("a line stands between two days, also where one message follows another closely", () => {
-  const days = rows([say(2, 1, "2026-12-23T12:00:00"), say(3, 1, "2026-12-24T12:00:00")], { talk, tell });
+test("a separator divides days, even between consecutive messages", () => {
+  const days = rows([message(2, 1, "2026-12-23T12:00:00"), message(3, 1, "2026-12-24T12:00:00")], { model, describe });
   expect(days.map((row) => row.kind)).toEqual(["day", "message", "day", "message"]);
 });
 
-test("face and time stand at the last message of a run", () => {
-  const run = rows([say(2, 1, "2026-12-24T12:00:00"), say(3, 1, "2026-12-24T12:00:20"), say(4, 2, "2026-12-24T12:00:30")], {
-    talk,
-    tell,
-  });
+test("only the last message of a run shows an avatar and a time", () => {
+  const run = rows(
+    [message(2, 1, "2026-12-24T12:00:00"), message(3, 1, "2026-12-24T12:00:20"), message(4, 2, "2026-12-24T12:00:30")],
+    {
+      model,
+      describe,
+    },
+  );
   expect(run.flatMap((row) => (row.kind === "message" ? [row.last] : []))).toEqual([false, true, true]);
 });
 
 test("the first unread event is marked once", () => {
-  const list = [2, 3, 4, 5].map((seq) => say(seq, 2, "2026-12-24T12:00:00"));
-  expect(rows(list, { talk, tell, unread: 4 }).map((row) => row.key)).toEqual(["d2", "e2", "e3", "new", "e4", "e5"]);
+  const list = [2, 3, 4, 5].map((seq) => message(seq, 2, "2026-12-24T12:00:00"));
+  expect(rows(list, { model, describe, unread: 4 }).map((row) => row.key)).toEqual(["d2", "e2", "e3", "new", "e4", "e5"]);
 });
 
 test("an Enter that ends a composition sends nothing, in Safari too", () => {

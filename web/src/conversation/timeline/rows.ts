@@ -1,9 +1,9 @@
-/** From events to the rows of a timeline: days, messages in runs of one speaker, lines between them. Pure. */
+/** Turns events into timeline rows: day separators, runs of messages by one author, and event lines. Pure. */
 
 import { daysBetween } from "../../i18n/time.ts";
 import type { Event, EventOf } from "../../transport/index.ts";
-import type { Talk } from "../model.ts";
-import type { Tell } from "./describe.ts";
+import type { ConversationModel } from "../model.ts";
+import type { DescribeEvent } from "./describe.ts";
 
 export type Row =
   | { kind: "day"; key: string; at: string }
@@ -14,20 +14,20 @@ export type Row =
   | { kind: "message"; key: string; event: EventOf<"message"> | EventOf<"note">; mine: boolean; last: boolean };
 
 export interface RowsOptions {
-  talk: Pick<Talk, "isMine" | "party">;
-  tell: (event: Event) => ReturnType<Tell>;
-  /** The first event that the reader has not seen. */
+  model: Pick<ConversationModel, "isMine" | "party">;
+  describe: (event: Event) => ReturnType<DescribeEvent>;
+  /** The first unread event. */
   unread?: number | undefined;
 }
 
 const key = (event: Event): string => `e${event.seq}`;
 
-export function rows(events: readonly Event[], { talk, tell, unread }: RowsOptions): Row[] {
+export function rows(events: readonly Event[], { model, describe, unread }: RowsOptions): Row[] {
   const out: Row[] = [];
   const gone = new Set(events.flatMap((event) => (event.type === "file_gone" ? [event.of] : [])));
   let before: Event | undefined;
   for (const event of events) {
-    const row = rowOf(event, talk, tell, gone);
+    const row = rowOf(event, model, describe, gone);
     if (!row) continue;
     if (!before || daysBetween(before.at, event.at) !== 0) out.push({ kind: "day", key: `d${event.seq}`, at: event.at });
     if (unread !== undefined && event.seq >= unread && (before?.seq ?? 0) < unread) out.push({ kind: "new", key: "new" });
@@ -38,17 +38,17 @@ export function rows(events: readonly Event[], { talk, tell, unread }: RowsOptio
   return out;
 }
 
-function rowOf(event: Event, talk: RowsOptions["talk"], tell: RowsOptions["tell"], gone: Set<number>): Row | null {
+function rowOf(event: Event, model: RowsOptions["model"], describe: RowsOptions["describe"], gone: Set<number>): Row | null {
   if (event.type === "message" || event.type === "note") {
-    return { kind: "message", key: key(event), event, mine: talk.isMine(event.by), last: true };
+    return { kind: "message", key: key(event), event, mine: model.isMine(event.by), last: true };
   }
   if (event.type === "notice" && event.kind === "url") return { kind: "link", key: key(event), event };
   if (event.type === "notice" && event.here) return { kind: "file", key: key(event), event, isGone: gone.has(event.seq) };
-  const text = tell(event);
+  const text = describe(event);
   return text === null ? null : { kind: "line", key: key(event), event, text };
 }
 
-/** A face and a time stand at the last message of a run. */
+/** Only the last message of a run shows an avatar and a time. */
 function endRun(previous: Row | undefined, next: Row): void {
   if (previous?.kind !== "message" || next.kind !== "message") return;
   const isSame = previous.event.by === next.event.by && previous.event.audience === next.event.audience;

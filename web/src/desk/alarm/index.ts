@@ -3,7 +3,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import { isolate } from "../../i18n/index.ts";
 import { type Offer, Store } from "../../transport/index.ts";
-import { customerName, sayDesk } from "../i18n.ts";
+import { customerName, tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { isFocused } from "../state/focus.ts";
 import { chime, ring, wakeBell } from "./bell.ts";
@@ -76,9 +76,9 @@ export function beginAlarm(desk: Desk): () => void {
   });
   const sign = effect(() => {
     const [first] = desk.offers.value;
-    if (first) return showSign("rings", sayDesk("title.offer", { name: customerName(first.nick) }));
+    if (first) return showSign("rings", tDesk("title.offer", { name: customerName(first.nick) }));
     const count = unread.value;
-    showSign(count ? "unread" : "calm", count ? sayDesk("title.unread", { count }) : sayDesk("title.calm"));
+    showSign(count ? "unread" : "calm", count ? tDesk("title.unread", { count }) : tDesk("title.calm"));
   });
 
   return () => {
@@ -91,7 +91,7 @@ export function beginAlarm(desk: Desk): () => void {
 /** It says who and from where, and nothing of what they wrote: it may be shown on a locked screen. */
 function notify({ nick, queue, service, reservation }: Offer): Notification | null {
   if (typeof Notification === "undefined" || Notification.permission !== "granted") return null;
-  const title = sayDesk("notify.offer", { name: isolate(customerName(nick)) });
+  const title = tDesk("notify.offer", { name: isolate(customerName(nick)) });
   try {
     const note = new Notification(title, { body: service ?? queue, tag: reservation });
     note.onclick = () => window.focus();

@@ -1,11 +1,11 @@
 /** What shows of the desk while its tab is in the background: its title and its icon. */
 
-import { MARK } from "../../ui/logo.ts";
+import { LOGO_PATH } from "../../ui/logo.ts";
 
 const draw = (ground: string, ink: string, more = ""): string =>
   `data:image/svg+xml,${encodeURIComponent(
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${ground}"/>` +
-      `<path d="${MARK}" fill="none" stroke="${ink}" stroke-width="1.7" stroke-linecap="round"/>${more}</svg>`,
+      `<path d="${LOGO_PATH}" fill="none" stroke="${ink}" stroke-width="1.7" stroke-linecap="round"/>${more}</svg>`,
   )}`;
 
 /** Calm, somebody has written, somebody is offered. */

@@ -3,12 +3,12 @@
 import { useSignal } from "@preact/signals";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
 import { Button } from "../../ui/index.tsx";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import { changeKey, FIXED, KEYS, type KeyName, keyOf, pressed } from "./keys.ts";
 
 import "./palette.css";
 
-const LABELS: Record<KeyName, Parameters<typeof sayDesk>[0]> = {
+const LABELS: Record<KeyName, Parameters<typeof tDesk>[0]> = {
   commands: "commands.title",
   keys: "keys.title",
   accept: "keys.accept",
@@ -35,28 +35,28 @@ export function KeyList({ onClose }: { onClose: () => void }) {
     const next = key.key === "Escape" ? null : pressed(key);
     // A bare letter would be taken out of every text.
     const isGood = next === null || /^(Ctrl|Alt) |^F\d+$/.test(next);
-    trouble.value = isGood && changeKey(name, next) ? "" : sayDesk(isGood ? "keys.taken" : "keys.bare", { key: next ?? "" });
+    trouble.value = isGood && changeKey(name, next) ? "" : tDesk(isGood ? "keys.taken" : "keys.bare", { key: next ?? "" });
     asks.value = null;
   };
   return (
-    <Dialog label={sayDesk("keys.title")} class="key-list" onClose={onClose}>
-      <h2>{sayDesk("keys.title")}</h2>
+    <Dialog label={tDesk("keys.title")} class="key-list" onClose={onClose}>
+      <h2>{tDesk("keys.title")}</h2>
       <dl>
         {(Object.keys(KEYS) as KeyName[]).map((name) => (
           <div key={name}>
-            <dt>{sayDesk(LABELS[name])}</dt>
+            <dt>{tDesk(LABELS[name])}</dt>
             <dd>
               {FIXED.includes(name) ? (
                 <kbd>{keyOf(name)}</kbd>
               ) : (
                 <button
                   type="button"
-                  aria-label={sayDesk("keys.change", { command: sayDesk(LABELS[name]), key: keyOf(name) })}
+                  aria-label={tDesk("keys.change", { command: tDesk(LABELS[name]), key: keyOf(name) })}
                   onClick={() => (asks.value = name)}
                   onKeyDown={(key) => take(key, name)}
                   onBlur={() => (asks.value = null)}
                 >
-                  <kbd>{asks.value === name ? sayDesk("keys.press") : keyOf(name)}</kbd>
+                  <kbd>{asks.value === name ? tDesk("keys.press") : keyOf(name)}</kbd>
                 </button>
               )}
             </dd>
@@ -67,8 +67,8 @@ export function KeyList({ onClose }: { onClose: () => void }) {
         {trouble.value}
       </p>
       <div class="row">
-        <span class="grow small-text soft">{sayDesk("keys.how")}</span>
-        <Button onClick={onClose}>{sayDesk("keys.close")}</Button>
+        <span class="grow small-text soft">{tDesk("keys.how")}</span>
+        <Button onClick={onClose}>{tDesk("keys.close")}</Button>
       </div>
     </Dialog>
   );

@@ -5,7 +5,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { fold } from "../../i18n/fold.ts";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
 import { SearchIcon } from "../../ui/index.tsx";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Command } from "./commands.ts";
 import { keyOf } from "./keys.ts";
 
@@ -49,7 +49,7 @@ export function Palette({ all, customer, onClose }: PaletteProps) {
   };
   useEffect(() => list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: "nearest" }), [at.value]);
   return (
-    <Dialog label={sayDesk("commands.title")} class="palette" onClose={onClose}>
+    <Dialog label={tDesk("commands.title")} class="palette" onClose={onClose}>
       <div class="ask">
         <SearchIcon />
         <input
@@ -58,8 +58,8 @@ export function Palette({ all, customer, onClose }: PaletteProps) {
           aria-expanded="true"
           aria-controls="commands"
           aria-activedescendant={rows.length ? `command-${at.value}` : undefined}
-          aria-label={sayDesk("commands.find")}
-          placeholder={sayDesk("commands.find")}
+          aria-label={tDesk("commands.find")}
+          placeholder={tDesk("commands.find")}
           onInput={({ currentTarget }) => {
             text.value = currentTarget.value;
             at.value = 0;
@@ -74,15 +74,15 @@ export function Palette({ all, customer, onClose }: PaletteProps) {
         />
         <kbd>Esc</kbd>
       </div>
-      <div id="commands" ref={list} role="listbox" aria-label={sayDesk("commands.title")} class="found">
+      <div id="commands" ref={list} role="listbox" aria-label={tDesk("commands.title")} class="found">
         {shown.map(({ group, rows: part }) => (
           <div key={group} role="group" aria-labelledby={`group-${group}`}>
             <p id={`group-${group}`} class="group">
-              {group === "here" ? sayDesk("commands.here", { name: customer }) : sayDesk(`commands.${group}`)}
+              {group === "here" ? tDesk("commands.here", { name: customer }) : tDesk(`commands.${group}`)}
             </p>
             {part.map((command) => {
               const row = rows.indexOf(command);
-              const { icon: Drawn, key, label } = command;
+              const { icon: IconComponent, key, label } = command;
               return (
                 // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys.
                 <div
@@ -95,7 +95,7 @@ export function Palette({ all, customer, onClose }: PaletteProps) {
                   onPointerMove={() => (at.value = row)}
                   onClick={() => run(command)}
                 >
-                  <Drawn />
+                  <IconComponent />
                   <span class="grow cut" dir="auto">
                     {label}
                   </span>
@@ -105,14 +105,14 @@ export function Palette({ all, customer, onClose }: PaletteProps) {
             })}
           </div>
         ))}
-        {rows.length === 0 && <p class="group">{sayDesk("commands.none")}</p>}
+        {rows.length === 0 && <p class="group">{tDesk("commands.none")}</p>}
       </div>
       <p class="how">
         <span>
-          <kbd>↑</kbd> <kbd>↓</kbd> {sayDesk("commands.choose")}
+          <kbd>↑</kbd> <kbd>↓</kbd> {tDesk("commands.choose")}
         </span>
         <span>
-          <kbd>Enter</kbd> {sayDesk("commands.do")}
+          <kbd>Enter</kbd> {tDesk("commands.do")}
         </span>
       </p>
     </Dialog>

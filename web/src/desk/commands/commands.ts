@@ -10,16 +10,16 @@ import {
   ClockIcon,
   CloseIcon,
   DownIcon,
-  HushIcon,
+  EyeOffIcon,
   ListIcon,
-  SaidIcon,
   SendIcon,
   TransferIcon,
+  UnverifiedIcon,
   UpIcon,
   WebIcon,
 } from "../../ui/index.tsx";
 import { LOUDNESS, type Loudness, loudness, setLoudness } from "../alarm/index.ts";
-import { customerName, sayDesk } from "../i18n.ts";
+import { customerName, tDesk } from "../i18n.ts";
 import { reasonName, reasons } from "../list/Own.tsx";
 import { TRANSFER } from "../sheet/Transfer.tsx";
 import { FINISH } from "../side/Finish.tsx";
@@ -57,39 +57,39 @@ function here(desk: Desk, page: Page): Command[] {
   const list: (Command | false)[] = [
     isServing && {
       group: "here",
-      label: sayDesk("transfer.long"),
+      label: tDesk("transfer.long"),
       icon: TransferIcon,
       key: "transfer",
       run: () => toggleMenu(TRANSFER),
     },
     isServing && {
       group: "here",
-      label: sayDesk("write.toColleagues"),
-      icon: HushIcon,
+      label: tDesk("write.toColleagues"),
+      icon: EyeOffIcon,
       key: "whisper",
       run: () => whisper(desk),
     },
     (isServing || phase === "wrap-up") && {
       group: "here",
-      label: sayDesk("finish.long"),
+      label: tDesk("finish.long"),
       icon: CheckIcon,
       key: "finish",
       run: () => finish(page),
     },
     isServing && {
       group: "here",
-      label: sayDesk("more.close"),
+      label: tDesk("more.close"),
       icon: CloseIcon,
-      run: () => one.talk.thread.post({ op: "close" }),
+      run: () => one.model.thread.post({ op: "close" }),
     },
     phase === "open" && {
       group: "here",
-      label: sayDesk(isServing ? "more.leave" : "more.leaveCoaching"),
+      label: tDesk(isServing ? "more.leave" : "more.leaveCoaching"),
       icon: AnchorIcon,
       run: () => one.leave(),
     },
-    { group: "here", label: sayDesk("person.long"), icon: SaidIcon, key: "person", run: () => page.showPerson() },
-    phase === "done" && { group: "here", label: sayDesk("done.close"), icon: CloseIcon, run: () => desk.close(one.session) },
+    { group: "here", label: tDesk("person.long"), icon: UnverifiedIcon, key: "person", run: () => page.showPerson() },
+    phase === "done" && { group: "here", label: tDesk("done.close"), icon: CloseIcon, run: () => desk.close(one.session) },
   ];
   return list.filter((command) => command !== false);
 }
@@ -100,23 +100,23 @@ function self(desk: Desk, page: Page): Command[] {
   const list: (Command | false)[] = [
     offer !== undefined && {
       group: "self",
-      label: sayDesk("offer.acceptWhom", { name }),
+      label: tDesk("offer.acceptWhom", { name }),
       icon: CheckIcon,
       key: "accept",
       run: () => desk.accept(offer),
     },
     offer !== undefined && {
       group: "self",
-      label: sayDesk("offer.declineWhom", { name }),
+      label: tDesk("offer.declineWhom", { name }),
       icon: CloseIcon,
       key: "decline",
       run: () => desk.decline(offer),
     },
-    { group: "self", label: sayDesk("own.toggle"), icon: ClockIcon, key: "ready", run: () => toggleReady(desk) },
+    { group: "self", label: tDesk("own.toggle"), icon: ClockIcon, key: "ready", run: () => toggleReady(desk) },
     ...reasons().map(
       (reason): Command => ({
         group: "self",
-        label: `${sayDesk("own.notReady")}: ${reasonName(reason)}`,
+        label: `${tDesk("own.notReady")}: ${reasonName(reason)}`,
         icon: ClockIcon,
         run: () => void desk.go("not_ready", reason),
       }),
@@ -124,10 +124,10 @@ function self(desk: Desk, page: Page): Command[] {
     ...(Object.keys(LOUDNESS) as Loudness[])
       .filter((value) => value !== loudness.value)
       .map(
-        (value): Command => ({ group: "self", label: sayDesk(`sound.${value}`), icon: BellIcon, run: () => setLoudness(value) }),
+        (value): Command => ({ group: "self", label: tDesk(`sound.${value}`), icon: BellIcon, run: () => setLoudness(value) }),
       ),
-    { group: "self", label: sayDesk("keys.title"), icon: ListIcon, key: "keys", run: page.showKeys },
-    { group: "self", label: sayDesk("own.signOut"), icon: SendIcon, run: () => void signOut() },
+    { group: "self", label: tDesk("keys.title"), icon: ListIcon, key: "keys", run: page.showKeys },
+    { group: "self", label: tDesk("own.signOut"), icon: SendIcon, run: () => void signOut() },
   ];
   return list.filter((command) => command !== false);
 }
@@ -148,8 +148,8 @@ function others(desk: Desk): Command[] {
     };
   });
   return [
-    { group: "others", label: sayDesk("keys.next"), icon: DownIcon, key: "next", run: near(1) },
-    { group: "others", label: sayDesk("keys.previous"), icon: UpIcon, key: "previous", run: near(-1) },
+    { group: "others", label: tDesk("keys.next"), icon: DownIcon, key: "next", run: near(1) },
+    { group: "others", label: tDesk("keys.previous"), icon: UpIcon, key: "previous", run: near(-1) },
     ...people,
   ];
 }

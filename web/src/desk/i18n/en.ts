@@ -1,4 +1,4 @@
-/** What the agent reads on the desk. */
+/** English texts of the desk. */
 const en = {
   "title.calm": "Holdfast Desk",
   "title.offer": "{name} is waiting",

@@ -5,7 +5,7 @@ import { withoutMarkup } from "../../conversation/index.ts";
 import { day, daysBetween, duration, time } from "../../i18n/index.ts";
 import { now, secondsSince } from "../../staff/index.ts";
 import { WebIcon } from "../../ui/index.tsx";
-import { customerName, sayDesk } from "../i18n.ts";
+import { customerName, tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 
 /** Seconds in which customers should have an answer; the tideline is full then. */
@@ -23,14 +23,14 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
   const { nick, last, since, phase, customer } = one.facts.value;
   const { value: unread } = one.unread;
   const name = customerName(nick);
-  const isWriting = one.talk.writing.value.has(customer);
+  const isWriting = one.model.typists.value.has(customer);
   const isCustomer = last?.by === one.facts.value.customer;
   const preview = useMemo(() => (!last || isCustomer ? (last?.text ?? "") : withoutMarkup(last.text)), [last, isCustomer]);
   const draft = isHere || phase === "done" ? "" : one.unsent;
-  const says = draft ? draft : isWriting ? sayDesk("line.writes") : phase === "taking" ? sayDesk("line.taking") : preview;
+  const says = draft ? draft : isWriting ? tDesk("line.writes") : phase === "taking" ? tDesk("line.taking") : preview;
   const text = (
     <span class={`last cut ${isWriting ? "writes" : ""}`} dir="auto">
-      {draft && <b class="draft">{sayDesk("line.draft")} </b>}
+      {draft && <b class="draft">{tDesk("line.draft")} </b>}
       {says}
     </span>
   );
@@ -54,7 +54,7 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
           {unread > 0 && (
             <span class="count">
               {unread}
-              <span class="unseen"> {sayDesk("line.unread", { count: unread })}</span>
+              <span class="unseen"> {tDesk("line.unread", { count: unread })}</span>
             </span>
           )}
           {brief && text}
@@ -69,7 +69,7 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
 /** "4 m", "11:58", "Monday". */
 function Ago({ at }: { at: string }) {
   const minutes = Math.floor(secondsSince(at) / 60);
-  if (minutes < 1) return <>{sayDesk("line.now")}</>;
-  if (minutes < 60) return <>{sayDesk("line.minutes", { minutes })}</>;
+  if (minutes < 1) return <>{tDesk("line.now")}</>;
+  if (minutes < 60) return <>{tDesk("line.minutes", { minutes })}</>;
   return <>{daysBetween(at, now.value) === 0 ? time(at) : day(at, now.value)}</>;
 }

@@ -3,7 +3,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { isolate } from "../../i18n/index.ts";
-import { customerName, sayDesk } from "../i18n.ts";
+import { customerName, tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { hold, type Order, PARTS, type Part } from "../state/order.ts";
 import { Line } from "./Line.tsx";
@@ -15,7 +15,7 @@ import "./list.css";
 /** Milliseconds after which a pointer that rests in the list presses nothing any more. */
 const REST = 8000;
 
-const HINTS: Record<Part, Parameters<typeof sayDesk>[0]> = {
+const HINTS: Record<Part, Parameters<typeof tDesk>[0]> = {
   waiting: "list.longest",
   answered: "list.newest",
   filing: "list.file",
@@ -33,14 +33,14 @@ export function Lines({ desk, onCommands, onOpen }: LinesProps) {
   const { order, onPointer, onRest } = useCalmOrder(desk);
   const { value: offers } = desk.offers;
   return (
-    <aside class="lines" aria-label={sayDesk("list.title")}>
-      <h1 class="unseen">{sayDesk("list.title")}</h1>
+    <aside class="lines" aria-label={tDesk("list.title")}>
+      <h1 class="unseen">{tDesk("list.title")}</h1>
       <Own desk={desk} onCommands={onCommands} />
       {/* Said once for each offer; the seconds would be said every second. */}
       <p class="unseen" role="alert">
-        {offers[0] && sayDesk("notify.offer", { name: isolate(customerName(offers[0].nick)) })}
+        {offers[0] && tDesk("notify.offer", { name: isolate(customerName(offers[0].nick)) })}
       </p>
-      <ul class="offers" aria-label={sayDesk("offer.title")}>
+      <ul class="offers" aria-label={tDesk("offer.title")}>
         {offers.map((offer, at) => (
           <Offer
             key={offer.reservation}
@@ -69,8 +69,7 @@ function List({ part, order, desk, onOpen }: { part: Part; order: Order; desk: D
   return (
     <section aria-labelledby={id} class={part}>
       <h2>
-        <b id={id}>{sayDesk(`list.${part}`)}</b> {order[part].length}{" "}
-        {order[part].length > 1 && <span>{sayDesk(HINTS[part])}</span>}
+        <b id={id}>{tDesk(`list.${part}`)}</b> {order[part].length} {order[part].length > 1 && <span>{tDesk(HINTS[part])}</span>}
       </h2>
       <ul>
         {order[part].map((session) => {

@@ -5,7 +5,7 @@ import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { now, secondsSince } from "../../staff/index.ts";
 import { Button, CloseIcon, WebIcon } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
-import { customerName, sayDesk } from "../i18n.ts";
+import { customerName, tDesk } from "../i18n.ts";
 import type { Offered } from "../state/offers.ts";
 
 interface OfferProps {
@@ -26,7 +26,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
   const seconds = (
     <span class="left">
       {left}
-      <span class="unseen"> {sayDesk("offer.left")}</span>
+      <span class="unseen"> {tDesk("offer.left")}</span>
     </span>
   );
   const tide = <div class="tide" style={{ "--t": (end - now.value) / Math.max(1, end - heard) }} />;
@@ -37,10 +37,10 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
           {name}
         </b>
         {seconds}
-        <Button low aria-label={sayDesk("offer.acceptWhom", { name })} onClick={onAccept}>
-          {sayDesk("offer.accept")}
+        <Button small aria-label={tDesk("offer.acceptWhom", { name })} onClick={onAccept}>
+          {tDesk("offer.accept")}
         </Button>
-        <Button bare low only={sayDesk("offer.declineWhom", { name })} icon={CloseIcon} onClick={onDecline} />
+        <Button bare small iconLabel={tDesk("offer.declineWhom", { name })} icon={CloseIcon} onClick={onDecline} />
         {tide}
       </li>
     );
@@ -62,18 +62,18 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
           {first}
         </p>
       )}
-      {afterwards && <p class="small-text">{sayDesk("offer.afterwards")}</p>}
+      {afterwards && <p class="small-text">{tDesk("offer.afterwards")}</p>}
       {!afterwards && (since || others) && (
         <p class="small-text soft">
-          {since && sayDesk("offer.waits", { time: duration(secondsSince(since)) })}{" "}
-          {others && sayDesk("offer.before", { names: isolate(others) })}
+          {since && tDesk("offer.waits", { time: duration(secondsSince(since)) })}{" "}
+          {others && tDesk("offer.before", { names: isolate(others) })}
         </p>
       )}
       <div class="row">
-        <Button main class="grow" onClick={onAccept}>
-          {sayDesk("offer.accept")} <kbd>{keyOf("accept")}</kbd>
+        <Button primary class="grow" onClick={onAccept}>
+          {tDesk("offer.accept")} <kbd>{keyOf("accept")}</kbd>
         </Button>
-        <Button onClick={onDecline}>{sayDesk("offer.decline")}</Button>
+        <Button onClick={onDecline}>{tDesk("offer.decline")}</Button>
       </div>
       {tide}
     </li>

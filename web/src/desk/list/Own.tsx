@@ -5,7 +5,7 @@ import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, DownIcon, SearchIcon } from "../../ui/index.tsx";
 import { allowNotifications } from "../alarm/index.ts";
 import { keyOf } from "../commands/keys.ts";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
 /** Where the server names no reasons. */
@@ -19,7 +19,7 @@ export function reasonName(reason: string): string {
     "after call work": "reason.after",
     training: "reason.training",
   } as const;
-  return Object.hasOwn(known, reason) ? sayDesk(known[reason as keyof typeof known]) : reason;
+  return Object.hasOwn(known, reason) ? tDesk(known[reason as keyof typeof known]) : reason;
 }
 
 export const reasons = (): string[] => (choices.value?.reasons.length ? choices.value.reasons : REASONS);
@@ -28,8 +28,8 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
   const { value: own } = desk.own;
   const { value: wanted } = desk.wanted;
   const isReady = own?.state === "ready";
-  const isSure = desk.line.state.value === "connected" && !wanted;
-  const state = (wanted ?? own?.state) === "ready" ? sayDesk("own.ready") : sayDesk("own.notReady");
+  const isSure = desk.socket.state.value === "connected" && !wanted;
+  const state = (wanted ?? own?.state) === "ready" ? tDesk("own.ready") : tDesk("own.notReady");
   const reason = !isReady && own?.reason && !wanted ? `: ${reasonName(own.reason)}` : "";
   const name = `${state}${reason}`;
   const toggle = () => {
@@ -39,24 +39,24 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
   return (
     <header>
       <span class="own">
-        <Button id="ready" low aria-pressed={isReady} title={sayDesk(isReady ? "own.rest" : "own.go")} onClick={toggle}>
+        <Button id="ready" small aria-pressed={isReady} title={tDesk(isReady ? "own.rest" : "own.go")} onClick={toggle}>
           <span class={`dot ${isReady && isSure ? "on" : ""}`} />
-          <span class="cut">{isSure || !own ? <b>{name}</b> : sayDesk("own.unsure", { state: name })}</span>
+          <span class="cut">{isSure || !own ? <b>{name}</b> : tDesk("own.unsure", { state: name })}</span>
         </Button>
-        <Menu label={sayDesk("own.menu")} icon={DownIcon}>
+        <Menu label={tDesk("own.menu")} icon={DownIcon}>
           <Button bare onClick={() => void desk.go("ready")}>
-            {sayDesk("own.ready")}
+            {tDesk("own.ready")}
           </Button>
           {reasons().map((one) => (
             <Button key={one} bare onClick={() => void desk.go("not_ready", one)}>
-              {sayDesk("own.notReady")}: {reasonName(one)}
+              {tDesk("own.notReady")}: {reasonName(one)}
             </Button>
           ))}
         </Menu>
       </span>
       <span class="grow" />
-      <Button bare low class="commands" icon={SearchIcon} onClick={onCommands}>
-        <span class="unseen">{sayDesk("commands.title")}</span>
+      <Button bare small class="commands" icon={SearchIcon} onClick={onCommands}>
+        <span class="unseen">{tDesk("commands.title")}</span>
         <kbd>{keyOf("commands")}</kbd>
       </Button>
     </header>

@@ -2,7 +2,7 @@
 
 import type { Signal } from "@preact/signals";
 import { Button, CloseIcon, FileIcon } from "../../ui/index.tsx";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 
 /** What a draft holds of it. */
 export const attached = (draft: string): [response: string, name: string] => JSON.parse(draft);
@@ -23,7 +23,7 @@ export function Attached({ file }: { file: Signal<string> }) {
   return (
     <div class="row attached">
       <FileName name={attached(file.value)[1]} />
-      <Button bare low only={sayDesk("responses.noFile")} icon={CloseIcon} onClick={() => (file.value = "")} />
+      <Button bare small iconLabel={tDesk("responses.noFile")} icon={CloseIcon} onClick={() => (file.value = "")} />
     </div>
   );
 }

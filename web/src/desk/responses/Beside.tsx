@@ -1,9 +1,9 @@
 /** What goes along with the message that is being written: choices to write, or what a standard response shows. */
 
 import type { Signal } from "@preact/signals";
-import { Shown } from "../../conversation/index.ts";
+import { ContentView } from "../../conversation/index.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import { beside } from "./choices.ts";
 
 interface BesideProps {
@@ -20,15 +20,15 @@ export function Beside({ shown, lines, isOpen }: BesideProps) {
   return (
     <div class="beside">
       {shown.value && content ? (
-        <Shown content={content} />
+        <ContentView content={content} />
       ) : (
         <textarea
           name="choices"
           class="field"
           dir="auto"
           rows={3}
-          aria-label={sayDesk("choices.lines")}
-          placeholder={sayDesk("choices.lines")}
+          aria-label={tDesk("choices.lines")}
+          placeholder={tDesk("choices.lines")}
           value={lines.value}
           ref={(box) => {
             if (box && !lines.peek()) box.focus();
@@ -40,8 +40,8 @@ export function Beside({ shown, lines, isOpen }: BesideProps) {
       )}
       <Button
         bare
-        low
-        only={sayDesk("choices.drop")}
+        small
+        iconLabel={tDesk("choices.drop")}
         icon={CloseIcon}
         onClick={() => {
           shown.value = "";

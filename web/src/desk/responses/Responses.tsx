@@ -1,8 +1,8 @@
 /** The list above the composer, and beside it how the customer will see the chosen one. */
 
 import { useEffect, useRef } from "preact/hooks";
-import { lead, Shown, Text } from "../../conversation/index.ts";
-import { sayDesk } from "../i18n.ts";
+import { ContentView, introText, Text } from "../../conversation/index.ts";
+import { tDesk } from "../i18n.ts";
 import { FileName } from "./Attached.tsx";
 import type { Finder, StandardResponse } from "./finder.ts";
 
@@ -25,7 +25,7 @@ export function Responses({ finder, customer, onTake }: ResponsesProps) {
   const chosen = found[at];
   return (
     <div class="responses">
-      <div id={RESPONSES} ref={list} role="listbox" aria-label={sayDesk("responses.title")} class="found">
+      <div id={RESPONSES} ref={list} role="listbox" aria-label={tDesk("responses.title")} class="found">
         {found.map((one, row) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the composer has the keys.
           <div
@@ -48,7 +48,7 @@ export function Responses({ finder, customer, onTake }: ResponsesProps) {
             </span>
           </div>
         ))}
-        {!found.length && <p class="soft">{sayDesk("responses.none")}</p>}
+        {!found.length && <p class="soft">{tDesk("responses.none")}</p>}
       </div>
       {chosen && <Preview one={chosen} customer={customer} />}
     </div>
@@ -58,16 +58,16 @@ export function Responses({ finder, customer, onTake }: ResponsesProps) {
 function Preview({ one: { text, content, file }, customer }: { one: StandardResponse; customer: string }) {
   return (
     <div class="preview">
-      <p class="small-text soft">{sayDesk("responses.seen", { name: customer })}</p>
+      <p class="small-text soft">{tDesk("responses.seen", { name: customer })}</p>
       <div class="message mine last">
         <div class="what">
-          <Text text={content ? lead(text, content) : text} markdown />
-          {content && <Shown content={content} />}
+          <Text text={content ? introText(text, content) : text} markdown />
+          {content && <ContentView content={content} />}
           {file && <FileName name={file} />}
         </div>
       </div>
       <p class="small-text soft how">
-        <kbd>↑</kbd> <kbd>↓</kbd> {sayDesk("commands.choose")} <kbd>Enter</kbd> {sayDesk("responses.take")}
+        <kbd>↑</kbd> <kbd>↓</kbd> {tDesk("commands.choose")} <kbd>Enter</kbd> {tDesk("responses.take")}
       </p>
     </div>
   );

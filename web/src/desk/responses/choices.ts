@@ -1,6 +1,6 @@
 /** What goes along with a message: choices that the agent writes, one a line, or what a standard response shows. Pure. */
 
-import { lead, numbered } from "../../conversation/index.ts";
+import { introText, numbered } from "../../conversation/index.ts";
 import type { Content } from "../../transport/index.ts";
 
 /** As many short choices are pressed; more, or longer ones, are a list. */
@@ -23,6 +23,6 @@ export function beside(shown: string, lines: string): Content | undefined {
 
 /** The text with the choices in words below it, unless it names them already. */
 export function withChoices(text: string, content: Content | undefined): string {
-  if (!content || !["quick_replies", "list"].includes(content.type) || lead(text, content) !== text) return text;
+  if (!content || !["quick_replies", "list"].includes(content.type) || introText(text, content) !== text) return text;
   return `${text}\n${numbered(content.items.map(({ title = "" }) => title))}`;
 }

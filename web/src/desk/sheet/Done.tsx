@@ -4,7 +4,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { isolate } from "../../i18n/index.ts";
 import { resultName } from "../../staff/choices.ts";
 import { Button } from "../../ui/index.tsx";
-import { customerName, sayDesk } from "../i18n.ts";
+import { customerName, tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 
@@ -18,13 +18,13 @@ interface DoneProps {
 
 export function Done({ desk, one, name, onFinish }: DoneProps) {
   const { phase, disposition } = one.facts.value;
-  if (phase === "taking") return <p class="done">{sayDesk("done.taking", { name: isolate(name) })}</p>;
+  if (phase === "taking") return <p class="done">{tDesk("done.taking", { name: isolate(name) })}</p>;
   if (phase === "wrap-up") {
     return (
       <div class="done row">
-        <span class="grow">{sayDesk("done.file")}</span>
-        <Button main class="fold" onClick={onFinish}>
-          {sayDesk("finish.go")}
+        <span class="grow">{tDesk("done.file")}</span>
+        <Button primary class="fold" onClick={onFinish}>
+          {tDesk("finish.go")}
         </Button>
       </div>
     );
@@ -42,14 +42,14 @@ function Finished({ desk, disposition, session }: { desk: Desk; disposition: str
   return (
     <div ref={box} class="done row">
       <span class="grow">
-        {disposition ? sayDesk("done.as", { result: isolate(resultName(disposition)) }) : sayDesk("done.done")}
+        {disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done")}
       </span>
       {next && (
-        <Button main onClick={() => desk.choose(next.session)}>
-          {sayDesk("done.next", { name: isolate(customerName(next.facts.value.nick)) })}
+        <Button primary onClick={() => desk.choose(next.session)}>
+          {tDesk("done.next", { name: isolate(customerName(next.facts.value.nick)) })}
         </Button>
       )}
-      <Button onClick={() => desk.close(session)}>{sayDesk("done.close")}</Button>
+      <Button onClick={() => desk.close(session)}>{tDesk("done.close")}</Button>
     </div>
   );
 }

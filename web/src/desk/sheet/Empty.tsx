@@ -4,7 +4,7 @@ import { isolate } from "../../i18n/index.ts";
 import { Button } from "../../ui/index.tsx";
 import { allowNotifications } from "../alarm/index.ts";
 import { keyOf } from "../commands/keys.ts";
-import { customerName, sayDesk } from "../i18n.ts";
+import { customerName, tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 
 export function Empty({ desk }: { desk: Desk }) {
@@ -13,30 +13,30 @@ export function Empty({ desk }: { desk: Desk }) {
   const [offer] = desk.offers.value;
   if (offer) {
     return (
-      <section class="sheet wide" aria-label={sayDesk("empty.title")}>
+      <section class="sheet wide" aria-label={tDesk("empty.title")}>
         <div class="empty">
           <Kelp />
-          <h2>{sayDesk("title.offer", { name: isolate(customerName(offer.nick)) })}</h2>
-          <p>{sayDesk("empty.offer", { key: keyOf("accept") })}</p>
+          <h2>{tDesk("title.offer", { name: isolate(customerName(offer.nick)) })}</h2>
+          <p>{tDesk("empty.offer", { key: keyOf("accept") })}</p>
         </div>
       </section>
     );
   }
   return (
-    <section class="sheet wide" aria-label={sayDesk("empty.title")}>
+    <section class="sheet wide" aria-label={tDesk("empty.title")}>
       <div class="empty">
         <Kelp />
-        <h2>{sayDesk(waits ? "empty.some" : "empty.nobody")}</h2>
-        <p>{sayDesk(isReady ? "empty.ready" : "empty.notReady")}</p>
+        <h2>{tDesk(waits ? "empty.some" : "empty.nobody")}</h2>
+        <p>{tDesk(isReady ? "empty.ready" : "empty.notReady")}</p>
         {!isReady && desk.own.value && (
           <Button
-            main
+            primary
             onClick={() => {
               allowNotifications();
               void desk.go("ready");
             }}
           >
-            {sayDesk("own.go")}
+            {tDesk("own.go")}
           </Button>
         )}
       </div>

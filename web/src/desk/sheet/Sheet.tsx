@@ -1,19 +1,19 @@
 /** The open conversation: what was said, what is on its way, and where the next word is written. */
 
-import { Pending, Sendings, Timeline, Writing } from "../../conversation/index.ts";
-import { originalUntil, whisperTo } from "../../conversation/staff.ts";
+import { Pending, Timeline, TypingIndicator, Uploads } from "../../conversation/index.ts";
+import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
 import { clockTime, duration, isolate } from "../../i18n/index.ts";
-import { refusedStaff } from "../../i18n/staff/errors.ts";
+import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
 import { asOf, isCurrent, now } from "../../staff/index.ts";
-import type { Entry } from "../../transport/index.ts";
-import { Button, HushIcon, OfflineIcon, RightIcon, SaidIcon } from "../../ui/index.tsx";
-import { customerName, sayDesk } from "../i18n.ts";
+import type { OutboxEntry } from "../../transport/index.ts";
+import { Button, EyeOffIcon, OfflineIcon, RightIcon, UnverifiedIcon } from "../../ui/index.tsx";
+import { customerName, tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
 import { Done } from "./Done.tsx";
-import { tellDesk } from "./describe.ts";
+import { describeOnDesk } from "./describe.ts";
 import { More } from "./More.tsx";
 import { Past } from "./Past.tsx";
 import { Transfer } from "./Transfer.tsx";
@@ -29,7 +29,7 @@ interface SheetProps {
 }
 
 /** What a refused write was, for those that have no text. */
-const WRITES: Record<string, Parameters<typeof sayDesk>[0]> = {
+const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
   transfer: "transfer.go",
   conclude: "finish.go",
   leave: "more.leave",
@@ -38,7 +38,7 @@ const WRITES: Record<string, Parameters<typeof sayDesk>[0]> = {
 };
 
 export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
-  const { talk } = one;
+  const { model } = one;
   const { nick, service, queue, phase, audience } = one.facts.value;
   const name = customerName(nick);
   const isServing = phase === "open" && audience === "all";
@@ -47,9 +47,9 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
     (part, at, all) => part && all.indexOf(part) === at,
   );
   return (
-    <section class="sheet" aria-label={sayDesk("sheet.title", { name })}>
+    <section class="sheet" aria-label={tDesk("sheet.title", { name })}>
       <header>
-        <Button bare low class="back" aria-label={sayDesk("sheet.back", { count: waiting })} onClick={onList}>
+        <Button bare small class="back" aria-label={tDesk("sheet.back", { count: waiting })} onClick={onList}>
           <RightIcon class="back-arrow" /> {waiting || ""}
         </Button>
         <h2 class="cut" dir="auto">
@@ -58,30 +58,30 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
         <span class="soft cut grow">{where.join(", ")}</span>
         {isServing && <Transfer one={one} />}
         {phase === "open" && <More one={one} isServing={isServing} />}
-        <Button low class="fold" icon={SaidIcon} onClick={onPerson}>
-          {sayDesk("person.title")}
+        <Button small class="fold" icon={UnverifiedIcon} onClick={onPerson}>
+          {tDesk("person.title")}
         </Button>
       </header>
       {one.past.value ? (
         <Past one={one} past={one.past.value} />
       ) : (
         <Timeline
-          talk={talk}
-          tell={tellDesk}
+          model={model}
+          describe={describeOnDesk}
           author={authorOf}
-          whisper={(row, of) => whisperTo(row.event, of)}
-          original={originalUntil}
+          whisper={(row, of) => whisperLabel(row.event, of)}
+          original={originalNotice}
           unread={one.fresh.value}
         >
-          <Writing talk={talk} />
+          <TypingIndicator model={model} />
           <Pending
-            talk={talk}
-            explain={refusedStaff}
-            nameOfWrite={({ frame }) => (WRITES[frame.op] ? sayDesk(WRITES[frame.op] as "finish.go") : frame.op)}
-            onTakeBack={(text, entry) => one.writeAgain(text, entry)}
-            acts={(entry) => <Again one={one} entry={entry} />}
+            model={model}
+            explain={staffErrorText}
+            describeWrite={({ frame }) => (WRITES[frame.op] ? tDesk(WRITES[frame.op] as "finish.go") : frame.op)}
+            onEdit={(text, entry) => one.writeAgain(text, entry)}
+            actions={(entry) => <Again one={one} entry={entry} />}
           />
-          <Sendings talk={talk} />
+          <Uploads model={model} />
         </Timeline>
       )}
       <Notices one={one} />
@@ -98,20 +98,20 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
 const FOR_GOOD = [410, 413, 422];
 
 /** What was refused can be sent once more; what has not left the page yet can be taken back. */
-function Again({ one, entry }: { one: Conversation; entry: Entry }) {
+function Again({ one, entry }: { one: Conversation; entry: OutboxEntry }) {
   const { state, tried, frame, refusal } = entry;
   if (frame.op !== "send") return null;
   if (state === "refused" && !FOR_GOOD.includes(refusal?.status ?? 0)) {
     return (
-      <Button low onClick={() => one.talk.sayAgain(entry)}>
-        {sayDesk("pending.again")}
+      <Button small onClick={() => one.model.resend(entry)}>
+        {tDesk("pending.again")}
       </Button>
     );
   }
   if (state !== "sending" || tried) return null;
   return (
-    <Button bare low onClick={() => one.writeAgain(one.talk.takeBack(entry), entry)}>
-      {sayDesk("pending.back")}
+    <Button bare small onClick={() => one.writeAgain(one.model.withdraw(entry), entry)}>
+      {tDesk("pending.back")}
     </Button>
   );
 }
@@ -125,18 +125,18 @@ function Notices({ one }: { one: Conversation }) {
       <p class="notice" role="status">
         <OfflineIcon />
         <span>
-          <b>{sayDesk("lost.since", { time: clockTime(asOf.value) })}</b> {sayDesk("lost.writeOn")}
+          <b>{tDesk("lost.since", { time: clockTime(asOf.value) })}</b> {tDesk("lost.writeOn")}
         </span>
       </p>
     );
   }
   if (phase !== "open") return null;
-  if (closesAt) return <p class="notice">{sayDesk("sheet.closes", { time: duration(left) })}</p>;
+  if (closesAt) return <p class="notice">{tDesk("sheet.closes", { time: duration(left) })}</p>;
   if (here.get(customer)?.away) {
     return (
       <p class="notice quiet">
-        <HushIcon />
-        {sayDesk("sheet.away", { name: isolate(customerName(nick)) })}
+        <EyeOffIcon />
+        {tDesk("sheet.away", { name: isolate(customerName(nick)) })}
       </p>
     );
   }

@@ -7,7 +7,7 @@ import { me } from "../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, Field, TransferIcon } from "../../ui/index.tsx";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 
 const AGENT = "agent ";
@@ -20,7 +20,7 @@ function targets(): Choice[] {
   const queues = value.queues.map(({ queue }) => ({
     value: QUEUE + queue,
     label: queueTitle(queue),
-    group: sayDesk("transfer.queue"),
+    group: tDesk("transfer.queue"),
   }));
   const agents = value.agents
     .filter(({ agent }) => agent !== me.value?.agent)
@@ -28,7 +28,7 @@ function targets(): Choice[] {
       value: AGENT + agent,
       label: nick || agent,
       hint: [nick && nick !== agent && agent, own.map(queueTitle).join(", ")].filter(Boolean).join(" · "),
-      group: sayDesk("transfer.colleague"),
+      group: tDesk("transfer.colleague"),
     }));
   return [...queues, ...agents];
 }
@@ -47,21 +47,21 @@ export function Transfer({ one }: { one: Conversation }) {
     const choice = meant(all, typed) ?? all.find(({ value }) => value.slice(QUEUE.length).toLowerCase() === typed.toLowerCase());
     if (all.length && !choice) {
       const names = all.map(({ label }) => isolate(label)).slice(0, 8);
-      trouble.value = sayDesk("transfer.unknown", { name: isolate(typed), names: names.join(", ") });
+      trouble.value = tDesk("transfer.unknown", { name: isolate(typed), names: names.join(", ") });
       return;
     }
     const chosen = choice?.value ?? `${fields.get("kind")} ${typed}`;
     const target = chosen.startsWith(AGENT) ? { agent: chosen.slice(AGENT.length) } : { queue: chosen.slice(QUEUE.length) };
     one.forget("transfer");
-    if (note.value.trim()) one.talk.thread.post({ op: "note", text: note.value.trim() });
-    one.talk.thread.post({ op: "transfer", ...target });
+    if (note.value.trim()) one.model.thread.post({ op: "note", text: note.value.trim() });
+    one.model.thread.post({ op: "transfer", ...target });
     note.value = "";
     text.value = "";
     trouble.value = "";
     form.closest<HTMLElement>("[popover]")?.hidePopover();
   };
   return (
-    <Menu id={TRANSFER} label={sayDesk("transfer.go")} icon={TransferIcon} worded form>
+    <Menu id={TRANSFER} label={tDesk("transfer.go")} icon={TransferIcon} worded form>
       <form
         class="transfer"
         onSubmit={(sent) => {
@@ -71,17 +71,17 @@ export function Transfer({ one }: { one: Conversation }) {
       >
         {!choices.value && (
           <Field
-            label={sayDesk("transfer.kind")}
+            label={tDesk("transfer.kind")}
             name="kind"
             choices={[
-              { value: "queue", label: sayDesk("transfer.queue") },
-              { value: "agent", label: sayDesk("transfer.colleague") },
+              { value: "queue", label: tDesk("transfer.queue") },
+              { value: "agent", label: tDesk("transfer.colleague") },
             ]}
           />
         )}
         <Choose
           name="target"
-          label={sayDesk(choices.value ? "transfer.to" : "transfer.name")}
+          label={tDesk(choices.value ? "transfer.to" : "transfer.name")}
           choices={all}
           text={text.value}
           onText={(next) => {
@@ -91,14 +91,14 @@ export function Transfer({ one }: { one: Conversation }) {
           trouble={trouble.value}
         />
         <Field
-          label={sayDesk("transfer.note")}
+          label={tDesk("transfer.note")}
           name="word"
           lines={2}
           value={note.value}
           onInput={({ currentTarget }: { currentTarget: { value: string } }) => (note.value = currentTarget.value)}
         />
-        <Button type="submit" main>
-          {sayDesk("transfer.go")}
+        <Button type="submit" primary>
+          {tDesk("transfer.go")}
         </Button>
       </form>
     </Menu>

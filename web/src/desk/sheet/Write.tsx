@@ -2,10 +2,10 @@
 
 import { useSignal } from "@preact/signals";
 import { Attach, Composer } from "../../conversation/index.ts";
-import { isolate, say } from "../../i18n/index.ts";
-import { Button, HushIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
+import { isolate, t } from "../../i18n/index.ts";
+import { Button, EyeOffIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import { Attached, attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
 import { beside, withChoices } from "../responses/choices.ts";
@@ -41,30 +41,30 @@ export function Write({ desk, one, name }: WriteProps) {
         onKey={onKey}
         list={found?.length ? { id: RESPONSES, row: `${RESPONSES}-${finder.at.value}` } : undefined}
         focus={desk.wantsToWrite}
-        hint={isWhisper ? sayDesk("write.whisperHint", { name: customer }) : say("write.hint")}
+        hint={isWhisper ? tDesk("write.whisperHint", { name: customer }) : t("write.hint")}
         onSend={(said) => {
           one.fresh.value = undefined;
           const content = isWhisper ? undefined : beside(shown.value, lines.value);
-          one.talk.say(withChoices(said, content), { audience: to, ...(content ? { content } : {}) });
+          one.model.send(withChoices(said, content), { audience: to, ...(content ? { content } : {}) });
           if (isWhisper) return;
-          if (file.value) one.talk.files?.addOfResponse(...attached(file.value));
+          if (file.value) one.model.files?.addFromResponse(...attached(file.value));
           file.value = "";
           shown.value = "";
           lines.value = "";
           choosing.value = false;
         }}
         onTyping={(on) => {
-          if (!isWhisper) desk.line.send({ op: "typing", session: one.session, on });
+          if (!isWhisper) desk.socket.send({ op: "typing", session: one.session, on });
         }}
         before={
           <div class="row">
             <fieldset class="switch">
-              <legend class="unseen">{sayDesk("write.to")}</legend>
-              {!isCoach && <Way one={one} to="all" label={sayDesk("write.toCustomer", { name: customer })} />}
-              <Way one={one} to="staff" label={sayDesk("write.toColleagues")} isOnly={isCoach} />
+              <legend class="unseen">{tDesk("write.to")}</legend>
+              {!isCoach && <Way one={one} to="all" label={tDesk("write.toCustomer", { name: customer })} />}
+              <Way one={one} to="staff" label={tDesk("write.toColleagues")} isOnly={isCoach} />
             </fieldset>
             <span class="grow" />
-            {isWhisper && <span class="small-text soft cut">{sayDesk("write.unseen", { name: customer })}</span>}
+            {isWhisper && <span class="small-text soft cut">{tDesk("write.unseen", { name: customer })}</span>}
           </div>
         }
         after={
@@ -72,24 +72,24 @@ export function Write({ desk, one, name }: WriteProps) {
             {!isWhisper && <Beside shown={shown} lines={lines} isOpen={choosing} />}
             {!isWhisper && <Attached file={file} />}
             <div class="row">
-              <Attach talk={one.talk} audience={to} low />
+              <Attach model={one.model} audience={to} low />
               {!isWhisper && (
                 <>
                   <Button
                     bare
-                    low
+                    small
                     icon={SlashIcon}
                     onClick={() => {
                       if (!found) text.value += text.value ? "\n/" : "/";
                       document.getElementById("write")?.focus();
                     }}
                   >
-                    {sayDesk("responses.open")}
+                    {tDesk("responses.open")}
                   </Button>
                   <Button
                     bare
-                    low
-                    only={sayDesk("choices.open")}
+                    small
+                    iconLabel={tDesk("choices.open")}
                     icon={ListIcon}
                     aria-pressed={choosing.value}
                     onClick={() => (choosing.value = !choosing.value)}
@@ -97,10 +97,10 @@ export function Write({ desk, one, name }: WriteProps) {
                 </>
               )}
               <span class="grow small-text soft cut key-hint">
-                {sayDesk(isWhisper ? "write.back" : "write.how", { key: keyOf("whisper") })}
+                {tDesk(isWhisper ? "write.back" : "write.how", { key: keyOf("whisper") })}
               </span>
-              <Button type="submit" main low class="send">
-                {isWhisper ? sayDesk("write.whisper") : say("write.send")} <SendIcon turn />
+              <Button type="submit" primary small class="send">
+                {isWhisper ? tDesk("write.whisper") : t("write.send")} <SendIcon mirror />
               </Button>
             </div>
           </>
@@ -120,7 +120,7 @@ function Way({ one, to, label, isOnly }: { one: Conversation; to: To; label: str
         checked={isOnly || one.to.value === to}
         onChange={() => (one.to.value = to)}
       />
-      {to === "staff" && <HushIcon size="small" />}
+      {to === "staff" && <EyeOffIcon size="small" />}
       <span class="cut">{label}</span>
     </label>
   );

@@ -1,11 +1,11 @@
-/** What the desk says of events: not what the agent has just done, nor what the page shows elsewhere for as long as it is so. */
+/** Event texts of the desk. Omits the agent's own actions, and states that the page shows elsewhere. */
 
-import type { Tell } from "../../conversation/index.ts";
+import type { DescribeEvent } from "../../conversation/index.ts";
 import { resultName } from "../../staff/choices.ts";
-import { tellByName } from "../../staff/describe.ts";
+import { describeWithNames } from "../../staff/describe.ts";
 import { me } from "../../staff/index.ts";
 
-export const tellDesk: Tell = (event, talk) => {
+export const describeOnDesk: DescribeEvent = (event, model) => {
   switch (event.type) {
     case "queued":
     case "offered":
@@ -14,13 +14,13 @@ export const tellDesk: Tell = (event, talk) => {
     case "stopped":
       return null;
     case "joined":
-      return event.party.role === "customer" ? null : tellByName(event, talk);
+      return event.party.role === "customer" ? null : describeWithNames(event, model);
     case "assigned":
     case "concluded":
-      return event.agent === me.value?.agent ? null : tellByName(event, talk);
+      return event.agent === me.value?.agent ? null : describeWithNames(event, model);
     case "disposition":
-      return tellByName({ ...event, code: resultName(event.code) }, talk);
+      return describeWithNames({ ...event, code: resultName(event.code) }, model);
     default:
-      return tellByName(event, talk);
+      return describeWithNames(event, model);
   }
 };

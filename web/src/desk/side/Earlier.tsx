@@ -5,7 +5,7 @@ import { day } from "../../i18n/index.ts";
 import { choices, resultName, serviceTitle } from "../../staff/choices.ts";
 import type { Head } from "../../staff/record.ts";
 import { Button, WebIcon } from "../../ui/index.tsx";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { findPast } from "../state/past.ts";
 
@@ -31,7 +31,7 @@ export function Earlier({ one }: { one: Conversation }) {
   return (
     <section>
       <h2>
-        {sayDesk("earlier.title")} <span class="small-text soft">{found.value.length}</span>
+        {tDesk("earlier.title")} <span class="small-text soft">{found.value.length}</span>
       </h2>
       <ul class="past">
         {list.map((past) => (
@@ -51,8 +51,8 @@ export function Earlier({ one }: { one: Conversation }) {
         ))}
       </ul>
       {list.length < found.value.length && (
-        <Button bare low onClick={() => (isWhole.value = true)}>
-          {sayDesk("earlier.all", { count: found.value.length })}
+        <Button bare small onClick={() => (isWhole.value = true)}>
+          {tDesk("earlier.all", { count: found.value.length })}
         </Button>
       )}
     </section>

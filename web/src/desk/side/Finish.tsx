@@ -1,12 +1,12 @@
 /** What came of it, and a word for the next colleague; then the conversation is done. */
 
 import { useSignal } from "@preact/signals";
-import { isolate, say } from "../../i18n/index.ts";
+import { isolate, t } from "../../i18n/index.ts";
 import { choices, resultName } from "../../staff/choices.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Button, CheckIcon, Field } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 
 export const FINISH = "finish";
@@ -23,23 +23,23 @@ export function Finish({ one, hidden }: { one: Conversation; hidden: boolean }) 
   const all = results(service);
   const result = one.draft("result");
   const note = one.draft("finish");
-  const isOnItsWay = one.talk.outbox.value.some(({ frame, state }) => frame.op === "conclude" && state !== "refused");
+  const isOnItsWay = one.model.outbox.value.some(({ frame, state }) => frame.op === "conclude" && state !== "refused");
   const submit = (form: HTMLFormElement) => {
     const typed = String(new FormData(form).get("disposition") ?? "").trim();
     const choice = meant(all, typed);
     if (typed && all.length && !choice) {
       const names = all.map(({ label }) => isolate(label)).slice(0, 8);
-      trouble.value = sayDesk("finish.unknown", { name: isolate(typed), names: names.join(", ") });
+      trouble.value = tDesk("finish.unknown", { name: isolate(typed), names: names.join(", ") });
       return;
     }
     one.forget("conclude");
     const code = choice?.value ?? typed;
     const text = String(new FormData(form).get("note") ?? "").trim();
-    one.talk.thread.post({ op: "conclude", ...(code ? { disposition: code } : {}), ...(text ? { note: text } : {}) });
+    one.model.thread.post({ op: "conclude", ...(code ? { disposition: code } : {}), ...(text ? { note: text } : {}) });
   };
   return (
     <section hidden={hidden}>
-      <h2>{sayDesk("finish.title")}</h2>
+      <h2>{tDesk("finish.title")}</h2>
       <form
         id={FINISH}
         class="conclude"
@@ -50,7 +50,7 @@ export function Finish({ one, hidden }: { one: Conversation; hidden: boolean }) 
       >
         <Choose
           name="disposition"
-          label={sayDesk("finish.result")}
+          label={tDesk("finish.result")}
           choices={all}
           text={result.value}
           hint={disposition && resultName(disposition)}
@@ -61,14 +61,14 @@ export function Finish({ one, hidden }: { one: Conversation; hidden: boolean }) 
           trouble={trouble.value}
         />
         <Field
-          label={sayDesk("finish.note")}
+          label={tDesk("finish.note")}
           name="note"
           lines={2}
           value={note.value}
           onInput={({ currentTarget }: { currentTarget: { value: string } }) => (note.value = currentTarget.value)}
         />
         <Button type="submit" icon={CheckIcon} disabled={isOnItsWay}>
-          {isOnItsWay ? say("talk.sending") : sayDesk("finish.go")} <kbd>{keyOf("finish")}</kbd>
+          {isOnItsWay ? t("talk.sending") : tDesk("finish.go")} <kbd>{keyOf("finish")}</kbd>
         </Button>
       </form>
     </section>

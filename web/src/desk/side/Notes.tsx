@@ -6,12 +6,12 @@ import { time } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
 import type { EventOf } from "../../transport/index.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 
-const authorOf = ({ by, by_staff }: EventOf<"note">, { talk }: Conversation): string => {
-  if (talk.isMine(by)) return sayDesk("people.you");
-  return talk.party(by)?.nick || (by_staff ? agentName(by_staff) : "");
+const authorOf = ({ by, by_staff }: EventOf<"note">, { model }: Conversation): string => {
+  if (model.isMine(by)) return tDesk("people.you");
+  return model.party(by)?.nick || (by_staff ? agentName(by_staff) : "");
 };
 
 export function Notes({ one }: { one: Conversation }) {
@@ -23,10 +23,10 @@ export function Notes({ one }: { one: Conversation }) {
   return (
     <section>
       <h2>
-        {sayDesk("notes.title")}
+        {tDesk("notes.title")}
         {mayWrite && !isOpen.value && (
-          <Button bare low icon={PlusIcon} onClick={() => (isOpen.value = true)}>
-            {sayDesk("notes.add")}
+          <Button bare small icon={PlusIcon} onClick={() => (isOpen.value = true)}>
+            {tDesk("notes.add")}
           </Button>
         )}
       </h2>
@@ -43,7 +43,7 @@ export function Notes({ one }: { one: Conversation }) {
           class="new-note"
           onSubmit={(sent) => {
             sent.preventDefault();
-            if (text.value.trim()) one.talk.thread.post({ op: "note", text: text.value.trim() });
+            if (text.value.trim()) one.model.thread.post({ op: "note", text: text.value.trim() });
             text.value = "";
             isOpen.value = false;
           }}
@@ -52,17 +52,17 @@ export function Notes({ one }: { one: Conversation }) {
             class="field"
             rows={2}
             dir="auto"
-            aria-label={sayDesk("notes.text")}
+            aria-label={tDesk("notes.text")}
             value={text.value}
             ref={(box) => box?.focus()}
             onInput={({ currentTarget }) => (text.value = currentTarget.value)}
           />
           <div class="row">
-            <Button type="submit" low>
-              {sayDesk("notes.save")}
+            <Button type="submit" small>
+              {tDesk("notes.save")}
             </Button>
-            <Button bare low onClick={() => (isOpen.value = false)}>
-              {sayDesk("notes.later")}
+            <Button bare small onClick={() => (isOpen.value = false)}>
+              {tDesk("notes.later")}
             </Button>
           </div>
         </form>

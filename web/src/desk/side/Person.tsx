@@ -2,11 +2,11 @@
 
 import { Linked } from "../../conversation/index.ts";
 import { isolate, languageName } from "../../i18n/index.ts";
-import { Face, ProvedIcon, SaidIcon } from "../../ui/index.tsx";
-import { customerName, sayDesk } from "../i18n.ts";
+import { Avatar, UnverifiedIcon, VerifiedIcon } from "../../ui/index.tsx";
+import { customerName, tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 
-const KNOWN: Record<string, Parameters<typeof sayDesk>[0]> = {
+const KNOWN: Record<string, Parameters<typeof tDesk>[0]> = {
   email: "person.email",
   phone: "person.phone",
   name: "person.name",
@@ -17,7 +17,7 @@ const KNOWN: Record<string, Parameters<typeof sayDesk>[0]> = {
 /** "customer.order_number" is the site's word; people read "Order number". */
 export function labelOf(key: string): string {
   const bare = key.replace(/^(customer|staff|system)\./, "");
-  if (Object.hasOwn(KNOWN, bare)) return sayDesk(KNOWN[bare] as "person.email");
+  if (Object.hasOwn(KNOWN, bare)) return tDesk(KNOWN[bare] as "person.email");
   const words = bare.replace(/[._-]+/g, " ").trim();
   return words.charAt(0).toLocaleUpperCase() + words.slice(1);
 }
@@ -30,14 +30,12 @@ export function Person({ one }: { one: Conversation }) {
   return (
     <section>
       <div class="row who">
-        <Face name={name} class="big" />
+        <Avatar name={name} class="big" />
         <div class="grow">
           <h2 dir="auto">{name}</h2>
           <p class="small-text soft row">
-            {identity ? <ProvedIcon size="small" class="proved" /> : <SaidIcon size="small" />}
-            <span class="cut">
-              {identity ? sayDesk("person.proved", { identity: isolate(identity) }) : sayDesk("person.said")}
-            </span>
+            {identity ? <VerifiedIcon size="small" class="proved" /> : <UnverifiedIcon size="small" />}
+            <span class="cut">{identity ? tDesk("person.proved", { identity: isolate(identity) }) : tDesk("person.said")}</span>
           </p>
         </div>
       </div>

@@ -1,7 +1,7 @@
 /** The right side: who the customer is, what was before, who is here, and what came of it. */
 
 import { Button, CloseIcon } from "../../ui/index.tsx";
-import { sayDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { Earlier } from "./Earlier.tsx";
 import { Finish } from "./Finish.tsx";
@@ -21,8 +21,8 @@ interface SideProps {
 export function Side({ one, isOpen, onClose }: SideProps) {
   const { phase, audience } = one.facts.value;
   return (
-    <aside class={`side ${isOpen ? "open" : ""}`} aria-label={sayDesk("person.title")}>
-      <Button bare low class="fold" icon={CloseIcon} only={sayDesk("person.close")} onClick={onClose} />
+    <aside class={`side ${isOpen ? "open" : ""}`} aria-label={tDesk("person.title")}>
+      <Button bare small class="fold" icon={CloseIcon} iconLabel={tDesk("person.close")} onClick={onClose} />
       <Person one={one} />
       <Earlier key={one.session} one={one} />
       <Notes one={one} />

@@ -42,6 +42,6 @@ test("an offer that is taken three seconds after signing in stays on the desk un
   vi.advanceTimersByTime(3100);
   socket.says({ event: { seq: 1, at: new Date().toISOString(), type: "message", by: 1, text: "Hello" }, session: "s" });
   expect(socket.sent.map(({ op }) => op)).not.toContain("unwatch");
-  expect(desk.conversations.value.get("s")?.talk.thread.seq).toBe(1);
+  expect(desk.conversations.value.get("s")?.model.thread.seq).toBe(1);
   desk.stop();
 });

@@ -1,13 +1,13 @@
 /** How many wait in the agent's queues. Older servers do not say it; then the desk says nothing of it. */
 
 import { learnChoices } from "../../staff/choices.ts";
-import type { StaffLine } from "../../staff/index.ts";
+import type { StaffSocket } from "../../staff/index.ts";
 
 export interface Board {
   queues: { queue: string; waiting: number; longest_since?: string | null; ready: number }[];
 }
 
 /** Begins anew with each connection: it may lead to another server. */
-export async function followBoard(line: StaffLine, token: string): Promise<void> {
-  if (await learnChoices(token)) line.send({ op: "follow", what: "board" });
+export async function followBoard(socket: StaffSocket, token: string): Promise<void> {
+  if (await learnChoices(token)) socket.send({ op: "follow", what: "board" });
 }

@@ -1,10 +1,10 @@
-/** One conversation of the desk: its talk, what follows from its events, and what was written for it but not sent. */
+/** One conversation of the desk: its model, the facts derived from its events, and its drafts. */
 
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import { draft, said, type Talk } from "../../conversation/index.ts";
-import type { StaffLine } from "../../staff/index.ts";
+import { type ConversationModel, draft, messageText } from "../../conversation/index.ts";
+import type { StaffSocket } from "../../staff/index.ts";
 import type { Head } from "../../staff/record.ts";
-import type { Entry, Store } from "../../transport/index.ts";
+import type { OutboxEntry, Store } from "../../transport/index.ts";
 import { type Facts, follow, NOTHING } from "./facts.ts";
 
 /** Whom the composer speaks to. */
@@ -12,7 +12,7 @@ export type To = "all" | "staff";
 
 export class Conversation {
   readonly session: string;
-  readonly talk: Talk;
+  readonly model: ConversationModel;
   readonly facts: ReadonlySignal<Facts>;
   /** Messages of the customer that nobody has read on this desk. */
   readonly unread: ReadonlySignal<number>;
@@ -25,17 +25,17 @@ export class Conversation {
   private readonly seen = signal(0);
   private next: Facts = NOTHING;
 
-  constructor(session: string, desk: { line: Pick<StaffLine, "open">; store: Store; agent: string }, isBegun: boolean) {
+  constructor(session: string, desk: { socket: Pick<StaffSocket, "open">; store: Store; agent: string }, serverStarts: boolean) {
     this.session = session;
     this.store = desk.store;
-    this.talk = desk.line.open(session, {
-      isBegun,
+    this.model = desk.socket.open(session, {
+      serverStarts,
       onEvent: (event) => {
         this.next = follow(this.next, event, desk.agent);
       },
     });
-    // The talk shows many events in one step, and so do the facts.
-    this.facts = computed(() => (this.talk.events.value.length ? this.next : NOTHING));
+    // Updates in the same batches as the model's events.
+    this.facts = computed(() => (this.model.events.value.length ? this.next : NOTHING));
     // What was written down for the result has arrived with it.
     effect(() => {
       if (this.facts.value.phase === "done") for (const what of ["finish", "result"] as const) this.draft(what).value = "";
@@ -54,7 +54,7 @@ export class Conversation {
   }
 
   /** A text that was taken back stands in the field from which it came, before what is written there. */
-  writeAgain(text: string, { frame }: Entry): void {
+  writeAgain(text: string, { frame }: OutboxEntry): void {
     this.to.value = frame.audience === "staff" ? "staff" : "all";
     const draft = this.draft(this.to.value);
     draft.value = draft.value ? `${text}\n${draft.value}` : text;
@@ -63,20 +63,20 @@ export class Conversation {
 
   /** Takes back what was refused of one kind: a better try follows. */
   forget(op: string): void {
-    const { value: outbox } = this.talk.outbox;
-    for (const entry of outbox) if (entry.frame.op === op && entry.state === "refused") this.talk.takeBack(entry);
+    const { value: outbox } = this.model.outbox;
+    for (const entry of outbox) if (entry.frame.op === op && entry.state === "refused") this.model.withdraw(entry);
   }
 
   /** Goes out of it; the customer stays, and waits for somebody else if nobody serves them. */
   leave(): void {
     // biome-ignore lint/suspicious/noThenProperty: the API calls it so, and nobody awaits a frame.
-    this.talk.thread.post({ op: "leave", then: "keep" });
+    this.model.thread.post({ op: "leave", then: "keep" });
   }
 
   /** The reader looks at the end of it. */
   look(): void {
-    this.seen.value = this.talk.events.value.at(-1)?.seq ?? 0;
-    this.talk.markRead();
+    this.seen.value = this.model.events.value.at(-1)?.seq ?? 0;
+    this.model.markRead();
   }
 
   /** The reader has opened it: "New" stands above what came meanwhile. */
@@ -88,12 +88,12 @@ export class Conversation {
   private news(): number[] {
     const { customer, read } = this.facts.value;
     const seen = Math.max(read, this.seen.value);
-    const { value: events } = this.talk.events;
+    const { value: events } = this.model.events;
     const out: number[] = [];
     for (let at = events.length - 1; at >= 0; at -= 1) {
       const event = events[at];
       if (!event || event.seq <= seen) break;
-      if (said(event) !== null && event.by === customer) out.push(event.seq);
+      if (messageText(event) !== null && event.by === customer) out.push(event.seq);
     }
     return out;
   }

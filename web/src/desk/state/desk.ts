@@ -1,19 +1,9 @@
 /** The desk of one agent: conversations, offers, the own state, and everything that can be done with them. It draws nothing. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
-import { refusedStaff } from "../../i18n/staff/errors.ts";
-import { type Me, StaffLine } from "../../staff/index.ts";
-import {
-  type AgentState,
-  call,
-  clock,
-  type Frame,
-  type Offer,
-  Problem,
-  Store,
-  uid,
-  untilAnswered,
-} from "../../transport/index.ts";
+import { staffErrorText } from "../../i18n/staff/errors.ts";
+import { type Me, StaffSocket } from "../../staff/index.ts";
+import { type AgentState, call, clock, type Frame, type Offer, Problem, Store, uid, withRetry } from "../../transport/index.ts";
 import { type Board, followBoard } from "./board.ts";
 import { Conversation } from "./conversation.ts";
 import { isFocused } from "./focus.ts";
@@ -30,7 +20,7 @@ const GLANCE = 300;
 
 export class Desk {
   readonly agent: string;
-  readonly line: StaffLine;
+  readonly socket: StaffSocket;
   /** Drafts and what is unsent outlive the tab; they are the agent's own. */
   readonly store: Store;
   readonly conversations = signal<ReadonlyMap<string, Conversation>>(new Map());
@@ -58,7 +48,11 @@ export class Desk {
     this.store = new Store("localStorage", `holdfast.desk.${me.agent}.`);
     this.tab = new Store("sessionStorage", `holdfast.desk.${me.agent}.`);
     this.chosen.value = this.tab.get<string>("chosen");
-    this.line = new StaffLine(me, { store: this.store, onFrame: (frame) => this.hear(frame), onUp: () => this.up() });
+    this.socket = new StaffSocket(me, {
+      store: this.store,
+      onFrame: (frame) => this.receive(frame),
+      onConnect: () => this.onConnect(),
+    });
     this.order = steady(() =>
       arrange([...this.conversations.value.values()].map(({ session, facts }) => ({ session, facts: facts.value }))),
     );
@@ -75,14 +69,14 @@ export class Desk {
   }
 
   start(): void {
-    this.line.start();
+    this.socket.start();
     sweep(this.store, () => this.conversations.value.keys());
   }
 
   stop(): void {
     clearTimeout(this.reading);
     for (const end of this.ends) end();
-    this.line.stop();
+    this.socket.stop();
   }
 
   /** Milliseconds by the server's clock. */
@@ -116,23 +110,23 @@ export class Desk {
 
   accept({ reservation, session }: Offer): void {
     this.offered.end(reservation);
-    const { talk } = this.open(session, true);
+    const { model } = this.open(session, true);
     this.choose(session);
     // The id is the reservation's, so that a repeat after a reload is the same request.
-    talk.thread.post({ op: "accept", reservation, id: `accept-${reservation}` });
+    model.thread.post({ op: "accept", reservation, id: `accept-${reservation}` });
   }
 
   decline({ reservation, session }: Offer): void {
-    if (this.line.send({ op: "decline", session, reservation, id: `decline-${reservation}` })) this.offered.end(reservation);
+    if (this.socket.send({ op: "decline", session, reservation, id: `decline-${reservation}` })) this.offered.end(reservation);
   }
 
   async go(state: "ready" | "not_ready", reason = ""): Promise<void> {
     const body = { id: uid(), state, ...(reason ? { reason } : {}) };
     this.wanted.value = state;
     try {
-      await untilAnswered(() => call("POST", "v1/agents/me/state", { token: this.token(), body }));
+      await withRetry(() => call("POST", "v1/agents/me/state", { token: this.token(), body }));
     } catch (problem) {
-      if (problem instanceof Problem) this.trouble.value = refusedStaff(problem.refusal);
+      if (problem instanceof Problem) this.trouble.value = staffErrorText(problem.details);
     } finally {
       this.wanted.value = null;
     }
@@ -146,60 +140,60 @@ export class Desk {
       this.conversations.value = rest;
       if (this.chosen.value === session) this.choose(this.near(0) ?? null, false);
     });
-    this.line.shut(session);
+    this.socket.close(session);
   }
 
   /** Whoever looks at a conversation has read it, a moment later. */
   private read(): void {
     const { value: current } = this.current;
-    if (!current || !isFocused.value || this.line.state.value !== "connected") return;
-    current.talk.events.value;
+    if (!current || !isFocused.value || this.socket.state.value !== "connected") return;
+    current.model.events.value;
     clearTimeout(this.reading);
     this.reading = setTimeout(() => current.look(), GLANCE);
   }
 
-  private open(session: string, isBegun: boolean): Conversation {
+  private open(session: string, serverStarts: boolean): Conversation {
     const known = this.conversations.value.get(session);
     if (known) return known;
-    const one = new Conversation(session, this, isBegun);
+    const one = new Conversation(session, this, serverStarts);
     this.conversations.value = new Map(this.conversations.value).set(session, one);
-    if (isBegun) this.watchRefusal(one);
+    if (serverStarts) this.watchRefusal(one);
     return one;
   }
 
   /** An offer that could not be taken any more leaves a word and no empty conversation. */
-  private watchRefusal({ session, talk }: Conversation): void {
+  private watchRefusal({ session, model }: Conversation): void {
     const end = effect(() => {
-      const refused = talk.outbox.value.find(({ frame, state }) => frame.op === "accept" && state === "refused");
-      if (talk.events.value.length === 0 && !refused) return;
+      const refused = model.outbox.value.find(({ frame, state }) => frame.op === "accept" && state === "refused");
+      if (model.events.value.length === 0 && !refused) return;
       queueMicrotask(() => {
         end();
         if (!refused) return;
-        this.trouble.value = refusedStaff(refused.refusal ?? {});
-        talk.takeBack(refused);
-        if (talk.events.value.length === 0) this.close(session);
+        this.trouble.value = staffErrorText(refused.refusal ?? {});
+        model.withdraw(refused);
+        if (model.events.value.length === 0) this.close(session);
       });
     });
   }
 
-  private up(): void {
+  private onConnect(): void {
     this.since = Date.now();
     this.offered.proveAgain();
-    void followBoard(this.line, this.token());
+    void followBoard(this.socket, this.token());
     const before = new Set(this.conversations.value.keys());
     setTimeout(() => this.settle(before), SETTLE);
   }
 
   /** What was open before may not be ours any more: the server has shown nothing of it. What was taken since is about to be shown. */
   private settle(before: ReadonlySet<string>): void {
-    if (this.line.state.value !== "connected") return;
-    for (const { session, talk } of this.conversations.value.values()) {
-      if (before.has(session) && talk.thread.seq === 0 && talk.thread.outbox.length === 0) this.close(session);
+    if (this.socket.state.value !== "connected") return;
+    for (const { session, model } of this.conversations.value.values()) {
+      if (before.has(session) && model.thread.seq === 0 && model.thread.outbox.length === 0) this.close(session);
     }
     if (!this.current.value) this.choose(this.near(0) ?? null, false);
   }
 
-  private hear(frame: Frame & { board?: Board }): void {
+  private receive(frame: Frame & { board?: Board }): void {
     if (frame.offer) this.offered.add(frame.offer);
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);
     else if (frame.agent) this.own.value = frame.agent;
@@ -207,7 +201,7 @@ export class Desk {
     else if (frame.event && frame.session) {
       const one = this.open(frame.session, true);
       if (!this.chosen.value) this.choose(frame.session, false);
-      one.talk.hear(frame);
+      one.model.receive(frame);
     }
   }
 

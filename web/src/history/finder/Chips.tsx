@@ -4,7 +4,7 @@ import { isolate, language } from "../../i18n/index.ts";
 import { type Asked, ask, asked } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
 import { CloseIcon } from "../../ui/index.tsx";
-import { sayHistory } from "../i18n.ts";
+import { tHistory } from "../i18n.ts";
 import { FILTERS, type Filter, toDay } from "../search.ts";
 
 const dayWord = (filter: "from" | "to", said: string): string => {
@@ -20,9 +20,9 @@ const dayWord = (filter: "from" | "to", said: string): string => {
 function word(filter: Filter, said: string): string {
   switch (filter) {
     case "from":
-      return sayHistory("filter.fromIs", { day: dayWord("from", said) });
+      return tHistory("filter.fromIs", { day: dayWord("from", said) });
     case "to":
-      return sayHistory("filter.toIs", { day: dayWord("to", said) });
+      return tHistory("filter.toIs", { day: dayWord("to", said) });
     case "agent":
       return agentName(said);
     case "queue":
@@ -30,7 +30,7 @@ function word(filter: Filter, said: string): string {
     case "service":
       return serviceTitle(said);
     case "state":
-      return ["new", "open", "offline", "closed"].includes(said) ? sayHistory(`state.${said}` as "state.open") : said;
+      return ["new", "open", "offline", "closed"].includes(said) ? tHistory(`state.${said}` as "state.open") : said;
     case "disposition":
       return resultName(said);
     default:
@@ -44,7 +44,7 @@ export function Chips() {
     <>
       {FILTERS.filter((filter) => filter !== "contact" && held[filter]).map((filter) => {
         const text = word(filter, held[filter] ?? "");
-        const label = sayHistory("filter.away", { filter: `${sayHistory(`filter.${filter}`)} ${isolate(text)}` });
+        const label = tHistory("filter.away", { filter: `${tHistory(`filter.${filter}`)} ${isolate(text)}` });
         return (
           <button
             key={filter}

@@ -8,12 +8,12 @@ import { isSupervisor } from "../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, Field, PlusIcon } from "../../ui/index.tsx";
-import { sayHistory } from "../i18n.ts";
+import { tHistory } from "../i18n.ts";
 import { fromDay, STATES, toDay } from "../search.ts";
 
 export function Filters() {
   return (
-    <Menu label={sayHistory("filter.add")} icon={PlusIcon} worded form class="add">
+    <Menu label={tHistory("filter.add")} icon={PlusIcon} worded form class="add">
       {/* Made anew for each question, so that the fields show what holds. */}
       <Form key={JSON.stringify(asked.value)} held={asked.value} />
     </Menu>
@@ -26,7 +26,7 @@ function Form({ held }: { held: Asked }) {
   const known = choices.value;
   const agents: Choice[] = (known?.agents ?? []).map(({ agent: value, nick }) => ({ value, label: nick || value }));
   const results = [...new Set(known?.services.flatMap(({ dispositions }) => dispositions))].sort((a, b) => a.localeCompare(b));
-  const any = sayHistory("filter.any");
+  const any = tHistory("filter.any");
 
   const submit = (form: HTMLFormElement) => {
     const fields = new FormData(form);
@@ -34,7 +34,7 @@ function Form({ held }: { held: Asked }) {
     const typed = text("agent");
     const choice = meant(agents, typed);
     if (typed && agents.length && !choice) {
-      trouble.value = sayHistory("filter.unknown", { name: isolate(typed) });
+      trouble.value = tHistory("filter.unknown", { name: isolate(typed) });
       return;
     }
     form.closest<HTMLElement>("[popover]")?.hidePopover();
@@ -52,15 +52,15 @@ function Form({ held }: { held: Asked }) {
   };
   return (
     <form
-      aria-label={sayHistory("filter.title")}
+      aria-label={tHistory("filter.title")}
       onSubmit={(sent) => {
         sent.preventDefault();
         submit(sent.currentTarget);
       }}
     >
       <div class="two">
-        <Field label={sayHistory("filter.from")} name="from" type="date" defaultValue={toDay("from", held["from"] ?? "")} />
-        <Field label={sayHistory("filter.to")} name="to" type="date" defaultValue={toDay("to", held["to"] ?? "")} />
+        <Field label={tHistory("filter.from")} name="from" type="date" defaultValue={toDay("from", held["from"] ?? "")} />
+        <Field label={tHistory("filter.to")} name="to" type="date" defaultValue={toDay("to", held["to"] ?? "")} />
       </div>
       {isSupervisor.value && <Agent agents={agents} text={agent} trouble={trouble} />}
       <div class="two">
@@ -71,7 +71,7 @@ function Form({ held }: { held: Asked }) {
           any={any}
           all={known?.services.map(({ service }) => [service, serviceTitle(service)])}
         />
-        <Select name="state" held={held} any={any} all={STATES.map((state) => [state, sayHistory(`state.${state}`)])} />
+        <Select name="state" held={held} any={any} all={STATES.map((state) => [state, tHistory(`state.${state}`)])} />
         <Select
           name="disposition"
           held={held}
@@ -79,8 +79,8 @@ function Form({ held }: { held: Asked }) {
           all={results.length ? results.map((code) => [code, resultName(code)]) : undefined}
         />
       </div>
-      <Button type="submit" main>
-        {sayHistory("filter.go")}
+      <Button type="submit" primary>
+        {tHistory("filter.go")}
       </Button>
     </form>
   );
@@ -91,7 +91,7 @@ function Agent({ agents, text, trouble }: { agents: Choice[]; text: Signal<strin
   return (
     <Choose
       name="agent"
-      label={sayHistory("filter.agent")}
+      label={tHistory("filter.agent")}
       choices={agents}
       text={text.value}
       onText={(next) => {
@@ -113,10 +113,10 @@ interface SelectProps {
 
 function Select({ name, held, any, all }: SelectProps) {
   const value = held[name] ?? "";
-  const label = sayHistory(`filter.${name}`);
+  const label = tHistory(`filter.${name}`);
   if (!all) return <Field label={label} name={name} defaultValue={value} />;
   const list = all.map(([key = "", word = key]) => ({ value: key, label: word }));
   // What the address asks for stays, also when it is offered no more.
   if (value && !list.some((one) => one.value === value)) list.push({ value, label: value });
-  return <Field key={list.length} label={label} name={name} choices={list} none={any} value={value} />;
+  return <Field key={list.length} label={label} name={name} choices={list} emptyLabel={any} value={value} />;
 }

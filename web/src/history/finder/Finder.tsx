@@ -6,7 +6,7 @@ import { isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { Button, SearchIcon } from "../../ui/index.tsx";
 import type { Finds } from "../finds.ts";
-import { sayHistory } from "../i18n.ts";
+import { tHistory } from "../i18n.ts";
 import { FILTERS, isBackwards } from "../search.ts";
 import { Chips } from "./Chips.tsx";
 import { Filters } from "./Filters.tsx";
@@ -18,7 +18,7 @@ export function Finder({ finds }: { finds: Finds }) {
   const state = finds.state.value;
   const isDone = state === "all" || state === "more";
   return (
-    <section class="finder" aria-label={sayHistory("finds.title")}>
+    <section class="finder" aria-label={tHistory("finds.title")}>
       <Person />
       <div class="chips">
         <Chips />
@@ -26,8 +26,8 @@ export function Finder({ finds }: { finds: Finds }) {
       </div>
       <div class="count-line">
         <span role="status">
-          {isDone && heads.length > 0 && sayHistory(state === "all" ? "finds.all" : "finds.some", { count: heads.length })}
-          {state === "asks" && sayHistory(finds.isSlow.value ? "finds.slow" : "finds.asks")}
+          {isDone && heads.length > 0 && tHistory(state === "all" ? "finds.all" : "finds.some", { count: heads.length })}
+          {state === "asks" && tHistory(finds.isSlow.value ? "finds.slow" : "finds.asks")}
         </span>
         {heads.length > 0 && <SaveList />}
       </div>
@@ -66,14 +66,14 @@ function Person() {
         ref={box}
         type="search"
         dir="auto"
-        aria-label={sayHistory("find.label")}
-        placeholder={sayHistory("find.hint")}
+        aria-label={tHistory("find.label")}
+        placeholder={tHistory("find.hint")}
         onInput={({ currentTarget }) => {
           if (!currentTarget.value && said) go();
         }}
       />
-      <Button type="submit" bare low>
-        {sayHistory("find.go")}
+      <Button type="submit" bare small>
+        {tHistory("find.go")}
       </Button>
     </form>
   );
@@ -84,20 +84,20 @@ function Nothing({ finds }: { finds: Finds }) {
   const isAsked = FILTERS.some((filter) => asked.value[filter]);
   const away = isAsked && (
     <Button onClick={() => ask(Object.fromEntries(FILTERS.map((filter) => [filter, ""])), { step: true })}>
-      {sayHistory("filter.allAway")}
+      {tHistory("filter.allAway")}
     </Button>
   );
   if (isBackwards(asked.value)) {
-    return <Empty title={sayHistory("finds.backwards")} how={sayHistory("finds.backwardsHow")} more={away} />;
+    return <Empty title={tHistory("finds.backwards")} how={tHistory("finds.backwardsHow")} more={away} />;
   }
   if (finds.state.value === "refused") {
     const { detail = "", title = "" } = finds.refusal.value ?? {};
-    const how = sayHistory("finds.refusedHow", { detail: isolate((detail || title).replace(/\.$/, "")) });
-    return <Empty title={sayHistory("finds.refused")} how={how} more={away} />;
+    const how = tHistory("finds.refusedHow", { detail: isolate((detail || title).replace(/\.$/, "")) });
+    return <Empty title={tHistory("finds.refused")} how={how} more={away} />;
   }
   if (finds.state.value !== "all" || finds.heads.value.length > 0) return null;
   const kind = isAsked ? "none" : "empty";
-  return <Empty title={sayHistory(`finds.${kind}`)} how={sayHistory(`finds.${kind}How`)} more={away} />;
+  return <Empty title={tHistory(`finds.${kind}`)} how={tHistory(`finds.${kind}How`)} more={away} />;
 }
 
 function Empty({ title, how, more }: { title: string; how: string; more: ComponentChildren }) {
@@ -126,7 +126,7 @@ function More({ finds }: { finds: Finds }) {
   return (
     <div ref={end} class="more">
       <Button bare onClick={() => void finds.more()}>
-        {sayHistory("finds.more")}
+        {tHistory("finds.more")}
       </Button>
     </div>
   );

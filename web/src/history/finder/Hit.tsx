@@ -6,7 +6,7 @@ import { day, daysBetween, fullTime, time } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
 import type { Head } from "../../staff/record.ts";
-import { sayHistory } from "../i18n.ts";
+import { tHistory } from "../i18n.ts";
 import { loadOpening, type Opening } from "../opening.ts";
 
 /** The customer's name, or the best other detail that identifies them. */
@@ -31,7 +31,7 @@ export function Hit({ head }: { head: Head }) {
   const address = `?${new URLSearchParams({ ...asked.value, session })}`;
   const place = queue ? queueTitle(queue) : serviceTitle(service);
   const end =
-    (disposition && resultName(disposition)) || (STATES.includes(state) ? sayHistory(`state.${state}` as "state.open") : "");
+    (disposition && resultName(disposition)) || (STATES.includes(state) ? tHistory(`state.${state}` as "state.open") : "");
   const isRecent = daysBetween(started, Date.now()) < 2;
   return (
     <li>
@@ -46,7 +46,7 @@ export function Hit({ head }: { head: Head }) {
         }}
       >
         <b class="cut" dir="auto">
-          {nameOf(head, opening.value?.nick) || sayHistory("finds.customer")}
+          {nameOf(head, opening.value?.nick) || tHistory("finds.customer")}
         </b>
         <time dateTime={started} title={fullTime(started)}>
           {isRecent ? `${day(started)}, ${time(started)}` : day(started)}
@@ -56,7 +56,7 @@ export function Hit({ head }: { head: Head }) {
         </span>
         <span class="cut">{[place, agents.map(agentName).join(", ")].filter(Boolean).join(", ")}</span>
         <span class="end" dir="auto">
-          {end || sayHistory("finds.messages", { count: messages })}
+          {end || tHistory("finds.messages", { count: messages })}
         </span>
       </a>
     </li>

@@ -4,7 +4,7 @@ import { useSignal } from "@preact/signals";
 import { asked } from "../../staff/address.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { Button, DownloadIcon } from "../../ui/index.tsx";
-import { sayHistory } from "../i18n.ts";
+import { tHistory } from "../i18n.ts";
 import { saveList, saving } from "../save.ts";
 
 export function SaveList() {
@@ -16,22 +16,22 @@ export function SaveList() {
   if (saving.value) {
     return (
       <span class="row" role="status">
-        {sayHistory("save.goes", { count: saving.value.rows })}
-        <Button bare low onClick={() => (saving.value = null)}>
-          {sayHistory("save.stop")}
+        {tHistory("save.goes", { count: saving.value.rows })}
+        <Button bare small onClick={() => (saving.value = null)}>
+          {tHistory("save.stop")}
         </Button>
       </span>
     );
   }
   return (
     <>
-      {isFailed.value && <span role="alert">{sayHistory("save.failed")}</span>}
-      <Menu label={sayHistory("save.title")} icon={DownloadIcon} worded>
+      {isFailed.value && <span role="alert">{tHistory("save.failed")}</span>}
+      <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
         <Button bare onClick={() => save("csv")}>
-          {sayHistory("save.csv")}
+          {tHistory("save.csv")}
         </Button>
         <Button bare onClick={() => save("json")}>
-          {sayHistory("save.json")}
+          {tHistory("save.json")}
         </Button>
       </Menu>
     </>

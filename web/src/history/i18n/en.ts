@@ -1,4 +1,4 @@
-/** What the history says. */
+/** English texts of the history page. */
 const en = {
   title: "History",
   "find.label": "Search by customer",

@@ -2,25 +2,25 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { type Talk, Timeline } from "../../conversation/index.ts";
-import { whisperTo } from "../../conversation/staff.ts";
+import { type ConversationModel, Timeline } from "../../conversation/index.ts";
+import { whisperLabel } from "../../conversation/staff.ts";
 import { clockTime, day, duration, isolate, time } from "../../i18n/index.ts";
 import { ask } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
-import { authorOf, tellByName } from "../../staff/describe.ts";
+import { authorOf, describeWithNames } from "../../staff/describe.ts";
 import { me } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { type Head, readRecord } from "../../staff/record.ts";
 import { call, Problem } from "../../transport/index.ts";
 import { Button, DownloadIcon, RightIcon } from "../../ui/index.tsx";
 import { nameOf } from "../finder/Hit.tsx";
-import { sayHistory } from "../i18n.ts";
+import { tHistory } from "../i18n.ts";
 import { saveTranscript } from "../save.ts";
 import { sum } from "./sum.ts";
 
 interface Read {
   head: Head;
-  talk: Talk;
+  model: ConversationModel;
   at: number;
 }
 
@@ -35,11 +35,11 @@ export function Sheet({ session }: { session: string }) {
     const token = me.peek()?.token ?? "";
     if (isWanted) {
       Promise.all([call<Head>("GET", `v1/records/${session}`, { token }), readRecord(session)]).then(
-        ([head, talk]) => {
-          if (isWanted) read.value = { head, talk, at: Date.now() };
+        ([head, model]) => {
+          if (isWanted) read.value = { head, model, at: Date.now() };
         },
         (problem) => {
-          const isSilent = !(problem instanceof Problem) || problem.again;
+          const isSilent = !(problem instanceof Problem) || problem.retryable;
           if (isWanted) trouble.value = isSilent ? "silent" : "gone";
         },
       );
@@ -51,43 +51,43 @@ export function Sheet({ session }: { session: string }) {
   const again = () => (turn.value += 1);
   const { value } = read;
   return (
-    <section class="sheet" aria-label={sayHistory("sheet.title")}>
+    <section class="sheet" aria-label={tHistory("sheet.title")}>
       {value ? (
         <Transcript key={value.at} read={value} onAgain={again} />
       ) : (
         <div class="empty" role="status">
           {session && (
             <Button bare class="back" onClick={() => ask({ session: "" })}>
-              {sayHistory("sheet.back")}
+              {tHistory("sheet.back")}
             </Button>
           )}
-          <p>{sayHistory(trouble.value ? `sheet.${trouble.value}` : session ? "sheet.loads" : "sheet.choose")}</p>
-          {trouble.value === "silent" && <Button onClick={again}>{sayHistory("sheet.again")}</Button>}
+          <p>{tHistory(trouble.value ? `sheet.${trouble.value}` : session ? "sheet.loads" : "sheet.choose")}</p>
+          {trouble.value === "silent" && <Button onClick={again}>{tHistory("sheet.again")}</Button>}
         </div>
       )}
     </section>
   );
 }
 
-function Transcript({ read: { head, talk, at }, onAgain }: { read: Read; onAgain: () => void }) {
+function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgain: () => void }) {
   const { session, started, queue, service, state } = head;
-  const all = sum(talk.events.value);
-  const name = nameOf(head, all.nick) || sayHistory("finds.customer");
+  const all = sum(model.events.value);
+  const name = nameOf(head, all.nick) || tHistory("finds.customer");
   const place = queue ? queueTitle(queue) : serviceTitle(service);
   return (
     <>
       <header>
-        <Button bare low class="back" only={sayHistory("sheet.back")} onClick={() => ask({ session: "" })}>
+        <Button bare small class="back" iconLabel={tHistory("sheet.back")} onClick={() => ask({ session: "" })}>
           <RightIcon class="back-arrow" />
         </Button>
         <h2 class="cut" dir="auto">
           {name}
         </h2>
         <span class="soft cut grow">{[place, day(started), time(started)].join(", ")}</span>
-        <Menu label={sayHistory("save.title")} icon={DownloadIcon} worded>
+        <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
           {(["json", "xml"] as const).map((kind) => (
             <Button key={kind} bare onClick={() => void saveTranscript(session, kind).catch(onAgain)}>
-              {sayHistory("save.one", { kind: kind.toUpperCase() })}
+              {tHistory("save.one", { kind: kind.toUpperCase() })}
             </Button>
           ))}
         </Menu>
@@ -95,13 +95,13 @@ function Transcript({ read: { head, talk, at }, onAgain }: { read: Read; onAgain
       <Figures head={head} all={all} />
       {state !== "closed" && (
         <p class="notice">
-          <span class="grow">{sayHistory("sheet.open", { time: clockTime(at) })}</span>
-          <Button low onClick={onAgain}>
-            {sayHistory("sheet.reread")}
+          <span class="grow">{tHistory("sheet.open", { time: clockTime(at) })}</span>
+          <Button small onClick={onAgain}>
+            {tHistory("sheet.reread")}
           </Button>
         </p>
       )}
-      <Timeline talk={talk} tell={tellByName} author={authorOf} whisper={(row, of) => whisperTo(row.event, of)} />
+      <Timeline model={model} describe={describeWithNames} author={authorOf} whisper={(row, of) => whisperLabel(row.event, of)} />
     </>
   );
 }
@@ -109,10 +109,10 @@ function Transcript({ read: { head, talk, at }, onAgain }: { read: Read; onAgain
 export function Figures({ head, all }: { head: Head; all: ReturnType<typeof sum> }) {
   const names = (list: string[]) => list.map((agent) => isolate(agentName(agent))).join(", ");
   const by = all.coaches.length
-    ? sayHistory("sum.coached", { agents: names(all.agents), coaches: names(all.coaches) })
+    ? tHistory("sum.coached", { agents: names(all.agents), coaches: names(all.coaches) })
     : names(all.agents);
   const person = Object.entries(head.contact).filter(([key]) => key !== "name");
-  const rows: [Parameters<typeof sayHistory>[0], string][] = [
+  const rows: [Parameters<typeof tHistory>[0], string][] = [
     ["sum.waited", all.waited === null ? "" : duration(all.waited)],
     ["sum.talked", all.talked === null ? "" : duration(all.talked)],
     ["sum.result", resultName(head.disposition ?? all.result)],
@@ -126,7 +126,7 @@ export function Figures({ head, all }: { head: Head; all: ReturnType<typeof sum>
         .filter(([, value]) => value)
         .map(([key, value]) => (
           <div key={key}>
-            <dt>{sayHistory(key)}</dt>
+            <dt>{tHistory(key)}</dt>
             <dd dir="auto">{value}</dd>
           </div>
         ))}

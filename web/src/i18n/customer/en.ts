@@ -1,4 +1,4 @@
-/** What customers read, and what all pages say about a conversation. `{name}` is filled in. */
+/** English texts of the customer's page and the conversation view. `{name}` is a placeholder. */
 const en = {
   "talk.messages": "Messages",
   "talk.pending": "Unsent messages",

@@ -1,4 +1,4 @@
-/** What all staff pages say: events that only staff see, and refusals that only staff meet. A page's own words lie beside the page. */
+/** English texts that all staff pages share. Each page keeps its own texts in its folder. */
 const en = {
   "event.queued": "In queue: {queue}",
   "event.offered": "Offered to {agent}",

@@ -1,10 +1,10 @@
-/** Refusals that only staff meet; the others are everybody's. */
+/** Texts for errors that only staff get. Other errors use the customer's texts. */
 
-import type { Refusal } from "../../transport/http.ts";
-import { refused } from "../errors.ts";
-import { sayStaff } from "../staff.ts";
+import type { ProblemDetails } from "../../transport/http.ts";
+import { errorText } from "../errors.ts";
+import { tStaff } from "../staff.ts";
 
-const KEYS: Record<string, Parameters<typeof sayStaff>[0]> = {
+const KEYS: Record<string, Parameters<typeof tStaff>[0]> = {
   offer_over: "refused.offerOver",
   not_assigned: "refused.notAssigned",
   not_in_session: "refused.notAssigned",
@@ -20,7 +20,7 @@ const KEYS: Record<string, Parameters<typeof sayStaff>[0]> = {
   not_allowed: "refused.notAllowed",
 };
 
-export function refusedStaff(refusal: Refusal): string {
+export function staffErrorText(refusal: ProblemDetails): string {
   const key = KEYS[refusal.code ?? ""];
-  return key ? sayStaff(key) : refused(refusal);
+  return key ? tStaff(key) : errorText(refusal);
 }

@@ -1,4 +1,4 @@
-/** What the page of standard responses says. */
+/** English texts of the standard responses page. */
 const en = {
   title: "Responses",
   find: "Search responses",

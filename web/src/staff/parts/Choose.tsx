@@ -6,7 +6,7 @@
 import { useSignal } from "@preact/signals";
 import { useId, useLayoutEffect, useRef } from "preact/hooks";
 import { fold } from "../../i18n/fold.ts";
-import { sayStaff } from "../../i18n/staff.ts";
+import { tStaff } from "../../i18n/staff.ts";
 
 import "./parts.css";
 
@@ -155,7 +155,7 @@ export function Choose({ name, label, choices, text, onText, hint, trouble }: Ch
         ))}
         {found.length === 0 && (
           <div tabIndex={-1} class="soft" role="option" aria-selected="false" aria-disabled="true">
-            {sayStaff("choose.none")}
+            {tStaff("choose.none")}
           </div>
         )}
       </div>

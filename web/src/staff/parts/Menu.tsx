@@ -23,7 +23,7 @@ interface MenuProps {
   children: ComponentChildren;
 }
 
-export function Menu({ label, icon: Drawn, worded, form, id, class: more, children }: MenuProps) {
+export function Menu({ label, icon: IconComponent, worded, form, id, class: more, children }: MenuProps) {
   const made = useId();
   const own = id ?? `menu-${made}`;
   const opener = useRef<HTMLSpanElement>(null);
@@ -40,8 +40,8 @@ export function Menu({ label, icon: Drawn, worded, form, id, class: more, childr
   return (
     <>
       <span ref={opener} class="opener">
-        <Button low bare={!!worded} popovertarget={own} {...(worded ? {} : { only: label })} title={label} class={more}>
-          <Drawn {...(worded ? {} : { size: "small" })} />
+        <Button small bare={!!worded} popovertarget={own} {...(worded ? {} : { iconLabel: label })} title={label} class={more}>
+          <IconComponent {...(worded ? {} : { size: "small" })} />
           {worded && <span class="word">{label}</span>}
         </Button>
       </span>

@@ -1,6 +1,6 @@
 /** Single sign-on in the browser: the authorization code flow with PKCE. The tab keeps the pending sign-in, no node does. */
 
-import { quoted } from "../../i18n/names.ts";
+import { quoteNames } from "../../i18n/names.ts";
 import { base, call, Problem, uid } from "../../transport/index.ts";
 import { browserStore, device, type Me, persist, staffStore } from "../me.ts";
 
@@ -41,7 +41,7 @@ interface Pending {
 const DEADLINE = 45_000;
 const DETAIL_LENGTH = 1_000;
 
-export const fetchMethods = () => call<Methods>("GET", "v1/sign-in", { limit: DEADLINE });
+export const fetchMethods = () => call<Methods>("GET", "v1/sign-in", { timeoutMs: DEADLINE });
 
 async function challenge(verifier: string): Promise<string> {
   const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier)));
@@ -115,13 +115,13 @@ async function exchange(query: URLSearchParams, pending: Pending | null): Promis
   }
   try {
     const body = { provider, code, verifier, nonce, redirect: base.href, device: device() };
-    persist(await call<Me>("POST", "v1/sign-in", { body, limit: DEADLINE }));
+    persist(await call<Me>("POST", "v1/sign-in", { body, timeoutMs: DEADLINE }));
     browserStore.remove("signedOut");
     return null;
   } catch (problem) {
     if (!(problem instanceof Problem) || problem.status === 0) return { reason: "silent" };
     if (problem.code === "provider_away") return { reason: "unavailable" };
-    return { reason: problem.code === "no_group" ? "noGroup" : "rejected", detail: quoted(problem.message) };
+    return { reason: problem.code === "no_group" ? "noGroup" : "rejected", detail: quoteNames(problem.message) };
   }
 }
 

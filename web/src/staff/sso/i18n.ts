@@ -1,6 +1,6 @@
 /** The texts of single sign-on. */
 
-import { speaker, type Texts } from "../../i18n/translate.ts";
+import { createTranslator, type Texts } from "../../i18n/translate.ts";
 
 const en = {
   continue: "Continue with {title}",
@@ -32,4 +32,4 @@ const de: Texts<typeof en> = {
   unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab.",
 };
 
-export const saySso = speaker(en, { de: async () => ({ default: de }) });
+export const tSso = createTranslator(en, { de: async () => ({ default: de }) });

@@ -4,27 +4,27 @@ import { duration, isolate } from "../../i18n/index.ts";
 import { ask } from "../../staff/address.ts";
 import { secondsSince } from "../../staff/index.ts";
 import { EyeIcon } from "../../ui/index.tsx";
-import { sayWatch } from "../i18n.ts";
-import type { Floor } from "../state.ts";
+import { tWatch } from "../i18n.ts";
+import type { SupervisorState } from "../state.ts";
 import { type AgentRow, type Group, groups } from "./board.ts";
 
-export function Agents({ agents, floor }: { agents: readonly AgentRow[]; floor: Floor }) {
+export function Agents({ agents, supervisor }: { agents: readonly AgentRow[]; supervisor: SupervisorState }) {
   const here = agents.filter(({ state }) => state === "ready" || state === "not_ready").length;
   const all = [...groups(agents)].filter(([, list]) => list.length > 0);
   return (
     <section class="card agents" aria-labelledby="agents">
       <h2 id="agents">
-        {sayWatch("agents.title")} <span>{sayWatch("agents.signedIn", { count: here })}</span>
+        {tWatch("agents.title")} <span>{tWatch("agents.signedIn", { count: here })}</span>
       </h2>
-      {all.length === 0 && <p class="none">{sayWatch("agents.none")}</p>}
+      {all.length === 0 && <p class="none">{tWatch("agents.none")}</p>}
       {all.map(([group, list]) => (
         <div key={group} class="group">
           <h3>
-            {sayWatch(`agents.${group}`)} <span>{list.length}</span>
+            {tWatch(`agents.${group}`)} <span>{list.length}</span>
           </h3>
           <ul class={group === "look" ? "one" : ""}>
             {list.map((agent) => (
-              <Agent key={agent.agent} row={agent} group={group} floor={floor} />
+              <Agent key={agent.agent} row={agent} group={group} supervisor={supervisor} />
             ))}
           </ul>
         </div>
@@ -33,9 +33,9 @@ export function Agents({ agents, floor }: { agents: readonly AgentRow[]; floor: 
   );
 }
 
-function Agent({ row, group, floor }: { row: AgentRow; group: Group; floor: Floor }) {
+function Agent({ row, group, supervisor }: { row: AgentRow; group: Group; supervisor: SupervisorState }) {
   const { agent, nick, busy, capacity, reason, since } = row;
-  const isFollowed = floor.followed.value.includes(agent);
+  const isFollowed = supervisor.followed.value.includes(agent);
   const name = isolate(nick);
   return (
     <li>
@@ -43,22 +43,22 @@ function Agent({ row, group, floor }: { row: AgentRow; group: Group; floor: Floo
         type="button"
         class="link"
         aria-pressed={isFollowed}
-        title={sayWatch(isFollowed ? "agents.unfollow" : "agents.follow", { name })}
-        onClick={() => (isFollowed ? floor.unfollow(agent) : floor.follow(agent))}
+        title={tWatch(isFollowed ? "agents.unfollow" : "agents.follow", { name })}
+        onClick={() => (isFollowed ? supervisor.unfollow(agent) : supervisor.follow(agent))}
       >
         <span class="cut" dir="auto">
           {nick}
         </span>
         <EyeIcon size="small" />
       </button>
-      {group === "look" && <span class="soft cut grow">{sayWatch("agents.lost", { count: busy })}</span>}
+      {group === "look" && <span class="soft cut grow">{tWatch("agents.lost", { count: busy })}</span>}
       {group === "away" && <span class="soft cut grow">{reason}</span>}
       {group === "away" && busy === 0 ? (
         <span class="end soft">{since ? duration(secondsSince(since)) : ""}</span>
       ) : (
-        <button type="button" class="load end" title={sayWatch("agents.listOf", { name })} onClick={() => ask({ agent })}>
+        <button type="button" class="load end" title={tWatch("agents.listOf", { name })} onClick={() => ask({ agent })}>
           <span class="full" style={{ "--t": capacity ? Math.min(1, busy / capacity) : 1 }} />
-          {sayWatch("agents.load", { busy, capacity })}
+          {tWatch("agents.load", { busy, capacity })}
         </button>
       )}
     </li>

@@ -6,8 +6,8 @@ import { ask, asked } from "../../staff/address.ts";
 import { agentName, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
 import { Button, SearchIcon } from "../../ui/index.tsx";
-import { sayWatch } from "../i18n.ts";
-import type { Floor } from "../state.ts";
+import { tWatch } from "../i18n.ts";
+import type { SupervisorState } from "../state.ts";
 import { type Board, choose, type Person, people } from "./board.ts";
 import { limit, waitOf } from "./limit.ts";
 import { useStill } from "./still.ts";
@@ -16,7 +16,7 @@ import { useStill } from "./still.ts";
 const STEP = 50;
 const STATES = ["", "late", "waiting", "open", "after"] as const;
 
-export function People({ floor, board }: { floor: Floor; board: Board }) {
+export function People({ supervisor, board }: { supervisor: SupervisorState; board: Board }) {
   const shown = useSignal(STEP);
   const wanted = asked.value;
   const unitOf = (service: string) => choices.value?.services.find((one) => one.service === service)?.unit ?? "";
@@ -27,18 +27,18 @@ export function People({ floor, board }: { floor: Floor; board: Board }) {
   return (
     <section class="card people" aria-labelledby="people">
       <h2 id="people">
-        {sayWatch("people.title")}{" "}
+        {tWatch("people.title")}{" "}
         <span>
-          {sayWatch("people.count", { count: found.length })} {more > 0 && sayWatch("people.more", { count: more })}
+          {tWatch("people.count", { count: found.length })} {more > 0 && tWatch("people.more", { count: more })}
         </span>
       </h2>
       <Filters board={board} />
       {list.length === 0 ? (
         <p class="none">
-          {sayWatch(isAsked ? "people.noneFound" : "people.none")}{" "}
+          {tWatch(isAsked ? "people.noneFound" : "people.none")}{" "}
           {isAsked && (
-            <Button low onClick={() => ask({ state: "", queue: "", service: "", agent: "", text: "" })}>
-              {sayWatch("people.clear")}
+            <Button small onClick={() => ask({ state: "", queue: "", service: "", agent: "", text: "" })}>
+              {tWatch("people.clear")}
             </Button>
           )}
         </p>
@@ -48,21 +48,21 @@ export function People({ floor, board }: { floor: Floor; board: Board }) {
             <tr>
               {(["who", "service", "where", "time"] as const).map((column) => (
                 <th key={column} scope="col" class={column}>
-                  <span class="unseen">{sayWatch(`people.${column}`)}</span>
+                  <span class="unseen">{tWatch(`people.${column}`)}</span>
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
             {list.slice(0, shown.value).map(({ row, gone }) => (
-              <Row key={row.session} row={row} gone={gone} floor={floor} />
+              <Row key={row.session} row={row} gone={gone} supervisor={supervisor} />
             ))}
           </tbody>
         </table>
       )}
       {list.length > shown.value && (
-        <Button bare low class="rest" onClick={() => (shown.value += STEP)}>
-          {sayWatch("people.rest", { count: Math.min(STEP, list.length - shown.value) })}
+        <Button bare small class="rest" onClick={() => (shown.value += STEP)}>
+          {tWatch("people.rest", { count: Math.min(STEP, list.length - shown.value) })}
         </Button>
       )}
     </section>
@@ -71,40 +71,38 @@ export function People({ floor, board }: { floor: Floor; board: Board }) {
 
 function Filters({ board }: { board: Board }) {
   const stateName = (state: (typeof STATES)[number]) =>
-    state === "late"
-      ? sayWatch("people.late", { time: duration(limit.value) })
-      : sayWatch(state ? `people.${state}` : "people.all");
+    state === "late" ? tWatch("people.late", { time: duration(limit.value) }) : tWatch(state ? `people.${state}` : "people.all");
   const services = choices.value?.services ?? [];
   return (
-    <div class="filters" role="search" aria-label={sayWatch("people.title")}>
+    <div class="filters" role="search" aria-label={tWatch("people.title")}>
       <label class="find">
         <SearchIcon />
         <input
           type="search"
           dir="auto"
-          placeholder={sayWatch("people.find")}
-          aria-label={sayWatch("people.find")}
+          placeholder={tWatch("people.find")}
+          aria-label={tWatch("people.find")}
           value={asked.value["text"] ?? ""}
           onInput={({ currentTarget }) => ask({ text: currentTarget.value })}
         />
       </label>
-      <Pick name="state" label={sayWatch("people.state")} all={STATES.map((state) => [state, stateName(state)])} />
+      <Pick name="state" label={tWatch("people.state")} all={STATES.map((state) => [state, stateName(state)])} />
       <Pick
         name="queue"
-        label={sayWatch("people.queue")}
-        all={[["", sayWatch("people.anyQueue")], ...board.queues.map(({ queue }) => [queue, queueTitle(queue)] as const)]}
+        label={tWatch("people.queue")}
+        all={[["", tWatch("people.anyQueue")], ...board.queues.map(({ queue }) => [queue, queueTitle(queue)] as const)]}
       />
       {services.length > 1 && (
         <Pick
           name="service"
-          label={sayWatch("people.service")}
-          all={[["", sayWatch("people.anyService")], ...services.map(({ service }) => [service, serviceTitle(service)] as const)]}
+          label={tWatch("people.service")}
+          all={[["", tWatch("people.anyService")], ...services.map(({ service }) => [service, serviceTitle(service)] as const)]}
         />
       )}
       <Pick
         name="agent"
-        label={sayWatch("people.agent")}
-        all={[["", sayWatch("people.anyAgent")], ...board.agents.map(({ agent, nick }) => [agent, nick] as const)]}
+        label={tWatch("people.agent")}
+        all={[["", tWatch("people.anyAgent")], ...board.agents.map(({ agent, nick }) => [agent, nick] as const)]}
       />
     </div>
   );
@@ -130,14 +128,14 @@ function Pick({ name, label, all }: { name: string; label: string; all: readonly
 }
 
 function where({ state, queue, agent }: Person): string {
-  if (state === "waiting") return sayWatch("people.inLine", { queue: isolate(queueTitle(queue ?? "")) });
-  if (!agent) return sayWatch("people.alone");
-  return sayWatch(state === "after" ? "people.finishing" : "people.with", { agent: isolate(agentName(agent)) });
+  if (state === "waiting") return tWatch("people.inLine", { queue: isolate(queueTitle(queue ?? "")) });
+  if (!agent) return tWatch("people.alone");
+  return tWatch(state === "after" ? "people.finishing" : "people.with", { agent: isolate(agentName(agent)) });
 }
 
-function Row({ row, gone, floor }: { row: Person; gone: boolean; floor: Floor }) {
+function Row({ row, gone, supervisor }: { row: Person; gone: boolean; supervisor: SupervisorState }) {
   const { session, nick, service, state, since } = row;
-  const name = nick || sayWatch("people.customer");
+  const name = nick || tWatch("people.customer");
   const isWaiting = state === "waiting";
   const wait = isWaiting ? waitOf(since) : null;
   const seconds = wait?.seconds ?? (now.value - Date.parse(since)) / 1000;
@@ -148,9 +146,9 @@ function Row({ row, gone, floor }: { row: Person; gone: boolean; floor: Floor })
           type="button"
           class="link cut"
           dir="auto"
-          title={sayWatch("act.lookAt", { name: isolate(name) })}
+          title={tWatch("act.lookAt", { name: isolate(name) })}
           disabled={gone}
-          onClick={() => floor.look(session)}
+          onClick={() => supervisor.monitor(session)}
         >
           {name}
         </button>
@@ -159,30 +157,30 @@ function Row({ row, gone, floor }: { row: Person; gone: boolean; floor: Floor })
         <span class="calm cut soft" dir="auto">
           {serviceTitle(service)}
         </span>
-        {!gone && <Acts row={row} name={name} floor={floor} />}
+        {!gone && <Acts row={row} name={name} supervisor={supervisor} />}
       </td>
-      <td class="cut">{gone ? sayWatch("people.gone") : where(row)}</td>
+      <td class="cut">{gone ? tWatch("people.gone") : where(row)}</td>
       <td class={`n time ${wait?.heat ?? ""}`}>{gone ? "–" : duration(seconds)}</td>
     </tr>
   );
 }
 
-function Acts({ row: { session, state, agent }, name, floor }: { row: Person; name: string; floor: Floor }) {
-  const { take } = floor;
+function Acts({ row: { session, state, agent }, name, supervisor }: { row: Person; name: string; supervisor: SupervisorState }) {
+  const { take } = supervisor;
   const isComing = take.wanted.value.has(session);
   return (
     <span class="acts">
-      <Button low onClick={() => floor.look(session)}>
-        {sayWatch("act.look")}
+      <Button small onClick={() => supervisor.monitor(session)}>
+        {tWatch("act.look")}
       </Button>
       {state !== "after" && (
-        <Button low onClick={() => (floor.asks.value = { what: "hand", session, name })}>
-          {sayWatch("act.hand")}
+        <Button small onClick={() => (supervisor.dialog.value = { what: "hand", session, name })}>
+          {tWatch("act.hand")}
         </Button>
       )}
-      {state !== "after" && agent !== floor.me && (isComing || take.isPossible) && (
-        <Button low disabled={isComing} onClick={() => void take.go(session)}>
-          {sayWatch(isComing ? "act.taking" : "act.take")}
+      {state !== "after" && agent !== supervisor.me && (isComing || take.isPossible) && (
+        <Button small disabled={isComing} onClick={() => void take.go(session)}>
+          {tWatch(isComing ? "act.taking" : "act.take")}
         </Button>
       )}
     </span>

@@ -4,7 +4,7 @@ import { duration } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { sayWatch } from "../i18n.ts";
+import { tWatch } from "../i18n.ts";
 import { type QueueRow, worstFirst } from "./board.ts";
 import { waitOf } from "./limit.ts";
 import { useStill } from "./still.ts";
@@ -15,31 +15,31 @@ export function Queues({ queues, trend }: { queues: readonly QueueRow[]; trend: 
   return (
     <section class="card" aria-labelledby="queues">
       <h2 id="queues">
-        {sayWatch("queues.title")} <span>{sayWatch("queues.order")}</span>
+        {tWatch("queues.title")} <span>{tWatch("queues.order")}</span>
       </h2>
       {queues.length === 0 ? (
-        <p class="none">{sayWatch("queues.none")}</p>
+        <p class="none">{tWatch("queues.none")}</p>
       ) : (
         <table class="queues" {...hands}>
           <thead>
             <tr>
               <th scope="col">
-                <span class="unseen">{sayWatch("queues.name")}</span>
+                <span class="unseen">{tWatch("queues.name")}</span>
               </th>
               <th scope="col" class="n">
-                {sayWatch("queues.line")}
+                {tWatch("queues.line")}
               </th>
               <th scope="col" class="n">
-                {sayWatch("queues.longest")}
+                {tWatch("queues.longest")}
               </th>
               <th scope="col" class="hour">
-                {sayWatch("queues.hour")}
+                {tWatch("queues.hour")}
               </th>
               <th scope="col" class="n">
-                {sayWatch("queues.room")}
+                {tWatch("queues.room")}
               </th>
               <th scope="col" class="n">
-                {sayWatch("queues.staffed")}
+                {tWatch("queues.staffed")}
               </th>
             </tr>
           </thead>
@@ -67,7 +67,7 @@ function Queue({ row, trend }: { row: QueueRow; trend: Trend }) {
           type="button"
           class="link cut"
           dir="auto"
-          title={sayWatch("queues.show", { queue: title })}
+          title={tWatch("queues.show", { queue: title })}
           aria-pressed={isShown}
           onClick={() => ask({ queue: isShown ? "" : queue })}
         >
@@ -98,7 +98,7 @@ function Hour({ counts }: { counts: readonly (number | undefined)[] }) {
     .map((count, at) => (count === undefined ? "" : `${counts[at - 1] === undefined ? "M" : "L"}${point(count, at)}`))
     .join("");
   return (
-    <svg class="spark" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={sayWatch("queues.hourIs", { most })}>
+    <svg class="spark" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={tWatch("queues.hourIs", { most })}>
       <path d={path} />
     </svg>
   );

@@ -3,7 +3,7 @@
 import { duration } from "../../i18n/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
-import { sayWatch } from "../i18n.ts";
+import { tWatch } from "../i18n.ts";
 import type { Board } from "./board.ts";
 import { type Heat, limit, waitOf } from "./limit.ts";
 import { minutes, type Trend } from "./trend.ts";
@@ -25,27 +25,25 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
   return (
     <dl class="card tiles">
       <Tile
-        name={sayWatch("tile.line")}
+        name={tWatch("tile.line")}
         value={String(waiting)}
-        more={hourAgo === undefined ? "" : sayWatch("tile.hourAgo", { count: hourAgo })}
+        more={hourAgo === undefined ? "" : tWatch("tile.hourAgo", { count: hourAgo })}
       />
       <Tile
-        name={sayWatch("tile.longest")}
+        name={tWatch("tile.longest")}
         value={worst ? duration(wait.seconds) : "–"}
         more={
-          worst
-            ? sayWatch("tile.where", { queue: queueTitle(worst.queue), time: duration(limit.value) })
-            : sayWatch("tile.nobody")
+          worst ? tWatch("tile.where", { queue: queueTitle(worst.queue), time: duration(limit.value) }) : tWatch("tile.nobody")
         }
         heat={wait.heat}
       />
       <Tile
-        name={sayWatch("tile.room")}
+        name={tWatch("tile.room")}
         value={String(ready.length)}
-        more={sayWatch("tile.signedIn", { count: here.length })}
+        more={tWatch("tile.signedIn", { count: here.length })}
         heat={waiting > 0 && ready.length === 0 ? "hot" : ""}
       />
-      <Tile name={sayWatch("tile.open")} value={String(open.length + more.open)} more={sayWatch("tile.more", { count: room })} />
+      <Tile name={tWatch("tile.open")} value={String(open.length + more.open)} more={tWatch("tile.more", { count: room })} />
     </dl>
   );
 }

@@ -1,4 +1,4 @@
-/** What the watch says. */
+/** English texts of the supervisor's page. */
 const en = {
   title: "Monitor",
   "filter.unit": "Unit",

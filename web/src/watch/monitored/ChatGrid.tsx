@@ -1,48 +1,48 @@
-/** The conversations that the supervisor follows, side by side. */
+/** The monitored conversations, side by side. */
 
 import { isolate } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
 import { Button } from "../../ui/index.tsx";
-import { sayWatch } from "../i18n.ts";
-import type { Floor } from "../state.ts";
-import { SeatCard } from "./ChatCard.tsx";
+import { tWatch } from "../i18n.ts";
+import type { SupervisorState } from "../state.ts";
+import { ChatCard } from "./ChatCard.tsx";
 
-export function Seats({ floor }: { floor: Floor }) {
-  const seats = floor.seats.value;
-  const over = seats.filter(({ about }) => about.value.isOver).length;
-  const quiet = floor.followed.value.filter((agent) => !seats.some(({ followed }) => followed === agent));
+export function ChatGrid({ supervisor }: { supervisor: SupervisorState }) {
+  const chats = supervisor.chats.value;
+  const over = chats.filter(({ summary }) => summary.value.isOver).length;
+  const quiet = supervisor.followed.value.filter((agent) => !chats.some(({ followed }) => followed === agent));
   return (
-    <section class="seats" aria-label={sayWatch("seats.title")}>
-      {(floor.followed.value.length > 0 || over > 0) && (
+    <section class="seats" aria-label={tWatch("seats.title")}>
+      {(supervisor.followed.value.length > 0 || over > 0) && (
         <header>
-          {floor.followed.value.map((agent) => (
+          {supervisor.followed.value.map((agent) => (
             <span key={agent} class="chip">
-              {sayWatch("seats.of", { name: isolate(agentName(agent)) })}
+              {tWatch("seats.of", { name: isolate(agentName(agent)) })}
               <button
                 type="button"
                 class="link"
-                aria-label={sayWatch("agents.unfollow", { name: agentName(agent) })}
-                onClick={() => floor.unfollow(agent)}
+                aria-label={tWatch("agents.unfollow", { name: agentName(agent) })}
+                onClick={() => supervisor.unfollow(agent)}
               >
-                {sayWatch("seats.stop")}
+                {tWatch("seats.stop")}
               </button>
             </span>
           ))}
           <span class="grow" />
           {over > 0 && (
-            <Button bare low onClick={() => floor.clear()}>
-              {sayWatch("seats.clear", { count: over })}
+            <Button bare small onClick={() => supervisor.dismissEnded()}>
+              {tWatch("seats.clear", { count: over })}
             </Button>
           )}
         </header>
       )}
       <div class="grid">
-        {seats.map((seat) => (
-          <SeatCard key={seat.session} seat={seat} floor={floor} />
+        {chats.map((chat) => (
+          <ChatCard key={chat.session} chat={chat} supervisor={supervisor} />
         ))}
         {quiet.map((agent) => (
           <p key={agent} class="seat none">
-            {sayWatch("seats.quiet", { name: isolate(agentName(agent)) })}
+            {tWatch("seats.quiet", { name: isolate(agentName(agent)) })}
           </p>
         ))}
       </div>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Event } from "../../transport/index.ts";
-import { type About, follow, NOTHING } from "./summary.ts";
+import { EMPTY_SUMMARY, type Summary, summarize } from "./summary.ts";
 
 const at = (minute: number) => `2026-12-24T12:0${minute}:00Z`;
 const events = [
@@ -18,14 +18,27 @@ const events = [
   { type: "closed", why: "asked" },
 ];
 
-test("a customer waits from their first unanswered word; a whisper is no answer", () => {
-  const steps: About[] = [];
+test("a customer waits from their first unanswered message, and an internal note is not a reply", () => {
+  const steps: Summary[] = [];
   events.reduce((about, event, n) => {
-    steps.push(follow(about, { seq: n + 1, at: at(n % 10), audience: "all", ...event } as Event, "sue"));
-    return steps.at(-1) ?? NOTHING;
-  }, NOTHING);
-  expect(steps.map(({ waits }) => waits)).toEqual(["", at(1), at(1), at(1), at(1), at(1), "", at(7), at(7), at(7), at(7), ""]);
-  expect(steps.map(({ part }) => part).slice(3, 11)).toEqual([
+    steps.push(summarize(about, { seq: n + 1, at: at(n % 10), audience: "all", ...event } as Event, "sue"));
+    return steps.at(-1) ?? EMPTY_SUMMARY;
+  }, EMPTY_SUMMARY);
+  expect(steps.map(({ waitingSince }) => waitingSince)).toEqual([
+    "",
+    at(1),
+    at(1),
+    at(1),
+    at(1),
+    at(1),
+    "",
+    at(7),
+    at(7),
+    at(7),
+    at(7),
+    "",
+  ]);
+  expect(steps.map(({ mode }) => mode).slice(3, 11)).toEqual([
     "none",
     "unseen",
     "unseen",

@@ -1,70 +1,70 @@
-/** What a supervisor has to know of a conversation that is open on the page, from its events. Pure. */
+/** Derives the state of a monitored conversation from its events. Pure. */
 
 import type { Event } from "../../transport/index.ts";
 
-/** How the reader takes part: not at all, silently, as a coach whom the customer does not see, or openly. */
-export type Part = "none" | "unseen" | "coach" | "open";
+/** How the supervisor takes part: not at all, silently, as a coach hidden from the customer, or openly. */
+export type Mode = "none" | "unseen" | "coach" | "open";
 
-export interface About {
+export interface Summary {
   nick: string;
   customer: number;
   service: string;
   queue: string;
-  /** Whose work it is. */
+  /** The assigned agent. */
   agent: string;
-  part: Part;
-  /** The reader's own party, 0 if there is none. */
-  own: number;
-  /** Since when the customer waits for a word, or for somebody at all. */
-  waits: string;
-  /** The chat is over for the customer; everything is. */
+  mode: Mode;
+  /** 0 if the supervisor has not joined. */
+  ownParty: number;
+  /** Since when the customer has waited for an agent or a reply. */
+  waitingSince: string;
+  /** `isClosed`: the chat has ended for the customer. `isOver`: wrap-up has ended too. */
   isClosed: boolean;
   isOver: boolean;
 }
 
-export const NOTHING: About = {
+export const EMPTY_SUMMARY: Summary = {
   nick: "",
   customer: 0,
   service: "",
   queue: "",
   agent: "",
-  part: "none",
-  own: 0,
-  waits: "",
+  mode: "none",
+  ownParty: 0,
+  waitingSince: "",
   isClosed: false,
   isOver: false,
 };
 
-const PARTS: Record<string, Part> = { all: "open", staff: "coach", supervisors: "unseen" };
+const MODES: Record<string, Mode> = { all: "open", staff: "coach", supervisors: "unseen" };
 
-/** What is known after one more event. `me` is the reader's sign-in name. */
-export function follow(about: About, event: Event, me: string): About {
+/** Applies one event. `me` is the supervisor's sign-in name. */
+export function summarize(summary: Summary, event: Event, me: string): Summary {
   switch (event.type) {
     case "created":
-      return { ...about, service: event.service };
+      return { ...summary, service: event.service };
     case "joined": {
       const { party, role, nick = "", agent, audience = "all" } = event.party;
-      if (role === "customer") return { ...about, nick, customer: party };
-      return agent === me ? { ...about, own: party, part: PARTS[String(audience)] ?? "open" } : about;
+      if (role === "customer") return { ...summary, nick, customer: party };
+      return agent === me ? { ...summary, ownParty: party, mode: MODES[String(audience)] ?? "open" } : summary;
     }
     case "left":
-      return event.party === about.own ? { ...about, own: 0, part: "none" } : about;
+      return event.party === summary.ownParty ? { ...summary, ownParty: 0, mode: "none" } : summary;
     case "message":
-      if (event.by === about.customer && event.by) return { ...about, waits: about.waits || event.at };
-      return event.audience === "all" && event.by !== undefined ? { ...about, waits: "" } : about;
+      if (event.by === summary.customer && event.by) return { ...summary, waitingSince: summary.waitingSince || event.at };
+      return event.audience === "all" && event.by !== undefined ? { ...summary, waitingSince: "" } : summary;
     case "notice":
-      return event.kind === "nick" && event.by === about.customer ? { ...about, nick: event.nick ?? about.nick } : about;
+      return event.kind === "nick" && event.by === summary.customer ? { ...summary, nick: event.nick ?? summary.nick } : summary;
     case "queued":
-      return { ...about, queue: event.queue, agent: "", waits: about.waits || event.since || event.at };
+      return { ...summary, queue: event.queue, agent: "", waitingSince: summary.waitingSince || event.since || event.at };
     case "assigned":
-      return { ...about, agent: event.agent };
+      return { ...summary, agent: event.agent };
     case "concluded":
-      return event.agent === about.agent ? { ...about, agent: "" } : about;
+      return event.agent === summary.agent ? { ...summary, agent: "" } : summary;
     case "closed":
-      return { ...about, isClosed: true, waits: "" };
+      return { ...summary, isClosed: true, waitingSince: "" };
     case "stopped":
-      return { ...about, isClosed: true, isOver: true, part: "none", waits: "" };
+      return { ...summary, isClosed: true, isOver: true, mode: "none", waitingSince: "" };
     default:
-      return about;
+      return summary;
   }
 }

@@ -8,14 +8,14 @@ import { useEffect, useMemo } from "preact/hooks";
 import { duration } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
 import { choices, learnChoices, queueTitle } from "../../staff/choices.ts";
-import { AsOf, isCurrent, type Me, me, SignIn, StaffLine } from "../../staff/index.ts";
+import { AsOf, isCurrent, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
 import { keepTime } from "../../staff/time.ts";
 import { type Frame, Store, uid } from "../../transport/index.ts";
 import { type Board, type QueueRow, worstFirst } from "../board/board.ts";
 import { waitOf } from "../board/limit.ts";
 import { Tiles } from "../board/Tiles.tsx";
 import { inUnit } from "../board/unit.ts";
-import { sayWatch } from "../i18n.ts";
+import { tWatch } from "../i18n.ts";
 import { nightly } from "./nightly.ts";
 
 import "./wall.css";
@@ -30,13 +30,13 @@ export function Wall() {
 
 function Screen({ who }: { who: Me }) {
   const board = useSignal<Board | null>(null);
-  const line = useMemo(() => {
-    const made: StaffLine = new StaffLine(who, {
+  const socket = useMemo(() => {
+    const made: StaffSocket = new StaffSocket(who, {
       store: new Store("sessionStorage", "holdfast.wall."),
       onFrame: (frame: Frame & { board?: Board }) => {
         if (frame.board) board.value = frame.board;
       },
-      onUp: () => {
+      onConnect: () => {
         void learnChoices(me.peek()?.token ?? "");
         made.send({ op: "follow", id: uid(), what: "board" });
       },
@@ -44,10 +44,10 @@ function Screen({ who }: { who: Me }) {
     return made;
   }, []);
   useEffect(() => {
-    line.start();
-    const ends = [keepTime(() => line.heard), nightly(), stayAwake()];
+    socket.start();
+    const ends = [keepTime(() => socket.lastReceivedAt), nightly(), stayAwake()];
     return () => {
-      line.stop();
+      socket.stop();
       for (const end of ends) end();
     };
   }, []);
@@ -55,12 +55,12 @@ function Screen({ who }: { who: Me }) {
   const title = choices.value?.units.find((one) => one.unit === unit)?.title || unit;
   return (
     <main class={`wall ${isCurrent.value ? "" : "lost"}`}>
-      <h1 class="unseen">{sayWatch("wall.title")}</h1>
-      {board.value ? <Figures board={inUnit(board.value, unit)} /> : <p role="status">{sayWatch("board.waits")}</p>}
+      <h1 class="unseen">{tWatch("wall.title")}</h1>
+      {board.value ? <Figures board={inUnit(board.value, unit)} /> : <p role="status">{tWatch("board.waits")}</p>}
       <footer>
         <AsOf />
         <span class="grow" />
-        <span>{title || sayWatch("wall.everything")}</span>
+        <span>{title || tWatch("wall.everything")}</span>
       </footer>
     </main>
   );
@@ -74,15 +74,15 @@ function Figures({ board }: { board: Board }) {
         <table>
           <thead>
             <tr>
-              <th scope="col">{sayWatch("queues.name")}</th>
+              <th scope="col">{tWatch("queues.name")}</th>
               <th scope="col" class="n">
-                {sayWatch("queues.line")}
+                {tWatch("queues.line")}
               </th>
               <th scope="col" class="n">
-                {sayWatch("queues.longest")}
+                {tWatch("queues.longest")}
               </th>
               <th scope="col" class="n">
-                {sayWatch("queues.room")}
+                {tWatch("queues.room")}
               </th>
             </tr>
           </thead>
