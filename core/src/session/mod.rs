@@ -22,22 +22,19 @@ mod decide;
 mod effects;
 pub mod event;
 pub mod input;
-mod masked;
-pub mod outbound;
-mod outcome;
-mod presence;
 mod printed;
 pub mod refusal;
+mod sanitize;
 mod state;
 #[cfg(test)]
 pub(crate) mod tests;
 mod view;
 
-pub use effects::{Asked, Effect, PendingEffect};
-pub use masked::Hidden;
-pub use outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
-pub use presence::Presence;
+pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
+pub use decide::presence::Presence;
+pub use effects::{Asked, Effect, PendingEffect, outbound};
 pub use refusal::Refusal;
+pub use sanitize::mask::Hidden;
 pub(crate) use state::{
     BotAt, Ended, Entry, FlowAt, IdleTimes, Offer, OwnStep, Past, Present, QueueEntry, RoutingState,
     SharedFile, Tally, Work,

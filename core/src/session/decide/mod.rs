@@ -1,30 +1,26 @@
 //! What an input makes happen: the one entry, who the caller is, and the scratch copy on which the consequences of a
 //! decision are worked out. A plain message never needs that copy. Never changes the session itself.
 
-mod agents;
-mod assignment;
+mod chat;
 mod custom_flow;
-mod files;
-mod follow_up;
-mod messages;
 #[cfg(feature = "next")]
 mod next;
-mod normalize;
-mod outbound;
-mod participants;
+pub(super) mod outcome;
+pub(super) mod presence;
+mod routing;
 mod settle;
-mod template_context;
 mod timers;
-mod validate;
 
 use std::borrow::Cow;
 
+use self::chat::messages;
 use crate::center::StaffRole;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::{Act, ActRequest, Input};
+use crate::session::sanitize::{mask, validate};
 use crate::session::{
     Decision, DecisionContext, Draft, Hidden, Phase, Presence, Present, Receipt, Refusal, Session,
-    TemplateFailure, masked,
+    TemplateFailure,
 };
 use crate::types::{AgentId, Audience, PartyId, Role, Time};
 
@@ -89,7 +85,7 @@ impl Session {
             return Ok(Decision::default());
         }
         let ask = validate::bounded(ask)?;
-        let (ask, found) = masked::ask(&ask, rules.masks);
+        let (ask, found) = mask::ask(&ask, rules.masks);
         let ask = &*ask;
         let mut decision = if let Some(case) = self.answer_after_chat(ask, rules, now)? {
             case.close_out()

@@ -16,14 +16,11 @@
 
 mod append;
 mod archive;
-mod authors;
 mod center;
 mod dormant;
 mod effects;
 mod journal;
 mod open;
-mod originals;
-mod outbound;
 mod publish;
 mod read;
 mod requests;

@@ -2,8 +2,10 @@
 //! the state alone tells whether that step is over. Templates are rendered only when the flow moves.
 
 mod actions;
+mod outbound;
 mod questions;
 mod render;
+mod template_context;
 
 use super::DecisionBuilder;
 use crate::center::ServiceText;

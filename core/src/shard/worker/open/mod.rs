@@ -1,10 +1,8 @@
 //! Protocol rules 5 to 8: a journal is read, adopted and, when somebody needs it, taken. Never shows or answers anything
 //! before the claim is stored and checked.
 
-mod gauge;
 mod list;
 
-pub(super) use gauge::OpenGauge;
 pub(super) use list::Relisting;
 
 use std::collections::BTreeMap;
@@ -20,7 +18,7 @@ use crate::shard::config::former::Wanted;
 use crate::shard::history::reading::{self, HeldBefore, Opened};
 use crate::shard::services::recovery::RecoveryPermit;
 use crate::shard::worker::archive::Projection;
-use crate::shard::worker::journal::{Item, Leaving, Machine, OpenJournal, PendingInput, sender};
+use crate::shard::worker::journal::{Item, Leaving, Machine, OpenGauge, OpenJournal, PendingInput, sender};
 use crate::shard::worker::{Done, JournalState, Key, Worker};
 use crate::store::codec;
 use crate::store::journal::adopt::{Adopted, Read, Verdict, adopt};

@@ -5,14 +5,14 @@ use crate::metrics::{self, IntGauge};
 
 /// One open journal.
 #[derive(Debug)]
-pub(in crate::shard::worker) struct OpenGauge {
+pub(crate) struct OpenGauge {
     among: [IntGauge; 2],
     quarantined: bool,
 }
 
 impl OpenGauge {
     /// One more of this process.
-    pub(in crate::shard::worker) fn new() -> Self {
+    pub(crate) fn new() -> Self {
         let shard = metrics::shard();
         Self::among([shard.sessions_active.clone(), shard.sessions_quarantined.clone()])
     }
@@ -23,14 +23,14 @@ impl OpenGauge {
     }
 
     /// Its machine failed: no more inputs in this epoch.
-    pub(in crate::shard::worker) fn quarantine(&mut self) {
+    pub(crate) fn quarantine(&mut self) {
         if !std::mem::replace(&mut self.quarantined, true) {
             self.among[1].inc();
         }
     }
 
     /// Whether it did.
-    pub(in crate::shard::worker) fn is_quarantined(&self) -> bool {
+    pub(crate) fn is_quarantined(&self) -> bool {
         self.quarantined
     }
 }

@@ -1,7 +1,7 @@
 //! Files that people send each other: whether one may be shared, and who may have it deleted. The bytes lie elsewhere and never pass here.
 
-use super::{Caller, DecisionBuilder, Rank};
 use crate::center::Files;
+use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
 use crate::session::input::Act;
 use crate::session::{DecisionContext, Refusal, Session};
@@ -13,7 +13,7 @@ const GONE_SINCE: u32 = 2;
 
 impl Session {
     /// Whether an act that shares a file may: whoever took the bytes has asked before, but others may have sent files since.
-    pub(super) fn may_share(
+    pub(in crate::session::decide) fn may_share(
         &self,
         caller: &Caller<'_>,
         act: &Act,
@@ -43,7 +43,7 @@ impl Session {
 
 impl DecisionBuilder<'_> {
     /// Deletes a file: its sender may, and whoever serves.
-    pub(super) fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Refusal> {
+    pub(crate) fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Refusal> {
         let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Refusal::NoFile)?;
         let why = match caller.rank {
             _ if shared.by == caller.by => GoneWhy::Sender,

@@ -3,19 +3,20 @@
 
 use std::collections::BTreeMap;
 
-use super::{Caller, Rank, validate};
 use crate::center::Rate;
 use crate::session::content::{self, Rich};
+use crate::session::decide::{Caller, Rank, validate};
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
+use crate::session::sanitize::mask;
 use crate::session::{
-    Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Refusal, Session, masked,
+    Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Refusal, Session,
 };
 use crate::types::{Audience, PartyId, Role, Time};
 
 impl Session {
     /// The decision on an act of talk; `None` if the act is another.
-    pub(super) fn talk(
+    pub(in crate::session::decide) fn talk(
         &self,
         caller: &Caller<'_>,
         act: &Act,
@@ -34,12 +35,12 @@ impl Session {
             _ => return Ok(None),
         };
         #[cfg(feature = "next")]
-        let decision = super::next::beside(decision);
+        let decision = crate::session::decide::next::beside(decision);
         Ok(Some(decision))
     }
 
     /// What is kept of a message beside its text: nothing where a node could not read it, for the text says the same.
-    pub(super) fn beside(
+    pub(crate) fn beside(
         &self,
         rich: &Rich,
         rules: &DecisionContext<'_>,
@@ -111,7 +112,7 @@ impl Session {
         remove: &[String],
         shared: bool,
     ) -> Option<EventKind> {
-        let of = |key: &str| masked::is_shared(key) == shared;
+        let of = |key: &str| mask::is_shared(key) == shared;
         let removed: Vec<String> =
             remove.iter().filter(|key| of(key) && self.data.contains_key(*key)).cloned().collect();
         let set: BTreeMap<String, String> = set
@@ -124,7 +125,7 @@ impl Session {
 
     /// Whether the caller may write about the interaction: whoever is in it, programs, and, after the close or while it
     /// is their work, the agents who served.
-    pub(super) fn may_file(&self, caller: &Caller<'_>) -> Result<(), Refusal> {
+    pub(in crate::session::decide) fn may_file(&self, caller: &Caller<'_>) -> Result<(), Refusal> {
         if caller.here.is_some() || caller.manages() {
             return Ok(());
         }
@@ -183,7 +184,7 @@ impl Caller<'_> {
 
 /// Counts what a person says against the service's rate; programs and all other acts cost nothing.
 /// Also records typing, which defers the idle timers.
-pub(super) fn spend(
+pub(in crate::session::decide) fn spend(
     presence: &mut Presence,
     caller: &Caller<'_>,
     act: &Act,
@@ -203,7 +204,7 @@ pub(super) fn spend(
 }
 
 /// The name spaces that each may write.
-pub(super) fn may_write(rank: Rank, key: &str) -> bool {
+pub(in crate::session::decide) fn may_write(rank: Rank, key: &str) -> bool {
     match key.split_once('.') {
         Some(("customer", name)) => !name.is_empty(),
         Some(("staff", name)) => rank != Rank::Customer && !name.is_empty(),

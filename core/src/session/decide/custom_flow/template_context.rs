@@ -10,7 +10,7 @@ use crate::types::{AgentId, Role, Time};
 
 impl Session {
     /// What conditions and texts may know.
-    pub(super) fn template_context(&self, rules: &DecisionContext<'_>, now: Time) -> Context {
+    pub(crate) fn template_context(&self, rules: &DecisionContext<'_>, now: Time) -> Context {
         let mut names = Context::default();
         let birth = self.birth.as_deref();
         names.put("nick", self.customer_nick());
@@ -73,7 +73,7 @@ impl Session {
     }
 
     /// The language in which the customer reads, if that is known.
-    pub(super) fn language(&self) -> &str {
+    pub(crate) fn language(&self) -> &str {
         let of_contact = || self.birth.as_ref()?.contact.get("language");
         self.data.get("customer.language").or_else(of_contact).map_or("", String::as_str)
     }

@@ -1,6 +1,6 @@
 //! What agents' journals tell and ask. Every answer may be given again: two journals agree by repeating themselves.
 
-use super::DecisionBuilder;
+use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
     Actor, AfterLeave, ConcludeWhy, EventKind, LeaveReason, OfferEnd, ReservationCommand,
 };
@@ -9,7 +9,7 @@ use crate::session::{Decision, DecisionContext, Phase, Session};
 use crate::types::{AgentId, Audience, ReservationId, Time};
 
 impl Session {
-    pub(super) fn hear_agent(&self, from: &FromAgent, rules: &DecisionContext<'_>, now: Time) -> Decision {
+    pub(crate) fn hear_agent(&self, from: &FromAgent, rules: &DecisionContext<'_>, now: Time) -> Decision {
         let mut case = DecisionBuilder::new(self, rules, now);
         let told = match from {
             FromAgent::Reserved { reservation, agent, queue, deadline } => {

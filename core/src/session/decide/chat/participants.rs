@@ -1,15 +1,15 @@
 //! Coming and going: the birth of a session, joining, leaving, removing, closing. Who else must then go, and what the
 //! interaction then needs, is worked out in `settle`.
 
-use super::{Caller, DecisionBuilder, Rank, messages, validate};
 use crate::limits;
+use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
 use crate::session::event::{Actor, AfterLeave, CloseWhy, EventKind, LeaveReason, Party, SessionInit};
 use crate::session::{Phase, Receipt, Refusal};
 use crate::types::{AgentId, Audience, MessageId, PartyId, Role};
 
 impl DecisionBuilder<'_> {
     /// A session is born. A customer, or the agent who creates it, is its first party.
-    pub(super) fn create(
+    pub(crate) fn create(
         &mut self,
         by: &Actor,
         birth: &SessionInit,
@@ -60,7 +60,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// The next party, not here yet.
-    pub(super) fn newcomer(
+    pub(crate) fn newcomer(
         &self,
         role: Role,
         nick: String,
@@ -78,19 +78,19 @@ impl DecisionBuilder<'_> {
     }
 
     /// Lets a party enter and makes it the receipt.
-    pub(super) fn enter(&mut self, by: &Actor, party: Party) -> PartyId {
+    pub(crate) fn enter(&mut self, by: &Actor, party: Party) -> PartyId {
         let id = party.id;
         self.push(by.clone(), party.audience, EventKind::Joined(party));
         self.receipt = Receipt::Joined { party: id };
         id
     }
 
-    pub(super) fn nick_of(&self, agent: &AgentId) -> String {
+    pub(crate) fn nick_of(&self, agent: &AgentId) -> String {
         self.rules.center.agents.get(agent).map_or_else(|| agent.0.clone(), |known| known.nick.clone())
     }
 
     /// A party enters. An agent or supervisor who is here already gets the party that they have.
-    pub(super) fn join(
+    pub(crate) fn join(
         &mut self,
         caller: &Caller<'_>,
         role: Role,
@@ -142,7 +142,7 @@ impl DecisionBuilder<'_> {
         if allowed && seen { Ok(()) } else { Err(Refusal::NotAllowed) }
     }
 
-    pub(super) fn leave(&mut self, caller: &Caller<'_>, then: AfterLeave) -> Result<(), Refusal> {
+    pub(crate) fn leave(&mut self, caller: &Caller<'_>, then: AfterLeave) -> Result<(), Refusal> {
         let here = caller.here.ok_or(Refusal::NotInSession)?;
         let (party, audience) = (here.party.id, here.party.audience);
         // Whoever the customer does not see cannot end the chat by leaving it.
@@ -151,7 +151,7 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(super) fn remove(&mut self, caller: &Caller<'_>, party: PartyId) -> Result<(), Refusal> {
+    pub(crate) fn remove(&mut self, caller: &Caller<'_>, party: PartyId) -> Result<(), Refusal> {
         let staff = caller.here.is_some() && caller.rank == Rank::Agent && caller.open();
         if !staff && !caller.manages() {
             return Err(Refusal::NotAllowed);
@@ -166,7 +166,7 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(super) fn close(&mut self, caller: &Caller<'_>) -> Result<(), Refusal> {
+    pub(crate) fn close(&mut self, caller: &Caller<'_>) -> Result<(), Refusal> {
         let hidden_agent = caller.rank == Rank::Agent && !caller.open();
         if caller.rank == Rank::Bot || hidden_agent {
             return Err(Refusal::NotAllowed);
@@ -181,7 +181,7 @@ impl DecisionBuilder<'_> {
 
 impl crate::session::Session {
     /// Whether this agent has had the interaction, or created it.
-    pub(super) fn has_served(&self, agent: &AgentId) -> bool {
+    pub(crate) fn has_served(&self, agent: &AgentId) -> bool {
         let creator = self.birth.as_ref().map(|birth| &birth.creator);
         self.tally.agents.contains(agent) || creator == Some(&Actor::Staff(agent.clone()))
     }

@@ -1,10 +1,15 @@
 //! Rule 12: readers are served what is published, always a prefix, through the reader that the machine made for them
 //! (promise P7). Never shows what is in flight.
 
+mod authors;
+mod originals;
+
+pub(super) use originals::Originals;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::authors::{self, Kept, Published};
+use self::authors::{Kept, Published};
 use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
 use super::publish::KnowsMore;
 use super::{Done, Worker, open};

@@ -1,6 +1,10 @@
 //! A journal that is open in memory: its machine and everything around it that must outlive a panic of the machine.
 //! Never performs IO and never decides what an input means.
 
+mod gauge;
+
+pub(super) use gauge::OpenGauge;
+
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
@@ -15,8 +19,7 @@ use crate::session::{Asked, Presence, Reader, Session};
 use crate::shard::api::messages::{Query, Reply, ToAgent, ToSession};
 use crate::shard::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
 use crate::shard::worker::archive::Projection;
-use crate::shard::worker::open::OpenGauge;
-use crate::shard::worker::originals::Originals;
+use crate::shard::worker::read::Originals;
 use crate::store::journal::adopt::Adopted;
 use crate::store::journal::checkpoint::Checkpoint;
 use crate::store::journal::epoch_start::Chain;

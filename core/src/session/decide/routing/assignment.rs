@@ -1,9 +1,9 @@
 //! The agents' work: taking and turning down offers, sending on, filing, finishing. Never keeps an agent's capacity:
 //! that lives in the agent's journal, which the state's outbox tells.
 
-use super::{Caller, DecisionBuilder, Rank, validate};
 use crate::center::StaffRole;
 use crate::limits;
+use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{
     Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Target,
 };
@@ -13,7 +13,7 @@ use crate::types::{AgentId, Audience, PartyId, ReservationId};
 
 impl DecisionBuilder<'_> {
     /// The agent takes the offer and is in the session with the same decision.
-    pub(super) fn accept(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
+    pub(crate) fn accept(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
         let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
         let had = self
             .state
@@ -47,7 +47,7 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    pub(super) fn decline(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
+    pub(crate) fn decline(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
         let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
         self.offered(agent, reservation)?;
         let what = EventKind::OfferEnded { reservation, why: OfferEnd::Declined };
@@ -73,7 +73,7 @@ impl DecisionBuilder<'_> {
         let theirs = work.is_some_and(|work| Some(&work.agent) == caller.agent);
         let nobodys = work.is_none()
             && caller.rank == Rank::Agent
-            && (caller.here.is_some_and(super::Present::serves) || self.may_wrap_up(caller));
+            && (caller.here.is_some_and(crate::session::Present::serves) || self.may_wrap_up(caller));
         if matches!(caller.rank, Rank::Customer | Rank::Bot) {
             return Err(Refusal::NotAllowed);
         }
@@ -88,7 +88,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// The end of an agent's work. Without anybody else who serves, it is the end of the chat too.
-    pub(super) fn conclude(
+    pub(crate) fn conclude(
         &mut self,
         caller: &Caller<'_>,
         disposition: Option<&str>,
@@ -150,7 +150,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// Sends the interaction on; the customer keeps the place in line that they have earned.
-    pub(super) fn transfer(&mut self, caller: &Caller<'_>, target: &Target) -> Result<(), Refusal> {
+    pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &Target) -> Result<(), Refusal> {
         let work = self.whose(caller)?;
         let (queue, priority) = self.destination(target)?;
         if let Some(offer) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
@@ -190,14 +190,14 @@ impl DecisionBuilder<'_> {
         Ok((queue.clone(), found.priority))
     }
 
-    pub(super) fn note(&mut self, caller: &Caller<'_>, text: &str) -> Result<(), Refusal> {
+    pub(crate) fn note(&mut self, caller: &Caller<'_>, text: &str) -> Result<(), Refusal> {
         self.may_annotate(caller)?;
         validate::text("note", text)?;
         self.push(caller.by.clone(), caller.staff_audience(), EventKind::Note { text: text.to_owned() });
         Ok(())
     }
 
-    pub(super) fn disposition(&mut self, caller: &Caller<'_>, code: &str) -> Result<(), Refusal> {
+    pub(crate) fn disposition(&mut self, caller: &Caller<'_>, code: &str) -> Result<(), Refusal> {
         self.may_annotate(caller)?;
         let code = self.code(code)?;
         self.push(caller.by.clone(), caller.staff_audience(), EventKind::Disposition { code });

@@ -8,8 +8,8 @@ use crate::session::Refusal;
 use crate::session::content::Rich;
 use crate::session::event::{Actor, Notice};
 use crate::session::input::{Act, ActRequest, BotAct};
-use crate::session::masked::is_shared;
 use crate::session::outbound::BOT_ACTS;
+use crate::session::sanitize::mask::is_shared;
 
 const EMPTY: &str = "is empty";
 const CONTROLS: &str = "contains control characters";
@@ -27,14 +27,14 @@ impl Act {
     }
 
     /// Whether it is too large to be worth normalizing.
-    pub(super) fn is_far_too_large(&self) -> bool {
+    pub(crate) fn is_far_too_large(&self) -> bool {
         Sizes { slack: NORMALIZED_UP_TO }.act(self).is_err()
     }
 }
 
 /// The input, if it is small enough to be masked. Nobody would receive the rejection of a response that the
 /// node fetched itself, so an oversized bot turn fails and oversized userdata from a webhook is dropped.
-pub(super) fn bounded(ask: &ActRequest) -> Result<Cow<'_, ActRequest>, Refusal> {
+pub(crate) fn bounded(ask: &ActRequest) -> Result<Cow<'_, ActRequest>, Refusal> {
     let Err(refusal) = ask.act.check_size() else { return Ok(Cow::Borrowed(ask)) };
     let act = match &ask.act {
         Act::Turn { party, seq, .. } if ask.by == Actor::System => {
@@ -149,7 +149,7 @@ impl Sizes {
 }
 
 /// Whether a text may be said.
-pub(super) fn text(field: &'static str, text: &str) -> Result<(), Refusal> {
+pub(crate) fn text(field: &'static str, text: &str) -> Result<(), Refusal> {
     size(field, text.len(), limits::TEXT_BYTES)?;
     if text.is_empty() {
         return Err(Refusal::Malformed { field, wants: EMPTY });
@@ -158,17 +158,17 @@ pub(super) fn text(field: &'static str, text: &str) -> Result<(), Refusal> {
 }
 
 /// Whether a preview may be shown: like a text, but it may be empty.
-pub(super) fn preview(preview: &str) -> Result<(), Refusal> {
+pub(crate) fn preview(preview: &str) -> Result<(), Refusal> {
     if preview.is_empty() { Ok(()) } else { text("preview", preview) }
 }
 
 /// Whether a nickname may be shown.
-pub(super) fn nick(nick: &str) -> Result<(), Refusal> {
+pub(crate) fn nick(nick: &str) -> Result<(), Refusal> {
     name("nick", nick, limits::NICK_CHARS)
 }
 
 /// Whether a short name may be used.
-pub(super) fn name(field: &'static str, name: &str, chars: usize) -> Result<(), Refusal> {
+pub(crate) fn name(field: &'static str, name: &str, chars: usize) -> Result<(), Refusal> {
     // A character is 4 bytes at most: this keeps counting off huge inputs.
     if name.len() > chars * 4 || name.chars().count() > chars {
         return Err(Refusal::TooLarge { field, limit: chars as u64 });
@@ -179,7 +179,7 @@ pub(super) fn name(field: &'static str, name: &str, chars: usize) -> Result<(), 
 }
 
 /// Whether a notice may be shown.
-pub(super) fn notice(notice: &Notice) -> Result<(), Refusal> {
+pub(crate) fn notice(notice: &Notice) -> Result<(), Refusal> {
     match notice {
         Notice::Url(url) => {
             size("url", url.len(), limits::URL_BYTES)?;
@@ -208,7 +208,7 @@ pub(super) fn notice(notice: &Notice) -> Result<(), Refusal> {
 }
 
 /// Whether a change of userdata may be made to `old`.
-pub(super) fn data(
+pub(crate) fn data(
     old: &BTreeMap<String, String>,
     set: &BTreeMap<String, String>,
     remove: &[String],
@@ -227,7 +227,7 @@ pub(super) fn data(
 }
 
 /// Whether these attributes may be kept of a person.
-pub(super) fn contact(contact: &BTreeMap<String, String>) -> Result<(), Refusal> {
+pub(crate) fn contact(contact: &BTreeMap<String, String>) -> Result<(), Refusal> {
     for (key, value) in contact {
         name("contact key", key, limits::DATA_KEY_BYTES)?;
         clean("contact", value)?;
@@ -251,7 +251,7 @@ fn clean(field: &'static str, value: &str) -> Result<(), Refusal> {
 
 /// Whether there is a control character other than tab, line feed and return. Reads bytes: a character of U+0080 to
 /// U+009F is the byte C2 and one below A0, and all other control characters are one byte.
-pub(super) fn forbidden(text: &str) -> bool {
+pub(crate) fn forbidden(text: &str) -> bool {
     let bytes = text.as_bytes();
     let low = bytes.iter().fold(false, |found, byte| {
         found | (*byte < 0x20 && !matches!(byte, b'\n' | b'\t' | b'\r')) | (*byte == 0x7f)

@@ -1,6 +1,8 @@
 //! What the state wants from others now. Level-triggered: read again after every change and after every takeover, so
 //! that nothing has to be remembered about what was already asked. Never performs anything.
 
+pub mod outbound;
+
 use crate::session::Session;
 use crate::session::event::ReservationCommand;
 use crate::types::{AgentId, PartyId, ReservationId, Seq, Time};

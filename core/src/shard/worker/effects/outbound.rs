@@ -4,8 +4,6 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::journal::{Machine, OpenJournal, PendingInput};
-use super::{Done, Key, Worker, open};
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
@@ -16,6 +14,8 @@ use crate::shard::api::messages::{Reply, ToSession};
 use crate::shard::api::outbound::{Answer, Request};
 use crate::shard::config::centers::Place;
 use crate::shard::history::reading;
+use crate::shard::worker::journal::{Machine, OpenJournal, PendingInput};
+use crate::shard::worker::{Done, Key, Worker, open};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
@@ -27,7 +27,7 @@ const EMAIL_EVENTS: usize = 20_000;
 
 impl Worker {
     /// Sends the request unless it is already in flight.
-    pub(super) fn ask_outside(&mut self, journal: &mut OpenJournal, asked: Asked) {
+    pub(crate) fn ask_outside(&mut self, journal: &mut OpenJournal, asked: Asked) {
         if journal.outside == Some(asked) {
             return;
         }
@@ -82,7 +82,7 @@ impl Worker {
     }
 
     /// Logs why the next clock input will fail the session's bot, if it will.
-    pub(super) fn report_overdue_bot(&self, journal: &OpenJournal, now: Time) {
+    pub(crate) fn report_overdue_bot(&self, journal: &OpenJournal, now: Time) {
         let Some(session) = journal.session().filter(|session| session.outbound_name().is_some()) else {
             return;
         };
@@ -93,7 +93,7 @@ impl Worker {
     }
 
     /// Passes a response to the session, unless the request is obsolete.
-    pub(super) fn answered_outside(&mut self, key: Key, asked: Asked, answer: Answer) {
+    pub(crate) fn answered_outside(&mut self, key: Key, asked: Asked, answer: Answer) {
         let Some(journal) = self.journal(&key).filter(|journal| journal.outside == Some(asked)) else {
             return;
         };

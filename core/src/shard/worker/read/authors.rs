@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::journal::{Item, Machine, OpenJournal};
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice, Party};
 use crate::session::{Ephemeral, Level, Reader};
 use crate::shard::api::{EventPage, Voice};
 use crate::shard::history::reading;
+use crate::shard::worker::journal::{Item, Machine, OpenJournal};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{JournalId, PartyId, Seq, Time};

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use super::{Caller, DecisionBuilder, Rank, validate};
 use crate::center::flow::steps::StepAction;
 use crate::limits;
+use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
 use crate::session::input::BotAct;
 use crate::session::outbound::{BOT_ACTS, BOT_TURNS};
@@ -18,7 +18,7 @@ const FAILED: &str = "failed";
 impl Session {
     /// When the bot must have answered: at once if the configuration has lost it, or it has left too much
     /// open.
-    pub(super) fn bot_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+    pub(crate) fn bot_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let bot = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?.bot.as_ref()?;
         let known = rules.center.bots.get(&bot.name).filter(|_| bot.turns.len() <= BOT_TURNS);
         match known {
@@ -36,7 +36,11 @@ impl Session {
             match act {
                 BotAct::Say(text) => validate::text("say", text)?,
                 BotAct::Show(text, rich) => validate::text("say", text).and_then(|()| rich.check())?,
-                BotAct::Set(set) if set.keys().all(|key| super::messages::may_write(Rank::Program, key)) => {
+                BotAct::Set(set)
+                    if set
+                        .keys()
+                        .all(|key| crate::session::decide::messages::may_write(Rank::Program, key)) =>
+                {
                     validate::data(&self.data, set, &[])?;
                 }
                 BotAct::Set(_) => return Err(Refusal::WrongNamespace),
@@ -66,14 +70,14 @@ impl Session {
     }
 
     /// The bot that talks in this step.
-    pub(super) fn own_bot(&self) -> Option<PartyId> {
+    pub(crate) fn own_bot(&self) -> Option<PartyId> {
         Some(self.flow.as_ref()?.own.as_ref()?.bot.as_ref()?.party)
     }
 }
 
 impl DecisionBuilder<'_> {
     /// A call or a letter has come to an end.
-    pub(super) fn hear_outside(
+    pub(crate) fn hear_outside(
         &mut self,
         caller: &Caller<'_>,
         (seq, result): (Seq, &str),
@@ -92,7 +96,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// The bot has answered: all of it happens, or nothing.
-    pub(super) fn hear_bot(
+    pub(crate) fn hear_bot(
         &mut self,
         caller: &Caller<'_>,
         (party, seq): (PartyId, Seq),
@@ -134,7 +138,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// A bot gives no answer.
-    pub(super) fn bot_fails(&mut self) {
+    pub(crate) fn bot_fails(&mut self) {
         self.end_bot(FAILED);
     }
 
@@ -152,7 +156,7 @@ impl DecisionBuilder<'_> {
     }
 
     /// The flow's bot goes, if one is here.
-    pub(super) fn bot_leaves(&mut self) {
+    pub(crate) fn bot_leaves(&mut self) {
         let Some(party) = self.state.own_bot() else { return };
         if self.state.find(party).is_some() {
             let what = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };

@@ -1,6 +1,8 @@
 //! What machines want of others, done once what it rests on is published, and repeated until it is answered. The wants are
 //! read from the state again and again, so a takeover forgets nothing. Never changes a state by itself.
 
+mod outbound;
+
 use super::journal::{Machine, NoteContent, NoteTopic, OpenJournal};
 use super::{Done, Worker};
 use crate::agent::event::AgentInput;

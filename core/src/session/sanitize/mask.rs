@@ -38,7 +38,7 @@ enum TextField {
 
 /// What was hidden in an act.
 #[derive(Default)]
-pub(super) struct Found(Vec<(TextField, Hidden)>);
+pub(crate) struct Found(Vec<(TextField, Hidden)>);
 
 /// Hides in one text after the other.
 struct Hiding<'a> {
@@ -47,7 +47,7 @@ struct Hiding<'a> {
 }
 
 /// What is asked, with everything hidden that the masks hit.
-pub(super) fn ask<'a>(ask: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActRequest>, Found) {
+pub(crate) fn ask<'a>(ask: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActRequest>, Found) {
     if masks.is_empty() {
         return (Cow::Borrowed(ask), Found::default());
     }
@@ -58,12 +58,12 @@ pub(super) fn ask<'a>(ask: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActRequest
 
 impl Found {
     /// In how many places the act was masked.
-    pub(super) fn places(&self) -> u32 {
+    pub(crate) fn places(&self) -> u32 {
         self.0.iter().map(|(_, hidden)| hidden.places).sum()
     }
 
     /// Says in the events what was hidden in each.
-    pub(super) fn tell(mut self, drafts: &mut [Draft]) {
+    pub(crate) fn tell(mut self, drafts: &mut [Draft]) {
         for draft in &mut *drafts {
             let place = place(&draft.what);
             if let Some(at) = self.0.iter().position(|(found, _)| Some(*found) == place) {
@@ -200,7 +200,7 @@ fn namespace(key: &str) -> usize {
 }
 
 /// Whether customers see this key of the userdata.
-pub(super) fn is_shared(key: &str) -> bool {
+pub(crate) fn is_shared(key: &str) -> bool {
     key.starts_with("customer.")
 }
 
