@@ -9,7 +9,7 @@ use anyhow::{Context as _, ensure};
 use serde_json::Value;
 use xxhash_rust::xxh3::xxh3_64;
 
-use crate::window::{Message, Moment};
+use crate::window::{Message, UnixMicros};
 
 /// The newest version of the format that is understood here.
 const VERSION: u64 = 2;
@@ -31,9 +31,9 @@ pub struct Failure {
     /// The session's number.
     pub session: u32,
     /// When it was answered; when it was sent if it was not.
-    pub at: Moment,
+    pub at: UnixMicros,
     /// The refusal's code, or `no answer`.
-    pub why: String,
+    pub reason: String,
 }
 
 /// What a run saw.
@@ -44,34 +44,34 @@ pub struct History {
     /// All requests that failed; the messages that they carried were sent again.
     pub failures: Vec<Failure>,
     /// Session and about when: its customer connected again.
-    pub reconnections: Vec<(u32, Moment)>,
+    pub reconnections: Vec<(u32, UnixMicros)>,
     /// The same until an agent was shown them.
-    pub screens: Vec<Message>,
+    pub deliveries: Vec<Message>,
     /// The shard of each session.
     pub shards: HashMap<u32, usize>,
 }
 
 /// A message whose fate is not known yet.
 #[derive(Default)]
-struct Open {
-    intended: Moment,
-    begun: Option<Moment>,
-    acknowledged: Option<Moment>,
+struct PendingMessage {
+    scheduled: UnixMicros,
+    first_sent: Option<UnixMicros>,
+    acknowledged: Option<UnixMicros>,
     /// When an agent was shown it first.
-    shown: Option<Moment>,
+    delivered: Option<UnixMicros>,
     /// Attempts without an answer so far: number and beginning.
-    unanswered: HashMap<u64, Moment>,
+    unanswered: HashMap<u64, UnixMicros>,
 }
 
 /// Reads on.
 #[derive(Default)]
-struct Reading {
+struct Parser {
     /// When the run began.
-    began: Moment,
-    open: HashMap<(u32, String), Open>,
+    start: UnixMicros,
+    pending: HashMap<(u32, String), PendingMessage>,
     /// Connections of each customer so far, and whether the last one has carried nothing yet.
     connections: HashMap<u64, (u32, bool)>,
-    found: History,
+    history: History,
 }
 
 impl History {
@@ -81,25 +81,25 @@ impl History {
     /// If it cannot be read, or is no history.
     pub fn read(path: &Path) -> anyhow::Result<Self> {
         let file = std::fs::File::open(path).with_context(|| format!("cannot read {}", path.display()))?;
-        Self::of(BufReader::with_capacity(1 << 20, file))
+        Self::parse(BufReader::with_capacity(1 << 20, file))
     }
 
     /// Counts each message until an agent was shown it, and no longer until its sender was answered.
-    pub fn count_screens(&mut self) {
-        self.screens.sort_by_key(|message| (message.intended, message.session));
-        std::mem::swap(&mut self.messages, &mut self.screens);
+    pub fn use_delivery_times(&mut self) {
+        self.deliveries.sort_by_key(|message| (message.scheduled, message.session));
+        std::mem::swap(&mut self.messages, &mut self.deliveries);
     }
 
-    fn of(input: impl BufRead) -> anyhow::Result<Self> {
-        let mut reading = Reading::default();
+    fn parse(input: impl BufRead) -> anyhow::Result<Self> {
+        let mut parser = Parser::default();
         for (line, number) in input.lines().zip(1_u64..) {
-            reading.line(&line?).with_context(|| format!("line {number} of the history"))?;
+            parser.line(&line?).with_context(|| format!("line {number} of the history"))?;
         }
-        Ok(reading.end())
+        Ok(parser.finish())
     }
 }
 
-impl Reading {
+impl Parser {
     fn line(&mut self, line: &str) -> anyhow::Result<()> {
         // Most lines are of transcripts and of what agents saw, which are none of ours.
         if ["{\"kept\"", "{\"transcript\""].iter().any(|start| line.starts_with(start)) {
@@ -116,124 +116,127 @@ impl Reading {
             "answer" => self.answer(line),
             "listen" => self.listen(line),
             "event" => {
-                self.shown(line)?;
-                self.seen(line, "t")
+                self.record_delivery(line)?;
+                self.record_activity(line, "t")
             }
             _ => Ok(()),
         }
     }
 
     fn header(&mut self, line: &Value) -> anyhow::Result<()> {
-        ensure!(whole(line, "version")? <= VERSION, "written by a newer version");
-        self.began = whole(line, "began_unix_ms")? * 1_000;
+        ensure!(u64_field(line, "version")? <= VERSION, "written by a newer version");
+        self.start = u64_field(line, "began_unix_ms")? * 1_000;
         Ok(())
     }
 
     /// Agents listen to many sessions on one connection; only customers are looked at.
     fn actor(&mut self, line: &Value) -> anyhow::Result<()> {
         if line["side"] == "customer" {
-            self.connections.insert(whole(line, "a")?, (0, false));
+            self.connections.insert(u64_field(line, "a")?, (0, false));
         }
         Ok(())
     }
 
     fn session(&mut self, line: &Value) -> anyhow::Result<()> {
         let shard = line["id"].as_str().and_then(shard).context("no session id")?;
-        self.found.shards.insert(small(line, "s")?, shard);
+        self.history.shards.insert(u32_field(line, "s")?, shard);
         Ok(())
     }
 
     fn send(&mut self, line: &Value) -> anyhow::Result<()> {
-        self.seen(line, "b")?;
-        let (intended, begun, attempt) = (whole(line, "i")?, whole(line, "b")?, whole(line, "n")?);
-        let open = self.open.entry(key(line)?).or_default();
-        open.intended = self.began + intended;
-        open.begun = Some(open.begun.map_or(self.began + begun, |first| first.min(self.began + begun)));
-        open.unanswered.insert(attempt, self.began + begun);
+        self.record_activity(line, "b")?;
+        let (scheduled, sent) = (self.start + u64_field(line, "i")?, self.start + u64_field(line, "b")?);
+        let attempt = u64_field(line, "n")?;
+        let pending = self.pending.entry(message_key(line)?).or_default();
+        pending.scheduled = scheduled;
+        pending.first_sent = Some(pending.first_sent.map_or(sent, |first| first.min(sent)));
+        pending.unanswered.insert(attempt, sent);
         Ok(())
     }
 
     fn answer(&mut self, line: &Value) -> anyhow::Result<()> {
-        self.seen(line, "e")?;
-        let (session, at) = (small(line, "s")?, self.began + whole(line, "e")?);
-        let open = self.open.get_mut(&key(line)?).context("a response without a request")?;
-        open.unanswered.remove(&whole(line, "n")?);
+        self.record_activity(line, "e")?;
+        let (session, at) = (u32_field(line, "s")?, self.start + u64_field(line, "e")?);
+        let pending = self.pending.get_mut(&message_key(line)?).context("a response without a request")?;
+        pending.unanswered.remove(&u64_field(line, "n")?);
         let outcome = line["r"].as_object().and_then(|outcomes| outcomes.iter().next());
         let (outcome, code) = outcome.context("no outcome")?;
         if outcome == "ack" {
-            open.acknowledged.get_or_insert(at);
+            pending.acknowledged.get_or_insert(at);
         } else {
-            let why = code.as_str().unwrap_or(outcome).to_owned();
-            self.found.failures.push(Failure { session, at, why });
+            let reason = code.as_str().unwrap_or(outcome).to_owned();
+            self.history.failures.push(Failure { session, at, reason });
         }
         Ok(())
     }
 
     /// An agent is shown a message of a customer. The lines of different actors are in no order: its sending may come later.
-    fn shown(&mut self, line: &Value) -> anyhow::Result<()> {
-        if line["y"] != "message" || line["m"].is_null() || self.connections.contains_key(&whole(line, "a")?)
+    fn record_delivery(&mut self, line: &Value) -> anyhow::Result<()> {
+        if line["y"] != "message"
+            || line["m"].is_null()
+            || self.connections.contains_key(&u64_field(line, "a")?)
         {
             return Ok(());
         }
-        let at = self.began + whole(line, "t")?;
-        let open = self.open.entry(key(line)?).or_default();
-        open.shown = Some(open.shown.map_or(at, |shown| shown.min(at)));
+        let at = self.start + u64_field(line, "t")?;
+        let pending = self.pending.entry(message_key(line)?).or_default();
+        pending.delivered = Some(pending.delivered.map_or(at, |delivered| delivered.min(at)));
         Ok(())
     }
 
     /// A connection was made; when, the line tells, or the next one of its actor.
     fn listen(&mut self, line: &Value) -> anyhow::Result<()> {
-        if let Some((count, fresh)) = self.connections.get_mut(&whole(line, "a")?) {
+        if let Some((count, is_new)) = self.connections.get_mut(&u64_field(line, "a")?) {
             *count += 1;
-            *fresh = true;
+            *is_new = true;
         }
-        if line["b"].as_u64().is_some_and(|at| at > 0) { self.seen(line, "b") } else { Ok(()) }
+        if line["b"].as_u64().is_some_and(|at| at > 0) { self.record_activity(line, "b") } else { Ok(()) }
     }
 
-    fn seen(&mut self, line: &Value, time: &str) -> anyhow::Result<()> {
-        let (actor, session) = (whole(line, "a")?, small(line, "s")?);
-        let Some((count, fresh)) = self.connections.get_mut(&actor) else { return Ok(()) };
-        if std::mem::take(fresh) && *count > 1 {
-            self.found.reconnections.push((session, self.began + whole(line, time)?));
+    fn record_activity(&mut self, line: &Value, time: &str) -> anyhow::Result<()> {
+        let (actor, session) = (u64_field(line, "a")?, u32_field(line, "s")?);
+        let Some((count, is_new)) = self.connections.get_mut(&actor) else { return Ok(()) };
+        if std::mem::take(is_new) && *count > 1 {
+            self.history.reconnections.push((session, self.start + u64_field(line, time)?));
         }
         Ok(())
     }
 
-    fn end(mut self) -> History {
-        for ((session, _), open) in self.open {
-            let unanswered = open.unanswered.into_values();
-            self.found.failures.extend(unanswered.map(|at| Failure {
+    fn finish(mut self) -> History {
+        for ((session, _), pending) in self.pending {
+            let unanswered = pending.unanswered.into_values();
+            self.history.failures.extend(unanswered.map(|at| Failure {
                 session,
                 at,
-                why: "no answer".to_owned(),
+                reason: "no answer".to_owned(),
             }));
-            let intended = open.intended;
+            let scheduled = pending.scheduled;
             let message = |acknowledged| Message {
                 session,
-                intended,
-                begun: open.begun.unwrap_or(intended),
+                scheduled,
+                first_sent: pending.first_sent.unwrap_or(scheduled),
                 acknowledged,
             };
-            self.found.messages.push(message(open.acknowledged));
-            self.found.screens.push(message(open.shown));
+            self.history.messages.push(message(pending.acknowledged));
+            self.history.deliveries.push(message(pending.delivered));
         }
-        self.found.messages.sort_by_key(|message| (message.intended, message.session));
-        self.found.failures.sort_by_key(|failure| failure.at);
-        self.found
+        self.history.messages.sort_by_key(|message| (message.scheduled, message.session));
+        self.history.failures.sort_by_key(|failure| failure.at);
+        self.history
     }
 }
 
 /// Session and message.
-fn key(line: &Value) -> anyhow::Result<(u32, String)> {
-    Ok((small(line, "s")?, line["m"].as_str().context("no message id")?.to_owned()))
+fn message_key(line: &Value) -> anyhow::Result<(u32, String)> {
+    Ok((u32_field(line, "s")?, line["m"].as_str().context("no message id")?.to_owned()))
 }
 
-fn whole(line: &Value, name: &str) -> anyhow::Result<u64> {
+fn u64_field(line: &Value, name: &str) -> anyhow::Result<u64> {
     line[name].as_u64().with_context(|| format!("no number {name:?}"))
 }
 
-fn small(line: &Value, name: &str) -> anyhow::Result<u32> {
-    Ok(u32::try_from(whole(line, name)?)?)
+fn u32_field(line: &Value, name: &str) -> anyhow::Result<u32> {
+    Ok(u32::try_from(u64_field(line, name)?)?)
 }
 
 #[cfg(test)]
@@ -244,7 +247,7 @@ mod tests {
 
     fn read(lines: &[&str]) -> History {
         let all: Vec<&str> = std::iter::once(HEADER).chain(lines.iter().copied()).collect();
-        History::of(all.join("\n").as_bytes()).unwrap()
+        History::parse(all.join("\n").as_bytes()).unwrap()
     }
 
     #[test]
@@ -262,15 +265,16 @@ mod tests {
             r#"{"event":{"a":2,"s":1,"c":7,"q":7,"t":1150,"y":"message","m":"c0","h":"00"}}"#,
             r#"{"kept":{"a":1,"s":1,"c":0,"q":7,"t":0,"y":"message","h":"00"}}"#,
         ]);
-        let message = |intended, begun, acknowledged| Message { session: 1, intended, begun, acknowledged };
+        let message =
+            |scheduled, first_sent, acknowledged| Message { session: 1, scheduled, first_sent, acknowledged };
         assert_eq!(history.messages, [message(5_100, 5_150, Some(6_100)), message(7_000, 7_000, None)]);
-        let failure = |at, why: &str| Failure { session: 1, at, why: why.to_owned() };
+        let failure = |at, reason: &str| Failure { session: 1, at, reason: reason.to_owned() };
         assert_eq!(
             history.failures,
             [failure(5_150, "no answer"), failure(5_950, "moved"), failure(7_000, "no answer")]
         );
         assert_eq!(history.reconnections, [(1, 5_900)]);
-        history.count_screens();
+        history.use_delivery_times();
         assert_eq!(history.messages, [message(5_100, 5_150, Some(6_150)), message(7_000, 7_000, None)]);
     }
 
@@ -284,7 +288,7 @@ mod tests {
 
     #[test]
     fn what_is_no_history_is_refused() {
-        assert!(History::of(&b"{\"header\":{\"version\":9,\"began_unix_ms\":5}}"[..]).is_err());
-        assert!(History::of(&b"[]"[..]).is_err());
+        assert!(History::parse(&b"{\"header\":{\"version\":9,\"began_unix_ms\":5}}"[..]).is_err());
+        assert!(History::parse(&b"[]"[..]).is_err());
     }
 }

@@ -4,21 +4,21 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 /// Microseconds since 1970 UTC.
-pub type Moment = u64;
+pub type UnixMicros = u64;
 
 /// A stretch of time, its end not in it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Span {
     /// Its beginning.
-    pub from: Moment,
+    pub from: UnixMicros,
     /// Its end.
-    pub to: Moment,
+    pub to: UnixMicros,
 }
 
 impl Span {
     /// Whether a moment is in it.
     #[must_use]
-    pub fn holds(self, at: Moment) -> bool {
+    pub fn contains(self, at: UnixMicros) -> bool {
         (self.from..self.to).contains(&at)
     }
 }
@@ -29,42 +29,42 @@ pub struct Message {
     /// The session's number.
     pub session: u32,
     /// When it was meant to be sent.
-    pub intended: Moment,
+    pub scheduled: UnixMicros,
     /// When its client began to send it, the first time.
-    pub begun: Moment,
+    pub first_sent: UnixMicros,
     /// When it was acknowledged, if it was.
-    pub acknowledged: Option<Moment>,
+    pub acknowledged: Option<UnixMicros>,
 }
 
 impl Message {
     /// Whether it was meant for the span, or was under way when it began.
     #[must_use]
-    pub fn concerns(&self, span: Span) -> bool {
-        self.intended < span.to && self.acknowledged.is_none_or(|at| at >= span.from)
+    pub fn overlaps(&self, span: Span) -> bool {
+        self.scheduled < span.to && self.acknowledged.is_none_or(|at| at >= span.from)
     }
 
     /// From the intended start to the acknowledgement, milliseconds; without end if there was none.
     #[must_use]
     pub fn pause(&self) -> f64 {
-        self.acknowledged.map_or(f64::INFINITY, |at| at.saturating_sub(self.intended) as f64 / 1e3)
+        self.acknowledged.map_or(f64::INFINITY, |at| at.saturating_sub(self.scheduled) as f64 / 1e3)
     }
 }
 
 /// Of each session the longest pause of what was said and acknowledged within a span before a fault, milliseconds. What was
 /// under way when the fault came belongs to the fault.
 #[must_use]
-pub fn before(messages: &[Message], span: Span) -> BTreeMap<u32, f64> {
+pub fn baseline_pauses(messages: &[Message], span: Span) -> BTreeMap<u32, f64> {
     let within = |message: &&Message| message.acknowledged.is_some_and(|at| at < span.to);
-    pauses(messages.iter().filter(|message| span.holds(message.intended)).filter(within))
+    longest_per_session(messages.iter().filter(|message| span.contains(message.scheduled)).filter(within))
 }
 
 /// Of each session the longest pause that a fault at the beginning of a span may have caused, milliseconds.
 #[must_use]
-pub fn since(messages: &[Message], span: Span) -> BTreeMap<u32, f64> {
-    pauses(messages.iter().filter(|message| message.concerns(span)))
+pub fn fault_pauses(messages: &[Message], span: Span) -> BTreeMap<u32, f64> {
+    longest_per_session(messages.iter().filter(|message| message.overlaps(span)))
 }
 
-fn pauses<'m>(messages: impl Iterator<Item = &'m Message>) -> BTreeMap<u32, f64> {
+fn longest_per_session<'m>(messages: impl Iterator<Item = &'m Message>) -> BTreeMap<u32, f64> {
     let mut worst = BTreeMap::new();
     for message in messages {
         let longest = worst.entry(message.session).or_insert(0.0_f64);
@@ -75,7 +75,7 @@ fn pauses<'m>(messages: impl Iterator<Item = &'m Message>) -> BTreeMap<u32, f64>
 
 /// How values are spread.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Spread {
+pub struct Percentiles {
     /// How many.
     pub count: usize,
     /// Half are at most this.
@@ -86,19 +86,19 @@ pub struct Spread {
     pub max: f64,
 }
 
-impl Spread {
+impl Percentiles {
     /// Of some values.
     #[must_use]
     pub fn of(values: impl IntoIterator<Item = f64>) -> Self {
         let mut values: Vec<f64> = values.into_iter().collect();
         values.sort_unstable_by(f64::total_cmp);
-        let at = |share: f64| rank(values.len(), share).map_or(f64::NAN, |place| values[place]);
+        let at = |quantile: f64| rank(values.len(), quantile).map_or(f64::NAN, |index| values[index]);
         Self { count: values.len(), p50: at(0.5), p99: at(0.99), max: at(1.0) }
     }
 }
 
 /// Median, 99th percentile and longest, in whole numbers; a dash for nothing.
-impl fmt::Display for Spread {
+impl fmt::Display for Percentiles {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { count, p50, p99, max } = self;
         if *count == 0 { f.pad("-") } else { f.pad(&format!("{p50:.0}/{p99:.0}/{max:.0}")) }
@@ -106,18 +106,18 @@ impl fmt::Display for Spread {
 }
 
 /// The place of the smallest value that at least this share of all does not exceed.
-fn rank(count: usize, share: f64) -> Option<usize> {
-    let needed = (count as f64 * share).ceil().max(1.0) as usize;
+fn rank(count: usize, quantile: f64) -> Option<usize> {
+    let needed = (count as f64 * quantile).ceil().max(1.0) as usize;
     (count > 0).then(|| needed.min(count) - 1)
 }
 
 /// When the first and the last of those messages were acknowledged that a fault held up: meant for the span, or under way when
 /// it began, and with a pause longer than any before. Milliseconds after the beginning of the span.
 #[must_use]
-pub fn held_up(messages: &[Message], span: Span, longest_before: f64) -> Option<(f64, f64)> {
+pub fn delayed_acks(messages: &[Message], span: Span, baseline_max: f64) -> Option<(f64, f64)> {
     let late: Vec<f64> = messages
         .iter()
-        .filter(|message| message.concerns(span) && message.pause() > longest_before)
+        .filter(|message| message.overlaps(span) && message.pause() > baseline_max)
         .map(|message| {
             message.acknowledged.map_or(f64::INFINITY, |at| at.saturating_sub(span.from) as f64 / 1e3)
         })
@@ -130,9 +130,9 @@ pub fn held_up(messages: &[Message], span: Span, longest_before: f64) -> Option<
 mod tests {
     use super::*;
 
-    fn message(session: u32, intended: Moment, acknowledged: Moment) -> Message {
+    fn message(session: u32, scheduled: UnixMicros, acknowledged: UnixMicros) -> Message {
         let acknowledged = (acknowledged > 0).then_some(acknowledged);
-        Message { session, intended, begun: intended, acknowledged }
+        Message { session, scheduled, first_sent: scheduled, acknowledged }
     }
 
     const SPAN: Span = Span { from: 10_000, to: 20_000 };
@@ -146,26 +146,26 @@ mod tests {
             message(2, 19_999, 30_999),
             message(3, 20_000, 50_000),
         ];
-        assert_eq!(since(&messages, SPAN), BTreeMap::from([(1, 89.001), (2, 11.0)]));
-        assert_eq!(before(&messages, SPAN), BTreeMap::from([(1, 3.5)]));
+        assert_eq!(fault_pauses(&messages, SPAN), BTreeMap::from([(1, 89.001), (2, 11.0)]));
+        assert_eq!(baseline_pauses(&messages, SPAN), BTreeMap::from([(1, 3.5)]));
     }
 
     #[test]
     fn a_message_without_an_answer_is_a_pause_without_end() {
         let messages = [message(1, 10_000, 11_000), message(1, 11_000, 0)];
-        assert_eq!(before(&messages, SPAN), BTreeMap::from([(1, 1.0)]));
-        let found = since(&messages, SPAN);
+        assert_eq!(baseline_pauses(&messages, SPAN), BTreeMap::from([(1, 1.0)]));
+        let found = fault_pauses(&messages, SPAN);
         assert!(found[&1].is_infinite());
-        assert!(Spread::of(found.into_values()).max.is_infinite());
+        assert!(Percentiles::of(found.into_values()).max.is_infinite());
     }
 
     #[test]
     fn percentiles_are_values_that_were_measured() {
-        let spread = Spread::of((1..=200).rev().map(f64::from));
-        assert_eq!(spread, Spread { count: 200, p50: 100.0, p99: 198.0, max: 200.0 });
-        assert_eq!(Spread::of([7.0]), Spread { count: 1, p50: 7.0, p99: 7.0, max: 7.0 });
-        assert!(Spread::of([]).p50.is_nan());
-        assert_eq!(format!("{:>12}|{:>2}", spread, Spread::of([])), " 100/198/200| -");
+        let percentiles = Percentiles::of((1..=200).rev().map(f64::from));
+        assert_eq!(percentiles, Percentiles { count: 200, p50: 100.0, p99: 198.0, max: 200.0 });
+        assert_eq!(Percentiles::of([7.0]), Percentiles { count: 1, p50: 7.0, p99: 7.0, max: 7.0 });
+        assert!(Percentiles::of([]).p50.is_nan());
+        assert_eq!(format!("{:>12}|{:>2}", percentiles, Percentiles::of([])), " 100/198/200| -");
     }
 
     #[test]
@@ -177,7 +177,7 @@ mod tests {
             message(4, 11_000, 18_000),
             message(5, 30_000, 90_000),
         ];
-        assert_eq!(held_up(&messages, SPAN, 0.5), Some((2.0, 8.0)));
-        assert_eq!(held_up(&messages, SPAN, 1e6), None);
+        assert_eq!(delayed_acks(&messages, SPAN, 0.5), Some((2.0, 8.0)));
+        assert_eq!(delayed_acks(&messages, SPAN, 1e6), None);
     }
 }

@@ -36,10 +36,10 @@ use crate::store::rows::{
     fences,
 };
 
-pub mod assumed;
 mod claim;
 pub mod connect;
 pub mod options;
+pub mod preflight;
 mod read;
 pub mod schema;
 pub mod statements;

@@ -14,11 +14,11 @@ use crate::runtime::Runtime;
 /// Connections of one kind, and when each of them is told.
 #[derive(Debug, Default)]
 pub struct StaggeredClose {
-    begun: CancellationToken,
+    started: CancellationToken,
     /// When it began, nanoseconds by the runtime's clock for durations.
-    since: AtomicU64,
+    started_at: AtomicU64,
     /// Over what time they are told, microseconds.
-    spread: AtomicU64,
+    spread_us: AtomicU64,
     open: TaskTracker,
 }
 
@@ -36,44 +36,44 @@ impl StaggeredClose {
 
     /// Whether the node is about to stop.
     #[must_use]
-    pub fn has_begun(&self) -> bool {
-        self.begun.is_cancelled()
+    pub fn is_draining(&self) -> bool {
+        self.started.is_cancelled()
     }
 
     /// Ends when the node is about to stop.
-    pub fn begins(&self) -> WaitForCancellationFuture<'_> {
-        self.begun.cancelled()
+    pub fn draining(&self) -> WaitForCancellationFuture<'_> {
+        self.started.cancelled()
     }
 
     /// Ends when it is time to tell one of them; `chance` is any number, the same for each call of one.
-    pub async fn turn(&self, runtime: &dyn Runtime, chance: u128) {
-        self.begins().await;
-        runtime.sleep(self.until_turn(runtime, chance)).await;
+    pub async fn turn(&self, runtime: &dyn Runtime, random: u128) {
+        self.draining().await;
+        runtime.sleep(self.until_turn(runtime, random)).await;
     }
 
     /// How long it is until then, once it has begun.
-    pub fn until_turn(&self, runtime: &dyn Runtime, chance: u128) -> Duration {
-        let after = chance % u128::from(self.spread.load(Ordering::Acquire).max(1));
-        let after = u64::try_from(after).unwrap_or(0).saturating_mul(1_000);
-        let at = self.since.load(Ordering::Acquire).saturating_add(after);
+    pub fn until_turn(&self, runtime: &dyn Runtime, random: u128) -> Duration {
+        let offset = random % u128::from(self.spread_us.load(Ordering::Acquire).max(1));
+        let offset = u64::try_from(offset).unwrap_or(0).saturating_mul(1_000);
+        let at = self.started_at.load(Ordering::Acquire).saturating_add(offset);
         Duration::from_nanos(at.saturating_sub(runtime.monotonic()))
     }
 
     /// Lets all of them be told, and waits until they have gone, or so many milliseconds after the last was told.
-    pub async fn tell(&self, runtime: &dyn Runtime, within: u64) {
-        let spread = self.count().saturating_mul(GOODBYE_APART).min(GOODBYE_SPREAD_MAX * 1_000);
-        self.spread.store(spread, Ordering::Release);
-        self.since.store(runtime.monotonic(), Ordering::Release);
+    pub async fn drain(&self, runtime: &dyn Runtime, timeout_ms: u64) {
+        let spread_us = self.count().saturating_mul(GOODBYE_APART).min(GOODBYE_SPREAD_MAX * 1_000);
+        self.spread_us.store(spread_us, Ordering::Release);
+        self.started_at.store(runtime.monotonic(), Ordering::Release);
         self.open.close();
-        self.begun.cancel();
-        self.gone(runtime, spread / 1_000 + within).await;
+        self.started.cancel();
+        self.wait_closed(runtime, spread_us / 1_000 + timeout_ms).await;
     }
 
     /// Waits until none is left, or so many milliseconds.
-    pub async fn gone(&self, runtime: &dyn Runtime, within: u64) {
+    pub async fn wait_closed(&self, runtime: &dyn Runtime, timeout_ms: u64) {
         tokio::select! {
             () = self.open.wait() => {}
-            () = runtime.sleep(Duration::from_millis(within)) => {}
+            () = runtime.sleep(Duration::from_millis(timeout_ms)) => {}
         }
     }
 }

@@ -150,7 +150,7 @@ impl ApiState {
     pub async fn part(&self) {
         let requests = &self.streams.requests;
         let some = requests.count() > 0;
-        requests.tell(&*self.runtime, GOODBYE_WITHIN).await;
+        requests.drain(&*self.runtime, GOODBYE_WITHIN).await;
         if some {
             // What they said before they knew.
             self.runtime.sleep(Duration::from_millis(ON_THE_WAY)).await;
@@ -161,9 +161,9 @@ impl ApiState {
     /// end with "resume", and waits a moment until the sockets have answered what they were asked and said goodbye. Called
     /// before the workers stop.
     pub async fn close(&self) {
-        self.streams.sockets.tell(&*self.runtime, GOODBYE_WITHIN + CLOSE_WITHIN).await;
+        self.streams.sockets.drain(&*self.runtime, GOODBYE_WITHIN + CLOSE_WITHIN).await;
         self.streams.stopping.cancel();
-        self.streams.sockets.gone(&*self.runtime, CLOSE_WITHIN * 2).await;
+        self.streams.sockets.wait_closed(&*self.runtime, CLOSE_WITHIN * 2).await;
     }
 
     /// Sends clients elsewhere whenever this node is isolated.

@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 
-use super::patient::PatientRows;
+use super::retrying_store::RetryingStore;
 use super::{FileCopy, FilesError};
 use crate::limits;
 use crate::store::journal::claim::CONSTANT;
@@ -36,13 +36,13 @@ pub struct Noted {
 /// The lists.
 #[derive(Clone)]
 pub struct Ledger {
-    rows: PatientRows,
+    rows: RetryingStore,
 }
 
 impl Ledger {
     /// Lists in a store.
     #[must_use]
-    pub fn new(rows: PatientRows) -> Self {
+    pub fn new(rows: RetryingStore) -> Self {
         Self { rows }
     }
 

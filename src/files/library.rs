@@ -54,9 +54,9 @@ impl Files {
     /// The file store does not take it.
     pub async fn add_to_library(&self, bytes: Bytes) -> Result<LibraryId, FilesError> {
         let id = LibraryId::of(&bytes);
-        let mut writing = self.place.write(id.copy());
-        self.within(writing.write(bytes)).await?;
-        self.within(writing.finish()).await?;
+        let mut writer = self.backend.write(id.copy());
+        self.within(writer.write(bytes)).await?;
+        self.within(writer.finish()).await?;
         Ok(id)
     }
 }

@@ -4,9 +4,9 @@
 //!
 //! | module | what it does |
 //! |---|---|
-//! | [`place`] | where the bytes lie: `files.url` |
+//! | [`backend`] | where the bytes lie: `files.url` |
 //! | `parts` | files in the store of conversations |
-//! | [`patient`] | writes to that store until the outcome is known |
+//! | [`retrying_store`] | writes to that store until the outcome is known |
 //! | [`ledger`] | which copies are still to be looked after |
 //! | [`sweep`] | deletes copies that nobody names, and those whose time is over |
 //! | [`library`] | files of standard responses |
@@ -14,12 +14,12 @@
 //! | [`kind`] | the true type of a file |
 //! | [`scanner`] | asks clamd whether a file is harmful |
 
+pub mod backend;
 pub mod kind;
 pub mod ledger;
 pub mod library;
 mod parts;
-pub mod patient;
-pub mod place;
+pub mod retrying_store;
 pub mod scanner;
 pub mod slots;
 pub mod sweep;
@@ -35,8 +35,8 @@ use futures_util::stream::BoxStream;
 use crate::limits;
 use crate::runtime::Runtime;
 use crate::types::SessionId;
+use backend::{BackendWriter, FileBackend};
 use ledger::Ledger;
-use place::{Place, Writing};
 use scanner::Scanner;
 use slots::Slots;
 
@@ -67,7 +67,7 @@ pub enum FilesError {
 #[derive(Clone)]
 pub struct Files {
     /// Where they lie.
-    pub place: Place,
+    pub backend: FileBackend,
     /// What is still to be looked after.
     pub ledger: Ledger,
     /// Who looks for what is harmful.
@@ -80,8 +80,13 @@ pub struct Files {
 impl Files {
     /// Files at a place.
     #[must_use]
-    pub fn new(runtime: Arc<dyn Runtime>, place: Place, ledger: Ledger, scanner: Option<Scanner>) -> Self {
-        Self { place, ledger, scanner, runtime, slots: Slots::default() }
+    pub fn new(
+        runtime: Arc<dyn Runtime>,
+        backend: FileBackend,
+        ledger: Ledger,
+        scanner: Option<Scanner>,
+    ) -> Self {
+        Self { backend, ledger, scanner, runtime, slots: Slots::default() }
     }
 
     /// Begins a copy. It is noted first, so that it is found should this process end.
@@ -91,7 +96,7 @@ impl Files {
     pub async fn begin(&self, session: SessionId) -> Result<Upload, FilesError> {
         let copy = FileCopy { session, key: self.runtime.random() };
         let noted = self.note(copy).await?;
-        Ok(Upload { writing: self.place.write(copy), copy, noted, files: self.clone() })
+        Ok(Upload { writer: self.backend.write(copy), copy, noted, files: self.clone() })
     }
 
     /// Notes that a copy is to be looked after, whatever becomes of this process.
@@ -108,7 +113,7 @@ impl Files {
         copy: FileCopy,
         (from, to): (u64, u64),
     ) -> BoxStream<'static, Result<Bytes, FilesError>> {
-        self.place.read(copy, from..to)
+        self.backend.read(copy, from..to)
     }
 
     /// Whether a copy is there.
@@ -116,7 +121,7 @@ impl Files {
     /// # Errors
     /// The file store does not answer.
     pub async fn has(&self, copy: FileCopy) -> Result<bool, FilesError> {
-        self.within(self.place.has(copy)).await
+        self.within(self.backend.has(copy)).await
     }
 
     /// Deletes a copy; one that is not there is deleted.
@@ -124,7 +129,7 @@ impl Files {
     /// # Errors
     /// The file store does not answer: it may be there still.
     pub async fn delete(&self, copy: FileCopy) -> Result<(), FilesError> {
-        self.within(self.place.delete(copy)).await
+        self.within(self.backend.delete(copy)).await
     }
 
     async fn within<T>(&self, work: impl Future<Output = Result<T, FilesError>>) -> Result<T, FilesError> {
@@ -141,7 +146,7 @@ impl Files {
 pub struct Upload {
     /// Which.
     pub copy: FileCopy,
-    writing: Writing,
+    writer: BackendWriter,
     noted: ledger::Noted,
     files: Files,
 }
@@ -152,7 +157,7 @@ impl Upload {
     /// # Errors
     /// The file store does not take it.
     pub async fn write(&mut self, bytes: Bytes) -> Result<(), FilesError> {
-        self.files.within(self.writing.write(bytes)).await
+        self.files.within(self.writer.write(bytes)).await
     }
 
     /// Ends it: from now on the copy can be read.
@@ -160,7 +165,7 @@ impl Upload {
     /// # Errors
     /// The file store does not take it.
     pub async fn finish(&mut self) -> Result<(), FilesError> {
-        self.files.within(self.writing.finish()).await
+        self.files.within(self.writer.finish()).await
     }
 
     /// Somebody names the copy: it stays, for as long as the service keeps files. What fails here is done by the next sweep.
@@ -170,7 +175,7 @@ impl Upload {
 
     /// Nobody names the copy, and nobody ever will. What fails here is done by the next sweep.
     pub async fn discard(mut self) {
-        self.writing.abort().await;
+        self.writer.abort().await;
         if self.files.delete(self.copy).await.is_ok() {
             let _ = self.files.ledger.forget(&self.noted).await;
         }

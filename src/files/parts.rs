@@ -7,7 +7,7 @@ use bytes::{Buf as _, Bytes, BytesMut};
 use futures_util::StreamExt as _;
 use futures_util::stream::{self, BoxStream};
 
-use super::patient::PatientRows;
+use super::retrying_store::RetryingStore;
 use super::{FileCopy, FilesError};
 use crate::limits;
 use crate::store::journal::claim::CONSTANT;
@@ -22,19 +22,19 @@ const END: u32 = u32::MAX;
 /// The files of a store.
 #[derive(Clone)]
 pub struct Parts {
-    rows: PatientRows,
+    rows: RetryingStore,
 }
 
 /// A copy on its way there.
 pub struct PartWriter {
-    rows: PatientRows,
+    rows: RetryingStore,
     copy: FileCopy,
     gathered: BytesMut,
     next: u32,
 }
 
 impl Parts {
-    pub(super) fn new(rows: PatientRows) -> Self {
+    pub(super) fn new(rows: RetryingStore) -> Self {
         Self { rows }
     }
 
@@ -115,7 +115,7 @@ fn partition(copy: FileCopy) -> Bytes {
     [b"f", &copy.session.0[..], &copy.key.to_be_bytes()].concat().into()
 }
 
-async fn read_part(rows: &PatientRows, copy: FileCopy, part: u32) -> Result<Option<Bytes>, FilesError> {
+async fn read_part(rows: &RetryingStore, copy: FileCopy, part: u32) -> Result<Option<Bytes>, FilesError> {
     let slice = Slice {
         table: Table::Records,
         partition: partition(copy),
@@ -144,7 +144,7 @@ mod tests {
     async fn a_file_in_parts_comes_back_from_any_byte_to_any_other() {
         let directory = tempfile::tempdir().unwrap();
         let rows = open(Options::new(directory.path())).unwrap();
-        let parts = Parts::new(PatientRows::new(rows, Real::start()));
+        let parts = Parts::new(RetryingStore::new(rows, Real::start()));
         let copy = FileCopy { session: SessionId([7; 16]), key: 5 };
         let all: Vec<u8> = (0..limits::FILE_PART * 2 + 99).map(|at| (at % 251) as u8).collect();
         let mut writer = parts.write(copy);

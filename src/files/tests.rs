@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
+use super::backend::FileBackend;
 use super::ledger::Ledger;
-use super::patient::PatientRows;
-use super::place::Place;
+use super::retrying_store::RetryingStore;
 use super::sweep::Sweeper;
 use super::{Files, Upload};
 use crate::limits;
@@ -69,9 +69,9 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
     ask(&*router, "create", Act::Create { birth: birth.into(), customer: Some("Kim".into()), text: None })
         .await;
 
-    let rows = PatientRows::new(rows, runtime.clone());
-    let place = Place::directory(&directory.path().join("files")).expect("a place");
-    let files = Files::new(runtime.clone(), place, Ledger::new(rows), None);
+    let rows = RetryingStore::new(rows, runtime.clone());
+    let backend = FileBackend::directory(&directory.path().join("files")).expect("a place");
+    let files = Files::new(runtime.clone(), backend, Ledger::new(rows), None);
     // The process ended before it knew whether the first was named, and before the second was.
     let (named, forgotten) = (written(&files).await.copy, written(&files).await.copy);
     let file = FileId { key: named.key, sha256: [0; 32], scanned: false }.to_string();

@@ -10,7 +10,7 @@ use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use super::addresses;
-use super::config::{Door, Role, Settings};
+use super::config::{ListenerConfig, Role, Settings};
 use super::exit::Exit;
 use super::lifecycle::{Lifecycle, Phase, Signals, reload};
 use super::listeners::{App, Closing, ListenError, Listener, Mutual, Renew};
@@ -77,7 +77,7 @@ pub enum RunError {
 }
 
 /// The listeners, open but not yet served: four of a node, two of an edge.
-struct Doors {
+struct Listeners {
     public: Listener,
     ops: Listener,
     staff: Option<Listener>,
@@ -85,15 +85,15 @@ struct Doors {
     mutual: Option<Arc<Mutual>>,
 }
 
-impl Doors {
+impl Listeners {
     fn bind(settings: &Settings) -> Result<Self, ListenError> {
         let listen = &settings.listen;
         let mutual = listen.peer_tls().map(Mutual::open).transpose();
         let mutual = mutual.map_err(|error| ListenError::Tls { name: "peer", error })?.map(Arc::new);
         // Whoever serves the bare socket brings TLS along.
-        let peer = Door { tls_certificate: None, tls_key: None, ..listen.peer.clone() };
+        let peer = ListenerConfig { tls_certificate: None, tls_key: None, ..listen.peer.clone() };
         let is_node = settings.node.role == Role::Node;
-        let of_node = |name, door| is_node.then(|| Listener::bind(name, door)).transpose();
+        let of_node = |name, config| is_node.then(|| Listener::bind(name, config)).transpose();
         Ok(Self {
             public: Listener::bind("public", &listen.public)?,
             staff: of_node("staff", &listen.staff)?,
@@ -108,17 +108,17 @@ impl Doors {
         let mut known = settings.clone();
         let listen = &mut known.listen;
         let own = [Some(&self.public), self.staff.as_ref(), Some(&self.ops)];
-        for (door, own) in [&mut listen.public, &mut listen.staff, &mut listen.ops].into_iter().zip(own) {
-            own.iter().for_each(|own| door.address.set_port(own.address().port()));
+        for (config, own) in [&mut listen.public, &mut listen.staff, &mut listen.ops].into_iter().zip(own) {
+            own.iter().for_each(|own| config.address.set_port(own.address().port()));
         }
         known
     }
 
     fn certificates(&self) -> Vec<Arc<dyn Renew>> {
         let all = [Some(&self.public), self.staff.as_ref(), Some(&self.ops), self.peer.as_ref()];
-        let listeners = all.into_iter().flatten().filter_map(Listener::tls);
+        let servers = all.into_iter().flatten().filter_map(Listener::tls);
         let mutual = self.mutual.clone().map(|mutual| mutual as Arc<dyn Renew>);
-        listeners.map(|tls| tls as Arc<dyn Renew>).chain(mutual).collect()
+        servers.map(|tls| tls as Arc<dyn Renew>).chain(mutual).collect()
     }
 
     fn addresses(&self) -> addresses::Addresses {
@@ -140,9 +140,9 @@ pub async fn run(
 ) -> Result<Exit, RunError> {
     let runtime = Real::start();
     let mut signals = Signals::catch()?;
-    let doors = Doors::bind(settings)?;
-    let (addresses, settings) = (doors.addresses(), &doors.known(settings));
-    let certificates = doors.certificates();
+    let listeners = Listeners::bind(settings)?;
+    let (addresses, settings) = (listeners.addresses(), &listeners.known(settings));
+    let certificates = listeners.certificates();
     let (version, node) = (env!("CARGO_PKG_VERSION"), &settings.node.name);
     match settings.node.role {
         Role::Node => tracing::info!(version, node, "starting the node"),
@@ -151,8 +151,8 @@ pub async fn run(
     runtime.beside(Box::new(crate::outbound::http_client::check_root_certificates));
     let serving = Serving::new(Arc::clone(&runtime));
     let ops = Ops::new(serving.life.clone(), Arc::clone(&runtime));
-    let Doors { public, staff, ops: ops_door, peer, mutual } = doors;
-    serving.serve(ops_door, App::Http(ops.router(settings.node.role)), &serving.last.clone());
+    let Listeners { public, staff, ops: ops_listener, peer, mutual } = listeners;
+    serving.serve(ops_listener, App::Http(ops.router(settings.node.role)), &serving.last.clone());
 
     let inside = (serving.life.clone(), Peering { socket: peer.map(Listener::into_socket), tls: mutual });
     let building = build.build(settings, Arc::clone(&runtime), inside);
@@ -229,7 +229,7 @@ impl Serving {
         let deadline = self.runtime.sleep(settings.stop.deadline.duration());
         let notice = self.runtime.sleep(settings.stop.notice.duration());
         let (part, drain, close) = ends;
-        let doors = if settings.node.role == Role::Node { 2 } else { 1 };
+        let count = if settings.node.role == Role::Node { 2 } else { 1 };
         let gentle = async {
             tokio::select! {
                 () = notice => {}
@@ -240,7 +240,7 @@ impl Serving {
             drain().await;
             let cut = self.runtime.sleep(Duration::from_millis(limits::STOP_CUT_MS));
             tokio::select! {
-                () = ended(&mut self.all_ended, doors) => {}
+                () = ended(&mut self.all_ended, count) => {}
                 () = cut => {}
             }
         };
@@ -259,8 +259,8 @@ impl Serving {
 }
 
 /// So many listeners have ended, public and staff, each with all of its connections.
-async fn ended(all: &mut tokio::sync::mpsc::Receiver<()>, doors: usize) {
-    for _ in 0..doors {
+async fn ended(all: &mut tokio::sync::mpsc::Receiver<()>, count: usize) {
+    for _ in 0..count {
         all.recv().await;
     }
 }

@@ -418,7 +418,7 @@ pub const NAME_CHARS: usize = 255;
 pub const STOP_GRACE: u64 = 60_000;
 /// Events that one decision makes at most; past it a rule of the machine feeds on itself.
 pub const DECISION_EVENTS: usize = 256;
-// --- schema and what is assumed of Cassandra ---
+// --- schema and Cassandra ---
 /// How long the lease of a schema runner holds without a sign of life, seconds; longer than one statement may take.
 pub const SCHEMA_LEASE_SECONDS: u32 = 90;
 /// How long a schema runner waits for somebody else's lease.
@@ -431,14 +431,6 @@ pub const SCHEMA_HEARD: std::time::Duration = std::time::Duration::from_secs(10)
 pub const SCHEMA_STATEMENT: std::time::Duration = std::time::Duration::from_secs(60);
 const _: () =
     assert!(SCHEMA_STATEMENT.as_secs() < SCHEMA_LEASE_SECONDS as u64, "a lease outlives a statement");
-/// How often what is assumed of Cassandra is checked.
-pub const ASSUMED_EVERY: std::time::Duration = std::time::Duration::from_secs(3_600);
-/// Longest wait for one server's answer about itself.
-pub const ASSUMED_WAIT: std::time::Duration = std::time::Duration::from_secs(5);
-/// Servers that are asked about themselves in one check.
-pub const ASSUMED_SERVERS: usize = 64;
-/// Difference of the servers' clocks past which it is warned, milliseconds.
-pub const ASSUMED_SKEW_MS: u64 = 2_000;
 /// How often a node on Cassandra looks for its own fence while nothing else makes it look: a node that was deposed while
 /// idle must not stay ready for long. Milliseconds.
 pub const IDLE_LOOK_MS: u64 = 250;

@@ -6,7 +6,7 @@ pub mod keyspace;
 pub mod notes;
 pub mod replication;
 pub mod runner;
-pub mod standing;
+pub mod status;
 pub mod steps;
 #[cfg(test)]
 mod tests;
@@ -16,7 +16,7 @@ use std::fmt::Display;
 use scylla::client::session::Session;
 
 pub use replication::Replication;
-pub use standing::Standing;
+pub use status::SchemaStatus;
 
 /// Why the schema could not be read or applied.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -67,7 +67,7 @@ pub enum SchemaError {
     NotDurable(String),
     /// The binary and the keyspace do not go together.
     #[error("{0}")]
-    Standing(Standing),
+    Incompatible(SchemaStatus),
     /// Somebody else took the lease while this run was at work.
     #[error("another schema run took over ({0}) and will apply the remaining steps")]
     Lost(String),
@@ -88,7 +88,7 @@ pub(super) fn asked<T, E: Display>(what: &'static str, result: Result<T, E>) -> 
 ///
 /// # Errors
 /// When the server does not answer.
-pub async fn standing(session: &Session, keyspace: &str) -> Result<Standing, SchemaError> {
+pub async fn status(session: &Session, keyspace: &str) -> Result<SchemaStatus, SchemaError> {
     let state = notes::Book::of(session, keyspace).read().await?;
-    Ok(standing::standing(&state.notes, steps::STEPS))
+    Ok(status::status_of(&state.notes, steps::STEPS))
 }

@@ -12,7 +12,7 @@ use scylla::statement::{Consistency, SerialConsistency, Statement};
 use scylla::value::{CqlValue, Row};
 use uuid::Uuid;
 
-use super::standing::{Note, Notes};
+use super::status::{Note, Notes};
 use super::{SchemaError, asked, steps};
 use crate::limits;
 use crate::runtime::{Real, Runtime};

@@ -9,7 +9,7 @@ use scylla::statement::Statement;
 use uuid::Uuid;
 
 use super::notes::{Book, Lease};
-use super::standing::{self, Note, Standing};
+use super::status::{self, Note, SchemaStatus};
 use super::steps::{STEPS, Step, headline};
 use super::{Replication, SchemaError, asked, keyspace, steps};
 use crate::limits;
@@ -17,7 +17,7 @@ use crate::runtime::Runtime;
 
 /// What a run is to do.
 #[derive(Clone, Debug)]
-pub struct Wish {
+pub struct MigrationConfig {
     /// Where.
     pub keyspace: String,
     /// How the keyspace is replicated if it has to be made.
@@ -36,7 +36,7 @@ pub struct Wish {
     pub statements_at_most: Option<usize>,
 }
 
-impl Wish {
+impl MigrationConfig {
     /// What `holdfast schema apply` wishes for.
     #[must_use]
     pub fn new(keyspace: &str, replication: Option<Replication>, owner: &str) -> Self {
@@ -80,7 +80,7 @@ pub enum Progress {
 pub struct Runner<'a> {
     session: &'a Session,
     runtime: Arc<dyn Runtime>,
-    wish: Wish,
+    config: MigrationConfig,
     book: Book<'a>,
     lease: Lease,
     did: usize,
@@ -89,11 +89,11 @@ pub struct Runner<'a> {
 impl<'a> Runner<'a> {
     /// A run that has not begun.
     #[must_use]
-    pub fn new(session: &'a Session, runtime: Arc<dyn Runtime>, wish: Wish) -> Self {
-        let book = Book::of(session, &wish.keyspace);
+    pub fn new(session: &'a Session, runtime: Arc<dyn Runtime>, config: MigrationConfig) -> Self {
+        let book = Book::of(session, &config.keyspace);
         let run = Uuid::from_u128(runtime.random());
-        let lease = Lease { run, owner: wish.owner.clone(), seconds: wish.lease };
-        Self { session, runtime, wish, book, lease, did: 0 }
+        let lease = Lease { run, owner: config.owner.clone(), seconds: config.lease };
+        Self { session, runtime, config, book, lease, did: 0 }
     }
 
     /// Does what is missing; answers how many statements that took: none where a later release was here that this one can run beside, as after
@@ -104,7 +104,7 @@ impl<'a> Runner<'a> {
     pub async fn run(mut self, say: &mut (dyn FnMut(Progress) + Send)) -> Result<usize, SchemaError> {
         self.make_keyspace(say).await?;
         // Looked at before anything is written: a later release's keyspace is left as it is.
-        if let Standing::Newer { .. } = self.known(&self.book.read().await?.notes)? {
+        if let SchemaStatus::Newer { .. } = self.known(&self.book.read().await?.notes)? {
             return Ok(0);
         }
         self.book.make().await?;
@@ -118,20 +118,20 @@ impl<'a> Runner<'a> {
     }
 
     async fn make_keyspace(&self, say: &mut (dyn FnMut(Progress) + Send)) -> Result<(), SchemaError> {
-        let found = keyspace::read(self.session, &self.wish.keyspace).await?;
-        let make = keyspace::decide(&self.wish.keyspace, found.as_ref(), self.wish.replication.as_ref())?;
+        let found = keyspace::read(self.session, &self.config.keyspace).await?;
+        let make = keyspace::decide(&self.config.keyspace, found.as_ref(), self.config.replication.as_ref())?;
         if let Some(statement) = make {
             self.change(statement).await?;
-            say(Progress::Made(self.wish.keyspace.clone()));
+            say(Progress::Made(self.config.keyspace.clone()));
         }
         Ok(())
     }
 
     /// Where the keyspace stands. Refuses what this release cannot run on.
-    fn known(&self, notes: &standing::Notes) -> Result<Standing, SchemaError> {
-        match standing::standing(notes, &self.wish.steps) {
-            refused @ (Standing::TooNew { .. } | Standing::Different { .. }) => {
-                Err(SchemaError::Standing(refused))
+    fn known(&self, notes: &status::Notes) -> Result<SchemaStatus, SchemaError> {
+        match status::status_of(notes, &self.config.steps) {
+            refused @ (SchemaStatus::TooNew { .. } | SchemaStatus::Different { .. }) => {
+                Err(SchemaError::Incompatible(refused))
             }
             known => Ok(known),
         }
@@ -150,7 +150,7 @@ impl<'a> Runner<'a> {
                 say(Progress::Waits { owner: other.owner.clone(), seconds: other.seconds });
                 told = Some(other.run);
             }
-            if waited >= self.wish.patience {
+            if waited >= self.config.patience {
                 return Err(SchemaError::Busy(other.owner));
             }
             self.runtime.sleep(pause).await;
@@ -163,8 +163,8 @@ impl<'a> Runner<'a> {
             // Read again each time: whoever had the lease before may have come further than this run saw.
             let notes = self.book.read().await?.notes;
             self.known(&notes)?;
-            let steps = self.wish.steps.clone();
-            let Some((step, place)) = standing::next(&notes, &steps) else { return Ok(()) };
+            let steps = self.config.steps.clone();
+            let Some((step, place)) = status::next_statement(&notes, &steps) else { return Ok(()) };
             self.statement(step, place).await?;
             let statements = step.statements();
             say(Progress::Did {
@@ -178,11 +178,11 @@ impl<'a> Runner<'a> {
     async fn statement(&mut self, step: &Step, place: usize) -> Result<(), SchemaError> {
         let statements = step.statements();
         let text =
-            statements.get(place).map(|text| steps::named(text, &self.wish.keyspace)).unwrap_or_default();
+            statements.get(place).map(|text| steps::named(text, &self.config.keyspace)).unwrap_or_default();
         self.holds(self.book.keep(&self.lease).await?).await?;
         self.change(text).await?;
         self.did += 1;
-        if self.wish.statements_at_most.is_some_and(|most| self.did > most) {
+        if self.config.statements_at_most.is_some_and(|most| self.did > most) {
             return Err(SchemaError::Stopped(self.did - 1));
         }
         let count = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
@@ -192,8 +192,8 @@ impl<'a> Runner<'a> {
             of: count(statements.len()),
             digest: step.digest(),
             needs: step.needs(),
-            release: self.wish.release.clone(),
-            by: self.wish.owner.clone(),
+            release: self.config.release.clone(),
+            by: self.config.owner.clone(),
             at: self.runtime.now().0,
         };
         self.holds(self.book.note(&self.lease, step.number, &note).await?).await

@@ -7,12 +7,12 @@ use proptest::prelude::*;
 
 use super::super::write::Item;
 use super::super::write::group::split;
-use super::super::write::queues::{Bounds, Homecoming, WriteQueues, WriteRequest};
+use super::super::write::queues::{Bounds, Completion, WriteQueues, WriteRequest};
 use crate::limits::{CASSANDRA_BATCH_ROWS, CASSANDRA_TOGETHER_BYTES, CASSANDRA_TOGETHER_LANES};
 use crate::store::rows::Table;
 use crate::store::rows::contract::put;
 
-const STORED: Homecoming = Homecoming { was_late: false, is_stored: true };
+const STORED: Completion = Completion { was_late: false, is_stored: true };
 
 fn item(partition: u8, row: u32, rows: usize) -> Item {
     let partition = Bytes::from(vec![partition]);
@@ -95,7 +95,7 @@ fn a_late_request_keeps_nobody_waiting() {
     assert_eq!(next.items[0].group.key.partition[0], 2, "its own lane waits for it");
     let last = queues.arrived(&next, STORED);
     assert!(last.is_none(), "the lane that is left is still busy");
-    let last = queues.arrived(&stuck, Homecoming { was_late: true, ..STORED }).expect("now it is free");
+    let last = queues.arrived(&stuck, Completion { was_late: true, ..STORED }).expect("now it is free");
     assert!(queues.arrived(&last, STORED).is_none() && queues.is_idle());
 }
 
@@ -108,7 +108,7 @@ fn who_failed_travels_alone() {
     assert_eq!(both, [true; 2]);
     let failed = queues.arrived(&first, STORED).expect("two wait");
     assert!(queues.offer(item(4, 0, 1)).is_none());
-    let other = queues.arrived(&failed, Homecoming { is_stored: false, ..STORED }).expect("one waits");
+    let other = queues.arrived(&failed, Completion { is_stored: false, ..STORED }).expect("one waits");
     assert_eq!((failed.queues, other.queues), (2, 1));
     let again =
         [2, 3].map(|queue| queues.offer(item(queue, 0, 1)).expect("at once, though the place is taken"));

@@ -1,5 +1,5 @@
 //! Writes: a batch is cut into groups of one partition, each group takes its partition's queue, and what waits in a queue
-//! travels as one request ([`travel`]). `Ok` when every group is stored. Never repeats a write: its owner does that.
+//! travels as one request ([`in_flight`]). `Ok` when every group is stored. Never repeats a write: its owner does that.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
@@ -8,15 +8,15 @@ use std::sync::atomic::Ordering::AcqRel;
 use parking_lot::Mutex;
 
 use self::group::PartitionWrites;
+use self::in_flight::InFlight;
 use self::queues::WriteRequest;
-use self::travel::Travel;
 use super::Shared;
 use crate::runtime::oneshot;
 use crate::store::rows::{Mutation, WriteError};
 
 pub(super) mod group;
+mod in_flight;
 pub(super) mod queues;
-mod travel;
 
 /// A group that waits or travels, and who wants to know; nobody, when its own caller carries it.
 #[derive(Debug)]
@@ -59,7 +59,7 @@ pub(super) enum Handed {
     /// It held nothing.
     Empty,
     /// It travels alone, with its caller.
-    Alone(Travel),
+    Alone(InFlight),
     /// Its answer comes from others.
     Beside(oneshot::Receiver<Result<(), WriteError>>),
 }
@@ -76,7 +76,7 @@ pub(super) fn hand_over(shared: &Arc<Shared>, mutations: Vec<Mutation>) -> Hande
             let (ticket, answer) = Ticket::new(groups.len());
             for group in groups {
                 let item = Item { group, ticket: Some(ticket.clone()) };
-                travel::beside(shared, with_queues(shared, |queues| queues.offer(item)));
+                in_flight::spawn(shared, with_queues(shared, |queues| queues.offer(item)));
             }
             Handed::Beside(answer)
         }
@@ -94,9 +94,9 @@ fn alone(shared: &Arc<Shared>, group: PartitionWrites) -> Handed {
         queues.offer(Item { group, ticket: Some(ticket) })
     });
     match (go, answer) {
-        (Some(request), None) => Handed::Alone(Travel::new(shared, request)),
+        (Some(request), None) => Handed::Alone(InFlight::new(shared, request)),
         (go, answer) => {
-            travel::beside(shared, go);
+            in_flight::spawn(shared, go);
             Handed::Beside(answer.expect("what found its lane busy has a ticket"))
         }
     }
@@ -118,7 +118,7 @@ fn with_queues(
 pub(super) async fn ended(handed: Handed) -> Result<(), WriteError> {
     match handed {
         Handed::Empty => Ok(()),
-        Handed::Alone(travel) => travel.with_its_caller().await,
+        Handed::Alone(write) => write.run_inline().await,
         Handed::Beside(answer) => {
             let answer = answer.await;
             answer.unwrap_or_else(|_| Err(WriteError::Unknown("the request was canceled".into())))

@@ -36,7 +36,7 @@ pub(in super::super) struct WriteQueues {
 
 /// How a request came home.
 #[derive(Clone, Copy, Debug)]
-pub(in super::super) struct Homecoming {
+pub(in super::super) struct Completion {
     /// Whether it was late, and others had stopped waiting for it.
     pub was_late: bool,
     pub is_stored: bool,
@@ -111,7 +111,7 @@ impl WriteQueues {
     }
 
     /// Notes that a request has come home, and returns what may travel in its place.
-    pub(in super::super) fn arrived(&mut self, home: &WriteRequest, how: Homecoming) -> Option<WriteRequest> {
+    pub(in super::super) fn arrived(&mut self, home: &WriteRequest, how: Completion) -> Option<WriteRequest> {
         self.in_flight -= usize::from(!how.was_late);
         for key in home.queues() {
             if how.is_stored {

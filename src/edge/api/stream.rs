@@ -50,7 +50,7 @@ pub async fn events(
     let limit = params.number("limit")?.unwrap_or(PAGE_EVENTS).clamp(1, PAGE_EVENTS);
     let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
     let page = poll(shared.clone(), &reader, (params.from()?, limit), wait).await?;
-    let resume = shared.streams.requests.has_begun().then_some(Resume { within_ms: GOODBYE_WITHIN });
+    let resume = shared.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_WITHIN });
     Ok(Json(PageJson::new(&page, reader.staff, resume)).into_response())
 }
 
@@ -83,7 +83,7 @@ async fn poll(
     }
     let runtime = Arc::clone(&shared.runtime);
     // Who comes after that was told already and does not know the word: it would ask again at once.
-    let to_tell = !shared.streams.requests.has_begun();
+    let to_tell = !shared.streams.requests.is_draining();
     let mut follower = Follower::new(shared.clone(), reader.who.clone(), reader.session, page.next);
     let news = async {
         loop {

@@ -59,7 +59,7 @@ impl Ground {
         let service = center.services.get(&summary.head.service);
         let mut rules = service.and_then(|service| service.files.clone()).unwrap_or_default();
         if let Some(files) = &shared.files {
-            rules.largest = rules.largest.min(files.place.largest());
+            rules.largest = rules.largest.min(files.backend.max_file_size());
         }
         let served = summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
         Self { rules, sent: summary.files, served, repeats: false }

@@ -182,7 +182,7 @@ impl Connection {
 
     async fn run(&mut self, socket: &mut WebSocket, inbox: &mut mpsc::Receiver<Delivery>) -> End {
         let (runtime, shared) = (Arc::clone(&self.shared.runtime), Arc::clone(&self.shared));
-        let mut leaving = std::pin::pin!(shared.streams.sockets.begins());
+        let mut leaving = std::pin::pin!(shared.streams.sockets.draining());
         let mut stopping = std::pin::pin!(shared.streams.ended());
         let mut heard = runtime.monotonic();
         let mut timer = runtime.sleep(self.pause());

@@ -14,9 +14,9 @@ use super::super::lifecycle::Lifecycle;
 use super::super::ops::drill::store::FaultyStore;
 use super::watch::{self, Told};
 use super::{Running, cluster, figures};
-use crate::cassandra::assumed::judge::QUORUM;
-use crate::cassandra::assumed::{self, Facts, Severity, Wanted};
 use crate::cassandra::options::{Credentials, Options, Tls};
+use crate::cassandra::preflight::checks::QUORUM;
+use crate::cassandra::preflight::{self, ClusterConfig, Facts, Severity};
 use crate::cassandra::{Cassandra, Check, schema};
 use crate::limits;
 use crate::metrics;
@@ -43,9 +43,9 @@ pub fn options(settings: &Settings) -> Options {
 
 /// What a cluster must be for these settings.
 #[must_use]
-pub fn wanted(settings: &Settings) -> Wanted {
+pub fn cluster_config(settings: &Settings) -> ClusterConfig {
     let given = &settings.store.cassandra;
-    Wanted {
+    ClusterConfig {
         datacenter: given.datacenter.clone().unwrap_or_default(),
         keyspace: given.keyspace.clone(),
         shards: limits::SHARDS,
@@ -96,14 +96,14 @@ pub(super) async fn start(
         cluster::Ground { settings, runtime, rows: rows.clone(), life, peer, fence_checks, join_within };
     let member = cluster::start(ground).await?;
     watch::note(store.as_ref(), &facts).await;
-    let watching = watch::keep(Arc::downgrade(&store), runtime.clone(), facts.wanted, starting.told);
+    let watching = watch::keep(Arc::downgrade(&store), runtime.clone(), facts.config, starting.told);
     runtime.spawn(Box::pin(watching));
-    let cluster::Member { router, steward, stop, relay, isolated } = member;
+    let cluster::Member { router, admin, stop, relay, isolated } = member;
     let close = Box::new(move || close(store));
     Ok(Running {
         router,
         rows,
-        cluster: Some(steward),
+        cluster: Some(admin),
         isolated: Some(isolated),
         relay: Some(relay),
         stop,
@@ -138,7 +138,7 @@ impl Starting<'_> {
     async fn checked(&self) -> Result<Facts, Trouble> {
         let session =
             self.store.session().ok_or_else(|| Trouble::Again("not connected to Cassandra".into()))?;
-        let checked = assumed::check(&session, self.runtime, wanted(self.settings)).await;
+        let checked = preflight::check(&session, self.runtime, cluster_config(self.settings)).await;
         let (facts, findings) = checked.map_err(|error| Trouble::Again(error.to_string()))?;
         watch::tell(&self.told, &findings);
         let refused = findings.iter().filter(|finding| finding.severity == Severity::Refuse);
@@ -149,8 +149,8 @@ impl Starting<'_> {
             let text = format!("the store failed its startup checks\n{}", refused.join("\n"));
             return Err(Trouble::Refused(anyhow::anyhow!(text)));
         }
-        if let Some(unread) = facts.unread.first() {
-            return Err(Trouble::Again(unread.clone()));
+        if let Some(error) = facts.read_errors.first() {
+            return Err(Trouble::Again(error.clone()));
         }
         Ok(facts)
     }
@@ -172,12 +172,12 @@ impl Refusal {
     }
 
     async fn looked(self, session: Arc<Session>, keyspace: String) -> Result<(), String> {
-        let standing = schema::standing(&session, &keyspace).await.map_err(|error| error.to_string())?;
-        if standing.runs() {
+        let status = schema::status(&session, &keyspace).await.map_err(|error| error.to_string())?;
+        if status.is_usable() {
             *self.0.lock() = None;
             return Ok(());
         }
-        let why = format!("keyspace {keyspace}: {standing}");
+        let why = format!("keyspace {keyspace}: {status}");
         *self.0.lock() = Some(why.clone());
         Err(why)
     }

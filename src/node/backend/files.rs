@@ -7,9 +7,9 @@ use anyhow::Context as _;
 
 use super::super::config::{FilesAt, Settings};
 use crate::files::Files;
+use crate::files::backend::{Bucket, FileBackend};
 use crate::files::ledger::Ledger;
-use crate::files::patient::PatientRows;
-use crate::files::place::{Bucket, Place};
+use crate::files::retrying_store::RetryingStore;
 use crate::files::scanner::{Daemon, Scanner};
 use crate::runtime::Runtime;
 use crate::store::rows::Rows;
@@ -20,19 +20,19 @@ pub(super) fn open(
     runtime: &Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
 ) -> anyhow::Result<Option<Files>> {
-    let rows = PatientRows::new(rows, runtime.clone());
-    let place = match settings.files_at() {
+    let rows = RetryingStore::new(rows, runtime.clone());
+    let backend = match settings.files_at() {
         FilesAt::Nowhere => return Ok(None),
-        FilesAt::Store => Place::store(rows.clone()),
-        FilesAt::Directory(path) => Place::directory(&path)
+        FilesAt::Store => FileBackend::store(rows.clone()),
+        FilesAt::Directory(path) => FileBackend::directory(&path)
             .with_context(|| format!("cannot store files in {} (files.url)", path.display()))?,
         FilesAt::Bucket(name) => {
             let (endpoint, region) = (settings.files.endpoint.clone(), settings.files.region.clone());
             let bucket = Bucket { name, endpoint, region, key: settings.bucket_key() };
-            Place::bucket(&bucket).context("cannot use the file bucket (files.url)")?
+            FileBackend::bucket(&bucket).context("cannot use the file bucket (files.url)")?
         }
     };
     let scanner = settings.files.scanner.as_deref();
     let scanner = scanner.map(|at| Scanner::new(Daemon::parse(at), runtime.clone()));
-    Ok(Some(Files::new(runtime.clone(), place, Ledger::new(rows), scanner)))
+    Ok(Some(Files::new(runtime.clone(), backend, Ledger::new(rows), scanner)))
 }

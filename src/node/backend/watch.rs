@@ -3,16 +3,19 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use parking_lot::Mutex;
 
 use crate::cassandra::Cassandra;
-use crate::cassandra::assumed::{self, Finding, Severity, Wanted, worst};
-use crate::limits;
+use crate::cassandra::preflight::{self, ClusterConfig, Finding, Severity, worst};
 use crate::metrics;
 use crate::runtime::Runtime;
 use crate::shard::generation::{self, Change};
 use crate::store::rows::Rows;
+
+/// How often the checks are repeated.
+const INTERVAL: Duration = Duration::from_secs(3_600);
 
 /// What was told last, by code.
 #[derive(Debug, Default)]
@@ -24,7 +27,7 @@ impl Told {
         let mut told = self.0.lock();
         let mut news = Vec::new();
         for finding in findings {
-            let now = (finding.severity, finding.sentence.clone());
+            let now = (finding.severity, finding.message.clone());
             let before = told.insert(finding.code, now.clone());
             let was_bad = before.as_ref().is_some_and(|(severity, _)| *severity > Severity::Ok);
             let is_bad = finding.severity > Severity::Ok;
@@ -39,19 +42,19 @@ impl Told {
 /// Logs what is new and sets the metric.
 pub(super) fn tell(told: &Told, findings: &[Finding]) {
     for finding in findings {
-        metrics::cassandra().assumption(finding.code, finding.severity.number());
+        metrics::cassandra().assumption(finding.code, finding.severity.metric_value());
     }
     for finding in told.news(findings) {
         let (code, runbook) = (finding.code, finding.runbook());
         match finding.severity {
             Severity::Ok => {
-                tracing::info!(code, "store check passes again: {}", finding.sentence)
+                tracing::info!(code, "store check passes again: {}", finding.message)
             }
             Severity::Warn => {
-                tracing::warn!(code, runbook, "store check: {}", finding.sentence)
+                tracing::warn!(code, runbook, "store check: {}", finding.message)
             }
             Severity::Refuse => {
-                tracing::error!(code, runbook, "store check failed: {}", finding.sentence);
+                tracing::error!(code, runbook, "store check failed: {}", finding.message);
             }
         }
     }
@@ -61,14 +64,14 @@ pub(super) fn tell(told: &Told, findings: &[Finding]) {
 pub(super) async fn keep(
     store: std::sync::Weak<Cassandra>,
     runtime: Arc<dyn Runtime>,
-    wanted: Wanted,
+    cluster_config: ClusterConfig,
     told: Told,
 ) {
     loop {
-        runtime.sleep(limits::ASSUMED_EVERY).await;
+        runtime.sleep(INTERVAL).await;
         let Some(store) = store.upgrade() else { return };
         let Some(session) = store.session() else { continue };
-        match assumed::check(&session, &runtime, wanted.clone()).await {
+        match preflight::check(&session, &runtime, cluster_config.clone()).await {
             Ok((facts, findings)) => {
                 tell(&told, &findings);
                 if worst(&findings) < Severity::Refuse {
@@ -81,8 +84,8 @@ pub(super) async fn keep(
 }
 
 /// Notes the replication where none is noted; the next check does it if it fails.
-pub(super) async fn note(rows: &dyn Rows, facts: &assumed::Facts) {
-    let replication = format!("{}:{}", facts.wanted.datacenter, facts.factor());
+pub(super) async fn note(rows: &dyn Rows, facts: &preflight::Facts) {
+    let replication = format!("{}:{}", facts.config.datacenter, facts.replication_factor());
     if let Err(error) = generation::note_replication(rows, &replication, Change::First).await {
         tracing::warn!(%error, "could not record the replication settings; the next check will retry");
     }

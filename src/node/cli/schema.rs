@@ -16,8 +16,8 @@ use super::remote::block_on;
 use crate::cassandra::options::Options;
 use crate::cassandra::schema::keyspace;
 use crate::cassandra::schema::notes::{Book, State};
-use crate::cassandra::schema::runner::{Progress, Runner, Wish};
-use crate::cassandra::schema::standing::standing;
+use crate::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
+use crate::cassandra::schema::status::status_of;
 use crate::cassandra::schema::steps::STEPS;
 use crate::cassandra::{Cassandra, connect, unchecked};
 use crate::runtime::{Real, Runtime};
@@ -137,11 +137,11 @@ fn owner(settings: &Settings) -> String {
 
 async fn apply(settings: Settings, replication: Option<Replication>) -> anyhow::Result<Exit> {
     let session = session(&settings).await?;
-    let wish = Wish::new(&settings.store.cassandra.keyspace, replication, &owner(&settings));
-    let runner = Runner::new(&session, Real::start(), wish);
+    let config = MigrationConfig::new(&settings.store.cassandra.keyspace, replication, &owner(&settings));
+    let runner = Runner::new(&session, Real::start(), config);
     let did = runner.run(&mut |progress| eprintln!("{}", shown(&progress))).await?;
     let state = Book::of(&session, &settings.store.cassandra.keyspace).read().await?;
-    println!("{}; statements applied: {did}", standing(&state.notes, STEPS));
+    println!("{}; statements applied: {did}", status_of(&state.notes, STEPS));
     Ok(Exit::Stopped)
 }
 
@@ -169,7 +169,7 @@ async fn status(settings: Settings) -> anyhow::Result<Exit> {
     for line in lines(&state) {
         println!("{line}");
     }
-    println!("{}", standing(&state.notes, STEPS));
+    println!("{}", status_of(&state.notes, STEPS));
     Ok(Exit::Stopped)
 }
 
@@ -208,9 +208,9 @@ async fn check(settings: Settings) -> anyhow::Result<Exit> {
         return Ok(Exit::Failed);
     }
     let state = Book::of(&session, name).read().await?;
-    let standing = standing(&state.notes, STEPS);
-    println!("{standing}");
-    Ok(if standing.runs() { Exit::Stopped } else { Exit::Failed })
+    let status = status_of(&state.notes, STEPS);
+    println!("{status}");
+    Ok(if status.is_usable() { Exit::Stopped } else { Exit::Failed })
 }
 
 async fn accept(settings: Settings, replication: Replication) -> anyhow::Result<Exit> {

@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
-use super::points::Points;
-use super::sense::{Problem, missing};
+use super::addresses::AddressList;
+use super::validate::{Problem, require_file};
 use super::{Settings, StoreKind};
 use crate::limits;
 
@@ -13,8 +13,8 @@ use crate::limits;
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Cassandra {
     /// Servers to ask first; the others are learned from them.
-    #[serde(default, skip_serializing_if = "Points::is_empty")]
-    pub contact_points: Points<9042>,
+    #[serde(default, skip_serializing_if = "AddressList::is_empty")]
+    pub contact_points: AddressList<9042>,
     /// The keyspace that holds everything.
     pub keyspace: String,
     /// The one data centre whose quorum counts.
@@ -46,7 +46,7 @@ pub struct Cassandra {
 impl Default for Cassandra {
     fn default() -> Self {
         Self {
-            contact_points: Points::default(),
+            contact_points: AddressList::default(),
             keyspace: "holdfast".into(),
             datacenter: None,
             username: None,
@@ -92,7 +92,7 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
 fn points(settings: &Settings, problems: &mut Vec<Problem>) {
     let key = "store.cassandra.contact_points";
     let given = &settings.store.cassandra;
-    for point in given.contact_points.0.iter().filter(|point| !super::points::is_point(point)) {
+    for point in given.contact_points.0.iter().filter(|point| !super::addresses::is_host_port(point)) {
         problems.push((key, format!("{point:?} is not a valid address")));
     }
     if settings.store.kind != StoreKind::Cassandra {
@@ -127,7 +127,7 @@ fn tls(given: &Cassandra, problems: &mut Vec<Problem>) {
     let files = [(ca, &given.tls_ca), (certificate, &given.tls_certificate), (key, &given.tls_key)];
     for (key, file) in files {
         if let Some(file) = file.as_deref().map(Path::new) {
-            missing(key, file, problems);
+            require_file(key, file, problems);
         }
     }
     match (&given.tls_certificate, &given.tls_key) {

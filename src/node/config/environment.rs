@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use figment::value::{Dict, Value};
 
-use super::finding::{Finding, Place};
+use super::finding::{Finding, Origin};
 use super::keys::{KEYS, Key};
 use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
@@ -85,7 +85,7 @@ fn unknown_variable(name: &str, known: &[String]) -> UnknownVariable {
         Some((_, near)) => format!("is not a setting; did you mean {near}?"),
         None => "is not a setting and is ignored; `holdfast config keys` lists the settings".to_owned(),
     };
-    let finding = Finding { place: Place::Variable(name.to_owned()), key: String::new(), problem };
+    let finding = Finding { origin: Origin::Variable(name.to_owned()), key: String::new(), problem };
     UnknownVariable { finding, is_near_miss: near.is_some() }
 }
 

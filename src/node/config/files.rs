@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde::{Deserialize, Serialize};
 
-use super::sense::Problem;
+use super::validate::Problem;
 use super::{Settings, StoreKind};
 
 /// The file store of a node.
@@ -92,7 +92,7 @@ pub(super) fn check(settings: &Settings, problems: &mut Vec<Problem>) {
         let why = "must contain two words: the access key id and the secret key";
         problems.push(("files.key_file", why.to_owned()));
     }
-    let is_place = |at: &String| at.starts_with('/') || super::points::is_point(at);
+    let is_place = |at: &String| at.starts_with('/') || super::addresses::is_host_port(at);
     if files.scanner.as_ref().is_some_and(|at| !is_place(at)) {
         problems.push(("files.scanner", "is neither an address nor the path of a socket".to_owned()));
     }

@@ -12,9 +12,9 @@ use secrecy::SecretString;
 use serde::de::DeserializeOwned;
 
 use super::environment::{all_meant, bare, meant};
-use super::finding::{Finding, Findings, Lines, Place};
+use super::finding::{Finding, Findings, Lines, Origin};
 use super::keys::{KEYS, Key};
-use super::{Listen, Networks, Role, Settings, role, sense};
+use super::{Listen, Networks, Role, Settings, role, validate};
 use crate::text::encoding;
 use crate::text::lookalike::Lookalike;
 use crate::text::normalize::nearest;
@@ -118,7 +118,7 @@ pub fn load(sources: &Sources) -> Result<Settings, Findings> {
     if settings.node.role == Role::Edge {
         reading.forbidden(&sources.environment);
     }
-    let problems = sense::check(&settings);
+    let problems = validate::check(&settings);
     for (key, problem) in problems {
         reading.find(key, problem);
     }
@@ -227,37 +227,38 @@ impl Reading {
     }
 
     fn find_in_file(&mut self, line: usize, key: &str, problem: String) {
-        let place = Place::File { file: self.file.clone(), line };
-        self.findings.push(Finding { place, key: key.to_owned(), problem });
+        let origin = Origin::File { file: self.file.clone(), line };
+        self.findings.push(Finding { origin, key: key.to_owned(), problem });
     }
 
     fn find(&mut self, key: &str, problem: String) {
-        let place = self.place(key);
-        self.findings.push(Finding { place, key: key.to_owned(), problem });
+        let origin = self.origin(key);
+        self.findings.push(Finding { origin, key: key.to_owned(), problem });
     }
 
     /// Finds what was given to an edge and is not for one, whatever its value; the value is not printed.
     fn forbidden(&mut self, environment: &BTreeMap<String, String>) {
         for key in &KEYS {
-            if let Some(why) = role::forbidden(key.path).filter(|_| self.place(key.path) != Place::Default) {
+            if let Some(why) = role::forbidden(key.path).filter(|_| self.origin(key.path) != Origin::Default)
+            {
                 self.find(key.path, why.to_owned());
             }
         }
         let secrets = SECRETS.into_iter().filter(|(variable, _)| *variable != EDGE_SECRET_VARIABLE);
         for (variable, key) in secrets.filter(|(variable, _)| environment.contains_key(*variable)) {
             let problem = role::forbidden(key).unwrap_or_default().to_owned();
-            let place = Place::Variable(variable.to_owned());
-            self.findings.push(Finding { place, key: key.to_owned(), problem });
+            let origin = Origin::Variable(variable.to_owned());
+            self.findings.push(Finding { origin, key: key.to_owned(), problem });
         }
     }
 
-    fn place(&self, key: &str) -> Place {
+    fn origin(&self, key: &str) -> Origin {
         let source = self.figment.find_metadata(key).map(|metadata| metadata.name.to_string());
         match source.as_deref() {
-            Some(FILED) => Place::File { file: self.file.clone(), line: self.lines.line(key) },
-            Some(SET) => Place::Variable(Key::find(key).map_or_else(|| key.to_owned(), Key::variable)),
-            Some(FLAGGED) => Place::Flag,
-            _ => Place::Default,
+            Some(FILED) => Origin::File { file: self.file.clone(), line: self.lines.line(key) },
+            Some(SET) => Origin::Variable(Key::find(key).map_or_else(|| key.to_owned(), Key::variable)),
+            Some(FLAGGED) => Origin::Flag,
+            _ => Origin::Default,
         }
     }
 

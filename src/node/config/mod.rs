@@ -1,18 +1,18 @@
 //! What one process needs to start: addresses, store, secrets, logs. Read from `holdfast.toml`, then the environment,
 //! then flags; the later wins. What the contact center is lives in the store and never here.
 
+mod addresses;
 mod cassandra;
 mod environment;
 mod files;
 mod finding;
 mod keys;
 mod layers;
-mod points;
 mod role;
-mod sense;
 #[cfg(test)]
 mod tests;
 mod units;
+mod validate;
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
@@ -20,13 +20,13 @@ use std::path::PathBuf;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 
+pub use addresses::{AddressList, Networks};
 pub use cassandra::Cassandra;
 pub use environment::{OTHERS, UnknownVariable, unknown_variables};
 pub use files::{Files, FilesAt};
-pub use finding::{Finding, Findings, Lines, Place};
+pub use finding::{Finding, Findings, Lines, Origin};
 pub use keys::{KEYS, Key, table};
 pub use layers::{DEFAULT_FILE, Flags, Sources, load};
-pub use points::{Networks, Points};
 pub use role::Role;
 pub use units::{ByteSize, Millis};
 
@@ -132,18 +132,19 @@ pub struct Listen {
     #[serde(default, skip_serializing_if = "Networks::is_empty")]
     pub proxies: Networks,
     /// Customers and channels.
-    pub public: Door,
+    pub public: ListenerConfig,
     /// Agents and supervisors.
-    pub staff: Door,
+    pub staff: ListenerConfig,
     /// Metrics, probes, administration.
-    pub ops: Door,
+    pub ops: ListenerConfig,
     /// Node to node.
-    pub peer: Door,
+    pub peer: ListenerConfig,
 }
 
 /// One listener.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Door {
+#[serde(expecting = "struct Door")] // The released text of the error for a value that is not a table.
+pub struct ListenerConfig {
     /// Address and port; port 0 lets the system choose, see `addresses.json`.
     pub address: SocketAddr,
     /// Connections at once; past that a new one is answered `503` and closed.
@@ -230,8 +231,8 @@ pub struct Cluster {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub edge_secret_file: Option<PathBuf>,
     /// Nodes to join by; without any a new node founds a cluster.
-    #[serde(default, skip_serializing_if = "Points::is_empty")]
-    pub join: Points<7083>,
+    #[serde(default, skip_serializing_if = "AddressList::is_empty")]
+    pub join: AddressList<7083>,
     /// Who founds a cluster.
     #[serde(default)]
     pub found: Found,
@@ -243,7 +244,7 @@ pub struct Cluster {
     /// How many nodes vote, once there are so many.
     pub voters: usize,
     /// Names of the nodes that vote when they are up; others only in their place.
-    #[serde(default, deserialize_with = "points::names", skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, deserialize_with = "addresses::string_list", skip_serializing_if = "Vec::is_empty")]
     pub electorate: Vec<String>,
     /// Whether each node is a pod of Kubernetes, whose API server is told of those that are deposed.
     #[serde(default)]
@@ -288,7 +289,7 @@ impl Listen {
     /// All doors at their own ports of a host.
     #[must_use]
     pub fn at(host: IpAddr) -> Self {
-        let door = |port, connections| Door {
+        let listener = |port, connections| ListenerConfig {
             address: SocketAddr::from((host, port)),
             connections,
             tls_certificate: None,
@@ -299,23 +300,23 @@ impl Listen {
         Self {
             host,
             proxies: Networks::default(),
-            public: door(7080, 20_000),
-            staff: door(7081, 5_000),
-            ops: door(7082, 200),
-            peer: door(7083, 200),
+            public: listener(7080, 20_000),
+            staff: listener(7081, 5_000),
+            ops: listener(7082, 200),
+            peer: listener(7083, 200),
         }
     }
 
     /// The doors with their names, in the order of the map.
     #[must_use]
-    pub fn all(&self) -> [(&'static str, &Door); 4] {
+    pub fn all(&self) -> [(&'static str, &ListenerConfig); 4] {
         [("public", &self.public), ("staff", &self.staff), ("ops", &self.ops), ("peer", &self.peer)]
     }
 
     /// TLS between nodes, if it is on.
     #[must_use]
     pub fn peer_tls(&self) -> Option<PeerTls> {
-        let Door { tls_certificate, tls_key, tls_ca, tls_name, .. } = self.peer.clone();
+        let ListenerConfig { tls_certificate, tls_key, tls_ca, tls_name, .. } = self.peer.clone();
         Some(PeerTls { certificate: tls_certificate?, key: tls_key?, ca: tls_ca?, name: tls_name })
     }
 }
@@ -350,7 +351,7 @@ impl Default for Cluster {
             name: "holdfast".into(),
             secret_file: None,
             edge_secret_file: None,
-            join: Points::default(),
+            join: AddressList::default(),
             found: Found::default(),
             advertise: None,
             ip: None,

@@ -7,8 +7,8 @@ use secrecy::ExposeSecret as _;
 use serde::{Deserialize, Serialize};
 
 use super::Settings;
-use super::points::is_point;
-use super::sense::Problem;
+use super::addresses::is_host_port;
+use super::validate::Problem;
 
 /// What a process is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -86,7 +86,7 @@ fn stays_here(settings: &Settings) -> bool {
     };
     let cluster = &settings.cluster;
     match settings.node.role {
-        Role::Edge => cluster.join.0.iter().filter(|point| is_point(point)).all(|point| is_here(point)),
+        Role::Edge => cluster.join.0.iter().filter(|point| is_host_port(point)).all(|point| is_here(point)),
         Role::Node => {
             settings.listen.peer.address.ip().is_loopback()
                 && cluster.advertise.as_deref().is_none_or(is_here)

@@ -50,15 +50,15 @@ impl Files {
         let ops = (settings.listen.ops.connections as u64).min(may / 8);
         let left = may - OTHERS.min(may / 4) - ops;
         settings.listen.ops.connections = ops.max(1) as usize;
-        let doors = if settings.node.role == Role::Node {
+        let listeners = if settings.node.role == Role::Node {
             vec![&mut settings.listen.public, &mut settings.listen.staff]
         } else {
             vec![&mut settings.listen.public]
         };
-        let wanted: u64 = doors.iter().map(|door| door.connections as u64).sum();
-        for door in doors {
-            let share = u128::from(left) * door.connections as u128 / u128::from(wanted.max(1));
-            door.connections = door.connections.min(share.max(1) as usize);
+        let wanted: u64 = listeners.iter().map(|listener| listener.connections as u64).sum();
+        for listener in listeners {
+            let share = u128::from(left) * listener.connections as u128 / u128::from(wanted.max(1));
+            listener.connections = listener.connections.min(share.max(1) as usize);
         }
     }
 }
@@ -67,7 +67,7 @@ fn needed(settings: &Settings) -> u64 {
     let listen = &settings.listen;
     let staff = if settings.node.role == Role::Node { listen.staff.connections } else { 0 };
     let clients = [listen.public.connections, staff, listen.ops.connections];
-    clients.into_iter().fold(OTHERS, |sum, door| sum.saturating_add(door as u64))
+    clients.into_iter().fold(OTHERS, |sum, listener| sum.saturating_add(listener as u64))
 }
 
 impl fmt::Display for Files {
@@ -94,14 +94,15 @@ mod tests {
         let few = Files { may: Some(1_024), needed: needed(&settings) };
         few.fit(&mut settings);
         let listen = &settings.listen;
-        let [public, staff, ops] = [&listen.public, &listen.staff, &listen.ops].map(|door| door.connections);
+        let [public, staff, ops] =
+            [&listen.public, &listen.staff, &listen.ops].map(|listener| listener.connections);
         assert_eq!((public, staff, ops), (512, 128, 128));
         assert_eq!(
             few.to_string(),
             "the open-file limit is 1024; 25712 are needed at full load: accepting fewer connections"
         );
         Files { may: Some(3), needed: 1 << 40 }.fit(&mut settings);
-        assert!(settings.listen.all().iter().all(|(_, door)| door.connections >= 1));
+        assert!(settings.listen.all().iter().all(|(_, listener)| listener.connections >= 1));
     }
 
     #[test]

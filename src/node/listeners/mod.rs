@@ -20,7 +20,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 
-use super::config::Door;
+use super::config::ListenerConfig;
 use crate::limits;
 use crate::metrics;
 use crate::runtime::Runtime;
@@ -87,8 +87,8 @@ pub struct Listener {
 
 impl Listener {
     /// Opens the address; connections wait until [`Listener::serve`].
-    pub fn bind(name: &'static str, door: &Door) -> Result<Self, ListenError> {
-        let tls = match (&door.tls_certificate, &door.tls_key) {
+    pub fn bind(name: &'static str, config: &ListenerConfig) -> Result<Self, ListenError> {
+        let tls = match (&config.tls_certificate, &config.tls_key) {
             (Some(certificate), Some(key)) => {
                 let tls =
                     Tls::open(name, certificate, key).map_err(|error| ListenError::Tls { name, error })?;
@@ -97,12 +97,12 @@ impl Listener {
             _ => None,
         };
         let bind = || {
-            let socket = TcpListener::from_std(open(door.address)?)?;
+            let socket = TcpListener::from_std(open(config.address)?)?;
             Ok((socket.local_addr()?, socket))
         };
         let (address, socket) =
-            bind().map_err(|error| ListenError::Bind { name, address: door.address, error })?;
-        let limit = u32::try_from(door.connections).unwrap_or(u32::MAX);
+            bind().map_err(|error| ListenError::Bind { name, address: config.address, error })?;
+        let limit = u32::try_from(config.connections).unwrap_or(u32::MAX);
         let [places, away] =
             [limit as usize, limits::TURNED_AWAY].map(|count| Arc::new(Semaphore::new(count)));
         Ok(Self { name, socket, address, tls, limit, places, away })

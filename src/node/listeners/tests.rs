@@ -11,10 +11,10 @@ use crate::node::config::Listen;
 use crate::runtime::Real;
 
 fn open(connections: usize) -> Listener {
-    let mut door = Listen::default().public;
-    door.address.set_port(0);
-    door.connections = connections;
-    Listener::bind("public", &door).expect("it opens")
+    let mut config = Listen::default().public;
+    config.address.set_port(0);
+    config.connections = connections;
+    Listener::bind("public", &config).expect("it opens")
 }
 
 fn serve(listener: Listener) -> (SocketAddr, Closing, tokio::sync::oneshot::Receiver<()>) {
@@ -77,9 +77,9 @@ async fn a_gentle_close_ends_idle_connections_and_frees_the_address() {
 #[tokio::test]
 async fn a_taken_address_is_named() {
     let first = open(1);
-    let mut door = Listen::default().public;
-    door.address = first.address();
-    let error = Listener::bind("public", &door).err().expect("taken").to_string();
+    let mut config = Listen::default().public;
+    config.address = first.address();
+    let error = Listener::bind("public", &config).err().expect("taken").to_string();
     assert!(error.starts_with("listen.public.address: cannot listen on 127.0.0.1:"), "{error}");
 }
 
@@ -112,11 +112,11 @@ async fn a_certificate_is_swapped_while_running_and_a_bad_one_is_not() {
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
     let directory = tempfile::tempdir().expect("a directory");
     let first = certify(directory.path());
-    let mut door = Listen::default().staff;
-    door.address.set_port(0);
-    door.tls_certificate = Some(directory.path().join("chain.pem"));
-    door.tls_key = Some(directory.path().join("key.pem"));
-    let listener = Listener::bind("staff", &door).expect("it opens");
+    let mut config = Listen::default().staff;
+    config.address.set_port(0);
+    config.tls_certificate = Some(directory.path().join("chain.pem"));
+    config.tls_key = Some(directory.path().join("key.pem"));
+    let listener = Listener::bind("staff", &config).expect("it opens");
     let tls = listener.tls().expect("TLS is on");
     let (address, closing, end) = serve(listener);
     assert!(trusts(address, &first).await);

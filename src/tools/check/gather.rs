@@ -85,9 +85,9 @@ impl Gather {
             Line::Transcript(transcript) => {
                 self.presence(transcript.a, transcript.s).view.whole = Some(transcript.count);
             }
-            Line::Place(place) => {
-                let had = Had { session: place.s, from: place.from, until: place.until, room: place.k };
-                self.run.had.entry(place.a).or_default().push(had);
+            Line::Assignment(held) => {
+                let had = Had { session: held.s, from: held.from, until: held.until, room: held.k };
+                self.run.had.entry(held.a).or_default().push(had);
             }
             Line::Owner(owner) => {
                 let known = self.run.owners.entry((owner.g, owner.e)).or_default();

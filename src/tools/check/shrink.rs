@@ -54,7 +54,7 @@ fn concerns(line: &Line<'_>, kind: Kind, session: Option<u32>) -> bool {
     match (line, kind) {
         (Line::Actor(_), _) => true,
         (Line::Owner(_), _) => kind == Kind::TwoOwners,
-        (Line::Place(_) | Line::Session(_), Kind::Overloaded) => true,
+        (Line::Assignment(_) | Line::Session(_), Kind::Overloaded) => true,
         (_, Kind::Overloaded) => false,
         _ => of(line).is_some_and(|(_, s)| Some(s) == session),
     }
@@ -69,7 +69,7 @@ fn of(line: &Line<'_>) -> Option<(u32, u32)> {
         Line::Listen(listen) => (listen.a, listen.s),
         Line::Event(event) | Line::Kept(event) => (event.a, event.s),
         Line::Transcript(transcript) => (transcript.a, transcript.s),
-        Line::Place(place) => (place.a, place.s),
+        Line::Assignment(assignment) => (assignment.a, assignment.s),
         Line::Header(_) | Line::Actor(_) | Line::Owner(_) => return None,
     })
 }

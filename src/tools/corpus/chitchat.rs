@@ -14,11 +14,11 @@ use crate::tools::history::Side;
 #[derive(Deserialize)]
 struct Talk {
     /// Runs of messages of one sender.
-    messages: Vec<Vec<Said>>,
+    messages: Vec<Vec<Message>>,
 }
 
 #[derive(Deserialize)]
-struct Said {
+struct Message {
     text: String,
     #[serde(deserialize_with = "timestamp")]
     timestamp: jiff::Timestamp,
@@ -45,14 +45,14 @@ pub fn convert(input: impl Read) -> Result<Vec<Conversation>> {
 }
 
 fn turns(talk: Talk) -> Vec<Turn> {
-    let said: Vec<Said> =
-        talk.messages.into_iter().flatten().filter(|said| !said.text.trim().is_empty()).collect();
-    let Some(first) = said.first() else { return Vec::new() };
+    let messages: Vec<Message> =
+        talk.messages.into_iter().flatten().filter(|message| !message.text.trim().is_empty()).collect();
+    let Some(first) = messages.first() else { return Vec::new() };
     let (began, customer) = (first.timestamp.as_millisecond(), first.sender.clone());
-    let turn = |said: Said| Turn {
-        side: if said.sender == customer { Side::Customer } else { Side::Agent },
-        at_ms: u64::try_from(said.timestamp.as_millisecond() - began).unwrap_or(0),
-        text: said.text,
+    let turn = |message: Message| Turn {
+        side: if message.sender == customer { Side::Customer } else { Side::Agent },
+        at_ms: u64::try_from(message.timestamp.as_millisecond() - began).unwrap_or(0),
+        text: message.text,
     };
-    said.into_iter().map(turn).collect()
+    messages.into_iter().map(turn).collect()
 }

@@ -29,7 +29,7 @@ pub use custom::mend;
 use crate::limits::DRILL_HOLD_EVERY;
 use crate::tools::clock::{Clock, random};
 use crate::tools::load::Playing;
-use nodes::status::{Standing, Status};
+use nodes::status::{DrillStatus, Status};
 use nodes::{Nodes, margin};
 use noticed::{Noticed, judge};
 use report::Report;
@@ -82,8 +82,8 @@ impl DrillArgs {
     async fn begin(&self) -> Result<Begun> {
         let drill = format!("{:08x}", random() as u32);
         let (nodes, status) = Nodes::find(&self.ops, self.key()?, drill).await?;
-        let standings = nodes.standings().await?;
-        let is_clear = self.say(&status, &standings);
+        let drill_statuses = nodes.drill_statuses().await?;
+        let is_clear = self.say(&status, &drill_statuses);
         if self.plan || !is_clear || !self.is_wanted()? {
             return Ok(Begun::No(if self.plan && is_clear { 0 } else { NOT_BEGUN }));
         }
@@ -112,7 +112,7 @@ impl DrillArgs {
     }
 
     /// Says what would be done; whether nothing speaks against it.
-    fn say(&self, status: &Status, standings: &[Standing]) -> bool {
+    fn say(&self, status: &Status, drill_statuses: &[DrillStatus]) -> bool {
         let names: Vec<&str> = status.members().map(|node| node.name.as_str()).collect();
         println!("{} nodes: {}", names.len(), names.join(", "));
         let mut is_clear = true;
@@ -124,11 +124,11 @@ impl DrillArgs {
                 scenario.words(),
                 if victims.is_empty() { String::new() } else { format!(": currently {victims}") }
             );
-            for why in margin::refusals(*scenario, status, standings) {
+            for why in margin::refusals(*scenario, status, drill_statuses) {
                 is_clear = false;
                 println!("{:<12} BLOCKED: {why}", "");
             }
-            let alone = margin::left_alone(*scenario, standings);
+            let alone = margin::left_alone(*scenario, drill_statuses);
             if !alone.is_empty() {
                 println!(
                     "{:<12} no supervisor detected; be ready to restart manually: {}",
@@ -181,7 +181,7 @@ impl DrillArgs {
     ) -> Result<Report> {
         // Behind one address nobody knows where a customer is.
         let homes = if self.urls.is_empty() {
-            nodes.places.iter().map(|place| place.name.clone()).collect()
+            nodes.endpoints.iter().map(|node| node.name.clone()).collect()
         } else {
             Vec::new()
         };

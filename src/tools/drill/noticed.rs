@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use holdfast_pauses::history::History;
-use holdfast_pauses::window::{Spread, before, since};
+use holdfast_pauses::window::{Percentiles, baseline_pauses, fault_pauses};
 
 use super::round::Round;
 use super::scenario::Scenario;
@@ -34,14 +34,15 @@ impl Noticed {
             let place = (*session as usize).wrapping_sub(1) % homes.len().max(1);
             owner.is_some_and(is_victim) || homes.get(place).is_some_and(is_victim)
         };
-        let (hit, others): (BTreeMap<_, _>, BTreeMap<_, _>) =
-            since(&history.messages, round.fault).into_iter().partition(|(session, _)| is_hit(session));
+        let (hit, others): (BTreeMap<_, _>, BTreeMap<_, _>) = fault_pauses(&history.messages, round.fault)
+            .into_iter()
+            .partition(|(session, _)| is_hit(session));
         Self {
             round: round.clone(),
-            quiet: before(&history.messages, round.quiet).into_values().collect(),
+            quiet: baseline_pauses(&history.messages, round.quiet).into_values().collect(),
             hit: hit.into_values().collect(),
             others: others.into_values().collect(),
-            failed: history.failures.iter().filter(|one| round.fault.holds(one.at)).count(),
+            failed: history.failures.iter().filter(|one| round.fault.contains(one.at)).count(),
         }
     }
 }
@@ -70,14 +71,14 @@ impl Finding {
 /// What all rounds of a scenario come to. `most` replaces each pause that it promises.
 #[must_use]
 pub fn judge(scenario: Scenario, rounds: &[Noticed], most: Option<f64>) -> Vec<Finding> {
-    let of = |values: fn(&Noticed) -> &Vec<f64>| Spread::of(rounds.iter().flat_map(values).copied());
+    let of = |values: fn(&Noticed) -> &Vec<f64>| Percentiles::of(rounds.iter().flat_map(values).copied());
     let (quiet, hit, others) = (of(|one| &one.quiet), of(|one| &one.hit), of(|one| &one.others));
     let suspected = rounds.iter().map(|one| one.round.suspected).fold(0.0, f64::max);
     let bounds = scenario.bounds(suspected);
     let promised = |usual: Option<f64>| usual.map(|usual| most.unwrap_or(usual));
     let beyond = if quiet.count == 0 { 0.0 } else { quiet.p99 };
     let mut findings = Vec::new();
-    let mut pause = |whose: &str, spread: Spread, most: Option<f64>| {
+    let mut pause = |whose: &str, spread: Percentiles, most: Option<f64>| {
         if let Some(most) = most.filter(|_| spread.count > 0) {
             let what = format!("{}: p99 pause of {} {whose} conversations", scenario.name(), spread.count);
             findings.push(Finding { what, found: spread.p99, most: (beyond + most).ceil(), unit: "ms" });
@@ -112,11 +113,11 @@ mod tests {
             suspected: 400.0,
             steps: Vec::new(),
         };
-        let message = |session, intended, pause| Message {
+        let message = |session, scheduled, pause| Message {
             session,
-            intended,
-            begun: intended,
-            acknowledged: Some(intended + pause),
+            scheduled,
+            first_sent: scheduled,
+            acknowledged: Some(scheduled + pause),
         };
         let history = History {
             messages: vec![
@@ -125,7 +126,7 @@ mod tests {
                 message(2, 1_000_000, 80_000),
                 message(3, 1_000_000, 5_000),
             ],
-            failures: vec![Failure { session: 1, at: 1_500_000, why: "moved".into() }],
+            failures: vec![Failure { session: 1, at: 1_500_000, reason: "moved".into() }],
             // The first is owned by the victim, the customer of the second is connected to it.
             shards: [(1, 0), (2, 1), (3, 1)].into(),
             ..History::default()

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use futures_util::future::join_all;
-use holdfast_pauses::window::{Moment, Span};
+use holdfast_pauses::window::{Span, UnixMicros};
 
 use super::guard::Guard;
 use super::nodes::status::Status;
@@ -28,7 +28,7 @@ pub struct Round {
     /// The window from its beginning on.
     pub fault: Span,
     /// The last moment at which something was missing.
-    pub settled: Moment,
+    pub settled: UnixMicros,
     /// The owner of each shard before.
     pub owners: Vec<Option<String>>,
     /// The silence after which nodes suspected one, milliseconds.
@@ -41,7 +41,7 @@ pub struct Round {
 const LOOKS_A_SECOND: u64 = 5;
 
 /// Now, in microseconds since 1970.
-pub fn now() -> Moment {
+pub fn now() -> UnixMicros {
     Clock::unix_millis() * 1_000
 }
 
@@ -95,15 +95,15 @@ impl Drill<'_> {
         if scenario.whom() == Whom::Each {
             return self.each(scenario, victims).await;
         }
-        match (scenario, scenario.harm()) {
-            (_, Some(harm)) => {
+        match (scenario, scenario.fault()) {
+            (_, Some(fault)) => {
                 // One after the other they would not fail at once.
                 let lasts = scenario.lasts();
-                let all = victims.iter().map(|victim| self.nodes.harm(victim, &harm, lasts));
+                let all = victims.iter().map(|victim| self.nodes.inject(victim, &fault, lasts));
                 join_all(all).await.into_iter().collect()
             }
             (Scenario::Flood, None) => {
-                let at = self.nodes.places.iter().find(|place| victims.contains(&place.name));
+                let at = self.nodes.endpoints.iter().find(|node| victims.contains(&node.name));
                 flood::open(&at.context("no listener to flood")?.public, DRILL_LASTS).await
             }
             (Scenario::Custom, None) => custom::play(&self.args.custom()?, DRILL_LASTS),
@@ -113,10 +113,10 @@ impl Drill<'_> {
 
     /// One after the other; the next one when the last one is back.
     async fn each(&self, scenario: Scenario, victims: &[String]) -> Result<()> {
-        let harm = scenario.harm().context("nothing to do")?;
+        let fault = scenario.fault().context("nothing to do")?;
         for victim in victims {
             eprintln!("    {victim}");
-            self.nodes.harm(victim, &harm, scenario.lasts()).await?;
+            self.nodes.inject(victim, &fault, scenario.lasts()).await?;
             self.gone(victim).await?;
             self.recovered(scenario, Duration::ZERO).await?;
         }
@@ -145,7 +145,7 @@ impl Drill<'_> {
     }
 
     /// Lets a window pass and waits for a whole cluster; the last moment at which something was missing.
-    async fn recovered(&self, scenario: Scenario, window: Duration) -> Result<Moment> {
+    async fn recovered(&self, scenario: Scenario, window: Duration) -> Result<UnixMicros> {
         let (clock, mut guard) = (Clock::start(), Guard::default());
         let mut missed = now();
         for look in 0_u64.. {
@@ -175,8 +175,8 @@ fn said(victims: &[String]) -> String {
 
 /// What anybody misses.
 fn missing(nodes: &Nodes, statuses: &[Status]) -> Vec<String> {
-    let silent = nodes.places.iter().filter(|place| statuses.iter().all(|status| status.node != place.name));
-    let silent = silent.map(|place| format!("no response from {}", place.name));
+    let silent = nodes.endpoints.iter().filter(|node| statuses.iter().all(|status| status.node != node.name));
+    let silent = silent.map(|node| format!("no response from {}", node.name));
     let mut all: Vec<String> = silent.chain(statuses.iter().flat_map(Status::missing)).collect();
     all.sort_unstable();
     all.dedup();
@@ -192,7 +192,7 @@ fn suspected(metrics: &[(String, String)]) -> f64 {
 }
 
 /// When the last node had done each step of taking over from the victims, milliseconds after `from`.
-async fn steps(nodes: &Nodes, victims: &[String], from: Moment) -> Vec<(String, f64)> {
+async fn steps(nodes: &Nodes, victims: &[String], from: UnixMicros) -> Vec<(String, f64)> {
     let mut steps: Vec<(String, f64)> = Vec::new();
     let mut done = |name: &str, ms: f64| match steps.iter_mut().find(|(step, _)| step == name) {
         Some((_, last)) => *last = last.max(ms),

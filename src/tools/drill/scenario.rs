@@ -108,7 +108,7 @@ impl Scenario {
 
     /// The harm that a node is asked for, as its route reads it.
     #[must_use]
-    pub fn harm(self) -> Option<Value> {
+    pub fn fault(self) -> Option<Value> {
         Some(match self {
             Self::Kill | Self::KillLeader | Self::KillTwo => json!("kill"),
             Self::Freeze => json!("freeze"),
@@ -191,7 +191,7 @@ mod tests {
         for scenario in Scenario::value_variants() {
             assert!(!scenario.words().is_empty(), "{}", scenario.name());
             assert_eq!(
-                scenario.harm().is_some(),
+                scenario.fault().is_some(),
                 scenario.whom() != Whom::Nobody && *scenario != Scenario::Flood
             );
         }

@@ -60,7 +60,7 @@ fn each_kind_of_line_comes_back() {
         Line::Kept(event("hi")),
         Line::Kept(Event { v: true, d: Some(30), ..event("hi") }),
         Line::Transcript(Transcript { a: 1, s: 1, count: 1 }),
-        Line::Place(Place { a: 2, s: 1, from: 3, until: 9, k: 4 }),
+        Line::Assignment(Assignment { a: 2, s: 1, from: 3, until: 9, k: 4 }),
         Line::Owner(Owner { g: 255, e: 3 << 32 | 7, n: "n1".into(), t: 8 }),
     ];
     let mut at = 0;

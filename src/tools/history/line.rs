@@ -36,7 +36,8 @@ pub enum Line<'a> {
     /// A transcript was read back whole: its events are the `kept` lines of this actor and session.
     Transcript(Transcript),
     /// A conversation was an agent's.
-    Place(Place),
+    #[serde(rename = "place")]
+    Assignment(Assignment),
     /// A node owned a shard.
     Owner(#[serde(borrow)] Owner<'a>),
 }
@@ -211,7 +212,7 @@ pub struct Transcript {
 
 /// A conversation was an agent's for certain from when the agent saw that, until the agent asked to end it or to hand it on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Place {
+pub struct Assignment {
     /// Actor.
     pub a: u32,
     /// Session.

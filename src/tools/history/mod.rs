@@ -13,8 +13,8 @@ mod writer;
 mod history_tests;
 
 pub use line::{
-    Actor, Answer, Digest, Event, Header, Line, Listen, Micros, Outcome, Owner, Place, Send, Session, Side,
-    Transcript, VERSION, digest,
+    Actor, Answer, Assignment, Digest, Event, Header, Line, Listen, Micros, Outcome, Owner, Send, Session,
+    Side, Transcript, VERSION, digest,
 };
 pub use reader::{ReadError, read, read_file};
 pub use writer::{ActorLog, HistoryWriter, memory};

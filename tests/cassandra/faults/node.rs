@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use holdfast::cassandra::connect;
 use holdfast::cassandra::options::Options;
-use holdfast::cassandra::schema::runner::{Runner, Wish};
+use holdfast::cassandra::schema::runner::{MigrationConfig, Runner};
 use holdfast::runtime::Real;
 use holdfast::tools::corpus;
 use holdfast::tools::load::{self, Content, Credential, Pace, Transport};
@@ -82,8 +82,8 @@ async fn applied(points: &[String]) -> Options {
     let copies = format!("{}:{}", options.datacenter, points.len().min(3));
     let copies = Some(copies.parse().expect("a replication"));
     let session = std::sync::Arc::new(session);
-    let wish = Wish::new(&options.keyspace, copies, "a test");
-    Runner::new(&session, Real::start(), wish).run(&mut |_| {}).await.expect("the tables are made");
+    let config = MigrationConfig::new(&options.keyspace, copies, "a test");
+    Runner::new(&session, Real::start(), config).run(&mut |_| {}).await.expect("the tables are made");
     options
 }
 

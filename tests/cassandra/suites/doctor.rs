@@ -3,22 +3,22 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use holdfast::cassandra::assumed::judge::CODES;
-use holdfast::cassandra::assumed::{self, Facts, Finding, Severity, Wanted};
+use holdfast::cassandra::preflight::checks::CODES;
+use holdfast::cassandra::preflight::{self, ClusterConfig, Facts, Finding, Severity};
 use holdfast::cassandra::{Cassandra, unchecked};
 use holdfast::shard::generation::{self, Change, GenerationError};
 
 use super::fresh::Fresh;
 
-async fn look(fresh: &Fresh, change: impl FnOnce(&mut Wanted)) -> (Facts, Vec<Finding>) {
-    let mut wanted = Wanted {
+async fn look(fresh: &Fresh, change: impl FnOnce(&mut ClusterConfig)) -> (Facts, Vec<Finding>) {
+    let mut cluster_config = ClusterConfig {
         datacenter: fresh.options.datacenter.clone(),
         keyspace: fresh.options.keyspace.clone(),
         shards: 256,
         contact_points: fresh.options.contact_points.clone(),
     };
-    change(&mut wanted);
-    let looked = assumed::check(&fresh.session, &fresh.runtime, wanted).await;
+    change(&mut cluster_config);
+    let looked = preflight::check(&fresh.session, &fresh.runtime, cluster_config).await;
     let (facts, findings) = looked.expect("the cluster answers");
     assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), CODES);
     (facts, findings)
@@ -27,7 +27,7 @@ async fn look(fresh: &Fresh, change: impl FnOnce(&mut Wanted)) -> (Facts, Vec<Fi
 #[track_caller]
 fn is(findings: &[Finding], code: &str, severity: Severity, words: &str) {
     let found = findings.iter().find(|finding| finding.code == code).expect("every code comes out");
-    assert!(found.severity == severity && found.sentence.contains(words), "{found}");
+    assert!(found.severity == severity && found.message.contains(words), "{found}");
 }
 
 async fn store(fresh: &Fresh) -> Arc<Cassandra> {
@@ -55,13 +55,13 @@ async fn a_cluster_is_looked_at_before_and_after_the_first_node() {
     }
     // A server of ours says its release and its settings.
     is(&findings, "versions", Severity::Ok, "Apache Cassandra ");
-    for (server, said) in facts.answered() {
+    for (server, info) in facts.responding() {
         for name in
             ["commitlog_sync", "tombstone_failure_threshold", "hinted_handoff_enabled", "max_mutation_size"]
         {
-            assert!(said.settings.contains_key(name), "{} did not say {name}: {said:?}", server.address);
+            assert!(info.settings.contains_key(name), "{} did not say {name}: {info:?}", server.address);
         }
-        assert!(said.ahead_ms.abs() < 2_000, "{said:?}");
+        assert!(info.ahead_ms.abs() < 2_000, "{info:?}");
     }
 
     let store = store(&fresh).await;
@@ -73,10 +73,13 @@ async fn a_cluster_is_looked_at_before_and_after_the_first_node() {
     is(&findings, "generation", Severity::Ok, "generation 2");
     is(&findings, "fences", Severity::Ok, "of generation 1");
     assert_eq!(facts.cluster.as_ref().map(|cluster| cluster.generation), Some(2));
-    let (_, findings) = look(&fresh, |wanted| wanted.shards = 64).await;
+    let (_, findings) = look(&fresh, |cluster_config| cluster_config.shards = 64).await;
     is(&findings, "shards", Severity::Refuse, "created with 256 shards");
     let refused = generation::generation(&*store, 64, [9; 32]).await;
-    assert!(matches!(refused, Err(GenerationError::Shards { stored: 256, wanted: 64 })), "{refused:?}");
+    assert!(
+        matches!(refused, Err(GenerationError::Shards { stored: 256, wanted: 64 })),
+        "{refused:?}"
+    );
     store.close();
 }
 
@@ -146,7 +149,7 @@ async fn a_replication_that_was_changed_is_refused_until_it_is_accepted() {
     // no quorum answers any more.
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.replicas(3).cql())).await;
     let (facts, findings) = look(&fresh, |_| {}).await;
-    if facts.local().count() < 3 {
+    if facts.local_servers().count() < 3 {
         is(&findings, "quorum", Severity::Refuse, "could not read at quorum");
         is(&findings, "redundancy", Severity::Refuse, "a quorum is 2");
     } else {
@@ -160,7 +163,7 @@ async fn a_replication_that_was_changed_is_refused_until_it_is_accepted() {
     accept(&fresh, &store, &later).await;
     let (_, findings) = look(&fresh, |_| {}).await;
     is(&findings, "replication_changed", Severity::Refuse, &format!("but {later} was recorded"));
-    let (_, findings) = look(&fresh, |wanted| wanted.datacenter = "elsewhere".into()).await;
+    let (_, findings) = look(&fresh, |cluster_config| cluster_config.datacenter = "elsewhere".into()).await;
     is(&findings, "datacenter", Severity::Refuse, "no server is in datacenter elsewhere");
     fresh.run("ALTER KEYSPACE @ WITH durable_writes = false").await;
     let (_, findings) = look(&fresh, |_| {}).await;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use holdfast::cassandra::connect;
 use holdfast::cassandra::options::Options;
-use holdfast::cassandra::schema::runner::{Progress, Runner, Wish};
+use holdfast::cassandra::schema::runner::{MigrationConfig, Progress, Runner};
 use holdfast::cassandra::schema::{Replication, SchemaError};
 use holdfast::runtime::{Real, Runtime};
 use scylla::client::session::Session;
@@ -53,14 +53,14 @@ impl Fresh {
     }
 
     /// What `holdfast schema apply` would wish for here.
-    pub fn wish(&self) -> Wish {
-        Wish::new(&self.options.keyspace, Some(self.one()), "a test")
+    pub fn config(&self) -> MigrationConfig {
+        MigrationConfig::new(&self.options.keyspace, Some(self.one()), "a test")
     }
 
     /// Makes the tables. As an operator does it: where busy servers leave a statement unanswered, the next run goes on behind it.
     pub async fn tables(&self) {
         for _ in 1..TRIES {
-            match self.apply(self.wish()).await {
+            match self.apply(self.config()).await {
                 Err(SchemaError::Server { .. }) => {}
                 done => {
                     done.expect("applied");
@@ -68,21 +68,21 @@ impl Fresh {
                 }
             }
         }
-        self.apply(self.wish()).await.expect("applied");
+        self.apply(self.config()).await.expect("applied");
     }
 
     /// Runs a wish with a session of its own; answers the number of statements.
-    pub async fn apply(&self, wish: Wish) -> Result<usize, SchemaError> {
-        self.apply_told(wish, &mut |_| {}).await
+    pub async fn apply(&self, config: MigrationConfig) -> Result<usize, SchemaError> {
+        self.apply_told(config, &mut |_| {}).await
     }
 
     /// The same, and tells what happens.
     pub async fn apply_told(
         &self,
-        wish: Wish,
+        config: MigrationConfig,
         say: &mut (dyn FnMut(Progress) + Send),
     ) -> Result<usize, SchemaError> {
         let session = connect::upkeep(&self.options).await.expect("the cluster under test answers");
-        Runner::new(&session, self.runtime.clone(), wish).run(say).await
+        Runner::new(&session, self.runtime.clone(), config).run(say).await
     }
 }

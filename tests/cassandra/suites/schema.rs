@@ -7,7 +7,7 @@ use std::time::Duration;
 use holdfast::cassandra::schema::notes::{Book, Lease};
 use holdfast::cassandra::schema::runner::Progress;
 use holdfast::cassandra::schema::steps::{STEPS, WHOLE, named, statements};
-use holdfast::cassandra::schema::{self, SchemaError, Standing};
+use holdfast::cassandra::schema::{self, SchemaError, SchemaStatus};
 use uuid::Uuid;
 
 use super::fresh::Fresh;
@@ -51,7 +51,7 @@ async fn steps_and_whole_give_the_same_and_applying_twice_changes_nothing() {
     let Some(steps) = Fresh::of("steps").await else { return };
     let whole = Fresh::of("whole").await.expect("there is a cluster");
     let mut told = Vec::new();
-    let did = steps.apply_told(steps.wish(), &mut |progress| told.push(progress)).await.expect("applied");
+    let did = steps.apply_told(steps.config(), &mut |progress| told.push(progress)).await.expect("applied");
     assert_eq!(did, all());
     assert_eq!(told.len(), all() + 1, "the keyspace and each statement");
     assert_eq!(told[0], Progress::Made(steps.options.keyspace.clone()));
@@ -63,10 +63,10 @@ async fn steps_and_whole_give_the_same_and_applying_twice_changes_nothing() {
     assert!(by_steps.len() > 30, "{by_steps:?}");
     assert_eq!(by_steps, by_whole);
 
-    assert_eq!(steps.apply(steps.wish()).await, Ok(0));
+    assert_eq!(steps.apply(steps.config()).await, Ok(0));
     assert_eq!(described(&steps).await, by_whole);
-    let standing = schema::standing(&steps.session, &steps.options.keyspace).await;
-    assert_eq!(standing, Ok(Standing::Current { step: newest() }));
+    let status = schema::status(&steps.session, &steps.options.keyspace).await;
+    assert_eq!(status, Ok(SchemaStatus::Current { step: newest() }));
     whole.run("ALTER TABLE @.fences WITH default_time_to_live = 60").await;
     assert_ne!(by_steps, described(&whole).await, "a difference would be seen");
 }
@@ -76,7 +76,7 @@ async fn two_runners_at_once_do_each_statement_once() {
     let Some(fresh) = Fresh::of("two").await else { return };
     // The keyspace is there before: making it is not under the lease, and needs none.
     fresh.run(&format!("CREATE KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
-    let (one, two) = tokio::join!(fresh.apply(fresh.wish()), fresh.apply(fresh.wish()));
+    let (one, two) = tokio::join!(fresh.apply(fresh.config()), fresh.apply(fresh.config()));
     assert_eq!(one.expect("one ends well") + two.expect("two ends well"), all());
     let state = Book::of(&fresh.session, &fresh.options.keyspace).read().await.expect("read");
     assert_eq!(state.lease, None, "the lease is given back");
@@ -90,11 +90,11 @@ async fn a_run_that_is_killed_anywhere_is_gone_on_with() {
     let mut runs = 0;
     loop {
         runs += 1;
-        let mut wish = fresh.wish();
-        wish.owner = format!("run {runs}");
+        let mut config = fresh.config();
+        config.owner = format!("run {runs}");
         // Each run notes three statements, does a fourth without noting it, and leaves its lease behind.
-        wish.statements_at_most = Some(3);
-        match fresh.apply(wish).await {
+        config.statements_at_most = Some(3);
+        match fresh.apply(config).await {
             Err(SchemaError::Stopped(3)) => {
                 let state = book.read().await.expect("read");
                 let done: u32 = state.notes.values().map(|note| note.statements).sum();
@@ -103,8 +103,8 @@ async fn a_run_that_is_killed_anywhere_is_gone_on_with() {
                 assert_eq!(left.owner, format!("run {runs}"));
                 // As its end would: the next run need not wait a minute and a half.
                 assert_eq!(book.give_back(&left).await, Ok(true));
-                let standing = schema::standing(&fresh.session, &fresh.options.keyspace).await;
-                assert!(matches!(standing, Ok(Standing::Missing { .. })), "{standing:?}");
+                let status = schema::status(&fresh.session, &fresh.options.keyspace).await;
+                assert!(matches!(status, Ok(SchemaStatus::Missing { .. })), "{status:?}");
             }
             other => {
                 assert_eq!(other, Ok(all() - 3 * (runs - 1)));
@@ -113,8 +113,8 @@ async fn a_run_that_is_killed_anywhere_is_gone_on_with() {
         }
     }
     assert!(runs > 2, "{runs}");
-    let standing = schema::standing(&fresh.session, &fresh.options.keyspace).await;
-    assert_eq!(standing, Ok(Standing::Current { step: newest() }));
+    let status = schema::status(&fresh.session, &fresh.options.keyspace).await;
+    assert_eq!(status, Ok(SchemaStatus::Current { step: newest() }));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -136,12 +136,12 @@ async fn a_lease_is_waited_for_and_taken_over_when_it_has_ended() {
     let seen = book.read().await.expect("read").lease.expect("held");
     assert!(seen.owner == "a dead one" && seen.seconds <= 2, "{seen:?}");
 
-    let mut impatient = fresh.wish();
+    let mut impatient = fresh.config();
     impatient.patience = Duration::ZERO;
     let refused = fresh.apply(impatient).await;
     assert!(matches!(&refused, Err(SchemaError::Busy(owner)) if owner == "a dead one"), "{refused:?}");
     let mut told = Vec::new();
-    let did = fresh.apply_told(fresh.wish(), &mut |progress| told.push(progress)).await;
+    let did = fresh.apply_told(fresh.config(), &mut |progress| told.push(progress)).await;
     assert_eq!(did, Ok(all()));
     assert!(matches!(&told[0], Progress::Waits { owner, .. } if owner == "a dead one"), "{:?}", told[0]);
 
@@ -162,32 +162,32 @@ async fn a_later_releases_schema_is_left_alone() {
         )
     };
     fresh.run(&note(0)).await;
-    let newer = Standing::Newer { step: later, known: newest() };
-    assert_eq!(schema::standing(&fresh.session, &fresh.options.keyspace).await, Ok(newer.clone()));
+    let newer = SchemaStatus::Newer { step: later, known: newest() };
+    assert_eq!(schema::status(&fresh.session, &fresh.options.keyspace).await, Ok(newer.clone()));
     // After a rollback whoever installs is content, and changes nothing.
-    assert_eq!(fresh.apply(fresh.wish()).await, Ok(0));
-    assert_eq!(schema::standing(&fresh.session, &fresh.options.keyspace).await, Ok(newer));
+    assert_eq!(fresh.apply(fresh.config()).await, Ok(0));
+    assert_eq!(schema::status(&fresh.session, &fresh.options.keyspace).await, Ok(newer));
     fresh.run(&note(later)).await;
-    let standing = schema::standing(&fresh.session, &fresh.options.keyspace).await.expect("read");
-    assert!(matches!(standing, Standing::TooNew { .. }) && !standing.runs(), "{standing}");
-    assert_eq!(fresh.apply(fresh.wish()).await, Err(SchemaError::Standing(standing)));
+    let status = schema::status(&fresh.session, &fresh.options.keyspace).await.expect("read");
+    assert!(matches!(status, SchemaStatus::TooNew { .. }) && !status.is_usable(), "{status}");
+    assert_eq!(fresh.apply(fresh.config()).await, Err(SchemaError::Incompatible(status)));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_keyspace_is_never_altered() {
     let Some(fresh) = Fresh::of("altered").await else { return };
-    let mut wish = fresh.wish();
-    wish.replication = None;
-    let refused = fresh.apply(wish.clone()).await.expect_err("there is no keyspace");
+    let mut config = fresh.config();
+    config.replication = None;
+    let refused = fresh.apply(config.clone()).await.expect_err("there is no keyspace");
     assert!(refused.to_string().contains("--replication"), "{refused}");
     fresh
         .run("CREATE KEYSPACE @ WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}")
         .await;
-    let refused = fresh.apply(wish.clone()).await.expect_err("it knows no data centres");
+    let refused = fresh.apply(config.clone()).await.expect_err("it knows no data centres");
     assert!(matches!(refused, SchemaError::Strategy { .. }), "{refused}");
     fresh.run(&format!("ALTER KEYSPACE @ WITH replication = {}", fresh.one().cql())).await;
-    wish.replication = Some(fresh.replicas(3));
-    let refused = fresh.apply(wish).await.expect_err("it has one replica");
+    config.replication = Some(fresh.replicas(3));
+    let refused = fresh.apply(config).await.expect_err("it has one replica");
     assert!(matches!(refused, SchemaError::Replication { .. }), "{refused}");
 }
 

@@ -115,7 +115,7 @@ fn hits(history: &Path, killed: &[u64]) -> Vec<usize> {
                     .for_each(|(_, hits)| *hits += 1);
             }
             Line::Header(_) | Line::Actor(_) | Line::Session(_) | Line::Answer(_) | Line::Listen(_) => {}
-            Line::Event(_) | Line::Kept(_) | Line::Transcript(_) | Line::Place(_) | Line::Owner(_) => {}
+            Line::Event(_) | Line::Kept(_) | Line::Transcript(_) | Line::Assignment(_) | Line::Owner(_) => {}
         }
         Ok(())
     });

@@ -12,7 +12,7 @@ use super::machine::{self, busy, cpu, now, pause};
 use super::report::{Bound, Report, median};
 use super::server::{Center, Server};
 use super::{built, folder, holdfast};
-use crate::cassandra::{Cluster, Guard, Place, Settings, Version};
+use crate::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version};
 use crate::load::node;
 
 /// Longest wait for the floor to serve.
@@ -135,7 +135,7 @@ fn level(args: &Args, sessions: u64, (ground, report): (&Ground, &mut Report)) -
 
 impl Ground {
     fn prepare(program: PathBuf, nodes: u8) -> anyhow::Result<Self> {
-        let cluster = Cluster::ours(Place { first: 201 }, Settings::of(nodes, Version::V5_0))?;
+        let cluster = Cluster::ours(ClusterLayout { first: 201 }, Settings::of(nodes, Version::V5_0))?;
         let points = cluster.contact_points();
         let settings = [
             ("HOLDFAST_STORE__KIND", "cassandra"),

@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 
-use super::cql::{Client, Door};
+use super::cql::{Client, ConnectOptions};
 use super::cut::{self, Cut};
 use super::server::{Server, State};
-use super::settings::{Place, Settings, write};
+use super::settings::{ClusterLayout, Settings, write};
 use super::there::VARIABLE;
 use super::{ready, tls};
 
@@ -20,7 +20,7 @@ pub const LOGIN: (&str, &str) = ("cassandra", "cassandra");
 #[derive(Debug, Clone)]
 pub struct Cluster {
     /// Its addresses and its folder.
-    pub place: Place,
+    pub layout: ClusterLayout,
     /// How it was made.
     pub settings: Settings,
     ours: bool,
@@ -29,8 +29,8 @@ pub struct Cluster {
 impl Cluster {
     /// Starts what does not run of it and waits until it is ready. Data of the last start are gone on with if they fit;
     /// `fresh` begins without.
-    pub fn up(place: Place, settings: Settings, fresh: bool) -> anyhow::Result<Self> {
-        let cluster = Self { place, settings, ours: false };
+    pub fn up(layout: ClusterLayout, settings: Settings, fresh: bool) -> anyhow::Result<Self> {
+        let cluster = Self { layout, settings, ours: false };
         if cluster.mark().exists() {
             std::fs::remove_file(cluster.mark())?;
         }
@@ -38,14 +38,14 @@ impl Cluster {
     }
 
     /// A cluster of this process: it begins without data, and is killed and erased when the guard goes.
-    pub fn ours(place: Place, settings: Settings) -> anyhow::Result<Guard> {
+    pub fn ours(layout: ClusterLayout, settings: Settings) -> anyhow::Result<Guard> {
         // What a run that was killed has left; a person's cluster is refused by the start.
-        if let Some(left) = Self::stored(place)?.filter(|left| left.mark().exists()) {
+        if let Some(left) = Self::stored(layout)?.filter(|left| left.mark().exists()) {
             left.kill_all()?;
         }
-        let cluster = Self { place, settings, ours: true };
+        let cluster = Self { layout, settings, ours: true };
         cluster.make_room(true)?;
-        std::fs::create_dir_all(place.folder())?;
+        std::fs::create_dir_all(layout.folder())?;
         write(&cluster.mark(), "")?;
         let guard = Guard(cluster);
         guard.0.clone().begin(false)?;
@@ -53,23 +53,23 @@ impl Cluster {
     }
 
     /// The one that was started here, running or not.
-    pub fn found(place: Place) -> anyhow::Result<Self> {
-        let found = Self::stored(place)?;
-        found.with_context(|| format!("there is no cluster at {}: `cargo xtask cassandra up`", place.ip(1)))
+    pub fn found(layout: ClusterLayout) -> anyhow::Result<Self> {
+        let found = Self::stored(layout)?;
+        found.with_context(|| format!("there is no cluster at {}: `cargo xtask cassandra up`", layout.ip(1)))
     }
 
-    fn stored(place: Place) -> anyhow::Result<Option<Self>> {
-        Ok(place.stored()?.map(|settings| Self { place, settings, ours: false }))
+    fn stored(layout: ClusterLayout) -> anyhow::Result<Option<Self>> {
+        Ok(layout.stored()?.map(|settings| Self { layout, settings, ours: false }))
     }
 
     /// The file that tells a cluster of a run from one of a person.
     fn mark(&self) -> PathBuf {
-        self.place.folder().join("of-a-run")
+        self.layout.folder().join("of-a-run")
     }
 
     fn begin(self, fresh: bool) -> anyhow::Result<Self> {
         self.make_room(fresh)?;
-        self.place.store(&self.settings)?;
+        self.layout.store(&self.settings)?;
         self.mend()?;
         Ok(self)
     }
@@ -88,7 +88,7 @@ impl Cluster {
 
     /// Erases data that would not fit; a running cluster with other settings is left alone.
     fn make_room(&self, fresh: bool) -> anyhow::Result<()> {
-        let Some(left) = Self::stored(self.place)? else { return Ok(()) };
+        let Some(left) = Self::stored(self.layout)? else { return Ok(()) };
         let runs = left.nodes().any(|node| left.server(node).state() != State::Gone);
         if runs {
             ensure!(
@@ -111,21 +111,21 @@ impl Cluster {
 
     /// One of its servers.
     pub fn server(&self, node: u8) -> Server {
-        Server { place: self.place, node }
+        Server { layout: self.layout, node }
     }
 
     /// The environment of tests and nodes that use it; the contact points come last.
     pub fn variables(&self) -> anyhow::Result<Vec<(&'static str, String)>> {
         let mut variables = vec![
             ("HOLDFAST_CASSANDRA_XTASK", std::env::current_exe()?.display().to_string()),
-            ("HOLDFAST_CASSANDRA_FIRST", self.place.first.to_string()),
+            ("HOLDFAST_CASSANDRA_FIRST", self.layout.first.to_string()),
         ];
         if self.settings.auth {
             variables.push(("HOLDFAST_CASSANDRA_USER", LOGIN.0.to_owned()));
             variables.push(("HOLDFAST_CASSANDRA_PASSWORD", LOGIN.1.to_owned()));
         }
         if self.settings.tls {
-            let certificate = std::path::absolute(tls::certificate(self.place))?;
+            let certificate = std::path::absolute(tls::certificate(self.layout))?;
             variables.push(("HOLDFAST_CASSANDRA_CA", certificate.display().to_string()));
         }
         variables.push((VARIABLE, self.contact_points()));
@@ -134,7 +134,7 @@ impl Cluster {
 
     /// Where its nodes listen for clients.
     pub fn contact_points(&self) -> String {
-        self.nodes().map(|node| self.place.cql(node).to_string()).collect::<Vec<_>>().join(",")
+        self.nodes().map(|node| self.layout.cql(node).to_string()).collect::<Vec<_>>().join(",")
     }
 
     /// Fails unless each of these is one of its nodes.
@@ -200,17 +200,17 @@ impl Cluster {
 
     /// Cuts links of a node.
     pub fn cut(&self, node: u8, cut: &Cut) -> anyhow::Result<()> {
-        cut.make(self.place, node, self.settings.nodes)
+        cut.make(self.layout, node, self.settings.nodes)
     }
 
     /// Heals them.
     pub fn heal(&self, node: u8) -> anyhow::Result<()> {
-        cut::heal(self.place, node)
+        cut::heal(self.layout, node)
     }
 
     /// Whether links of a node are cut.
     pub fn is_cut(&self, node: u8) -> bool {
-        cut::is_cut(self.place, node)
+        cut::is_cut(self.layout, node)
     }
 
     /// Stops all nodes, politely.
@@ -224,18 +224,18 @@ impl Cluster {
 
     /// Removes its files and data; it must not run.
     pub fn erase(&self) -> anyhow::Result<()> {
-        let folder = self.place.folder();
+        let folder = self.layout.folder();
         std::fs::remove_dir_all(&folder).with_context(|| format!("cannot remove {}", folder.display()))
     }
 
     /// A connection to one node.
     pub fn connect(&self, node: u8) -> anyhow::Result<Client> {
-        let certificate = tls::certificate(self.place);
-        let door = Door {
+        let certificate = tls::certificate(self.layout);
+        let options = ConnectOptions {
             login: self.settings.auth.then_some(LOGIN),
             certificate: self.settings.tls.then_some(certificate.as_path()),
         };
-        Client::connect(self.place.cql(node), door)
+        Client::connect(self.layout.cql(node), options)
     }
 }
 

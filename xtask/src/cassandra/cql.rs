@@ -28,7 +28,7 @@ pub enum Consistency {
 
 /// How to reach a server.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Door<'a> {
+pub struct ConnectOptions<'a> {
     /// User and password.
     pub login: Option<(&'a str, &'a str)>,
     /// The certificate to trust, if the server speaks TLS.
@@ -58,8 +58,8 @@ impl Drop for Client {
 
 impl Client {
     /// Connects and signs in.
-    pub fn connect(address: SocketAddr, door: Door<'_>) -> anyhow::Result<Self> {
-        let stream = match door.certificate {
+    pub fn connect(address: SocketAddr, options: ConnectOptions<'_>) -> anyhow::Result<Self> {
+        let stream = match options.certificate {
             Some(certificate) => tls(address, certificate)?,
             None => plain(address)?,
         };
@@ -71,7 +71,7 @@ impl Client {
             startup.extend(text.as_bytes());
         }
         let (opcode, _) = client.ask(0x01, &startup)?;
-        match (opcode, door.login) {
+        match (opcode, options.login) {
             (0x02, _) => Ok(client),
             (0x03, Some((user, password))) => {
                 let token = format!("\0{user}\0{password}");

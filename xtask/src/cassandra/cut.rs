@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use clap::ValueEnum;
 
 use super::nft;
-use super::settings::{CQL, LINK, Place};
+use super::settings::{CQL, ClusterLayout, LINK};
 
 /// One direction of the links of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -40,20 +40,20 @@ pub struct Cut {
 
 impl Cut {
     /// The rules that make it, of a cluster with so many nodes.
-    fn rules(&self, place: Place, node: u8, nodes: u8) -> String {
+    fn rules(&self, layout: ClusterLayout, node: u8, nodes: u8) -> String {
         let mut rules = String::new();
         let end = if self.refuse { "reject with tcp reset" } else { "drop" };
         let others = (1..=nodes).filter(|other| *other != node && !self.only_clients);
         for other in others.filter(|other| self.from.is_empty() || self.from.contains(other)) {
             for (sender, receiver, way) in [(node, other, Way::Out), (other, node, Way::In)] {
                 if self.one_way.is_none_or(|only| only == way) {
-                    let (group, ip) = (place.group(sender), place.ip(receiver));
+                    let (group, ip) = (layout.group(sender), layout.ip(receiver));
                     let _ = writeln!(rules, "    meta skgid {group} ip daddr {ip} tcp dport {LINK} {end}");
                 }
             }
         }
         if self.clients || self.only_clients {
-            let ip = place.ip(node);
+            let ip = layout.ip(node);
             let _ = writeln!(rules, "    ip daddr {ip} tcp dport {CQL} {end}");
             let _ = writeln!(rules, "    ip saddr {ip} tcp sport {CQL} {end}");
         }
@@ -61,9 +61,9 @@ impl Cut {
     }
 
     /// Cuts; what was cut of this node before is healed by the same step.
-    pub fn make(&self, place: Place, node: u8, nodes: u8) -> anyhow::Result<()> {
-        let table = table(place, node);
-        let rules = self.rules(place, node, nodes);
+    pub fn make(&self, layout: ClusterLayout, node: u8, nodes: u8) -> anyhow::Result<()> {
+        let table = table(layout, node);
+        let rules = self.rules(layout, node, nodes);
         let chain = format!("  chain out {{\n    type filter hook output priority 0;\n{rules}  }}\n");
         nft::run(&format!(
             "table inet {table}\ndelete table inet {table}\ntable inet {table} {{\n{chain}}}\n"
@@ -71,21 +71,21 @@ impl Cut {
     }
 }
 
-fn table(place: Place, node: u8) -> String {
-    format!("holdfast_cassandra_{}", place.ip(node).octets()[3])
+fn table(layout: ClusterLayout, node: u8) -> String {
+    format!("holdfast_cassandra_{}", layout.ip(node).octets()[3])
 }
 
 /// Whether something of a node is cut.
-pub fn is_cut(place: Place, node: u8) -> bool {
-    nft::has(&table(place, node))
+pub fn is_cut(layout: ClusterLayout, node: u8) -> bool {
+    nft::has(&table(layout, node))
 }
 
 /// Heals all that is cut of a node.
-pub fn heal(place: Place, node: u8) -> anyhow::Result<()> {
-    if !is_cut(place, node) {
+pub fn heal(layout: ClusterLayout, node: u8) -> anyhow::Result<()> {
+    if !is_cut(layout, node) {
         return Ok(());
     }
-    nft::run(&format!("delete table inet {}\n", table(place, node)))
+    nft::run(&format!("delete table inet {}\n", table(layout, node)))
 }
 
 #[cfg(test)]
@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     fn rules(cut: &Cut) -> Vec<String> {
-        cut.rules(Place { first: 1 }, 3, 3).lines().map(|line| line.trim().to_owned()).collect()
+        cut.rules(ClusterLayout { first: 1 }, 3, 3).lines().map(|line| line.trim().to_owned()).collect()
     }
 
     #[test]

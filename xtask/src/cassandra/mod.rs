@@ -21,7 +21,7 @@ pub use artifacts::{apt, ensure, is_root, jars, missing};
 pub use cluster::{Cluster, Guard};
 pub use cut::Cut;
 pub use server::{Process, State, packed};
-pub use settings::{Compilers, Place, Settings, Version};
+pub use settings::{ClusterLayout, Compilers, Settings, Version};
 pub use there::{VARIABLE, named};
 
 /// Start, stop and break real servers of Apache Cassandra on loopback addresses.
@@ -102,9 +102,9 @@ struct Nodes {
 
 /// Does it.
 pub fn run(args: &Args) -> anyhow::Result<()> {
-    let place = Place { first: args.first };
+    let layout = ClusterLayout { first: args.first };
     let found = |nodes: &[u8]| -> anyhow::Result<Cluster> {
-        let cluster = Cluster::found(place)?;
+        let cluster = Cluster::found(layout)?;
         cluster.check(nodes)?;
         Ok(cluster)
     };
@@ -113,9 +113,9 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         nodes.nodes.iter().try_for_each(|node| act(&cluster, *node))
     };
     match &args.what {
-        What::Up { settings, fresh } => up(place, settings, *fresh),
-        What::Down { erase } => down(place, *erase),
-        What::Status => status(&Cluster::found(place)?),
+        What::Up { settings, fresh } => up(layout, settings, *fresh),
+        What::Down { erase } => down(layout, *erase),
+        What::Status => status(&Cluster::found(layout)?),
         What::Kill(nodes) => each(nodes, Cluster::kill),
         What::Pause(nodes) => each(nodes, Cluster::pause),
         What::Resume(nodes) => each(nodes, Cluster::resume),
@@ -125,7 +125,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
             eprintln!("    ready after {:.1} s", took.as_secs_f64());
             Ok(())
         }
-        What::Mend => Cluster::found(place)?.mend(),
+        What::Mend => Cluster::found(layout)?.mend(),
         What::Cut { node, cut } => found(&[*node])?.cut(*node, cut),
         What::Nodetool { node, arguments } => {
             std::process::exit(found(&[*node])?.server(*node).nodetool(arguments)?)
@@ -133,7 +133,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     }
 }
 
-fn up(place: Place, settings: &Settings, fresh: bool) -> anyhow::Result<()> {
+fn up(layout: ClusterLayout, settings: &Settings, fresh: bool) -> anyhow::Result<()> {
     if let Some(points) = there::named() {
         eprintln!("--- using the existing cluster in {}", there::VARIABLE);
         there::check(&points)?;
@@ -145,9 +145,9 @@ fn up(place: Place, settings: &Settings, fresh: bool) -> anyhow::Result<()> {
         "--- start {} server(s) of Apache Cassandra {}; logs: {}/node-*/out.log",
         settings.nodes,
         settings.version.patch(),
-        place.folder().display()
+        layout.folder().display()
     );
-    let cluster = Cluster::up(place, settings.clone(), fresh)?;
+    let cluster = Cluster::up(layout, settings.clone(), fresh)?;
     eprintln!("    ready after {:.1} s: all nodes reach each other", began.elapsed().as_secs_f64());
     // The contact points are the last line, for scripts.
     for (name, value) in cluster.variables()? {
@@ -156,9 +156,9 @@ fn up(place: Place, settings: &Settings, fresh: bool) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn down(place: Place, erase: bool) -> anyhow::Result<()> {
-    let Ok(cluster) = Cluster::found(place) else {
-        eprintln!("--- nothing is running at {}", place.ip(1));
+fn down(layout: ClusterLayout, erase: bool) -> anyhow::Result<()> {
+    let Ok(cluster) = Cluster::found(layout) else {
+        eprintln!("--- nothing is running at {}", layout.ip(1));
         return Ok(());
     };
     let began = now();
@@ -181,7 +181,7 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
         let cut = if cluster.is_cut(node) { ", partitioned" } else { "" };
         let about = server.about().filter(|_| server.state() != State::Gone);
         let about = about.map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
-        println!("node {node} {} {state}{cut}{about}, {}", cluster.place.cql(node), server.log().display());
+        println!("node {node} {} {state}{cut}{about}, {}", cluster.layout.cql(node), server.log().display());
     }
     Ok(())
 }

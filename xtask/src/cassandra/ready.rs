@@ -41,7 +41,7 @@ pub fn wait(cluster: &Cluster, nodes: &[u8]) -> anyhow::Result<Duration> {
         let Err(trouble) = look(cluster, nodes, &mut known) else { return Ok(began.elapsed()) };
         cluster.alive(nodes)?;
         if began.elapsed() > PATIENCE {
-            let folder = cluster.place.folder();
+            let folder = cluster.layout.folder();
             bail!("not ready after {PATIENCE:?}: {trouble:#}; the logs are in {}", folder.display());
         }
         if shown.elapsed() > SHOWN {
@@ -70,7 +70,7 @@ pub fn caught_up(cluster: &Cluster) -> anyhow::Result<Duration> {
 }
 
 fn listens(cluster: &Cluster, node: u8) -> bool {
-    TcpStream::connect_timeout(&cluster.place.cql(node), LOOK).is_ok()
+    TcpStream::connect_timeout(&cluster.layout.cql(node), LOOK).is_ok()
 }
 
 /// One look; an error says what is still missing. `known` remembers that the probe's table is there.

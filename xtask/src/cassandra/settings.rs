@@ -150,12 +150,12 @@ impl Settings {
 
 /// The addresses and the folder of a cluster: 127.0.0.K and those after it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Place {
+pub struct ClusterLayout {
     /// The last number of the first node's address.
     pub first: u8,
 }
 
-impl Place {
+impl ClusterLayout {
     /// The last number of the address of node `node`, which counts from 1.
     fn number(self, node: u8) -> u8 {
         self.first.saturating_add(node).saturating_sub(1)

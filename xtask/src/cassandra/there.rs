@@ -4,7 +4,7 @@ use std::net::{SocketAddr, ToSocketAddrs as _};
 
 use anyhow::Context as _;
 
-use super::cql::{Client, Consistency, Door};
+use super::cql::{Client, ConnectOptions, Consistency};
 
 /// The variable that names it.
 pub const VARIABLE: &str = "HOLDFAST_CASSANDRA";
@@ -25,7 +25,7 @@ pub fn check(points: &str) -> anyhow::Result<()> {
 
 fn look(point: &str) -> anyhow::Result<String> {
     let address: SocketAddr = point.to_socket_addrs()?.next().context("no address")?;
-    let mut client = Client::connect(address, Door::default())?;
+    let mut client = Client::connect(address, ConnectOptions::default())?;
     let own = client.run("SELECT release_version, data_center FROM system.local", Consistency::One)?;
     let peers = client.run("SELECT peer FROM system.peers", Consistency::One)?;
     // A read that needs most replicas of a table that every cluster has.

@@ -231,24 +231,24 @@ fn center(plan: &mut Plan, file: Option<&Path>) -> anyhow::Result<()> {
 /// Where to chat.
 fn greet(cluster: &Cluster) {
     println!("{}", cluster.plan.store.about());
-    for place in &cluster.plan.nodes {
+    for slot in &cluster.plan.nodes {
         println!(
             "{}  customers http://{}/?service=support  agents http://{}/  metrics http://{}/metrics",
-            place.name(),
-            place.public(),
-            place.staff(),
-            place.ops()
+            slot.name(),
+            slot.public(),
+            slot.staff(),
+            slot.ops()
         );
     }
-    for place in &cluster.plan.edges {
-        let (name, public, ops) = (place.name(), place.public(), place.ops());
+    for slot in &cluster.plan.edges {
+        let (name, public, ops) = (slot.name(), slot.public(), slot.ops());
         println!("{name}  customers http://{public}/?service=support  metrics http://{ops}/metrics");
     }
-    if let (Some(key), Some(place)) = (&cluster.plan.key, cluster.plan.nodes.first()) {
+    if let (Some(key), Some(slot)) = (&cluster.plan.key, cluster.plan.nodes.first()) {
         println!("agents: ann, ben or sue, password holdfast-demo; any node serves any client");
         println!(
             "operators: HOLDFAST_KEY={key} HOLDFAST_OPS_URL=http://{} holdfast cluster status",
-            place.ops()
+            slot.ops()
         );
     }
 }
@@ -279,12 +279,7 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
             State::Gone => "is not running".to_owned(),
         };
         let about = node.about().map_or(String::new(), |(pid, memory)| format!(", pid {pid}, {memory} MiB"));
-        println!(
-            "node {} {} {state}{about}, {}",
-            node.place.number,
-            node.place.public(),
-            node.log().display()
-        );
+        println!("node {} {} {state}{about}, {}", node.slot.number, node.slot.public(), node.log().display());
     }
     for edge in cluster.edges() {
         let heard =
@@ -294,7 +289,7 @@ fn status(cluster: &Cluster) -> anyhow::Result<()> {
             State::Paused => "is stopped".to_owned(),
             State::Gone => "is not running".to_owned(),
         };
-        println!("edge {} {} {state}, {}", edge.place.number, edge.place.public(), edge.log().display());
+        println!("edge {} {} {state}, {}", edge.slot.number, edge.slot.public(), edge.log().display());
     }
     match ready::settled(cluster) {
         Ok(()) => println!("settled"),

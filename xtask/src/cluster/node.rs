@@ -9,7 +9,7 @@ use std::time::Duration;
 use anyhow::{Context as _, ensure};
 
 use super::look::Look;
-use super::plan::{Place, Plan, Role};
+use super::plan::{NodeSlot, Plan, Role};
 use super::tls;
 use crate::bench::machine::{now, pause};
 use crate::cassandra::{Process, State};
@@ -32,12 +32,12 @@ pub struct Node<'a> {
     /// What is known of its cluster.
     pub plan: &'a Plan,
     /// Its number and ports.
-    pub place: Place,
+    pub slot: NodeSlot,
 }
 
 impl Node<'_> {
     fn folder(self) -> PathBuf {
-        self.plan.folder.join(self.place.name())
+        self.plan.folder.join(self.slot.name())
     }
 
     fn data(self) -> PathBuf {
@@ -91,7 +91,7 @@ impl Node<'_> {
 
     /// What it says of itself.
     pub fn look(self) -> anyhow::Result<Look> {
-        Look::at(self.place.ops())
+        Look::at(self.slot.ops())
     }
 
     /// Starts it unless it runs: with `founds` it may found the cluster, else it joins by the others. With `ours` it dies with
@@ -105,10 +105,10 @@ impl Node<'_> {
         let mut command = Command::new("setsid");
         command.arg("setpriv");
         if self.plan.apart {
-            command.args(["--regid", &self.place.group().to_string(), "--clear-groups"]);
+            command.args(["--regid", &self.slot.group().to_string(), "--clear-groups"]);
         }
         command.args(["--pdeathsig", if ours { "KILL" } else { "clear" }]).arg(&self.plan.binary);
-        match self.place.role {
+        match self.slot.role {
             Role::Node => self.serve(&mut command, founds),
             Role::Edge => self.serve_alone(&mut command),
         }
@@ -116,7 +116,7 @@ impl Node<'_> {
             command.env("HOLDFAST_CLUSTER__EDGE_SECRET", EDGE_SECRET);
         }
         if self.plan.tls {
-            command.envs(tls::ensure(&self.plan.folder.join("tls"), &self.place.name())?.variables());
+            command.envs(tls::ensure(&self.plan.folder.join("tls"), &self.slot.name())?.variables());
         }
         let spawned = command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log).spawn();
         let child = spawned.context("cannot run setsid and setpriv (package util-linux)")?;
@@ -124,13 +124,13 @@ impl Node<'_> {
     }
 
     fn serve(self, command: &mut Command, founds: bool) {
-        let (plan, place) = (self.plan, self.place);
-        command.args(["serve", "--log-format", "json", "--log-level", LEVEL, "--name", &place.name()]);
-        command.args(["--public", &place.public().to_string(), "--staff", &place.staff().to_string()]);
-        command.args(["--ops", &place.ops().to_string(), "--peer", &place.peer().to_string(), "--data"]);
+        let (plan, slot) = (self.plan, self.slot);
+        command.args(["serve", "--log-format", "json", "--log-level", LEVEL, "--name", &slot.name()]);
+        command.args(["--public", &slot.public().to_string(), "--staff", &slot.staff().to_string()]);
+        command.args(["--ops", &slot.ops().to_string(), "--peer", &slot.peer().to_string(), "--data"]);
         command.arg(self.data()).envs(plan.store.variables());
         command.env("HOLDFAST_CLUSTER__VOTERS", plan.voters.to_string());
-        let others = plan.nodes.iter().filter(|other| other.number != place.number);
+        let others = plan.nodes.iter().filter(|other| other.number != slot.number);
         let others: Vec<_> = others.map(|other| other.peer().to_string()).collect();
         if !founds && !others.is_empty() {
             command.args(["--join", &others.join(",")]);
@@ -141,10 +141,10 @@ impl Node<'_> {
     }
 
     fn serve_alone(self, command: &mut Command) {
-        let place = self.place;
+        let slot = self.slot;
         command.args(["serve", "--role", "edge", "--log-format", "json", "--log-level", LEVEL]);
-        command.args(["--name", &place.name(), "--public", &place.public().to_string()]);
-        command.args(["--ops", &place.ops().to_string(), "--data"]).arg(self.data());
+        command.args(["--name", &slot.name(), "--public", &slot.public().to_string()]);
+        command.args(["--ops", &slot.ops().to_string(), "--data"]).arg(self.data());
         let nodes: Vec<_> = self.plan.nodes.iter().map(|node| node.peer().to_string()).collect();
         command.args(["--join", &nodes.join(",")]);
     }
@@ -188,20 +188,20 @@ impl Node<'_> {
 
     /// SIGSTOP.
     pub fn stop(self) -> anyhow::Result<()> {
-        self.process().with_context(|| format!("node {} does not run", self.place.number))?.signal("STOP")?;
+        self.process().with_context(|| format!("node {} does not run", self.slot.number))?.signal("STOP")?;
         self.heeds(State::Paused, TAKING_APART)
     }
 
     /// SIGCONT.
     pub fn go_on(self) -> anyhow::Result<()> {
-        self.process().with_context(|| format!("node {} does not run", self.place.number))?.signal("CONT")?;
+        self.process().with_context(|| format!("node {} does not run", self.slot.number))?.signal("CONT")?;
         self.heeds(State::Running, TAKING_APART)
     }
 
     fn heeds(self, then: State, time: Duration) -> anyhow::Result<()> {
         let began = now();
         loop {
-            let (number, state) = (self.place.number, self.state());
+            let (number, state) = (self.slot.number, self.state());
             if state == then {
                 return Ok(());
             }

@@ -40,7 +40,7 @@ pub enum Role {
 
 /// A node's or an edge's number and where it listens: four ports from `port`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Place {
+pub struct NodeSlot {
     /// Node or edge.
     pub role: Role,
     /// Its number, from 1; its name is `n` and this, or `e` and this.
@@ -48,9 +48,9 @@ pub struct Place {
     port: u16,
 }
 
-impl Place {
-    fn at(self, door: u16) -> SocketAddr {
-        (Ipv4Addr::LOCALHOST, self.port + door).into()
+impl NodeSlot {
+    fn at(self, listener: u16) -> SocketAddr {
+        (Ipv4Addr::LOCALHOST, self.port + listener).into()
     }
 
     /// For customers.
@@ -87,7 +87,7 @@ impl Place {
     }
 
     fn is_free(self) -> bool {
-        (0..4).all(|door| TcpListener::bind(self.at(door)).is_ok())
+        (0..4).all(|listener| TcpListener::bind(self.at(listener)).is_ok())
     }
 }
 
@@ -109,9 +109,9 @@ pub struct Plan {
     /// Whether its nodes speak TLS to each other.
     pub tls: bool,
     /// Its nodes, by number.
-    pub nodes: Vec<Place>,
+    pub nodes: Vec<NodeSlot>,
     /// The edges in front of them, by number.
-    pub edges: Vec<Place>,
+    pub edges: Vec<NodeSlot>,
     /// Whether each node has a group id of its own.
     pub apart: bool,
     /// The first port of its block.
@@ -124,12 +124,12 @@ impl Plan {
         ensure!((1..=NODES_MAX).contains(&nodes), "a cluster here has 1 to {NODES_MAX} nodes");
         let mut blocks = (0..BLOCKS).map(|block| FIRST_PORT + block * BLOCK);
         let is_free =
-            |first: &u16| (1..=NODES_MAX + 1 + EDGES_MAX).all(|number| place(*first, number).is_free());
+            |first: &u16| (1..=NODES_MAX + 1 + EDGES_MAX).all(|number| slot(*first, number).is_free());
         let Some(first_port) = blocks.find(is_free) else {
             bail!("no block of free ports from {FIRST_PORT} on")
         };
         let voters = if usize::from(nodes) >= FIVE { FIVE } else { 3 };
-        let nodes = (1..=nodes).map(|number| place(first_port, number)).collect();
+        let nodes = (1..=nodes).map(|number| slot(first_port, number)).collect();
         Ok(Self {
             folder,
             binary,
@@ -146,9 +146,9 @@ impl Plan {
     }
 
     /// The place of a node that there is.
-    pub fn place(&self, number: u8) -> anyhow::Result<Place> {
-        let found = self.nodes.iter().find(|place| place.number == number);
-        let numbers: Vec<_> = self.nodes.iter().map(|place| place.number.to_string()).collect();
+    pub fn slot(&self, number: u8) -> anyhow::Result<NodeSlot> {
+        let found = self.nodes.iter().find(|slot| slot.number == number);
+        let numbers: Vec<_> = self.nodes.iter().map(|slot| slot.number.to_string()).collect();
         found.copied().with_context(|| format!("there is no node {number}: they are {}", numbers.join(", ")))
     }
 
@@ -164,28 +164,28 @@ impl Plan {
 
     /// Where one address in front of all nodes is, for customers and for staff.
     pub fn one_address(&self) -> (SocketAddr, SocketAddr) {
-        let at = place(self.first_port, NODES_MAX + 1);
+        let at = slot(self.first_port, NODES_MAX + 1);
         (at.public(), at.staff())
     }
 
     /// Every place that a node or an edge of it could have, those of nodes that were removed among them.
-    pub fn places(&self) -> impl Iterator<Item = Place> + '_ {
+    pub fn slots(&self) -> impl Iterator<Item = NodeSlot> + '_ {
         let edges = (1..=EDGES_MAX).map(|number| edge(self.first_port, number));
-        (1..=NODES_MAX).map(|number| place(self.first_port, number)).chain(edges)
+        (1..=NODES_MAX).map(|number| slot(self.first_port, number)).chain(edges)
     }
 
     /// Adds a node.
-    pub fn add(&mut self) -> anyhow::Result<Place> {
-        let free = (1..=NODES_MAX).find(|number| self.nodes.iter().all(|place| place.number != *number));
-        let added = place(self.first_port, free.context("the maximum number of nodes is reached")?);
+    pub fn add(&mut self) -> anyhow::Result<NodeSlot> {
+        let free = (1..=NODES_MAX).find(|number| self.nodes.iter().all(|slot| slot.number != *number));
+        let added = slot(self.first_port, free.context("the maximum number of nodes is reached")?);
         self.nodes.push(added);
-        self.nodes.sort_by_key(|place| place.number);
+        self.nodes.sort_by_key(|slot| slot.number);
         Ok(added)
     }
 
     /// Forgets a node.
     pub fn forget(&mut self, number: u8) {
-        self.nodes.retain(|place| place.number != number);
+        self.nodes.retain(|slot| slot.number != number);
     }
 
     fn file(folder: &Path) -> PathBuf {
@@ -214,7 +214,7 @@ impl Plan {
     }
 
     fn json(&self) -> Value {
-        let nodes: Vec<_> = self.nodes.iter().map(|place| place.number).collect();
+        let nodes: Vec<_> = self.nodes.iter().map(|slot| slot.number).collect();
         let edges = self.edges.len();
         json!({
             "binary": self.binary, "store": self.store.json(), "voters": self.voters, "center": self.center, "key": self.key,
@@ -224,7 +224,7 @@ impl Plan {
 
     fn of(folder: &Path, value: &Value) -> Option<Self> {
         let first_port = u16::try_from(value["first_port"].as_u64()?).ok()?;
-        let number = |value: &Value| Some(place(first_port, u8::try_from(value.as_u64()?).ok()?));
+        let number = |value: &Value| Some(slot(first_port, u8::try_from(value.as_u64()?).ok()?));
         let edges = u8::try_from(value["edges"].as_u64().unwrap_or(0)).ok()?;
         let edges = 1..=edges.min(EDGES_MAX);
         Some(Self {
@@ -243,13 +243,13 @@ impl Plan {
     }
 }
 
-fn place(first_port: u16, number: u8) -> Place {
-    Place { role: Role::Node, number, port: first_port + STRIDE * u16::from(number) }
+fn slot(first_port: u16, number: u8) -> NodeSlot {
+    NodeSlot { role: Role::Node, number, port: first_port + STRIDE * u16::from(number) }
 }
 
-fn edge(first_port: u16, number: u8) -> Place {
-    let port = place(first_port, NODES_MAX + 1 + number).port;
-    Place { role: Role::Edge, number, port }
+fn edge(first_port: u16, number: u8) -> NodeSlot {
+    let port = slot(first_port, NODES_MAX + 1 + number).port;
+    NodeSlot { role: Role::Edge, number, port }
 }
 
 #[cfg(test)]
@@ -273,21 +273,21 @@ mod tests {
         let mut plan = plan();
         assert_eq!(plan.add().unwrap().number, 4);
         plan.forget(2);
-        assert!(plan.place(2).is_err());
+        assert!(plan.slot(2).is_err());
         assert_eq!(plan.add().unwrap().number, 2);
-        assert_eq!(plan.nodes.iter().map(|place| place.number).collect::<Vec<_>>(), [1, 2, 3, 4]);
+        assert_eq!(plan.nodes.iter().map(|slot| slot.number).collect::<Vec<_>>(), [1, 2, 3, 4]);
     }
 
     #[test]
-    fn no_two_doors_share_a_port() {
+    fn no_two_listeners_share_a_port() {
         let mut plan = plan();
         plan.put_in_front(1);
-        let doors = plan
+        let listeners = plan
             .nodes
             .iter()
             .chain(&plan.edges)
             .flat_map(|at| [at.public(), at.staff(), at.ops(), at.peer()]);
-        let mut ports: Vec<_> = doors.map(|door| door.port()).collect();
+        let mut ports: Vec<_> = listeners.map(|listener| listener.port()).collect();
         ports.dedup();
         assert_eq!(ports.len(), 16);
     }

@@ -73,7 +73,7 @@ pub fn edges(cluster: &Cluster) -> anyhow::Result<Duration> {
     let hears_all = |look: Look| look.is_ready && look.count("holdfast_edge_nodes_heard") == nodes;
     for edge in cluster.edges() {
         while !edge.look().is_ok_and(hears_all) {
-            let (name, log) = (edge.place.name(), edge.log());
+            let (name, log) = (edge.slot.name(), edge.log());
             ensure!(
                 edge.state() != State::Gone,
                 "edge {name} exited; {}:\n{}",

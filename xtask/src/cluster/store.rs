@@ -8,8 +8,8 @@ use std::process::Command;
 use anyhow::{Context as _, ensure};
 use serde_json::{Value, json};
 
-use crate::cassandra::cql::{Client, Consistency, Door};
-use crate::cassandra::{Cluster, Place, Settings, VARIABLE, Version, named};
+use crate::cassandra::cql::{Client, ConnectOptions, Consistency};
+use crate::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, named};
 
 /// The last number of the first address of servers that `cluster up` starts.
 const FIRST: u8 = 161;
@@ -47,9 +47,9 @@ impl Store {
 
     /// On servers of our own, which stay until [`Self::stop`].
     pub fn started(servers: u8, name: &str) -> anyhow::Result<Self> {
-        let place = Place { first: FIRST };
-        eprintln!("--- start {servers} server(s) of Apache Cassandra at {}", place.ip(1));
-        let cluster = Cluster::up(place, Settings::of(servers, Version::V5_0), false)?;
+        let layout = ClusterLayout { first: FIRST };
+        eprintln!("--- start {servers} server(s) of Apache Cassandra at {}", layout.ip(1));
+        let cluster = Cluster::up(layout, Settings::of(servers, Version::V5_0), false)?;
         Ok(Self { started: Some(FIRST), ..Self::at(cluster.contact_points(), servers, name) })
     }
 
@@ -57,7 +57,7 @@ impl Store {
     pub fn prepare(&self, binary: &Path, fresh: bool) -> anyhow::Result<()> {
         if let Some(first) = self.started {
             // Servers of our own may have been stopped since.
-            Cluster::found(Place { first })?.mend()?;
+            Cluster::found(ClusterLayout { first })?.mend()?;
         }
         if fresh {
             self.drop_keyspace()?;
@@ -75,7 +75,7 @@ impl Store {
     pub fn connect(&self) -> anyhow::Result<Client> {
         let point = self.points.split(',').next().unwrap_or_default();
         let address: SocketAddr = point.to_socket_addrs()?.next().context("no address")?;
-        Client::connect(address, Door::default())
+        Client::connect(address, ConnectOptions::default())
     }
 
     /// The whole name of a table.
@@ -108,7 +108,7 @@ impl Store {
     /// Stops the servers that were started for it; their data stay.
     pub fn stop(&self) -> anyhow::Result<()> {
         match self.started {
-            Some(first) => Cluster::found(Place { first })?.down(),
+            Some(first) => Cluster::found(ClusterLayout { first })?.down(),
             None => Ok(()),
         }
     }

@@ -35,22 +35,22 @@ impl Cluster {
 
     /// The numbers of its nodes.
     pub fn numbers(&self) -> Vec<u8> {
-        self.plan.nodes.iter().map(|place| place.number).collect()
+        self.plan.nodes.iter().map(|slot| slot.number).collect()
     }
 
     /// One of its nodes.
     pub fn node(&self, number: u8) -> anyhow::Result<Node<'_>> {
-        Ok(Node { plan: &self.plan, place: self.plan.place(number)? })
+        Ok(Node { plan: &self.plan, slot: self.plan.slot(number)? })
     }
 
     /// All of its nodes.
     pub fn nodes(&self) -> impl Iterator<Item = Node<'_>> {
-        self.plan.nodes.iter().map(|place| Node { plan: &self.plan, place: *place })
+        self.plan.nodes.iter().map(|slot| Node { plan: &self.plan, slot: *slot })
     }
 
     /// The edges in front of them.
     pub fn edges(&self) -> impl Iterator<Item = Node<'_>> {
-        self.plan.edges.iter().map(|place| Node { plan: &self.plan, place: *place })
+        self.plan.edges.iter().map(|slot| Node { plan: &self.plan, slot: *slot })
     }
 
     /// All processes: edges end first.
@@ -68,10 +68,10 @@ impl Cluster {
         if self.nodes().all(|node| !node.is_member()) {
             let founder = self.nodes().next().context("a cluster has a node")?;
             founder.start(true, self.ours)?;
-            let took = ready::first(self, founder.place.number)?;
+            let took = ready::first(self, founder.slot.number)?;
             eprintln!(
                 "    node {} bootstrapped the cluster after {:.1} s",
-                founder.place.number,
+                founder.slot.number,
                 took.as_secs_f64()
             );
         }
@@ -115,7 +115,7 @@ impl Cluster {
     /// Lets a node give its shards away and end, and forgets it.
     pub fn remove(&mut self, number: u8) -> anyhow::Result<()> {
         ensure!(self.plan.nodes.len() > 1, "cannot remove the last node: use `cargo xtask cluster down`");
-        let name = self.node(number)?.place.name();
+        let name = self.node(number)?.slot.name();
         self.node(number)?.end()?;
         self.plan.forget(number);
         self.plan.keep()?;
@@ -160,7 +160,7 @@ impl Cluster {
 
     /// Removes files and data of all nodes, also of those that were removed; none may run.
     pub fn erase(&self) -> anyhow::Result<()> {
-        let all = || self.plan.places().map(|place| Node { plan: &self.plan, place });
+        let all = || self.plan.slots().map(|slot| Node { plan: &self.plan, slot });
         ensure!(all().all(|node| node.state() == State::Gone), "nodes are still running");
         all().try_for_each(Node::erase)
     }

@@ -8,7 +8,7 @@ use std::process::{Child, Command, Stdio};
 use anyhow::{Context as _, ensure};
 
 use crate::cassandra::{is_root, nft};
-use crate::cluster::plan::{Place, Plan};
+use crate::cluster::plan::{NodeSlot, Plan};
 
 /// The port of Cassandra.
 const CQL: u16 = 9042;
@@ -47,8 +47,8 @@ impl Cuts {
 
     fn marks(&self, plan: &Plan) -> String {
         let mut rules = String::new();
-        for place in plan.places() {
-            let group = place.group();
+        for slot in plan.slots() {
+            let group = slot.group();
             // Writing to a String does not fail.
             let _ = writeln!(rules, "    ct state new meta skgid {group} ct mark set {group}");
         }
@@ -58,10 +58,10 @@ impl Cuts {
 
     /// Cuts a node off; what was cut before is healed by the same step.
     pub fn cut(&self, plan: &Plan, node: u8, from: &[From]) -> anyhow::Result<()> {
-        nft::run(&self.rules(plan, plan.place(node)?, from))
+        nft::run(&self.rules(plan, plan.slot(node)?, from))
     }
 
-    fn rules(&self, plan: &Plan, cut: Place, from: &[From]) -> String {
+    fn rules(&self, plan: &Plan, cut: NodeSlot, from: &[From]) -> String {
         let mut rules = String::new();
         let mut lose = |what: &str, ways: &[&str], ports: &str| {
             for way in ways {
@@ -70,8 +70,8 @@ impl Cuts {
             }
         };
         let opened = format!("ct mark {} ", cut.group());
-        let others = plan.places().filter(|place| *place != cut);
-        let others = others.map(|place| place.peer().port().to_string()).collect::<Vec<_>>().join(", ");
+        let others = plan.slots().filter(|slot| *slot != cut);
+        let others = others.map(|slot| slot.peer().port().to_string()).collect::<Vec<_>>().join(", ");
         for from in from {
             match from {
                 From::Peers => {
@@ -106,7 +106,7 @@ impl Drop for Cuts {
     }
 }
 
-fn outside(cut: Place) -> String {
+fn outside(cut: NodeSlot) -> String {
     [cut.public(), cut.staff(), cut.ops()].map(|door| door.port().to_string()).join(", ")
 }
 
@@ -138,8 +138,8 @@ mod tests {
         let (table, warden) = ("t".to_owned(), Command::new("true").spawn().expect("a process"));
         let text = Cuts { table, warden }.rules(&plan, plan.nodes[1], from);
         let port =
-            |text: &str, place: Place, word: &str| text.replace(&place.peer().port().to_string(), word);
-        let text = plan.places().fold(text, |text, place| port(&text, place, &place.name()));
+            |text: &str, slot: NodeSlot, word: &str| text.replace(&slot.peer().port().to_string(), word);
+        let text = plan.slots().fold(text, |text, slot| port(&text, slot, &slot.name()));
         let text = text.replace(&plan.nodes[1].group().to_string(), "OWN");
         text.lines().map(|line| line.trim().to_owned()).filter(|line| line.ends_with("drop")).collect()
     }

@@ -4,12 +4,12 @@
 use std::path::Path;
 use std::time::Duration;
 
+use super::observe::window::Span;
 use super::play::{People, Play};
 use super::scenario::Scenario;
 use super::scene::clock::{micros, unix};
 use super::scene::looks;
 use super::scene::round::Round;
-use super::seen::window::Span;
 use crate::bench::machine::{now, pause};
 use crate::bench::report::Bound;
 use crate::cluster::ready;

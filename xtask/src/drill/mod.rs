@@ -5,13 +5,13 @@ mod address;
 mod cut;
 mod growth;
 pub mod nemesis;
+pub mod observe;
 pub mod play;
+pub mod report;
 mod scenario;
 pub mod scene;
-pub mod seen;
 mod silent;
 pub mod stage;
-pub mod told;
 
 use std::path::PathBuf;
 
@@ -23,9 +23,9 @@ use crate::bench::report::{Bound, Report};
 use crate::cluster::Program;
 use crate::step;
 use play::People;
+use report::{chart, evaluate, table};
 use scenario::Scenario;
 use stage::{Played, Stage};
-use told::{judge, picture, table};
 
 /// Break a cluster while people chat, and measure what they notice.
 #[derive(Debug, clap::Args)]
@@ -140,14 +140,14 @@ fn takeover(args: &Takeover) -> anyhow::Result<Report> {
         let played = stage.play(args, (&binary, next.as_deref()));
         let played = played.with_context(|| format!("in cluster setup {}", stage.ground.name()))?;
         tell(&mut report, &stage, &played);
-        picture::write(&stage.folder().join("takeover.svg"), &played)?;
+        chart::write(&stage.folder().join("takeover.svg"), &played)?;
         all.push(played);
     }
     if args.verbose {
-        print!("{}", table::text(all.iter().flat_map(|played| &played.noticed)));
+        print!("{}", table::text(all.iter().flat_map(|played| &played.analyses)));
     }
     report.finish(&folder(), args.verbose)?;
-    let rounds = table::json(all.iter().flat_map(|played| &played.noticed));
+    let rounds = table::json(all.iter().flat_map(|played| &played.analyses));
     std::fs::write(folder().join("rounds.json"), format!("{rounds:#}\n"))?;
     Ok(report)
 }
@@ -164,9 +164,9 @@ fn tell(report: &mut Report, stage: &Stage, played: &Played) {
         report.bounded(format!("{ground}: load verdict is ok"), is_ok, ("", Bound::Least(1.0)));
     }
     for scenario in &stage.scenarios {
-        let of = played.noticed.iter().filter(|noticed| noticed.round.scenario == *scenario);
+        let of = played.analyses.iter().filter(|analysis| analysis.round.scenario == *scenario);
         let of: Vec<_> = of.cloned().collect();
-        judge::judge(report, *scenario, (&of, played.servers));
+        evaluate::add_scenario(report, *scenario, (&of, played.servers));
     }
     let whole = f64::from(u8::from(played.broken.is_none()));
     report.bounded(format!("{ground}: all rounds completed"), whole, ("", Bound::Least(1.0)));

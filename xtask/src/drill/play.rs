@@ -54,7 +54,7 @@ pub fn load(cluster: &Cluster, one: Option<&Address>) -> Command {
     let mut load = Command::new("setpriv");
     // Ctrl-C reaches us, and the end of us reaches it.
     load.args(["--pdeathsig", "KILL"]).arg(&cluster.plan.binary).arg("load");
-    let each = cluster.plan.nodes.iter().map(|place| (place.public(), place.staff()));
+    let each = cluster.plan.nodes.iter().map(|slot| (slot.public(), slot.staff()));
     let doors: Vec<_> = one.map_or_else(|| each.collect(), |one| vec![(one.public, one.staff)]);
     for (public, staff) in doors {
         load.args(["--url", &format!("http://{public}"), "--staff-url", &format!("http://{staff}")]);
@@ -64,7 +64,7 @@ pub fn load(cluster: &Cluster, one: Option<&Address>) -> Command {
     if let Some(key) = &cluster.plan.key {
         // A shard with two owners breaks the verdict.
         let nodes = cluster.plan.nodes.iter();
-        load.args(nodes.flat_map(|place| ["--ops-url".to_owned(), format!("http://{}", place.ops())]));
+        load.args(nodes.flat_map(|slot| ["--ops-url".to_owned(), format!("http://{}", slot.ops())]));
         load.env("HOLDFAST_ADMIN_KEY", key);
     }
     load

@@ -7,17 +7,17 @@ use anyhow::{Context as _, ensure};
 
 use super::address::Address;
 use super::cut::Cuts;
+use super::observe::cpu_pressure::{CpuPressure, Sampler};
+use super::observe::history::History;
+use super::observe::logs;
 use super::play::{People, Play};
+use super::report::analysis::RoundAnalysis;
 use super::scenario::{Ground, Scenario};
 use super::scene::Scene;
 use super::scene::clock::{micros, unix};
 use super::scene::round::Round;
-use super::seen::history::History;
-use super::seen::logs;
-use super::seen::waits::{Waits, Watch};
-use super::told::noticed::Noticed;
 use super::{Takeover, folder, growth, silent};
-use crate::cassandra::{self, Cluster as Servers, Compilers, Place, Settings, VARIABLE, Version};
+use crate::cassandra::{self, Cluster as Servers, ClusterLayout, Compilers, Settings, VARIABLE, Version};
 use crate::cluster::key;
 use crate::cluster::plan::Plan;
 use crate::cluster::store::Store;
@@ -45,7 +45,7 @@ pub struct Stage {
 /// What was seen on a stage.
 pub struct Played {
     /// What was noticed of each round.
-    pub noticed: Vec<Noticed>,
+    pub analyses: Vec<RoundAnalysis>,
     /// What people wrote down.
     pub history: History,
     /// Servers of Cassandra.
@@ -113,18 +113,19 @@ impl Stage {
             quiet_every: args.quiet_every,
             quiet: None,
         };
-        let watch = Watch::start();
+        let sampler = Sampler::start();
         let (rounds, broken) = self.rounds(args, &mut scene);
-        let waits = watch.end();
+        let pressure = sampler.stop();
         let verdict = Some(scene.play.end()?);
         let entries = logs::read(&scene.guard.0)?;
         drop((scene.address, scene.guard, scene.cuts));
         let mut history = History::read(&history)?;
         if one {
-            history.count_screens();
+            history.use_delivery_times();
         }
-        let noticed = rounds.iter().map(|round| Noticed::of(round, (&history, &entries), &waits)).collect();
-        Ok(Played { noticed, history, servers: least, verdict, broken })
+        let analyses =
+            rounds.iter().map(|round| RoundAnalysis::of(round, (&history, &entries), &pressure)).collect();
+        Ok(Played { analyses, history, servers: least, verdict, broken })
     }
 
     /// The people who come.
@@ -225,14 +226,14 @@ pub fn store(servers: u8, until: Duration) -> anyhow::Result<(Store, Option<cass
     eprintln!("--- start {servers} server(s) of Apache Cassandra");
     let compilers = if until >= LONG { Compilers::Both } else { Compilers::First };
     let settings = Settings { compilers, ..Settings::of(servers, Version::V5_0) };
-    let guard = Servers::ours(Place { first: FIRST }, settings)?;
+    let guard = Servers::ours(ClusterLayout { first: FIRST }, settings)?;
     Ok((Store::at(guard.contact_points(), servers, NAME), Some(guard)))
 }
 
 /// All rounds in which nobody sends. The warm-up is made of the same, for nothing else makes a server of Cassandra quick at it.
 fn silence(args: &Takeover, (cluster, key): (&Cluster, &str)) -> Played {
     let warm = unix() + micros(Duration::from_secs(args.warm_up));
-    let (mut noticed, mut cold) = (Vec::new(), 0);
+    let (mut analyses, mut cold) = (Vec::new(), 0);
     let mut all = || -> anyhow::Result<()> {
         while unix() < warm {
             cold += 1;
@@ -242,22 +243,22 @@ fn silence(args: &Takeover, (cluster, key): (&Cluster, &str)) -> Played {
         for number in 1..=args.rounds {
             eprintln!("--- {}, round {number} of {}", Scenario::Silent.name(), args.rounds);
             let round = silent::round(cluster, key, number)?;
-            noticed.push(Noticed::of(&round, (&History::default(), &[]), &Waits::default()));
+            analyses.push(RoundAnalysis::of(&round, (&History::default(), &[]), &CpuPressure::default()));
         }
         Ok(())
     };
     let broken = all().err();
-    Played { noticed, history: History::default(), servers: args.cassandra, verdict: None, broken }
+    Played { analyses, history: History::default(), servers: args.cassandra, verdict: None, broken }
 }
 
 /// All rounds in which nobody is hurt; each ends with a verdict of its own, and the first that is not ok is told.
 fn load(args: &Takeover, cluster: &Cluster, (people, history): (&People, &Path)) -> Played {
-    let (mut noticed, mut verdict, mut broken) = (Vec::new(), (true, String::new()), None);
+    let (mut analyses, mut verdict, mut broken) = (Vec::new(), (true, String::new()), None);
     for number in 1..=args.rounds {
         eprintln!("--- {}, round {number} of {}", Scenario::FullLoad.name(), args.rounds);
         match growth::round((cluster, number), (people, history), Duration::from_secs(args.window)) {
             Ok((round, said)) => {
-                noticed.push(Noticed::of(&round, (&History::default(), &[]), &Waits::default()));
+                analyses.push(RoundAnalysis::of(&round, (&History::default(), &[]), &CpuPressure::default()));
                 verdict = if verdict.0 { said } else { verdict };
             }
             Err(error) => {
@@ -266,5 +267,5 @@ fn load(args: &Takeover, cluster: &Cluster, (people, history): (&People, &Path))
             }
         }
     }
-    Played { noticed, history: History::default(), servers: args.cassandra, verdict: Some(verdict), broken }
+    Played { analyses, history: History::default(), servers: args.cassandra, verdict: Some(verdict), broken }
 }

@@ -7,7 +7,7 @@ use std::process::Command;
 use anyhow::{Context as _, ensure};
 use clap::ValueEnum;
 
-use crate::cassandra::{Cluster, Guard, Place, Settings, Version, named};
+use crate::cassandra::{Cluster, ClusterLayout, Guard, Settings, Version, named};
 
 /// The last number of the first address that load runs use; a cluster that a person started has others.
 const FIRST: u8 = 151;
@@ -46,7 +46,8 @@ impl Store {
             }
             (Kind::Cassandra, None) => {
                 eprintln!("--- start {SERVERS} servers of Apache Cassandra");
-                let cluster = Cluster::ours(Place { first: FIRST }, Settings::of(SERVERS, Version::V5_0))?;
+                let cluster =
+                    Cluster::ours(ClusterLayout { first: FIRST }, Settings::of(SERVERS, Version::V5_0))?;
                 let points = cluster.contact_points();
                 Self::on(Some(cluster), points, "datacenter1".to_owned()).prepared(holdfast)
             }

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 
-use crate::cassandra::{Cluster, Place, Settings, VARIABLE, Version, missing, named};
+use crate::cassandra::{Cluster, ClusterLayout, Settings, VARIABLE, Version, missing, named};
 use crate::step;
 
 /// How long the tests may take that write for many minutes.
@@ -125,7 +125,7 @@ impl On {
     fn run(&self, binary: &Binary, filter: &[&str], long: bool) -> anyhow::Result<Duration> {
         let began = std::time::Instant::now();
         eprintln!("--- start the servers: {}", self.name);
-        let cluster = Cluster::ours(Place { first: FIRST }, self.settings.clone())?;
+        let cluster = Cluster::ours(ClusterLayout { first: FIRST }, self.settings.clone())?;
         let mut tests = binary.command(filter)?;
         tests.envs(cluster.variables()?);
         if self.settings.nodes > 1 {
@@ -134,7 +134,7 @@ impl On {
         }
         let ran = step::run_within(self.name, &mut tests, self.limit);
         if ran.is_err() {
-            eprintln!("    logs of the servers: {}/node-*/out.log", cluster.place.folder().display());
+            eprintln!("    logs of the servers: {}/node-*/out.log", cluster.layout.folder().display());
         }
         ran?;
         let is_plain = self.tests.is_empty();

@@ -58,9 +58,9 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     std::fs::write(&center, canaries(&binary)?)?;
     let (guard, key) = stage::settle(plan, &center)?;
     let _keeper = Keeper::start(guard.0.clone());
-    let place = guard.0.plan.nodes.first().context("a cluster has a node")?;
+    let slot = guard.0.plan.nodes.first().context("a cluster has a node")?;
     let mut drill = Command::new(&binary);
-    drill.arg("drill").args(&args.scenario).args(["--yes", "--ops", &format!("http://{}", place.ops())]);
+    drill.arg("drill").args(&args.scenario).args(["--yes", "--ops", &format!("http://{}", slot.ops())]);
     drill.args(["--rounds", &args.rounds.to_string(), "--window", &args.window.to_string()]);
     let (broken, report) = (home.join("broken"), home.join("report"));
     drill.args(["--break", &format!("touch {}", broken.display())]);
@@ -106,8 +106,8 @@ impl Keeper {
 /// Starts what has ended.
 fn raise(cluster: &Cluster) {
     for node in cluster.nodes().filter(|node| node.state() == State::Gone) {
-        if let Err(error) = cluster.start(node.place.number) {
-            eprintln!("    cannot restart node {}: {error:#}", node.place.number);
+        if let Err(error) = cluster.start(node.slot.number) {
+            eprintln!("    cannot restart node {}: {error:#}", node.slot.number);
         }
     }
 }

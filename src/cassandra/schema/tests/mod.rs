@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::keyspace::{Keyspace, decide};
-use super::standing::{Note, Notes, next, standing};
+use super::status::{Note, Notes, next_statement, status_of};
 use super::steps::{self, STEPS, Step, headline, statements};
 use super::*;
 
@@ -69,35 +69,35 @@ fn note(step: &Step, statements: u32) -> Note {
 #[test]
 fn a_run_goes_on_behind_the_last_note() {
     let mut notes = Notes::new();
-    assert_eq!(standing(&notes, &TWO), Standing::Missing { steps: vec![1, 2] });
-    assert_eq!(next(&notes, &TWO), Some((&TWO[0], 0)));
+    assert_eq!(status_of(&notes, &TWO), SchemaStatus::Missing { steps: vec![1, 2] });
+    assert_eq!(next_statement(&notes, &TWO), Some((&TWO[0], 0)));
     notes.insert(1, note(&TWO[0], 1));
-    assert_eq!(standing(&notes, &TWO), Standing::Missing { steps: vec![1, 2] });
-    assert_eq!(next(&notes, &TWO), Some((&TWO[0], 1)));
+    assert_eq!(status_of(&notes, &TWO), SchemaStatus::Missing { steps: vec![1, 2] });
+    assert_eq!(next_statement(&notes, &TWO), Some((&TWO[0], 1)));
     notes.insert(1, note(&TWO[0], 2));
-    assert_eq!(next(&notes, &TWO), Some((&TWO[1], 0)));
+    assert_eq!(next_statement(&notes, &TWO), Some((&TWO[1], 0)));
     notes.insert(2, note(&TWO[1], 1));
-    assert_eq!(next(&notes, &TWO), None);
-    assert_eq!(standing(&notes, &TWO), Standing::Current { step: 2 });
+    assert_eq!(next_statement(&notes, &TWO), None);
+    assert_eq!(status_of(&notes, &TWO), SchemaStatus::Current { step: 2 });
 }
 
 #[test]
 fn a_newer_schema_runs_until_it_takes_something_away() {
     let mut notes = Notes::from([(1, note(&TWO[0], 2)), (2, note(&TWO[1], 1))]);
     let old = &TWO[..1];
-    assert_eq!(standing(&notes, old), Standing::Newer { step: 2, known: 1 });
-    assert!(standing(&notes, old).runs());
+    assert_eq!(status_of(&notes, old), SchemaStatus::Newer { step: 2, known: 1 });
+    assert!(status_of(&notes, old).is_usable());
     notes.insert(3, Note { needs: 2, of: 1, statements: 1, ..Note::default() });
-    assert_eq!(standing(&notes, old), Standing::TooNew { step: 3, needs: 2, known: 1 });
-    assert!(!standing(&notes, old).runs());
-    assert_eq!(standing(&notes, &TWO), Standing::Newer { step: 3, known: 2 });
+    assert_eq!(status_of(&notes, old), SchemaStatus::TooNew { step: 3, needs: 2, known: 1 });
+    assert!(!status_of(&notes, old).is_usable());
+    assert_eq!(status_of(&notes, &TWO), SchemaStatus::Newer { step: 3, known: 2 });
 }
 
 #[test]
 fn a_step_with_another_text_is_found() {
     let other = Step { text: "CREATE TABLE IF NOT EXISTS c (x int)", ..TWO[0] };
     let notes = Notes::from([(1, note(&other, 1))]);
-    assert_eq!(standing(&notes, &TWO), Standing::Different { step: 1, release: "9".into() });
+    assert_eq!(status_of(&notes, &TWO), SchemaStatus::Different { step: 1, release: "9".into() });
     let spaced = Step { text: "-- why\nCREATE  TABLE IF NOT EXISTS c (x int);\n", ..TWO[0] };
     assert_eq!(spaced.digest(), other.digest());
 }
@@ -113,7 +113,7 @@ fn a_step_says_what_a_node_must_know() {
 
 #[test]
 fn a_missing_step_is_told_with_what_to_do() {
-    let text = standing(&Notes::new(), &TWO).to_string();
+    let text = status_of(&Notes::new(), &TWO).to_string();
     assert_eq!(text, "the schema lacks step 1, 2: run holdfast schema apply");
 }
 

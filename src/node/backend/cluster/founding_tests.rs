@@ -45,7 +45,7 @@ impl Node {
     /// The generation that it is in, and who is up; nothing before it has started.
     fn sees(&self) -> Option<(u32, Vec<String>)> {
         let started = self.started.lock();
-        let report = started.as_ref()?.as_ref().expect("it starts").steward.report();
+        let report = started.as_ref()?.as_ref().expect("it starts").admin.report();
         let up = report.nodes.iter().filter(|node| node.state == "up" && node.shards > 0);
         Some((report.generation, up.map(|node| node.name.clone()).collect()))
     }
@@ -58,7 +58,7 @@ impl Node {
     fn sees_three_voters(&self) -> bool {
         let started = self.started.lock();
         let Some(Ok(member)) = &*started else { return false };
-        let report = member.steward.report();
+        let report = member.admin.report();
         !report.raft.changing && report.nodes.iter().filter(|node| node.votes && !node.learns).count() == 3
     }
 

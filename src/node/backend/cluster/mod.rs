@@ -1,6 +1,7 @@
 //! A node as a member of its cluster: the peer port, the links to the other nodes, the agreement on the map, the failure
 //! detector, and the shards under all of it. Founds a cluster or joins one. Never decides who owns what.
 
+mod admin;
 pub(super) mod figures;
 mod founding;
 #[cfg(test)]
@@ -8,7 +9,6 @@ mod founding_tests;
 mod levels;
 mod ownership_log;
 pub(super) mod peers;
-mod steward;
 mod threads;
 #[cfg(test)]
 mod tls_tests;
@@ -27,10 +27,10 @@ use holdfast_cluster::link::{Dialer, Handler, Identity, LinkCounters, Links, Por
 use holdfast_cluster::ownership::{Addresses, Join, NodeName, Nonce};
 use secrecy::ExposeSecret as _;
 
+use self::admin::RaftAdmin;
 use self::founding::Founding;
 use self::ownership_log::Agreement;
 use self::peers::{ForEdges, LinkedPeers, LinkedRelay, Served};
-use self::steward::Keeper;
 use self::threads::Apart;
 use self::transport::{Linked, Pipes};
 use self::watching::Watching;
@@ -71,7 +71,7 @@ pub(super) struct Ground<'a> {
 pub(super) struct Member {
     pub router: Arc<dyn StaffRouter>,
     /// For operators.
-    pub steward: Arc<dyn ops::ClusterAdmin>,
+    pub admin: Arc<dyn ops::ClusterAdmin>,
     pub stop: Stop,
     pub relay: LinkedRelay,
     /// Whether others cannot be reached from here.
@@ -138,7 +138,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
         me: me(settings, now_at(settings.cluster.ip, address)),
         fence_checks: ground.fence_checks,
     };
-    let steward = Arc::new(Keeper {
+    let admin = Arc::new(RaftAdmin {
         cluster: cluster.clone(),
         links: wires.links.clone(),
         port: wires.port.clone(),
@@ -158,7 +158,7 @@ pub(super) async fn start(ground: Ground<'_>) -> anyhow::Result<Member> {
     let (links, served) = (wires.links.clone(), wires.served.clone());
     let relay = LinkedRelay { me: settings.node.name.clone(), links, served };
     let stop: Stop = Box::new(move |deadline| Box::pin(stop(many, wires, cluster, deadline)));
-    Ok(Member { router, steward, stop, relay, isolated })
+    Ok(Member { router, admin, stop, relay, isolated })
 }
 
 fn wires(

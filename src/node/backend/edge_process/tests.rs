@@ -59,7 +59,7 @@ impl<T> Drop for Process<T> {
 struct Node {
     address: String,
     public: Router,
-    steward: Arc<dyn ClusterAdmin>,
+    admin: Arc<dyn ClusterAdmin>,
     _folder: TempDir,
 }
 
@@ -110,18 +110,18 @@ async fn node_at(rows: Arc<dyn Rows>, name: &'static str, join: Vec<String>, at:
         begin_with(member.router.as_ref(), &runtime, join.is_empty().then(|| demo::CENTER.to_owned()))
             .await
             .expect("applied");
-        let steward = member.steward.clone();
+        let admin = member.admin.clone();
         let running = Running {
             relay: Some(member.relay),
             router: member.router,
             rows,
-            cluster: Some(member.steward),
+            cluster: Some(member.admin),
             isolated: Some(member.isolated),
             stop: member.stop,
             close: Box::new(|| -> Pending<()> { Box::pin(std::future::ready(())) }),
         };
         let public = built(settings, runtime.clone(), running).expect("built").public;
-        Node { address, public, steward, _folder: folder }
+        Node { address, public, admin, _folder: folder }
     })
     .await
 }
@@ -143,7 +143,7 @@ async fn three(rows: &Arc<dyn Rows>) -> Vec<Process<Node>> {
         nodes.push(node(rows.clone(), name, via.clone()).await);
     }
     until("each owns a share", || {
-        nodes[0].what.steward.report().nodes.iter().filter(|node| node.shards > 60).count() == 3
+        nodes[0].what.admin.report().nodes.iter().filter(|node| node.shards > 60).count() == 3
     })
     .await;
     nodes
@@ -241,7 +241,7 @@ impl Customer {
     fn owner(&self, nodes: &[Process<Node>], asked: usize) -> usize {
         let id = SessionId::parse(&self.session).expect("an id");
         let shard = usize::from(place::shard_of_session(id, crate::limits::SHARDS));
-        let owner = nodes[asked].what.steward.report().shards[shard].owner.clone().expect("somebody owns it");
+        let owner = nodes[asked].what.admin.report().shards[shard].owner.clone().expect("somebody owns it");
         ["a", "b", "c"].iter().position(|name| *name == owner).expect("one of three")
     }
 }
@@ -287,7 +287,7 @@ async fn an_edge_without_nodes_says_so_at_once_and_serves_again_when_one_is_back
     let edge = edge("dmz", vec![only.what.address.clone()]).await;
     let cleo = Customer::create(&edge.what.public).await;
     cleo.say(&edge.what.public, "m0").await;
-    until("the node counts it", || only.what.steward.report().edges == 1).await;
+    until("the node counts it", || only.what.admin.report().edges == 1).await;
     only.kill();
     until("the edge is not ready", || (edge.what.check)().is_err()).await;
     let path = format!("/v1/sessions/{}", cleo.session);

@@ -7,7 +7,7 @@ use std::path::Path;
 use super::super::super::addresses::{self, Addresses};
 use super::super::super::config::{ByteSize, FilesAt, Settings, StoreKind};
 use super::super::super::listeners::{Files, Mutual, Tls, open};
-use crate::cassandra::assumed::{Finding, Severity};
+use crate::cassandra::preflight::{Finding, Severity};
 
 /// Every code, in the order of the findings. Each is a heading of the runbook.
 #[cfg(test)]

@@ -11,14 +11,14 @@ use std::sync::Arc;
 use clap::Args;
 use serde_json::json;
 
-use super::super::backend::cassandra::{options, wanted};
+use super::super::backend::cassandra::{cluster_config, options};
 use super::super::config::{Settings, Sources, StoreKind, load};
 use super::super::exit::Exit;
 use super::Wrong;
 use super::remote::block_on;
 use super::schema::At;
-use crate::cassandra::assumed::{self, Finding, Severity, worst};
 use crate::cassandra::connect;
+use crate::cassandra::preflight::{self, Finding, Severity, worst};
 use crate::runtime::Real;
 
 /// Options of `doctor`.
@@ -73,7 +73,7 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
     };
     let connected = format!("connected to {}", settings.store.cassandra.contact_points);
     let mut findings = vec![Finding::ok("connection", connected)];
-    match assumed::check(&session, &Real::start(), wanted(settings)).await {
+    match preflight::check(&session, &Real::start(), cluster_config(settings)).await {
         Ok((_, found)) => findings.extend(found),
         Err(error) => findings.push(Finding::refuse("connection", error.to_string())),
     }
@@ -96,8 +96,8 @@ fn json(findings: &[Finding]) -> String {
     let each = findings.iter().map(|finding| {
         json!({
             "code": finding.code,
-            "severity": finding.severity.word(),
-            "sentence": finding.sentence,
+            "severity": finding.severity.as_str(),
+            "sentence": finding.message,
             "runbook": finding.runbook(),
         })
     });

@@ -47,7 +47,7 @@ fn a_directory_is_looked_at() {
     assert_eq!(found(&settings, "directory").severity, Severity::Ok);
     std::fs::write(data.join("store.redb"), "").expect("written");
     let half = found(&settings, "directory");
-    assert!(half.severity == Severity::Refuse && half.sentence.contains("restore both"), "{half}");
+    assert!(half.severity == Severity::Refuse && half.message.contains("restore both"), "{half}");
 }
 
 #[test]
@@ -57,7 +57,7 @@ fn a_taken_port_is_found() {
     let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("bound");
     settings.listen.staff.address = taken.local_addr().expect("an address");
     let finding = found(&settings, "ports");
-    assert!(finding.severity == Severity::Refuse && finding.sentence.contains("staff"), "{finding}");
+    assert!(finding.severity == Severity::Refuse && finding.message.contains("staff"), "{finding}");
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn too_few_files_and_open_secrets_are_found() {
     std::fs::set_permissions(&file, std::fs::Permissions::from_mode(0o644)).expect("set");
     settings.store.cassandra.password_file = Some(file);
     let finding = found(&settings, "secrets");
-    assert!(finding.severity == Severity::Warn && finding.sentence.contains("password"), "{finding}");
+    assert!(finding.severity == Severity::Warn && finding.message.contains("password"), "{finding}");
 }
 
 #[test]

@@ -107,7 +107,7 @@ pub(super) fn routes() -> Router<Ops> {
 
 async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Report>, Problem> {
     let (inside, _) = admin(&ops, &headers, "look at the cluster")?;
-    Ok(Json(steward(inside)?.report()))
+    Ok(Json(cluster_admin(inside)?.report()))
 }
 
 async fn act(
@@ -115,12 +115,12 @@ async fn act(
     (State(ops), headers, body): (State<Ops>, HeaderMap, String),
 ) -> Result<Json<Acted>, Problem> {
     let (inside, person) = admin(&ops, &headers, what.deed())?;
-    let steward = steward(inside)?;
+    let cluster = cluster_admin(inside)?;
     let whom: Whom = serde_json::from_str(&body).map_err(|error| {
         let detail = format!("the body must name a node, such as {{\"node\":\"n1\"}}: {error}");
         Problem::new(StatusCode::BAD_REQUEST, "malformed", detail)
     })?;
-    let done = steward.act(what, &whom.node).await;
+    let done = cluster.act(what, &whom.node).await;
     let outcome = match &done {
         Ok(_) => "done",
         Err(Unable::Unknown(_)) => "unknown",
@@ -131,7 +131,7 @@ async fn act(
     Ok(Json(Acted { node: whom.node, outcome: if changed { "done" } else { "unchanged" } }))
 }
 
-fn steward(inside: &Inside) -> Result<&Arc<dyn ClusterAdmin>, Problem> {
+fn cluster_admin(inside: &Inside) -> Result<&Arc<dyn ClusterAdmin>, Problem> {
     inside.cluster.as_ref().ok_or_else(|| {
         Problem::new(
             StatusCode::CONFLICT,

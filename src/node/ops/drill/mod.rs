@@ -1,8 +1,8 @@
 //! What a drill may do to this node from outside. For admins, who may do worse; every harm ends by itself, whatever becomes of
 //! the drill, and only one drill at a time does any. Never touches the machine, nor anything that is stored.
 
+mod fault;
 mod halt;
-mod harm;
 pub mod store;
 #[cfg(test)]
 mod tests;
@@ -22,8 +22,8 @@ use super::admin::admin;
 use super::{Ops, Person, Problem};
 use crate::limits::DRILL_MS;
 
+use fault::Fault;
 pub use halt::hold;
-use harm::Harm;
 
 /// For the audit line.
 const WHAT: &str = "drill";
@@ -35,7 +35,8 @@ struct Asked {
     /// Names the drill; while one is at work, others are refused.
     drill: String,
     /// What is to be done.
-    harm: Harm,
+    #[serde(rename = "harm")]
+    fault: Fault,
     /// For how long, milliseconds.
     for_ms: u64,
 }
@@ -81,7 +82,7 @@ impl Held {
 
 /// How a node stands towards drills.
 #[derive(Debug, Serialize)]
-struct Standing {
+struct DrillStatus {
     /// Whether it lets itself be drilled (`node.drills`).
     allowed: bool,
     /// The drill at work, if one is.
@@ -94,14 +95,14 @@ struct Standing {
 
 /// The routes.
 pub(super) fn routes() -> Router<Ops> {
-    Router::new().route("/v1/drill", get(standing).post(asked).delete(healed))
+    Router::new().route("/v1/drill", get(status).post(asked).delete(healed))
 }
 
-async fn standing(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<Standing>, Problem> {
+async fn status(State(ops): State<Ops>, headers: HeaderMap) -> Result<Json<DrillStatus>, Problem> {
     let (inside, _) = admin(&ops, &headers, WHAT)?;
     let (drill, by) =
         ops.drill.holder(ops.runtime.monotonic()).map(|holder| (holder.drill, holder.by)).unzip();
-    Ok(Json(Standing { allowed: inside.drills, drill, by, restarted_by: supervisor() }))
+    Ok(Json(DrillStatus { allowed: inside.drills, drill, by, restarted_by: supervisor() }))
 }
 
 /// What is known to start processes again tells them that it is there.
@@ -116,10 +117,10 @@ async fn asked(State(ops): State<Ops>, headers: HeaderMap, body: String) -> Resu
         .map_err(|error| Problem::new(StatusCode::BAD_REQUEST, "bad_request", error.to_string()))?;
     let done = match refusal(&ops, inside.drills, &asked, &person) {
         Some(refusal) => Err(refusal),
-        None => harm::bring(&ops, inside, &asked.harm, Duration::from_millis(asked.for_ms)).await,
+        None => fault::inject(&ops, inside, &asked.fault, Duration::from_millis(asked.for_ms)).await,
     };
     let outcome = if done.is_ok() { "done" } else { "refused" };
-    audit(&person.name, WHAT, &format!("{:?} for {} ms", asked.harm, asked.for_ms), outcome);
+    audit(&person.name, WHAT, &format!("{:?} for {} ms", asked.fault, asked.for_ms), outcome);
     done.map(|()| StatusCode::NO_CONTENT)
 }
 
@@ -134,7 +135,7 @@ fn refusal(ops: &Ops, drills: bool, asked: &Asked, person: &Person) -> Option<Pr
     if asked.for_ms > DRILL_MS {
         return out_of_range(format!("for_ms must be at most {DRILL_MS}"));
     }
-    if let Some(detail) = asked.harm.out_of_range() {
+    if let Some(detail) = asked.fault.out_of_range() {
         return out_of_range(detail);
     }
     let now = ops.runtime.monotonic();
@@ -148,7 +149,7 @@ fn refusal(ops: &Ops, drills: bool, asked: &Asked, person: &Person) -> Option<Pr
 /// Ends whatever a drill has done here that is not over by itself yet.
 async fn healed(State(ops): State<Ops>, headers: HeaderMap) -> Result<StatusCode, Problem> {
     let (_, person) = admin(&ops, &headers, WHAT)?;
-    harm::end_all();
+    fault::clear_all();
     ops.drill.release();
     audit(&person.name, WHAT, "ended", "done");
     Ok(StatusCode::NO_CONTENT)

@@ -1,10 +1,10 @@
 //! The judgement, one file per question. Each takes the model and adds findings; none changes what another reads.
 
 mod answers;
+mod capacity;
 mod late;
 mod order;
 mod owners;
-mod places;
 mod readers;
 mod transcripts;
 mod visible;
@@ -22,7 +22,7 @@ pub(super) fn judge(run: &mut Run, expect: &Expect, findings: &mut Findings) {
     readers::judge(run, findings);
     readers::delivered(run, findings);
     visible::judge(run, findings);
-    places::judge(run, findings);
+    capacity::judge(run, findings);
     owners::judge(run, findings);
     if let Some(most) = expect.latest {
         late::judge(run, most * 1_000, findings);

@@ -43,16 +43,16 @@ fn index_view(view: &mut View, session: &str, actor: u32, findings: &mut Finding
 /// Compares every message with every whole view of its session.
 pub(super) fn judge(run: &Run, findings: &mut Findings) -> Stands {
     let mut stands = Stands::new();
-    let mut places: HashMap<MessageIndex, Vec<Place>> = HashMap::new();
+    let mut occurrences: HashMap<MessageIndex, Vec<Occurrence>> = HashMap::new();
     let mut views: HashMap<u32, Views> = HashMap::new();
     for (&number, session) in &run.sessions {
-        views.insert(number, collect(run, session, &mut places));
+        views.insert(number, collect(run, session, &mut occurrences));
         unasked(session, findings);
     }
     for (index, message) in (0..).zip(&run.messages) {
-        let found = places.remove(&index).unwrap_or_default();
-        if let Some(place) = found.first() {
-            stands.insert(index, place.seq);
+        let found = occurrences.remove(&index).unwrap_or_default();
+        if let Some(occurrence) = found.first() {
+            stands.insert(index, occurrence.seq);
         }
         let whole = views.get(&message.session).copied().unwrap_or_default();
         judge_message(run, message, &found, whole.of(message), findings);
@@ -75,7 +75,7 @@ impl Views {
 }
 
 /// Where a message stands in one view.
-struct Place {
+struct Occurrence {
     view: u32,
     seq: u64,
     same: bool,
@@ -83,20 +83,20 @@ struct Place {
 }
 
 /// Adds the places of all messages of a session; returns how many whole views it has.
-fn collect(run: &Run, session: &Session, places: &mut HashMap<MessageIndex, Vec<Place>>) -> Views {
+fn collect(run: &Run, session: &Session, occurrences: &mut HashMap<MessageIndex, Vec<Occurrence>>) -> Views {
     let mut views = Views::default();
     for (actor, presence) in session.present.iter().filter(|(_, p)| p.view.whole.is_some()) {
         for event in &presence.view.events {
             let Named::Typed(message) = event.content.message else { continue };
             let typed = &run.messages[message as usize];
             let same = [Some(typed.digest), typed.masked].contains(&Some(event.content.digest));
-            let found = places.entry(message).or_default();
+            let found = occurrences.entry(message).or_default();
             match found.last_mut() {
-                Some(place) if place.view == views.all => {
-                    place.times += 1;
-                    place.same &= same;
+                Some(occurrence) if occurrence.view == views.all => {
+                    occurrence.times += 1;
+                    occurrence.same &= same;
                 }
-                _ => found.push(Place { view: views.all, seq: event.seq, same, times: 1 }),
+                _ => found.push(Occurrence { view: views.all, seq: event.seq, same, times: 1 }),
             }
         }
         views.all += 1;
@@ -105,15 +105,15 @@ fn collect(run: &Run, session: &Session, places: &mut HashMap<MessageIndex, Vec<
     views
 }
 
-fn judge_message(run: &Run, message: &Message, found: &[Place], views: u32, findings: &mut Findings) {
+fn judge_message(run: &Run, message: &Message, found: &[Occurrence], views: u32, findings: &mut Findings) {
     let here = || run.place(message);
-    if found.iter().any(|place| place.times > 1) {
+    if found.iter().any(|occurrence| occurrence.times > 1) {
         findings.add(Kind::Duplicated, || format!("{}: more than once in a transcript", here()));
     }
     if found.windows(2).any(|pair| pair[0].seq != pair[1].seq) {
         findings.add(Kind::Reordered, || format!("{}: at different seqs in two transcripts", here()));
     }
-    if found.iter().any(|place| !place.same) {
+    if found.iter().any(|occurrence| !occurrence.same) {
         findings.add(Kind::Changed, || format!("{}: the transcript has different text", here()));
     }
     match message.acked {
@@ -124,9 +124,9 @@ fn judge_message(run: &Run, message: &Message, found: &[Place], views: u32, find
             findings.add(Kind::Lost, || format!("{}: acknowledged at seq {seq}, but missing", here()));
         }
         Some((seq, _)) => {
-            if let Some(place) = found.iter().find(|place| place.seq != seq) {
+            if let Some(occurrence) = found.iter().find(|occurrence| occurrence.seq != seq) {
                 findings.add(Kind::Reordered, || {
-                    format!("{}: acknowledged at seq {seq}, but stored at {}", here(), place.seq)
+                    format!("{}: acknowledged at seq {seq}, but stored at {}", here(), occurrence.seq)
                 });
             }
         }

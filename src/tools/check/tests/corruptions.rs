@@ -101,7 +101,7 @@ fn session(line: &Line<'_>) -> u32 {
         Line::Listen(listen) => listen.s,
         Line::Transcript(transcript) => transcript.s,
         Line::Session(session) => session.s,
-        Line::Place(place) => place.s,
+        Line::Assignment(assignment) => assignment.s,
         Line::Header(_) | Line::Actor(_) | Line::Owner(_) => 0,
     }
 }

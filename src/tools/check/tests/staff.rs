@@ -2,7 +2,7 @@
 
 use super::world::World;
 use super::{Expect, Kind, check, judge, kinds, memory};
-use crate::tools::history::{Event, Line, Owner, Place, Send};
+use crate::tools::history::{Assignment, Event, Line, Owner, Send};
 
 /// A good history in which the agent's second message was for colleagues; `shown`: the customer saw it all the same.
 fn aside(shown: bool) -> Vec<Line<'static>> {
@@ -39,10 +39,12 @@ fn nobody_has_more_conversations_than_there_is_room_for() {
         world.say(talk, true);
     }
     let lines = world.finish();
-    let with = |places: [(u64, u64); 3]| {
-        let place = |(s, (from, until)): (u32, (u64, u64))| Line::Place(Place { a: 2, s, from, until, k: 2 });
-        let places = (1..).zip(places).map(place);
-        judge(&lines.iter().cloned().chain(places).collect::<Vec<_>>())
+    let with = |assignments: [(u64, u64); 3]| {
+        let assignment = |(s, (from, until)): (u32, (u64, u64))| {
+            Line::Assignment(Assignment { a: 2, s, from, until, k: 2 })
+        };
+        let assignments = (1..).zip(assignments).map(assignment);
+        judge(&lines.iter().cloned().chain(assignments).collect::<Vec<_>>())
     };
     assert!(with([(0, 10), (5, 20), (10, 30)]).verdict.is_ok(), "the third comes when the first has gone");
     assert_eq!(kinds(&with([(0, 11), (5, 20), (10, 30)])), [Kind::Overloaded]);

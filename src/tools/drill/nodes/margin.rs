@@ -3,11 +3,11 @@
 use std::cmp::Reverse;
 
 use super::super::scenario::{Scenario, Whom};
-use super::status::{Node, Standing, Status};
+use super::status::{DrillStatus, Node, Status};
 
 /// Why a scenario is not begun; none: it may be.
 #[must_use]
-pub fn refusals(scenario: Scenario, status: &Status, standings: &[Standing]) -> Vec<String> {
+pub fn refusals(scenario: Scenario, status: &Status, drill_statuses: &[DrillStatus]) -> Vec<String> {
     let mut why = Vec::new();
     let away = status.members().filter(|node| node.state != "up");
     why.extend(
@@ -21,7 +21,7 @@ pub fn refusals(scenario: Scenario, status: &Status, standings: &[Standing]) -> 
         why.push(format!("{orphans} shards already have no owner"));
     }
     why.extend(quorum(scenario, status));
-    for Standing { name, allowed, by, .. } in standings {
+    for DrillStatus { name, allowed, by, .. } in drill_statuses {
         if !allowed {
             why.push(format!("drills are disabled on {name}: node.drills is false"));
         }
@@ -44,10 +44,10 @@ fn quorum(scenario: Scenario, status: &Status) -> Option<String> {
 
 /// Nodes that nothing is known to start again after they have ended.
 #[must_use]
-pub fn left_alone(scenario: Scenario, standings: &[Standing]) -> Vec<&str> {
-    let alone = standings.iter().filter(|standing| standing.restarted_by.is_none());
+pub fn left_alone(scenario: Scenario, drill_statuses: &[DrillStatus]) -> Vec<&str> {
+    let alone = drill_statuses.iter().filter(|drill_status| drill_status.restarted_by.is_none());
     if scenario.ends_processes() {
-        alone.map(|standing| standing.name.as_str()).collect()
+        alone.map(|drill_status| drill_status.name.as_str()).collect()
     } else {
         Vec::new()
     }
@@ -92,8 +92,8 @@ mod tests {
         }
     }
 
-    fn standing(allowed: bool, by: Option<&str>) -> Standing {
-        Standing { name: "n1".to_owned(), allowed, by: by.map(Into::into), restarted_by: None }
+    fn drill_status(allowed: bool, by: Option<&str>) -> DrillStatus {
+        DrillStatus { name: "n1".to_owned(), allowed, by: by.map(Into::into), restarted_by: None }
     }
 
     #[test]
@@ -111,10 +111,10 @@ mod tests {
         status.shards[0].owner = None;
         status.raft.leader = None;
         assert_eq!(refusals(Scenario::Noop, &status, &[]).len(), 3);
-        let standings = [standing(false, None), standing(true, Some("ann"))];
-        assert_eq!(refusals(Scenario::Noop, &cluster(3), &standings).len(), 2);
-        assert_eq!(left_alone(Scenario::Kill, &standings), ["n1", "n1"]);
-        assert!(left_alone(Scenario::Freeze, &standings).is_empty());
+        let drill_statuses = [drill_status(false, None), drill_status(true, Some("ann"))];
+        assert_eq!(refusals(Scenario::Noop, &cluster(3), &drill_statuses).len(), 2);
+        assert_eq!(left_alone(Scenario::Kill, &drill_statuses), ["n1", "n1"]);
+        assert!(left_alone(Scenario::Freeze, &drill_statuses).is_empty());
     }
 
     #[test]

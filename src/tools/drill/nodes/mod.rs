@@ -13,7 +13,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::limits::{DRILL_ANSWER_WAIT, DRILL_MS};
-use status::{Place, Standing, Status};
+use status::{DrillStatus, NodeEndpoints, Status};
 
 /// All nodes, by whichever answers.
 pub struct Nodes {
@@ -26,7 +26,7 @@ pub struct Nodes {
     /// Names this drill, so that nodes keep others away.
     drill: String,
     /// All that were there at the beginning.
-    pub places: Vec<Place>,
+    pub endpoints: Vec<NodeEndpoints>,
 }
 
 /// What a node says when it refuses.
@@ -47,19 +47,19 @@ impl Nodes {
         let http = reqwest::Client::builder().timeout(DRILL_ANSWER_WAIT).build()?;
         let first = first.trim_end_matches('/').to_owned();
         let scheme = if first.starts_with("https:") { "https" } else { "http" };
-        let mut nodes = Self { http, key, scheme, first, drill, places: Vec::new() };
+        let mut nodes = Self { http, key, scheme, first, drill, endpoints: Vec::new() };
         let status = nodes.ask_status(&nodes.first).await?;
-        nodes.places = status.places()?;
+        nodes.endpoints = status.endpoints()?;
         Ok((nodes, status))
     }
 
     /// The place of a node.
-    fn place(&self, name: &str) -> Result<&Place> {
-        self.places.iter().find(|place| place.name == name).with_context(|| format!("unknown node {name}"))
+    fn endpoints_of(&self, name: &str) -> Result<&NodeEndpoints> {
+        self.endpoints.iter().find(|node| node.name == name).with_context(|| format!("unknown node {name}"))
     }
 
-    fn ops(&self, place: &Place) -> String {
-        format!("{}://{}", self.scheme, place.ops)
+    fn ops(&self, node: &NodeEndpoints) -> String {
+        format!("{}://{}", self.scheme, node.ops)
     }
 
     async fn send(&self, request: reqwest::RequestBuilder) -> Result<String> {
@@ -80,7 +80,7 @@ impl Nodes {
 
     /// How the cluster stands, as each node that answers sees it.
     pub async fn statuses(&self) -> Vec<Status> {
-        let asked = self.places.iter().map(|place| async { self.ask_status(&self.ops(place)).await.ok() });
+        let asked = self.endpoints.iter().map(|node| async { self.ask_status(&self.ops(node)).await.ok() });
         join_all(asked).await.into_iter().flatten().collect()
     }
 
@@ -88,26 +88,26 @@ impl Nodes {
     ///
     /// # Errors
     /// If one does not say.
-    pub async fn standings(&self) -> Result<Vec<Standing>> {
-        let mut standings = Vec::new();
-        for place in &self.places {
-            let url = format!("{}/v1/drill", self.ops(place));
+    pub async fn drill_statuses(&self) -> Result<Vec<DrillStatus>> {
+        let mut drill_statuses = Vec::new();
+        for node in &self.endpoints {
+            let url = format!("{}/v1/drill", self.ops(node));
             let text = self.send(self.http.get(&url)).await;
-            let text = text.with_context(|| format!("cannot reach {} at {url}", place.name))?;
-            let standing: Value = serde_json::from_str(&text)?;
-            standings.push(Standing::of(&place.name, &standing));
+            let text = text.with_context(|| format!("cannot reach {} at {url}", node.name))?;
+            let drill_status: Value = serde_json::from_str(&text)?;
+            drill_statuses.push(DrillStatus::of(&node.name, &drill_status));
         }
-        Ok(standings)
+        Ok(drill_statuses)
     }
 
     /// Has something done to a node that ends by itself.
     ///
     /// # Errors
     /// If the node refuses, or does not answer.
-    pub async fn harm(&self, name: &str, harm: &Value, lasts: Duration) -> Result<()> {
-        let url = format!("{}/v1/drill", self.ops(self.place(name)?));
+    pub async fn inject(&self, name: &str, fault: &Value, lasts: Duration) -> Result<()> {
+        let url = format!("{}/v1/drill", self.ops(self.endpoints_of(name)?));
         let for_ms = u64::try_from(lasts.as_millis())?;
-        let asked = json!({ "drill": self.drill, "harm": harm, "for_ms": for_ms });
+        let asked = json!({ "drill": self.drill, "harm": fault, "for_ms": for_ms });
         self.send(self.http.post(url).json(&asked)).await.with_context(|| name.to_owned())?;
         Ok(())
     }
@@ -118,17 +118,17 @@ impl Nodes {
     /// If another one is at work, or a node does not answer.
     pub async fn hold(&self) -> Result<()> {
         let hold = json!("hold");
-        let asked = self.places.iter().map(|place| {
+        let asked = self.endpoints.iter().map(|node| {
             let hold = &hold;
-            async move { self.harm(&place.name, hold, Duration::from_millis(DRILL_MS)).await }
+            async move { self.inject(&node.name, hold, Duration::from_millis(DRILL_MS)).await }
         });
         join_all(asked).await.into_iter().collect()
     }
 
     /// Ends whatever this drill does; who does not answer ends it alone.
     pub async fn heal(&self) {
-        let asked = self.places.iter().map(|place| async {
-            let request = self.http.delete(format!("{}/v1/drill", self.ops(place)));
+        let asked = self.endpoints.iter().map(|node| async {
+            let request = self.http.delete(format!("{}/v1/drill", self.ops(node)));
             self.send(request).await
         });
         let _ = join_all(asked).await;
@@ -136,9 +136,9 @@ impl Nodes {
 
     /// The metrics of each node that answers, by its name.
     pub async fn metrics(&self) -> Vec<(String, String)> {
-        let asked = self.places.iter().map(|place| async {
-            let text = self.send(self.http.get(format!("{}/metrics", self.ops(place)))).await.ok()?;
-            Some((place.name.clone(), text))
+        let asked = self.endpoints.iter().map(|node| async {
+            let text = self.send(self.http.get(format!("{}/metrics", self.ops(node)))).await.ok()?;
+            Some((node.name.clone(), text))
         });
         join_all(asked).await.into_iter().flatten().collect()
     }
@@ -152,9 +152,9 @@ impl Nodes {
             self.scheme == "http",
             "the canaries do not support TLS: pass plain HTTP addresses with --url and --staff-url"
         );
-        let all = |door: fn(&Place) -> &String| -> Vec<String> {
-            self.places.iter().map(|place| format!("http://{}", door(place))).collect()
+        let all = |door: fn(&NodeEndpoints) -> &String| -> Vec<String> {
+            self.endpoints.iter().map(|node| format!("http://{}", door(node))).collect()
         };
-        Ok((all(|place| &place.public), all(|place| &place.staff)))
+        Ok((all(|node| &node.public), all(|node| &node.staff)))
     }
 }

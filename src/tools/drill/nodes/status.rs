@@ -80,7 +80,7 @@ pub struct Phase {
 
 /// Where a node is reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct NodeEndpoints {
     /// Its name.
     pub name: String,
     /// `host:port` of the listener for customers.
@@ -93,7 +93,7 @@ pub struct Place {
 
 /// How a node stands towards drills.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Standing {
+pub struct DrillStatus {
     /// The node.
     pub name: String,
     /// Whether it lets itself be drilled.
@@ -104,7 +104,7 @@ pub struct Standing {
     pub restarted_by: Option<String>,
 }
 
-impl Standing {
+impl DrillStatus {
     pub(super) fn of(name: &str, said: &Value) -> Self {
         let text = |key: &str| said[key].as_str().map(ToOwned::to_owned);
         Self {
@@ -142,8 +142,8 @@ impl Status {
     }
 
     /// Where each member is reached.
-    pub(super) fn places(&self) -> Result<Vec<Place>> {
-        self.members().map(place).collect()
+    pub(super) fn endpoints(&self) -> Result<Vec<NodeEndpoints>> {
+        self.members().map(node_endpoints).collect()
     }
 
     /// The owner of each shard.
@@ -156,7 +156,7 @@ impl Status {
 }
 
 /// A door that listens everywhere is reached where the peer listener is.
-fn place(node: &Node) -> Result<Place> {
+fn node_endpoints(node: &Node) -> Result<NodeEndpoints> {
     let host = node.peer.rsplit_once(':').map_or(node.peer.as_str(), |(host, _)| host);
     let door = |name: &str| {
         let address = node.doors.iter().find_map(|door| door.strip_prefix(name)?.strip_prefix('='));
@@ -168,7 +168,12 @@ fn place(node: &Node) -> Result<Place> {
             None => address.to_owned(),
         })
     };
-    Ok(Place { name: node.name.clone(), public: door("public")?, staff: door("staff")?, ops: door("ops")? })
+    Ok(NodeEndpoints {
+        name: node.name.clone(),
+        public: door("public")?,
+        staff: door("staff")?,
+        ops: door("ops")?,
+    })
 }
 
 #[cfg(test)]
@@ -199,11 +204,11 @@ mod tests {
     fn a_door_that_listens_everywhere_is_at_the_nodes_host() {
         let doors = ["public=0.0.0.0:7080", "staff=10.0.0.7:7081", "ops=[::]:7082"].map(Into::into).into();
         let node = Node { name: "n1".into(), peer: "chat-1.chat:7083".into(), doors, ..Node::default() };
-        let found = place(&node).expect("a place");
+        let found = node_endpoints(&node).expect("a place");
         assert_eq!(
             [found.public, found.staff, found.ops],
             ["chat-1.chat:7080", "10.0.0.7:7081", "chat-1.chat:7082"]
         );
-        assert!(place(&Node { doors: Vec::new(), ..node }).is_err());
+        assert!(node_endpoints(&Node { doors: Vec::new(), ..node }).is_err());
     }
 }

@@ -8,7 +8,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, Result};
 use holdfast_pauses::history::History;
-use holdfast_pauses::window::Spread;
+use holdfast_pauses::window::Percentiles;
 use serde_json::{Value, json};
 
 use super::noticed::{Finding, Noticed};
@@ -87,7 +87,7 @@ impl Report {
 fn round(noticed: &Noticed) -> Value {
     let round = &noticed.round;
     let spread = |values: &[f64]| {
-        let spread = Spread::of(values.iter().copied());
+        let spread = Percentiles::of(values.iter().copied());
         json!({ "conversations": spread.count, "p50": spread.p50, "p99": spread.p99, "max": spread.max })
     };
     json!({
@@ -167,7 +167,7 @@ mod tests {
 
     #[test]
     fn a_page_holds_the_picture_and_no_markup_of_others() {
-        let message = Message { session: 1, intended: 1, begun: 1, acknowledged: Some(5_000) };
+        let message = Message { session: 1, scheduled: 1, first_sent: 1, acknowledged: Some(5_000) };
         let page = page::page(&report(), &History { messages: vec![message], ..History::default() });
         assert!(page.contains("<svg") && page.contains("n&lt;2&gt;") && !page.contains("n<2>"));
         assert_eq!(report().json()["rounds"][0]["pause_ms"]["others"]["max"], Value::Null);

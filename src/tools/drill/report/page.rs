@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
+use holdfast_pauses::chart::{Mark, escape, render};
 use holdfast_pauses::history::History;
-use holdfast_pauses::picture::{Mark, draw, escaped};
-use holdfast_pauses::window::{Span, Spread};
+use holdfast_pauses::window::{Percentiles, Span};
 
 use super::{Report, after};
 
@@ -19,16 +19,16 @@ pub fn page(report: &Report, history: &History) -> String {
     let mut page = format!(
         "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Drill at \
          {0}</title><style>{STYLE}</style>\n<h1>Drill at {0}: <span class=\"{class}\">{word}</span></h1>\n",
-        escaped(&report.began)
+        escape(&report.began)
     );
     let words = report.broken.iter().chain(report.verdict.as_ref().map(|(_, words)| words));
     for words in words {
         // Writing to a String does not fail.
-        let _ = writeln!(page, "<p>{}</p>", escaped(words));
+        let _ = writeln!(page, "<p>{}</p>", escape(words));
     }
     promises(&mut page, report);
     let marks: Vec<Mark> = report.rounds.iter().map(|noticed| mark(&noticed.round)).collect();
-    let picture = draw(
+    let picture = render(
         "pause of each message over time; red: from the fault until full recovery",
         &history.messages,
         &marks,
@@ -40,7 +40,7 @@ pub fn page(report: &Report, history: &History) -> String {
 
 fn mark(round: &super::super::round::Round) -> Mark {
     let span = Span { from: round.fault.from, to: round.settled };
-    Mark { span, words: format!("{} {}", round.scenario.name(), round.number) }
+    Mark { span, label: format!("{} {}", round.scenario.name(), round.number) }
 }
 
 fn promises(page: &mut String, report: &Report) {
@@ -50,7 +50,7 @@ fn promises(page: &mut String, report: &Report) {
         let _ = writeln!(
             page,
             "<tr><td>{}<td class=n>{:.0} {unit}<td class=n>{:.0} {unit}<td class={class}>{word}",
-            escaped(&one.what),
+            escape(&one.what),
             one.found,
             one.most,
             unit = one.unit
@@ -72,13 +72,13 @@ fn rounds(page: &mut String, report: &Report) {
             "<tr><td>{} {}<td>{}<td class=n>{}<td class=n>{}<td class=n>{}<td class=n>{}<td class=n>{:.0}<td>{}",
             round.scenario.name(),
             round.number,
-            escaped(&round.victims.join(", ")),
-            Spread::of(noticed.quiet.iter().copied()),
-            Spread::of(noticed.hit.iter().copied()),
-            Spread::of(noticed.others.iter().copied()),
+            escape(&round.victims.join(", ")),
+            Percentiles::of(noticed.quiet.iter().copied()),
+            Percentiles::of(noticed.hit.iter().copied()),
+            Percentiles::of(noticed.others.iter().copied()),
             noticed.failed,
             after(noticed),
-            escaped(&steps.join(" · "))
+            escape(&steps.join(" · "))
         );
     }
     page.push_str(

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use holdfast_pauses::window::Spread;
+use holdfast_pauses::window::Percentiles;
 
 use super::{Report, after};
 use crate::tools::drill::noticed::{Finding, Noticed};
@@ -49,9 +49,9 @@ fn line(text: &mut String, noticed: &Noticed) {
         round.scenario.name(),
         round.number,
         round.victims.join(","),
-        Spread::of(noticed.quiet.iter().copied()),
-        Spread::of(noticed.hit.iter().copied()),
-        Spread::of(noticed.others.iter().copied()),
+        Percentiles::of(noticed.quiet.iter().copied()),
+        Percentiles::of(noticed.hit.iter().copied()),
+        Percentiles::of(noticed.others.iter().copied()),
         noticed.failed,
         after(noticed),
     );

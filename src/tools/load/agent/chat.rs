@@ -13,7 +13,7 @@ use super::super::strew::canary;
 use super::aside::Aside;
 use super::stands;
 use crate::limits::{LOAD_ANSWER_WAIT, LOAD_GLANCE, LOAD_REPEAT_WAIT};
-use crate::tools::history::{ActorLog, Line, Micros, Place, Side};
+use crate::tools::history::{ActorLog, Assignment, Line, Micros, Side};
 
 /// The id of the request that concludes.
 pub(super) const CONCLUDE: &str = "conclude";
@@ -108,7 +108,7 @@ impl Chat {
     pub fn note_end(&mut self, log: &mut ActorLog, (room, until): (Option<u32>, Micros)) {
         if let (Some(from), Some(k)) = (self.had_since.take(), room) {
             let (a, s) = (log.number(), self.part.session());
-            log.write(&Line::Place(Place { a, s, from, until, k }));
+            log.write(&Line::Assignment(Assignment { a, s, from, until, k }));
         }
     }
 

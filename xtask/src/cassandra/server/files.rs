@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 
-use crate::cassandra::settings::{CommitLog, Compilers, Place, Settings, Switch, Version, write};
+use crate::cassandra::settings::{ClusterLayout, CommitLog, Compilers, Settings, Switch, Version, write};
 use crate::cassandra::{artifacts, tls};
 
 const YAML: &str = include_str!("../templates/cassandra.yaml");
@@ -17,15 +17,15 @@ const NODETOOL: &str = include_str!("../templates/nodetool.args");
 const JMX: u16 = 7199;
 
 /// Writes all that node `node` reads; tells nothing of the folder's data.
-pub fn write_all(place: Place, node: u8, settings: &Settings, library: &Path) -> anyhow::Result<()> {
-    let folder = std::path::absolute(place.node(node))?;
+pub fn write_all(layout: ClusterLayout, node: u8, settings: &Settings, library: &Path) -> anyhow::Result<()> {
+    let folder = std::path::absolute(layout.node(node))?;
     std::fs::create_dir_all(folder.join("tmp"))
         .with_context(|| format!("cannot create {}", folder.display()))?;
-    write(&folder.join("cassandra.yaml"), &yaml(place, node, settings))?;
+    write(&folder.join("cassandra.yaml"), &yaml(layout, node, settings))?;
     write(&folder.join("logback.xml"), &logback("System.out", "INFO"))?;
     write(&folder.join("nodetool.xml"), &logback("System.err", "WARN"))?;
     let jars = artifacts::jars(library)?;
-    let jmx = place.jmx(node).port();
+    let jmx = layout.jmx(node).port();
     let java = (jmx, settings.heap.as_str(), settings.compilers);
     write(&folder.join("server.args"), &arguments(SERVER, &folder, &jars, java))?;
     write(&folder.join("nodetool.args"), &arguments(NODETOOL, &folder, &jars, java))
@@ -81,10 +81,10 @@ fn logback(target: &str, level: &str) -> String {
     LOGBACK.replace("%TARGET%", target).replace("%LEVEL%", level)
 }
 
-fn yaml(place: Place, node: u8, settings: &Settings) -> String {
-    let seeds: Vec<String> = (1..=settings.nodes).map(|node| place.ip(node).to_string()).collect();
-    let tls = if settings.tls { tls::yaml(place) } else { String::new() };
-    fill((&place.first.to_string(), &place.ip(node).to_string()), &seeds, node, settings)
+fn yaml(layout: ClusterLayout, node: u8, settings: &Settings) -> String {
+    let seeds: Vec<String> = (1..=settings.nodes).map(|node| layout.ip(node).to_string()).collect();
+    let tls = if settings.tls { tls::yaml(layout) } else { String::new() };
+    fill((&layout.first.to_string(), &layout.ip(node).to_string()), &seeds, node, settings)
         .replace("%TLS%", &tls)
 }
 
@@ -139,7 +139,7 @@ mod tests {
     fn no_placeholder_is_left() {
         for (auth, tls) in [(false, false), (true, true)] {
             let settings = Settings { auth, tls, ..Settings::of(3, Version::V5_0) };
-            let text = yaml(Place { first: 4 }, 2, &settings);
+            let text = yaml(ClusterLayout { first: 4 }, 2, &settings);
             assert!(!text.contains('%'), "{text}");
             assert!(text.contains("listen_address: 127.0.0.5\n"), "{text}");
             assert!(text.contains("\"127.0.0.4,127.0.0.5,127.0.0.6\""), "{text}");

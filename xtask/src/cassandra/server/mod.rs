@@ -13,7 +13,7 @@ use anyhow::{Context as _, bail, ensure};
 pub use files::packed;
 pub use process::{Process, State};
 
-use super::settings::{LINK, Place, Settings};
+use super::settings::{ClusterLayout, LINK, Settings};
 use super::{artifacts, tls};
 use crate::bench::machine::{now, pause};
 
@@ -26,14 +26,14 @@ const TAKING_APART: Duration = Duration::from_secs(30);
 #[derive(Debug, Clone, Copy)]
 pub struct Server {
     /// Where the cluster is.
-    pub place: Place,
+    pub layout: ClusterLayout,
     /// Its number, from 1.
     pub node: u8,
 }
 
 impl Server {
     fn folder(self) -> PathBuf {
-        self.place.node(self.node)
+        self.layout.node(self.node)
     }
 
     fn pid_file(self) -> PathBuf {
@@ -67,9 +67,9 @@ impl Server {
         }
         let (java, library) = artifacts::ensure(settings.version)?;
         if settings.tls {
-            tls::ensure(self.place)?;
+            tls::ensure(self.layout)?;
         }
-        files::write_all(self.place, self.node, settings, &library)?;
+        files::write_all(self.layout, self.node, settings, &library)?;
         let log = std::fs::File::options().create(true).append(true).open(self.log())?;
         let child = self
             .command(ours)
@@ -89,7 +89,7 @@ impl Server {
         let mut command = Command::new("setsid");
         command.arg("setpriv");
         if artifacts::is_root() {
-            command.args(["--regid", &self.place.group(self.node).to_string(), "--clear-groups"]);
+            command.args(["--regid", &self.layout.group(self.node).to_string(), "--clear-groups"]);
             command.arg("--bounding-set=-ipc_lock");
         }
         command.args(["--pdeathsig", if ours { "KILL" } else { "clear" }]);
@@ -101,8 +101,8 @@ impl Server {
         if self.state() != State::Gone {
             return Ok(());
         }
-        let (cql, link) = (self.place.cql(self.node), (self.place.ip(self.node), LINK).into());
-        for address in [cql, link, self.place.jmx(self.node)] {
+        let (cql, link) = (self.layout.cql(self.node), (self.layout.ip(self.node), LINK).into());
+        for address in [cql, link, self.layout.jmx(self.node)] {
             TcpListener::bind(address).with_context(|| {
                 format!("{address} is in use by another process; choose other addresses with --first K")
             })?;
@@ -167,7 +167,7 @@ impl Server {
     /// `nodetool` for this server; returns its exit code.
     pub fn nodetool(self, arguments: &[String]) -> anyhow::Result<i32> {
         let java = artifacts::java().context("Java 17 is missing")?;
-        let jmx = self.place.jmx(self.node);
+        let jmx = self.layout.jmx(self.node);
         let mut tool = Command::new(java);
         tool.arg(format!("@{}", std::path::absolute(self.folder().join("nodetool.args"))?.display()));
         tool.args(["-h", &jmx.ip().to_string(), "-p", &jmx.port().to_string()]).args(arguments);

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 
-use crate::cassandra::{Cluster as Servers, Place, Settings, Version};
+use crate::cassandra::{Cluster as Servers, ClusterLayout, Settings, Version};
 use crate::cluster::Program;
 use crate::cluster::plan::Plan;
 use crate::cluster::ready;
@@ -57,7 +57,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
     let people = people();
     let cluster = start((&folder, &people), Plan::draw(folder.join("cluster"), (binary, store), 3)?)?;
     let nodes = cluster.0.nodes().chain(cluster.0.edges());
-    let targets: Vec<_> = nodes.map(|node| (node.place.name(), node.place.ops())).collect();
+    let targets: Vec<_> = nodes.map(|node| (node.slot.name(), node.slot.ops())).collect();
     let prometheus = Prometheus::start(&folder, &targets)?;
     let from = prometheus.instant("time()")?.context("cannot get the time from Prometheus")?;
     converse(args, &cluster.0, (&people, &folder))?;
@@ -92,7 +92,7 @@ fn store() -> anyhow::Result<(Store, Option<crate::cassandra::Guard>)> {
         return Ok((store, None));
     }
     eprintln!("--- start a server of Apache Cassandra");
-    let guard = Servers::ours(Place { first: FIRST }, Settings::of(1, Version::V5_0))?;
+    let guard = Servers::ours(ClusterLayout { first: FIRST }, Settings::of(1, Version::V5_0))?;
     Ok((Store::at(guard.contact_points(), 1, NAME), Some(guard)))
 }
 

@@ -9,7 +9,7 @@ use anyhow::{Context as _, ensure};
 
 use crate::bench::machine::{now, pause};
 use crate::cassandra::apt;
-use crate::cluster::plan::{Place, Plan};
+use crate::cluster::plan::{NodeSlot, Plan};
 use crate::step::installed;
 
 const CONFIGURATION: &str = include_str!("haproxy.cfg");
@@ -71,19 +71,19 @@ impl Drop for Address {
 }
 
 fn configuration(plan: &Plan, (public, staff): (SocketAddr, SocketAddr)) -> String {
-    let servers = |places: Vec<&Place>, door: fn(Place) -> SocketAddr| -> String {
-        let line = |(rank, place): (usize, &&Place)| {
+    let servers = |slots: Vec<&NodeSlot>, door: fn(NodeSlot) -> SocketAddr| -> String {
+        let line = |(rank, slot): (usize, &&NodeSlot)| {
             let backup = if rank == 0 { "" } else { " backup" };
-            let check = place.ops().port();
-            format!("    server {} {} check port {check}{backup}\n", place.name(), door(**place))
+            let check = slot.ops().port();
+            format!("    server {} {} check port {check}{backup}\n", slot.name(), door(**slot))
         };
-        places.iter().enumerate().map(line).collect()
+        slots.iter().enumerate().map(line).collect()
     };
     CONFIGURATION
         .replace("%PUBLIC%", &public.to_string())
         .replace("%STAFF%", &staff.to_string())
-        .replace("%CUSTOMERS%", &servers(plan.nodes.iter().collect(), Place::public))
-        .replace("%AGENTS%", &servers(plan.nodes.iter().rev().collect(), Place::staff))
+        .replace("%CUSTOMERS%", &servers(plan.nodes.iter().collect(), NodeSlot::public))
+        .replace("%AGENTS%", &servers(plan.nodes.iter().rev().collect(), NodeSlot::staff))
 }
 
 #[cfg(test)]
@@ -101,8 +101,8 @@ mod tests {
             let lines = text.lines().skip_while(|line| *line != format!("listen {name}"));
             lines.into_iter().find(|line| line.contains("server n")).map(ToOwned::to_owned)
         };
-        let line = |place: Place, door: SocketAddr| {
-            Some(format!("    server {} {door} check port {}", place.name(), place.ops().port()))
+        let line = |slot: NodeSlot, door: SocketAddr| {
+            Some(format!("    server {} {door} check port {}", slot.name(), slot.ops().port()))
         };
         assert_eq!(first("customers"), line(plan.nodes[0], plan.nodes[0].public()));
         assert_eq!(first("staff"), line(plan.nodes[2], plan.nodes[2].staff()));

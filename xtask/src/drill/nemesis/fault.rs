@@ -11,10 +11,10 @@ use crate::cassandra::Cluster as Servers;
 use crate::cluster::ready;
 use crate::cluster::whole::Cluster;
 use crate::drill::cut::{Cuts, From};
+use crate::drill::observe::owners::Owners;
+use crate::drill::observe::window::UnixMicros;
 use crate::drill::play::Play;
 use crate::drill::scene::clock::unix;
-use crate::drill::seen::owners::Owners;
-use crate::drill::seen::window::Moment;
 
 /// How long a fault lasts, milliseconds: some are over before anybody has noticed.
 const LASTS: (u64, u64) = (300, 7_000);
@@ -79,9 +79,9 @@ pub struct Struck {
     /// The node, or the server of Cassandra.
     pub victim: u8,
     /// From when.
-    pub from: Moment,
+    pub from: UnixMicros,
     /// Until when it was undone.
-    pub to: Moment,
+    pub to: UnixMicros,
     /// Who owned what before.
     pub owners: Owners,
 }
@@ -112,8 +112,8 @@ impl Dice {
 
     /// In another order.
     pub fn shuffled<T>(&mut self, mut all: Vec<T>) -> Vec<T> {
-        for place in (1..all.len()).rev() {
-            all.swap(place, self.between((0, place as u64 + 1)) as usize);
+        for index in (1..all.len()).rev() {
+            all.swap(index, self.between((0, index as u64 + 1)) as usize);
         }
         all
     }
@@ -141,7 +141,7 @@ impl Scene<'_> {
     pub fn strike(&mut self, fault: Fault) -> anyhow::Result<Struck> {
         self.settle()?;
         let asked = self.cluster.plan.nodes.first().context("a cluster has a node")?;
-        let owners = Owners::at(asked.ops(), &self.key)?;
+        let owners = Owners::fetch(asked.ops(), &self.key)?;
         let victim = u8::try_from(self.dice.between((1, 4)))?;
         let lasts = Duration::from_millis(self.dice.between(LASTS));
         let from = unix();
@@ -188,7 +188,7 @@ impl Scene<'_> {
         let clock =
             json!({ "drill": "nemesis", "harm": { "clock": { "ahead_ms": ahead_ms } }, "for_ms": LASTS.1 })
                 .to_string();
-        let mut ops = Client::connect(self.cluster.node(victim)?.place.ops())?;
+        let mut ops = Client::connect(self.cluster.node(victim)?.slot.ops())?;
         let answer = ops.ask("POST", "/v1/drill", (Some(&self.key), Some(&clock)))?;
         ensure!(answer.status == 204, "the clock of node {victim}: {} {}", answer.status, answer.body);
         Ok(())

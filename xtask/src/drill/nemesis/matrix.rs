@@ -67,13 +67,14 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::drill::seen::owners::Owners;
-    use crate::drill::seen::window::Span;
+    use crate::drill::observe::owners::Owners;
+    use crate::drill::observe::window::Span;
 
     #[test]
     fn a_fault_meets_what_its_node_owns_while_it_is_fresh() {
-        let owners =
-            Owners::of(&json!({ "shards": [{ "shard": 0, "owner": "n2" }, { "shard": 1, "owner": "n1" }] }));
+        let owners = Owners::parse(
+            &json!({ "shards": [{ "shard": 0, "owner": "n2" }, { "shard": 1, "owner": "n1" }] }),
+        );
         let (from, to) = (10_000_000, 19_000_000);
         let struck = |fault| Struck { fault, victim: 2, from, to, owners: owners.as_ref().unwrap().clone() };
         let talk = |shard, phases: &[(Phase, u64, u64)]| Talk {

@@ -7,8 +7,8 @@ use std::path::Path;
 use anyhow::Context as _;
 use serde_json::Value;
 
-use crate::drill::seen::owners::shard;
-use crate::drill::seen::window::{Moment, Span};
+use crate::drill::observe::owners::shard;
+use crate::drill::observe::window::{Span, UnixMicros};
 
 /// Phases of a conversation, in the order in which it goes through them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -90,9 +90,9 @@ fn begins(kind: &str, after: Option<Phase>) -> Option<Option<Phase>> {
 }
 
 /// The phases that events tell of, which are given by time.
-fn phases(events: &[(Moment, String)]) -> Vec<(Phase, Span)> {
+fn phases(events: &[(UnixMicros, String)]) -> Vec<(Phase, Span)> {
     let mut found: Vec<(Phase, Span)> = Vec::new();
-    let mut open: Option<(Phase, Moment)> = None;
+    let mut open: Option<(Phase, UnixMicros)> = None;
     for (at, kind) in events {
         let Some(next) = begins(kind, open.map(|(phase, _)| phase)) else { continue };
         found.extend(open.map(|(phase, from)| (phase, Span { from, to: *at })));
@@ -101,7 +101,7 @@ fn phases(events: &[(Moment, String)]) -> Vec<(Phase, Span)> {
         }
         open = next.map(|phase| (phase, *at));
     }
-    found.extend(open.map(|(phase, from)| (phase, Span { from, to: Moment::MAX })));
+    found.extend(open.map(|(phase, from)| (phase, Span { from, to: UnixMicros::MAX })));
     found
 }
 
@@ -109,7 +109,7 @@ fn phases(events: &[(Moment, String)]) -> Vec<(Phase, Span)> {
 pub fn read(history: &Path) -> anyhow::Result<Vec<Talk>> {
     let file = std::fs::File::open(history).with_context(|| format!("cannot read {}", history.display()))?;
     let (mut began, mut shards, mut staff) = (0, HashMap::new(), Vec::new());
-    let mut events: HashMap<u64, Vec<(Moment, String)>> = HashMap::new();
+    let mut events: HashMap<u64, Vec<(UnixMicros, String)>> = HashMap::new();
     for line in BufReader::with_capacity(1 << 20, file).lines() {
         let line = line?;
         if !["{\"header\"", "{\"actor\"", "{\"session\"", "{\"kept\""]

@@ -9,12 +9,12 @@ use serde_json::{Value, json};
 
 use super::fault::Dice;
 use super::phases::{Phase, Talk};
-use super::voices::{Doors, Told, Voices};
+use super::voices::{PublicEndpoints, Told, Voices};
 use crate::bench::machine::pause;
-use crate::cluster::plan::Place;
+use crate::cluster::plan::NodeSlot;
+use crate::drill::observe::owners::shard;
+use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};
-use crate::drill::seen::owners::shard;
-use crate::drill::seen::window::{Moment, Span};
 use crate::drill::silent::people::{Desk, Guest};
 
 /// How many there are, and how many threads speak for them: a request may wait for a takeover.
@@ -27,33 +27,37 @@ const APART: (u64, u64) = (34_000, 48_000);
 struct Sleeper {
     guest: Guest,
     /// Each word: when it was sent, when it was acknowledged, and where it stands.
-    words: Vec<(Moment, Moment, u64)>,
-    next: Moment,
+    words: Vec<(UnixMicros, UnixMicros, u64)>,
+    next: UnixMicros,
     finding: Option<String>,
 }
 
 /// An agent takes all of them; then they begin.
-pub fn begin(nodes: &[Place], doors: &Doors) -> anyhow::Result<Voices> {
+pub fn begin(nodes: &[NodeSlot], endpoints: &PublicEndpoints) -> anyhow::Result<Voices> {
     let desk = Desk::talker(*nodes.first().context("a cluster has a node")?)?;
     let guests = desk.guests(SLEEPERS as u32)?;
     let now = unix();
-    let sleeper = |(guest, place): (Guest, u64)| {
-        let next = now + place * micros(Duration::from_millis(APART.0)) / SLEEPERS as u64;
+    let sleeper = |(guest, index): (Guest, u64)| {
+        let next = now + index * micros(Duration::from_millis(APART.0)) / SLEEPERS as u64;
         Sleeper { guest, words: Vec::new(), next, finding: None }
     };
     let mut shares: Vec<Vec<Sleeper>> = (0..VOICES).map(|_| Vec::new()).collect();
     for (at, sleeper) in guests.into_iter().zip(0..).map(sleeper).enumerate() {
         shares[at % VOICES].push(sleeper);
     }
-    Ok(Voices::begin(shares.into_iter().zip(0..), doors, speak))
+    Ok(Voices::begin(shares.into_iter().zip(0..), endpoints, speak))
 }
 
 /// Speaks for some of them, whoever is due next, until all is over.
-fn speak((mut sleepers, seed): (Vec<Sleeper>, u64), doors: &Doors, is_over: &AtomicBool) -> Told {
+fn speak(
+    (mut sleepers, seed): (Vec<Sleeper>, u64),
+    endpoints: &PublicEndpoints,
+    is_over: &AtomicBool,
+) -> Told {
     let mut dice = Dice(seed);
     while !is_over.load(Ordering::Relaxed) {
         if let Some(due) = sleepers.iter_mut().find(|sleeper| sleeper.next <= unix()) {
-            due.say(doors);
+            due.say(endpoints);
             due.next = unix() + dice.between(APART) * 1_000;
         }
         pause(Duration::from_millis(20));
@@ -62,7 +66,7 @@ fn speak((mut sleepers, seed): (Vec<Sleeper>, u64), doors: &Doors, is_over: &Ato
     for sleeper in sleepers {
         told.said += sleeper.words.len();
         told.findings.extend(sleeper.finding.clone());
-        told.findings.extend(sleeper.differs(&sleeper.transcript(doors)));
+        told.findings.extend(sleeper.differs(&sleeper.transcript(endpoints)));
         told.talks.extend(sleeper.talk());
     }
     told
@@ -73,11 +77,11 @@ impl Sleeper {
         format!("Bearer {}", self.guest.token)
     }
 
-    fn say(&mut self, doors: &Doors) {
+    fn say(&mut self, endpoints: &PublicEndpoints) {
         let id = format!("w{}", self.words.len());
         let (sent, path) = (unix(), format!("/v1/sessions/{}/messages", self.guest.session));
         let word = json!({ "id": id, "text": id });
-        let answer = doors.ask(("POST", &path), (&[("authorization", &self.bearer())], Some(&word)));
+        let answer = endpoints.ask(("POST", &path), (&[("authorization", &self.bearer())], Some(&word)));
         match answer.and_then(|answer| answer["seq"].as_u64()) {
             Some(seq) => self.words.push((sent, unix(), seq)),
             None => self.finding = Some(format!("session {}: no node accepted {id}", self.guest.session)),
@@ -85,10 +89,10 @@ impl Sleeper {
     }
 
     /// The transcript, from whoever answers.
-    fn transcript(&self, doors: &Doors) -> Value {
+    fn transcript(&self, endpoints: &PublicEndpoints) -> Value {
         let path = format!("/v1/sessions/{}/transcript", self.guest.session);
         let fields = [("authorization", &*self.bearer())];
-        doors.ask(("GET", &path), (&fields, None)).unwrap_or_default()
+        endpoints.ask(("GET", &path), (&fields, None)).unwrap_or_default()
     }
 
     /// What the transcript has other than what was acknowledged.

@@ -10,11 +10,11 @@ use serde_json::{Value, json};
 
 use super::fault::Dice;
 use super::phases::{Phase, Talk};
-use super::voices::{Doors, Told, Voices};
+use super::voices::{PublicEndpoints, Told, Voices};
 use crate::bench::machine::pause;
+use crate::drill::observe::owners::shard;
+use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scene::clock::{micros, unix};
-use crate::drill::seen::owners::shard;
-use crate::drill::seen::window::{Moment, Span};
 
 /// How many come and go at once.
 const VISITORS: u64 = 8;
@@ -35,8 +35,8 @@ pub fn center(text: &mut String) -> std::fmt::Result {
 }
 
 /// Lets them come.
-pub fn begin(doors: &Doors, seed: u64) -> Voices {
-    Voices::begin((0..VISITORS).map(|number| (number, seed)), doors, speak)
+pub fn begin(endpoints: &PublicEndpoints, seed: u64) -> Voices {
+    Voices::begin((0..VISITORS).map(|number| (number, seed)), endpoints, speak)
 }
 
 /// A customer who has gone.
@@ -45,11 +45,11 @@ struct Visit {
     key: String,
     session: String,
     token: String,
-    left: Moment,
+    left: UnixMicros,
 }
 
 /// One after the other, until all is over.
-fn speak((number, seed): (u64, u64), doors: &Doors, is_over: &AtomicBool) -> Told {
+fn speak((number, seed): (u64, u64), endpoints: &PublicEndpoints, is_over: &AtomicBool) -> Told {
     let (mut told, mut gone) = (Told::default(), VecDeque::new());
     let mut dice = Dice(seed ^ (number << 32));
     for visit in 0_u64.. {
@@ -57,30 +57,34 @@ fn speak((number, seed): (u64, u64), doors: &Doors, is_over: &AtomicBool) -> Tol
             break;
         }
         let key = format!("visitor-{seed:016}-{number:02}-{visit:06}");
-        match visits(key, doors, (&mut dice, &mut told)) {
+        match visits(key, endpoints, (&mut dice, &mut told)) {
             Ok(visit) => gone.push_back(visit),
             Err(finding) => told.findings.push(finding),
         }
         if let Some(old) = gone.pop_front_if(|old: &mut Visit| old.left + micros(LATER) < unix()) {
-            old.compare(doors, &mut told);
+            old.compare(endpoints, &mut told);
         }
         pause(Duration::from_millis(dice.between(STAYS)));
     }
-    gone.iter().for_each(|visit| visit.compare(doors, &mut told));
+    gone.iter().for_each(|visit| visit.compare(endpoints, &mut told));
     told
 }
 
 /// Comes, waits and goes.
-fn visits(key: String, doors: &Doors, (dice, told): (&mut Dice, &mut Told)) -> Result<Visit, String> {
+fn visits(
+    key: String,
+    endpoints: &PublicEndpoints,
+    (dice, told): (&mut Dice, &mut Told),
+) -> Result<Visit, String> {
     let comes = unix();
     let (session, token) =
-        create(&key, doors).ok_or_else(|| format!("no node created the session for {key}"))?;
+        create(&key, endpoints).ok_or_else(|| format!("no node created the session for {key}"))?;
     let is_in = unix();
     pause(Duration::from_millis(dice.between(STAYS)));
     let goes = unix();
     let (path, bearer) = (format!("/v1/sessions/{session}/close"), format!("Bearer {token}"));
     let close = json!({ "id": "close" });
-    let closed = doors.ask(("POST", &path), (&[("authorization", &bearer)], Some(&close)));
+    let closed = endpoints.ask(("POST", &path), (&[("authorization", &bearer)], Some(&close)));
     closed.ok_or_else(|| format!("session {session}: no node accepted the leave request of {key}"))?;
     let left = unix();
     let span = |phase, from, to| (phase, Span { from, to });
@@ -94,23 +98,24 @@ fn visits(key: String, doors: &Doors, (dice, told): (&mut Dice, &mut Told)) -> R
 }
 
 /// The session that a key makes, or has made, and a token for it.
-fn create(key: &str, doors: &Doors) -> Option<(String, String)> {
+fn create(key: &str, endpoints: &PublicEndpoints) -> Option<(String, String)> {
     let wish = json!({ "service": LOBBY, "nick": "Visitor", "text": key });
-    let made = doors.ask(("POST", "/v1/sessions"), (&[("idempotency-key", key)], Some(&wish)))?;
+    let made = endpoints.ask(("POST", "/v1/sessions"), (&[("idempotency-key", key)], Some(&wish)))?;
     let text = |name: &str| made[name].as_str().map(str::to_owned);
     Some((text("session")?, text("token")?))
 }
 
 impl Visit {
     /// The same key must find the same session, and in it the words and the end are, once.
-    fn compare(&self, doors: &Doors, told: &mut Told) {
+    fn compare(&self, endpoints: &PublicEndpoints, told: &mut Told) {
         let Self { key, session, token, .. } = self;
-        let again = create(key, doors).map(|(again, _)| again);
+        let again = create(key, endpoints).map(|(again, _)| again);
         if again.as_ref() != Some(session) {
             told.findings.push(format!("session {session}: its key {key} finds {again:?}"));
         }
         let (path, bearer) = (format!("/v1/sessions/{session}/transcript"), format!("Bearer {token}"));
-        let transcript = doors.ask(("GET", &path), (&[("authorization", &bearer)], None)).unwrap_or_default();
+        let transcript =
+            endpoints.ask(("GET", &path), (&[("authorization", &bearer)], None)).unwrap_or_default();
         told.findings.extend(wrong(&transcript, key).map(|what| format!("session {session}: {what}")));
         told.said += 2;
     }

@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::phases::Talk;
 use crate::bench::machine::pause;
 use crate::bench::server::http::Client;
-use crate::cluster::plan::Place;
+use crate::cluster::plan::NodeSlot;
 use crate::drill::scene::clock::{micros, unix};
 
 /// A connection, and an answer; then another node is asked.
@@ -43,11 +43,11 @@ impl Told {
 
 /// The nodes, as customers find them.
 #[derive(Debug, Clone)]
-pub struct Doors(Vec<SocketAddr>);
+pub struct PublicEndpoints(Vec<SocketAddr>);
 
-impl Doors {
+impl PublicEndpoints {
     /// Those of a cluster.
-    pub fn of(nodes: &[Place]) -> Self {
+    pub fn of(nodes: &[NodeSlot]) -> Self {
         Self(nodes.iter().map(|node| node.public()).collect())
     }
 
@@ -58,8 +58,8 @@ impl Doors {
         (fields, body): (&[(&str, &str)], Option<&Value>),
     ) -> Option<Value> {
         let (began, body) = (unix(), body.map(Value::to_string));
-        for door in self.0.iter().cycle() {
-            let answer = Client::connect_within(*door, PATIENCE)
+        for endpoint in self.0.iter().cycle() {
+            let answer = Client::connect_within(*endpoint, PATIENCE)
                 .and_then(|mut client| client.ask_with(method, path, (fields, body.as_deref())));
             if let Ok(answer) = answer
                 && matches!(answer.status, 200 | 201)
@@ -89,13 +89,13 @@ impl Voices {
     )]
     pub fn begin<T: Send + 'static>(
         shares: impl IntoIterator<Item = T>,
-        doors: &Doors,
-        speak: fn(T, &Doors, &AtomicBool) -> Told,
+        endpoints: &PublicEndpoints,
+        speak: fn(T, &PublicEndpoints, &AtomicBool) -> Told,
     ) -> Self {
         let is_over = Arc::new(AtomicBool::new(false));
         let thread = |share| {
-            let (doors, is_over) = (doors.clone(), is_over.clone());
-            std::thread::spawn(move || speak(share, &doors, &is_over))
+            let (endpoints, is_over) = (endpoints.clone(), is_over.clone());
+            std::thread::spawn(move || speak(share, &endpoints, &is_over))
         };
         let threads = shares.into_iter().map(thread).collect();
         Self { is_over, threads }

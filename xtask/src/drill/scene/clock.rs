@@ -2,14 +2,14 @@
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use crate::drill::seen::window::Moment;
+use crate::drill::observe::window::UnixMicros;
 
 /// Now.
 #[expect(
     clippy::disallowed_methods,
     reason = "a drill compares with the logs of other processes; no simulation runs it"
 )]
-pub fn unix() -> Moment {
+pub fn unix() -> UnixMicros {
     SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, micros)
 }
 

@@ -46,8 +46,8 @@ impl Scene {
     }
 
     fn kill(&mut self, round: &mut Round) -> anyhow::Result<()> {
-        for (place, victim) in round.victims.clone().into_iter().enumerate() {
-            if place > 0 {
+        for (index, victim) in round.victims.clone().into_iter().enumerate() {
+            if index > 0 {
                 pause(BETWEEN);
             }
             self.cluster().node(victim)?.kill()?;

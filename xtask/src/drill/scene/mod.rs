@@ -19,10 +19,10 @@ use anyhow::Context as _;
 
 use super::address::Address;
 use super::cut::Cuts;
+use super::observe::owners::Owners;
+use super::observe::window::Span;
 use super::play::Play;
 use super::scenario::Scenario;
-use super::seen::owners::Owners;
-use super::seen::window::Span;
 use crate::bench::machine::pause;
 use crate::cassandra::Cluster as Servers;
 use crate::cluster::look::Look;
@@ -76,7 +76,7 @@ impl Scene {
         let looks = self.looks();
         let victims = who::victims(scenario, number, &looks);
         let asked = self.cluster().plan.nodes.first().context("a cluster has a node")?;
-        let owners = Owners::at(asked.ops(), &self.key)?;
+        let owners = Owners::fetch(asked.ops(), &self.key)?;
         let at = unix();
         self.quiet = quiet_from.map(|from| Span { from, to: at }).or(self.quiet);
         let quiet = self.quiet.unwrap_or(Span { from: at, to: at });
@@ -136,5 +136,5 @@ impl Scene {
 
 /// A look at each node that answers.
 pub fn looks(cluster: &Cluster) -> Vec<(u8, Look)> {
-    cluster.nodes().filter_map(|node| Some((node.place.number, node.look().ok()?))).collect()
+    cluster.nodes().filter_map(|node| Some((node.slot.number, node.look().ok()?))).collect()
 }

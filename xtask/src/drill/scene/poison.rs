@@ -10,9 +10,9 @@ use super::{Scene, looks};
 use crate::bench::report::Bound;
 use crate::bench::server::http::Client;
 use crate::cassandra::cql::Consistency;
-use crate::cluster::plan::Place;
+use crate::cluster::plan::NodeSlot;
 use crate::cluster::ready;
-use crate::drill::seen::owners::{Owners, shard};
+use crate::drill::observe::owners::{Owners, shard};
 
 /// How often its owner is killed.
 const TAKEOVERS: u32 = 3;
@@ -26,26 +26,26 @@ struct Canary {
 impl Scene {
     /// Poisons it, and kills whoever owns it.
     pub(super) fn poison(&mut self, round: &mut Round) -> anyhow::Result<()> {
-        let place = self.cluster().plan.nodes.first().copied().context("a cluster has a node")?;
-        let canary = Canary::create(place)?;
-        let said = canary.send(place, "before")?;
+        let slot = self.cluster().plan.nodes.first().copied().context("a cluster has a node")?;
+        let canary = Canary::create(slot)?;
+        let said = canary.send(slot, "before")?;
         ensure!(said.0 == 200 || said.0 == 201, "the canary cannot send: {} {}", said.0, said.1);
         let row = canary.poison(self)?;
         let shard = shard(&canary.session).context("an id names a shard")?;
         for _ in 0..TAKEOVERS {
             let asked = self.cluster().plan.nodes.first().context("a node")?.ops();
-            let owner = Owners::at(asked, &self.key)?.owner(shard).context("somebody owns it")?;
+            let owner = Owners::fetch(asked, &self.key)?.owner(shard).context("somebody owns it")?;
             self.cluster().node(owner)?.kill()?;
             self.cluster().start(owner)?;
             ready::wait(self.cluster())?;
             round.victims.push(owner);
         }
-        let (status, text) = canary.send(place, "after")?;
+        let (status, text) = canary.send(slot, "after")?;
         let quarantined: f64 =
             looks(self.cluster()).iter().map(|(_, look)| look.sum("holdfast_sessions_quarantined", "")).sum();
         let refused = status == 503 && text["code"] == "quarantined";
         round.fact("sends rejected as quarantined", f64::from(u8::from(refused)), ("", Bound::Least(1.0)));
-        let read = canary.events(place)?;
+        let read = canary.events(slot)?;
         round.fact("readable events of the quarantined session", read as f64, ("", Bound::Least(2.0)));
         let others = quarantined - f64::from(round.number);
         round.fact("other quarantined sessions", others, ("", Bound::Most(0.0)));
@@ -56,9 +56,9 @@ impl Scene {
 }
 
 impl Canary {
-    fn create(place: Place) -> anyhow::Result<Self> {
+    fn create(slot: NodeSlot) -> anyhow::Result<Self> {
         let who = json!({ "service": "default", "nick": "Canary" }).to_string();
-        let answer = Client::connect(place.public())?.ask("POST", "/v1/sessions", (None, Some(&who)))?;
+        let answer = Client::connect(slot.public())?.ask("POST", "/v1/sessions", (None, Some(&who)))?;
         let made: Value = serde_json::from_str(&answer.body).unwrap_or_default();
         let text = |name: &str| made[name].as_str().map(str::to_owned).context("no session was created");
         Ok(Self { session: text("session")?, token: text("token")? })
@@ -66,22 +66,22 @@ impl Canary {
 
     fn ask(
         &self,
-        place: Place,
+        slot: NodeSlot,
         method: &str,
         (rest, body): (&str, Option<&str>),
     ) -> anyhow::Result<(u16, Value)> {
         let path = format!("/v1/sessions/{}/{rest}", self.session);
-        let answer = Client::connect(place.public())?.ask(method, &path, (Some(&self.token), body))?;
+        let answer = Client::connect(slot.public())?.ask(method, &path, (Some(&self.token), body))?;
         Ok((answer.status, serde_json::from_str(&answer.body).unwrap_or_default()))
     }
 
-    fn send(&self, place: Place, id: &str) -> anyhow::Result<(u16, Value)> {
+    fn send(&self, slot: NodeSlot, id: &str) -> anyhow::Result<(u16, Value)> {
         let message = json!({ "id": id, "text": "One moment." }).to_string();
-        self.ask(place, "POST", ("messages", Some(&message)))
+        self.ask(slot, "POST", ("messages", Some(&message)))
     }
 
-    fn events(&self, place: Place) -> anyhow::Result<usize> {
-        let (status, page) = self.ask(place, "GET", ("events?from=0&limit=100", None))?;
+    fn events(&self, slot: NodeSlot) -> anyhow::Result<usize> {
+        let (status, page) = self.ask(slot, "GET", ("events?from=0&limit=100", None))?;
         ensure!(status == 200, "the canary cannot be read: {status} {page}");
         Ok(page["events"].as_array().map_or(0, Vec::len))
     }

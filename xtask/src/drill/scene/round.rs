@@ -1,9 +1,9 @@
 //! What a round was: what was done, to whom, and what was seen of the nodes meanwhile. Never judges.
 
 use crate::bench::report::Bound;
+use crate::drill::observe::owners::Owners;
+use crate::drill::observe::window::{Span, UnixMicros};
 use crate::drill::scenario::Scenario;
-use crate::drill::seen::owners::Owners;
-use crate::drill::seen::window::{Moment, Span};
 
 /// Something that only one kind of round looks at.
 #[derive(Debug, Clone)]
@@ -36,11 +36,11 @@ pub struct Round {
     /// The window from its beginning on.
     pub fault: Span,
     /// When a survivor's map had changed.
-    pub map_changed: Option<Moment>,
+    pub map_changed: Option<UnixMicros>,
     /// When all shards had workers again.
-    pub served: Option<Moment>,
+    pub served: Option<UnixMicros>,
     /// When the whole cluster had settled again.
-    pub settled: Moment,
+    pub settled: UnixMicros,
     /// The silence after which a node is suspected, milliseconds.
     pub suspect_after: f64,
     /// Sums of phases of takeovers during it, by label, if nodes measure them: seconds and count.
@@ -51,7 +51,11 @@ pub struct Round {
 
 impl Round {
     /// One that begins at a moment.
-    pub fn new((scenario, number): (Scenario, u32), victims: Vec<u8>, (quiet, at): (Span, Moment)) -> Self {
+    pub fn new(
+        (scenario, number): (Scenario, u32),
+        victims: Vec<u8>,
+        (quiet, at): (Span, UnixMicros),
+    ) -> Self {
         Self {
             scenario,
             number,

@@ -6,11 +6,11 @@ use anyhow::Context as _;
 use serde_json::Value;
 
 use super::people::{ALERT_MS, OFFER_MS, WORD};
-use crate::drill::seen::logs::moment;
-use crate::drill::seen::window::{Moment, Span};
+use crate::drill::observe::logs::parse_timestamp;
+use crate::drill::observe::window::{Span, UnixMicros};
 
 /// What has no more time than this before the end may happen after it, microseconds.
-const MARGIN: Moment = 2_000_000;
+const MARGIN: UnixMicros = 2_000_000;
 
 /// How late anything may be, milliseconds.
 pub const LATE: f64 = 1_000.0;
@@ -36,7 +36,7 @@ impl Late {
     /// Reads the events of one session; `own` if the victim owned it.
     pub fn read(&mut self, session: &str, events: &[Value], own: bool) -> anyhow::Result<()> {
         // What the next events of a kind are measured from.
-        let mut due: BTreeMap<&'static str, Moment> = BTreeMap::new();
+        let mut due: BTreeMap<&'static str, UnixMicros> = BTreeMap::new();
         for event in events {
             let at = time(&event["at"])?;
             match event["type"].as_str().unwrap_or_default() {
@@ -70,12 +70,12 @@ impl Late {
     fn happened(
         &mut self,
         what: &'static str,
-        (due, at, own): (&mut BTreeMap<&str, Moment>, Moment, bool),
+        (due, at, own): (&mut BTreeMap<&str, UnixMicros>, UnixMicros, bool),
         session: &str,
     ) {
         let Some(due) = due.remove(what) else { return };
         // What happened before the fault says nothing about it.
-        if self.window.holds(at) {
+        if self.window.contains(at) {
             let late = at.saturating_sub(due) as f64 / 1e3;
             self.found.entry(what).or_default().push((own, late));
             if late > LATE {
@@ -86,8 +86,8 @@ impl Late {
     }
 }
 
-fn time(value: &Value) -> anyhow::Result<Moment> {
-    value.as_str().and_then(moment).with_context(|| format!("no time: {value}"))
+fn time(value: &Value) -> anyhow::Result<UnixMicros> {
+    value.as_str().and_then(parse_timestamp).with_context(|| format!("no time: {value}"))
 }
 
 #[cfg(test)]

@@ -8,12 +8,12 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 
+use super::observe::owners::{Owners, shard};
+use super::observe::window::{Percentiles, Span};
 use super::scenario::Scenario;
 use super::scene::clock::{micros, unix};
 use super::scene::round::Round;
 use super::scene::{looks, phases, who};
-use super::seen::owners::{Owners, shard};
-use super::seen::window::{Span, Spread};
 use crate::bench::machine::pause;
 use crate::bench::report::Bound;
 use crate::cluster::ready;
@@ -38,13 +38,13 @@ pub fn round(cluster: &Cluster, key: &str, number: u32) -> anyhow::Result<Round>
     let before = looks(cluster);
     let victims = who::victims(Scenario::Silent, number, &before);
     let victim = *victims.first().context("no node to kill")?;
-    let asked = cluster.nodes().find(|node| node.place.number != victim).context("another node")?.place;
+    let asked = cluster.nodes().find(|node| node.slot.number != victim).context("another node")?.slot;
     let desk = Desk::open(asked, number)?;
     let idle = desk.talks(IDLE)?;
     let from = unix();
     desk.words(&idle)?;
     let waiting = desk.line(WAITING)?;
-    let owners = Owners::at(asked.ops(), key)?;
+    let owners = Owners::fetch(asked.ops(), key)?;
     let amid = from + ALERT_MS * 1_000 + micros(AMID);
     pause(Duration::from_micros(amid.saturating_sub(unix())));
     let at = unix();
@@ -71,7 +71,7 @@ fn tell(round: &mut Round, late: &Late) {
     for (what, values) in &late.found {
         for (whose, is_victims) in [("of the killed owner", true), ("of others", false)] {
             let of = values.iter().filter(|(own, _)| *own == is_victims);
-            let spread = Spread::of(of.map(|(_, late)| *late));
+            let spread = Percentiles::of(of.map(|(_, late)| *late));
             let bound = if spread.count > 0 { Bound::Most(LATE) } else { Bound::None };
             round.fact(format!("{what} {whose}, count"), spread.count as f64, ("", Bound::None));
             if spread.count > 0 {

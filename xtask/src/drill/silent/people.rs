@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use crate::bench::machine::{now, pause};
 use crate::bench::server::http::Client;
-use crate::cluster::plan::Place;
+use crate::cluster::plan::NodeSlot;
 use crate::load::center::{PASSWORD, hash};
 
 /// The agent who accepts everybody.
@@ -65,15 +65,15 @@ pub struct Guest {
 pub struct Desk {
     public: RefCell<Client>,
     staff: RefCell<Client>,
-    place: Place,
+    slot: NodeSlot,
     talker: String,
     round: u32,
 }
 
 impl Desk {
     /// Signs everybody in and makes them ready.
-    pub fn open(place: Place, round: u32) -> anyhow::Result<Self> {
-        let desk = Self { round, ..Self::talker(place)? };
+    pub fn open(slot: NodeSlot, round: u32) -> anyhow::Result<Self> {
+        let desk = Self { round, ..Self::talker(slot)? };
         for number in 1..=DEAF {
             desk.ready(&format!("deaf-{number}"))?;
         }
@@ -81,10 +81,10 @@ impl Desk {
     }
 
     /// Signs the one in who accepts, alone.
-    pub fn talker(place: Place) -> anyhow::Result<Self> {
-        let public = RefCell::new(Client::connect(place.public())?);
-        let staff = RefCell::new(Client::connect(place.staff())?);
-        let mut desk = Self { public, staff, place, talker: String::new(), round: 0 };
+    pub fn talker(slot: NodeSlot) -> anyhow::Result<Self> {
+        let public = RefCell::new(Client::connect(slot.public())?);
+        let staff = RefCell::new(Client::connect(slot.staff())?);
+        let mut desk = Self { public, staff, slot, talker: String::new(), round: 0 };
         desk.talker = desk.ready(TALKER)?;
         Ok(desk)
     }
@@ -171,14 +171,14 @@ impl Desk {
     /// All events of a session, as staff see them. The connections of before may be gone.
     pub fn events(&self, session: &str) -> anyhow::Result<Vec<Value>> {
         let path = format!("/v1/sessions/{session}/events?from=0&limit=500");
-        let staff = RefCell::new(Client::connect(self.place.staff())?);
+        let staff = RefCell::new(Client::connect(self.slot.staff())?);
         let page = self.ask(&staff, ("GET", &path), (Some(&self.talker), None))?;
         Ok(page["events"].as_array().context("no events")?.clone())
     }
 
     /// Lets the customers of the line go, so that the next round has a line of its own.
     pub fn close(&self, sessions: &[String]) -> anyhow::Result<()> {
-        let staff = RefCell::new(Client::connect(self.place.staff())?);
+        let staff = RefCell::new(Client::connect(self.slot.staff())?);
         for session in sessions {
             let path = format!("/v1/sessions/{session}/close");
             self.ask(&staff, ("POST", &path), (Some(&self.talker), Some(json!({ "id": "close" }))))?;

@@ -12,7 +12,7 @@ use serde_json::Value;
 
 use super::step::Step;
 use crate::bench::machine::{now, pause};
-use crate::drill::seen::window::Span;
+use crate::drill::observe::window::Span;
 use crate::k8s::{cluster, tools};
 use crate::step;
 

@@ -6,9 +6,9 @@ use std::path::Path;
 use super::alerts::Watched;
 use super::step::{NODES, Promise, Step};
 use crate::bench::report::{Bound, Report};
-use crate::drill::seen::history::History;
-use crate::drill::seen::window::{Span, Spread, since};
-use crate::drill::told::picture::{self, Mark};
+use crate::drill::observe::history::History;
+use crate::drill::observe::window::{Percentiles, Span, fault_pauses};
+use crate::drill::report::chart::{self, Mark};
 
 /// A step that was done.
 #[derive(Debug, Clone)]
@@ -30,11 +30,11 @@ impl Done {
     /// Adds what people noticed.
     fn tell(&self, report: &mut Report, (history, is_quick): (&History, bool)) {
         let name = self.name();
-        let pauses = since(&history.messages, self.span);
+        let pauses = fault_pauses(&history.messages, self.span);
         let again: BTreeSet<u32> = history
             .reconnections
             .iter()
-            .filter(|(_, at)| self.span.holds(*at))
+            .filter(|(_, at)| self.span.contains(*at))
             .map(|(session, _)| *session)
             .collect();
         let (lost, kept): (BTreeMap<u32, f64>, BTreeMap<u32, f64>) =
@@ -55,7 +55,7 @@ impl Done {
             "s",
         );
         for (who, pauses, bound) in who.into_iter().filter(|(_, pauses, _)| !pauses.is_empty()) {
-            let spread = Spread::of(pauses.into_values());
+            let spread = Percentiles::of(pauses.into_values());
             report.figure(
                 format!("{name}: {} clients that {who}, median pause", spread.count),
                 spread.p50,
@@ -63,7 +63,7 @@ impl Done {
             );
             report.bounded(format!("{name}: clients that {who}, p99 pause"), spread.p99, ("ms", most(bound)));
         }
-        let failed = history.failures.iter().filter(|failure| self.span.holds(failure.at)).count() as f64;
+        let failed = history.failures.iter().filter(|failure| self.span.contains(failure.at)).count() as f64;
         let none = if promise == Promise::Silence { Bound::Most(0.0) } else { Bound::None };
         report.bounded(format!("{name}: failed requests"), failed, ("", none));
         if let Some(Watched { elections, wrong_alerts: wrong }) = &self.watched {
@@ -80,10 +80,10 @@ impl Done {
 /// Tells it all, from what the load run wrote down. Pauses have bounds only where the program `is_quick`: built as people run it.
 pub fn tell(report: &mut Report, done: &[Done], (folder, is_quick): (&Path, bool)) -> anyhow::Result<()> {
     let mut history = History::read(&folder.join("history.jsonl"))?;
-    history.count_screens();
+    history.use_delivery_times();
     for done in done {
         done.tell(report, (&history, is_quick));
     }
-    let marks: Vec<_> = done.iter().map(|done| Mark { span: done.span, words: done.name() }).collect();
-    picture::keep(&folder.join("k8s.svg"), &history.messages, &marks)
+    let marks: Vec<_> = done.iter().map(|done| Mark { span: done.span, label: done.name() }).collect();
+    chart::save(&folder.join("k8s.svg"), &history.messages, &marks)
 }

@@ -1,0 +1,239 @@
+//! What each server says of itself: release, commit log, thresholds, clocks. A server that is silent is told, not guessed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::super::facts::{Facts, ServerInfo};
+use super::super::finding::Finding;
+use super::list;
+
+/// Releases that the suites run against.
+const SUPPORTED: [&str; 2] = ["4.1", "5.0"];
+
+/// Clock skew between servers above which the check warns.
+const MAX_SKEW_MS: u64 = 2_000;
+
+/// What the servers must let pass, and the unit: tombstones of a read, as slices are cut for; the largest batch of one
+/// partition, with room; the largest one of several partitions, with room.
+const THRESHOLDS: [(&str, u64, &str); 3] = [
+    ("tombstone_failure_threshold", 100_000, ""),
+    ("max_mutation_size", 2_048, " KiB"),
+    ("batch_size_fail_threshold", 8, " KiB"),
+];
+
+pub(super) fn run(facts: &Facts) -> [Finding; 8] {
+    [
+        servers(facts),
+        versions(facts),
+        commitlog(facts),
+        thresholds(facts),
+        timestamps(facts),
+        hints(facts),
+        paxos(facts),
+        clocks(facts),
+    ]
+}
+
+fn servers(facts: &Facts) -> Finding {
+    let unresponsive: Vec<String> = facts
+        .local_servers()
+        .filter(|server| server.info.is_none())
+        .map(|server| server.address.clone())
+        .collect();
+    let count = facts.local_servers().count();
+    if unresponsive.is_empty() {
+        return Finding::ok("servers", format!("all {count} servers responded"));
+    }
+    Finding::warn("servers", format!("no response from: {} (of {count})", list(&unresponsive)))
+}
+
+fn minor(version: &str) -> String {
+    version.split(['.', '-']).take(2).collect::<Vec<_>>().join(".")
+}
+
+fn versions(facts: &Facts) -> Finding {
+    let all: BTreeSet<String> = facts.responding().map(|(_, info)| info.version.clone()).collect();
+    let minors: BTreeSet<String> = all.iter().map(|version| minor(version)).collect();
+    let listed = list(&all.into_iter().collect::<Vec<_>>());
+    if minors.is_empty() {
+        return Finding::warn("versions", "no server reported its version");
+    }
+    if let Some(other) = minors.iter().find(|minor| !SUPPORTED.contains(&minor.as_str())) {
+        let message = format!("{other} is not tested with this release (tested: {})", SUPPORTED.join(", "));
+        return Finding::warn("versions", message);
+    }
+    if minors.len() > 1 {
+        let message = format!("mixed versions: {listed}; finish the upgrade before any schema change");
+        return Finding::warn("versions", message);
+    }
+    Finding::ok("versions", format!("Apache Cassandra {listed}"))
+}
+
+/// Servers by what they say; those that say nothing apart.
+fn group_servers<T: Ord>(
+    facts: &Facts,
+    get: impl Fn(&ServerInfo) -> Option<T>,
+) -> BTreeMap<Option<T>, Vec<String>> {
+    let mut found: BTreeMap<Option<T>, Vec<String>> = BTreeMap::new();
+    for (server, info) in facts.responding() {
+        found.entry(get(info)).or_default().push(server.address.clone());
+    }
+    found
+}
+
+/// What an acknowledgement of one server means, from best to worst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Durability {
+    /// On the disk.
+    Synced,
+    /// In the page cache: survives the process, not the power.
+    Cached,
+    /// In the memory of the process: survives nothing for as long as the period.
+    Buffered,
+}
+
+fn durability(info: &ServerInfo) -> Option<Durability> {
+    let setting = |name: &str| info.settings.get(name).map(String::as_str).filter(|value| *value != "null");
+    let compressed = info.settings.iter().any(|(name, value)| {
+        name.starts_with("commitlog_compression") && name.contains("class_name") && value != "null"
+            || name == "commitlog_compression"
+                && value.contains("class_name")
+                && !value.contains("class_name=null")
+    });
+    let encrypted = info.settings.iter().any(|(name, value)| {
+        name.starts_with("transparent_data_encryption_options")
+            && name.ends_with("enabled")
+            && value == "true"
+    });
+    // `auto` is direct on an SSD where the log is neither compressed nor encrypted; the server shows what was written, not what it made of it.
+    let direct = matches!(setting("commitlog_disk_access_mode"), Some("direct" | "auto"));
+    match setting("commitlog_sync")? {
+        "batch" | "group" => Some(Durability::Synced),
+        _ if compressed || encrypted || direct => Some(Durability::Buffered),
+        _ => Some(Durability::Cached),
+    }
+}
+
+fn commitlog(facts: &Facts) -> Finding {
+    let code = "commitlog";
+    let found = group_servers(facts, durability);
+    if let Some(servers) = found.get(&Some(Durability::Buffered)) {
+        let message = format!(
+            "commitlog_sync is periodic with a compressed, encrypted or direct log (auto is direct on an SSD) on {}: a killed process \
+             loses what it acknowledged in the last period",
+            list(servers)
+        );
+        return Finding::warn(code, message);
+    }
+    if let Some(servers) = found.get(&Some(Durability::Cached)) {
+        let message = format!(
+            "commitlog_sync is periodic on {}: acknowledged messages survive a process crash, but not a \
+             power failure on a quorum, or on one replica if another missed the write; use batch, or \
+             group with a window of a few milliseconds",
+            list(servers)
+        );
+        return Finding::warn(code, message);
+    }
+    match found.get(&None) {
+        Some(servers) => {
+            Finding::warn(code, format!("commitlog_sync could not be read on {}", list(servers)))
+        }
+        None if found.is_empty() => Finding::warn(code, "commitlog_sync could not be read on any server"),
+        None => Finding::ok(code, "acknowledged writes are on disk on a quorum"),
+    }
+}
+
+/// A number with or without a unit, in KiB for sizes.
+fn kib(text: &str) -> Option<u64> {
+    let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
+    let (number, unit) = text.split_at(digits);
+    let number: u64 = number.parse().ok()?;
+    match unit {
+        "B" => Some(number / 1024),
+        "" | "KiB" => Some(number),
+        "MiB" => Some(number * 1024),
+        "GiB" => Some(number * 1024 * 1024),
+        _ => None,
+    }
+}
+
+fn thresholds(facts: &Facts) -> Finding {
+    let mut low = Vec::new();
+    for (server, info) in facts.responding() {
+        for (name, minimum, unit) in THRESHOLDS {
+            let found = info.settings.get(name).and_then(|value| kib(value));
+            if let Some(found) = found.filter(|found| *found < minimum) {
+                low.push(format!(
+                    "{name} = {found}{unit} on {}, must be at least {minimum}{unit}",
+                    server.address
+                ));
+            }
+        }
+    }
+    if low.is_empty() {
+        return Finding::ok("thresholds", "batches and lists fit within the servers' thresholds");
+    }
+    Finding::warn("thresholds", format!("too low: {}", list(&low)))
+}
+
+/// Rows are written with timestamps of their own, which are small numbers: guardrails may refuse them.
+fn timestamps(facts: &Facts) -> Finding {
+    let rejecting_guardrail = |info: &ServerInfo| {
+        let get = |name: &str| info.settings.get(name).map(String::as_str);
+        let minimum = get("minimum_timestamp_fail_threshold").filter(|value| !matches!(*value, "null" | ""));
+        let disabled = get("user_timestamps_enabled") == Some("false");
+        minimum
+            .map(|_| "minimum_timestamp_fail_threshold")
+            .or_else(|| disabled.then_some("user_timestamps_enabled"))
+    };
+    let mut found = group_servers(facts, rejecting_guardrail);
+    found.remove(&None);
+    match found.first_key_value() {
+        None => Finding::ok("timestamps", "the servers accept client timestamps"),
+        Some((guardrail, servers)) => Finding::warn(
+            "timestamps",
+            format!(
+                "{} on {} rejects every write except a superuser's",
+                guardrail.unwrap_or_default(),
+                list(servers)
+            ),
+        ),
+    }
+}
+
+fn hints(facts: &Facts) -> Finding {
+    let found = group_servers(facts, |info| info.settings.get("hinted_handoff_enabled").cloned());
+    match found.get(&Some("false".to_owned())) {
+        None => Finding::ok("hints", "hinted handoff is enabled"),
+        Some(servers) => Finding::warn(
+            "hints",
+            format!("hinted handoff is off on {}: run a repair after every server outage", list(servers)),
+        ),
+    }
+}
+
+fn paxos(facts: &Facts) -> Finding {
+    let mut found = group_servers(facts, |info| info.settings.get("paxos_variant").cloned());
+    found.remove(&None);
+    if found.len() > 1 {
+        return Finding::warn("paxos", "the servers differ in paxos_variant: set one value for all of them");
+    }
+    Finding::ok("paxos", "the servers agree on paxos_variant, as far as it can be read")
+}
+
+fn clocks(facts: &Facts) -> Finding {
+    let ahead = facts.responding().map(|(server, info)| (info.ahead_ms, server.address.clone()));
+    let mut ahead: Vec<(i64, String)> = ahead.collect();
+    ahead.sort_unstable();
+    let (Some((first, slow)), Some((last, fast))) = (ahead.first(), ahead.last()) else {
+        return Finding::ok("clocks", "no server reported its time");
+    };
+    let skew = last.abs_diff(*first);
+    if skew <= MAX_SKEW_MS {
+        return Finding::ok("clocks", format!("the servers' clocks are within {MAX_SKEW_MS} ms"));
+    }
+    let message = format!(
+        "the clock of {fast} is {skew} ms ahead of {slow}: no guarantee depends on clocks, but deletes and \
+         leases do"
+    );
+    Finding::warn("clocks", message)
+}

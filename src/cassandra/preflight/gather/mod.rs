@@ -1,0 +1,128 @@
+//! Facts from a cluster, by a session and a few small reads. What cannot be read is a fact, too; only a cluster that does
+//! not answer at all is an error. Judges nothing and changes nothing.
+
+mod servers;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use scylla::client::session::Session;
+use scylla::statement::{Consistency, Statement};
+
+use super::facts::{ClusterConfig, Facts, Fences, TableOptions};
+use crate::cassandra::schema::{self, SchemaError, asked, keyspace};
+use crate::cassandra::statements::columns;
+use crate::runtime::Runtime;
+use crate::store::codec::cluster::{Cluster, KEY};
+use crate::store::rows::{FenceKey, Table, fences};
+
+/// Everything that can be seen now.
+///
+/// # Errors
+/// When the cluster does not answer.
+pub async fn gather(
+    session: &Arc<Session>,
+    runtime: &Arc<dyn Runtime>,
+    config: ClusterConfig,
+) -> Result<Facts, SchemaError> {
+    let name = config.keyspace.clone();
+    // What every server knows by itself.
+    let keyspace = keyspace::read(session, &name).await?;
+    let tables = read_tables(session, &name).await?;
+    let exists = |table: Table| tables.contains_key(columns(table).0);
+    // What takes a quorum.
+    let mut read_errors = Vec::new();
+    let schema = ok_or_record(schema::status(session, &name).await, &mut read_errors);
+    let mut row = None;
+    if exists(Table::Cluster) {
+        row =
+            ok_or_record(read_cluster_row(session, &name, Consistency::LocalSerial).await, &mut read_errors)
+                .flatten();
+        if row.is_none() {
+            // A replication that was raised without a repair leaves a quorum that has never seen the row: taken for a
+            // cluster that was never used, it would be born again over what is there. All replicas know better.
+            row = read_cluster_row(session, &name, Consistency::All).await.ok().flatten();
+        }
+    }
+    let mut fences = None;
+    if let Some(cluster) = row.as_ref().filter(|_| exists(Table::Fences)) {
+        fences = ok_or_record(read_fences(session, &name, cluster).await, &mut read_errors).flatten();
+    }
+    let servers = servers::query_all(session, runtime, &config.datacenter).await;
+    Ok(Facts { config, schema, keyspace, tables, cluster: row, fences, servers, read_errors })
+}
+
+/// What was read; why not goes to the list.
+fn ok_or_record<T>(read: Result<T, SchemaError>, read_errors: &mut Vec<String>) -> Option<T> {
+    read.map_err(|error| read_errors.push(error.to_string())).ok()
+}
+
+async fn read_tables(
+    session: &Session,
+    keyspace: &str,
+) -> Result<BTreeMap<String, TableOptions>, SchemaError> {
+    let operation = "read the tables";
+    let query = "SELECT table_name, default_time_to_live, gc_grace_seconds, read_repair, compaction \
+                 FROM system_schema.tables WHERE keyspace_name = ?";
+    let result = asked(operation, session.query_unpaged(query, (keyspace,)).await)?;
+    let result = asked(operation, result.into_rows_result())?;
+    type TableRow = (String, Option<i32>, Option<i32>, Option<String>, Option<BTreeMap<String, String>>);
+    let mut tables = BTreeMap::new();
+    for row in asked(operation, result.rows::<TableRow>())? {
+        let (name, ttl, gc_grace, read_repair, compaction) = asked(operation, row)?;
+        let number = |value: Option<i32>| value.and_then(|value| u32::try_from(value).ok()).unwrap_or(0);
+        let class = compaction.and_then(|map| map.get("class").cloned()).unwrap_or_default();
+        let options = TableOptions {
+            ttl: number(ttl),
+            gc_grace: number(gc_grace),
+            read_repair: read_repair.unwrap_or_default(),
+            compaction: class.rsplit('.').next().unwrap_or_default().to_owned(),
+        };
+        tables.insert(name, options);
+    }
+    Ok(tables)
+}
+
+async fn read_cluster_row(
+    session: &Session,
+    keyspace: &str,
+    consistency: Consistency,
+) -> Result<Option<Cluster>, SchemaError> {
+    let operation = "read the cluster row";
+    let (table, partition, clustering) = columns(Table::Cluster);
+    let text = format!("SELECT body FROM {keyspace}.{table} WHERE {partition} = ? AND {clustering} = ?");
+    let mut query = Statement::new(text);
+    query.set_consistency(consistency);
+    let result = asked(operation, session.query_unpaged(query, KEY).await)?;
+    let result = asked(operation, result.into_rows_result())?;
+    let row = asked(operation, result.maybe_first_row::<(Vec<u8>,)>())?;
+    row.map(|(body,): (Vec<u8>,)| asked(operation, Cluster::read(&body))).transpose()
+}
+
+/// The rows that fence the generation before the newest one that is known to be fenced, one read for each bucket.
+async fn read_fences(
+    session: &Session,
+    keyspace: &str,
+    cluster: &Cluster,
+) -> Result<Option<Fences>, SchemaError> {
+    let operation = "read the fences";
+    let Some(generation) = cluster.fenced_below.checked_sub(1).filter(|generation| *generation > 0) else {
+        return Ok(None);
+    };
+    let (table, partition, clustering) = columns(Table::Fences);
+    let text = format!("SELECT TTL(body) FROM {keyspace}.{table} WHERE {partition} = ? AND {clustering} = ?");
+    let query = asked(operation, session.prepare(text).await)?;
+    let mut state = Fences { generation, ..Fences::default() };
+    for bucket in 0..fences::BUCKETS {
+        let key = fences::partition(FenceKey { generation, number: bucket });
+        let values = (key.as_ref(), fences::clustering(0));
+        let result = asked(operation, session.execute_unpaged(&query, (values.0, values.1.as_ref())).await)?;
+        let result = asked(operation, result.into_rows_result())?;
+        match asked(operation, result.maybe_first_row::<(Option<i32>,)>())? {
+            None => state.missing.push(bucket),
+            Some((Some(_),)) => state.expiring += 1,
+            Some((None,)) => {}
+        }
+    }
+    Ok(Some(state))
+}

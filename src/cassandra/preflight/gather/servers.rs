@@ -1,0 +1,104 @@
+//! Each server asked about itself: its release, its settings, its clock. A server that does not answer in time is noted as
+//! silent. Asks those of the configured data centre only.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::StreamExt as _;
+use futures_util::stream;
+use scylla::client::session::Session;
+use scylla::cluster::Node;
+use scylla::policies::load_balancing::{NodeIdentifier, SingleTargetLoadBalancingPolicy};
+use scylla::statement::{Consistency, Statement};
+use scylla::value::CqlTimestamp;
+
+use crate::cassandra::preflight::facts::{Server, ServerInfo};
+use crate::runtime::Runtime;
+
+/// Servers that are asked at once.
+const CONCURRENCY: usize = 8;
+/// Servers queried in one run.
+const MAX_SERVERS: usize = 64;
+/// Timeout of one query.
+const TIMEOUT: Duration = Duration::from_secs(5);
+
+/// All servers, in the order of their addresses; those of the data centre with what they say.
+pub(super) async fn query_all(
+    session: &Arc<Session>,
+    runtime: &Arc<dyn Runtime>,
+    datacenter: &str,
+) -> Vec<Server> {
+    let state = session.get_cluster_state();
+    let nodes = state.get_nodes_info().iter().take(MAX_SERVERS).cloned();
+    let queries =
+        nodes.map(|node| query_server(session.clone(), runtime.clone(), node, datacenter.to_owned()));
+    let mut servers: Vec<Server> = stream::iter(queries).buffer_unordered(CONCURRENCY).collect().await;
+    servers.sort_by(|a, b| a.address.cmp(&b.address));
+    servers
+}
+
+async fn query_server(
+    session: Arc<Session>,
+    runtime: Arc<dyn Runtime>,
+    node: Arc<Node>,
+    datacenter: String,
+) -> Server {
+    let location = node.datacenter.clone().unwrap_or_default();
+    let info = if location == datacenter { read_info(&session, &runtime, &node).await } else { None };
+    Server { address: node.address.ip().to_string(), datacenter: location, info }
+}
+
+/// A question that goes to this server and to no other.
+fn targeted(node: &Arc<Node>, text: &str) -> Statement {
+    let mut statement = Statement::new(text);
+    let policy = SingleTargetLoadBalancingPolicy::new(NodeIdentifier::Node(node.clone()), None);
+    statement.set_load_balancing_policy(Some(policy));
+    statement.set_consistency(Consistency::One);
+    statement.set_request_timeout(Some(TIMEOUT));
+    statement
+}
+
+async fn read_info(session: &Session, runtime: &Arc<dyn Runtime>, node: &Arc<Node>) -> Option<ServerInfo> {
+    let sent = runtime.now().0;
+    let text = "SELECT release_version, toTimestamp(now()) FROM system.local";
+    let result = session.query_unpaged(targeted(node, text), ()).await.ok()?;
+    let received = runtime.now().0;
+    let (version, CqlTimestamp(server_time)) =
+        result.into_rows_result().ok()?.first_row::<(String, CqlTimestamp)>().ok()?;
+    // The server looked at its clock somewhere between the two.
+    let local_time = i64::try_from(sent.midpoint(received)).unwrap_or(i64::MAX);
+    Some(ServerInfo {
+        version,
+        settings: settings(session, node).await,
+        ahead_ms: server_time.saturating_sub(local_time),
+    })
+}
+
+/// The settings that are judged; empty where this role may not read them.
+async fn settings(session: &Session, node: &Arc<Node>) -> BTreeMap<String, String> {
+    let text = "SELECT name, value FROM system_views.settings";
+    let result = session.query_unpaged(targeted(node, text), ()).await.ok();
+    let Some(rows) = result.and_then(|result| result.into_rows_result().ok()) else { return BTreeMap::new() };
+    let Ok(rows) = rows.rows::<(String, Option<String>)>() else { return BTreeMap::new() };
+    let read = rows.filter_map(Result::ok).filter(|(name, _)| is_checked(name));
+    read.map(|(name, value)| (name, value.unwrap_or_else(|| "null".into()))).collect()
+}
+
+/// Others are none of our business: some hold passwords of key stores.
+fn is_checked(name: &str) -> bool {
+    let exact = [
+        "batch_size_fail_threshold",
+        "commitlog_sync",
+        "commitlog_disk_access_mode",
+        "hinted_handoff_enabled",
+        "max_mutation_size",
+        "minimum_timestamp_fail_threshold",
+        "paxos_variant",
+        "tombstone_failure_threshold",
+        "user_timestamps_enabled",
+    ];
+    exact.contains(&name)
+        || name.starts_with("commitlog_compression")
+        || (name.starts_with("transparent_data_encryption_options") && name.ends_with("enabled"))
+}

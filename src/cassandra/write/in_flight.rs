@@ -1,0 +1,166 @@
+//! A request on its way: one request of the driver. When it comes home, and also when it is given up half-way, its queue is free
+//! for what waits there. Never decides what travels together.
+
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::sync::atomic::Ordering::Relaxed;
+
+use scylla::errors::ExecutionError;
+use scylla::serialize::SerializationError;
+use scylla::serialize::row::{RowSerializationContext, SerializeRow};
+use scylla::serialize::writers::RowWriter;
+use scylla::statement::batch::{Batch, BatchStatement, BatchType};
+
+use super::group::{Change, Key};
+use super::queues::{Completion, WriteQueues, WriteRequest};
+use super::{Item, with_queues};
+use crate::cassandra::connect::fault;
+use crate::cassandra::stats::Kind;
+use crate::cassandra::{Link, Shared};
+use crate::store::rows::WriteError;
+
+/// A request that was let out of its queue.
+pub(in super::super) struct InFlight {
+    shared: Arc<Shared>,
+    /// `None` when it is home.
+    request: Option<WriteRequest>,
+    /// Whether others have stopped waiting for it.
+    late: AtomicBool,
+}
+
+/// Carries a request in a task of its own, then whatever may travel because of that.
+pub(super) fn spawn(shared: &Arc<Shared>, request: Option<WriteRequest>) {
+    let Some(request) = request else { return };
+    let runtime = shared.runtime.clone();
+    let mut write = InFlight::new(shared, request);
+    runtime.spawn(Box::pin(async move {
+        loop {
+            let result = write.run().await;
+            let Some(next) = write.complete(&result) else { return };
+            write.request = Some(next);
+            write.late = AtomicBool::new(false);
+        }
+    }));
+}
+
+impl InFlight {
+    pub(super) fn new(shared: &Arc<Shared>, request: WriteRequest) -> Self {
+        Self { shared: shared.clone(), request: Some(request), late: AtomicBool::new(false) }
+    }
+
+    /// Carries the caller's own request; what may travel because of that goes beside.
+    pub(super) async fn run_inline(mut self) -> Result<(), WriteError> {
+        let result = self.run().await;
+        let next = self.complete(&result);
+        spawn(&self.shared, next);
+        result
+    }
+
+    async fn run(&self) -> Result<(), WriteError> {
+        let request = self.request.as_ref().expect("a parcel is under way once");
+        let Some(link) = self.shared.link.load_full() else {
+            return Err(WriteError::Unknown("not connected to Cassandra".into()));
+        };
+        let mut sending = std::pin::pin!(send(&self.shared, &link, request));
+        tokio::select! {
+            biased;
+            result = &mut sending => return result,
+            () = self.shared.runtime.sleep(self.shared.stats.late_after()) => {}
+        }
+        // A server that stands still must not keep the rows of others waiting, too.
+        self.late.store(true, Relaxed);
+        spawn(&self.shared, with_queues(&self.shared, WriteQueues::late));
+        sending.await
+    }
+
+    /// Tells whoever wants to know, and frees the queue.
+    fn complete(&mut self, result: &Result<(), WriteError>) -> Option<WriteRequest> {
+        let request = self.request.take()?;
+        request.items.iter().filter_map(|item| item.ticket.as_ref()).for_each(|ticket| ticket.ended(result));
+        let completion = Completion { was_late: self.late.load(Relaxed), is_stored: result.is_ok() };
+        with_queues(&self.shared, |queues| queues.arrived(&request, completion))
+    }
+}
+
+impl Drop for InFlight {
+    /// Given up half-way: whether it arrives is unknown, and the queue goes on.
+    fn drop(&mut self) {
+        let next = self.complete(&Err(WriteError::Unknown("the request was canceled".into())));
+        // Without a runtime the process is ending, and nobody is left who waits.
+        if tokio::runtime::Handle::try_current().is_ok() {
+            spawn(&self.shared, next);
+        }
+    }
+}
+
+async fn send(shared: &Shared, link: &Link, request: &WriteRequest) -> Result<(), WriteError> {
+    let stats = &shared.stats;
+    stats.sent(Kind::Write);
+    let began = shared.runtime.monotonic();
+    let result = execute(link, request).await;
+    shared.ended(Kind::Write, began, result.as_ref().err().map(fault::of));
+    stats.rows.fetch_add(request.rows as u64, Relaxed);
+    stats.bytes.fetch_add(request.bytes as u64, Relaxed);
+    if request.rows > 1 {
+        stats.batches.fetch_add(1, Relaxed);
+        stats.merged.fetch_add(request.items.len() as u64 - 1, Relaxed);
+    }
+    result.map_err(|error| WriteError::Unknown(error.to_string()))
+}
+
+/// One row is one prepared statement; more are an unlogged batch, which is one mutation to the server for each partition.
+async fn execute(link: &Link, request: &WriteRequest) -> Result<(), ExecutionError> {
+    let statement = |Values { key, change }: &Values<'_>| {
+        let statements = link.prepared.of(key.table);
+        match change {
+            Change::Put { .. } => &statements.put,
+            Change::Delete { .. } => &statements.delete,
+            Change::DeletePartition => &statements.delete_partition,
+        }
+    };
+    let values: Vec<Values<'_>> = request.items.iter().flat_map(values).collect();
+    if let [only] = &values[..] {
+        link.session.execute_unpaged(statement(only), only).await?;
+        return Ok(());
+    }
+    let texts = values.iter().map(|values| BatchStatement::from(statement(values).clone())).collect();
+    let mut batch = Batch::new_with_statements(BatchType::Unlogged, texts);
+    batch.set_is_idempotent(true);
+    batch.set_history_listener(link.listener.clone());
+    link.session.batch(&batch, values).await?;
+    Ok(())
+}
+
+fn values(item: &Item) -> impl Iterator<Item = Values<'_>> {
+    let key = &item.group.key;
+    item.group.changes.iter().map(move |change| Values { key, change })
+}
+
+/// The values of one statement, in the order of its text; written into the request from where they lie.
+struct Values<'a> {
+    key: &'a Key,
+    change: &'a Change,
+}
+
+impl SerializeRow for Values<'_> {
+    fn serialize(
+        &self,
+        context: &RowSerializationContext<'_>,
+        writer: &mut RowWriter<'_>,
+    ) -> Result<(), SerializationError> {
+        let partition = &self.key.partition;
+        match self.change {
+            Change::Put { clustering, value, timestamp } => {
+                SerializeRow::serialize(&(partition, clustering, value, timestamp), context, writer)
+            }
+            Change::Delete { clustering, timestamp } => {
+                SerializeRow::serialize(&(timestamp, partition, clustering), context, writer)
+            }
+            Change::DeletePartition => SerializeRow::serialize(&(partition,), context, writer),
+        }
+    }
+
+    fn is_empty(&self) -> bool {
+        false
+    }
+}

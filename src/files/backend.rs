@@ -1,0 +1,251 @@
+//! Where the bytes of files lie, as `files.url` says: a directory that all nodes have, a bucket, or the store of conversations. Never knows
+//! what a file is for.
+
+use std::io;
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use bytes::Bytes;
+use futures_util::StreamExt as _;
+use futures_util::stream::{self, BoxStream};
+use object_store::aws::AmazonS3Builder;
+use object_store::buffered::BufWriter;
+use object_store::local::LocalFileSystem;
+use object_store::path::Path as Key;
+use object_store::{GetOptions, ObjectStore, ObjectStoreExt as _};
+use secrecy::{ExposeSecret as _, SecretString};
+use tokio::io::AsyncWriteExt as _;
+
+use super::parts::{PartWriter, Parts};
+use super::retrying_store::RetryingStore;
+use super::{FileCopy, FilesError};
+use crate::limits;
+
+/// Where files lie.
+#[derive(Clone)]
+pub enum FileBackend {
+    /// In a directory.
+    Directory(Arc<dyn ObjectStore>, PathBuf),
+    /// In a bucket.
+    Bucket(Arc<dyn ObjectStore>),
+    /// Beside conversations.
+    Store(Parts),
+}
+
+/// How a bucket is reached.
+#[derive(Clone, Debug)]
+pub struct Bucket {
+    /// Its name.
+    pub name: String,
+    /// The server, where it is not Amazon's.
+    pub endpoint: Option<String>,
+    /// Where it lies.
+    pub region: String,
+    /// The key's name and its secret; without them what the environment gives.
+    pub key: Option<(String, SecretString)>,
+}
+
+/// One copy on its way.
+pub enum BackendWriter {
+    /// To a directory or a bucket; nothing once it has ended.
+    Object(Option<Box<BufWriter>>),
+    /// To the store of conversations.
+    Parts(PartWriter),
+}
+
+impl FileBackend {
+    /// A directory, which is made if it is not there.
+    ///
+    /// # Errors
+    /// It cannot be made or used.
+    pub fn directory(path: &Path) -> io::Result<Self> {
+        use std::os::unix::fs::DirBuilderExt as _;
+        std::fs::DirBuilder::new().recursive(true).mode(0o700).create(path)?;
+        let path = path.canonicalize()?;
+        let store = LocalFileSystem::new_with_prefix(&path).map_err(io::Error::other)?;
+        // What is acknowledged survives a power cut, as messages do.
+        let store = store.with_fsync(true).with_automatic_cleanup(true);
+        Ok(Self::Directory(Arc::new(store), path))
+    }
+
+    /// A bucket. Nothing is asked of it yet.
+    ///
+    /// # Errors
+    /// What is said of it does not fit together.
+    pub fn bucket(bucket: &Bucket) -> Result<Self, FilesError> {
+        let mut builder = match &bucket.key {
+            Some((name, secret)) => {
+                AmazonS3Builder::new().with_access_key_id(name).with_secret_access_key(secret.expose_secret())
+            }
+            None => AmazonS3Builder::from_env(),
+        };
+        builder = builder.with_bucket_name(&bucket.name).with_region(&bucket.region);
+        // Files are deleted one at a time, and not every S3 server implements DeleteObjects.
+        builder = builder.with_disable_bulk_delete(true);
+        if let Some(endpoint) = &bucket.endpoint {
+            builder = builder.with_endpoint(endpoint).with_allow_http(endpoint.starts_with("http://"));
+        }
+        builder.build().map(|store| Self::Bucket(Arc::new(store))).map_err(files_error)
+    }
+
+    /// The store of conversations.
+    #[must_use]
+    pub fn store(rows: RetryingStore) -> Self {
+        Self::Store(Parts::new(rows))
+    }
+
+    /// The largest file that fits, bytes.
+    #[must_use]
+    pub const fn max_file_size(&self) -> u64 {
+        match self {
+            Self::Directory(..) | Self::Bucket(_) => limits::FILE_BYTES_MAX,
+            Self::Store(_) => limits::STORED_FILE_BYTES,
+        }
+    }
+
+    pub(super) fn write(&self, copy: FileCopy) -> BackendWriter {
+        let object = |store: &Arc<dyn ObjectStore>, part| {
+            let writer = BufWriter::with_capacity(store.clone(), key(copy), part);
+            // One part is sent while the next one is gathered: that bounds the memory of an upload.
+            BackendWriter::Object(Some(Box::new(writer.with_max_concurrency(1))))
+        };
+        match self {
+            Self::Directory(store, _) => object(store, limits::FILE_PART),
+            Self::Bucket(store) => object(store, limits::BUCKET_PART),
+            Self::Store(parts) => BackendWriter::Parts(parts.write(copy)),
+        }
+    }
+
+    pub(super) fn read(
+        &self,
+        copy: FileCopy,
+        range: Range<u64>,
+    ) -> BoxStream<'static, Result<Bytes, FilesError>> {
+        let store = match self {
+            Self::Directory(store, _) => return read_chunks(store.clone(), copy, range),
+            Self::Bucket(store) => store.clone(),
+            Self::Store(parts) => return parts.read(copy, range),
+        };
+        let opened = async move {
+            if range.is_empty() {
+                return stream::empty().boxed();
+            }
+            let options = GetOptions { range: Some(range.into()), ..GetOptions::default() };
+            match store.get_opts(&key(copy), options).await {
+                Ok(found) => found.into_stream().map(|bytes| bytes.map_err(files_error)).boxed(),
+                Err(error) => stream::iter([Err(files_error(error))]).boxed(),
+            }
+        };
+        stream::once(opened).flatten().boxed()
+    }
+
+    pub(super) async fn has(&self, copy: FileCopy) -> Result<bool, FilesError> {
+        let found = match self {
+            Self::Directory(store, _) | Self::Bucket(store) => {
+                store.head(&key(copy)).await.map(drop).map_err(files_error)
+            }
+            Self::Store(parts) => return parts.has(copy).await,
+        };
+        match found {
+            Ok(()) => Ok(true),
+            Err(FilesError::Gone) => Ok(false),
+            Err(error) => Err(error),
+        }
+    }
+
+    pub(super) async fn delete(&self, copy: FileCopy) -> Result<(), FilesError> {
+        let store = match self {
+            Self::Directory(store, path) => {
+                remove_unfinished(path, copy).await;
+                store
+            }
+            Self::Bucket(store) => store,
+            Self::Store(parts) => return parts.delete(copy).await,
+        };
+        match store.delete(&key(copy)).await.map_err(files_error) {
+            Err(FilesError::Gone) => Ok(()),
+            done => done,
+        }
+    }
+}
+
+impl BackendWriter {
+    pub(super) async fn write(&mut self, bytes: Bytes) -> Result<(), FilesError> {
+        match self {
+            Self::Object(Some(writer)) => writer.put(bytes).await.map_err(files_error),
+            Self::Object(None) => Err(FilesError::Away("the upload has already ended".into())),
+            Self::Parts(writer) => writer.write(bytes).await,
+        }
+    }
+
+    pub(super) async fn finish(&mut self) -> Result<(), FilesError> {
+        match self {
+            Self::Object(writer) => {
+                let Some(mut writer) = writer.take() else { return Ok(()) };
+                writer.shutdown().await.map_err(|error| FilesError::Away(error.to_string()))
+            }
+            Self::Parts(writer) => writer.finish().await,
+        }
+    }
+
+    /// Gives up what is not finished; what is finished has to be deleted.
+    pub(super) async fn abort(&mut self) {
+        if let Self::Object(Some(writer)) = self {
+            let _ = writer.abort().await;
+        }
+    }
+}
+
+/// Reads a file piece by piece: its own stream asks the disk for eight kibibytes at a time.
+fn read_chunks(
+    store: Arc<dyn ObjectStore>,
+    copy: FileCopy,
+    range: Range<u64>,
+) -> BoxStream<'static, Result<Bytes, FilesError>> {
+    let size = limits::FILE_PART as u64;
+    let offsets = (range.start..range.end).step_by(limits::FILE_PART);
+    let chunks = stream::iter(offsets.map(move |from| from..(from + size).min(range.end)));
+    chunks
+        .then(move |chunk| {
+            let store = store.clone();
+            async move { store.get_range(&key(copy), chunk).await.map_err(files_error) }
+        })
+        .boxed()
+}
+
+/// `SESSION/KEY` below two letters, so that no folder grows without a bound.
+fn key(copy: FileCopy) -> Key {
+    let session = copy.session.to_string();
+    let group = &session[session.len() - 2..];
+    Key::from(format!("{group}/{session}/{:032x}", copy.key))
+}
+
+/// A process that ended in the middle left `KEY#1` beside the place of the file.
+async fn remove_unfinished(root: &Path, copy: FileCopy) {
+    let path = root.join(key(copy).as_ref());
+    let (Some(folder), Some(name)) = (path.parent(), path.file_name().and_then(|name| name.to_str())) else {
+        return;
+    };
+    let Ok(mut entries) = tokio::fs::read_dir(folder).await else { return };
+    while let Ok(Some(entry)) = entries.next_entry().await {
+        let is_part = entry
+            .file_name()
+            .to_str()
+            .and_then(|found| found.strip_prefix(name))
+            .is_some_and(|rest| rest.starts_with('#'));
+        if is_part {
+            let _ = tokio::fs::remove_file(entry.path()).await;
+        }
+    }
+}
+
+fn files_error(error: object_store::Error) -> FilesError {
+    match error {
+        object_store::Error::NotFound { .. } => FilesError::Gone,
+        denied @ object_store::Error::PermissionDenied { .. } => FilesError::Away(format!(
+            "{denied} (on S3, a missing object is also reported this way unless s3:ListBucket is granted)"
+        )),
+        other => FilesError::Away(other.to_string()),
+    }
+}

@@ -1,0 +1,49 @@
+//! The store of conversations, for what is no conversation: a write is repeated, byte for byte, until its outcome is known. Whoever waits for it
+//! sets the bound.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use super::FilesError;
+use crate::limits;
+use crate::runtime::Runtime;
+use crate::store::rows::{Batch, Mutation, Page, Refused, Rows, Slice, WriteError};
+
+/// A store, and the clock by which it is tried again.
+#[derive(Clone)]
+pub struct RetryingStore {
+    rows: Arc<dyn Rows>,
+    runtime: Arc<dyn Runtime>,
+}
+
+impl RetryingStore {
+    /// Of a store.
+    #[must_use]
+    pub fn new(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
+        Self { rows, runtime }
+    }
+
+    /// Whether it is below its reserve of free space.
+    #[must_use]
+    pub fn is_full(&self) -> bool {
+        self.rows.admits() == Some(Refused::Full)
+    }
+
+    pub(super) async fn write(&self, mutation: Mutation) -> Result<(), FilesError> {
+        loop {
+            match self.rows.write(Batch { mutations: vec![mutation.clone()] }).await {
+                Ok(()) => return Ok(()),
+                Err(WriteError::Refused(Refused::Full)) => return Err(FilesError::Full),
+                Err(WriteError::Refused(Refused::Closing)) => {
+                    return Err(FilesError::Away("the store is closing".into()));
+                }
+                Err(WriteError::Refused(Refused::Busy) | WriteError::Unknown(_)) => {}
+            }
+            self.runtime.sleep(Duration::from_millis(limits::FILES_AGAIN)).await;
+        }
+    }
+
+    pub(super) async fn read(&self, slice: Slice) -> Result<Page, FilesError> {
+        self.rows.read(slice).await.map_err(|error| FilesError::Away(error.to_string()))
+    }
+}

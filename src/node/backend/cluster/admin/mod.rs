@@ -1,0 +1,140 @@
+//! The cluster as operators reach it: how it stands, and what may be done to a node of it.
+//!
+//! | file | what it does |
+//! |---|---|
+//! | `plan` | whether something may be done to a node now, by the map |
+//! | `report` | how the cluster stands |
+//!
+//! Never does what would leave a shard or a vote without anybody: it says what has to come first.
+
+mod plan;
+mod report;
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use holdfast_cluster::link::{Links, Port};
+use holdfast_cluster::ownership::{Answer, Command, Incarnation, NodeName, Refusal};
+use holdfast_cluster::{Cluster, MemberError, ProposeError};
+
+use super::figures;
+use crate::limits;
+use crate::node::ops::cluster::{Act, ClusterAdmin, Report, Unable};
+use crate::runtime::Runtime;
+use crate::shard::api::Wait;
+use crate::shard::takeovers::TakeoverLog;
+use crate::store::rows::{self, Rows};
+
+const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
+
+/// Keeps the cluster for its operators.
+#[derive(Clone)]
+pub(super) struct RaftAdmin {
+    pub cluster: Cluster,
+    pub links: Arc<Links>,
+    pub port: Arc<Port>,
+    pub takeover_log: Arc<TakeoverLog>,
+    pub rows: Arc<dyn Rows>,
+    pub runtime: Arc<dyn Runtime>,
+}
+
+impl ClusterAdmin for RaftAdmin {
+    fn report(&self) -> Report {
+        let links = self.links.states().into_iter();
+        let links = links.map(|(peer, state)| (peer.name.to_string(), figures::word(state))).collect();
+        let view = report::NodeView {
+            node: self.cluster.name(),
+            at: self.runtime.now(),
+            map: &self.cluster.map().map,
+            status: self.cluster.status(),
+            edges: self.port.edges(),
+            links,
+        };
+        report::build(view, &self.takeover_log.entries())
+    }
+
+    fn act(&self, act: Act, node: &str) -> Wait<Result<bool, Unable>> {
+        let (admin, node) = (self.clone(), NodeName::from(node));
+        Box::pin(async move {
+            let map = admin.cluster.map().map.clone();
+            match act {
+                Act::Promote => admin.promote(&node).await,
+                Act::Drain => admin.propose_if_needed(plan::drain(&map, &node)?).await,
+                Act::Undrain => admin.propose_if_needed(plan::undrain(&map, &node)?).await,
+                Act::Remove => admin.remove(&node).await,
+            }
+        })
+    }
+}
+
+impl RaftAdmin {
+    async fn promote(&self, node: &NodeName) -> Result<bool, Unable> {
+        let status = self.cluster.status();
+        if status.voters.contains(node) {
+            return Ok(false);
+        }
+        if !status.learners.contains(node) {
+            return Err(Unable::NoSuchNode);
+        }
+        membership_result(self.cluster.promote(node, TIMEOUT).await)
+    }
+
+    async fn remove(&self, node: &NodeName) -> Result<bool, Unable> {
+        let (map, status) = (self.cluster.map().map.clone(), self.cluster.status());
+        let is_member = status.voters.contains(node) || status.learners.contains(node);
+        let removal = plan::remove(&map, (self.cluster.name(), node), is_member)?;
+        if let Some(incarnation) = removal.fence {
+            self.fence(map.generation(), incarnation).await?;
+        }
+        if is_member {
+            membership_result(self.cluster.remove(node, TIMEOUT).await)?;
+        }
+        if removal.forget {
+            self.propose(Command::Forget { node: node.clone() }).await?;
+        }
+        Ok(true)
+    }
+
+    /// An incarnation that owned nothing was fenced by nobody; only when that is done the map may forget it.
+    async fn fence(&self, generation: u32, incarnation: Incarnation) -> Result<(), Unable> {
+        let key = rows::FenceKey { generation, number: incarnation.0 };
+        let stored = self.rows.fence(key).await;
+        stored.map_err(|error| {
+            Unable::Unknown(format!("the outcome of its fence write is unknown: {error}"))
+        })?;
+        self.propose(Command::Fenced { incarnation }).await.map(drop)
+    }
+
+    async fn propose_if_needed(&self, command: Option<Command>) -> Result<bool, Unable> {
+        match command {
+            Some(command) => self.propose(command).await,
+            None => Ok(false),
+        }
+    }
+
+    async fn propose(&self, command: Command) -> Result<bool, Unable> {
+        match self.cluster.propose(command, TIMEOUT).await {
+            Ok(answer) => Ok(answer != Answer::Unchanged),
+            // It has changed since it was looked at.
+            Err(ProposeError::Refused(Refusal::NotGone)) => {
+                Err(not_now("the node has rejoined in the meantime"))
+            }
+            Err(ProposeError::Refused(refusal)) => Err(not_now(&refusal.to_string())),
+            Err(error @ (ProposeError::NoLeader | ProposeError::Busy)) => Err(not_now(&error.to_string())),
+            Err(error @ ProposeError::Unknown) => Err(Unable::Unknown(error.to_string())),
+        }
+    }
+}
+
+fn not_now(reason: &str) -> Unable {
+    Unable::NotNow(reason.to_owned())
+}
+
+fn membership_result(result: Result<(), MemberError>) -> Result<bool, Unable> {
+    result.map(|()| true).map_err(|error| match error {
+        MemberError::Impossible(_) | MemberError::NoLeader => not_now(&error.to_string()),
+        MemberError::Unknown => Unable::Unknown(error.to_string()),
+    })
+}

@@ -1,0 +1,95 @@
+//! Addresses and names of others as people write them: one text with commas, or a list; a port that is left out is the usual one.
+
+use std::fmt;
+use std::net::IpAddr;
+
+use ipnet::IpNet;
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+
+/// Addresses of servers: a list, or one text with commas, as an environment variable holds it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct AddressList<const PORT: u16>(pub Vec<String>);
+
+impl<const PORT: u16> AddressList<PORT> {
+    /// Whether none is named.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl<const PORT: u16> fmt::Display for AddressList<PORT> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.join(", "))
+    }
+}
+
+impl<'de, const PORT: u16> Deserialize<'de> for AddressList<PORT> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Ok(Self(string_list(deserializer)?.iter().map(|address| with_port(address, PORT)).collect()))
+    }
+}
+
+/// Addresses and networks: a list, or one text with commas.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Networks(pub Vec<IpNet>);
+
+impl Networks {
+    /// Whether none is named.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl Serialize for Networks {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(self.0.iter().map(ToString::to_string))
+    }
+}
+
+impl<'de> Deserialize<'de> for Networks {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let parse = |name: &String| {
+            let as_address = |_| name.parse::<IpAddr>().map(|address| IpNet::from(address.to_canonical()));
+            let invalid = |_| de::Error::custom(format!("{name:?} is neither an address nor a network"));
+            name.parse::<IpNet>().or_else(as_address).map_err(invalid)
+        };
+        string_list(deserializer)?.iter().map(parse).collect::<Result<_, _>>().map(Self)
+    }
+}
+
+/// Names: one text with commas, or a list.
+pub(super) fn string_list<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
+    // Serde prints this name in the error for a value of another type.
+    #[derive(Deserialize)]
+    #[serde(untagged)]
+    enum Written {
+        One(String),
+        Many(Vec<String>),
+    }
+    let items = match Written::deserialize(deserializer)? {
+        Written::One(text) => text.split(',').map(ToOwned::to_owned).collect(),
+        Written::Many(items) => items,
+    };
+    Ok(items.iter().map(|item| item.trim().to_owned()).filter(|item| !item.is_empty()).collect())
+}
+
+/// The point with its port: a name, an IPv4 address, or an IPv6 address in brackets.
+fn with_port(address: &str, port: u16) -> String {
+    let has_port =
+        address.rsplit_once(':').is_some_and(|(host, _)| !host.contains(':') || host.ends_with(']'));
+    if has_port { address.to_owned() } else { format!("{address}:{port}") }
+}
+
+/// Whether it is a host and a port.
+pub(super) fn is_host_port(address: &str) -> bool {
+    let Some((host, port)) = address.rsplit_once(':') else { return false };
+    let is_name_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
+    let bracketed = host.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+    let is_valid_host = match bracketed {
+        Some(address) => address.parse::<std::net::Ipv6Addr>().is_ok(),
+        None => !host.is_empty() && host.chars().all(is_name_char),
+    };
+    is_valid_host && port.parse::<u16>().is_ok_and(|port| port > 0)
+}

@@ -1,0 +1,108 @@
+//! How much of the time somebody on this machine waited for a processor, as the kernel counts it. Never says who.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::thread::JoinHandle;
+use std::time::Duration;
+
+use super::window::{Span, UnixMicros};
+use crate::bench::machine::pause;
+use crate::drill::scene::clock::unix;
+
+/// Between two looks: a pause that people notice is longer.
+const INTERVAL: Duration = Duration::from_millis(5);
+/// Where the kernel counts it: pressure stall information.
+const PSI_FILE: &str = "/proc/pressure/cpu";
+
+/// The count from a beginning on, by time.
+#[derive(Debug, Clone, Default)]
+pub struct CpuPressure(Vec<(UnixMicros, u64)>);
+
+impl CpuPressure {
+    /// The share of a span in which somebody waited; nothing where the kernel does not count.
+    pub fn stalled_share(&self, span: Span) -> Option<f64> {
+        let from = self.0.partition_point(|(at, _)| *at < span.from).checked_sub(1)?;
+        let to = self.0.partition_point(|(at, _)| *at < span.to);
+        let ((start, before), (end, after)) = (*self.0.get(from)?, *self.0.get(to)?);
+        let elapsed = end.saturating_sub(start);
+        (elapsed > 0).then(|| (after.saturating_sub(before) as f64 / elapsed as f64).min(1.0))
+    }
+}
+
+/// Looks again and again until it is told to end.
+pub struct Sampler {
+    samples: Arc<Mutex<CpuPressure>>,
+    stopped: Arc<AtomicBool>,
+    thread: Option<JoinHandle<()>>,
+}
+
+impl Sampler {
+    /// Begins.
+    #[expect(clippy::disallowed_methods, reason = "it ends with this value, and no simulation runs it")]
+    pub fn start() -> Self {
+        let (samples, stopped) = (Arc::<Mutex<CpuPressure>>::default(), Arc::<AtomicBool>::default());
+        let (sink, stop) = (samples.clone(), stopped.clone());
+        let thread = std::thread::spawn(move || {
+            while let (false, Some(stalled)) = (stop.load(Ordering::Relaxed), stall_time()) {
+                sink.lock().unwrap_or_else(PoisonError::into_inner).0.push((unix(), stalled));
+                pause(INTERVAL);
+            }
+        });
+        Self { samples, stopped, thread: Some(thread) }
+    }
+
+    /// Ends, with what was seen.
+    pub fn stop(mut self) -> CpuPressure {
+        self.join();
+        std::mem::take(&mut *self.samples.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    fn join(&mut self) {
+        self.stopped.store(true, Ordering::Relaxed);
+        if let Some(thread) = self.thread.take() {
+            // It panics nowhere; and if it did, nothing more is seen.
+            let _ = thread.join();
+        }
+    }
+}
+
+impl Drop for Sampler {
+    fn drop(&mut self) {
+        self.join();
+    }
+}
+
+/// Microseconds in which somebody waited, since the machine began.
+fn stall_time() -> Option<u64> {
+    parse_total(&std::fs::read_to_string(PSI_FILE).ok()?)
+}
+
+fn parse_total(text: &str) -> Option<u64> {
+    let some = text.lines().find(|line| line.starts_with("some "))?;
+    some.split_once("total=")?.1.trim().parse().ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_kernels_words_are_read() {
+        let text = "some avg10=94.86 avg60=96.34 avg300=82.62 total=546281857\nfull avg10=0.00 total=0\n";
+        assert_eq!(parse_total(text), Some(546_281_857));
+        assert_eq!(parse_total("full total=1"), None);
+    }
+
+    #[test]
+    fn a_share_is_of_the_looks_around_a_span() {
+        let pressure = CpuPressure(vec![(0, 0), (10, 0), (20, 10), (30, 15), (40, 15)]);
+        let stalled_share = |from, to| pressure.stalled_share(Span { from, to });
+        assert_eq!(stalled_share(12, 20), Some(1.0));
+        assert_eq!(stalled_share(12, 30), Some(0.75));
+        assert_eq!(stalled_share(32, 40), Some(0.0));
+        assert_eq!(
+            (stalled_share(32, 50), CpuPressure::default().stalled_share(Span { from: 0, to: 9 })),
+            (None, None)
+        );
+    }
+}

@@ -1,0 +1,31 @@
+//! The run as a picture in a file. Never judges.
+
+use std::path::Path;
+
+use anyhow::Context as _;
+use holdfast_pauses::chart::render;
+
+use crate::drill::observe::window::{Message, Span};
+use crate::drill::scene::round::Round;
+use crate::drill::stage::Played;
+
+pub use holdfast_pauses::chart::Mark;
+
+/// Draws what was seen on a stage into a file.
+pub fn write(file: &Path, played: &Played) -> anyhow::Result<()> {
+    let rounds = played.analyses.iter().map(|analysis| &analysis.round);
+    let mark = |round: &Round| Mark {
+        span: Span { from: round.fault.from, to: round.settled },
+        label: format!("{} {}", round.scenario.name(), round.number),
+    };
+    let marks: Vec<_> = rounds.map(mark).collect();
+    save(file, &played.history.messages, &marks)
+}
+
+/// Draws messages and what was done meanwhile into a file.
+pub fn save(file: &Path, messages: &[Message], marks: &[Mark]) -> anyhow::Result<()> {
+    let svg = render("pause of each message over time", messages, marks);
+    std::fs::write(file, svg).with_context(|| format!("cannot write {}", file.display()))?;
+    println!("chart: {}", file.display());
+    Ok(())
+}

@@ -1,0 +1,74 @@
+//! What the longest pauses consisted of, as far as it can be seen from outside: a client that began late, processors that
+//! somebody waited for. Pure.
+
+use crate::drill::observe::cpu_pressure::CpuPressure;
+use crate::drill::observe::window::{Message, Span};
+
+/// A pause that people notice, milliseconds.
+pub const NOTICEABLE_MS: f64 = 50.0;
+
+/// What the pauses of a window were that people notice.
+#[derive(Debug, Clone, Copy, Default, PartialEq)]
+pub struct LongPauses {
+    /// How many.
+    pub count: usize,
+    /// All of them together, milliseconds.
+    pub total: f64,
+    /// Of that: until their clients sent anything at all.
+    pub before_send: f64,
+    /// Of that: while somebody on the machine waited for a processor.
+    pub cpu_wait: f64,
+}
+
+impl LongPauses {
+    /// Of what was said and acknowledged in a window.
+    pub fn of(messages: &[Message], span: Span, pressure: &CpuPressure) -> Self {
+        let mut long = Self::default();
+        for message in messages.iter().filter(|message| message.overlaps(span)) {
+            let (pause, Some(end)) = (message.pause(), message.acknowledged) else { continue };
+            if pause <= NOTICEABLE_MS {
+                continue;
+            }
+            long.count += 1;
+            long.total += pause;
+            long.before_send += message.first_sent.saturating_sub(message.scheduled) as f64 / 1e3;
+            let cpu_wait = pressure.stalled_share(Span { from: message.scheduled, to: end });
+            long.cpu_wait += cpu_wait.unwrap_or(0.0) * pause;
+        }
+        long
+    }
+
+    /// Together with those of other windows.
+    pub fn merge(self, other: Self) -> Self {
+        Self {
+            count: self.count + other.count,
+            total: self.total + other.total,
+            before_send: self.before_send + other.before_send,
+            cpu_wait: self.cpu_wait + other.cpu_wait,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_what_people_notice_counts() {
+        let message = |scheduled, first_sent, acknowledged| Message {
+            session: 1,
+            scheduled,
+            first_sent,
+            acknowledged: Some(acknowledged),
+        };
+        let span = Span { from: 1_000_000, to: 2_000_000 };
+        let messages = [
+            message(1_100_000, 1_100_000, 1_140_000),
+            message(1_200_000, 1_220_000, 1_300_000),
+            message(5_000_000, 5_000_000, 6_000_000),
+        ];
+        let long = LongPauses::of(&messages, span, &CpuPressure::default());
+        assert_eq!(long, LongPauses { count: 1, total: 100.0, before_send: 20.0, cpu_wait: 0.0 });
+        assert_eq!(long.merge(long).count, 2);
+    }
+}

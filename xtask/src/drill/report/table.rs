@@ -1,0 +1,98 @@
+//! Each round as a line for people, and as JSON for programs. Never judges.
+
+use std::fmt::Write as _;
+
+use serde_json::{Value, json};
+
+use super::analysis::RoundAnalysis;
+use crate::drill::observe::window::Percentiles;
+
+/// A table with a line for each round.
+pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
+    let mut table = format!(
+        "\n{:<17} {:>3} {:<6} | {:>14} | {:>20} {:>20} {:>20} | {:>6} | {:>8} {:>8} {:>8} {:>8} {:>8} | {:>8}\n",
+        "scenario",
+        "no.",
+        "nodes",
+        "baseline ms",
+        "owner ms",
+        "edge ms",
+        "others ms",
+        "failed",
+        "proposed",
+        "map",
+        "first",
+        "workers",
+        "last",
+        "settled"
+    );
+    for analysis in rounds {
+        let round = &analysis.round;
+        let victims: Vec<String> = round.victims.iter().map(u8::to_string).collect();
+        let number = |value: Option<f64>| value.map_or_else(|| "-".to_owned(), |value| format!("{value:.0}"));
+        // Writing to a String does not fail.
+        let _ = writeln!(
+            table,
+            "{:<17} {:>3} {:<6} | {:>14} | {:>20} {:>20} {:>20} | {:>6} | {:>8} {:>8} {:>8} {:>8} {:>8} | {:>8}",
+            round.scenario.name(),
+            round.number,
+            victims.join(","),
+            Percentiles::of(analysis.baseline.iter().copied()),
+            Percentiles::of(analysis.roles.owner.iter().copied()),
+            Percentiles::of(analysis.roles.edge.iter().copied()),
+            Percentiles::of(analysis.roles.others.iter().copied()),
+            analysis.failed(),
+            number(analysis.proposed.as_ref().map(|(at, _)| *at)),
+            number(analysis.since_fault(round.map_changed)),
+            number(analysis.delayed_acks.map(|(first, _)| first)),
+            number(analysis.since_fault(round.served)),
+            number(analysis.delayed_acks.map(|(_, last)| last)),
+            number(analysis.since_fault(Some(round.settled))),
+        );
+        for fact in &round.facts {
+            let _ = writeln!(table, "{:<28} {}: {:.0} {}", "", fact.name, fact.value, fact.unit);
+        }
+    }
+    table.push_str(
+        "Pauses are median/p99/max. owner: sessions owned by the failed node, with clients elsewhere. \
+         edge: sessions\nwith clients on it. The last six columns are milliseconds from the fault to: the \
+         first eviction proposal,\nthe map change, the first delayed acknowledgement, workers for all \
+         shards, the last delayed\nacknowledgement, and full recovery.\n",
+    );
+    table
+}
+
+/// The same for programs. A value without end is null.
+pub fn json<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> Value {
+    let percentiles = |values: &[f64]| {
+        let percentiles = Percentiles::of(values.iter().copied());
+        json!({ "sessions": percentiles.count, "p50": percentiles.p50, "p99": percentiles.p99, "max": percentiles.max })
+    };
+    let round_json = |analysis: &RoundAnalysis| {
+        let round = &analysis.round;
+        json!({
+            "scenario": round.scenario.name(), "number": round.number, "victims": round.victims,
+            "at_unix_us": round.fault.from, "window_us": round.fault.to - round.fault.from,
+            "its_sessions_ms": percentiles(&analysis.affected), "other_sessions_ms": percentiles(&analysis.others),
+            "failed_of_others": analysis.failed_of_others, "first_taken_ms": analysis.first_moved_ack,
+            "quiet_ms": percentiles(&analysis.baseline), "pause_ms": percentiles(&analysis.pauses),
+            "kept_connection_ms": percentiles(&analysis.kept_connection), "connected_again_ms": percentiles(&analysis.reconnected),
+            "failures": analysis.failures.iter().map(|(reason, count)| json!({ "why": reason, "count": count })).collect::<Vec<_>>(),
+            "proposed_ms": analysis.proposed.as_ref().map(|(at, _)| at),
+            "proposed_why": analysis.proposed.as_ref().map(|(_, reason)| reason),
+            "map_changed_ms": analysis.since_fault(round.map_changed),
+            "first_held_up_ms": analysis.delayed_acks.map(|(first, _)| first),
+            "workers_ms": analysis.since_fault(round.served),
+            "last_held_up_ms": analysis.delayed_acks.map(|(_, last)| last),
+            "settled_ms": analysis.since_fault(Some(round.settled)), "rejoined_ms": analysis.rejoined,
+            "depositions": analysis.evictions, "suspect_after_ms": round.suspect_after,
+            "by_role_ms": {
+                "owner": percentiles(&analysis.roles.owner), "edge": percentiles(&analysis.roles.edge),
+                "others": percentiles(&analysis.roles.others),
+            },
+            "facts": round.facts.iter().map(|fact| json!({ "name": fact.name, "value": fact.value, "unit": fact.unit })).collect::<Vec<_>>(),
+            "phases": round.phases,
+        })
+    };
+    rounds.map(round_json).collect()
+}

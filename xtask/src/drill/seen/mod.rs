@@ -1,7 +1,0 @@
-//! What a drill can see from outside: histories of people, logs of nodes, the map. Never judges.
-
-pub mod logs;
-pub mod owners;
-pub mod waits;
-
-pub use holdfast_pauses::{history, window};
