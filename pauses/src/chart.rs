@@ -1,28 +1,27 @@
-//! The run as a picture: each message a dot, its pause over the time, and a line where something was done. Never judges.
+//! An SVG chart of a run: one dot per message, showing its pause over time, and a band for each fault.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use crate::window::{Message, Span, UnixMicros};
 
-/// Size of the part with dots.
+/// Size of the plot area.
 const WIDTH: f64 = 1_400.0;
 const HEIGHT: f64 = 420.0;
-/// Room around it for words.
+/// Space for labels around the plot area.
 const MARGIN: f64 = 60.0;
-/// The picture's shortest and longest pause, milliseconds, on a logarithmic scale.
+/// Range of the logarithmic pause axis.
 const MIN_MS: f64 = 1.0;
 const MAX_MS: f64 = 100_000.0;
 
-/// A stretch of time in which something was done.
+/// A labelled band in the chart.
 pub struct Mark {
-    /// From its beginning until all was well again.
+    /// From the start of the fault until recovery.
     pub span: Span,
-    /// What.
     pub label: String,
 }
 
-/// A scale from moments and pauses to places.
+/// The time axis.
 struct Scale {
     from: UnixMicros,
     to: UnixMicros,
@@ -40,14 +39,14 @@ fn y(pause: f64) -> f64 {
     MARGIN + HEIGHT * (1.0 - fraction)
 }
 
-/// Draws messages and what was done meanwhile as SVG.
+/// Renders the messages and marks as an SVG document.
 #[must_use]
 pub fn render(title: &str, messages: &[Message], marks: &[Mark]) -> String {
     let from = messages.iter().map(|message| message.scheduled).min().unwrap_or(0);
     let to = messages.iter().map(|message| message.scheduled).max().unwrap_or(from);
     let scale = Scale { from, to };
     let mut svg = String::new();
-    // Writing to a String does not fail.
+    // Writing to a `String` cannot fail.
     let _ = write!(
         svg,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {} {}\" font-family=\"sans-serif\" font-size=\"12\">\n\
@@ -104,7 +103,7 @@ fn write_mark(svg: &mut String, scale: &Scale, Mark { span, label }: &Mark) {
     );
 }
 
-/// Dots that would lie on each other are one.
+/// Dots at the same position are drawn once.
 fn write_dots(svg: &mut String, scale: &Scale, messages: &[Message]) {
     let position = |message: &Message| {
         let (x, y) = (scale.x(message.scheduled), y(message.pause()));
@@ -118,7 +117,7 @@ fn write_dots(svg: &mut String, scale: &Scale, messages: &[Message]) {
     }
 }
 
-/// Text that is no markup.
+/// Escapes text for SVG or HTML content.
 #[must_use]
 pub fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
@@ -129,7 +128,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn longer_pauses_stand_higher_and_dots_fall_together() {
+    fn longer_pauses_are_drawn_higher_and_overlapping_dots_merge() {
         assert!(y(1_000.0) < y(10.0));
         assert!((y(f64::INFINITY) - MARGIN).abs() < 1e-9);
         let message = |scheduled, pause| Message {

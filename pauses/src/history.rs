@@ -1,5 +1,5 @@
-//! What a load run wrote down, as far as a drill needs it: each message with its pause, each request that failed, each
-//! connection that was made anew. Never judges it: that is `holdfast check`'s part.
+//! Reads from a load run's history what a drill needs: message timings, failed requests and reconnections.
+//! Delivery is verified by `holdfast check`, not here.
 
 use std::collections::HashMap;
 use std::io::{BufRead, BufReader};
@@ -11,13 +11,13 @@ use xxhash_rust::xxh3::xxh3_64;
 
 use crate::window::{Message, UnixMicros};
 
-/// The newest version of the format that is understood here.
+/// The newest supported version of the history format.
 const VERSION: u64 = 2;
 
 /// Shards of a cluster.
 pub const SHARDS: usize = 256;
 
-/// The shard of a session, by its id as clients see it: the 16 bytes of the id, hashed.
+/// The shard of a session, given its public id: the hash of the id's 16 bytes.
 #[must_use]
 pub fn shard(id: &str) -> Option<usize> {
     let digits = id.replace('-', "");
@@ -25,66 +25,63 @@ pub fn shard(id: &str) -> Option<usize> {
     usize::try_from(xxh3_64(&bytes) % SHARDS as u64).ok()
 }
 
-/// A request that was refused, put off, or left without an answer.
+/// A request that was rejected, had to be retried, or got no response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Failure {
-    /// The session's number.
     pub session: u32,
-    /// When it was answered; when it was sent if it was not.
+    /// When the response arrived or, without one, when the request was sent.
     pub at: UnixMicros,
-    /// The refusal's code, or `no answer`.
+    /// The error code, or `no answer`.
     pub reason: String,
 }
 
-/// What a run saw.
+/// The parsed history of a load run. Sessions are identified by their number in the run.
 #[derive(Debug, Default)]
 pub struct History {
-    /// All messages of customers.
+    /// Customer messages.
     pub messages: Vec<Message>,
-    /// All requests that failed; the messages that they carried were sent again.
+    /// Failed requests. Their messages were sent again.
     pub failures: Vec<Failure>,
-    /// Session and about when: its customer connected again.
+    /// The session and approximate time of each customer reconnection.
     pub reconnections: Vec<(u32, UnixMicros)>,
-    /// The same until an agent was shown them.
+    /// The same messages, timed until an agent received them.
     pub deliveries: Vec<Message>,
     /// The shard of each session.
     pub shards: HashMap<u32, usize>,
 }
 
-/// A message whose fate is not known yet.
+/// A message whose lines are still being read.
 #[derive(Default)]
 struct PendingMessage {
     scheduled: UnixMicros,
     first_sent: Option<UnixMicros>,
     acknowledged: Option<UnixMicros>,
-    /// When an agent was shown it first.
+    /// When an agent first received it.
     delivered: Option<UnixMicros>,
-    /// Attempts without an answer so far: number and beginning.
+    /// Start times of the attempts without a response so far, by attempt number.
     unanswered: HashMap<u64, UnixMicros>,
 }
 
-/// Reads on.
 #[derive(Default)]
 struct Parser {
-    /// When the run began.
     start: UnixMicros,
     pending: HashMap<(u32, String), PendingMessage>,
-    /// Connections of each customer so far, and whether the last one has carried nothing yet.
+    /// For each customer: the number of connections so far, and whether the latest is still unused.
     connections: HashMap<u64, (u32, bool)>,
     history: History,
 }
 
 impl History {
-    /// Reads a file.
+    /// Reads a history file.
     ///
     /// # Errors
-    /// If it cannot be read, or is no history.
+    /// If the file cannot be read or is not a valid history.
     pub fn read(path: &Path) -> anyhow::Result<Self> {
         let file = std::fs::File::open(path).with_context(|| format!("cannot read {}", path.display()))?;
         Self::parse(BufReader::with_capacity(1 << 20, file))
     }
 
-    /// Counts each message until an agent was shown it, and no longer until its sender was answered.
+    /// Measures each message until an agent received it, instead of until it was acknowledged.
     pub fn use_delivery_times(&mut self) {
         self.deliveries.sort_by_key(|message| (message.scheduled, message.session));
         std::mem::swap(&mut self.messages, &mut self.deliveries);
@@ -101,7 +98,7 @@ impl History {
 
 impl Parser {
     fn line(&mut self, line: &str) -> anyhow::Result<()> {
-        // Most lines are of transcripts and of what agents saw, which are none of ours.
+        // Transcripts make up much of a history and are not needed, so skip them without parsing.
         if ["{\"kept\"", "{\"transcript\""].iter().any(|start| line.starts_with(start)) {
             return Ok(());
         }
@@ -129,7 +126,7 @@ impl Parser {
         Ok(())
     }
 
-    /// Agents listen to many sessions on one connection; only customers are looked at.
+    /// Tracks only customers, because an agent follows many sessions on one connection.
     fn actor(&mut self, line: &Value) -> anyhow::Result<()> {
         if line["side"] == "customer" {
             self.connections.insert(u64_field(line, "a")?, (0, false));
@@ -170,7 +167,8 @@ impl Parser {
         Ok(())
     }
 
-    /// An agent is shown a message of a customer. The lines of different actors are in no order: its sending may come later.
+    /// Records that an agent received a customer's message. Lines of different actors are unordered, so the
+    /// message's `send` line may come later.
     fn record_delivery(&mut self, line: &Value) -> anyhow::Result<()> {
         if line["y"] != "message"
             || line["m"].is_null()
@@ -184,7 +182,7 @@ impl Parser {
         Ok(())
     }
 
-    /// A connection was made; when, the line tells, or the next one of its actor.
+    /// Records a new connection. Its time comes from this line or else from the actor's next one.
     fn listen(&mut self, line: &Value) -> anyhow::Result<()> {
         if let Some((count, is_new)) = self.connections.get_mut(&u64_field(line, "a")?) {
             *count += 1;
@@ -226,7 +224,6 @@ impl Parser {
     }
 }
 
-/// Session and message.
 fn message_key(line: &Value) -> anyhow::Result<(u32, String)> {
     Ok((u32_field(line, "s")?, line["m"].as_str().context("no message id")?.to_owned()))
 }
@@ -251,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn a_repeated_message_is_one_pause_and_its_failures() {
+    fn a_retried_message_yields_one_pause_and_its_failures() {
         let mut history = read(&[
             r#"{"actor":{"a":1,"name":"customer 0","side":"customer"}}"#,
             r#"{"listen":{"a":1,"s":1,"c":1,"from":0}}"#,
@@ -279,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn an_id_names_its_shard() {
+    fn the_shard_is_the_hash_of_the_session_id() {
         let id = "0198c0de-0000-7000-8000-000000000001";
         let bytes = [0x01, 0x98, 0xc0, 0xde, 0, 0, 0x70, 0, 0x80, 0, 0, 0, 0, 0, 0, 1];
         assert_eq!(shard(id), usize::try_from(xxh3_64(&bytes) % 256).ok());
@@ -287,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_history_is_refused() {
+    fn an_invalid_history_is_rejected() {
         assert!(History::parse(&b"{\"header\":{\"version\":9,\"began_unix_ms\":5}}"[..]).is_err());
         assert!(History::parse(&b"[]"[..]).is_err());
     }

@@ -1,64 +1,60 @@
-//! What people noticed within a stretch of time: for each session its longest pause, and how pauses are spread. Pure.
+//! Pause statistics for a time window: the longest pause of each session, and percentiles. Pure.
 
 use std::collections::BTreeMap;
 use std::fmt;
 
-/// Microseconds since 1970 UTC.
+/// Microseconds since the Unix epoch.
 pub type UnixMicros = u64;
 
-/// A stretch of time, its end not in it.
+/// A half-open time interval.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Span {
-    /// Its beginning.
     pub from: UnixMicros,
-    /// Its end.
     pub to: UnixMicros,
 }
 
 impl Span {
-    /// Whether a moment is in it.
+    /// Whether `from <= at < to`.
     #[must_use]
     pub fn contains(self, at: UnixMicros) -> bool {
         (self.from..self.to).contains(&at)
     }
 }
 
-/// One message of somebody.
+/// The timing of one message.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Message {
-    /// The session's number.
     pub session: u32,
-    /// When it was meant to be sent.
+    /// When the load schedule wanted it sent.
     pub scheduled: UnixMicros,
-    /// When its client began to send it, the first time.
+    /// When the first attempt started.
     pub first_sent: UnixMicros,
-    /// When it was acknowledged, if it was.
     pub acknowledged: Option<UnixMicros>,
 }
 
 impl Message {
-    /// Whether it was meant for the span, or was under way when it began.
+    /// Whether it was scheduled within the span, or was still unacknowledged when the span began.
     #[must_use]
     pub fn overlaps(&self, span: Span) -> bool {
         self.scheduled < span.to && self.acknowledged.is_none_or(|at| at >= span.from)
     }
 
-    /// From the intended start to the acknowledgement, milliseconds; without end if there was none.
+    /// Milliseconds from the scheduled send to the acknowledgement; infinite if there was none.
     #[must_use]
     pub fn pause(&self) -> f64 {
         self.acknowledged.map_or(f64::INFINITY, |at| at.saturating_sub(self.scheduled) as f64 / 1e3)
     }
 }
 
-/// Of each session the longest pause of what was said and acknowledged within a span before a fault, milliseconds. What was
-/// under way when the fault came belongs to the fault.
+/// The longest pause of each session in a span before a fault, in milliseconds. Only messages acknowledged
+/// within the span count: those still in flight are attributed to the fault.
 #[must_use]
 pub fn baseline_pauses(messages: &[Message], span: Span) -> BTreeMap<u32, f64> {
     let within = |message: &&Message| message.acknowledged.is_some_and(|at| at < span.to);
     longest_per_session(messages.iter().filter(|message| span.contains(message.scheduled)).filter(within))
 }
 
-/// Of each session the longest pause that a fault at the beginning of a span may have caused, milliseconds.
+/// The longest pause of each session that a fault at the start of the span may have caused, in milliseconds.
 #[must_use]
 pub fn fault_pauses(messages: &[Message], span: Span) -> BTreeMap<u32, f64> {
     longest_per_session(messages.iter().filter(|message| message.overlaps(span)))
@@ -73,21 +69,17 @@ fn longest_per_session<'m>(messages: impl Iterator<Item = &'m Message>) -> BTree
     worst
 }
 
-/// How values are spread.
+/// Nearest-rank percentiles of a sample; NaN if it is empty.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Percentiles {
-    /// How many.
     pub count: usize,
-    /// Half are at most this.
     pub p50: f64,
-    /// 99 of 100 are at most this.
     pub p99: f64,
-    /// The largest.
     pub max: f64,
 }
 
 impl Percentiles {
-    /// Of some values.
+    /// Computes the percentiles of `values`.
     #[must_use]
     pub fn of(values: impl IntoIterator<Item = f64>) -> Self {
         let mut values: Vec<f64> = values.into_iter().collect();
@@ -97,7 +89,7 @@ impl Percentiles {
     }
 }
 
-/// Median, 99th percentile and longest, in whole numbers; a dash for nothing.
+/// Formats as `p50/p99/max` in whole numbers, or as a dash for an empty sample.
 impl fmt::Display for Percentiles {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { count, p50, p99, max } = self;
@@ -105,14 +97,14 @@ impl fmt::Display for Percentiles {
     }
 }
 
-/// The place of the smallest value that at least this share of all does not exceed.
+/// The index of a quantile in `count` sorted values, by the nearest-rank method.
 fn rank(count: usize, quantile: f64) -> Option<usize> {
     let needed = (count as f64 * quantile).ceil().max(1.0) as usize;
     (count > 0).then(|| needed.min(count) - 1)
 }
 
-/// When the first and the last of those messages were acknowledged that a fault held up: meant for the span, or under way when
-/// it began, and with a pause longer than any before. Milliseconds after the beginning of the span.
+/// The first and last acknowledgement of the messages that a fault delayed, in milliseconds after the start
+/// of the span. A message is delayed if it overlaps the span and its pause exceeds `baseline_max`.
 #[must_use]
 pub fn delayed_acks(messages: &[Message], span: Span, baseline_max: f64) -> Option<(f64, f64)> {
     let late: Vec<f64> = messages
@@ -151,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_without_an_answer_is_a_pause_without_end() {
+    fn an_unacknowledged_message_has_an_infinite_pause() {
         let messages = [message(1, 10_000, 11_000), message(1, 11_000, 0)];
         assert_eq!(baseline_pauses(&messages, SPAN), BTreeMap::from([(1, 1.0)]));
         let found = fault_pauses(&messages, SPAN);
@@ -160,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn percentiles_are_values_that_were_measured() {
+    fn percentiles_are_measured_values() {
         let percentiles = Percentiles::of((1..=200).rev().map(f64::from));
         assert_eq!(percentiles, Percentiles { count: 200, p50: 100.0, p99: 198.0, max: 200.0 });
         assert_eq!(Percentiles::of([7.0]), Percentiles { count: 1, p50: 7.0, p99: 7.0, max: 7.0 });
@@ -169,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn held_up_is_who_waited_longer_than_before() {
+    fn only_pauses_above_the_baseline_count_as_delayed() {
         let messages = [
             message(1, 9_000, 12_000),
             message(2, 9_000, 9_900),

@@ -1,5 +1,5 @@
-//! How clients hear that their node is about to stop: one after the other, so that they do not all come to the next node at once, and
-//! while whatever they say is still taken. Says when it is whose turn, and never what they hear.
+//! Schedules when each client is told that its node is stopping. The times are staggered, so that clients do
+//! not all reconnect to the next node at once, and their requests are still accepted meanwhile.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -11,47 +11,48 @@ use tokio_util::task::task_tracker::TaskTrackerToken;
 use crate::limits::{GOODBYE_APART, GOODBYE_SPREAD_MAX};
 use crate::runtime::Runtime;
 
-/// Connections of one kind, and when each of them is told.
+/// Tracks the open connections of one kind and staggers their shutdown notices.
 #[derive(Debug, Default)]
 pub struct StaggeredClose {
     started: CancellationToken,
-    /// When it began, nanoseconds by the runtime's clock for durations.
+    /// Monotonic time in nanoseconds.
     started_at: AtomicU64,
-    /// Over what time they are told, microseconds.
+    /// The period over which the notices are spread.
     spread_us: AtomicU64,
     open: TaskTracker,
 }
 
 impl StaggeredClose {
-    /// Counts a connection until what is returned is dropped.
+    /// Tracks a connection until the token is dropped.
     pub fn join(&self) -> TaskTrackerToken {
         self.open.token()
     }
 
-    /// How many there are.
+    /// The number of open connections.
     #[must_use]
     pub fn count(&self) -> u64 {
         u64::try_from(self.open.len()).unwrap_or(u64::MAX)
     }
 
-    /// Whether the node is about to stop.
+    /// Whether the drain has started.
     #[must_use]
     pub fn is_draining(&self) -> bool {
         self.started.is_cancelled()
     }
 
-    /// Ends when the node is about to stop.
+    /// Completes when the drain starts.
     pub fn draining(&self) -> WaitForCancellationFuture<'_> {
         self.started.cancelled()
     }
 
-    /// Ends when it is time to tell one of them; `chance` is any number, the same for each call of one.
+    /// Completes when it is a connection's turn to be notified. `random` selects the turn, so one connection
+    /// must always pass the same value.
     pub async fn turn(&self, runtime: &dyn Runtime, random: u128) {
         self.draining().await;
         runtime.sleep(self.until_turn(runtime, random)).await;
     }
 
-    /// How long it is until then, once it has begun.
+    /// The time until that turn; meaningful only after the drain has started.
     pub fn until_turn(&self, runtime: &dyn Runtime, random: u128) -> Duration {
         let offset = random % u128::from(self.spread_us.load(Ordering::Acquire).max(1));
         let offset = u64::try_from(offset).unwrap_or(0).saturating_mul(1_000);
@@ -59,7 +60,8 @@ impl StaggeredClose {
         Duration::from_nanos(at.saturating_sub(runtime.monotonic()))
     }
 
-    /// Lets all of them be told, and waits until they have gone, or so many milliseconds after the last was told.
+    /// Starts the drain and waits until all connections have closed, at most `timeout_ms` after the last
+    /// turn.
     pub async fn drain(&self, runtime: &dyn Runtime, timeout_ms: u64) {
         let spread_us = self.count().saturating_mul(GOODBYE_APART).min(GOODBYE_SPREAD_MAX * 1_000);
         self.spread_us.store(spread_us, Ordering::Release);
@@ -69,7 +71,7 @@ impl StaggeredClose {
         self.wait_closed(runtime, spread_us / 1_000 + timeout_ms).await;
     }
 
-    /// Waits until none is left, or so many milliseconds.
+    /// Waits until all connections have closed, for at most `timeout_ms`.
     pub async fn wait_closed(&self, runtime: &dyn Runtime, timeout_ms: u64) {
         tokio::select! {
             () = self.open.wait() => {}

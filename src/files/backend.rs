@@ -1,5 +1,5 @@
-//! Where the bytes of files lie, as `files.url` says: a directory that all nodes have, a bucket, or the store of conversations. Never knows
-//! what a file is for.
+//! The storage backends that `files.url` selects: a directory shared by all nodes, an S3 bucket, or the
+//! conversation store.
 
 use std::io;
 use std::ops::Range;
@@ -22,57 +22,53 @@ use super::retrying_store::RetryingStore;
 use super::{FileCopy, FilesError};
 use crate::limits;
 
-/// Where files lie.
+/// Where file contents are stored.
 #[derive(Clone)]
 pub enum FileBackend {
-    /// In a directory.
     Directory(Arc<dyn ObjectStore>, PathBuf),
-    /// In a bucket.
     Bucket(Arc<dyn ObjectStore>),
-    /// Beside conversations.
+    /// The conversation store.
     Store(Parts),
 }
 
-/// How a bucket is reached.
+/// The settings of an S3 bucket.
 #[derive(Clone, Debug)]
 pub struct Bucket {
-    /// Its name.
     pub name: String,
-    /// The server, where it is not Amazon's.
+    /// The endpoint of a server other than AWS.
     pub endpoint: Option<String>,
-    /// Where it lies.
     pub region: String,
-    /// The key's name and its secret; without them what the environment gives.
+    /// Access key id and secret. Without them, credentials come from the environment.
     pub key: Option<(String, SecretString)>,
 }
 
-/// One copy on its way.
+/// A file that is being written.
 pub enum BackendWriter {
-    /// To a directory or a bucket; nothing once it has ended.
+    /// To a directory or bucket; `None` once finished.
     Object(Option<Box<BufWriter>>),
-    /// To the store of conversations.
+    /// To the conversation store.
     Parts(PartWriter),
 }
 
 impl FileBackend {
-    /// A directory, which is made if it is not there.
+    /// Opens a directory, creating it if necessary.
     ///
     /// # Errors
-    /// It cannot be made or used.
+    /// If it cannot be created or accessed.
     pub fn directory(path: &Path) -> io::Result<Self> {
         use std::os::unix::fs::DirBuilderExt as _;
         std::fs::DirBuilder::new().recursive(true).mode(0o700).create(path)?;
         let path = path.canonicalize()?;
         let store = LocalFileSystem::new_with_prefix(&path).map_err(io::Error::other)?;
-        // What is acknowledged survives a power cut, as messages do.
+        // Like a message, an acknowledged file must survive a power failure.
         let store = store.with_fsync(true).with_automatic_cleanup(true);
         Ok(Self::Directory(Arc::new(store), path))
     }
 
-    /// A bucket. Nothing is asked of it yet.
+    /// Configures a bucket without contacting it.
     ///
     /// # Errors
-    /// What is said of it does not fit together.
+    /// If the settings are inconsistent.
     pub fn bucket(bucket: &Bucket) -> Result<Self, FilesError> {
         let mut builder = match &bucket.key {
             Some((name, secret)) => {
@@ -89,13 +85,13 @@ impl FileBackend {
         builder.build().map(|store| Self::Bucket(Arc::new(store))).map_err(files_error)
     }
 
-    /// The store of conversations.
+    /// Stores files in the conversation store.
     #[must_use]
     pub fn store(rows: RetryingStore) -> Self {
         Self::Store(Parts::new(rows))
     }
 
-    /// The largest file that fits, bytes.
+    /// The largest supported file, in bytes.
     #[must_use]
     pub const fn max_file_size(&self) -> u64 {
         match self {
@@ -107,7 +103,7 @@ impl FileBackend {
     pub(super) fn write(&self, copy: FileCopy) -> BackendWriter {
         let object = |store: &Arc<dyn ObjectStore>, part| {
             let writer = BufWriter::with_capacity(store.clone(), key(copy), part);
-            // One part is sent while the next one is gathered: that bounds the memory of an upload.
+            // One part is uploaded while the next is buffered, which bounds the memory of an upload.
             BackendWriter::Object(Some(Box::new(writer.with_max_concurrency(1))))
         };
         match self {
@@ -189,7 +185,7 @@ impl BackendWriter {
         }
     }
 
-    /// Gives up what is not finished; what is finished has to be deleted.
+    /// Aborts an unfinished write. A finished file must be deleted instead.
     pub(super) async fn abort(&mut self) {
         if let Self::Object(Some(writer)) = self {
             let _ = writer.abort().await;
@@ -197,7 +193,7 @@ impl BackendWriter {
     }
 }
 
-/// Reads a file piece by piece: its own stream asks the disk for eight kibibytes at a time.
+/// Reads a local file in large chunks, because the stream of `object_store` reads only 8 KiB at a time.
 fn read_chunks(
     store: Arc<dyn ObjectStore>,
     copy: FileCopy,
@@ -214,14 +210,14 @@ fn read_chunks(
         .boxed()
 }
 
-/// `SESSION/KEY` below two letters, so that no folder grows without a bound.
+/// `XX/SESSION/KEY`, where `XX` is the end of the session id, to spread sessions over directories.
 fn key(copy: FileCopy) -> Key {
     let session = copy.session.to_string();
     let group = &session[session.len() - 2..];
     Key::from(format!("{group}/{session}/{:032x}", copy.key))
 }
 
-/// A process that ended in the middle left `KEY#1` beside the place of the file.
+/// Removes the `KEY#1` files that a process leaves behind when it dies during an upload.
 async fn remove_unfinished(root: &Path, copy: FileCopy) {
     let path = root.join(key(copy).as_ref());
     let (Some(folder), Some(name)) = (path.parent(), path.file_name().and_then(|name| name.to_str())) else {

@@ -4,9 +4,9 @@
 //!
 //! | module | what it does |
 //! |---|---|
-//! | [`backend`] | where the bytes lie: `files.url` |
+//! | [`backend`] | the storage that `files.url` selects |
 //! | `parts` | files in the store of conversations |
-//! | [`retrying_store`] | writes to that store until the outcome is known |
+//! | [`retrying_store`] | retries writes to that store until the outcome is known |
 //! | [`ledger`] | which copies are still to be looked after |
 //! | [`sweep`] | deletes copies that nobody names, and those whose time is over |
 //! | [`library`] | files of standard responses |
@@ -66,7 +66,6 @@ pub enum FilesError {
 /// What a process has to do with files.
 #[derive(Clone)]
 pub struct Files {
-    /// Where they lie.
     pub backend: FileBackend,
     /// What is still to be looked after.
     pub ledger: Ledger,
@@ -78,7 +77,7 @@ pub struct Files {
 }
 
 impl Files {
-    /// Files at a place.
+    /// Files stored in `backend`.
     #[must_use]
     pub fn new(
         runtime: Arc<dyn Runtime>,

@@ -1,5 +1,5 @@
-//! The store of conversations, for what is no conversation: a write is repeated, byte for byte, until its outcome is known. Whoever waits for it
-//! sets the bound.
+//! The conversation store, as the files module uses it: a write is retried with the same bytes until its
+//! outcome is known. The caller sets the timeout.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,7 +9,7 @@ use crate::limits;
 use crate::runtime::Runtime;
 use crate::store::rows::{Batch, Mutation, Page, Refused, Rows, Slice, WriteError};
 
-/// A store, and the clock by which it is tried again.
+/// A store whose writes are retried.
 #[derive(Clone)]
 pub struct RetryingStore {
     rows: Arc<dyn Rows>,
@@ -17,13 +17,13 @@ pub struct RetryingStore {
 }
 
 impl RetryingStore {
-    /// Of a store.
+    /// Wraps `rows`; `runtime` provides the delay between attempts.
     #[must_use]
     pub fn new(rows: Arc<dyn Rows>, runtime: Arc<dyn Runtime>) -> Self {
         Self { rows, runtime }
     }
 
-    /// Whether it is below its reserve of free space.
+    /// Whether the store's free space is below its reserve.
     #[must_use]
     pub fn is_full(&self) -> bool {
         self.rows.admits() == Some(Refused::Full)

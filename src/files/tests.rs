@@ -70,7 +70,7 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
         .await;
 
     let rows = RetryingStore::new(rows, runtime.clone());
-    let backend = FileBackend::directory(&directory.path().join("files")).expect("a place");
+    let backend = FileBackend::directory(&directory.path().join("files")).expect("a backend");
     let files = Files::new(runtime.clone(), backend, Ledger::new(rows), None);
     // The process ended before it knew whether the first was named, and before the second was.
     let (named, forgotten) = (written(&files).await.copy, written(&files).await.copy);

@@ -1,18 +1,18 @@
-//! The options that each table was made with, read from the schema that this binary carries: what an operator changed
-//! since stands out. Pure.
+//! The table options declared in this binary's schema, against which an operator's changes are detected.
+//! Pure.
 
 use std::collections::BTreeMap;
 
 use super::facts::TableOptions;
 use crate::cassandra::schema::steps;
 
-/// Options of every table of this release, by its name.
+/// The declared options of every table, by table name.
 #[must_use]
 pub fn tables() -> BTreeMap<String, TableOptions> {
     parse(steps::WHOLE)
 }
 
-/// Options of every table of a text of CQL.
+/// Parses the options of every `CREATE TABLE` statement in a CQL script.
 #[must_use]
 pub fn parse(text: &str) -> BTreeMap<String, TableOptions> {
     steps::statements(text).iter().filter_map(|statement| parse_table(statement)).collect()
@@ -40,7 +40,7 @@ fn parse_table(statement: &str) -> Option<(String, TableOptions)> {
     Some((name, options))
 }
 
-/// The class within `{'class': 'X', …}`.
+/// Extracts the unqualified class name from `{'class': 'X', …}`.
 fn compaction_class(map: &str) -> Option<String> {
     let (_, rest) = map.split_once("'class'")?;
     let value = rest.split('\'').nth(1)?;

@@ -1,5 +1,5 @@
-//! What was seen of a cluster, as plain values: what [`super::checks`] judges and [`super::gather`] gathers. `None` is "could
-//! not be seen", never "is not so". Holds no row of a conversation.
+//! The observed state of a cluster: the output of [`super::gather`] and the input of [`super::checks`].
+//! Contains no conversation data.
 
 use std::collections::BTreeMap;
 
@@ -7,55 +7,50 @@ use crate::cassandra::schema::SchemaStatus;
 use crate::cassandra::schema::keyspace::Keyspace;
 use crate::store::codec::cluster::Cluster;
 
-/// What this node is configured for.
+/// The cluster that this node is configured to use.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterConfig {
-    /// The one data centre.
     pub datacenter: String,
-    /// The keyspace.
     pub keyspace: String,
-    /// Number of shards.
     pub shards: u16,
-    /// Servers to ask first.
     pub contact_points: Vec<String>,
 }
 
-/// Everything that was seen.
+/// Everything that was observed in one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Facts {
-    /// What this node is configured for.
     pub config: ClusterConfig,
-    /// Where the schema stands; `None` when that could not be read.
+    /// `None` if it could not be read.
     pub schema: Option<SchemaStatus>,
-    /// The keyspace; `None` when there is none.
+    /// `None` if it does not exist.
     pub keyspace: Option<Keyspace>,
-    /// The tables of the schema that are there, by name.
+    /// The existing tables, by name.
     pub tables: BTreeMap<String, TableOptions>,
-    /// The cluster's row; `None` before the first node was here.
+    /// The cluster row; `None` if no node has started yet or it could not be read.
     pub cluster: Option<Cluster>,
-    /// The fences of the generation before the newest.
+    /// The fences of the newest fenced generation; `None` if there is none or they could not be read.
     pub fences: Option<Fences>,
-    /// Servers of all data centres.
+    /// Servers of all datacenters.
     pub servers: Vec<Server>,
-    /// What could not be read at a quorum, with why.
+    /// The errors of failed quorum reads.
     pub read_errors: Vec<String>,
 }
 
-/// Options of a table.
+/// The table options that are checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TableOptions {
-    /// Seconds after which rows vanish by themselves; 0 is never.
+    /// `default_time_to_live` in seconds; 0 means no expiry.
     pub ttl: u32,
-    /// Seconds that a tombstone is kept.
+    /// `gc_grace_seconds`: how long tombstones are kept.
     pub gc_grace: u32,
     /// `BLOCKING` or `NONE`.
     pub read_repair: String,
-    /// Name of the compaction's class.
+    /// The unqualified class name of the compaction strategy.
     pub compaction: String,
 }
 
 impl Default for TableOptions {
-    /// What Cassandra gives a table that says nothing.
+    /// Cassandra's defaults.
     fn default() -> Self {
         Self {
             ttl: 0,
@@ -66,51 +61,47 @@ impl Default for TableOptions {
     }
 }
 
-/// The rows that fence a whole generation.
+/// The state of the rows that fence a whole generation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Fences {
-    /// Which generation.
     pub generation: u32,
-    /// Buckets without the row.
+    /// Buckets whose fence row is missing.
     pub missing: Vec<u64>,
-    /// Rows that will vanish by themselves.
+    /// The number of fence rows that have a TTL.
     pub expiring: usize,
 }
 
-/// One server.
+/// One Cassandra server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Server {
-    /// Its address.
     pub address: String,
-    /// Its data centre.
     pub datacenter: String,
-    /// What it said of itself; `None` when it did not answer.
+    /// `None` if it did not respond or is in another datacenter.
     pub info: Option<ServerInfo>,
 }
 
-/// What a server says of itself.
+/// What a server reports about itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServerInfo {
-    /// Its release.
     pub version: String,
-    /// Its settings, as far as this node may read them.
+    /// The checked settings that this node's role may read.
     pub settings: BTreeMap<String, String>,
-    /// Its clock against this node's, milliseconds; right to about the time of one answer.
+    /// How far its clock is ahead of this node's, accurate to about one round trip.
     pub ahead_ms: i64,
 }
 
 impl Facts {
-    /// Servers of the configured data centre.
+    /// The servers in the configured datacenter.
     pub fn local_servers(&self) -> impl Iterator<Item = &Server> {
         self.servers.iter().filter(|server| server.datacenter == self.config.datacenter)
     }
 
-    /// Those of them that answered.
+    /// The local servers that responded.
     pub fn responding(&self) -> impl Iterator<Item = (&Server, &ServerInfo)> {
         self.local_servers().filter_map(|server| Some((server, server.info.as_ref()?)))
     }
 
-    /// Replicas in the configured data centre.
+    /// The replication factor in the configured datacenter.
     #[must_use]
     pub fn replication_factor(&self) -> u32 {
         self.keyspace.as_ref().map_or(0, |keyspace| keyspace.replication.factor(&self.config.datacenter))

@@ -1,20 +1,19 @@
-//! What a check found: a code, how bad it is, a sentence, and where the runbook says what to do. Never decides anything.
+//! The result of one check, with a link to its runbook section.
 
 use std::fmt;
 
-/// How bad.
+/// How serious a finding is, in ascending order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Severity {
-    /// As it should be.
     Ok,
-    /// A node runs; somebody should look at it.
+    /// The node runs, but an operator should investigate.
     Warn,
-    /// A promise rests on it: a node does not start.
+    /// A guarantee is at risk, so the node refuses to start.
     Refuse,
 }
 
 impl Severity {
-    /// The word for people and programs.
+    /// The name in text and JSON output.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -35,52 +34,51 @@ impl Severity {
     }
 }
 
-/// One thing that was looked at.
+/// The result of one check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// Which; a heading of the runbook, and the label of the metric.
+    /// Identifies the check: a runbook heading and a metric label.
     pub code: &'static str,
-    /// How bad.
     pub severity: Severity,
-    /// What was found, as a sentence without its full stop.
+    /// One sentence without a final period.
     pub message: String,
-    /// The page of the runbook.
+    /// The path of the runbook page.
     pub page: &'static str,
 }
 
 impl Finding {
-    /// As it should be.
+    /// A passed check.
     #[must_use]
     pub fn ok(code: &'static str, message: impl Into<String>) -> Self {
         Self::new(code, Severity::Ok, message)
     }
 
-    /// Somebody should look at it.
+    /// A warning.
     #[must_use]
     pub fn warn(code: &'static str, message: impl Into<String>) -> Self {
         Self::new(code, Severity::Warn, message)
     }
 
-    /// A node must not start.
+    /// A failure that prevents startup.
     #[must_use]
     pub fn refuse(code: &'static str, message: impl Into<String>) -> Self {
         Self::new(code, Severity::Refuse, message)
     }
 
-    /// A finding about Cassandra.
+    /// A finding that is documented in the Cassandra runbook.
     #[must_use]
     pub fn new(code: &'static str, severity: Severity, message: impl Into<String>) -> Self {
         Self { code, severity, message: message.into(), page: "docs/runbook/cassandra.md" }
     }
 
-    /// The same, explained on another page.
+    /// Links to another runbook page.
     #[must_use]
     pub fn on_page(mut self, page: &'static str) -> Self {
         self.page = page;
         self
     }
 
-    /// Where the runbook says what to do.
+    /// The runbook page and anchor for this finding.
     #[must_use]
     pub fn runbook(&self) -> String {
         format!("{}#{}", self.page, self.code)
@@ -97,7 +95,7 @@ impl fmt::Display for Finding {
     }
 }
 
-/// The worst of all; ok for none.
+/// The highest severity; `Ok` for an empty list.
 #[must_use]
 pub fn worst(findings: &[Finding]) -> Severity {
     findings.iter().map(|finding| finding.severity).max().unwrap_or(Severity::Ok)

@@ -1,5 +1,5 @@
-//! What the protocol assumes of Cassandra, checked as far as it can be seen: [`gather`] reads facts from a cluster,
-//! [`checks`] turns them into findings, each with its line of the runbook. Changes nothing anywhere.
+//! Checks what the protocol assumes of Cassandra, as far as a client can observe it. [`gather`] reads facts
+//! from the cluster, and [`checks`] turns them into findings that link to the runbook. Read-only.
 
 pub mod checks;
 pub mod expected;
@@ -19,10 +19,10 @@ use crate::runtime::Runtime;
 pub use facts::{ClusterConfig, Facts};
 pub use finding::{Finding, Severity, worst};
 
-/// Gathers and judges.
+/// Gathers the facts and runs all checks.
 ///
 /// # Errors
-/// When the cluster does not answer.
+/// If the cluster does not respond.
 pub async fn check(
     session: &Arc<Session>,
     runtime: &Arc<dyn Runtime>,

@@ -15,10 +15,9 @@ use super::{Replication, SchemaError, asked, keyspace, steps};
 use crate::limits;
 use crate::runtime::Runtime;
 
-/// What a run is to do.
+/// The parameters of a migration run.
 #[derive(Clone, Debug)]
 pub struct MigrationConfig {
-    /// Where.
     pub keyspace: String,
     /// How the keyspace is replicated if it has to be made.
     pub replication: Option<Replication>,
@@ -37,7 +36,7 @@ pub struct MigrationConfig {
 }
 
 impl MigrationConfig {
-    /// What `holdfast schema apply` wishes for.
+    /// The configuration that `holdfast schema apply` uses.
     #[must_use]
     pub fn new(keyspace: &str, replication: Option<Replication>, owner: &str) -> Self {
         Self {

@@ -1,65 +1,57 @@
-//! Where a keyspace stands against the steps that this binary knows: what was noted in, what is to be done out. Pure.
+//! Compares the migration steps recorded in a keyspace with those that this binary knows. Pure.
 
 use std::collections::BTreeMap;
 
 use super::steps::Step;
 
-/// What was noted about one step.
+/// The recorded progress of one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Note {
-    /// What it is about.
     pub name: String,
-    /// Statements that are done.
+    /// Statements applied so far.
     pub statements: u32,
-    /// Statements that it has.
+    /// Total number of statements.
     pub of: u32,
-    /// Tells its text apart from another one.
+    /// Digest of the step's text.
     pub digest: String,
-    /// The last step that a node must know of to run once this one is there.
+    /// The newest step that a node must know in order to run once this one is applied.
     pub needs: u32,
     /// The release that applied it.
     pub release: String,
-    /// Who applied it.
+    /// The host and process that applied it.
     pub by: String,
-    /// When, milliseconds since 1970.
+    /// Milliseconds since the Unix epoch.
     pub at: u64,
 }
 
-/// Every note, by the number of its step.
+/// All notes, by step number.
 pub type Notes = BTreeMap<u32, Note>;
 
-/// Where a keyspace stands.
+/// The state of a keyspace's schema relative to this binary.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SchemaStatus {
-    /// Everything that this binary knows is there, and nothing else.
-    Current {
-        /// The newest step.
-        step: u32,
-    },
-    /// Steps are missing, or one is half done.
-    Missing {
-        /// Their numbers.
-        steps: Vec<u32>,
-    },
-    /// A later release was here; this one can still run.
+    /// Exactly the known steps are applied.
+    Current { step: u32 },
+    /// Some steps are missing or incomplete.
+    Missing { steps: Vec<u32> },
+    /// A later release applied more steps, which this one is compatible with.
     Newer {
-        /// The newest step.
+        /// The newest applied step.
         step: u32,
-        /// The newest that this binary knows.
+        /// The newest step that this binary knows.
         known: u32,
     },
-    /// A later release was here and has taken away what this one needs.
+    /// A later release removed something that this one needs.
     TooNew {
-        /// The newest step.
+        /// The newest applied step.
         step: u32,
         /// The step that a node must know to run.
         needs: u32,
-        /// The newest that this binary knows.
+        /// The newest step that this binary knows.
         known: u32,
     },
-    /// A step was applied whose text is not the one that this binary has under its number.
+    /// An applied step differs from this binary's step of the same number.
     Different {
-        /// The step.
         step: u32,
         /// The release that applied it.
         release: String,
@@ -99,7 +91,7 @@ impl std::fmt::Display for SchemaStatus {
     }
 }
 
-/// Where a keyspace with these notes stands.
+/// The status of a keyspace with these notes.
 #[must_use]
 pub fn status_of(notes: &Notes, steps: &[Step]) -> SchemaStatus {
     let known = steps.last().map_or(0, |step| step.number);
@@ -122,7 +114,7 @@ pub fn status_of(notes: &Notes, steps: &[Step]) -> SchemaStatus {
     }
 }
 
-/// The first statement that is not done: its step, and its place in it.
+/// The step and index of the first statement that has not been applied.
 #[must_use]
 pub fn next_statement<'s>(notes: &Notes, steps: &'s [Step]) -> Option<(&'s Step, usize)> {
     steps.iter().find_map(|step| {

@@ -1,5 +1,5 @@
-//! A request on its way: one request of the driver. When it comes home, and also when it is given up half-way, its queue is free
-//! for what waits there. Never decides what travels together.
+//! Sends one write request through the driver. When it completes or is canceled, its queues are released for
+//! the writes that wait there. [`super::queues`] decides what is batched.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
@@ -19,16 +19,16 @@ use crate::cassandra::stats::Kind;
 use crate::cassandra::{Link, Shared};
 use crate::store::rows::WriteError;
 
-/// A request that was let out of its queue.
+/// A request that has left its queue.
 pub(in super::super) struct InFlight {
     shared: Arc<Shared>,
-    /// `None` when it is home.
+    /// `None` once it has completed.
     request: Option<WriteRequest>,
-    /// Whether others have stopped waiting for it.
+    /// Whether it is so slow that other queues no longer wait for it.
     late: AtomicBool,
 }
 
-/// Carries a request in a task of its own, then whatever may travel because of that.
+/// Sends a request in a new task, followed by each request that a completion releases.
 pub(super) fn spawn(shared: &Arc<Shared>, request: Option<WriteRequest>) {
     let Some(request) = request else { return };
     let runtime = shared.runtime.clone();
@@ -48,7 +48,7 @@ impl InFlight {
         Self { shared: shared.clone(), request: Some(request), late: AtomicBool::new(false) }
     }
 
-    /// Carries the caller's own request; what may travel because of that goes beside.
+    /// Sends the request in the caller's task. A request that its completion releases is spawned.
     pub(super) async fn run_inline(mut self) -> Result<(), WriteError> {
         let result = self.run().await;
         let next = self.complete(&result);
@@ -57,7 +57,7 @@ impl InFlight {
     }
 
     async fn run(&self) -> Result<(), WriteError> {
-        let request = self.request.as_ref().expect("a parcel is under way once");
+        let request = self.request.as_ref().expect("a completed request is not sent again");
         let Some(link) = self.shared.link.load_full() else {
             return Err(WriteError::Unknown("not connected to Cassandra".into()));
         };
@@ -67,13 +67,13 @@ impl InFlight {
             result = &mut sending => return result,
             () = self.shared.runtime.sleep(self.shared.stats.late_after()) => {}
         }
-        // A server that stands still must not keep the rows of others waiting, too.
+        // A hung server must not delay the writes of other partitions.
         self.late.store(true, Relaxed);
         spawn(&self.shared, with_queues(&self.shared, WriteQueues::late));
         sending.await
     }
 
-    /// Tells whoever wants to know, and frees the queue.
+    /// Notifies the waiting callers and releases the queues. Returns the next request to send.
     fn complete(&mut self, result: &Result<(), WriteError>) -> Option<WriteRequest> {
         let request = self.request.take()?;
         request.items.iter().filter_map(|item| item.ticket.as_ref()).for_each(|ticket| ticket.ended(result));
@@ -83,10 +83,10 @@ impl InFlight {
 }
 
 impl Drop for InFlight {
-    /// Given up half-way: whether it arrives is unknown, and the queue goes on.
+    /// On cancellation the outcome is unknown, and the queues must keep moving.
     fn drop(&mut self) {
         let next = self.complete(&Err(WriteError::Unknown("the request was canceled".into())));
-        // Without a runtime the process is ending, and nobody is left who waits.
+        // Without a runtime the process is exiting, so no caller is waiting.
         if tokio::runtime::Handle::try_current().is_ok() {
             spawn(&self.shared, next);
         }
@@ -108,7 +108,8 @@ async fn send(shared: &Shared, link: &Link, request: &WriteRequest) -> Result<()
     result.map_err(|error| WriteError::Unknown(error.to_string()))
 }
 
-/// One row is one prepared statement; more are an unlogged batch, which is one mutation to the server for each partition.
+/// Sends a single row as a prepared statement, and several as an unlogged batch, which the server applies as
+/// one mutation per partition.
 async fn execute(link: &Link, request: &WriteRequest) -> Result<(), ExecutionError> {
     let statement = |Values { key, change }: &Values<'_>| {
         let statements = link.prepared.of(key.table);
@@ -136,7 +137,8 @@ fn values(item: &Item) -> impl Iterator<Item = Values<'_>> {
     item.group.changes.iter().map(move |change| Values { key, change })
 }
 
-/// The values of one statement, in the order of its text; written into the request from where they lie.
+/// The bind values of one statement, in placeholder order. They are serialized directly from the borrowed
+/// row.
 struct Values<'a> {
     key: &'a Key,
     change: &'a Change,

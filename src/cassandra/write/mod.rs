@@ -1,5 +1,6 @@
-//! Writes: a batch is cut into groups of one partition, each group takes its partition's queue, and what waits in a queue
-//! travels as one request ([`in_flight`]). `Ok` when every group is stored. Never repeats a write: its owner does that.
+//! Writes: a batch is split into one group per partition, each group enters its partition's queue, and
+//! waiting groups are sent as one request ([`in_flight`]). `Ok` once every group is stored. Retries are left
+//! to the shard's owner.
 
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;

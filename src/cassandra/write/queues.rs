@@ -34,7 +34,7 @@ pub(in super::super) struct WriteQueues {
     bounds: Bounds,
 }
 
-/// How a request came home.
+/// How a request completed.
 #[derive(Clone, Copy, Debug)]
 pub(in super::super) struct Completion {
     /// Whether it was late, and others had stopped waiting for it.

@@ -1,4 +1,5 @@
-//! Addresses and names of others as people write them: one text with commas, or a list; a port that is left out is the usual one.
+//! Settings that list addresses or names, given as an array or as one comma-separated string (the form that
+//! an environment variable needs).
 
 use std::fmt;
 use std::net::IpAddr;
@@ -6,12 +7,12 @@ use std::net::IpAddr;
 use ipnet::IpNet;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-/// Addresses of servers: a list, or one text with commas, as an environment variable holds it.
+/// A list of `host:port` addresses. An omitted port defaults to `PORT`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct AddressList<const PORT: u16>(pub Vec<String>);
 
 impl<const PORT: u16> AddressList<PORT> {
-    /// Whether none is named.
+    /// Whether the list is empty.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()
@@ -30,12 +31,12 @@ impl<'de, const PORT: u16> Deserialize<'de> for AddressList<PORT> {
     }
 }
 
-/// Addresses and networks: a list, or one text with commas.
+/// A list of IP addresses and CIDR ranges.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Networks(pub Vec<IpNet>);
 
 impl Networks {
-    /// Whether none is named.
+    /// Whether the list is empty.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.0.is_empty()
@@ -59,7 +60,7 @@ impl<'de> Deserialize<'de> for Networks {
     }
 }
 
-/// Names: one text with commas, or a list.
+/// Deserializes an array or a comma-separated string, trimming items and dropping empty ones.
 pub(super) fn string_list<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
     // Serde prints this name in the error for a value of another type.
     #[derive(Deserialize)]
@@ -75,14 +76,13 @@ pub(super) fn string_list<'de, D: Deserializer<'de>>(deserializer: D) -> Result<
     Ok(items.iter().map(|item| item.trim().to_owned()).filter(|item| !item.is_empty()).collect())
 }
 
-/// The point with its port: a name, an IPv4 address, or an IPv6 address in brackets.
+/// Appends the port if there is none. The host is a name, an IPv4 address or a bracketed IPv6 address.
 fn with_port(address: &str, port: u16) -> String {
     let has_port =
         address.rsplit_once(':').is_some_and(|(host, _)| !host.contains(':') || host.ends_with(']'));
     if has_port { address.to_owned() } else { format!("{address}:{port}") }
 }
 
-/// Whether it is a host and a port.
 pub(super) fn is_host_port(address: &str) -> bool {
     let Some((host, port)) = address.rsplit_once(':') else { return false };
     let is_name_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');

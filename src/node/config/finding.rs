@@ -40,7 +40,6 @@ impl fmt::Display for Origin {
 /// One thing that is wrong.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// Where.
     pub origin: Origin,
     /// Which key, dotted; empty when the text is no TOML at all.
     pub key: String,

@@ -37,7 +37,7 @@ pub struct Settings {
     pub node: Node,
     /// Where conversations are kept.
     pub store: Store,
-    /// The four doors.
+    /// The four listeners.
     pub listen: Listen,
     /// How many sessions strangers may create.
     pub create: Create,
@@ -123,10 +123,10 @@ pub enum StoreKind {
     Cassandra,
 }
 
-/// The four doors; no route of one answers on another.
+/// The four listeners. Each serves only its own routes.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Listen {
-    /// Where doors without an address of their own are.
+    /// The host of listeners that have no explicit address.
     pub host: IpAddr,
     /// Proxies that may say whom they speak for.
     #[serde(default, skip_serializing_if = "Networks::is_empty")]
@@ -141,7 +141,7 @@ pub struct Listen {
     pub peer: ListenerConfig,
 }
 
-/// One listener.
+/// The settings of one listener.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(expecting = "struct Door")] // The released text of the error for a value that is not a table.
 pub struct ListenerConfig {
@@ -286,7 +286,7 @@ impl Default for Listen {
 }
 
 impl Listen {
-    /// All doors at their own ports of a host.
+    /// All listeners on their default ports of `host`.
     #[must_use]
     pub fn at(host: IpAddr) -> Self {
         let listener = |port, connections| ListenerConfig {
@@ -307,7 +307,7 @@ impl Listen {
         }
     }
 
-    /// The doors with their names, in the order of the map.
+    /// The listeners with their names.
     #[must_use]
     pub fn all(&self) -> [(&'static str, &ListenerConfig); 4] {
         [("public", &self.public), ("staff", &self.staff), ("ops", &self.ops), ("peer", &self.peer)]

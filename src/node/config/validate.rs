@@ -1,5 +1,4 @@
-//! Whether the values of a process configuration make sense, alone and together. Pure but for looking whether files
-//! exist; never changes a value.
+//! Validates the settings, individually and in combination. The only I/O is checking that files exist.
 
 use std::path::Path;
 
@@ -9,17 +8,17 @@ use tracing_subscriber::EnvFilter;
 use super::addresses::is_host_port;
 use super::{Found, ListenerConfig, Role, Settings, StoreKind, cassandra, files, role};
 
-/// Key and what is wrong with it.
+/// A key and its error message.
 pub(super) type Problem = (&'static str, String);
 
-/// Every problem.
+/// Returns all problems, not only the first.
 pub fn check(settings: &Settings) -> Vec<Problem> {
     let mut problems = Vec::new();
     check_names(settings, &mut problems);
     check_ranges(settings, &mut problems);
     check_listeners(settings, &mut problems);
     check_secrets(settings, &mut problems);
-    // What an edge is given of a store is refused as a whole.
+    // An edge rejects store settings altogether, in `role`.
     if settings.node.role == Role::Node {
         cassandra::check(settings, &mut problems);
         files::check(settings, &mut problems);
@@ -59,7 +58,7 @@ fn check_cluster(settings: &Settings, problems: &mut Vec<Problem>) {
     }
 }
 
-/// Nodes verify each other, so one of certificate and authorities is nothing without the other.
+/// Nodes authenticate each other, so a certificate requires a CA and vice versa.
 fn check_peer_tls(peer: &ListenerConfig, problems: &mut Vec<Problem>) {
     let (ca, name) = ("listen.peer.tls_ca", "listen.peer.tls_name");
     match (&peer.tls_ca, &peer.tls_certificate) {
@@ -120,7 +119,7 @@ fn check_ranges(settings: &Settings, problems: &mut Vec<Problem>) {
     }
 }
 
-/// The keys of one door, in the order: connections, certificate, key, address.
+/// The keys of each listener: connections, certificate, key and address.
 const LISTENER_KEYS: [[&str; 4]; 4] = [
     [
         "listen.public.connections",
@@ -173,7 +172,7 @@ fn check_listener(
     }
 }
 
-/// Finds that a file which a key names is not there.
+/// Reports `key` if its value is not an existing file.
 pub(super) fn require_file(key: &'static str, file: &Path, problems: &mut Vec<Problem>) {
     if !file.is_file() {
         problems.push((key, format!("{} is not a file", file.display())));

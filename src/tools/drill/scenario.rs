@@ -106,7 +106,7 @@ impl Scenario {
         }
     }
 
-    /// The harm that a node is asked for, as its route reads it.
+    /// The fault to inject, in the JSON form of `POST /v1/drill`.
     #[must_use]
     pub fn fault(self) -> Option<Value> {
         Some(match self {

@@ -35,7 +35,7 @@ pub enum Line<'a> {
     Kept(#[serde(borrow)] Event<'a>),
     /// A transcript was read back whole: its events are the `kept` lines of this actor and session.
     Transcript(Transcript),
-    /// A conversation was an agent's.
+    /// A conversation was assigned to an agent.
     #[serde(rename = "place")]
     Assignment(Assignment),
     /// A node owned a shard.
@@ -210,7 +210,8 @@ pub struct Transcript {
     pub count: u64,
 }
 
-/// A conversation was an agent's for certain from when the agent saw that, until the agent asked to end it or to hand it on.
+/// The period in which a conversation was certainly assigned to an agent: from when the agent saw the
+/// assignment until the agent asked to close or transfer it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assignment {
     /// Actor.
@@ -221,7 +222,7 @@ pub struct Assignment {
     pub from: Micros,
     /// Until when.
     pub until: Micros,
-    /// How many the agent had room for.
+    /// The agent's capacity.
     pub k: u32,
 }
 

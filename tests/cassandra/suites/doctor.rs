@@ -76,10 +76,7 @@ async fn a_cluster_is_looked_at_before_and_after_the_first_node() {
     let (_, findings) = look(&fresh, |cluster_config| cluster_config.shards = 64).await;
     is(&findings, "shards", Severity::Refuse, "created with 256 shards");
     let refused = generation::generation(&*store, 64, [9; 32]).await;
-    assert!(
-        matches!(refused, Err(GenerationError::Shards { stored: 256, wanted: 64 })),
-        "{refused:?}"
-    );
+    assert!(matches!(refused, Err(GenerationError::Shards { stored: 256, wanted: 64 })), "{refused:?}");
     store.close();
 }
 

@@ -52,7 +52,7 @@ impl Fresh {
         done.unwrap_or_else(|error| panic!("{statement}: {error}"));
     }
 
-    /// What `holdfast schema apply` would wish for here.
+    /// The configuration that `holdfast schema apply` would use here.
     pub fn config(&self) -> MigrationConfig {
         MigrationConfig::new(&self.options.keyspace, Some(self.one()), "a test")
     }
@@ -71,7 +71,7 @@ impl Fresh {
         self.apply(self.config()).await.expect("applied");
     }
 
-    /// Runs a wish with a session of its own; answers the number of statements.
+    /// Runs a migration with a session of its own; answers the number of statements.
     pub async fn apply(&self, config: MigrationConfig) -> Result<usize, SchemaError> {
         self.apply_told(config, &mut |_| {}).await
     }

@@ -26,7 +26,7 @@ pub enum Consistency {
     All = 5,
 }
 
-/// How to reach a server.
+/// Credentials and TLS settings of a connection.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ConnectOptions<'a> {
     /// User and password.

@@ -19,7 +19,7 @@ fn keystore(layout: ClusterLayout) -> PathBuf {
     layout.folder().join("tls").join("server.p12")
 }
 
-/// Makes key and certificate for all addresses of the place, unless they are there.
+/// Makes key and certificate for all addresses of the cluster, unless they are there.
 pub fn ensure(layout: ClusterLayout) -> anyhow::Result<()> {
     if certificate(layout).is_file() {
         return Ok(());

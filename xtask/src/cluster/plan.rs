@@ -26,7 +26,7 @@ const FIVE: usize = 5;
 /// The most nodes of a cluster.
 pub const NODES_MAX: u8 = 9;
 
-/// The most edges in front of one: their places come after the one of the address in front of all.
+/// The maximum number of edges. Their slots follow that of the load balancer.
 pub const EDGES_MAX: u8 = 4;
 
 /// What a process is.
@@ -38,7 +38,7 @@ pub enum Role {
     Edge,
 }
 
-/// A node's or an edge's number and where it listens: four ports from `port`.
+/// The number of a node or edge, and its four consecutive ports starting at `port`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NodeSlot {
     /// Node or edge.
@@ -145,7 +145,7 @@ impl Plan {
         })
     }
 
-    /// The place of a node that there is.
+    /// The slot of an existing node.
     pub fn slot(&self, number: u8) -> anyhow::Result<NodeSlot> {
         let found = self.nodes.iter().find(|slot| slot.number == number);
         let numbers: Vec<_> = self.nodes.iter().map(|slot| slot.number.to_string()).collect();
@@ -168,7 +168,7 @@ impl Plan {
         (at.public(), at.staff())
     }
 
-    /// Every place that a node or an edge of it could have, those of nodes that were removed among them.
+    /// Every slot that a node or edge could have, including those of removed nodes.
     pub fn slots(&self) -> impl Iterator<Item = NodeSlot> + '_ {
         let edges = (1..=EDGES_MAX).map(|number| edge(self.first_port, number));
         (1..=NODES_MAX).map(|number| slot(self.first_port, number)).chain(edges)

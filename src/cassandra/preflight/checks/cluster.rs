@@ -1,4 +1,5 @@
-//! The cluster's row and the fences: what keeps one owner from acknowledging what another one does not see.
+//! Checks the cluster row and the fences, which keep an evicted owner from acknowledging writes that its
+//! successor does not see.
 
 use super::super::facts::Facts;
 use super::super::finding::Finding;

@@ -1,4 +1,4 @@
-//! Where the replicas are, and how many: what makes two quorums meet.
+//! Checks the placement and number of replicas, on which overlapping quorums depend.
 
 use super::super::facts::Facts;
 use super::super::finding::Finding;
@@ -29,7 +29,7 @@ fn datacenter(facts: &Facts) -> Finding {
     Finding::refuse("datacenter", message)
 }
 
-/// A contact point elsewhere still tells where the others are; requests never go to it.
+/// Only a warning: a remote contact point still serves discovery, and no request is routed to it.
 fn contact_points(facts: &Facts) -> Finding {
     let is_remote = |point: &&String| {
         let host = point.rsplit_once(':').map_or(point.as_str(), |(host, _)| host).trim_matches(['[', ']']);
@@ -96,7 +96,7 @@ fn redundancy(facts: &Facts) -> Finding {
     }
 }
 
-/// Quorums of before and after a change need not meet, until everything was repaired.
+/// Quorums from before and after a change may not overlap until a full repair has run.
 fn replication_changed(facts: &Facts) -> Finding {
     let code = "replication_changed";
     let current = format!("{}:{}", facts.config.datacenter, facts.replication_factor());
@@ -106,9 +106,9 @@ fn replication_changed(facts: &Facts) -> Finding {
         Some(recorded) => Finding::refuse(
             code,
             format!(
-                "the replication is {current}, but {recorded} was recorded: old and new quorums may not overlap. \
-                 Stop all nodes, run a full repair, then run: holdfast schema accept --replication \
-                 \"{current}\""
+                "the replication is {current}, but {recorded} was recorded: old and new quorums may not \
+                 overlap. Stop all nodes, run a full repair, then run: holdfast schema accept \
+                 --replication \"{current}\""
             ),
         ),
     }

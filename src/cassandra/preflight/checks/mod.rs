@@ -1,5 +1,5 @@
-//! Facts in, findings out: what the protocol assumes of Cassandra, judged. Pure; every code comes out of every check, good
-//! or bad, so that a metric that is missing means that nothing was checked.
+//! Turns facts into findings. Pure. Every run yields a finding for every code, passed or not, so a missing
+//! metric means that no check ran.
 
 mod cluster;
 mod keyspace;
@@ -9,7 +9,7 @@ mod tables;
 use super::facts::Facts;
 use super::finding::Finding;
 
-/// Every code, in the order of the findings. Each is a heading of the runbook.
+/// Every code, in the order of the findings. Each is a heading in the runbook.
 pub const CODES: [&str; 23] = [
     "quorum",
     "schema",
@@ -36,7 +36,7 @@ pub const CODES: [&str; 23] = [
     "clocks",
 ];
 
-/// Judges everything that was seen.
+/// Runs all checks.
 #[must_use]
 pub fn run(facts: &Facts) -> Vec<Finding> {
     let mut findings = vec![quorum(facts), schema(facts)];
@@ -47,7 +47,7 @@ pub fn run(facts: &Facts) -> Vec<Finding> {
     findings
 }
 
-/// The code of what may be cured by waiting.
+/// The code of the check whose failure may be temporary.
 pub const QUORUM: &str = "quorum";
 
 fn quorum(facts: &Facts) -> Finding {
@@ -65,7 +65,7 @@ fn schema(facts: &Facts) -> Finding {
     }
 }
 
-/// A list for a sentence, cut where it gets long.
+/// Joins items for a message, truncating a long list.
 fn list(items: &[String]) -> String {
     const SHOWN: usize = 5;
     let more = items.len().saturating_sub(SHOWN);

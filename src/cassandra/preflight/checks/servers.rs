@@ -1,4 +1,5 @@
-//! What each server says of itself: release, commit log, thresholds, clocks. A server that is silent is told, not guessed.
+//! Checks what each server reports: version, commit log, thresholds and clock. An unresponsive server is
+//! reported as such, and nothing is assumed about it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,14 +7,14 @@ use super::super::facts::{Facts, ServerInfo};
 use super::super::finding::Finding;
 use super::list;
 
-/// Releases that the suites run against.
+/// The Cassandra versions that the test suites run against.
 const SUPPORTED: [&str; 2] = ["4.1", "5.0"];
 
 /// Clock skew between servers above which the check warns.
 const MAX_SKEW_MS: u64 = 2_000;
 
-/// What the servers must let pass, and the unit: tombstones of a read, as slices are cut for; the largest batch of one
-/// partition, with room; the largest one of several partitions, with room.
+/// Setting, minimum and unit. The minimums cover the tombstones that one slice may read, and, with headroom,
+/// the largest single-partition and multi-partition batches.
 const THRESHOLDS: [(&str, u64, &str); 3] = [
     ("tombstone_failure_threshold", 100_000, ""),
     ("max_mutation_size", 2_048, " KiB"),
@@ -34,16 +35,16 @@ pub(super) fn run(facts: &Facts) -> [Finding; 8] {
 }
 
 fn servers(facts: &Facts) -> Finding {
-    let unresponsive: Vec<String> = facts
+    let silent: Vec<String> = facts
         .local_servers()
         .filter(|server| server.info.is_none())
         .map(|server| server.address.clone())
         .collect();
     let count = facts.local_servers().count();
-    if unresponsive.is_empty() {
+    if silent.is_empty() {
         return Finding::ok("servers", format!("all {count} servers responded"));
     }
-    Finding::warn("servers", format!("no response from: {} (of {count})", list(&unresponsive)))
+    Finding::warn("servers", format!("no response from: {} (of {count})", list(&silent)))
 }
 
 fn minor(version: &str) -> String {
@@ -68,7 +69,7 @@ fn versions(facts: &Facts) -> Finding {
     Finding::ok("versions", format!("Apache Cassandra {listed}"))
 }
 
-/// Servers by what they say; those that say nothing apart.
+/// Groups the addresses of the responding servers by a value; `None` holds those without one.
 fn group_servers<T: Ord>(
     facts: &Facts,
     get: impl Fn(&ServerInfo) -> Option<T>,
@@ -80,14 +81,14 @@ fn group_servers<T: Ord>(
     found
 }
 
-/// What an acknowledgement of one server means, from best to worst.
+/// Where a write is when a server acknowledges it, from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Durability {
-    /// On the disk.
+    /// On disk.
     Synced,
-    /// In the page cache: survives the process, not the power.
+    /// In the page cache: survives a process crash, but not a power failure.
     Cached,
-    /// In the memory of the process: survives nothing for as long as the period.
+    /// In process memory: a crash loses the writes of the last sync period.
     Buffered,
 }
 
@@ -104,7 +105,8 @@ fn durability(info: &ServerInfo) -> Option<Durability> {
             && name.ends_with("enabled")
             && value == "true"
     });
-    // `auto` is direct on an SSD where the log is neither compressed nor encrypted; the server shows what was written, not what it made of it.
+    // `auto` means direct on an SSD if the log is neither compressed nor encrypted. The server reports the
+    // configured value, not the mode that it chose.
     let direct = matches!(setting("commitlog_disk_access_mode"), Some("direct" | "auto"));
     match setting("commitlog_sync")? {
         "batch" | "group" => Some(Durability::Synced),
@@ -142,7 +144,7 @@ fn commitlog(facts: &Facts) -> Finding {
     }
 }
 
-/// A number with or without a unit, in KiB for sizes.
+/// Parses a number with an optional size unit; sizes are converted to KiB.
 fn kib(text: &str) -> Option<u64> {
     let digits = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     let (number, unit) = text.split_at(digits);
@@ -175,7 +177,7 @@ fn thresholds(facts: &Facts) -> Finding {
     Finding::warn("thresholds", format!("too low: {}", list(&low)))
 }
 
-/// Rows are written with timestamps of their own, which are small numbers: guardrails may refuse them.
+/// Rows are written with client timestamps that are small numbers, which guardrails may reject.
 fn timestamps(facts: &Facts) -> Finding {
     let rejecting_guardrail = |info: &ServerInfo| {
         let get = |name: &str| info.settings.get(name).map(String::as_str);

@@ -1,4 +1,4 @@
-//! Options of the tables: what an operator may have altered since they were made.
+//! Checks for table options that differ from the schema.
 
 use super::super::expected;
 use super::super::facts::{Facts, TableOptions};
@@ -9,7 +9,7 @@ pub(super) fn run(facts: &Facts) -> [Finding; 4] {
     [ttl(facts), read_repair(facts), gc_grace(facts), compaction(facts)]
 }
 
-/// A sentence for each table, by its options and those that it was made with.
+/// One description for each table that deviates. `describe` receives the actual and the declared options.
 fn deviations(
     facts: &Facts,
     describe: impl Fn(&TableOptions, &TableOptions) -> Option<String>,
@@ -24,21 +24,21 @@ fn finding(
     code: &'static str,
     severity: Severity,
     tables: &[String],
-    consequence: &str,
+    effect: &str,
     ok_message: &str,
 ) -> Finding {
     if tables.is_empty() {
         return Finding::ok(code, ok_message);
     }
-    Finding::new(code, severity, format!("{}: {consequence}", list(tables)))
+    Finding::new(code, severity, format!("{}: {effect}", list(tables)))
 }
 
 fn ttl(facts: &Facts) -> Finding {
     let tables = deviations(facts, |actual, declared| {
         (actual.ttl != declared.ttl).then(|| format!("has default_time_to_live = {}", actual.ttl))
     });
-    let consequence = "rows would expire, including fences and acknowledged messages";
-    finding("ttl", Severity::Refuse, &tables, consequence, "no table has a default TTL")
+    let effect = "rows would expire, including fences and acknowledged messages";
+    finding("ttl", Severity::Refuse, &tables, effect, "no table has a default TTL")
 }
 
 fn read_repair(facts: &Facts) -> Finding {
@@ -46,9 +46,9 @@ fn read_repair(facts: &Facts) -> Finding {
         let same = actual.read_repair.eq_ignore_ascii_case(&declared.read_repair);
         (!same).then(|| format!("has read_repair = '{}'", actual.read_repair))
     });
-    let consequence = "the guarantees still hold, but a row that was read once may be missing from the next read \
+    let effect = "the guarantees still hold, but a row that was read once may be missing from the next read \
          until a repair";
-    finding("read_repair", Severity::Warn, &tables, consequence, "matches the schema")
+    finding("read_repair", Severity::Warn, &tables, effect, "matches the schema")
 }
 
 fn gc_grace(facts: &Facts) -> Finding {
@@ -57,24 +57,24 @@ fn gc_grace(facts: &Facts) -> Finding {
         differs
             .then(|| format!("has gc_grace_seconds = {} instead of {}", actual.gc_grace, declared.gc_grace))
     });
-    let consequence =
+    let effect =
         "a longer period makes takeovers read more tombstones; a shorter one lets deleted rows reappear";
-    finding("gc_grace", Severity::Warn, &tables, consequence, "matches the schema")
+    finding("gc_grace", Severity::Warn, &tables, effect, "matches the schema")
 }
 
-/// Rows carry small timestamps of their own, by which time windows sort nothing.
+/// Write timestamps are small numbers, not clock times, so time windows cannot separate the rows.
 fn compaction(facts: &Facts) -> Finding {
     let tables = deviations(facts, |actual, declared| {
         let windows =
             actual.compaction == "TimeWindowCompactionStrategy" && actual.compaction != declared.compaction;
         windows.then(|| format!("has {}", actual.compaction))
     });
-    let consequence = "write timestamps are not clock times, so nothing would ever be purged";
+    let effect = "write timestamps are not clock times, so nothing would ever be purged";
     finding(
         "compaction",
         Severity::Warn,
         &tables,
-        consequence,
+        effect,
         "no table uses time-window compaction unexpectedly",
     )
 }

@@ -1,5 +1,5 @@
-//! Facts from a cluster, by a session and a few small reads. What cannot be read is a fact, too; only a cluster that does
-//! not answer at all is an error. Judges nothing and changes nothing.
+//! Gathers the facts with a few small reads. A failed quorum read is recorded as a fact; only a cluster that
+//! does not respond at all is an error.
 
 mod servers;
 
@@ -16,31 +16,30 @@ use crate::runtime::Runtime;
 use crate::store::codec::cluster::{Cluster, KEY};
 use crate::store::rows::{FenceKey, Table, fences};
 
-/// Everything that can be seen now.
+/// Reads the current state of the cluster.
 ///
 /// # Errors
-/// When the cluster does not answer.
+/// If the cluster does not respond.
 pub async fn gather(
     session: &Arc<Session>,
     runtime: &Arc<dyn Runtime>,
     config: ClusterConfig,
 ) -> Result<Facts, SchemaError> {
     let name = config.keyspace.clone();
-    // What every server knows by itself.
+    // Any single server can answer these.
     let keyspace = keyspace::read(session, &name).await?;
     let tables = read_tables(session, &name).await?;
     let exists = |table: Table| tables.contains_key(columns(table).0);
-    // What takes a quorum.
+    // These need a quorum.
     let mut read_errors = Vec::new();
     let schema = ok_or_record(schema::status(session, &name).await, &mut read_errors);
     let mut row = None;
     if exists(Table::Cluster) {
-        row =
-            ok_or_record(read_cluster_row(session, &name, Consistency::LocalSerial).await, &mut read_errors)
-                .flatten();
+        let read = read_cluster_row(session, &name, Consistency::LocalSerial).await;
+        row = ok_or_record(read, &mut read_errors).flatten();
         if row.is_none() {
-            // A replication that was raised without a repair leaves a quorum that has never seen the row: taken for a
-            // cluster that was never used, it would be born again over what is there. All replicas know better.
+            // If the replication factor was raised without a repair, a quorum may never have seen the row.
+            // The cluster would then look unused and be bootstrapped over its data, so ask all replicas.
             row = read_cluster_row(session, &name, Consistency::All).await.ok().flatten();
         }
     }
@@ -52,7 +51,7 @@ pub async fn gather(
     Ok(Facts { config, schema, keyspace, tables, cluster: row, fences, servers, read_errors })
 }
 
-/// What was read; why not goes to the list.
+/// Returns the value, or appends the error to `read_errors`.
 fn ok_or_record<T>(read: Result<T, SchemaError>, read_errors: &mut Vec<String>) -> Option<T> {
     read.map_err(|error| read_errors.push(error.to_string())).ok()
 }
@@ -99,7 +98,7 @@ async fn read_cluster_row(
     row.map(|(body,): (Vec<u8>,)| asked(operation, Cluster::read(&body))).transpose()
 }
 
-/// The rows that fence the generation before the newest one that is known to be fenced, one read for each bucket.
+/// Reads the fence rows of the newest generation that is known to be fenced, one read per bucket.
 async fn read_fences(
     session: &Session,
     keyspace: &str,

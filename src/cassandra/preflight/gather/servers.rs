@@ -1,5 +1,5 @@
-//! Each server asked about itself: its release, its settings, its clock. A server that does not answer in time is noted as
-//! silent. Asks those of the configured data centre only.
+//! Queries each server of the configured datacenter for its version, settings and clock. A server that does
+//! not respond in time is listed without them.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,14 +16,14 @@ use scylla::value::CqlTimestamp;
 use crate::cassandra::preflight::facts::{Server, ServerInfo};
 use crate::runtime::Runtime;
 
-/// Servers that are asked at once.
+/// Servers queried concurrently.
 const CONCURRENCY: usize = 8;
 /// Servers queried in one run.
 const MAX_SERVERS: usize = 64;
 /// Timeout of one query.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// All servers, in the order of their addresses; those of the data centre with what they say.
+/// The servers of all datacenters, sorted by address.
 pub(super) async fn query_all(
     session: &Arc<Session>,
     runtime: &Arc<dyn Runtime>,
@@ -49,7 +49,7 @@ async fn query_server(
     Server { address: node.address.ip().to_string(), datacenter: location, info }
 }
 
-/// A question that goes to this server and to no other.
+/// A statement that is routed only to `node`.
 fn targeted(node: &Arc<Node>, text: &str) -> Statement {
     let mut statement = Statement::new(text);
     let policy = SingleTargetLoadBalancingPolicy::new(NodeIdentifier::Node(node.clone()), None);
@@ -66,7 +66,7 @@ async fn read_info(session: &Session, runtime: &Arc<dyn Runtime>, node: &Arc<Nod
     let received = runtime.now().0;
     let (version, CqlTimestamp(server_time)) =
         result.into_rows_result().ok()?.first_row::<(String, CqlTimestamp)>().ok()?;
-    // The server looked at its clock somewhere between the two.
+    // The server read its clock between these two times.
     let local_time = i64::try_from(sent.midpoint(received)).unwrap_or(i64::MAX);
     Some(ServerInfo {
         version,
@@ -75,7 +75,7 @@ async fn read_info(session: &Session, runtime: &Arc<dyn Runtime>, node: &Arc<Nod
     })
 }
 
-/// The settings that are judged; empty where this role may not read them.
+/// The checked settings; empty if this role may not read them.
 async fn settings(session: &Session, node: &Arc<Node>) -> BTreeMap<String, String> {
     let text = "SELECT name, value FROM system_views.settings";
     let result = session.query_unpaged(targeted(node, text), ()).await.ok();
@@ -85,7 +85,7 @@ async fn settings(session: &Session, node: &Arc<Node>) -> BTreeMap<String, Strin
     read.map(|(name, value)| (name, value.unwrap_or_else(|| "null".into()))).collect()
 }
 
-/// Others are none of our business: some hold passwords of key stores.
+/// Other settings are discarded, because some contain keystore passwords.
 fn is_checked(name: &str) -> bool {
     let exact = [
         "batch_size_fail_threshold",

@@ -1,4 +1,4 @@
-//! The judgement without a cluster: a good one, and each thing that can be wrong with it.
+//! Tests of the checks without a cluster: healthy facts, and each possible problem.
 
 use std::collections::BTreeMap;
 
@@ -34,7 +34,7 @@ fn healthy() -> Facts {
             contact_points: vec!["10.0.0.1:9042".into(), "cassandra.example:9042".into()],
         },
         schema: Some(SchemaStatus::Current { step: 1 }),
-        keyspace: Some(Keyspace { replication: "dc1:3".parse().expect("right"), durable: true }),
+        keyspace: Some(Keyspace { replication: "dc1:3".parse().expect("valid"), durable: true }),
         tables: expected::tables(),
         cluster: Some(Cluster {
             generation: 4,
@@ -49,13 +49,13 @@ fn healthy() -> Facts {
     }
 }
 
-/// What is wrong after a change, by code.
+/// The warnings and failures after `change` is applied to healthy facts.
 fn problems_after(change: impl FnOnce(&mut Facts)) -> Vec<Finding> {
     let mut facts = healthy();
     change(&mut facts);
     let findings = run(&facts);
     let codes: Vec<&str> = findings.iter().map(|finding| finding.code).collect();
-    assert_eq!(codes, CODES, "every code comes out of every check");
+    assert_eq!(codes, CODES, "every run yields every code");
     findings.into_iter().filter(|finding| finding.severity > Severity::Ok).collect()
 }
 
@@ -68,23 +68,23 @@ fn assert_problem(code: &str, severity: Severity, expected_text: &str, change: i
 }
 
 fn keyspace(facts: &mut Facts, replication: &str) {
-    let replication = replication.parse().expect("right");
+    let replication = replication.parse().expect("valid");
     facts.keyspace = Some(Keyspace { replication, durable: true });
 }
 
 fn set(facts: &mut Facts, server: usize, name: &str, value: &str) {
-    let info = facts.servers[server].info.as_mut().expect("it answered");
+    let info = facts.servers[server].info.as_mut().expect("the server responded");
     info.settings.insert(name.into(), value.into());
 }
 
 #[test]
-fn a_cluster_as_it_should_be_has_nothing_wrong() {
+fn a_healthy_cluster_passes() {
     assert_eq!(problems_after(|_| {}), []);
     assert_eq!(worst(&run(&healthy())), Severity::Ok);
 }
 
 #[test]
-fn a_cluster_where_nobody_was_yet_is_fine() {
+fn an_unused_cluster_passes() {
     let fresh = |facts: &mut Facts| {
         facts.cluster = None;
         facts.fences = None;
@@ -93,7 +93,7 @@ fn a_cluster_where_nobody_was_yet_is_fine() {
 }
 
 #[test]
-fn replicas_are_counted_in_one_data_centre() {
+fn replicas_are_counted_in_one_datacenter() {
     let recorded = |facts: &mut Facts, replication: &str| {
         keyspace(facts, replication);
         if let Some(cluster) = &mut facts.cluster {
@@ -110,7 +110,7 @@ fn replicas_are_counted_in_one_data_centre() {
 }
 
 #[test]
-fn a_changed_replication_is_refused_with_what_to_do() {
+fn changed_replication_fails_with_instructions() {
     let raise = |facts: &mut Facts| {
         keyspace(facts, "dc1:5");
         facts.servers.extend([server(4), server(5)]);
@@ -122,27 +122,27 @@ fn a_changed_replication_is_refused_with_what_to_do() {
         raise,
     );
     assert_problem("replication_changed", Severity::Refuse, "dc2:3 was recorded", |facts| {
-        facts.cluster.as_mut().expect("there").replication = Some("dc2:3".into());
+        facts.cluster.as_mut().expect("present").replication = Some("dc2:3".into());
     });
 }
 
 #[test]
-fn a_keyspace_that_is_not_ours_to_use_is_refused() {
+fn an_unsuitable_keyspace_fails() {
     let missing = problems_after(|facts| facts.keyspace = None);
     assert!(missing.iter().any(|finding| finding.message.contains("schema apply --replication \"dc1:3\"")));
     assert_problem("durable_writes", Severity::Refuse, "commit log", |facts| {
-        facts.keyspace.as_mut().expect("there").durable = false;
+        facts.keyspace.as_mut().expect("present").durable = false;
     });
     let elsewhere = problems_after(|facts| facts.config.datacenter = "dc9".into());
-    let found = elsewhere.iter().find(|finding| finding.code == "datacenter").expect("it is found");
+    let found = elsewhere.iter().find(|finding| finding.code == "datacenter").expect("reported");
     assert_eq!(found.severity, Severity::Refuse);
     assert!(found.message.contains("no server is in datacenter dc9; the cluster has: dc1"), "{found:?}");
 }
 
 #[test]
-fn what_an_operator_altered_is_found() {
+fn altered_table_options_are_reported() {
     let alter = |facts: &mut Facts, table: &str, change: fn(&mut TableOptions)| {
-        change(facts.tables.get_mut(table).expect("it is there"));
+        change(facts.tables.get_mut(table).expect("the table exists"));
     };
     assert_problem("ttl", Severity::Refuse, "fences has default_time_to_live = 60", |facts| {
         alter(facts, "fences", |options| options.ttl = 60);
@@ -159,12 +159,12 @@ fn what_an_operator_altered_is_found() {
 }
 
 #[test]
-fn the_clusters_row_and_fences_are_looked_at() {
+fn the_cluster_row_and_fences_are_checked() {
     assert_problem("shards", Severity::Refuse, "created with 64 shards", |facts| {
-        facts.cluster.as_mut().expect("there").shards = 64;
+        facts.cluster.as_mut().expect("present").shards = 64;
     });
     assert_problem("generation", Severity::Warn, "not completed", |facts| {
-        facts.cluster.as_mut().expect("there").generation = 5;
+        facts.cluster.as_mut().expect("present").generation = 5;
     });
     assert_problem("fences", Severity::Refuse, "missing", |facts| {
         facts.fences = Some(Fences { generation: 3, missing: vec![7], expiring: 0 });
@@ -175,16 +175,16 @@ fn the_clusters_row_and_fences_are_looked_at() {
 }
 
 #[test]
-fn servers_are_judged_by_what_they_say() {
+fn server_versions_clocks_and_settings_are_checked() {
     assert_problem("servers", Severity::Warn, "10.0.0.2", |facts| facts.servers[1].info = None);
     assert_problem("versions", Severity::Warn, "3.11", |facts| {
-        facts.servers[1].info.as_mut().expect("there").version = "3.11.2".into();
+        facts.servers[1].info.as_mut().expect("present").version = "3.11.2".into();
     });
     assert_problem("versions", Severity::Warn, "mixed", |facts| {
-        facts.servers[1].info.as_mut().expect("there").version = "4.1.10-SNAPSHOT".into();
+        facts.servers[1].info.as_mut().expect("present").version = "4.1.10-SNAPSHOT".into();
     });
     assert_problem("clocks", Severity::Warn, "10.0.0.3", |facts| {
-        facts.servers[2].info.as_mut().expect("there").ahead_ms = 60_000;
+        facts.servers[2].info.as_mut().expect("present").ahead_ms = 60_000;
     });
     assert_problem("thresholds", Severity::Warn, "max_mutation_size = 1024 KiB", |facts| {
         set(facts, 0, "max_mutation_size", "1MiB");
@@ -213,7 +213,7 @@ fn servers_are_judged_by_what_they_say() {
 }
 
 #[test]
-fn the_commit_log_is_judged_by_what_it_survives() {
+fn commit_log_durability_is_checked() {
     assert_problem("commitlog", Severity::Warn, "not a power failure", |facts| {
         set(facts, 1, "commitlog_sync", "periodic")
     });
@@ -222,7 +222,7 @@ fn the_commit_log_is_judged_by_what_it_survives() {
         ("commitlog_compression_class_name", "LZ4Compressor"),
         ("transparent_data_encryption_options.enabled", "true"),
         ("commitlog_disk_access_mode", "direct"),
-        // As the makers' cassandra_latest.yaml has it.
+        // The value in Cassandra's own cassandra_latest.yaml.
         ("commitlog_disk_access_mode", "auto"),
     ] {
         assert_problem("commitlog", Severity::Warn, "a killed process loses", |facts| {
@@ -230,15 +230,15 @@ fn the_commit_log_is_judged_by_what_it_survives() {
             set(facts, 1, name, value);
         });
         let synced = problems_after(|facts| set(facts, 1, name, value));
-        assert_eq!(synced, [], "with group or batch it does not matter");
+        assert_eq!(synced, [], "irrelevant with group or batch sync");
     }
     assert_problem("commitlog", Severity::Warn, "could not be read on 10.0.0.2", |facts| {
-        facts.servers[1].info.as_mut().expect("there").settings.remove("commitlog_sync");
+        facts.servers[1].info.as_mut().expect("present").settings.remove("commitlog_sync");
     });
 }
 
 #[test]
-fn a_schema_that_is_missing_or_too_new_is_refused() {
+fn an_incomplete_schema_fails_and_a_compatible_newer_one_passes() {
     assert_problem("schema", Severity::Refuse, "run holdfast schema apply", |facts| {
         facts.schema = Some(SchemaStatus::Missing { steps: vec![2] });
     });
@@ -246,7 +246,7 @@ fn a_schema_that_is_missing_or_too_new_is_refused() {
 }
 
 #[test]
-fn what_a_quorum_did_not_answer_is_told() {
+fn failed_quorum_reads_are_reported() {
     assert_problem("quorum", Severity::Refuse, "the notes: time-out", |facts| {
         facts.read_errors.push("Cassandra did not read the notes: time-out".into());
     });
@@ -254,7 +254,7 @@ fn what_a_quorum_did_not_answer_is_told() {
 }
 
 #[test]
-fn the_schema_is_read_for_what_its_tables_were_made_with() {
+fn declared_table_options_are_parsed_from_the_schema() {
     let tables = expected::tables();
     let names: Vec<&str> = tables.keys().map(String::as_str).collect();
     let mut all: Vec<&str> = Table::ALL.iter().map(|table| columns(*table).0).collect();
@@ -272,7 +272,7 @@ fn the_schema_is_read_for_what_its_tables_were_made_with() {
 #[test]
 fn every_code_has_its_heading_in_the_runbook() {
     let path = format!("{}/docs/runbook/cassandra.md", env!("CARGO_MANIFEST_DIR"));
-    let page = std::fs::read_to_string(path).expect("the runbook is there");
+    let page = std::fs::read_to_string(path).expect("the runbook exists");
     for code in CODES {
         assert!(page.lines().any(|line| line == format!("### {code}")), "{code} has no heading");
     }

@@ -1,4 +1,4 @@
-//! The cluster's routes over a steward that remembers what it was asked.
+//! The cluster's routes over a fake `ClusterAdmin` that records its calls.
 
 use axum::body::{Body, to_bytes};
 use axum::http::{Request, StatusCode};

@@ -1,4 +1,4 @@
-//! Each harm that a drill may bring upon this node, and its end. Never decides who may ask for it.
+//! The faults that a drill can inject into this node. The caller checks authorization.
 
 use std::time::Duration;
 
@@ -14,40 +14,34 @@ use super::store::{self, Trouble};
 use crate::limits::{DRILL_AHEAD_MS, DRILL_SLOW_MS, DRILL_SOON_MS, DRILL_UNDRAIN_TRIES};
 use crate::runtime::misset_clock;
 
-/// What is done to a node.
+/// A fault. Variant and field names are part of the API and, through `Debug`, of the audit log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Fault {
-    /// Nothing: other drills are kept away.
+    /// No fault; only locks out other drills.
     Hold,
-    /// Its clock is ahead; behind if negative.
-    Clock {
-        /// Milliseconds.
-        ahead_ms: i64,
-    },
-    /// All of its threads stand still.
+    /// Shifts the clock forward, or backward if negative.
+    Clock { ahead_ms: i64 },
+    /// Suspends all threads.
     Freeze,
-    /// Nothing that it and other nodes say to each other arrives, until the time is over.
+    /// Drops all traffic to and from other nodes.
     CutPeers,
-    /// The store takes longer for everything.
-    SlowStore {
-        /// Milliseconds.
-        by_ms: u64,
-    },
-    /// The store does not answer.
+    /// Delays every store request.
+    SlowStore { by_ms: u64 },
+    /// Makes store requests time out.
     SilentStore,
-    /// The store has no room for anything new.
+    /// Makes the store report that it is full.
     FullStore,
-    /// It gives its shards away, and takes its share again when the time is over.
+    /// Hands over all shards, and takes its share back when the fault expires.
     Drain,
-    /// It is killed; whoever started it may start it again.
+    /// Kills the process. Its supervisor may restart it.
     Kill,
-    /// It is told to stop, and does so in order.
+    /// Shuts down gracefully.
     Stop,
 }
 
 impl Fault {
-    /// What is too much, if anything is.
+    /// The error message if a parameter exceeds its limit.
     pub(super) fn out_of_range(self) -> Option<String> {
         match self {
             Self::Clock { ahead_ms } if ahead_ms.unsigned_abs() > DRILL_AHEAD_MS => {
@@ -61,7 +55,7 @@ impl Fault {
     }
 }
 
-/// Does it; ends once it is done, or sure to be done.
+/// Injects a fault for `duration`. Returns once it is in effect or certain to take effect.
 pub(super) async fn inject(
     ops: &Ops,
     inside: &Inside,
@@ -91,14 +85,14 @@ pub(super) async fn inject(
     Ok(())
 }
 
-/// Ends what is not over by itself; a node that stands still hears nobody.
+/// Clears the clock, network and store faults early. A frozen node cannot receive this request.
 pub(super) fn clear_all() {
     misset_clock(0, Duration::ZERO);
     holdfast_cluster::link::cut_off(Duration::ZERO);
     store::end();
 }
 
-/// Drains this node, and sees to it that it serves again, also when nobody asks for that any more.
+/// Drains this node and schedules the undrain, so that it recovers even if the drill has gone.
 async fn drain_temporarily(ops: &Ops, inside: &Inside, duration: Duration) -> Result<(), Problem> {
     let Some(admin) = inside.cluster.clone() else {
         return Err(conflict("no_cluster", "no other node could take over its shards".to_owned()));
@@ -126,12 +120,12 @@ fn conflict(code: &'static str, reason: String) -> Problem {
     Problem::new(StatusCode::CONFLICT, code, reason)
 }
 
-/// Whoever asked is answered first.
+/// Signals this process after a delay, so that the response is sent first.
 fn signal_after_response(ops: &Ops, signal: Signal) {
     let delay = ops.runtime.sleep(Duration::from_millis(DRILL_SOON_MS));
     ops.runtime.spawn(Box::pin(async move {
         delay.await;
-        // The first process of a container cannot kill itself, but it can fail.
+        // PID 1 of a container cannot kill itself with SIGKILL, but it can abort.
         if nix::sys::signal::kill(Pid::this(), signal).is_err() || signal == Signal::SIGKILL {
             std::process::abort();
         }

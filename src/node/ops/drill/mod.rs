@@ -1,5 +1,6 @@
-//! What a drill may do to this node from outside. For admins, who may do worse; every harm ends by itself, whatever becomes of
-//! the drill, and only one drill at a time does any. Never touches the machine, nor anything that is stored.
+//! The admin API through which a drill injects faults into this node. Every fault expires on its own,
+//! whatever happens to the drill, and only one drill runs at a time. No fault affects the machine or stored
+//! data.
 
 mod fault;
 mod halt;
@@ -34,7 +35,6 @@ const WHAT: &str = "drill";
 struct Asked {
     /// Names the drill; while one is at work, others are refused.
     drill: String,
-    /// What is to be done.
     #[serde(rename = "harm")]
     fault: Fault,
     /// For how long, milliseconds.
@@ -80,7 +80,7 @@ impl Held {
     }
 }
 
-/// How a node stands towards drills.
+/// The response of `GET /v1/drill`.
 #[derive(Debug, Serialize)]
 struct DrillStatus {
     /// Whether it lets itself be drilled (`node.drills`).

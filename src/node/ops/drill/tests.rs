@@ -27,8 +27,8 @@ fn one_drill_keeps_others_away_until_it_is_over() {
 fn what_may_be_asked_is_bounded() {
     let read = |text| serde_json::from_str::<Asked>(text).map(|asked| asked.fault);
     let clock = r#"{"drill":"d","harm":{"clock":{"ahead_ms":60001}},"for_ms":1}"#;
-    assert!(read(clock).expect("a harm").out_of_range().is_some());
-    assert_eq!(read(r#"{"drill":"d","harm":"kill","for_ms":1}"#).expect("a harm"), Fault::Kill);
+    assert!(read(clock).expect("a fault").out_of_range().is_some());
+    assert_eq!(read(r#"{"drill":"d","harm":"kill","for_ms":1}"#).expect("a fault"), Fault::Kill);
     assert!(read(r#"{"drill":"d","harm":"drown","for_ms":1}"#).is_err());
     assert!(read(r#"{"drill":"d","harm":"kill","for_ms":1,"more":1}"#).is_err());
 }

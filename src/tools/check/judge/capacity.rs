@@ -1,10 +1,10 @@
-//! P9: nobody has more conversations at once than there is room for. Counts only what was an agent's for certain.
+//! P9: no agent has more concurrent conversations than its capacity. Only periods of certain assignment
+//! count.
 
 use crate::tools::check::findings::{Findings, Kind};
 use crate::tools::check::model::{Had, Run};
 use crate::tools::history::Micros;
 
-/// Looks at every agent.
 pub(super) fn judge(run: &Run, findings: &mut Findings) {
     for (actor, had) in &run.had {
         let mut had: Vec<&Had> = had.iter().filter(|had| had.from < had.until).collect();

@@ -74,7 +74,7 @@ impl Views {
     }
 }
 
-/// Where a message stands in one view.
+/// Where and how often a message occurs in one view.
 struct Occurrence {
     view: u32,
     seq: u64,
@@ -82,7 +82,7 @@ struct Occurrence {
     times: u32,
 }
 
-/// Adds the places of all messages of a session; returns how many whole views it has.
+/// Adds the occurrences of all messages of a session; returns how many complete views it has.
 fn collect(run: &Run, session: &Session, occurrences: &mut HashMap<MessageIndex, Vec<Occurrence>>) -> Views {
     let mut views = Views::default();
     for (actor, presence) in session.present.iter().filter(|(_, p)| p.view.whole.is_some()) {

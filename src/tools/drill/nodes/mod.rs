@@ -53,7 +53,6 @@ impl Nodes {
         Ok((nodes, status))
     }
 
-    /// The place of a node.
     fn endpoints_of(&self, name: &str) -> Result<&NodeEndpoints> {
         self.endpoints.iter().find(|node| node.name == name).with_context(|| format!("unknown node {name}"))
     }
@@ -84,7 +83,7 @@ impl Nodes {
         join_all(asked).await.into_iter().flatten().collect()
     }
 
-    /// How each node stands towards drills.
+    /// The drill status of each node.
     ///
     /// # Errors
     /// If one does not say.
@@ -100,7 +99,7 @@ impl Nodes {
         Ok(drill_statuses)
     }
 
-    /// Has something done to a node that ends by itself.
+    /// Injects a fault that expires after `lasts`.
     ///
     /// # Errors
     /// If the node refuses, or does not answer.

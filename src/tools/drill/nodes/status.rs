@@ -78,7 +78,7 @@ pub struct Phase {
     pub ms: f64,
 }
 
-/// Where a node is reached.
+/// The listener addresses of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeEndpoints {
     /// Its name.
@@ -91,7 +91,7 @@ pub struct NodeEndpoints {
     pub ops: String,
 }
 
-/// How a node stands towards drills.
+/// A node's response to `GET /v1/drill`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DrillStatus {
     /// The node.
@@ -204,7 +204,7 @@ mod tests {
     fn a_door_that_listens_everywhere_is_at_the_nodes_host() {
         let doors = ["public=0.0.0.0:7080", "staff=10.0.0.7:7081", "ops=[::]:7082"].map(Into::into).into();
         let node = Node { name: "n1".into(), peer: "chat-1.chat:7083".into(), doors, ..Node::default() };
-        let found = node_endpoints(&node).expect("a place");
+        let found = node_endpoints(&node).expect("three listeners");
         assert_eq!(
             [found.public, found.staff, found.ops],
             ["chat-1.chat:7080", "10.0.0.7:7081", "chat-1.chat:7082"]

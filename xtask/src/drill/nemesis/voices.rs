@@ -41,12 +41,11 @@ impl Told {
     }
 }
 
-/// The nodes, as customers find them.
+/// The public listeners of the nodes.
 #[derive(Debug, Clone)]
 pub struct PublicEndpoints(Vec<SocketAddr>);
 
 impl PublicEndpoints {
-    /// Those of a cluster.
     pub fn of(nodes: &[NodeSlot]) -> Self {
         Self(nodes.iter().map(|node| node.public()).collect())
     }

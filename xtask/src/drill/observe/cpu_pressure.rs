@@ -1,4 +1,4 @@
-//! How much of the time somebody on this machine waited for a processor, as the kernel counts it. Never says who.
+//! Samples the machine's CPU pressure: the time during which at least one task waited for a CPU.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -9,17 +9,17 @@ use super::window::{Span, UnixMicros};
 use crate::bench::machine::pause;
 use crate::drill::scene::clock::unix;
 
-/// Between two looks: a pause that people notice is longer.
+/// Shorter than any noticeable pause.
 const INTERVAL: Duration = Duration::from_millis(5);
-/// Where the kernel counts it: pressure stall information.
+/// The kernel's pressure stall information.
 const PSI_FILE: &str = "/proc/pressure/cpu";
 
-/// The count from a beginning on, by time.
+/// Samples of the cumulative stall time in microseconds, in time order.
 #[derive(Debug, Clone, Default)]
 pub struct CpuPressure(Vec<(UnixMicros, u64)>);
 
 impl CpuPressure {
-    /// The share of a span in which somebody waited; nothing where the kernel does not count.
+    /// The stalled fraction of a span; `None` if the samples do not cover it, as on a kernel without PSI.
     pub fn stalled_share(&self, span: Span) -> Option<f64> {
         let from = self.0.partition_point(|(at, _)| *at < span.from).checked_sub(1)?;
         let to = self.0.partition_point(|(at, _)| *at < span.to);
@@ -29,7 +29,7 @@ impl CpuPressure {
     }
 }
 
-/// Looks again and again until it is told to end.
+/// Samples on a background thread until it is stopped or dropped.
 pub struct Sampler {
     samples: Arc<Mutex<CpuPressure>>,
     stopped: Arc<AtomicBool>,
@@ -37,8 +37,7 @@ pub struct Sampler {
 }
 
 impl Sampler {
-    /// Begins.
-    #[expect(clippy::disallowed_methods, reason = "it ends with this value, and no simulation runs it")]
+    #[expect(clippy::disallowed_methods, reason = "joined on drop, and never run in a simulation")]
     pub fn start() -> Self {
         let (samples, stopped) = (Arc::<Mutex<CpuPressure>>::default(), Arc::<AtomicBool>::default());
         let (sink, stop) = (samples.clone(), stopped.clone());
@@ -51,7 +50,6 @@ impl Sampler {
         Self { samples, stopped, thread: Some(thread) }
     }
 
-    /// Ends, with what was seen.
     pub fn stop(mut self) -> CpuPressure {
         self.join();
         std::mem::take(&mut *self.samples.lock().unwrap_or_else(PoisonError::into_inner))
@@ -60,7 +58,7 @@ impl Sampler {
     fn join(&mut self) {
         self.stopped.store(true, Ordering::Relaxed);
         if let Some(thread) = self.thread.take() {
-            // It panics nowhere; and if it did, nothing more is seen.
+            // A panic of the thread would only lose samples.
             let _ = thread.join();
         }
     }
@@ -72,7 +70,7 @@ impl Drop for Sampler {
     }
 }
 
-/// Microseconds in which somebody waited, since the machine began.
+/// The cumulative stall time since boot, in microseconds.
 fn stall_time() -> Option<u64> {
     parse_total(&std::fs::read_to_string(PSI_FILE).ok()?)
 }
@@ -87,14 +85,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_kernels_words_are_read() {
+    fn the_total_is_parsed_from_the_some_line() {
         let text = "some avg10=94.86 avg60=96.34 avg300=82.62 total=546281857\nfull avg10=0.00 total=0\n";
         assert_eq!(parse_total(text), Some(546_281_857));
         assert_eq!(parse_total("full total=1"), None);
     }
 
     #[test]
-    fn a_share_is_of_the_looks_around_a_span() {
+    fn the_share_uses_the_samples_that_enclose_the_span() {
         let pressure = CpuPressure(vec![(0, 0), (10, 0), (20, 10), (30, 15), (40, 15)]);
         let stalled_share = |from, to| pressure.stalled_share(Span { from, to });
         assert_eq!(stalled_share(12, 20), Some(1.0));

@@ -1,4 +1,4 @@
-//! What nodes logged about who was deposed and who joined, with when. Never reads anything else of a log.
+//! Reads eviction proposals and joins from the node logs.
 
 use anyhow::Context as _;
 use serde_json::Value;
@@ -6,27 +6,24 @@ use serde_json::Value;
 use super::window::UnixMicros;
 use crate::cluster::whole::Cluster;
 
-/// A node proposes that another one be deposed.
+/// Logged when a node proposes to evict another.
 pub const EVICTION_PROPOSED: &str = "a node is to be deposed";
-/// A node has a new life.
+/// Logged when a node joins as a new incarnation.
 pub const JOINED: &str = "this node has joined";
 
-/// One line.
+/// A log line with one of these messages.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
-    /// When it was written.
     pub at: UnixMicros,
-    /// Which node wrote it.
+    /// The node that logged it.
     pub node: u8,
-    /// What it says.
     pub message: String,
-    /// Whom it is about.
+    /// The node to be evicted.
     pub peer: String,
-    /// The reason that it gives.
     pub reason: String,
 }
 
-/// All such lines of all nodes that there are, by time.
+/// The entries of all nodes, sorted by time.
 pub fn read(cluster: &Cluster) -> anyhow::Result<Vec<Entry>> {
     let mut entries = Vec::new();
     for node in cluster.nodes() {
@@ -54,7 +51,7 @@ fn entry(node: u8, line: &str) -> Option<Entry> {
     })
 }
 
-/// A time stamp such as `2026-11-29T16:41:58.217083Z`.
+/// Parses a timestamp such as `2026-11-29T16:41:58.217083Z`.
 pub fn parse_timestamp(timestamp: &str) -> Option<UnixMicros> {
     let (date, time) = timestamp.strip_suffix('Z')?.split_once('T')?;
     let mut date = date.splitn(3, '-').map(|part| part.parse::<u64>().ok());
@@ -68,7 +65,7 @@ pub fn parse_timestamp(timestamp: &str) -> Option<UnixMicros> {
     Some(seconds * 1_000_000 + micros)
 }
 
-/// Days since 1970 of a day of the Gregorian calendar. Years begin in March, so that the odd day is a year's last.
+/// Converts a Gregorian date. Years are counted from March, so that the leap day is the last of its year.
 fn days_since_epoch(year: u64, month: u64, day: u64) -> Option<u64> {
     let (year, month) = if month > 2 { (year, month - 3) } else { (year.checked_sub(1)?, month + 9) };
     let year_days = year * 365 + year / 4 - year / 100 + year / 400;
@@ -80,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn time_stamps_are_moments() {
+    fn timestamps_are_parsed_to_microseconds() {
         assert_eq!(parse_timestamp("1970-01-01T00:00:00.000001Z"), Some(1));
         assert_eq!(parse_timestamp("2000-03-01T00:00:00.5Z"), Some(951_868_800_500_000));
         assert_eq!(parse_timestamp("2024-02-29T23:59:59.000000Z"), Some(1_709_251_199_000_000));
@@ -88,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn only_lines_about_lives_count() {
+    fn only_eviction_and_join_lines_are_read() {
         let line = r#"{"timestamp":"1970-01-01T00:00:01.000000Z","level":"WARN","message":"a node is to be deposed","peer":"n2","incarnation":9,"why":"silent","target":"x"}"#;
         let found = entry(1, line).unwrap();
         assert_eq!(

@@ -1,4 +1,4 @@
-//! What a drill can see from outside: histories of people, logs of nodes, the map. Never judges.
+//! What a drill observes from outside: load histories, node logs, shard ownership and CPU pressure.
 
 pub mod cpu_pressure;
 pub mod logs;

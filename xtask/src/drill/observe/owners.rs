@@ -1,4 +1,4 @@
-//! Which node owns which shard: the map as a node tells it to an admin. Never asks about a conversation.
+//! Shard ownership, as reported by a node's `/cluster.json`.
 
 use std::net::SocketAddr;
 
@@ -10,19 +10,17 @@ use crate::cluster::ready::SHARDS;
 
 pub use holdfast_pauses::history::shard;
 
-/// Owners by shard, each by its number.
+/// The owner's node number for each shard.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Owners(Vec<Option<u8>>);
 
 impl Owners {
-    /// Asks a node.
     pub fn fetch(ops: SocketAddr, key: &str) -> anyhow::Result<Self> {
         let (status, body) = get(ops, "/cluster.json", Some(key))?;
         ensure!(status == 200, "/cluster.json: {status}");
         Self::parse(&serde_json::from_str(&body)?)
     }
 
-    /// Reads what a node said.
     pub fn parse(report: &Value) -> anyhow::Result<Self> {
         let mut owners = vec![None; SHARDS];
         for shard in report["shards"].as_array().context("no shards")? {
@@ -33,7 +31,6 @@ impl Owners {
         Ok(Self(owners))
     }
 
-    /// Who owns a shard.
     pub fn owner(&self, shard: usize) -> Option<u8> {
         self.0.get(shard).copied().flatten()
     }
@@ -46,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_map_is_read() {
+    fn owners_are_parsed_from_the_cluster_report() {
         let report = json!({ "shards": [{ "shard": 0, "owner": "n2" }, { "shard": 7, "owner": null }] });
         let owners = Owners::parse(&report).unwrap();
         assert_eq!([owners.owner(0), owners.owner(7), owners.owner(999)], [Some(2), None, None]);

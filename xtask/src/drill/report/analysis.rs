@@ -1,4 +1,4 @@
-//! Brings together what was done in a round, what people noticed and what nodes logged. Pure.
+//! Combines a round's fault, the load history and the node logs into per-round figures. Pure.
 
 use super::long_pauses::LongPauses;
 use crate::drill::observe::cpu_pressure::CpuPressure;
@@ -7,14 +7,13 @@ use crate::drill::observe::logs::{EVICTION_PROPOSED, Entry, JOINED};
 use crate::drill::observe::window::{Span, UnixMicros, baseline_pauses, delayed_acks, fault_pauses};
 use crate::drill::scene::round::Round;
 
-/// Longest pauses of sessions, by what they had to do with the victims.
+/// The longest pause of each session, grouped by the session's relation to the victims.
 #[derive(Debug, Clone, Default)]
 pub struct Roles {
-    /// Owned by a victim, with a client at another node.
+    /// Owned by a victim, with the client connected to another node.
     pub owner: Vec<f64>,
-    /// With a client at a victim, whoever owned them.
+    /// The client is connected to a victim, whichever node is the owner.
     pub edge: Vec<f64>,
-    /// Neither.
     pub others: Vec<f64>,
 }
 
@@ -29,47 +28,41 @@ pub struct Reconnects {
     pub last_ms: f64,
 }
 
-/// What was noticed of one round.
+/// The figures of one round. Each list of pauses has the longest pause of each session, in milliseconds.
+/// Points in time are milliseconds after the start of the fault.
 #[derive(Debug, Clone)]
 pub struct RoundAnalysis {
-    /// The round.
     pub round: Round,
-    /// Longest pauses of the sessions in the window before.
+    /// Pauses in the window before the fault.
     pub baseline: Vec<f64>,
-    /// Of all sessions from the beginning on.
+    /// Pauses of all sessions during the fault window.
     pub pauses: Vec<f64>,
-    /// The same by role.
     pub roles: Roles,
-    /// Of those that kept their connection.
     pub kept_connection: Vec<f64>,
-    /// Of those that connected again.
     pub reconnected: Vec<f64>,
-    /// Of those that the victims owned, or that lost their connection.
+    /// Pauses of sessions that a victim owned or that lost their connection.
     pub affected: Vec<f64>,
-    /// Of all others.
+    /// Pauses of the unaffected sessions.
     pub others: Vec<f64>,
-    /// Requests of those others that failed.
+    /// Failed requests of the unaffected sessions.
     pub failed_of_others: usize,
-    /// First acknowledgement in a shard that the victims owned, after the map had changed, milliseconds after the beginning.
+    /// The first acknowledgement on a victim's shard after the map changed.
     pub first_moved_ack: Option<f64>,
-    /// Requests that failed, by why.
+    /// Failed requests by reason.
     pub failures: Vec<(String, usize)>,
-    /// First proposal to depose somebody, milliseconds after the beginning, with its reason.
+    /// The time and reason of the first eviction proposal.
     pub proposed: Option<(f64, String)>,
-    /// How many were to be deposed.
+    /// Distinct nodes whose eviction was proposed.
     pub evictions: usize,
-    /// First and last acknowledgement of a message that was held up, milliseconds after the beginning.
+    /// The first and last acknowledgement of a delayed message.
     pub delayed_acks: Option<(f64, f64)>,
-    /// Clients that were at a victim: how many; how many came back; when the last did, milliseconds after the beginning.
     pub reconnects: Reconnects,
-    /// What the pauses were that people notice.
     pub long: LongPauses,
-    /// When the first victim had a new life, milliseconds after the beginning.
+    /// When the first victim rejoined as a new incarnation.
     pub rejoined: Option<f64>,
 }
 
 impl RoundAnalysis {
-    /// Of a round.
     pub fn of(round: &Round, (history, entries): (&History, &[Entry]), pressure: &CpuPressure) -> Self {
         let baseline = baseline_pauses(&history.messages, round.quiet);
         let pauses = fault_pauses(&history.messages, round.fault);
@@ -120,12 +113,12 @@ impl RoundAnalysis {
         }
     }
 
-    /// How many requests failed.
+    /// The number of failed requests.
     pub fn failed(&self) -> usize {
         self.failures.iter().map(|(_, count)| count).sum()
     }
 
-    /// Milliseconds from the beginning to a moment.
+    /// Converts a time to milliseconds after the start of the fault.
     pub fn since_fault(&self, at: Option<UnixMicros>) -> Option<f64> {
         at.map(|at| offset_ms(self.round.fault, at))
     }
@@ -135,7 +128,6 @@ fn offset_ms(span: Span, at: UnixMicros) -> f64 {
     at.saturating_sub(span.from) as f64 / 1e3
 }
 
-/// How many different nodes these proposals are about.
 fn distinct_peers(proposals: &[&Entry]) -> usize {
     let mut peers: Vec<&str> = proposals.iter().map(|entry| entry.peer.as_str()).collect();
     peers.sort_unstable();

@@ -1,4 +1,4 @@
-//! The run as a picture in a file. Never judges.
+//! Writes the pause chart of a run to an SVG file.
 
 use std::path::Path;
 
@@ -11,7 +11,7 @@ use crate::drill::stage::Played;
 
 pub use holdfast_pauses::chart::Mark;
 
-/// Draws what was seen on a stage into a file.
+/// Writes the chart of one stage, with a mark for each round.
 pub fn write(file: &Path, played: &Played) -> anyhow::Result<()> {
     let rounds = played.analyses.iter().map(|analysis| &analysis.round);
     let mark = |round: &Round| Mark {
@@ -22,7 +22,7 @@ pub fn write(file: &Path, played: &Played) -> anyhow::Result<()> {
     save(file, &played.history.messages, &marks)
 }
 
-/// Draws messages and what was done meanwhile into a file.
+/// Writes a chart and prints its path.
 pub fn save(file: &Path, messages: &[Message], marks: &[Mark]) -> anyhow::Result<()> {
     let svg = render("pause of each message over time", messages, marks);
     std::fs::write(file, svg).with_context(|| format!("cannot write {}", file.display()))?;

@@ -1,4 +1,4 @@
-//! Holds what was noticed against what was promised. Pure.
+//! Compares the measured pauses and failures with each scenario's limits. Pure.
 
 use super::analysis::RoundAnalysis;
 use super::long_pauses::{LongPauses, NOTICEABLE_MS};
@@ -7,19 +7,17 @@ use crate::drill::observe::window::Percentiles;
 use crate::drill::scenario::Scenario;
 use crate::drill::scene::round::Fact;
 
-/// When the last client of a killed node is back at another, milliseconds.
+/// Time within which every client of a killed node must have reconnected to another.
 const RECONNECT_MAX_MS: f64 = 10_000.0;
 
-/// Adds the figures of one scenario over all its rounds, with their bounds. With more than one server of Cassandra a bound is
-/// counted from the quiet window's p99.
+/// Adds the figures and limits of one scenario over all its rounds. With more than one Cassandra server,
+/// pause limits are relative to the baseline p99.
 pub fn add_scenario(report: &mut Report, scenario: Scenario, (rounds, servers): (&[RoundAnalysis], u8)) {
-    let of =
-        |values: fn(&RoundAnalysis) -> &Vec<f64>| Percentiles::of(rounds.iter().flat_map(values).copied());
     let (name, bounds) = (scenario.name(), scenario.bounds());
-    // One quiet window may stand beside several rounds, and counts once.
+    // Several rounds may share one baseline window, which counts only once.
     let baseline = rounds.iter().filter(|analysis| analysis.round.has_quiet());
     let baseline = Percentiles::of(baseline.flat_map(|analysis| &analysis.baseline).copied());
-    let pauses = of(|round| &round.pauses);
+    let pauses = pooled(rounds, |round| &round.pauses);
     let base = if servers > 1 { baseline.p99 } else { 0.0 };
     let detection_delay = rounds.iter().map(|analysis| analysis.round.suspect_after).fold(0.0, f64::max);
     let base = if scenario.is_silent() { base + detection_delay } else { base };
@@ -36,42 +34,31 @@ pub fn add_scenario(report: &mut Report, scenario: Scenario, (rounds, servers): 
             add_silent_node(report, scenario, (rounds, &bound))
         }
         Scenario::AddressEdge | Scenario::AddressEdgeStop | Scenario::AddressEdgeCut => {
-            let edge = of(|round| &round.roles.edge);
+            let edge = pooled(rounds, |round| &round.roles.edge);
             let most = bounds.edge_p99.map_or(Bound::None, Bound::Most);
             let label = format!("{name}: send to delivery, {} sessions, p99", edge.count);
             report.bounded(label, edge.p99, ("ms", most));
         }
         Scenario::AddressOwner => {
-            let owner = of(|round| &round.roles.owner);
+            let owner = pooled(rounds, |round| &round.roles.owner);
             let label = format!("{name}: send to delivery, {} affected sessions, p99", owner.count);
             report.bounded(label, owner.p99, ("ms", bound(bounds.p99)));
         }
         Scenario::Crowd => add_crowd(report, (&name, bound(bounds.p99)), rounds),
         Scenario::KillFollower | Scenario::KillLeader | Scenario::ZoneKill => {
-            let (affected, others) = (of(|round| &round.affected), of(|round| &round.others));
-            report.bounded(
-                format!("{name}: {} affected sessions, median pause", affected.count),
-                affected.p50,
-                ("ms", bound(bounds.p50)),
-            );
-            report.bounded(
-                format!("{name}: {} affected sessions, p99 pause", affected.count),
-                affected.p99,
-                ("ms", bound(bounds.p99)),
-            );
+            let (affected, others) =
+                (pooled(rounds, |round| &round.affected), pooled(rounds, |round| &round.others));
+            let label = format!("{name}: {} affected sessions, median pause", affected.count);
+            report.bounded(label, affected.p50, ("ms", bound(bounds.p50)));
+            let label = format!("{name}: {} affected sessions, p99 pause", affected.count);
+            report.bounded(label, affected.p99, ("ms", bound(bounds.p99)));
             let most = bound(bounds.others_p99);
-            report.bounded(
-                format!("{name}: {} unaffected sessions, p99 pause", others.count),
-                others.p99,
-                ("ms", most),
-            );
+            let label = format!("{name}: {} unaffected sessions, p99 pause", others.count);
+            report.bounded(label, others.p99, ("ms", most));
             let failed: usize = rounds.iter().map(|analysis| analysis.failed_of_others).sum();
             let none = if bounds.others_p99.is_some() { Bound::Most(0.0) } else { Bound::None };
-            report.bounded(
-                format!("{name}: failed requests of unaffected sessions"),
-                failed as f64,
-                ("", none),
-            );
+            let label = format!("{name}: failed requests of unaffected sessions");
+            report.bounded(label, failed as f64, ("", none));
         }
         _ => {
             report.bounded(format!("{name}: pause, median"), pauses.p50, ("ms", bound(bounds.p50)));
@@ -85,16 +72,18 @@ pub fn add_scenario(report: &mut Report, scenario: Scenario, (rounds, servers): 
     add_phases(report, &name, rounds);
 }
 
+/// The percentiles of one list of pauses over all rounds.
+fn pooled(rounds: &[RoundAnalysis], pauses: fn(&RoundAnalysis) -> &Vec<f64>) -> Percentiles {
+    Percentiles::of(rounds.iter().flat_map(pauses).copied())
+}
+
 /// Adds lost sessions, failed requests and evictions.
 fn add_failures(report: &mut Report, scenario: Scenario, rounds: &[RoundAnalysis]) {
     let (name, bounds) = (scenario.name(), scenario.bounds());
     let unrecovered =
         rounds.iter().flat_map(|round| &round.pauses).filter(|pause| pause.is_infinite()).count();
-    report.bounded(
-        format!("{name}: sessions that never recovered"),
-        unrecovered as f64,
-        ("", Bound::Most(0.0)),
-    );
+    let label = format!("{name}: sessions that never recovered");
+    report.bounded(label, unrecovered as f64, ("", Bound::Most(0.0)));
     let failed: usize = rounds.iter().map(RoundAnalysis::failed).sum();
     let none = |required: bool| if required { Bound::Most(0.0) } else { Bound::None };
     report.bounded(format!("{name}: failed requests"), failed as f64, ("", none(bounds.no_failure)));
@@ -102,75 +91,56 @@ fn add_failures(report: &mut Report, scenario: Scenario, rounds: &[RoundAnalysis
     report.bounded(format!("{name}: evictions proposed"), evictions as f64, ("", none(bounds.no_deposition)));
 }
 
-/// What the pauses consisted of that people notice.
+/// Adds the breakdown of noticeable pauses.
 fn add_long_pauses(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
     let long = rounds.iter().fold(LongPauses::default(), |long, analysis| long.merge(analysis.long));
     report.figure(format!("{name}: pauses over {NOTICEABLE_MS} ms"), long.count as f64, "");
     if long.count > 0 {
         let share = |of: f64| 100.0 * of / long.total;
-        report.figure(
-            format!("{name}: share of pause time before the client sent"),
-            share(long.before_send),
-            "%",
-        );
+        let label = format!("{name}: share of pause time before the client sent");
+        report.figure(label, share(long.before_send), "%");
         let label = format!("{name}: share of pause time spent waiting for a CPU");
         report.figure(label, share(long.cpu_wait), "%");
     }
 }
 
-/// Sessions of a node with many clients.
+/// Adds the figures for the failure of a node with many clients.
 fn add_crowd(report: &mut Report, (name, most): (&str, Bound), rounds: &[RoundAnalysis]) {
-    let affected = Percentiles::of(rounds.iter().flat_map(|round| &round.affected).copied());
-    report.bounded(
-        format!("{name}: {} affected sessions that send, p99 pause", affected.count),
-        affected.p99,
-        ("ms", most),
-    );
-    let missing: usize =
-        rounds.iter().map(|analysis| analysis.reconnects.clients - analysis.reconnects.returned).sum();
+    let affected = pooled(rounds, |round| &round.affected);
+    let label = format!("{name}: {} affected sessions that send, p99 pause", affected.count);
+    report.bounded(label, affected.p99, ("ms", most));
+    let returned: usize = rounds.iter().map(|analysis| analysis.reconnects.returned).sum();
     let clients: usize = rounds.iter().map(|analysis| analysis.reconnects.clients).sum();
-    report.bounded(
-        format!("{name}: clients not reconnected, of {clients}"),
-        missing as f64,
-        ("", Bound::Most(0.0)),
-    );
+    let label = format!("{name}: clients not reconnected, of {clients}");
+    report.bounded(label, (clients - returned) as f64, ("", Bound::Most(0.0)));
     let last = rounds.iter().map(|analysis| analysis.reconnects.last_ms).fold(0.0, f64::max);
-    report.bounded(
-        format!("{name}: last client reconnected after"),
-        last,
-        ("ms", Bound::Most(RECONNECT_MAX_MS)),
-    );
+    let label = format!("{name}: last client reconnected after");
+    report.bounded(label, last, ("ms", Bound::Most(RECONNECT_MAX_MS)));
 }
 
-/// Sessions of a silent node: those that only have another owner now, and those whose clients had to find out.
+/// Adds the figures for a node that stops responding. Sessions that only changed owner are reported
+/// separately from those whose clients had to detect the dead connection.
 fn add_silent_node(
     report: &mut Report,
     scenario: Scenario,
     (rounds, bound): (&[RoundAnalysis], &dyn Fn(Option<f64>) -> Bound),
 ) {
-    let of =
-        |values: fn(&RoundAnalysis) -> &Vec<f64>| Percentiles::of(rounds.iter().flat_map(values).copied());
     let (name, bounds) = (scenario.name(), scenario.bounds());
-    let (owner, edge) = (of(|round| &round.roles.owner), of(|round| &round.roles.edge));
-    report.bounded(
-        format!("{name}: {} sessions whose owner failed, p99 pause", owner.count),
-        owner.p99,
-        ("ms", bound(bounds.p99)),
-    );
+    let (owner, edge) =
+        (pooled(rounds, |round| &round.roles.owner), pooled(rounds, |round| &round.roles.edge));
+    let label = format!("{name}: {} sessions whose owner failed, p99 pause", owner.count);
+    report.bounded(label, owner.p99, ("ms", bound(bounds.p99)));
     let most = bounds.edge_p99.map_or(Bound::None, Bound::Most);
-    report.bounded(
-        format!("{name}: {} sessions whose connection failed, p99 pause", edge.count),
-        edge.p99,
-        ("ms", most),
-    );
-    let others = of(|round| &round.roles.others);
+    let label = format!("{name}: {} sessions whose connection failed, p99 pause", edge.count);
+    report.bounded(label, edge.p99, ("ms", most));
+    let others = pooled(rounds, |round| &round.roles.others);
     report.figure(format!("{name}: {} other sessions, p99 pause", others.count), others.p99, "ms");
     let rejoined = rounds.iter().filter(|analysis| analysis.rejoined.is_some()).count();
     let all = Bound::Least(rounds.len() as f64);
     report.bounded(format!("{name}: frozen nodes that rejoined"), rejoined as f64, ("", all));
 }
 
-/// What only this kind of round looks at: of all rounds the worst.
+/// Adds the scenario's own figures, each with its worst value over all rounds.
 fn add_facts(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
     let mut worst = std::collections::BTreeMap::<&str, &Fact>::new();
     for fact in rounds.iter().flat_map(|analysis| &analysis.round.facts) {
@@ -188,7 +158,7 @@ fn add_facts(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
     }
 }
 
-/// The middle of each step of a takeover.
+/// Adds the duration of each takeover phase.
 fn add_phases(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
     let mut add_phase = |label: &str, of: &dyn Fn(&RoundAnalysis) -> Option<f64>| {
         let times = Percentiles::of(rounds.iter().filter_map(of));
@@ -210,11 +180,8 @@ fn add_phases(report: &mut Report, name: &str, rounds: &[RoundAnalysis]) {
     for (line, increase) in measured.iter().filter(|(line, _)| line.contains("_sum")) {
         let count = measured.get(line.replacen("_sum", "_count", 1).as_str()).copied().unwrap_or(0.0);
         if count > 0.0 {
-            report.figure(
-                format!("{name}: mean of {}", line.replacen("_sum", "", 1)),
-                increase * 1e3 / count,
-                "ms",
-            );
+            let label = format!("{name}: mean of {}", line.replacen("_sum", "", 1));
+            report.figure(label, increase * 1e3 / count, "ms");
         }
     }
 }
@@ -240,7 +207,7 @@ mod tests {
         let round = Round::new((scenario, 1), vec![2], (baseline, baseline.to));
         let owners = Owners::parse(&owners).expect("a map");
         let (map_changed, served) = (Some(1_020_000), Some(1_050_000));
-        // Session 1 has its client at node 2, and so has 4.
+        // The clients of sessions 1 and 4 are connected to node 2.
         let homes = vec![2, 1, 3];
         Round { owners, homes, fault, map_changed, served, settled: 3_000_000, suspect_after: 500.0, ..round }
     }
@@ -250,7 +217,7 @@ mod tests {
     }
 
     fn analysis(scenario: Scenario, pause: UnixMicros) -> RoundAnalysis {
-        // Two owns shard 0 and dies; session 1 was connected to it, 3 and 4 as well, 5 is owned by it.
+        // Node 2 owns shard 0, and with it session 5, and dies. Sessions 1, 3 and 4 reconnect.
         let mut messages: Vec<Message> = (2..=5).map(|at| message(at, 1_002_000, 3_000)).collect();
         messages.extend([message(1, 500_000, 4_000), message(1, 1_001_000, pause)]);
         let failure = |at| Failure { session: 1, at, reason: "no answer".to_owned() };
@@ -277,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn a_round_is_told_by_its_windows() {
+    fn a_round_is_analyzed_by_its_windows() {
         let found = analysis(Scenario::KillFollower, 90_000);
         assert_eq!(
             (found.baseline, found.kept_connection, found.reconnected),
@@ -300,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn bounds_are_held_against_pauses() {
+    fn pauses_are_compared_with_the_limits() {
         assert!(!is_missed(Scenario::KillFollower, 499_000, 1));
         assert!(is_missed(Scenario::KillFollower, 502_000, 1));
         assert!(!is_missed(Scenario::KillFollower, 502_000, 3));
@@ -310,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rolling_restart_bears_no_failure() {
+    fn a_rolling_restart_allows_no_failed_request() {
         assert!(is_missed(Scenario::Rolling, 10_000, 1));
     }
 }

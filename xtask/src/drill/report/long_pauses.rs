@@ -1,27 +1,25 @@
-//! What the longest pauses consisted of, as far as it can be seen from outside: a client that began late, processors that
-//! somebody waited for. Pure.
+//! Breaks long pauses down by the causes visible from outside: a client that sent late, and CPU contention.
+//! Pure.
 
 use crate::drill::observe::cpu_pressure::CpuPressure;
 use crate::drill::observe::window::{Message, Span};
 
-/// A pause that people notice, milliseconds.
+/// The threshold above which a user notices a pause.
 pub const NOTICEABLE_MS: f64 = 50.0;
 
-/// What the pauses of a window were that people notice.
+/// Totals of the noticeable pauses in a window. Times are in milliseconds.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 pub struct LongPauses {
-    /// How many.
     pub count: usize,
-    /// All of them together, milliseconds.
     pub total: f64,
-    /// Of that: until their clients sent anything at all.
+    /// The part of `total` before the client's first attempt.
     pub before_send: f64,
-    /// Of that: while somebody on the machine waited for a processor.
+    /// The part of `total` during which some task on the machine waited for a CPU.
     pub cpu_wait: f64,
 }
 
 impl LongPauses {
-    /// Of what was said and acknowledged in a window.
+    /// Sums over the acknowledged messages that overlap `span`.
     pub fn of(messages: &[Message], span: Span, pressure: &CpuPressure) -> Self {
         let mut long = Self::default();
         for message in messages.iter().filter(|message| message.overlaps(span)) {
@@ -38,7 +36,6 @@ impl LongPauses {
         long
     }
 
-    /// Together with those of other windows.
     pub fn merge(self, other: Self) -> Self {
         Self {
             count: self.count + other.count,
@@ -54,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_people_notice_counts() {
+    fn only_noticeable_pauses_in_the_window_count() {
         let message = |scheduled, first_sent, acknowledged| Message {
             session: 1,
             scheduled,

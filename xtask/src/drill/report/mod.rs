@@ -1,4 +1,4 @@
-//! What is told of a drill: figures with their bounds, a table, a picture. Never touches a process.
+//! Drill results: figures with their limits, a table and a chart.
 
 pub mod analysis;
 pub mod chart;

@@ -1,4 +1,4 @@
-//! Each round as a line for people, and as JSON for programs. Never judges.
+//! The figures of each round, as a text table and as JSON.
 
 use std::fmt::Write as _;
 
@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::analysis::RoundAnalysis;
 use crate::drill::observe::window::Percentiles;
 
-/// A table with a line for each round.
+/// A table with one row per round.
 pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
     let mut table = format!(
         "\n{:<17} {:>3} {:<6} | {:>14} | {:>20} {:>20} {:>20} | {:>6} | {:>8} {:>8} {:>8} {:>8} {:>8} | {:>8}\n",
@@ -30,7 +30,7 @@ pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
         let round = &analysis.round;
         let victims: Vec<String> = round.victims.iter().map(u8::to_string).collect();
         let number = |value: Option<f64>| value.map_or_else(|| "-".to_owned(), |value| format!("{value:.0}"));
-        // Writing to a String does not fail.
+        // Writing to a `String` cannot fail.
         let _ = writeln!(
             table,
             "{:<17} {:>3} {:<6} | {:>14} | {:>20} {:>20} {:>20} | {:>6} | {:>8} {:>8} {:>8} {:>8} {:>8} | {:>8}",
@@ -62,22 +62,25 @@ pub fn text<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> String {
     table
 }
 
-/// The same for programs. A value without end is null.
+/// An array with one object per round. Infinite values become `null`.
 pub fn json<'a>(rounds: impl Iterator<Item = &'a RoundAnalysis>) -> Value {
     let percentiles = |values: &[f64]| {
-        let percentiles = Percentiles::of(values.iter().copied());
-        json!({ "sessions": percentiles.count, "p50": percentiles.p50, "p99": percentiles.p99, "max": percentiles.max })
+        let Percentiles { count, p50, p99, max } = Percentiles::of(values.iter().copied());
+        json!({ "sessions": count, "p50": p50, "p99": p99, "max": max })
     };
     let round_json = |analysis: &RoundAnalysis| {
         let round = &analysis.round;
+        let failures = analysis.failures.iter().map(|(why, count)| json!({ "why": why, "count": count }));
         json!({
             "scenario": round.scenario.name(), "number": round.number, "victims": round.victims,
             "at_unix_us": round.fault.from, "window_us": round.fault.to - round.fault.from,
-            "its_sessions_ms": percentiles(&analysis.affected), "other_sessions_ms": percentiles(&analysis.others),
+            "its_sessions_ms": percentiles(&analysis.affected),
+            "other_sessions_ms": percentiles(&analysis.others),
             "failed_of_others": analysis.failed_of_others, "first_taken_ms": analysis.first_moved_ack,
             "quiet_ms": percentiles(&analysis.baseline), "pause_ms": percentiles(&analysis.pauses),
-            "kept_connection_ms": percentiles(&analysis.kept_connection), "connected_again_ms": percentiles(&analysis.reconnected),
-            "failures": analysis.failures.iter().map(|(reason, count)| json!({ "why": reason, "count": count })).collect::<Vec<_>>(),
+            "kept_connection_ms": percentiles(&analysis.kept_connection),
+            "connected_again_ms": percentiles(&analysis.reconnected),
+            "failures": failures.collect::<Vec<_>>(),
             "proposed_ms": analysis.proposed.as_ref().map(|(at, _)| at),
             "proposed_why": analysis.proposed.as_ref().map(|(_, reason)| reason),
             "map_changed_ms": analysis.since_fault(round.map_changed),

@@ -1,11 +1,5 @@
-//! The cluster as operators reach it: how it stands, and what may be done to a node of it.
-//!
-//! | file | what it does |
-//! |---|---|
-//! | `plan` | whether something may be done to a node now, by the map |
-//! | `report` | how the cluster stands |
-//!
-//! Never does what would leave a shard or a vote without anybody: it says what has to come first.
+//! Cluster administration: the status report, and promoting, draining and removing nodes. An operation that
+//! would leave a shard or a vote without a node is rejected with the step that must come first.
 
 mod plan;
 mod report;
@@ -29,7 +23,7 @@ use crate::store::rows::{self, Rows};
 
 const TIMEOUT: Duration = Duration::from_millis(limits::OPERATE_WITHIN);
 
-/// Keeps the cluster for its operators.
+/// Implements [`ClusterAdmin`] for a member of the Raft cluster.
 #[derive(Clone)]
 pub(super) struct RaftAdmin {
     pub cluster: Cluster,
@@ -97,7 +91,8 @@ impl RaftAdmin {
         Ok(true)
     }
 
-    /// An incarnation that owned nothing was fenced by nobody; only when that is done the map may forget it.
+    /// No successor fences an incarnation that owned no shards, and the map may forget it only once it is
+    /// fenced.
     async fn fence(&self, generation: u32, incarnation: Incarnation) -> Result<(), Unable> {
         let key = rows::FenceKey { generation, number: incarnation.0 };
         let stored = self.rows.fence(key).await;
@@ -117,7 +112,7 @@ impl RaftAdmin {
     async fn propose(&self, command: Command) -> Result<bool, Unable> {
         match self.cluster.propose(command, TIMEOUT).await {
             Ok(answer) => Ok(answer != Answer::Unchanged),
-            // It has changed since it was looked at.
+            // The map has changed since the plan was made.
             Err(ProposeError::Refused(Refusal::NotGone)) => {
                 Err(not_now("the node has rejoined in the meantime"))
             }

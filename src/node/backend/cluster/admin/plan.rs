@@ -1,11 +1,12 @@
-//! Whether something may be done to a node now, and by which command. Pure: it reads the map and changes nothing.
+//! Decides from the ownership map whether an operation on a node is allowed, and which command performs it.
+//! Pure.
 
 use holdfast_cluster::ownership::{Command, Incarnation, Map, NodeName, Reason, State};
 
 use super::not_now;
 use crate::node::ops::cluster::Unable;
 
-/// Sets a node aside; none when it is already.
+/// The command that drains a node; `None` if it is already draining.
 pub(super) fn drain(map: &Map, node: &NodeName) -> Result<Option<Command>, Unable> {
     let (incarnation, state) = latest_incarnation(map, node)?;
     match state {
@@ -18,8 +19,8 @@ pub(super) fn drain(map: &Map, node: &NodeName) -> Result<Option<Command>, Unabl
     }
 }
 
-/// Takes a node back; none when it is not set aside. An incarnation that drains has no way back, so the node begins another one: the
-/// map ends this one, and the node, which lives, joins again at once.
+/// The command that undoes a drain; `None` if the node is not draining. A draining incarnation cannot return
+/// to `Up`, so it is evicted, and the running node immediately rejoins as a new one.
 pub(super) fn undrain(map: &Map, node: &NodeName) -> Result<Option<Command>, Unable> {
     let (incarnation, state) = latest_incarnation(map, node)?;
     match state {
@@ -31,16 +32,16 @@ pub(super) fn undrain(map: &Map, node: &NodeName) -> Result<Option<Command>, Una
     }
 }
 
-/// What removing a node takes.
+/// The steps of removing a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Removal {
-    /// An incarnation that must be fenced before.
+    /// An incarnation that must be fenced first.
     pub fence: Option<Incarnation>,
-    /// Whether the map knows the node and shall forget it.
+    /// Whether the node must also be removed from the map.
     pub forget: bool,
 }
 
-/// Removes a node that is gone: one that lives would go on without a map.
+/// Plans the removal of a stopped node. A running one is rejected, because it would continue without a map.
 pub(super) fn remove(
     map: &Map,
     (me, node): (&NodeName, &NodeName),
@@ -57,7 +58,6 @@ pub(super) fn remove(
     Ok(Removal { fence, forget: known.is_some() })
 }
 
-/// A node's newest life and how far it has come.
 fn latest_incarnation(map: &Map, node: &NodeName) -> Result<(Incarnation, State), Unable> {
     let incarnation = map.nodes().get(node).ok_or(Unable::NoSuchNode)?.incarnation;
     Ok((incarnation, map.state(incarnation).unwrap_or(State::Gone)))

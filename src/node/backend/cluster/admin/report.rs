@@ -1,4 +1,4 @@
-//! How the cluster stands, in the words of the report. Never asks anybody.
+//! Builds the cluster report from one node's local state.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -10,19 +10,18 @@ use crate::node::ops::cluster::{Node, Phase, Raft, Report, Shard, Takeover};
 use crate::shard::takeovers::{SeenTakeover, What, reason};
 use crate::types::Time;
 
-/// What one node sees.
+/// The cluster as one node sees it.
 pub(super) struct NodeView<'a> {
     pub node: &'a NodeName,
     pub at: Time,
     pub map: &'a Map,
     pub status: Status,
-    /// Edges that are connected to it.
+    /// The number of connected edges.
     pub edges: usize,
-    /// How its links fare, by the name of the other node.
+    /// The state of each link, by peer name.
     pub links: BTreeMap<String, &'static str>,
 }
 
-/// The report of it.
 pub(super) fn build(view: NodeView<'_>, entries: &[SeenTakeover]) -> Report {
     Report {
         node: view.node.0.clone(),
@@ -53,7 +52,7 @@ fn nodes(NodeView { map, status, links, .. }: &NodeView<'_>) -> Vec<Node> {
     names.into_iter().map(node).collect()
 }
 
-/// A member that has not joined the map.
+/// A Raft member that is not in the map yet.
 fn joining_node() -> Node {
     Node { state: "joining".to_owned(), ..Node::default() }
 }
@@ -108,7 +107,8 @@ fn takeover(entry: &SeenTakeover) -> Takeover {
     let phase =
         |(phase, elapsed): (&str, Duration)| Phase { phase: phase.to_owned(), ms: rounded_ms(elapsed) };
     let mut phases: Vec<(&str, Duration)> = entry.phases.over().collect();
-    // A session that somebody waits for is opened before the lists are read to their end.
+    // Phases can finish out of order: a session with a waiting request is opened before the lists are fully
+    // read.
     phases.sort_by_key(|(_, elapsed)| *elapsed);
     Takeover {
         what: match entry.what {

@@ -1,4 +1,4 @@
-//! What may be done to nodes of a map, and what is said of them.
+//! Tests of the admin plans and the cluster report.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use super::{plan, report};
 use crate::node::ops::cluster::Unable;
 use crate::types::Time;
 
-/// A map of `a`, `b` and `c`, in that order, and its newest entry.
+/// A map that `a`, `b` and `c` joined in that order, and the index of its last log entry.
 struct Fixture(Map, u64);
 
 impl Fixture {
@@ -26,7 +26,7 @@ impl Fixture {
 
     fn apply(&mut self, command: Command) -> Answer {
         self.1 += 1;
-        apply(&mut self.0, &command, self.1).expect("the map takes it")
+        apply(&mut self.0, &command, self.1).expect("the command applies")
     }
 
     fn join(&mut self, name: &str) {
@@ -57,24 +57,24 @@ fn is_rejected<T: std::fmt::Debug>(plan: Result<T, Unable>) -> bool {
 fn a_node_is_drained_once_and_only_while_another_is_up() {
     let mut fixture = Fixture::new();
     let b = NodeName::from("b");
-    let planned = plan::drain(&fixture.0, &b).expect("it may").expect("something is done");
+    let planned = plan::drain(&fixture.0, &b).expect("allowed").expect("a command");
     assert_eq!(planned, Command::Drain { incarnation: fixture.incarnation("b") });
     fixture.apply(planned);
     assert_eq!(plan::drain(&fixture.0, &b), Ok(None));
     fixture.evict("c");
-    assert!(is_rejected(plan::drain(&fixture.0, &"a".into())), "nobody could take its shards");
+    assert!(is_rejected(plan::drain(&fixture.0, &"a".into())), "no node could take its shards");
     assert!(is_rejected(plan::drain(&fixture.0, &"c".into())), "it is not up");
     assert_eq!(plan::drain(&fixture.0, &"d".into()), Err(Unable::NoSuchNode));
 }
 
 #[test]
-fn a_drained_node_is_taken_back_in_another_life() {
+fn an_undrained_node_rejoins_as_a_new_incarnation() {
     let mut fixture = Fixture::new();
     let b = NodeName::from("b");
     assert_eq!(plan::undrain(&fixture.0, &b), Ok(None));
     let drained = fixture.incarnation("b");
     fixture.apply(Command::Drain { incarnation: drained });
-    let planned = plan::undrain(&fixture.0, &b).expect("it may").expect("something is done");
+    let planned = plan::undrain(&fixture.0, &b).expect("allowed").expect("a command");
     assert_eq!(planned, Command::Depose { incarnation: drained, reason: Reason::Operator });
     fixture.apply(planned);
     assert!(is_rejected(plan::undrain(&fixture.0, &b)), "it has to join first");
@@ -84,20 +84,20 @@ fn a_drained_node_is_taken_back_in_another_life() {
 }
 
 #[test]
-fn only_what_is_gone_is_removed() {
+fn only_a_stopped_node_can_be_removed() {
     let mut fixture = Fixture::new();
     let (a, c) = (NodeName::from("a"), NodeName::from("c"));
     assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "it is up");
     let incarnation = fixture.incarnation("c");
     fixture.apply(Command::Drain { incarnation });
-    assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "it lives");
+    assert!(is_rejected(plan::remove(&fixture.0, (&a, &c), true)), "it is still running");
     fixture.evict("c");
-    let removal = plan::remove(&fixture.0, (&a, &c), true).expect("it may");
+    let removal = plan::remove(&fixture.0, (&a, &c), true).expect("allowed");
     assert_eq!((removal.fence, removal.forget), (Some(incarnation), true));
     fixture.fence("c");
-    let removal = plan::remove(&fixture.0, (&a, &c), false).expect("it may");
+    let removal = plan::remove(&fixture.0, (&a, &c), false).expect("allowed");
     assert_eq!((removal.fence, removal.forget), (None, true));
-    assert!(is_rejected(plan::remove(&fixture.0, (&a, &a), true)), "this node answers, so it is up");
+    assert!(is_rejected(plan::remove(&fixture.0, (&a, &a), true)), "this node responds, so it is up");
     assert_eq!(plan::remove(&fixture.0, (&a, &"d".into()), false), Err(Unable::NoSuchNode));
     let removal =
         plan::remove(&fixture.0, (&a, &"d".into()), true).expect("a member that never joined the map");
@@ -105,7 +105,7 @@ fn only_what_is_gone_is_removed() {
 }
 
 #[test]
-fn the_report_says_what_the_node_sees() {
+fn the_report_reflects_the_map_and_raft_status() {
     let mut fixture = Fixture::new();
     let shard = fixture.0.holding(Shard(3)).expect("it exists");
     let (by, to) = (fixture.incarnation("a"), fixture.incarnation("b"));
