@@ -22,9 +22,9 @@
 //! | [`shard`] | Shard workers, the router to a journal's owner, and cluster membership |
 //! | [`cassandra`] | The storage trait on Apache Cassandra |
 //! | [`files`] | Storage, virus scanning and expiry of uploaded files |
-//! | [`json`] | JSON types that the API and outbound requests share |
+//! | [`json`] | The public JSON types and errors |
 //! | [`outbound`] | Bots, webhooks and email |
-//! | [`edge`] | The API: HTTP, WebSocket, tokens, errors and pages |
+//! | [`edge`] | The API: HTTP, WebSocket, tokens and pages |
 //! | [`node`] | The process: settings, listeners, startup, shutdown and operations |
 //! | [`tools`] | `load`, `check` and `drill`, which use only the public API |
 //!

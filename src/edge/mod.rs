@@ -1,5 +1,5 @@
-//! Edges: wire formats, authentication, refusals, pages. Reach sessions and agents only through
-//! [`crate::shard::api::SessionRouter`]; keep nothing that matters.
+//! The API layer: routes, sockets, authentication and pages. It reaches sessions and agents only through
+//! [`crate::shard::api::SessionRouter`], and keeps no durable state.
 //!
 //! | module | what it is |
 //! |---|---|
@@ -8,9 +8,7 @@
 //! | [`gms`] | the chat API of Genesys Mobile Services, for clients that exist |
 //! | [`live`] | WebSocket connections and followers |
 //! | [`transcript`] | transcripts as JSON and XML, records as CSV |
-//! | [`wire`] | the wire's words |
 //! | [`auth`] | tokens, keys, passwords, identities |
-//! | [`refusals`] | the one table of refusals |
 //! | [`responses`] | standard responses: read, found, filled in |
 //! | [`http`] | bodies, parameters, ids, layers |
 //! | [`pages`] | pages and the OpenAPI documents |
@@ -23,18 +21,17 @@ mod gms;
 pub mod http;
 pub mod live;
 pub mod pages;
-pub mod refusals;
 pub mod responses;
 mod shared;
 pub mod staff;
 pub mod transcript;
-pub mod wire;
 
 use std::sync::Arc;
 
 use axum::routing::get;
 use axum::{Extension, Router, middleware};
 
+use crate::json::errors::{Code, Problem};
 use crate::shard::api::StaffRouter;
 pub use gms::{Relay, answer_relayed, fuzzed as gms_fuzzed};
 use http::layers::{Surface, around};
@@ -72,8 +69,8 @@ pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
     around(routes, Surface::Staff, shared).layer(Extension(router))
 }
 
-async fn no_route() -> refusals::Problem {
-    refusals::Code::NoRoute.into()
+async fn no_route() -> Problem {
+    Code::NotFound.into()
 }
 
 /// The OpenAPI document of a listener, as it answers it at `/openapi.json`.

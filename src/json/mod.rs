@@ -1,7 +1,17 @@
-//! Public JSON types that both the API and outbound requests use. Checks only the shape of a value.
+//! The public JSON types and errors, shared by the API and outbound requests. Domain types are not
+//! serializable, so that renaming one never changes the API. Parsing checks only the shape of a value.
 
+pub mod acts;
+pub mod bodies;
 pub mod bot_turn;
 pub mod content;
+pub mod enums;
+pub mod errors;
+pub mod event;
+pub mod frames;
+pub mod responses;
+#[cfg(test)]
+mod tests;
 pub mod time;
 
 /// A field with an invalid value.

@@ -1,4 +1,4 @@
-//! Why an agent's journal rejects an act. `edge/refusals/mod.rs` maps each reason to an API error; the
+//! Why an agent's journal rejects an act. `json/errors/problem.rs` maps each reason to an API error; the
 //! matchmaker reads those of `Reserve`.
 
 /// A domain refusal: nothing was stored, and the same input will be refused again unless the state changes.

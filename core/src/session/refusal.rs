@@ -1,4 +1,4 @@
-//! Why a session rejects an act. `edge/refusals/mod.rs` maps each reason to an API error.
+//! Why a session rejects an act. `json/errors/problem.rs` maps each reason to an API error.
 
 use crate::center::FileRefusal;
 use crate::types::Seq;

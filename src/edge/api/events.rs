@@ -10,8 +10,8 @@ use super::stream::{self, Reader};
 use crate::edge::ApiState;
 use crate::edge::auth::Customer;
 use crate::edge::http::Params;
-use crate::edge::refusals::Problem;
 use crate::edge::transcript;
+use crate::json::errors::Problem;
 
 /// Read events by page, long poll or SSE
 ///

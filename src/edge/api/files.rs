@@ -12,9 +12,9 @@ use crate::edge::ApiState;
 use crate::edge::auth::{Customer, Event};
 use crate::edge::files::{self, FileLimits, Link, NewFile};
 use crate::edge::http::{Key, Params};
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::acts;
-use crate::edge::wire::answer::Written;
+use crate::json::acts;
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::Written;
 use crate::shard::api::Principal;
 use crate::types::SessionId;
 

@@ -8,8 +8,8 @@ use axum::response::{IntoResponse, Response};
 
 use crate::edge::ApiState;
 use crate::edge::http::meter::Sent;
-use crate::edge::refusals::Problem;
-use crate::edge::wire::answer::Written;
+use crate::json::errors::Problem;
+use crate::json::responses::Written;
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::{Principal, RequestError};
@@ -27,7 +27,7 @@ pub async fn write(
     let ask = ActRequest { by: who.by.clone(), id: id.clone(), after: after.map(Seq), act };
     let sent = Sent::begin(&shared.runtime);
     let answer = shared.router.ask(who, session, ask).await.map_err(Problem::from);
-    sent.answered(answer.as_ref().map_or_else(|problem| problem.code.row().status, |_| 200));
+    sent.answered(answer.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
     let receipt = answer?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }

@@ -14,8 +14,8 @@ use super::sessions::no_service;
 use crate::center::{FIELD_KINDS, FormField};
 use crate::edge::ApiState;
 use crate::edge::http::Params;
-use crate::edge::refusals::Problem;
-use crate::edge::wire::time::Moment;
+use crate::json::errors::Problem;
+use crate::json::time::Moment;
 
 /// A service as customers see it.
 #[derive(Serialize, ToSchema)]

@@ -15,9 +15,9 @@ use crate::edge::auth::token::Claim;
 use crate::edge::auth::{Customer, Session, identity};
 use crate::edge::http::ids::{self, Caller};
 use crate::edge::http::{Address, Body, Key};
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::answer::{self, Entered, moment};
-use crate::edge::wire::bodies;
+use crate::json::bodies;
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::{self, Entered, moment};
 use crate::session::event::{Actor, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
@@ -151,7 +151,7 @@ pub async fn join(
 ) -> Result<Response, Problem> {
     let (claim, _) = shared.signer.open(&body.invitation, shared.runtime.patient())?;
     let Claim::Invitation { session, nick } = claim else {
-        return Err(Problem { field: Some("invitation".into()), ..Code::TokenBad.into() });
+        return Err(Problem { field: Some("invitation".into()), ..Code::TokenInvalid.into() });
     };
     if session != named {
         return Err(Code::WrongSession.into());
@@ -205,7 +205,7 @@ async fn is_called(
     responses((status = 200, body = Object, description = "session, state, seq, service, parties, queue")))]
 pub async fn show(State(shared): State<Arc<ApiState>>, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who(), caller.session).await?;
-    Ok(Json(answer::summary(caller.session, &summary, false)).into_response())
+    Ok(Json(responses::summary(caller.session, &summary, false)).into_response())
 }
 
 /// Renew the customer token

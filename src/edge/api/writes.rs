@@ -9,10 +9,10 @@ use super::ops;
 use crate::edge::ApiState;
 use crate::edge::auth::Customer;
 use crate::edge::http::{Body, Key};
-use crate::edge::refusals::Problem;
-use crate::edge::wire::answer::Written;
-use crate::edge::wire::content::rich;
-use crate::edge::wire::{acts, bodies};
+use crate::json::content::rich;
+use crate::json::errors::Problem;
+use crate::json::responses::Written;
+use crate::json::{acts, bodies};
 use crate::session::input::Act;
 
 type Result = std::result::Result<Response, Problem>;

@@ -12,7 +12,7 @@ use crate::edge::auth::Customer;
 use crate::edge::http::Params;
 use crate::edge::live::connection::{Peer, serve};
 use crate::edge::live::socket::sized;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 
 /// Open the session WebSocket
 ///
@@ -27,7 +27,7 @@ pub async fn socket(
     params: Params,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
 ) -> Result<Response, Problem> {
-    let upgrade = upgrade.map_err(|_| Code::NotUpgrade)?;
+    let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
     let from = params.from()?;
     let peer = Peer {
         who: caller.who(),

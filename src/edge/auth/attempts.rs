@@ -8,7 +8,7 @@ use std::net::IpAddr;
 use parking_lot::Mutex;
 
 use crate::edge::http::address::network;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::{ATTEMPT_KEYS, FAILURES_OF_ADDRESS, FAILURES_OF_AGENT, FAILURES_OF_SOURCE, Failures};
 
 /// Who tries, as far as that is known before the password is.
@@ -71,7 +71,7 @@ impl Attempts {
         let mut owed = self.owed.lock();
         let wait = later.iter().chain([&counted]).map(|of| wait(&owed, of, now)).max().unwrap_or(0);
         if wait > 0 {
-            return Err(Problem::later(Code::TooManyAttempts, wait.div_ceil(1_000_000)));
+            return Err(Problem::retry_after(Code::TooManyAttempts, wait.div_ceil(1_000_000)));
         }
         add(&mut owed, &counted, now);
         Ok(Attempt { attempts: self, counted, later })

@@ -1,7 +1,7 @@
 //! Guesses are slowed down; people are not.
 
 use super::attempts::{Attempts, Who};
-use crate::edge::refusals::Code;
+use crate::json::errors::Code;
 use crate::limits::{ATTEMPT_KEYS, FAILURES_OF_AGENT};
 
 const SECOND: u64 = 1_000_000_000;

@@ -10,7 +10,7 @@ use super::token::Claim;
 use super::{bearer, keys};
 use crate::center::{Agent, Center, StaffRole};
 use crate::edge::ApiState;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
 use crate::shard::api::{Principal, StaffRouter};
 use crate::types::{AgentId, PartyId, Seq, SessionId, Time};
@@ -45,7 +45,7 @@ impl FromRequestParts<Arc<ApiState>> for Customer {
         let token = bearer::token(&parts.headers).ok_or(Code::TokenMissing)?;
         let (claim, expires) = shared.signer.open(token, shared.runtime.patient())?;
         let Claim::Customer { session, party } = claim else {
-            return Err(Code::TokenBad.into());
+            return Err(Code::TokenInvalid.into());
         };
         if session != path {
             return Err(Code::WrongSession.into());
@@ -221,15 +221,15 @@ pub async fn authenticate(parts: &Parts, shared: &ApiState) -> Result<Staff, Cod
 pub fn by_token(token: &str, shared: &ApiState) -> Result<Staff, Code> {
     if token.starts_with(keys::PREFIX) {
         let center = shared.router.center();
-        let (name, key) = keys::find(&center, token).ok_or(Code::TokenBad)?;
+        let (name, key) = keys::find(&center, token).ok_or(Code::TokenInvalid)?;
         let holder = Holder::Key { name: name.to_owned(), mark: password_mark(&key.hash) };
-        let who = holder.who(shared).ok_or(Code::TokenBad)?;
+        let who = holder.who(shared).ok_or(Code::TokenInvalid)?;
         let grant = Grant::new(holder, &who, None);
         return Ok(Staff { who, device: None, expires: None, renewal: None, grant });
     }
     let (claim, expires) = shared.signer.open(token, shared.runtime.patient())?;
     let Claim::Staff { agent, device, password, until } = claim else {
-        return Err(Code::TokenBad);
+        return Err(Code::TokenInvalid);
     };
     let renewal = Renewal { mark: password, until: until.unwrap_or(expires), is_short: until.is_some() };
     let holder = Holder::Agent { agent, device: device.clone(), renewal };

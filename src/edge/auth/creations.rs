@@ -9,7 +9,7 @@ use governor::clock::{Clock as _, DefaultClock};
 use governor::{DefaultDirectRateLimiter, DefaultKeyedRateLimiter, Quota, RateLimiter};
 
 use crate::edge::http::address::network;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::ATTEMPT_KEYS;
 
 /// Creations a minute; 0 is no bound.
@@ -63,5 +63,5 @@ impl Creations {
 
 fn refuse(wait: Duration) -> Problem {
     crate::edge::http::meter::shed("creations");
-    Problem::later(Code::TooManySessions, u64::try_from(wait.as_millis()).unwrap_or(60_000))
+    Problem::retry_after(Code::TooManySessions, u64::try_from(wait.as_millis()).unwrap_or(60_000))
 }

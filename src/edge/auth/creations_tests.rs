@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 
 use super::creations::{Bounds, Creations};
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 
 fn from(creations: &Creations, address: &str) -> Result<(), Code> {
     let address: IpAddr = address.parse().unwrap();

@@ -5,8 +5,8 @@ use jsonwebtoken::{Algorithm, DecodingKey, Validation, decode};
 use serde::Deserialize;
 
 use crate::center::Service;
-use crate::edge::refusals::Code;
-use crate::edge::refusals::Problem;
+use crate::json::errors::Code;
+use crate::json::errors::Problem;
 use crate::limits::IDENTITY_LEEWAY;
 use crate::types::Time;
 
@@ -20,7 +20,7 @@ struct Claims {
 
 /// The verified subject of an identity.
 pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem> {
-    let refuse = |detail: &'static str| Problem::field(Code::IdentityBad, "identity", detail);
+    let refuse = |detail: &'static str| Problem::field(Code::IdentityInvalid, "identity", detail);
     let key = service
         .identity_key
         .as_deref()
@@ -45,7 +45,7 @@ pub fn verify(service: &Service, jwt: &str, now: Time) -> Result<String, Problem
     let now = now.0 as f64 / 1_000.0;
     let by_clock = |what: &str, seconds: f64| {
         let detail = format!("the identity {what} {seconds:.0} seconds by this server's clock");
-        Problem::field(Code::IdentityBad, "identity", detail)
+        Problem::field(Code::IdentityInvalid, "identity", detail)
     };
     if now >= claims.exp + IDENTITY_LEEWAY {
         return Err(by_clock("has been expired for", now - claims.exp));

@@ -6,7 +6,7 @@ use argon2::password_hash::PasswordVerifier;
 use argon2::password_hash::phc::PasswordHash;
 use tokio::sync::Semaphore;
 
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::{PASSWORDS_AT_ONCE, PASSWORDS_WAITING};
 use crate::text::normalize::composed;
 
@@ -34,7 +34,7 @@ impl Passwords {
     /// Whether the password is the one that was hashed; `None` is an unknown agent, for whom it never is.
     pub async fn verify(&self, hash: Option<String>, password: String) -> Result<bool, Problem> {
         let Ok(_admitted) = self.admitted.try_acquire() else {
-            return Err(Problem::later(Code::Busy, 2_000));
+            return Err(Problem::retry_after(Code::Busy, 2_000));
         };
         let _running = self.running.acquire().await.map_err(|_| Problem::from(Code::Closing))?;
         blocking(move || {

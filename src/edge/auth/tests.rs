@@ -6,7 +6,7 @@ use super::password::Passwords;
 use super::token::{Claim, Signer, customers_key};
 use super::{bearer, identity, keys};
 use crate::center::{ApiKey, Center, Service, StaffRole, Texts, Timers};
-use crate::edge::refusals::Code;
+use crate::json::errors::Code;
 use crate::types::{AgentId, PartyId, SessionId, Time};
 
 const LATER: Time = Time(2_000);
@@ -36,14 +36,18 @@ fn a_token_says_what_was_sealed_until_it_expires() {
 fn a_changed_foreign_or_cut_token_is_refused() {
     let signer = Signer::new(&[1; 32]);
     let token = signer.seal(&claims()[0], LATER);
-    assert_eq!(Signer::new(&[2; 32]).open(&token, Time(0)), Err(Code::TokenBad));
+    assert_eq!(Signer::new(&[2; 32]).open(&token, Time(0)), Err(Code::TokenInvalid));
     for at in 0..token.len() {
         let mut bytes = token.clone().into_bytes();
         bytes[at] = if bytes[at] == b'A' { b'B' } else { b'A' };
-        assert_eq!(signer.open(&String::from_utf8(bytes).unwrap(), Time(0)), Err(Code::TokenBad), "at {at}");
-        assert_eq!(signer.open(&token[..at], Time(0)), Err(Code::TokenBad), "cut at {at}");
+        assert_eq!(
+            signer.open(&String::from_utf8(bytes).unwrap(), Time(0)),
+            Err(Code::TokenInvalid),
+            "at {at}"
+        );
+        assert_eq!(signer.open(&token[..at], Time(0)), Err(Code::TokenInvalid), "cut at {at}");
     }
-    assert_eq!(signer.open(&"A".repeat(100_000), Time(0)), Err(Code::TokenBad));
+    assert_eq!(signer.open(&"A".repeat(100_000), Time(0)), Err(Code::TokenInvalid));
 }
 
 #[test]
@@ -52,14 +56,14 @@ fn whoever_has_the_customers_key_makes_and_believes_customers_tokens_alone() {
     let edge = Signer::of_customers(&customers_key(&[1; 32]));
     for claim in claims() {
         let is_staff = matches!(claim, Claim::Staff { .. });
-        let good = if is_staff { Err(Code::TokenBad) } else { Ok((claim.clone(), LATER)) };
+        let good = if is_staff { Err(Code::TokenInvalid) } else { Ok((claim.clone(), LATER)) };
         assert_eq!(node.open(&edge.seal(&claim, LATER), Time(0)), good, "made by an edge: {claim:?}");
         assert_eq!(edge.open(&node.seal(&claim, LATER), Time(0)), good, "shown to an edge: {claim:?}");
     }
     let next = Signer::new(&[2; 32]);
     edge.renew(&customers_key(&[2; 32]));
     assert_eq!(edge.open(&next.seal(&claims()[0], LATER), Time(0)), Ok((claims()[0].clone(), LATER)));
-    assert_eq!(edge.open(&node.seal(&claims()[0], LATER), Time(0)), Err(Code::TokenBad));
+    assert_eq!(edge.open(&node.seal(&claims()[0], LATER), Time(0)), Err(Code::TokenInvalid));
 }
 
 #[test]
@@ -114,7 +118,7 @@ fn an_identity_is_believed_only_with_the_services_key_and_before_it_expires() {
     let good = sign(b"shared", &serde_json::json!({"sub": "customer-7", "exp": 100}));
     let with = service(Some("shared"));
     assert_eq!(identity::verify(&with, &good, Time(99_000)).unwrap(), "customer-7");
-    assert_eq!(identity::verify(&with, &good, Time(160_000)).unwrap_err().code, Code::IdentityBad);
+    assert_eq!(identity::verify(&with, &good, Time(160_000)).unwrap_err().code, Code::IdentityInvalid);
     assert!(identity::verify(&service(Some("other")), &good, Time(0)).is_err());
     assert!(identity::verify(&service(None), &good, Time(0)).is_err());
     let endless = sign(b"shared", &serde_json::json!({"sub": "customer-7"}));

@@ -11,7 +11,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 use super::access::{Grant, Holder};
 use super::callers::Renewal;
-use crate::edge::refusals::Code;
+use crate::json::errors::Code;
 use crate::limits::TOKEN_BYTES;
 use crate::types::{AgentId, PartyId, SessionId, Time};
 
@@ -136,14 +136,14 @@ impl Signer {
     /// What a token says and until when, if it is ours and still good.
     pub fn open(&self, token: &str, now: Time) -> Result<(Claim, Time), Code> {
         if token.len() > TOKEN_BYTES {
-            return Err(Code::TokenBad);
+            return Err(Code::TokenInvalid);
         }
-        let bytes = URL_SAFE_NO_PAD.decode(token).map_err(|_| Code::TokenBad)?;
-        let cut = bytes.len().checked_sub(TAG).ok_or(Code::TokenBad)?;
+        let bytes = URL_SAFE_NO_PAD.decode(token).map_err(|_| Code::TokenInvalid)?;
+        let cut = bytes.len().checked_sub(TAG).ok_or(Code::TokenInvalid)?;
         let (body, tag) = bytes.split_at(cut);
-        let kind = *body.first().ok_or(Code::TokenBad)?;
-        self.with_key(kind, |key| hmac::verify(key, body, tag)).map_err(|_| Code::TokenBad)?;
-        let (claim, expires) = read(body).ok_or(Code::TokenBad)?;
+        let kind = *body.first().ok_or(Code::TokenInvalid)?;
+        self.with_key(kind, |key| hmac::verify(key, body, tag)).map_err(|_| Code::TokenInvalid)?;
+        let (claim, expires) = read(body).ok_or(Code::TokenInvalid)?;
         if expires <= now { Err(Code::TokenExpired) } else { Ok((claim, expires)) }
     }
 }

@@ -16,8 +16,8 @@ pub use upload::{NewFile, upload, upload_at_least};
 
 use crate::center::{Files as DecisionContext, FilesSent};
 use crate::edge::ApiState;
-use crate::edge::refusals::{Code, Problem};
 use crate::files::{Files, FilesError};
+use crate::json::errors::{Code, Problem};
 use crate::session::RecordState;
 use crate::shard::api::{Principal, Summary};
 use crate::types::{Role, SessionId};
@@ -102,10 +102,10 @@ impl From<FilesError> for Problem {
     fn from(error: FilesError) -> Self {
         match error {
             FilesError::Gone => Code::FileGone.into(),
-            FilesError::Full => Self::later(Code::StoreFull, 5_000),
+            FilesError::Full => Self::retry_after(Code::StoreFull, 5_000),
             FilesError::Away(why) => {
                 tracing::warn!(error = %why, "a file store request failed");
-                Code::FilesAway.into()
+                Code::FileStoreUnavailable.into()
             }
         }
     }

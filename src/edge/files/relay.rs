@@ -15,7 +15,7 @@ use super::upload::listen_on;
 use crate::edge::ApiState;
 use crate::edge::auth::token::Claim;
 use crate::edge::http::forward::without_own;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::{FILE_LINK, WIRE_BYTES};
 use crate::runtime::mpsc;
 use crate::session::event::Actor;

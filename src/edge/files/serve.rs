@@ -17,11 +17,11 @@ use crate::edge::auth::access::Grant;
 use crate::edge::auth::access::guard::guard_response;
 use crate::edge::auth::token::{Claim, SharedFile};
 use crate::edge::http::Params;
-use crate::edge::refusals::{Code, Problem};
 use crate::edge::staff::through::still_holds;
-use crate::edge::wire::time::Moment;
 use crate::files::FileCopy;
 use crate::files::kind::is_shown;
+use crate::json::errors::{Code, Problem};
+use crate::json::time::Moment;
 use crate::limits;
 use crate::session::event::{EventKind, Notice};
 use crate::session::input::{Act, ActRequest};
@@ -173,7 +173,7 @@ pub async fn download(
     params: &Params,
 ) -> Result<Response, Problem> {
     let files = store(shared)?;
-    let file = open_link(shared, token).ok_or(Code::LinkOver)?;
+    let file = open_link(shared, token).ok_or(Code::LinkExpired)?;
     check_through(shared, &file).await?;
     let range = headers.get(header::RANGE).and_then(|range| range.to_str().ok());
     let range = range.and_then(|range| wanted(range, file.bytes));
@@ -215,8 +215,8 @@ fn open_link(shared: &ApiState, token: &str) -> Option<SharedFile> {
 /// A link that was obtained with `through` ends when the agent no longer holds that conversation.
 async fn check_through(shared: &ApiState, file: &SharedFile) -> Result<(), Problem> {
     let (Some(grant), Some(through)) = (&file.grant, file.through) else { return Ok(()) };
-    let who = grant.holder.who(shared).ok_or(Code::LinkOver)?;
-    if still_holds(shared, &who, through).await? { Ok(()) } else { Err(Code::LinkOver.into()) }
+    let who = grant.holder.who(shared).ok_or(Code::LinkExpired)?;
+    if still_holds(shared, &who, through).await? { Ok(()) } else { Err(Code::LinkExpired.into()) }
 }
 
 fn describe(headers: &mut HeaderMap, file: &SharedFile, in_place: bool) {

@@ -14,10 +14,10 @@ use crate::edge::ApiState;
 use crate::edge::api::files::take;
 use crate::edge::auth::{Event, Session, Staff};
 use crate::edge::http::{Key, Params};
-use crate::edge::refusals::Problem;
 use crate::edge::staff::sessions::writer;
 use crate::edge::staff::through::reading_as;
-use crate::edge::wire::answer::Written;
+use crate::json::errors::Problem;
+use crate::json::responses::Written;
 use crate::shard::api::StaffRouter;
 use crate::types::SessionId;
 

@@ -11,11 +11,11 @@ use futures_util::StreamExt as _;
 use super::{Ground, store};
 use crate::center::{FileRefusal, Scan as Wanted};
 use crate::edge::ApiState;
-use crate::edge::refusals::{Code, Problem};
 use crate::files::kind::Detector;
 use crate::files::scanner::{Scan, ScannerAway, Verdict};
 use crate::files::slots::Slot;
 use crate::files::{Files, Upload};
+use crate::json::errors::{Code, Problem};
 use crate::limits;
 use crate::metrics;
 use crate::runtime::oneshot;
@@ -101,7 +101,7 @@ pub async fn upload_at_least(
 }
 
 fn count(problem: &Problem) {
-    metrics::files().refused.with_label_values(&[problem.code.row().code]).inc();
+    metrics::files().refused.with_label_values(&[problem.code.spec().code]).inc();
 }
 
 /// Reads on for a moment and forgets it.
@@ -131,7 +131,7 @@ async fn admit(shared: &Arc<ApiState>, file: &mut NewFile, at_least: u64) -> Res
     let ground = Ground { repeats, ..Ground::new(shared, &summary) };
     ground.admit(file, file.length.unwrap_or(at_least))?;
     let slot = files.slots.acquire(file.session, !matches!(file.who.by, Actor::Party(_)));
-    Ok((ground, slot.ok_or_else(|| Problem::later(Code::Busy, limits::REPEAT_AFTER))?))
+    Ok((ground, slot.ok_or_else(|| Problem::retry_after(Code::Busy, limits::REPEAT_AFTER))?))
 }
 
 /// No name is ever a path here; but programs that fetch a file may save it under its name.
@@ -239,7 +239,7 @@ async fn receive(
         return Err(Problem::field(Code::Malformed, "file", "The file is empty."));
     }
     if file.length.is_some_and(|length| length != bytes) {
-        return Err(Code::UploadBroken.into());
+        return Err(Code::UploadIncomplete.into());
     }
     let mime = head.mime((file, ground))?;
     let scanned = scan.passed(shared).await?;
@@ -278,8 +278,8 @@ impl Head {
 /// The next bytes. Who sends none for a while is given up, so that they hold no place.
 async fn next(shared: &Arc<ApiState>, body: &mut BodyDataStream) -> Result<Option<Bytes>, Problem> {
     tokio::select! {
-        part = body.next() => part.transpose().map_err(|_| Code::UploadBroken.into()),
-        () = shared.runtime.sleep(Duration::from_millis(limits::UPLOAD_STALLED)) => Err(Code::UploadBroken.into()),
+        part = body.next() => part.transpose().map_err(|_| Code::UploadIncomplete.into()),
+        () = shared.runtime.sleep(Duration::from_millis(limits::UPLOAD_STALLED)) => Err(Code::UploadIncomplete.into()),
     }
 }
 
@@ -314,7 +314,7 @@ impl Scanned {
         self.scan = None;
         tracing::warn!(error = %why, "the virus scanner is unavailable");
         metrics::files().scanner_away.inc();
-        if self.must { Err(Code::ScannerAway.into()) } else { Ok(()) }
+        if self.must { Err(Code::ScannerUnavailable.into()) } else { Ok(()) }
     }
 
     async fn show(&mut self, part: &[u8]) -> Result<(), Problem> {
@@ -336,7 +336,7 @@ impl Scanned {
             Ok(Verdict::Clean) => Ok(true),
             Ok(Verdict::Harmful(signature)) => {
                 tracing::warn!(why = %signature, "a file was rejected: the virus scanner found malware");
-                Err(Code::FileHarmful.into())
+                Err(Code::FileInfected.into())
             }
             Ok(Verdict::Skipped(limit)) => {
                 tracing::warn!(why = %limit, "a file was not scanned: it exceeds a limit in clamd.conf");

@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 
 use super::events::Message;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 
 /// What comes back.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -60,7 +60,7 @@ impl Answer {
         let chat_ended = matches!(
             problem.code,
             Code::TokenMissing
-                | Code::TokenBad
+                | Code::TokenInvalid
                 | Code::TokenExpired
                 | Code::WrongSession
                 | Code::NoSession
@@ -83,7 +83,7 @@ impl IntoResponse for Answer {
 }
 
 fn is_temporary(problem: &Problem) -> bool {
-    matches!(problem.code.row().status, 408 | 429 | 500..) || problem.code == Code::UploadBroken
+    matches!(problem.code.spec().status, 408 | 429 | 500..) || problem.code == Code::UploadIncomplete
 }
 
 /// The number under which these clients know a refusal.
@@ -94,14 +94,14 @@ fn code(problem: &Problem) -> u16 {
         (Code::Malformed, Some("lastName")) => 103,
         (Code::Malformed, Some("emailAddress")) => 364,
         (Code::TooLarge | Code::Malformed, Some("nick" | "nickname")) => 161,
-        (Code::TooManyFiles | Code::FilesOff | Code::NoFileStore | Code::NoAgentYet, _) => 201,
+        (Code::TooManyFiles | Code::FilesDisabled | Code::NoFileStore | Code::NoAgentYet, _) => 201,
         (Code::FileTooLarge | Code::FilesFull, _) => 202,
-        (Code::FileType | Code::FileHarmful, _) => 203,
+        (Code::FileType | Code::FileInfected, _) => 203,
         (Code::NoService, _) => 306,
-        (Code::IdentityRequired | Code::IdentityBad, _) => 401,
+        (Code::IdentityRequired | Code::IdentityInvalid, _) => 401,
         (
             Code::TokenMissing
-            | Code::TokenBad
+            | Code::TokenInvalid
             | Code::TokenExpired
             | Code::WrongSession
             | Code::NoSession
@@ -109,7 +109,7 @@ fn code(problem: &Problem) -> u16 {
             _,
         ) => 404,
         (Code::TooManySessions, _) => 240,
-        _ if problem.code.row().status == 500 => 500,
+        _ if problem.code.spec().status == 500 => 500,
         _ if is_temporary(problem) => 503,
         _ => 249,
     }
@@ -128,7 +128,7 @@ mod tests {
         };
         assert_eq!(of(Code::Unknown), (1, false, 503));
         assert_eq!(of(Code::TooFast), (1, false, 503));
-        assert_eq!(of(Code::TokenBad), (2, true, 404));
+        assert_eq!(of(Code::TokenInvalid), (2, true, 404));
         assert_eq!(of(Code::SessionClosed), (2, true, 249));
         assert_eq!(of(Code::Malformed), (2, false, 249));
         let answer = Answer::default().refused(&Code::NoService.into());

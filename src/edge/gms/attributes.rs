@@ -10,7 +10,7 @@ use super::chat::Chat;
 use super::form::Form;
 use super::position;
 use crate::edge::ApiState;
-use crate::edge::refusals::Problem;
+use crate::json::errors::Problem;
 use crate::session::content::{Answer, Rich};
 use crate::session::event::EventKind;
 use crate::shard::api::RequestError;

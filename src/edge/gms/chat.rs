@@ -8,7 +8,7 @@ use super::events::{self, Cast};
 use super::position;
 use crate::edge::ApiState;
 use crate::edge::auth::token::Claim;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::PAGE_EVENTS;
 use crate::session::Phase;
 use crate::session::event::Actor;
@@ -54,7 +54,7 @@ impl Chat {
     pub fn open(shared: &ApiState, key: Option<&str>) -> Result<Self, Problem> {
         let key = key.ok_or(Code::TokenMissing)?;
         let (claim, expires) = shared.signer.open(key, shared.runtime.patient())?;
-        let Claim::Customer { session, party } = claim else { return Err(Code::TokenBad.into()) };
+        let Claim::Customer { session, party } = claim else { return Err(Code::TokenInvalid.into()) };
         if expires.since(shared.runtime.now()) < KEY - RENEWED_AFTER {
             return Ok(Self::begun(shared, session, party));
         }

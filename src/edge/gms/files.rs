@@ -15,7 +15,7 @@ use super::position;
 use crate::edge::ApiState;
 use crate::edge::files::{self, NewFile};
 use crate::edge::http::{Key, Params};
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
 use crate::types::{Audience, Seq};
 

@@ -27,7 +27,7 @@ use axum::response::{IntoResponse, Response};
 
 use crate::center::Center;
 use crate::edge::ApiState;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 
 /// What stands after the prefix of that API, for paths below it.
 fn below<'a>(center: &Center, path: &'a str) -> Option<&'a str> {
@@ -40,7 +40,7 @@ pub async fn serve(State(shared): State<Arc<ApiState>>, request: Request) -> Res
     let center = shared.router.center();
     let path = request.uri().path().to_owned();
     let Some(rest) = below(&center, &path) else {
-        return Problem::from(Code::NoRoute).into_response();
+        return Problem::from(Code::NotFound).into_response();
     };
     let (parts, body) = request.into_parts();
     if comet::is_comet(rest) {
@@ -55,7 +55,7 @@ pub async fn serve_files(State(shared): State<Arc<ApiState>>, request: Request) 
     if route.is_some_and(|route| route.is_of_files()) {
         return serve(State(shared), request).await;
     }
-    Problem::from(Code::NoRoute).into_response()
+    Problem::from(Code::NotFound).into_response()
 }
 
 /// Pages of any site may ask, some of them with cookies, which prove nothing here: their own site is named, for `*` would not do.

@@ -19,7 +19,7 @@ use crate::edge::api::sessions::{begin as begin_session, no_service};
 use crate::edge::http::Key;
 use crate::edge::http::ids::{self, Caller};
 use crate::edge::http::meter::Sent;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, AfterLeave, Notice, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
@@ -262,7 +262,7 @@ async fn write(
 ) -> Result<Receipt, Problem> {
     let sent = Sent::begin(&shared.runtime);
     let answer = write_once(shared, chat, act, (position, key)).await;
-    sent.answered(answer.as_ref().map_or_else(|problem| problem.code.row().status, |_| 200));
+    sent.answered(answer.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
     answer
 }
 

@@ -15,7 +15,7 @@ use super::rest::Route;
 use crate::center::FileRefusal;
 use crate::edge::ApiState;
 use crate::edge::http::buffer::{self, Reader};
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
 
 /// Bytes of the largest upload that is buffered.
@@ -79,7 +79,7 @@ pub async fn receive_opaque(headers: &HeaderMap, body: Body) -> Result<Bytes, Pr
 
 /// Whether neither a later field nor the upstream server can make the key valid.
 fn is_final(problem: &Problem, has_upstream: bool) -> bool {
-    problem.code != Code::TokenMissing && !(has_upstream && problem.code == Code::TokenBad)
+    problem.code != Code::TokenMissing && !(has_upstream && problem.code == Code::TokenInvalid)
 }
 
 async fn buffer_upload(reader: Reader) -> Result<Bytes, Problem> {

@@ -20,7 +20,7 @@ use crate::center::{Center, Upstream};
 use crate::edge::ApiState;
 use crate::edge::files::relay;
 use crate::edge::http::{Address, Key};
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 
 /// How long an answer may take, milliseconds: pages give up after three seconds, and must not take the silence for the end.
 const WITHIN: u64 = 2_500;
@@ -147,7 +147,7 @@ async fn other_api(
     parts: &Parts,
     body: Body,
 ) -> Result<Response, Problem> {
-    let old = old.ok_or(Code::NoRoute)?;
+    let old = old.ok_or(Code::NotFound)?;
     upstream::forward(old, rest, parts, payload::receive_opaque(&parts.headers, body).await?).await
 }
 
@@ -225,7 +225,7 @@ async fn asked(
         // Bytes take as long as they take.
         return files::perform(shared, chat, what, (form, key, headers), body).await;
     }
-    let operation = Operation::of(operation).ok_or(Code::NoRoute)?;
+    let operation = Operation::of(operation).ok_or(Code::NotFound)?;
     in_time(shared, operations::perform(shared, chat, operation, (form, key)))
         .await
         .map(Answer::into_response)
@@ -239,7 +239,7 @@ pub async fn in_time<T>(
     tokio::select! {
         biased;
         answer = answer => answer,
-        () = shared.streams.until_isolated() => Err(Code::CutOff.into()),
+        () = shared.streams.until_isolated() => Err(Code::Partitioned.into()),
         () = shared.runtime.sleep(Duration::from_millis(WITHIN)) => Err(Code::Unknown.into()),
     }
 }

@@ -14,7 +14,7 @@ use crate::center::{Center, Upstream};
 use crate::edge::ApiState;
 use crate::edge::http::buffer;
 use crate::edge::http::forward::without_own;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::outbound::http_client::{LazyClient, describe};
 
 /// Deadline of a request. GMS holds long polls for 30 seconds.
@@ -42,17 +42,17 @@ pub fn begins_there(shared: &ApiState, old: &Upstream) -> bool {
 
 /// Whether a `secureKey` belongs upstream: every key does that Holdfast did not issue.
 pub fn owns_key(shared: &ApiState, key: &str) -> bool {
-    shared.signer.open(key, shared.runtime.patient()).err() == Some(Code::TokenBad)
+    shared.signer.open(key, shared.runtime.patient()).err() == Some(Code::TokenInvalid)
 }
 
 /// Forwards a request and returns the response, both unchanged.
 pub async fn forward(old: &Upstream, rest: &str, parts: &Parts, body: Bytes) -> Result<Response, Problem> {
     let query = parts.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
-    let parse = |url: String| reqwest::Url::parse(&url).map_err(|_| Code::NoRoute);
+    let parse = |url: String| reqwest::Url::parse(&url).map_err(|_| Code::NotFound);
     let (base, url) = (parse(format!("{}/", old.url))?, parse(format!("{}/{rest}{query}", old.url))?);
     // Dot segments must not reach anything else on that server.
     if !url.as_str().starts_with(base.as_str()) {
-        return Err(Code::NoRoute.into());
+        return Err(Code::NotFound.into());
     }
     let request = client()?.request(parts.method.clone(), url).headers(without_own(&parts.headers));
     let response = send(request.body(body)).await?;

@@ -5,7 +5,7 @@ use axum::http::{HeaderMap, header};
 use serde::de::DeserializeOwned;
 
 use super::buffer;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
 use crate::text::encoding;
 use crate::text::normalize::hint;
@@ -60,7 +60,7 @@ fn refuse(path: &str, error: &serde_json::Error) -> Problem {
     Problem {
         detail: told(path, &error.to_string()).into(),
         field: field.map(Into::into),
-        place: Some((small(error.line()), small(error.column()))),
+        position: Some((small(error.line()), small(error.column()))),
         ..Code::MalformedJson.into()
     }
 }

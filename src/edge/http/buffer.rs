@@ -6,7 +6,7 @@ use futures_util::{StreamExt as _, stream};
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::meter;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::REPEAT_AFTER;
 
 /// Bytes of each body that no budget counts, so that ordinary requests work while the budgets are exhausted.
@@ -136,6 +136,6 @@ pub fn reserve(bytes: usize) -> Result<SemaphorePermit<'static>, Problem> {
 fn acquire(budget: &'static Semaphore, bytes: usize) -> Result<SemaphorePermit<'static>, Problem> {
     u32::try_from(bytes).ok().and_then(|bytes| budget.try_acquire_many(bytes).ok()).ok_or_else(|| {
         meter::shed("bodies");
-        Problem::later(Code::Busy, REPEAT_AFTER)
+        Problem::retry_after(Code::Busy, REPEAT_AFTER)
     })
 }

@@ -7,8 +7,8 @@ use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 
 use crate::edge::ApiState;
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::acts;
+use crate::json::acts;
+use crate::json::errors::{Code, Problem};
 use crate::limits::{CREATION_KEY_MAX, CREATION_KEY_MIN};
 use crate::types::{MessageId, SessionId};
 
@@ -68,7 +68,7 @@ impl Key {
         match &self.0 {
             None => Ok(fresh(shared)),
             Some(key) if caller.is_anonymous() && key.len() < CREATION_KEY_MIN => {
-                Err(Problem { field: Some("Idempotency-Key".into()), ..Code::ShortKey.into() })
+                Err(Problem { field: Some("Idempotency-Key".into()), ..Code::CreationKeyShort.into() })
             }
             Some(key) => Ok(SessionId(digest(&[service, &caller.text(), key]))),
         }

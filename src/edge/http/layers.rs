@@ -14,8 +14,8 @@ use tower_http::cors::{Any as AnyOrigin, CorsLayer};
 
 use super::meter;
 use crate::edge::ApiState;
-use crate::edge::refusals::{Code, Problem};
 use crate::edge::shared::Streams;
+use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
 
 /// The header that carries a request's id, in and out.
@@ -87,7 +87,7 @@ async fn refuse_adrift(State(shared): State<Arc<ApiState>>, request: Request, ne
 
 async fn unless_adrift(streams: &Streams, answer: impl Future<Output = Response>) -> Response {
     if streams.is_isolated() {
-        return Problem::from(Code::CutOff).into_response();
+        return Problem::from(Code::Partitioned).into_response();
     }
     tokio::select! {
         biased;

@@ -9,6 +9,7 @@ pub mod ids;
 pub mod layers;
 pub mod meter;
 pub mod params;
+mod problem;
 
 #[cfg(test)]
 mod tests;

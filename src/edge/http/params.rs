@@ -12,8 +12,8 @@ use axum::middleware::Next;
 use axum::response::Response;
 use parking_lot::Mutex;
 
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::time;
+use crate::json::errors::{Code, Problem};
+use crate::json::time;
 use crate::text::normalize::{distance, fold, hint};
 use crate::types::{Seq, Time};
 

@@ -6,8 +6,8 @@ use super::address::Proxies;
 use super::body::parse;
 use super::ids;
 use super::params::Params;
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::bodies::{Create, Send};
+use crate::json::bodies::{Create, Send};
+use crate::json::errors::{Code, Problem};
 use crate::types::Time;
 
 #[test]
@@ -26,7 +26,7 @@ fn a_misspelt_field_is_named() {
 fn a_field_of_the_wrong_type_is_named_with_its_place() {
     let problem = parse::<Create>(b"{\"service\":\"s\",\n\"data\":{\"customer.a\":1}}").unwrap_err();
     assert_eq!(problem.field.as_deref(), Some("data.customer.a"));
-    assert_eq!(problem.place.map(|(line, _)| line), Some(2));
+    assert_eq!(problem.position.map(|(line, _)| line), Some(2));
 }
 
 #[test]
@@ -148,4 +148,13 @@ fn the_header_of_the_standard_is_read_too_and_a_contradiction_is_believed_to_nob
     let both = |other| from("10.0.0.1", &[("x-forwarded-for", "198.51.100.1"), (NAMED, other)]);
     assert_eq!(both("for=198.51.100.1"), "198.51.100.1");
     assert_eq!(both("for=203.0.113.5"), "10.0.0.1");
+}
+
+#[test]
+fn retry_after_is_rounded_up_to_seconds() {
+    use axum::response::IntoResponse as _;
+    let response = Problem::retry_after(Code::Busy, 1_200).into_response();
+    assert_eq!(response.status(), 503);
+    assert_eq!(response.headers()["retry-after"], "2");
+    assert_eq!(response.headers()["content-type"], "application/problem+json");
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::agent::event::{AgentEvent, AgentEventKind, Held, Stage};
-use crate::edge::wire::time::Moment;
+use crate::json::time::Moment;
 use crate::session::event::{Actor, EventKind};
 use crate::shard::api::{AgentSummary, EventPage, Summary};
 use crate::types::{AgentId, ReservationId, Role, Seq, SessionId, Time};

@@ -19,7 +19,7 @@ use crate::edge::auth::access::{Grant, Lapse};
 use crate::edge::auth::callers::Renewal;
 use crate::edge::http::meter::{Sent, Socket as Counted};
 use crate::edge::staff::sign_in::signed_in;
-use crate::edge::wire::answer::Resume;
+use crate::json::responses::Resume;
 use crate::limits::{
     CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, MAILBOX_PLACES, PING_EVERY,
     SILENT_AFTER,

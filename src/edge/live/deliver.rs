@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::answer::{Shown, Written};
-use crate::edge::wire::event::EventJson;
-use crate::edge::wire::time::Moment;
+use crate::json::errors::{Code, Problem};
+use crate::json::event::EventJson;
+use crate::json::responses::{Shown, Written};
+use crate::json::time::Moment;
 use crate::session::event::{Event, EventKind};
 use crate::session::refusal::Refusal;
 use crate::shard::api::{AgentSummary, Delivery, EventPage, Receipt, RequestError};
@@ -73,7 +73,7 @@ impl Connection {
             }
             Err(error) => {
                 let problem = Problem::from(error);
-                asked.sent.answered(problem.code.row().status);
+                asked.sent.answered(problem.code.spec().status);
                 self.refuse(Some(&asked.id), Some(asked.session), &problem);
             }
         }

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use crate::agent::event::Stage;
 use crate::center::StaffRole;
-use crate::edge::refusals::{Code, Problem};
 use crate::edge::staff;
-use crate::edge::wire::frame::Frame;
+use crate::json::errors::{Code, Problem};
+use crate::json::frames::Frame;
 use crate::runtime::watch;
 use crate::session::event::AfterLeave;
 use crate::session::input::{Act, ActRequest};

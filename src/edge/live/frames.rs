@@ -4,10 +4,10 @@ use axum::extract::ws::{Message, Utf8Bytes};
 
 use crate::agent::event::AgentAct;
 use crate::edge::http::meter::Sent;
-use crate::edge::refusals::{Code, Problem};
 use crate::edge::staff::named;
-use crate::edge::wire::acts;
-use crate::edge::wire::frame::{Frame, Op};
+use crate::json::acts;
+use crate::json::errors::{Code, Problem};
+use crate::json::frames::{Frame, Op};
 use crate::limits::MALFORMED_FRAMES;
 use crate::session::input::{Act, ActRequest};
 use crate::text::normalize::line;

@@ -5,10 +5,10 @@ use bytes::{BufMut, BytesMut};
 use serde::Serialize;
 use serde::ser::{SerializeMap, Serializer};
 
-use crate::edge::refusals::Problem;
-use crate::edge::wire::answer::{Resume, Shown, Written};
-use crate::edge::wire::event::EventJson;
-use crate::edge::wire::time::Moment;
+use crate::json::errors::Problem;
+use crate::json::event::EventJson;
+use crate::json::responses::{Resume, Shown, Written};
+use crate::json::time::Moment;
 use crate::types::SessionId;
 
 /// Frames that wait for the next flush.

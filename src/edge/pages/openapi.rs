@@ -13,7 +13,7 @@ use utoipa_axum::router::OpenApiRouter;
 use crate::edge::ApiState;
 use crate::edge::http::layers::Surface;
 use crate::edge::http::params::{Known, report_ignored};
-use crate::edge::wire::content;
+use crate::json::content;
 
 /// The document of these routes, as a client gets it.
 pub fn document(routes: OpenApiRouter<Arc<ApiState>>, surface: Surface) -> String {

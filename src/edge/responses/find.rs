@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use super::{Known, Response, Responses};
 use crate::center::flow::templates::{Budget, TemplateError};
-use crate::edge::wire::content::ContentJson;
+use crate::json::content::ContentJson;
 use crate::text::matching::search_key;
 use crate::text::normalize::fold;
 

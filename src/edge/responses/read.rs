@@ -8,8 +8,8 @@ use toml::Spanned;
 use super::{Response, Responses};
 use crate::center::flow::templates::{Budget, Variables, check_text};
 use crate::center::{Label, explain};
-use crate::edge::wire::content::ContentJson;
 use crate::files::library::LibraryId;
+use crate::json::content::ContentJson;
 use crate::limits;
 use crate::session::content::{Content, Rich};
 

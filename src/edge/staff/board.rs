@@ -7,20 +7,19 @@ use std::time::Duration;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use serde::Serialize;
-use utoipa::ToSchema;
 
 use crate::center::{Agent, Center, StaffRole};
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
-use crate::edge::refusals::Problem;
-use crate::edge::wire::answer::Shown;
-use crate::edge::wire::time::Moment;
+use crate::json::errors::Problem;
+use crate::json::responses::Shown;
+use crate::json::responses::board::{AgentRow, Board, More, OpenRow, QueueRow, WaitingRow};
+use crate::json::time::Moment;
 use crate::session::event::Actor;
 use crate::shard::api::overview::{AgentLine, Overview, Seen, SessionLine};
 use crate::shard::api::queues::QueueNow;
 use crate::shard::api::{Principal, StaffRouter};
-use crate::types::{AgentId, SessionId};
+use crate::types::AgentId;
 
 /// Agents on one board: those who are signed in first.
 const AGENTS: usize = 1_000;
@@ -28,85 +27,6 @@ const AGENTS: usize = 1_000;
 const FRESH: u64 = 1_500;
 /// How long a look may take.
 const LOOK: Duration = Duration::from_secs(3);
-
-/// A snapshot of queues, agents and active conversations.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct Board<'a> {
-    /// When the snapshot was taken.
-    #[schema(value_type = String)]
-    at: Moment,
-    queues: Vec<QueueRow<'a>>,
-    waiting: Vec<WaitingRow<'a>>,
-    agents: Vec<AgentRow<'a>>,
-    open: Vec<OpenRow<'a>>,
-    more: More,
-    /// Whether data is missing from a node that runs an earlier release or is shutting down.
-    partial: bool,
-}
-
-/// A queue.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct QueueRow<'a> {
-    queue: &'a str,
-    waiting: u32,
-    /// When the longest-waiting conversation was queued.
-    #[schema(value_type = Option<String>)]
-    longest_since: Option<Moment>,
-    /// Agents who are signed in for it.
-    staffed: u32,
-    /// Signed-in agents who can take an offer now.
-    ready: u32,
-}
-
-/// A conversation that waits for an agent.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct WaitingRow<'a> {
-    #[schema(value_type = String)]
-    session: Shown<SessionId>,
-    queue: Option<&'a str>,
-    service: &'a str,
-    nick: Option<&'a str>,
-    #[schema(value_type = String)]
-    since: Moment,
-}
-
-/// An agent.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct AgentRow<'a> {
-    agent: &'a str,
-    nick: &'a str,
-    /// `ready`, `not_ready`, `signed_out`, or `unknown` while the owning node does not respond.
-    state: &'static str,
-    reason: Option<&'a str>,
-    /// When the state began; absent after a change of owner until the state changes again.
-    #[schema(value_type = Option<String>)]
-    since: Option<Moment>,
-    capacity: u32,
-    busy: u32,
-}
-
-/// A conversation that is not in a queue.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct OpenRow<'a> {
-    #[schema(value_type = String)]
-    session: Shown<SessionId>,
-    service: &'a str,
-    queue: Option<&'a str>,
-    agent: Option<&'a str>,
-    nick: Option<&'a str>,
-    #[schema(value_type = String)]
-    since: Moment,
-    /// `online`, or `offline` during wrap-up.
-    state: &'static str,
-}
-
-/// Number of omitted rows.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct More {
-    waiting: u32,
-    agents: u32,
-    open: u32,
-}
 
 /// Get queues, agents and active conversations
 ///

@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 use crate::center::Center;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
-use crate::edge::refusals::Problem;
+use crate::json::errors::Problem;
 
 /// Options for selection lists.
 #[derive(Serialize, ToSchema)]

@@ -24,9 +24,9 @@ use utoipa_axum::routes;
 
 use super::ApiState;
 use super::files::staff as files;
-use super::refusals::{Code, Problem};
-use super::wire::acts;
 use crate::center::StaffRole;
+use crate::json::acts;
+use crate::json::errors::{Code, Problem};
 use crate::session::event::Actor;
 use crate::session::input::Act;
 use crate::shard::api::Principal;

@@ -2,7 +2,7 @@
 //! the nearest name in the caller's own units.
 
 use crate::center::{Center, meant};
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::session::event::Target;
 use crate::session::input::Act;
 use crate::shard::api::Principal;

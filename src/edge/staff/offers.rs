@@ -9,9 +9,9 @@ use crate::edge::ApiState;
 use crate::edge::api::ops;
 use crate::edge::auth::Staff;
 use crate::edge::http::{Body, Key};
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::answer::Written;
-use crate::edge::wire::{acts, bodies};
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::Written;
+use crate::json::{acts, bodies};
 use crate::session::input::Act;
 use crate::types::SessionId;
 

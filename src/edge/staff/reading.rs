@@ -10,8 +10,8 @@ use crate::edge::ApiState;
 use crate::edge::api::stream::{self, Reader};
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::Params;
-use crate::edge::refusals::Problem;
 use crate::edge::transcript as transcripts;
+use crate::json::errors::Problem;
 
 /// Read events by page, long poll or SSE
 #[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading", security(("bearer" = [])),

@@ -17,10 +17,10 @@ use crate::edge::api::{
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::ids::Caller;
 use crate::edge::http::{Body, Key};
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::answer::{self, Invited, Written, moment};
-use crate::edge::wire::bodies;
-use crate::edge::wire::words::session_state;
+use crate::json::bodies;
+use crate::json::enums::session_state;
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::{self, Invited, Written, moment};
 use crate::session::Phase;
 use crate::session::event::{Actor, SessionInit};
 use crate::session::input::Act;
@@ -135,7 +135,7 @@ pub async fn show(
     Session(session): Session,
 ) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who.clone(), session).await?;
-    Ok(Json(answer::summary(session, &summary, true)).into_response())
+    Ok(Json(responses::summary(session, &summary, true)).into_response())
 }
 
 /// Refuses who may not write at all: every write of staff needs the role agent or supervisor.

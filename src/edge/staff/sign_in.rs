@@ -16,9 +16,9 @@ use crate::edge::auth::attempts::Who;
 use crate::edge::auth::callers::{Renewal, password_mark};
 use crate::edge::http::{Address, Body};
 use crate::edge::live::jobs;
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::answer::{SignedIn, moment};
-use crate::edge::wire::{bodies, words};
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::{SignedIn, moment};
+use crate::json::{bodies, enums};
 use crate::limits::{DEVICE_BYTES, STAFF_TOKEN};
 use crate::shard::api::StaffRouter;
 use crate::text::normalize::{fold, line};
@@ -95,7 +95,7 @@ pub fn signed_in(
         agent: agent.0.clone(),
         nick: known.nick.clone(),
         device: device.to_owned(),
-        roles: known.roles.iter().map(|role| words::staff_role(*role)).collect(),
+        roles: known.roles.iter().map(|role| enums::staff_role(*role)).collect(),
         expires_at: moment(expires),
     })
 }

@@ -9,7 +9,7 @@ use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
 use crate::edge::http::params::Given;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, EventKind};
 use crate::session::{Head, RecordState};
 use crate::shard::api::request::Request;

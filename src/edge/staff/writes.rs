@@ -11,10 +11,10 @@ use crate::edge::ApiState;
 use crate::edge::api::ops;
 use crate::edge::auth::{Party, Session, Staff};
 use crate::edge::http::{Body, Key};
-use crate::edge::refusals::Problem;
-use crate::edge::wire::answer::Written;
-use crate::edge::wire::content::rich;
-use crate::edge::wire::{acts, bodies};
+use crate::json::content::rich;
+use crate::json::errors::Problem;
+use crate::json::responses::Written;
+use crate::json::{acts, bodies};
 use crate::session::input::Act;
 use crate::types::{MessageId, SessionId};
 

@@ -15,7 +15,7 @@ use crate::edge::live::agent_side::AgentSide;
 use crate::edge::live::connection::{AtWork, Peer, serve};
 use crate::edge::live::follows::Follows;
 use crate::edge::live::socket::sized;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::shard::api::StaffRouter;
 use crate::types::{AgentId, Seq};
 
@@ -35,7 +35,7 @@ pub async fn socket(
     params: Params,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
 ) -> Result<Response, Problem> {
-    let upgrade = upgrade.map_err(|_| Code::NotUpgrade)?;
+    let upgrade = upgrade.map_err(|_| Code::UpgradeRequired)?;
     let watches = params.number("watches")?.unwrap_or(0);
     let renewal = caller.renewal;
     let at_work = |(agent, device): (&AgentId, &str)| {

@@ -3,8 +3,8 @@
 
 use std::borrow::Cow;
 
-use crate::edge::wire::time::Moment;
-use crate::edge::wire::words::record_state;
+use crate::json::enums::record_state;
+use crate::json::time::Moment;
 use crate::session::Head;
 use crate::types::SessionId;
 

@@ -8,8 +8,8 @@ use std::io;
 use quick_xml::Writer;
 use quick_xml::events::BytesText;
 
-use crate::edge::wire::content::{AnswerJson, ContentJson};
-use crate::edge::wire::time::Moment;
+use crate::json::content::{AnswerJson, ContentJson};
+use crate::json::time::Moment;
 use crate::session::content::Rich;
 use crate::session::event::{Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party, SessionInit};
 use crate::types::{Audience, PartyId, Role, SessionId, Time};

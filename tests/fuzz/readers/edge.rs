@@ -2,8 +2,8 @@
 
 use holdfast::center::{Source, parse};
 use holdfast::edge::http::body;
-use holdfast::edge::wire::frame::Frame;
-use holdfast::edge::wire::{bodies, time};
+use holdfast::json::frames::Frame;
+use holdfast::json::{bodies, time};
 use holdfast::tools::history;
 use holdfast::types::{ReservationId, SessionId};
 

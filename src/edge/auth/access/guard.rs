@@ -18,7 +18,7 @@ use http_body::{Frame, SizeHint};
 use super::{Grant, Lapse};
 use crate::edge::ApiState;
 use crate::edge::auth::callers::authenticate;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 
 /// The staff WebSocket checks its own grant, because it renews tokens and has close codes.
 const SOCKET: &str = "/v1/agents/me/ws";
@@ -79,7 +79,7 @@ fn rejection(lapse: Lapse) -> Problem {
         Lapse::Ended => Code::TokenExpired.into(),
         Lapse::Changed => Problem {
             detail: "Your roles or units changed during the request. Send it again.".into(),
-            ..Problem::later(Code::Busy, 100)
+            ..Problem::retry_after(Code::Busy, 100)
         },
     }
 }

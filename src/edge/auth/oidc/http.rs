@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::outbound::http_client::{LazyClient, describe};
 
 /// Deadline of one request.
@@ -36,9 +36,11 @@ impl Failure {
     pub fn report(&self, issuer: &str, request: &str) -> Problem {
         tracing::warn!(outside = issuer, error = %format!("{request}: {self}"), "identity provider request failed");
         let detail = match self {
-            Self::Unavailable(_) => return Code::ProviderAway.into(),
-            Self::Rejected { status: 408 | 429 | 500.. | ..400, .. } => return Code::ProviderAway.into(),
-            Self::Rejected { .. } if request != "token" => return Code::ProviderAway.into(),
+            Self::Unavailable(_) => return Code::ProviderUnavailable.into(),
+            Self::Rejected { status: 408 | 429 | 500.. | ..400, .. } => {
+                return Code::ProviderUnavailable.into();
+            }
+            Self::Rejected { .. } if request != "token" => return Code::ProviderUnavailable.into(),
             Self::Rejected { error, .. } if error.is_empty() || error == "invalid_grant" => {
                 "The identity provider rejected the authorization code. Please sign in again.".to_owned()
             }

@@ -14,7 +14,7 @@ use super::claims::{Claims, Groups, InvalidToken, verify};
 use super::http::{Failure, Http, encoded, quoted};
 use super::{Identity, Return};
 use crate::center::SignIn;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::runtime::Runtime;
 
 /// Concurrent code exchanges with one provider. Anonymous clients can send codes.
@@ -99,7 +99,7 @@ impl Providers {
     ) -> Result<Identity, Problem> {
         let provider = self.provider(way);
         let Ok(_permit) = provider.exchanges.try_acquire() else {
-            return Err(Problem::later(Code::Busy, 2_000));
+            return Err(Problem::retry_after(Code::Busy, 2_000));
         };
         let metadata = self.metadata(way, runtime, CACHE_FOR).await?;
         let tokens = self.tokens(way, &metadata.discovery, back).await;
@@ -213,7 +213,7 @@ impl Providers {
         match (&cache.fetched, &cache.failed) {
             (Some((_, metadata)), _) => Ok(Arc::clone(metadata)),
             (None, Some((_, problem))) => Err(problem.clone()),
-            (None, None) => Err(Code::ProviderAway.into()),
+            (None, None) => Err(Code::ProviderUnavailable.into()),
         }
     }
 

@@ -19,7 +19,7 @@ use super::protocol::CHAT_CHANNEL;
 use crate::edge::ApiState;
 use crate::edge::gms::{operations, upstream};
 use crate::edge::http::forward::without_own;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::REPEAT_AFTER;
 
 /// Upstream sessions of this process. Each holds one outbound connection.
@@ -153,7 +153,7 @@ async fn session(
 
 impl Session {
     async fn open(url: &str, client: &Client) -> Result<Self, Problem> {
-        let permit = SESSIONS.try_acquire().map_err(|_| Problem::later(Code::Busy, REPEAT_AFTER))?;
+        let permit = SESSIONS.try_acquire().map_err(|_| Problem::retry_after(Code::Busy, REPEAT_AFTER))?;
         // There are none if the upstream server was configured after the client's handshake.
         let saved = client.credentials().and_then(|text| serde_json::from_str::<Credentials>(text).ok());
         let (pairs, ext) = saved.unwrap_or_else(|| (Vec::new(), json!({})));

@@ -17,7 +17,7 @@ use crate::edge::gms::operations::{self, Operation};
 use crate::edge::gms::position;
 use crate::edge::http::Key;
 use crate::edge::live::follow::{Follower, News};
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::session::event::{Event, EventKind, LeaveReason};
 use crate::types::Seq;
 
@@ -89,7 +89,7 @@ async fn in_chat(
         return follow(shared, line, chat, (from.unwrap_or(1), true));
     }
     let Some(operation) = Operation::of(operation) else {
-        return line.say(&chat.answer(from.unwrap_or(1)).refused(&Code::NoRoute.into()));
+        return line.say(&chat.answer(from.unwrap_or(1)).refused(&Code::NotFound.into()));
     };
     let reads = matches!(operation, Operation::Refresh | Operation::FileLimits | Operation::File);
     if !reads {
@@ -142,7 +142,7 @@ async fn perform(
 
 fn is_worth_a_try(shared: &ApiState, problem: &Problem, began: u64) -> bool {
     let is_late = shared.runtime.monotonic().saturating_sub(began) > INSISTS;
-    problem.code.row().status == 503 && !is_late && !shared.streams.has_ended()
+    problem.code.spec().status == 503 && !is_late && !shared.streams.has_ended()
 }
 
 /// From now on the client hears of a conversation, beginning with a number; `at_once` also if there is nothing to say.
@@ -179,7 +179,7 @@ async fn tell(shared: &Arc<ApiState>, line: &Line, chat: &Chat, (mut from, mut a
             Ok(page) => page,
             Err(error) => {
                 let problem = Problem::from(error);
-                if problem.code.row().status != 503 {
+                if problem.code.spec().status != 503 {
                     return line.say(&chat.answer(from).refused(&problem));
                 }
                 shared.runtime.sleep(AGAIN).await;
@@ -230,7 +230,7 @@ impl Told {
                 }
                 Err(error) => {
                     let problem = Problem::from(error);
-                    if problem.code.row().status != 503 {
+                    if problem.code.spec().status != 503 {
                         return line.say(&chat.answer(self.from).refused(&problem));
                     }
                     shared.runtime.sleep(AGAIN).await;

@@ -28,7 +28,7 @@ use crate::center::Center;
 use crate::edge::ApiState;
 use crate::edge::http::{Address, buffer};
 use crate::edge::live::socket::sized;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::{POLL_SECONDS, WIRE_BYTES};
 
 pub use clients::Clients;
@@ -53,7 +53,11 @@ pub async fn answer(
     let Ok(Address(address)) = Address::from_request_parts(&mut parts, shared).await;
     if parts.headers.contains_key(header::UPGRADE) {
         // The bridge takes headers and cookies from a polling handshake. Clients fall back to polling.
-        return if old.is_some() { Err(Code::NoRoute.into()) } else { upgrade(shared, parts, address).await };
+        return if old.is_some() {
+            Err(Code::NotFound.into())
+        } else {
+            upgrade(shared, parts, address).await
+        };
     }
     let body = buffer::read(body, WIRE_BYTES).await?;
     let envelope = envelope::open(&parts, &body)?;
@@ -84,7 +88,7 @@ async fn upgrade(
     address: Option<IpAddr>,
 ) -> Result<Response, Problem> {
     let upgrade =
-        WebSocketUpgrade::from_request_parts(&mut parts, shared).await.map_err(|_| Code::NotUpgrade)?;
+        WebSocketUpgrade::from_request_parts(&mut parts, shared).await.map_err(|_| Code::UpgradeRequired)?;
     let shared = Arc::clone(shared);
     Ok(sized(upgrade).on_upgrade(move |socket| socket::serve(shared, socket, address)))
 }

@@ -14,7 +14,7 @@ use super::clients::Client;
 use crate::edge::ApiState;
 use crate::edge::gms::form::json;
 use crate::edge::http::buffer;
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::POLL_SECONDS;
 
 /// Messages of one request.

@@ -12,7 +12,7 @@ use super::clients::Client;
 use super::protocol::{self, Caller, Poll, Reply};
 use crate::edge::ApiState;
 use crate::edge::live::socket::{self, End};
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::{POLL_SECONDS, SILENT_AFTER};
 use crate::runtime::watch;
 

@@ -10,7 +10,7 @@ use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
 use serde_json::Value;
 
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 
 /// Fields of one request: several times what a conversation can store as userdata.
 const MAX_FIELDS: usize = 500;

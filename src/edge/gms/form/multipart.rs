@@ -13,7 +13,7 @@ use multer::{Field, Multipart};
 use parking_lot::Mutex;
 
 use super::{MAX_FIELDS, too_many_fields};
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::limits::WIRE_BYTES;
 
 /// Bytes that the parser is given at a time.

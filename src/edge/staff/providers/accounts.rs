@@ -4,7 +4,7 @@
 use crate::center::sign_in::Binding;
 use crate::center::{Person, SignIn};
 use crate::edge::auth::oidc::{Groups, Identity};
-use crate::edge::refusals::{Code, Problem};
+use crate::json::errors::{Code, Problem};
 use crate::shard::api::StaffRouter;
 use crate::types::AgentId;
 
@@ -75,7 +75,7 @@ fn taken(way: &SignIn, agent: &AgentId) -> Problem {
 fn no_group(way: &SignIn, agent: &AgentId, groups: &Groups) -> Problem {
     let claim = &way.groups;
     let cause = match groups {
-        Groups::Unavailable => return Code::ProviderAway.into(),
+        Groups::Unavailable => return Code::ProviderUnavailable.into(),
         Groups::Absent => format!("The identity provider sent no `{claim}` claim."),
         Groups::Overage => {
             "You are in too many groups for the identity provider to send (group overage).".into()

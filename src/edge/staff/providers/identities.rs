@@ -15,8 +15,8 @@ use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::auth::oidc::SUBJECT_BYTES;
 use crate::edge::http::Body;
-use crate::edge::refusals::{Code, Problem};
 use crate::edge::staff::sign_in::revoke;
+use crate::json::errors::{Code, Problem};
 use crate::shard::api::StaffRouter;
 use crate::types::AgentId;
 
@@ -115,7 +115,7 @@ async fn replace(
         revoke((shared, router), &agent, None).await?;
     }
     if !router.rebind(agent.clone(), old, new).await? {
-        return Err(Problem::later(Code::Busy, 100));
+        return Err(Problem::retry_after(Code::Busy, 100));
     }
     shared.audit(caller.name(), "identity_change", format!("agent:{}", agent.0), true);
     Ok(StatusCode::NO_CONTENT)

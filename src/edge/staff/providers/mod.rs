@@ -19,9 +19,9 @@ use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::auth::callers::Renewal;
 use crate::edge::auth::oidc::Return;
-use crate::edge::refusals::{Code, Problem};
-use crate::edge::wire::answer::SignedIn;
-use crate::edge::wire::bodies;
+use crate::json::bodies;
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::SignedIn;
 use crate::shard::api::StaffRouter;
 use crate::types::AgentId;
 

@@ -13,8 +13,8 @@ use crate::center::StaffRole;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::{Body, Params};
-use crate::edge::refusals::{Code, Problem};
 use crate::edge::responses::{Wording, edit, read_change};
+use crate::json::errors::{Code, Problem};
 use crate::limits::NAME_CHARS;
 use crate::shard::api::StaffRouter;
 

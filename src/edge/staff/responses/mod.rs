@@ -19,11 +19,11 @@ use crate::edge::ApiState;
 use crate::edge::auth::{Session, Staff};
 use crate::edge::files::{self, NewFile};
 use crate::edge::http::{Key, Params};
-use crate::edge::refusals::{Code, Problem};
 use crate::edge::responses::{
     Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
 };
-use crate::edge::wire::answer::Written;
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::Written;
 use crate::limits;
 use crate::session::event::Actor;
 use crate::shard::api::{ApplyError, Document, StaffRouter};
@@ -140,7 +140,8 @@ pub async fn change(
 /// The version that a change is made from; this node may not have heard of it yet.
 async fn base(router: &dyn StaffRouter, headers: &HeaderMap) -> Result<Arc<Document>, Problem> {
     let version = headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
-    let version: u64 = version.and_then(|text| text.trim_matches('"').parse().ok()).ok_or(Code::NoBase)?;
+    let version: u64 =
+        version.and_then(|text| text.trim_matches('"').parse().ok()).ok_or(Code::IfMatchRequired)?;
     let known = router.responses();
     if version == known.version {
         return Ok(known);

@@ -1,56 +1,50 @@
-//! The one table of refusals: every "no" that a client can see, with its status, its meaning and what the client should
-//! do. `docs/reference/errors.md` is made from it. Never decides to refuse.
+//! Every error that a client can receive, with its status, meaning and remedy. `docs/reference/errors.md` is
+//! generated from this table.
 
-mod people;
+mod field_messages;
 mod problem;
 #[cfg(test)]
 mod tests;
 
 pub use problem::Problem;
 
-/// One line of the table.
+/// The definition of an error code.
 #[derive(Debug)]
-pub struct Row {
-    /// Stable word for programs.
+pub struct ErrorSpec {
+    /// The stable identifier that programs match on.
     pub code: &'static str,
-    /// HTTP status.
+    /// The HTTP status.
     pub status: u16,
-    /// What it means, for people.
+    /// A summary for developers.
     pub title: &'static str,
     /// What the client should do.
     pub advice: &'static str,
-    /// What a person is told who has never heard of requests.
-    pub says: &'static str,
+    /// The default message for end users.
+    pub detail: &'static str,
 }
 
-macro_rules! table {
-    ($($name:ident $status:literal $code:literal $title:literal $advice:literal $says:literal)+) => {
-        /// A kind of refusal; its line of the table is [`Code::row`].
+macro_rules! errors {
+    ($($name:ident $status:literal $code:tt $title:literal $advice:literal $detail:literal)+) => {
+        /// Identifies an error. Later releases add codes; handle an unknown one by its `status`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Code {
             $(#[doc = $title] $name,)+
         }
 
-        /// All lines, in the order of the documentation.
-        pub const TABLE: &[Row] =
-            &[$(Row { code: $code, status: $status, title: $title, advice: $advice, says: $says },)+];
-
-        impl Code {
-            /// Every code, in the table's order.
-            pub const ALL: &[Self] = &[$(Self::$name,)+];
-        }
+        const SPECS: &[ErrorSpec] =
+            &[$(ErrorSpec { code: $code, status: $status, title: $title, advice: $advice, detail: $detail },)+];
     };
 }
 
 impl Code {
-    /// Its line of the table.
+    /// The definition of this code.
     #[must_use]
-    pub const fn row(self) -> &'static Row {
-        &TABLE[self as usize]
+    pub const fn spec(self) -> &'static ErrorSpec {
+        &SPECS[self as usize]
     }
 }
 
-table! {
+errors! {
     MalformedJson 400 "malformed_json" "The body is not the expected JSON"
         "Correct the request; an unchanged retry is rejected again."
         "The request is invalid."
@@ -60,7 +54,7 @@ table! {
     MalformedQuery 400 "malformed_query" "A query parameter is invalid"
         "Correct the parameter named in the error."
         "The URL contains an invalid parameter."
-    ShortKey 400 "creation_key_short" "The creation key is invalid"
+    CreationKeyShort 400 "creation_key_short" "The creation key is invalid"
         "Anonymous clients must send an Idempotency-Key of 22 to 128 visible characters, generated from at \
          least 16 random bytes."
         "This page could not start the conversation securely. Please reload it."
@@ -68,7 +62,7 @@ table! {
         "Send `Authorization: Bearer TOKEN`; for a browser WebSocket, use the subprotocols `holdfast.v1, \
          bearer.TOKEN`."
         "You are not signed in."
-    TokenBad 401 "token_bad" "The token is invalid"
+    TokenInvalid 401 "token_bad" "The token is invalid"
         "Create the session again, sign in again, or check the API key."
         "Your sign-in is not valid. Please start again."
     TokenExpired 401 "token_expired" "The token has expired or was revoked"
@@ -77,7 +71,7 @@ table! {
     IdentityRequired 401 "identity_required" "This service does not accept anonymous customers"
         "Send `identity`, a signed JWT that identifies the customer."
         "Please sign in on the website first. This chat is for signed-in customers."
-    IdentityBad 401 "identity_bad" "The identity cannot be verified"
+    IdentityInvalid 401 "identity_bad" "The identity cannot be verified"
         "Sign a new JWT (HS256 or ES256 with the service's key, with `sub` and `exp`)."
         "Your sign-in on the website could not be verified. Please sign in there again."
     SignInFailed 401 "sign_in_failed" "The agent name or password is incorrect"
@@ -98,10 +92,10 @@ table! {
     WrongNamespace 403 "wrong_namespace" "The caller may not write to this userdata namespace"
         "Customers write keys that begin with `customer.`, staff also `staff.`, integrations also `system.`."
         "You do not have permission to change that."
-    FilesOff 403 "files_off" "File sharing is disabled for this service"
+    FilesDisabled 403 "files_off" "File sharing is disabled for this service"
         "Send text instead; `GET /v1/sessions/{session}/files` returns what is allowed."
         "Files cannot be sent here."
-    NoRoute 404 "not_found" "The path was not found"
+    NotFound 404 "not_found" "The path was not found"
         "See /openapi.json on this listener."
         "This address was not found."
     NoSession 404 "no_session" "The session was not found"
@@ -149,7 +143,7 @@ table! {
     SessionStopped 410 "session_stopped" "The interaction has ended"
         "Read its record; nothing can be added."
         "This conversation has ended."
-    OfferOver 410 "offer_over" "The offer does not exist or has ended"
+    OfferEnded 410 "offer_over" "The offer does not exist or has ended"
         "Wait for the next offer."
         "This offer is no longer available."
     InvitationUsed 410 "invitation_used" "The invitation has already been used"
@@ -159,7 +153,7 @@ table! {
     FileGone 410 "file_gone" "The file has been deleted"
         "Do not retry; a deleted file cannot be recovered."
         "This file has been deleted."
-    LinkOver 410 "link_over" "The file link has expired"
+    LinkExpired 410 "link_over" "The file link has expired"
         "Request a new link: `GET /v1/sessions/{session}/files/{seq}`."
         "This link has expired. Please open the file from the conversation again."
     VersionConflict 412 "version_conflict" "A different version is active"
@@ -192,16 +186,16 @@ table! {
     NoDisposition 422 "no_disposition" "The disposition is not defined for this service"
         "Use one of the service's dispositions."
         "This disposition is not available for this conversation."
-    FileHarmful 422 "file_harmful" "The virus scanner rejected the file"
+    FileInfected 422 "file_harmful" "The virus scanner rejected the file"
         "Do not send it again."
         "This file was not sent because it appears to contain a virus."
-    UploadBroken 422 "upload_broken" "The upload was incomplete"
+    UploadIncomplete 422 "upload_broken" "The upload was incomplete"
         "Upload the whole file again with the same id."
         "The upload was incomplete. Please send the file again."
-    NotUpgrade 426 "not_a_websocket" "This path requires a WebSocket upgrade"
+    UpgradeRequired 426 "not_a_websocket" "This path requires a WebSocket upgrade"
         "Open it as a WebSocket, version 13."
         "This address accepts only WebSocket connections."
-    NoBase 428 "if_match" "The If-Match header is required"
+    IfMatchRequired 428 "if_match" "The If-Match header is required"
         "Send the version that you read in `If-Match`, or 0 for the first version."
         "Please reload this before you change it."
     TooFast 429 "too_fast" "The sender exceeded the rate limit"
@@ -234,20 +228,20 @@ table! {
     Behind 503 "behind" "This node's state is older than the client's"
         "Nothing was stored. Retry with the same id; the new owner will respond."
         "One moment, please. This conversation is moving to another server."
-    CutOff 503 "cut_off" "This node is partitioned from the cluster"
+    Partitioned 503 "cut_off" "This node is partitioned from the cluster"
         "Nothing was stored. Retry on another node with the same id."
         "This server is temporarily unavailable. Please reconnect."
-    ProviderAway 503 "provider_away" "The identity provider is unavailable"
+    ProviderUnavailable 503 "provider_away" "The identity provider is unavailable"
         "The sign-in did not complete. Try again shortly, or use a password if you have one."
         "Single sign-on is unavailable at the moment. Please try again, or use a password if you have one."
     NoFileStore 503 "no_file_store" "No file store is configured"
         "Set `files.url` on the nodes and upgrade them to the release of their edges; run `holdfast \
          doctor` for details."
         "Files cannot be sent here."
-    FilesAway 503 "files_away" "The file store is unavailable"
+    FileStoreUnavailable 503 "files_away" "The file store is unavailable"
         "Nothing was shared. Retry later with the same id; text messages still work."
         "Files cannot be sent or opened at the moment. Please try again later."
-    ScannerAway 503 "scanner_away" "The virus scanner is unavailable"
+    ScannerUnavailable 503 "scanner_away" "The virus scanner is unavailable"
         "Nothing was shared. Retry later with the same id."
         "Files cannot be scanned at the moment, so they cannot be sent. Please try again later."
     Closing 503 "closing" "This node is starting or stopping"
@@ -265,15 +259,15 @@ pub fn markdown() -> String {
          `advice`, plus `field`, `limit`, `line`, `column` and `retry_ms` where they apply. Statuses 429 and 503 carry\n\
          `Retry-After`. Programs should match on `code` and `field`: the texts can change between releases. `detail`\n\
          is written for end users, so a page can display it unchanged. `advice` is for developers.\n\n\
-         This page is generated from `src/edge/refusals/mod.rs`.\n\n\
+         This page is generated from `src/json/errors/mod.rs`.\n\n\
          | Code | Status | Title | Advice | Default detail |\n|---|---|---|---|---|\n",
     );
-    for row in TABLE {
+    for spec in SPECS {
         // Writing to a String cannot fail.
         let _ = writeln!(
             out,
             "| `{}` | {} | {} | {} | {} |",
-            row.code, row.status, row.title, row.advice, row.says
+            spec.code, spec.status, spec.title, spec.advice, spec.detail
         );
     }
     out

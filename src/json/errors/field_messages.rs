@@ -1,11 +1,11 @@
-//! What people are told about one thing that they entered. Programs have the field's name; people have words. Never repeats what was entered.
+//! Error messages for end users about one field or file. They never repeat the rejected value.
 
 use std::borrow::Cow;
 
 use crate::center::FileRefusal;
 
-/// What people call a field, as the beginning of a sentence.
-fn called(field: &str) -> &'static str {
+/// The field's display name, as the subject of a sentence.
+fn label(field: &str) -> &'static str {
     match field {
         "text" | "preview" => "The message",
         "note" => "The note",
@@ -23,31 +23,31 @@ fn called(field: &str) -> &'static str {
     }
 }
 
-/// Something is too long, or too much.
+/// The field exceeds its limit.
 pub(super) fn too_large(field: &str, limit: u64) -> String {
-    let most = thousands(limit);
+    let limit = thousands(limit);
     match field {
-        "parties" => format!("This conversation already has {most} participants."),
+        "parties" => format!("This conversation already has {limit} participants."),
         "text" | "preview" | "note" => {
             format!(
-                "{} is too long: the limit is {most} characters, fewer with accents or emoji. \
+                "{} is too long: the limit is {limit} characters, fewer with accents or emoji. \
                  Please send it in parts.",
-                called(field)
+                label(field)
             )
         }
         "contact" | "data" | "data key" | "body" | "content" | "answer" => {
-            format!("{} is too large: the limit is {most} bytes or entries.", called(field))
+            format!("{} is too large: the limit is {limit} bytes or entries.", label(field))
         }
-        _ => format!("{} is too long: the limit is {most} characters.", called(field)),
+        _ => format!("{} is too long: the limit is {limit} characters.", label(field)),
     }
 }
 
-/// Something does not fit; `why` ends the sentence that the field begins.
-pub(super) fn malformed(field: &str, why: &str) -> String {
-    format!("{} {why}.", called(field))
+/// The field is invalid; `reason` completes the sentence that the field's label starts.
+pub(super) fn malformed(field: &str, reason: &str) -> String {
+    format!("{} {reason}.", label(field))
 }
 
-/// Why a file is not taken.
+/// Why a file is rejected.
 pub(super) fn file(refusal: FileRefusal) -> Cow<'static, str> {
     match refusal {
         FileRefusal::Off => "Files cannot be sent here.".into(),
@@ -57,23 +57,24 @@ pub(super) fn file(refusal: FileRefusal) -> Cow<'static, str> {
             format!("This conversation has reached its limit of {limit} files.").into()
         }
         FileRefusal::TooLarge { limit } => {
-            format!("This file is too large: the limit is {}.", weight(limit)).into()
+            format!("This file is too large: the limit is {}.", format_size(limit)).into()
         }
-        FileRefusal::Together { limit } => {
-            format!("This file would exceed the limit of {} for all files in a conversation.", weight(limit))
-                .into()
-        }
+        FileRefusal::Together { limit } => format!(
+            "This file would exceed the limit of {} for all files in a conversation.",
+            format_size(limit)
+        )
+        .into(),
     }
 }
 
-/// `10485760` as people read it.
-fn weight(bytes: u64) -> String {
+/// Formats `10485760` as `10 MB`.
+fn format_size(bytes: u64) -> String {
     let units = [("GB", 1_u64 << 30), ("MB", 1 << 20), ("KB", 1 << 10)];
     let fits = units.iter().find(|(_, unit)| bytes >= *unit);
     fits.map_or_else(|| format!("{bytes} bytes"), |(name, unit)| format!("{} {name}", bytes / unit))
 }
 
-/// `32768` as people read it.
+/// Formats `32768` as `32,768`.
 fn thousands(number: u64) -> String {
     if number < 10_000 { number.to_string() } else { format!("{},{:03}", number / 1_000, number % 1_000) }
 }
@@ -83,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn people_are_told_in_their_words() {
+    fn messages_name_the_field_and_its_limit() {
         assert_eq!(
             too_large("text", 32_768),
             "The message is too long: the limit is 32,768 characters, fewer with accents or emoji. \

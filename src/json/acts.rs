@@ -1,7 +1,7 @@
 //! From the wire's words to what is asked of a session. Both REST and WebSocket come through here, so that they mean the
 //! same. Never checks limits or rights: the session does.
 
-use crate::edge::refusals::{Code, Problem};
+use super::errors::{Code, Problem};
 use crate::session::event::{AfterLeave, Notice, Target};
 use crate::session::input::Act;
 use crate::types::file::FileId;
@@ -9,7 +9,7 @@ use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq};
 
 use super::bodies;
 use super::content::rich;
-use super::frame::{Frame, Op, Word};
+use super::frames::{Frame, Op, Word};
 
 /// Who may see it: one party, a named audience, or everyone.
 pub fn audience(to: Option<u32>, word: Option<&str>) -> Result<Audience, Problem> {

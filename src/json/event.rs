@@ -6,10 +6,10 @@ use std::collections::BTreeMap;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
 use super::content::{AnswerJson, ContentJson};
-use super::time::Moment;
-use super::words::{
+use super::enums::{
     AudienceJson, after_leave, close_why, conclude_why, gone_why, leave_reason, offer_end, role, stop_why,
 };
+use super::time::Moment;
 use crate::session::content::Rich;
 use crate::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit, StepState, Target};
 use crate::types::PartyId;

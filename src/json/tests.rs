@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::event::EventJson;
-use super::frame::{Frame, Op, Word};
+use super::frames::{Frame, Op, Word};
 use super::time::{Moment, parse};
 use crate::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit};
 use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};

@@ -1,77 +1,76 @@
-//! One refusal on its way to a client: `application/problem+json` over HTTP, the same fields in a WebSocket frame.
-//! Never holds anything that the client did not send or may not know.
+//! An error for a client, and the mapping from internal errors to it. It contains nothing that the client may
+//! not know.
 
 use std::borrow::Cow;
 
-use axum::http::{HeaderValue, StatusCode, header};
-use axum::response::{IntoResponse, Response};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
-use super::{Code, people};
+use super::{Code, field_messages};
 use crate::agent::AgentRefusal;
 use crate::center::FileRefusal;
+use crate::json::Malformed;
 use crate::session::refusal::Refusal;
 use crate::shard::api::RequestError;
 
-/// A refusal with what is particular about it.
+/// An error code with the details of one occurrence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// Its line of the table.
+    /// The kind of error.
     pub code: Code,
-    /// What is wrong here, for people; the table's words when there is nothing particular.
+    /// The message for end users.
     pub detail: Cow<'static, str>,
-    /// The field, as on the wire.
+    /// The field's name in the request.
     pub field: Option<Cow<'static, str>>,
     /// The limit, in the field's unit.
     pub limit: Option<u64>,
-    /// When to try again.
+    /// Milliseconds to wait before a retry.
     pub retry_ms: Option<u32>,
     /// Line and column of a malformed body.
-    pub place: Option<(u32, u32)>,
+    pub position: Option<(u32, u32)>,
 }
 
 impl From<Code> for Problem {
     fn from(code: Code) -> Self {
         Self {
             code,
-            detail: Cow::Borrowed(code.row().says),
+            detail: Cow::Borrowed(code.spec().detail),
             field: None,
             limit: None,
-            retry_ms: (code.row().status == 503).then_some(1_000),
-            place: None,
+            retry_ms: (code.spec().status == 503).then_some(1_000),
+            position: None,
         }
     }
 }
 
 impl Problem {
-    /// A refusal of one field.
+    /// An error in one field.
     #[must_use]
     pub fn field(code: Code, field: &'static str, detail: impl Into<Cow<'static, str>>) -> Self {
         Self { field: Some(field.into()), detail: detail.into(), ..code.into() }
     }
 
-    /// A field that is not one of the allowed values.
+    /// A field with an invalid value.
     #[must_use]
-    pub fn malformed(field: &'static str, wants: &'static str) -> Self {
-        Self::field(Code::Malformed, field, wants)
+    pub fn malformed(field: &'static str, detail: &'static str) -> Self {
+        Self::field(Code::Malformed, field, detail)
     }
 
     /// A field over its limit.
     #[must_use]
     pub fn too_large(field: &'static str, limit: u64) -> Self {
-        let detail = people::too_large(field, limit);
+        let detail = field_messages::too_large(field, limit);
         Self { limit: Some(limit), ..Self::field(Code::TooLarge, field, detail) }
     }
 
-    /// A refusal that ends by itself.
+    /// A temporary error.
     #[must_use]
-    pub fn later(code: Code, retry_ms: u64) -> Self {
+    pub fn retry_after(code: Code, retry_ms: u64) -> Self {
         Self { retry_ms: Some(u32::try_from(retry_ms).unwrap_or(u32::MAX)), ..code.into() }
     }
 
     /// Writes its fields into a map that is being serialized.
     pub fn fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
-        let row = self.code.row();
+        let row = self.code.spec();
         map.serialize_entry("type", &format_args!("/problems/{}", row.code))?;
         map.serialize_entry("title", row.title)?;
         map.serialize_entry("status", &row.status)?;
@@ -87,7 +86,7 @@ impl Problem {
         if let Some(wait) = self.retry_ms {
             map.serialize_entry("retry_ms", &wait)?;
         }
-        if let Some((line, column)) = self.place {
+        if let Some((line, column)) = self.position {
             map.serialize_entry("line", &line)?;
             map.serialize_entry("column", &column)?;
         }
@@ -103,21 +102,9 @@ impl Serialize for Problem {
     }
 }
 
-impl IntoResponse for Problem {
-    fn into_response(self) -> Response {
-        let status =
-            StatusCode::from_u16(self.code.row().status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-        let body = serde_json::to_vec(&self).unwrap_or_default();
-        let mut response = (status, body).into_response();
-        let headers = response.headers_mut();
-        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
-        if let Some(wait) = self.retry_ms {
-            headers.insert(header::RETRY_AFTER, HeaderValue::from(wait.div_ceil(1_000).max(1)));
-        }
-        if status == StatusCode::UNAUTHORIZED {
-            headers.insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
-        }
-        response
+impl From<Malformed> for Problem {
+    fn from(error: Malformed) -> Self {
+        Self::malformed(error.field, error.detail)
     }
 }
 
@@ -127,9 +114,9 @@ impl From<RequestError> for Problem {
             RequestError::Refused(refusal) => refusal.into(),
             RequestError::AgentRefused(refusal) => refusal.into(),
             RequestError::Unknown => Code::Unknown.into(),
-            RequestError::Busy { retry_ms } => Self::later(Code::Busy, retry_ms),
-            RequestError::Behind => Self::later(Code::Busy, 100),
-            RequestError::Full => Self::later(Code::StoreFull, 5_000),
+            RequestError::Busy { retry_ms } => Self::retry_after(Code::Busy, retry_ms),
+            RequestError::Behind => Self::retry_after(Code::Busy, 100),
+            RequestError::Full => Self::retry_after(Code::StoreFull, 5_000),
             RequestError::Quarantined => Code::Quarantined.into(),
             RequestError::Closing => Code::Closing.into(),
         }
@@ -140,7 +127,7 @@ impl From<AgentRefusal> for Problem {
     fn from(refusal: AgentRefusal) -> Self {
         let code = match refusal {
             AgentRefusal::Malformed { field, wants } => {
-                return Self::field(Code::Malformed, field, people::malformed(field, wants));
+                return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
             }
             AgentRefusal::TooManyDevices { .. } => Code::TooMany,
             AgentRefusal::NotOpen | AgentRefusal::Ended | AgentRefusal::NotSignedIn => Code::NotSignedIn,
@@ -153,7 +140,6 @@ impl From<AgentRefusal> for Problem {
         if code == Code::NotSignedIn {
             return code.into();
         }
-        // Only the agent's day knows more.
         Self { detail: format!("That is not possible now: {refusal}.").into(), ..code.into() }
     }
 }
@@ -161,14 +147,14 @@ impl From<AgentRefusal> for Problem {
 impl From<FileRefusal> for Problem {
     fn from(refusal: FileRefusal) -> Self {
         let (code, limit) = match refusal {
-            FileRefusal::Off => (Code::FilesOff, None),
+            FileRefusal::Off => (Code::FilesDisabled, None),
             FileRefusal::Type => (Code::FileType, None),
             FileRefusal::NoAgent => (Code::NoAgentYet, None),
             FileRefusal::TooMany { limit } => (Code::TooManyFiles, Some(limit)),
             FileRefusal::TooLarge { limit } => (Code::FileTooLarge, Some(limit)),
             FileRefusal::Together { limit } => (Code::FilesFull, Some(limit)),
         };
-        Self { limit, detail: people::file(refusal), ..code.into() }
+        Self { limit, detail: field_messages::file(refusal), ..code.into() }
     }
 }
 
@@ -177,11 +163,11 @@ impl From<Refusal> for Problem {
         let code = match refusal {
             Refusal::TooLarge { field, limit } => return Self::too_large(field, limit),
             Refusal::Malformed { field, wants } => {
-                return Self::field(Code::Malformed, field, people::malformed(field, wants));
+                return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
             }
             Refusal::File(why) => return why.into(),
             Refusal::NoFile => Code::NoFile,
-            Refusal::TooFast { retry_ms } => return Self::later(Code::TooFast, retry_ms),
+            Refusal::TooFast { retry_ms } => return Self::retry_after(Code::TooFast, retry_ms),
             Refusal::NoSession => Code::NoSession,
             Refusal::AlreadyCreated => Code::CreationKeyReused,
             Refusal::NotInSession => Code::NotInSession,
@@ -191,7 +177,7 @@ impl From<Refusal> for Problem {
             Refusal::IdReused => Code::MessageIdReused,
             Refusal::WrongNamespace => Code::WrongNamespace,
             Refusal::NoParty => Code::NoParty,
-            Refusal::NoOffer => Code::OfferOver,
+            Refusal::NoOffer => Code::OfferEnded,
             Refusal::NotAssigned => Code::NotAssigned,
             Refusal::NoTarget => Code::NoTarget,
             Refusal::NoDisposition => Code::NoDisposition,

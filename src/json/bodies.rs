@@ -7,7 +7,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::content::{AnswerJson, ContentJson};
-use crate::edge::refusals::{Code, Problem};
+use super::errors::{Code, Problem};
 pub use crate::json::bot_turn::{BotAct, BotTurn};
 
 /// Create a session as a customer.

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
-use super::content::{AnswerJson, ContentJson};
+use crate::json::content::{AnswerJson, ContentJson};
 
 type Text<'a> = Option<Word<'a>>;
 

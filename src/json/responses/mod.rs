@@ -1,5 +1,7 @@
 //! Answers as JSON: receipts, pages, summaries, heads. Never more than a rendering.
 
+pub mod board;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -7,9 +9,9 @@ use serde::Serialize;
 use serde::ser::{SerializeSeq, Serializer};
 use utoipa::ToSchema;
 
+use super::enums;
 use super::event::{EventJson, PartyJson};
 use super::time::Moment;
-use super::words;
 use crate::session::event::Event;
 use crate::session::{Head, Phase};
 use crate::shard::api::{EventPage, Receipt, Summary};
@@ -157,7 +159,7 @@ impl<'a> PageJson<'a> {
             events: EventsJson { events: &page.events, staff },
             next: page.next.0,
             more: page.more,
-            state: words::phase(page.phase),
+            state: enums::phase(page.phase),
             resume,
         }
     }
@@ -179,7 +181,7 @@ pub fn summary(session: SessionId, summary: &Summary, staff: bool) -> serde_json
     };
     let mut out = serde_json::json!({
         "session": session.to_string(),
-        "state": words::phase(words::session_state(summary.head.state)),
+        "state": enums::phase(enums::session_state(summary.head.state)),
         "seq": summary.seq.0,
         "service": summary.head.service,
         "parties": parties,
@@ -234,7 +236,7 @@ impl<'a> HeadJson<'a> {
     pub fn new(session: SessionId, head: &'a Head) -> Self {
         Self {
             session: session.to_string(),
-            state: words::record_state(head.state),
+            state: enums::record_state(head.state),
             service: &head.service,
             unit: &head.unit,
             contact: &head.contact,

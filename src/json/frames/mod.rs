@@ -1,0 +1,5 @@
+//! WebSocket frames.
+
+mod client;
+
+pub use client::{Frame, Op, Word};

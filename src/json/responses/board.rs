@@ -1,0 +1,87 @@
+//! The supervisor board, as a response and as a WebSocket frame.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::Shown;
+use crate::json::time::Moment;
+use crate::types::SessionId;
+
+/// A snapshot of queues, agents and active conversations.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct Board<'a> {
+    /// When the snapshot was taken.
+    #[schema(value_type = String)]
+    pub at: Moment,
+    pub queues: Vec<QueueRow<'a>>,
+    pub waiting: Vec<WaitingRow<'a>>,
+    pub agents: Vec<AgentRow<'a>>,
+    pub open: Vec<OpenRow<'a>>,
+    pub more: More,
+    /// Whether data is missing from a node that runs an earlier release or is shutting down.
+    pub partial: bool,
+}
+
+/// A queue.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct QueueRow<'a> {
+    pub queue: &'a str,
+    pub waiting: u32,
+    /// When the longest-waiting conversation was queued.
+    #[schema(value_type = Option<String>)]
+    pub longest_since: Option<Moment>,
+    /// Agents who are signed in for it.
+    pub staffed: u32,
+    /// Signed-in agents who can take an offer now.
+    pub ready: u32,
+}
+
+/// A conversation that waits for an agent.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct WaitingRow<'a> {
+    #[schema(value_type = String)]
+    pub session: Shown<SessionId>,
+    pub queue: Option<&'a str>,
+    pub service: &'a str,
+    pub nick: Option<&'a str>,
+    #[schema(value_type = String)]
+    pub since: Moment,
+}
+
+/// An agent.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AgentRow<'a> {
+    pub agent: &'a str,
+    pub nick: &'a str,
+    /// `ready`, `not_ready`, `signed_out`, or `unknown` while the owning node does not respond.
+    pub state: &'static str,
+    pub reason: Option<&'a str>,
+    /// When the state began; absent after a change of owner until the state changes again.
+    #[schema(value_type = Option<String>)]
+    pub since: Option<Moment>,
+    pub capacity: u32,
+    pub busy: u32,
+}
+
+/// A conversation that is not in a queue.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct OpenRow<'a> {
+    #[schema(value_type = String)]
+    pub session: Shown<SessionId>,
+    pub service: &'a str,
+    pub queue: Option<&'a str>,
+    pub agent: Option<&'a str>,
+    pub nick: Option<&'a str>,
+    #[schema(value_type = String)]
+    pub since: Moment,
+    /// `online`, or `offline` during wrap-up.
+    pub state: &'static str,
+}
+
+/// Number of omitted rows.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct More {
+    pub waiting: u32,
+    pub agents: u32,
+    pub open: u32,
+}
