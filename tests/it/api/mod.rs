@@ -11,4 +11,5 @@ mod outbound;
 mod pages;
 mod provider;
 mod responses;
+mod snapshots;
 mod staff;

@@ -1,0 +1,90 @@
+//! The JSON of every event, as customers and staff receive it.
+
+use holdfast::json::event::EventJson;
+use holdfast::session::event::{
+    Actor, AfterLeave, CloseWhy, ConcludeWhy, Event, EventKind, GoneWhy, LeaveReason, Notice, OfferEnd,
+    Party, SessionInit, StopWhy, UnknownEvent,
+};
+use holdfast::store::codec::decode_event;
+use holdfast::types::file::FileId;
+use holdfast::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, Time};
+
+/// Every stored form of an event. A new kind gets a golden line there, and then needs snapshot lines here.
+fn golden() -> impl Iterator<Item = (String, Event)> {
+    include_str!("../../../golden/session_event_v1.hex").lines().map(|line| {
+        let (name, hex) = line.split_once(' ').expect("a name and bytes");
+        let byte = |at: usize| u8::from_str_radix(&hex[at..at + 2], 16).expect("hexadecimal");
+        let bytes: Vec<u8> = (0..hex.len()).step_by(2).map(byte).collect();
+        (name.to_owned(), decode_event(Seq(7), &bytes).expect("a golden event"))
+    })
+}
+
+/// Every role and reason.
+fn enum_values() -> Vec<(String, EventKind)> {
+    fn each<T: Copy + std::fmt::Debug>(
+        name: &str,
+        values: &[T],
+        kind: impl Fn(T) -> EventKind,
+    ) -> Vec<(String, EventKind)> {
+        values.iter().map(|value| (format!("{name}-{value:?}").to_lowercase(), kind(*value))).collect()
+    }
+    use {CloseWhy as C, LeaveReason as L, OfferEnd as O};
+    let (party, reservation, agent) = (PartyId(2), ReservationId(9), || AgentId("ann".into()));
+    let joined = |role| {
+        let (nick, audience) = ("Ann".into(), Audience::Supervisors);
+        EventKind::Joined(Party { id: party, role, nick, agent: None, audience, holder: None })
+    };
+    let roles = [Role::Customer, Role::Agent, Role::Supervisor, Role::Bot, Role::Flow, Role::System];
+    let leaves = [L::Own, L::Absent, L::Removed, L::Closed, L::Idle, L::Transferred];
+    let thens = [AfterLeave::Keep, AfterLeave::CloseIfNoAgent, AfterLeave::Close];
+    let offers = [O::Declined, O::TimedOut, O::Withdrawn, O::AgentGone];
+    let concludes = [ConcludeWhy::Done, ConcludeWhy::Transferred, ConcludeWhy::Left, ConcludeWhy::TooLong];
+    let closes = [C::Asked, C::AfterLeave, C::Empty, C::LongestWait, C::Idle, C::Flow];
+    let deletions = [GoneWhy::Sender, GoneWhy::Staff, GoneWhy::Rule];
+    [
+        each("role", &roles, joined),
+        each("left", &leaves, |reason| EventKind::Left { party, reason, then: AfterLeave::Keep }),
+        each("then", &thens, |then| EventKind::Left { party, reason: L::Own, then }),
+        each("offer-ended", &offers, |why| EventKind::OfferEnded { reservation, why }),
+        each("concluded", &concludes, |why| EventKind::Concluded { reservation, agent: agent(), why }),
+        each("closed", &closes, |why| EventKind::Closed { why }),
+        each("stopped", &[StopWhy::Done, StopWhy::TooLong], |why| EventKind::Stopped { why }),
+        each("file-gone", &deletions, |why| EventKind::FileGone { file: Seq(4), why }),
+    ]
+    .concat()
+}
+
+/// Cases that are stored like a golden event but rendered differently.
+fn special_cases() -> Vec<(String, EventKind)> {
+    let file = FileId { key: 1, sha256: [2; 32], scanned: false }.to_string();
+    let uploaded = Notice::File { file, name: "a.png".into(), bytes: 3, mime: "image/png".into() };
+    let init = SessionInit {
+        service: "support".into(),
+        unit: "north".into(),
+        config: 1,
+        contact: [].into(),
+        identity: None,
+        creator: Actor::System,
+        data: [("customer.a".into(), "1".into()), ("staff.b".into(), "2".into())].into(),
+    };
+    vec![
+        ("notice-file-uploaded".into(), EventKind::Notice(uploaded)),
+        ("created-anonymous".into(), EventKind::Created(init)),
+        ("unknown".into(), EventKind::Unknown(UnknownEvent(vec![1]))),
+    ]
+}
+
+#[test]
+fn every_event_matches_its_snapshot_for_both_readers() {
+    let (seq, at, audience) = (Seq(7), Time(1_700_000_000_123), Audience::Supervisors);
+    let event = |what| Event { seq, at, by: Actor::System, audience, id: None, masked: 0, what };
+    let built = enum_values().into_iter().chain(special_cases()).map(|(name, kind)| (name, event(kind)));
+    let mut values = Vec::new();
+    for (name, event) in golden().chain(built) {
+        for (reader, staff) in [("customer", false), ("staff", true)] {
+            let json = serde_json::to_value(EventJson { event: &event, staff }).expect("JSON");
+            values.push((format!("{reader}/{name}"), json));
+        }
+    }
+    super::assert_snapshot("events.txt", include_str!("events.txt"), &values);
+}
