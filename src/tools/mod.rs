@@ -1,5 +1,5 @@
-//! `load`, `check`, `corpus` and `drill`: the proof that people run. They use the public API as any client does and never reach
-//! inside the server.
+//! The `load`, `check`, `corpus` and `drill` commands. They use only the public API, as any client does. The
+//! folder `pauses` is a separate crate, which `drill` shares with xtask.
 
 pub mod check;
 mod clock;

@@ -9,7 +9,7 @@ use anyhow::{Context as _, ensure};
 use serde_json::Value;
 use xxhash_rust::xxh3::xxh3_64;
 
-use crate::window::{Message, UnixMicros};
+use super::window::{Message, UnixMicros};
 
 /// The newest supported version of the history format.
 const VERSION: u64 = 2;

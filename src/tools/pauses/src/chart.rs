@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use crate::window::{Message, Span, UnixMicros};
+use super::window::{Message, Span, UnixMicros};
 
 /// Size of the plot area.
 const WIDTH: f64 = 1_400.0;
