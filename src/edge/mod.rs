@@ -11,7 +11,8 @@
 //! | [`auth`] | tokens, keys, passwords, identities |
 //! | [`responses`] | standard responses: read, found, filled in |
 //! | [`http`] | bodies, parameters, ids, layers |
-//! | [`pages`] | pages and the OpenAPI documents |
+//! | [`resource`], [`mod@openapi`] | how routes are declared; the documents made from them |
+//! | [`pages`] | the built-in web pages |
 
 pub mod api;
 pub mod auth;
@@ -20,7 +21,9 @@ pub mod files;
 mod gms;
 pub mod http;
 pub mod live;
+pub mod openapi;
 pub mod pages;
+pub mod resource;
 pub mod responses;
 mod shared;
 pub mod staff;
@@ -28,7 +31,6 @@ pub mod transcript;
 
 use std::sync::Arc;
 
-use axum::routing::get;
 use axum::{Extension, Router, middleware};
 
 use crate::json::errors::{Code, Problem};
@@ -39,7 +41,7 @@ pub use shared::{ApiState, Audit, AuditLine};
 
 /// The public listener: customers, and nothing else.
 pub fn public(shared: Arc<ApiState>) -> Router {
-    let routes = pages::openapi::documented(api::routes(), Surface::Public);
+    let routes = openapi::documented(api::routes(), Surface::Public);
     let routes = match shared.file_relay.get() {
         Some(_) => {
             routes.route_layer(middleware::from_fn_with_state(Arc::clone(&shared), files::relay::intercept))
@@ -51,18 +53,15 @@ pub fn public(shared: Arc<ApiState>) -> Router {
     around(routes, Surface::Public, shared).layer(cross_origin)
 }
 
-/// What a node answers edges: the public routes of files, which ask for a customer's token as everywhere, and no others.
+/// The routes that a node serves to edges: only the public file routes, which require a customer token.
 pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
-    let routes = Router::new()
-        .route("/v1/sessions/{session}/files", get(api::files::limits).post(api::files::upload))
-        .route("/v1/sessions/{session}/files/{seq}", get(api::files::link).delete(api::files::remove))
-        .route("/v1/files/{link}", get(api::files::download));
+    let routes = Router::from(api::files::routes());
     around(routes.fallback(gms::serve_files), Surface::Public, shared)
 }
 
 /// The staff listener: agents, supervisors, integrations. It needs the `StaffRouter` too.
 pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
-    let routes = pages::openapi::documented(staff::routes(), Surface::Staff);
+    let routes = openapi::documented(staff::routes(), Surface::Staff);
     let enforce = middleware::from_fn_with_state(Arc::clone(&shared), auth::access::guard::enforce);
     let routes = routes.route_layer(enforce);
     let routes = routes.merge(pages::routes(Surface::Staff)).fallback(no_route);
@@ -73,11 +72,11 @@ async fn no_route() -> Problem {
     Code::NotFound.into()
 }
 
-/// The OpenAPI document of a listener, as it answers it at `/openapi.json`.
+/// The OpenAPI document that a listener serves at `/openapi.json`.
 pub fn openapi(surface: Surface) -> String {
     let routes = match surface {
         Surface::Public => api::routes(),
         Surface::Staff => staff::routes(),
     };
-    pages::openapi::document(routes, surface)
+    openapi::document(routes, surface)
 }

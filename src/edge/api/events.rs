@@ -1,17 +1,18 @@
-//! What a customer reads: events and the transcript.
+//! The events and the transcript of a customer's session.
 
-use std::sync::Arc;
-
-use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::Response;
 
 use super::stream::{self, Reader};
-use crate::edge::ApiState;
 use crate::edge::auth::Customer;
 use crate::edge::http::Params;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::transcript;
 use crate::json::errors::Problem;
+
+pub(super) fn routes() -> Routes {
+    handlers![events, transcript]
+}
 
 /// Read events by page, long poll or SSE
 ///
@@ -21,15 +22,15 @@ use crate::json::errors::Problem;
     params(("session" = String, Path), ("from" = Option<u64>, Query), ("wait" = Option<u64>, Query),
         ("limit" = Option<usize>, Query), ("Last-Event-ID" = Option<u64>, Header)),
     responses((status = 200, body = Object, description = "events, next, more, state")))]
-pub async fn events(
-    State(shared): State<Arc<ApiState>>,
+async fn events(
+    shared: SharedState,
     caller: Customer,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
     let reader =
         Reader { who: caller.who(), session: caller.session, until: Some(caller.expires), staff: false };
-    stream::events(shared, reader, &headers, &params).await
+    stream::events(shared.0, reader, &headers, &params).await
 }
 
 /// Get the transcript visible to the customer
@@ -38,8 +39,8 @@ pub async fn events(
 #[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("format" = Option<String>, Query)),
     responses((status = 200, body = Object, description = "session, events")))]
-pub async fn transcript(
-    State(shared): State<Arc<ApiState>>,
+async fn transcript(
+    shared: SharedState,
     caller: Customer,
     headers: HeaderMap,
     params: Params,
@@ -47,5 +48,5 @@ pub async fn transcript(
     let reader =
         Reader { who: caller.who(), session: caller.session, until: Some(caller.expires), staff: false };
     shared.audit(format!("party:{}", caller.party.0), "transcript_read", caller.session.to_string(), true);
-    transcript::answer(shared, reader, transcript::format(&headers, &params)?).await
+    transcript::answer(shared.0, reader, transcript::format(&headers, &params)?).await
 }

@@ -1,10 +1,10 @@
-//! Files of a customer's conversation. The bytes are the whole body, as they are: nothing is wrapped around them.
+//! Files of a customer's session. A request or response body is the raw file.
 
 use std::sync::Arc;
 
 use axum::Json;
 use axum::body::Body;
-use axum::extract::{Path, State};
+use axum::extract::Path;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 
@@ -12,18 +12,26 @@ use crate::edge::ApiState;
 use crate::edge::auth::{Customer, Event};
 use crate::edge::files::{self, FileLimits, Link, NewFile};
 use crate::edge::http::{Key, Params};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
 use crate::shard::api::Principal;
 use crate::types::SessionId;
 
-type Shares = State<Arc<ApiState>>;
+pub(in crate::edge) fn routes() -> Routes {
+    handlers![limits, upload, link, remove].merge(download_route())
+}
+
+/// The route of file links, which the staff listener serves too.
+pub(in crate::edge) fn download_route() -> Routes {
+    handlers![download]
+}
 
 /// Get file limits and usage
 #[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files", params(("session" = String, Path)),
     security(("bearer" = [])), responses((status = 200, body = FileLimits)))]
-pub async fn limits(State(shared): Shares, caller: Customer) -> Result<Json<FileLimits>, Problem> {
+async fn limits(shared: SharedState, caller: Customer) -> Result<Json<FileLimits>, Problem> {
     files::limits(&shared, caller.who(), caller.session).await.map(Json)
 }
 
@@ -38,15 +46,15 @@ pub async fn limits(State(shared): Shares, caller: Customer) -> Result<Json<File
     responses((status = 200, body = Written), (status = 413, description = "file_too_large, too_many_files, files_full"),
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
         (status = 503, description = "unknown: retry the request")))]
-pub async fn upload(
-    State(shared): Shares,
+async fn upload(
+    shared: SharedState,
     caller: Customer,
     key: Key,
     params: Params,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
-    take(&shared, (caller.who(), caller.session), (&key, &params, &headers), body).await
+    receive_upload(&shared, (caller.who(), caller.session), (&key, &params, &headers), body).await
 }
 
 /// Get a file link, valid for five minutes
@@ -54,7 +62,7 @@ pub async fn upload(
     params(("session" = String, Path), ("seq" = u64, Path, description = "Seq of the event that shared the file")),
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
-pub async fn link(State(shared): Shares, caller: Customer, Event(seq): Event) -> Result<Json<Link>, Problem> {
+async fn link(shared: SharedState, caller: Customer, Event(seq): Event) -> Result<Json<Link>, Problem> {
     files::link(&shared, caller.who(), caller.session, seq).await.map(Json)
 }
 
@@ -62,8 +70,8 @@ pub async fn link(State(shared): Shares, caller: Customer, Event(seq): Event) ->
 #[utoipa::path(delete, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
     params(("session" = String, Path), ("seq" = u64, Path)),
     responses((status = 204), (status = 403, description = "not_allowed"), (status = 404, description = "no_file")))]
-pub async fn remove(
-    State(shared): Shares,
+async fn remove(
+    shared: SharedState,
     caller: Customer,
     key: Key,
     Event(seq): Event,
@@ -81,8 +89,8 @@ pub async fn remove(
     params(("link" = String, Path), ("download" = Option<String>, Query), ("Range" = Option<String>, Header)),
     responses((status = 200, content_type = "application/octet-stream", body = Vec<u8>), (status = 206), (status = 416),
         (status = 410, description = "link_over, file_gone")))]
-pub async fn download(
-    State(shared): Shares,
+async fn download(
+    shared: SharedState,
     Path(link): Path<String>,
     headers: HeaderMap,
     params: Params,
@@ -90,8 +98,8 @@ pub async fn download(
     files::download(&shared, &link, &headers, &params).await
 }
 
-/// Takes a file from whoever it is.
-pub async fn take(
+/// Stores the request body as a file of the session, for customers and staff.
+pub async fn receive_upload(
     shared: &Arc<ApiState>,
     (who, session): (Principal, SessionId),
     (key, params, headers): (&Key, &Params, &HeaderMap),

@@ -1,10 +1,7 @@
-//! What a page shows of a service before the first word: its name, its form, whether it is open. It needs no token, and edges answer it
-//! from what nodes tell them.
-
-use std::sync::Arc;
+//! What a page shows before a chat starts: a service's title, form and opening status. Needs no token.
 
 use axum::Json;
-use axum::extract::{Path, State};
+use axum::extract::Path;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
@@ -12,20 +9,25 @@ use utoipa::ToSchema;
 
 use super::sessions::no_service;
 use crate::center::{FIELD_KINDS, FormField};
-use crate::edge::ApiState;
 use crate::edge::http::Params;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
 use crate::json::time::Moment;
 
+pub(super) fn routes() -> Routes {
+    handlers![show]
+}
+
 /// A service as customers see it.
 #[derive(Serialize, ToSchema)]
-pub struct ServiceShown<'a> {
+#[schema(as = ServiceShown)]
+struct ServiceJson<'a> {
     /// The service name, as used in `POST /v1/sessions`.
     service: &'a str,
     /// Display title.
     title: &'a str,
     /// Fields of the pre-chat form.
-    fields: Vec<FieldShown<'a>>,
+    fields: Vec<FieldJson<'a>>,
     /// Whether it is within the opening hours.
     open: bool,
     /// When it opens next, while it is closed.
@@ -39,7 +41,8 @@ pub struct ServiceShown<'a> {
 
 /// One field of the form.
 #[derive(Serialize, ToSchema)]
-pub struct FieldShown<'a> {
+#[schema(as = FieldShown)]
+struct FieldJson<'a> {
     /// Send `name`, `email` and `phone` in `contact`, and others in `data` as `customer.NAME`.
     name: &'a str,
     /// The displayed title.
@@ -55,11 +58,11 @@ pub struct FieldShown<'a> {
 /// Get a service's form, greeting and opening status
 ///
 /// Labels use the first available language from `language` (such as `de-AT`) or `Accept-Language`.
-#[utoipa::path(get, path = "/v1/services/{service}", tag = "sessions",
+#[utoipa::path(get, path = "/v1/services/{service}", tag = "services",
     params(("service" = String, Path), ("language" = Option<String>, Query)),
-    responses((status = 200, body = ServiceShown), (status = 404, description = "no_service")))]
-pub async fn show(
-    State(shared): State<Arc<ApiState>>,
+    responses((status = 200, body = ServiceJson), (status = 404, description = "no_service")))]
+async fn show(
+    shared: SharedState,
     Path(name): Path<String>,
     headers: HeaderMap,
     params: Params,
@@ -70,26 +73,26 @@ pub async fn show(
     let open = hours.is_none_or(|hours| hours.is_open(now));
     let accepted = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
     let languages: Vec<&str> = params.text("language").into_iter().chain(languages(accepted)).collect();
-    let shown = ServiceShown {
+    let body = ServiceJson {
         service: name,
         title: service.title.as_deref().unwrap_or(name),
-        fields: service.fields.iter().map(|field| shown(field, &languages)).collect(),
+        fields: service.fields.iter().map(|field| field_json(field, &languages)).collect(),
         open,
         opens_at: hours.filter(|_| !open).and_then(|hours| hours.next_open(now)).map(Moment),
         greeting: service.public_greeting(&languages),
         identity: !service.anonymous,
     };
-    Ok(Json(shown).into_response())
+    Ok(Json(body).into_response())
 }
 
-/// Browsers name the most wanted language first.
+/// The languages of an `Accept-Language` header, which browsers list in order of preference.
 fn languages(accepted: Option<&str>) -> impl Iterator<Item = &str> {
     let ranges = accepted.unwrap_or_default().split(',');
     ranges.filter_map(|range| range.split(';').next()).map(str::trim)
 }
 
-fn shown<'a>(field: &'a FormField, languages: &[&str]) -> FieldShown<'a> {
-    FieldShown {
+fn field_json<'a>(field: &'a FormField, languages: &[&str]) -> FieldJson<'a> {
+    FieldJson {
         name: &field.name,
         label: field.label.text(languages.iter().copied()),
         kind: FIELD_KINDS.iter().find(|(_, kind)| *kind == field.kind).map_or("text", |(word, _)| word),

@@ -1,11 +1,9 @@
-//! Create, join, look at a session, renew its token, as a customer.
+//! A customer's session: creating it, joining by invitation, its status and token renewal.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use axum::Json;
-use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
@@ -15,6 +13,7 @@ use crate::edge::auth::token::Claim;
 use crate::edge::auth::{Customer, Session, identity};
 use crate::edge::http::ids::{self, Caller};
 use crate::edge::http::{Address, Body, Key};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::bodies;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::{self, Entered, moment};
@@ -25,6 +24,10 @@ use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::text::normalize::{line, lines};
 use crate::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
 
+pub(super) fn routes() -> Routes {
+    handlers![create, join, show, renew]
+}
+
 /// Create a session and join it as the customer
 ///
 /// With an `Idempotency-Key`, a retry returns the same session and a token. Without one, creation is not
@@ -33,8 +36,8 @@ use crate::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
     params(("Idempotency-Key" = Option<String>, Header, description = "Idempotency key for session creation")),
     responses((status = 201, body = Entered), (status = 409, description = "creation_key_reused"),
         (status = 429, description = "too_many_sessions")))]
-pub async fn create(
-    State(shared): State<Arc<ApiState>>,
+async fn create(
+    shared: SharedState,
     Address(address): Address,
     key: Key,
     Body(body): Body<bodies::Create>,
@@ -49,11 +52,11 @@ pub async fn create(
     }
     let customer = body.nick.unwrap_or_else(|| "Customer".to_owned());
     let (contact, data) = (body.contact.unwrap_or_default(), body.data.unwrap_or_default());
-    let typed = key.create(&(&customer, &contact, &data, &body.text));
+    let legacy_id = key.create(&(&customer, &contact, &data, &body.text));
     let text = body.text.as_deref().map(lines);
     let id = key.create(&(line(&customer), normalized(&contact), normalized(&data), text));
     let by = Actor::Party(PartyId(1));
-    let birth = SessionInit {
+    let init = SessionInit {
         service: name.clone(),
         unit: service.unit.clone(),
         config: center.version,
@@ -62,9 +65,9 @@ pub async fn create(
         creator: by.clone(),
         data,
     };
-    let act = Act::Create { birth: Box::new(birth), customer: Some(customer), text: body.text }.plain();
+    let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.plain();
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };
-    let receipt = begin(&shared, &who, session, (id, typed), act).await?;
+    let receipt = begin(&shared, &who, session, (id, legacy_id), act).await?;
     Ok(entered(&shared, session, &receipt))
 }
 
@@ -75,31 +78,31 @@ pub fn normalized(values: &BTreeMap<String, String>) -> BTreeMap<&str, Cow<'_, s
     values.iter().map(|(key, value)| (key.as_str(), lines(value))).collect()
 }
 
-/// Begins a session. The first id is made from what was meant; where that was typed in another way, an earlier release has made one from
-/// the letters.
+/// Creates a session. `id` is derived from the normalized request. Earlier releases derived `legacy_id` from
+/// the request as sent, so a retry across an upgrade may be stored under that one.
 pub async fn begin(
     shared: &ApiState,
     who: &Principal,
     session: SessionId,
-    (id, typed): (MessageId, MessageId),
+    (id, legacy_id): (MessageId, MessageId),
     act: Act,
 ) -> Result<Receipt, Problem> {
     act.check_size()?;
-    let again = (id != typed).then(|| act.clone());
+    let retry = (id != legacy_id).then(|| act.clone());
     let ask = |id, act| ActRequest { by: who.by.clone(), id, after: None, act };
-    let first = shared.router.ask(who.clone(), session, ask(id, act)).await.map_err(create_refused);
-    match (first, again) {
+    let first = shared.router.ask(who.clone(), session, ask(id, act)).await.map_err(create_error);
+    match (first, retry) {
         (Err(problem), Some(act)) if problem.code == Code::CreationKeyReused => {
-            shared.router.ask(who.clone(), session, ask(typed, act)).await.map_err(create_refused)
+            shared.router.ask(who.clone(), session, ask(legacy_id, act)).await.map_err(create_error)
         }
         (first, _) => first,
     }
 }
 
-/// The id of a create is its creation key.
-pub fn create_refused(error: RequestError) -> Problem {
+/// The id of a creation is derived from its idempotency key, so a conflict means that the key was reused.
+fn create_error(error: RequestError) -> Problem {
     match error {
-        // The key found a session that another create began, whatever became of it.
+        // The key belongs to a session that another request created, in whatever state it is now.
         RequestError::Refused(
             Refusal::IdReused | Refusal::AlreadyCreated | Refusal::Closed | Refusal::Stopped,
         ) => Code::CreationKeyReused.into(),
@@ -107,7 +110,7 @@ pub fn create_refused(error: RequestError) -> Problem {
     }
 }
 
-/// Refuses a service that is not configured.
+/// The error for a service that is not configured.
 pub fn no_service() -> Problem {
     Problem { field: Some("service".into()), ..Code::NoService.into() }
 }
@@ -143,9 +146,9 @@ fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt) -> Response
     params(("session" = String, Path), ("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = Entered), (status = 401, description = "token_bad, token_expired"),
         (status = 410, description = "invitation_used")))]
-pub async fn join(
-    State(shared): State<Arc<ApiState>>,
-    Session(named): Session,
+async fn join(
+    shared: SharedState,
+    Session(addressed): Session,
     key: Key,
     Body(body): Body<bodies::Join>,
 ) -> Result<Response, Problem> {
@@ -153,7 +156,7 @@ pub async fn join(
     let Claim::Invitation { session, nick } = claim else {
         return Err(Problem { field: Some("invitation".into()), ..Code::TokenInvalid.into() });
     };
-    if session != named {
+    if session != addressed {
         return Err(Code::WrongSession.into());
     }
     let nick = body.nick.or(nick).unwrap_or_else(|| "Customer".to_owned());
@@ -167,28 +170,29 @@ pub async fn join(
         audience: Audience::All,
         holder: Some(holder),
     };
-    // The inviter's right, proved by the invitation: the customer has no party yet.
+    // The customer has no party yet, so the system acts on the strength of the invitation.
     let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-    // However much was said since, the first use is found.
+    // `after` 0 finds the first use of the invitation, however many events followed it.
     let ask = ActRequest { by: Actor::System, id, after: Some(Seq(0)), act };
-    let receipt = shared.router.ask(who, session, ask).await.map_err(join_refused)?;
+    let receipt = shared.router.ask(who, session, ask).await.map_err(join_error)?;
     let party = receipt.party.ok_or(Code::Internal)?;
-    if receipt.repeated && key.0.is_none() && !is_called(&shared, session, party, &nick).await? {
+    if receipt.repeated && key.0.is_none() && !has_nick(&shared, session, party, &nick).await? {
         return Err(Code::InvitationUsed.into());
     }
     Ok(entered(&shared, session, &receipt))
 }
 
-/// A node of an earlier release knows an invitation by the letters of its use.
-fn join_refused(error: RequestError) -> Problem {
+/// A node of an earlier release reports a second use of an invitation as a reused id.
+fn join_error(error: RequestError) -> Problem {
     match error {
         RequestError::Refused(Refusal::IdReused) => Code::InvitationUsed.into(),
         other => other.into(),
     }
 }
 
-/// Whether a customer who is here has this name: all that tells people apart who come without a key.
-async fn is_called(
+/// Whether the party has this nickname or has left. Without an idempotency key, only the nickname
+/// distinguishes a retry from another person.
+async fn has_nick(
     shared: &ApiState,
     session: SessionId,
     party: PartyId,
@@ -203,7 +207,7 @@ async fn is_called(
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions", params(("session" = String, Path)),
     security(("bearer" = [])),
     responses((status = 200, body = Object, description = "session, state, seq, service, parties, queue")))]
-pub async fn show(State(shared): State<Arc<ApiState>>, caller: Customer) -> Result<Response, Problem> {
+async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who(), caller.session).await?;
     Ok(Json(responses::summary(caller.session, &summary, false)).into_response())
 }
@@ -213,7 +217,7 @@ pub async fn show(State(shared): State<Arc<ApiState>>, caller: Customer) -> Resu
 /// Conversations can last for weeks. Renew the token before it expires.
 #[utoipa::path(post, path = "/v1/sessions/{session}/token", tag = "sessions", params(("session" = String, Path)),
     security(("bearer" = [])), responses((status = 201, body = Entered)))]
-pub async fn renew(State(shared): State<Arc<ApiState>>, caller: Customer) -> Result<Response, Problem> {
+async fn renew(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who(), caller.session).await?;
     let receipt = Receipt {
         seq: summary.seq,

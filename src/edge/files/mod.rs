@@ -3,7 +3,6 @@
 
 pub mod relay;
 mod serve;
-pub mod staff;
 mod upload;
 
 use std::sync::Arc;
@@ -11,6 +10,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+pub(super) use serve::link_while;
 pub use serve::{Link, download, link, remove};
 pub use upload::{NewFile, upload, upload_at_least};
 

@@ -17,7 +17,7 @@ use crate::edge::auth::access::Grant;
 use crate::edge::auth::access::guard::guard_response;
 use crate::edge::auth::token::{Claim, SharedFile};
 use crate::edge::http::Params;
-use crate::edge::staff::through::still_holds;
+use crate::edge::staff::records::related_sessions::still_holds;
 use crate::files::FileCopy;
 use crate::files::kind::is_shown;
 use crate::json::errors::{Code, Problem};
@@ -111,7 +111,7 @@ pub async fn link(
 }
 
 /// The same link, valid only while a staff member's grant is, and while they hold the conversation `through`.
-pub(super) async fn link_while(
+pub(in crate::edge) async fn link_while(
     shared: &Arc<ApiState>,
     (who, grant, through): (Principal, Option<Box<Grant>>, Option<SessionId>),
     session: SessionId,

@@ -18,7 +18,7 @@ use crate::edge::ApiState;
 use crate::edge::auth::access::{Grant, Lapse};
 use crate::edge::auth::callers::Renewal;
 use crate::edge::http::meter::{Sent, Socket as Counted};
-use crate::edge::staff::sign_in::signed_in;
+use crate::edge::staff::sign_in::issue_token;
 use crate::json::responses::Resume;
 use crate::limits::{
     CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, MAILBOX_PLACES, PING_EVERY,
@@ -332,7 +332,7 @@ impl Connection {
         if expires.since(self.shared.runtime.now()) > RENEWED_BEFORE {
             return;
         }
-        if let Ok(next) = signed_in(&self.shared, &at.side.agent, &at.side.device, renewal) {
+        if let Ok(next) = issue_token(&self.shared, &at.side.agent, &at.side.device, renewal) {
             self.peer.expires = Some(renewal.expires(self.shared.runtime.now()));
             let token = serde_json::json!({ "token": next.token, "expires_at": next.expires_at });
             self.out.push(&serde_json::json!({ "token": token }));

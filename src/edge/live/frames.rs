@@ -4,7 +4,7 @@ use axum::extract::ws::{Message, Utf8Bytes};
 
 use crate::agent::event::AgentAct;
 use crate::edge::http::meter::Sent;
-use crate::edge::staff::named;
+use crate::edge::staff::lookup;
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
 use crate::json::frames::{Frame, Op};
@@ -146,7 +146,7 @@ impl Connection {
                     .ok_or_else(|| Problem::malformed("op", "`op` is not supported on this socket."))?;
                 // A customer learns of nobody's name.
                 let act = match self.is_staff() {
-                    true => named::target(&self.shared.router.center(), &self.peer.who, act)?,
+                    true => lookup::resolve_target(&self.shared.router.center(), &self.peer.who, act)?,
                     false => act,
                 };
                 self.submit_for(op, session, (id, after), act);

@@ -2,7 +2,6 @@
 //! frame them. Never a template: what a page shows it fetches from the API.
 
 mod files;
-pub mod openapi;
 
 #[cfg(test)]
 mod tests;

@@ -1,80 +1,80 @@
-//! The live board: who waits, who works, what is open, as far as the caller's units and roles reach. Never counts by itself.
+//! The live board: queues, agents and open conversations, filtered by the caller's units and roles.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::time::Duration;
 
-use axum::extract::State;
+use axum::Json;
 use axum::response::{IntoResponse, Response};
-use axum::{Extension, Json};
 
 use crate::center::{Agent, Center, StaffRole};
-use crate::edge::ApiState;
 use crate::edge::auth::Staff;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::Problem;
 use crate::json::responses::Shown;
 use crate::json::responses::board::{AgentRow, Board, More, OpenRow, QueueRow, WaitingRow};
 use crate::json::time::Moment;
 use crate::session::event::Actor;
+use crate::shard::api::Principal;
 use crate::shard::api::overview::{AgentLine, Overview, Seen, SessionLine};
 use crate::shard::api::queues::QueueNow;
-use crate::shard::api::{Principal, StaffRouter};
 use crate::types::AgentId;
 
-/// Agents on one board: those who are signed in first.
-const AGENTS: usize = 1_000;
-/// What was found before that is looked for again, milliseconds.
-const FRESH: u64 = 1_500;
-/// How long a look may take.
-const LOOK: Duration = Duration::from_secs(3);
+/// Maximum number of agents on a board. Those who are signed in come first.
+const AGENTS_MAX: usize = 1_000;
+/// An older overview is refreshed before it is returned.
+const MAX_AGE_MS: u64 = 1_500;
+/// How long a request waits for that refresh.
+const REFRESH_TIMEOUT: Duration = Duration::from_secs(3);
+
+pub(super) fn routes() -> Routes {
+    handlers![show]
+}
 
 /// Get queues, agents and active conversations
 ///
 /// Supervisors see everything in their units. Agents see the figures of their queues, themselves and their
 /// own conversations. To receive changes on the staff socket, send `{"op":"follow","what":"board"}`.
-#[utoipa::path(get, path = "/v1/board", tag = "agents", security(("bearer" = [])),
+#[utoipa::path(get, path = "/v1/board", tag = "board", security(("bearer" = [])),
     responses((status = 200, body = Board)))]
-pub async fn show(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
-    caller: Staff,
-) -> Result<Response, Problem> {
+async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
     let mut seen = router.overview();
-    let is_old = shared.runtime.now().since(seen.borrow_and_update().at) > FRESH;
-    if is_old {
+    let is_stale = shared.runtime.now().since(seen.borrow_and_update().at) > MAX_AGE_MS;
+    if is_stale {
         tokio::select! {
             _ = seen.changed() => {}
-            () = shared.runtime.sleep(LOOK) => {}
+            () = shared.runtime.sleep(REFRESH_TIMEOUT) => {}
         }
     }
     let (seen, center) = (seen.borrow().clone(), router.center());
     Ok(Json(board(&center, &caller.who, &seen, &router.queues())).into_response())
 }
 
-/// The board as one caller may see it. `lines` is what the matchmaker knows of the queues, for what others do not tell.
+/// The board that `who` may see. `queues` has the matchmaker's figures, which are used while a node does not
+/// report.
 #[must_use]
 pub fn board<'a>(
     center: &'a Center,
     who: &'a Principal,
     seen: &'a Seen,
-    lines: &BTreeMap<String, QueueNow>,
+    queues: &BTreeMap<String, QueueNow>,
 ) -> Board<'a> {
     let (all, view) = (&*seen.overview, View { center, who });
     let (waiting, open): (Vec<_>, Vec<_>) =
         all.sessions.iter().filter(|line| view.sees(line)).partition(|line| line.waits.is_some());
-    let (agents, left) = view.agents(all);
+    let (agents, omitted) = view.agents(all);
     let total = |count: fn(&crate::shard::api::overview::Totals) -> u32| -> u32 {
         let units = all.units.iter().filter(|(unit, _)| view.supervises() && who.units.contains(unit));
         units.map(|(_, totals)| count(totals)).sum()
     };
-    let left_out = |total: u32, shown: usize| total.saturating_sub(u32::try_from(shown).unwrap_or(u32::MAX));
+    let omitted_rows =
+        |total: u32, shown: usize| total.saturating_sub(u32::try_from(shown).unwrap_or(u32::MAX));
     Board {
         at: Moment(seen.at),
-        queues: view.queues(all, lines),
+        queues: view.queues(all, queues),
         more: More {
-            waiting: left_out(total(|totals| totals.waiting), waiting.len()),
-            agents: left,
-            open: left_out(total(|totals| totals.open), open.len()),
+            waiting: omitted_rows(total(|totals| totals.waiting), waiting.len()),
+            agents: omitted,
+            open: omitted_rows(total(|totals| totals.open), open.len()),
         },
         waiting: waiting.into_iter().map(waiting_row).collect(),
         agents,
@@ -105,7 +105,7 @@ fn open_row(line: &SessionLine) -> OpenRow<'_> {
     }
 }
 
-/// What one caller may see.
+/// Filters the overview for one caller.
 struct View<'a> {
     center: &'a Center,
     who: &'a Principal,
@@ -125,46 +125,47 @@ impl<'a> View<'a> {
         self.who.units.contains(&line.unit) && (self.supervises() || is_own)
     }
 
-    /// Queues of the units that one supervises, or those that one serves.
-    fn queues(&self, all: &'a Overview, lines: &BTreeMap<String, QueueNow>) -> Vec<QueueRow<'a>> {
+    /// The queues that an agent serves; for other callers, all queues of their units.
+    fn queues(&self, all: &'a Overview, queues: &BTreeMap<String, QueueNow>) -> Vec<QueueRow<'a>> {
         let own = match &self.who.by {
             Actor::Staff(agent) if !self.supervises() => self.center.agents.get(agent),
             _ => None,
         };
-        let mine = |name: &String, unit: &String| {
+        let is_visible = |name: &String, unit: &String| {
             own.map_or_else(|| self.who.units.contains(unit), |agent| agent.queues.contains(name))
         };
-        let queues = self.center.queues.iter().filter(|(name, queue)| mine(name, &queue.unit));
+        let visible = self.center.queues.iter().filter(|(name, queue)| is_visible(name, &queue.unit));
         let row = |(name, _): (&'a String, _)| {
             let known = all.queues.get(name).copied().unwrap_or_default();
             let staff = || all.agents.iter().filter(|line| line.is_here && line.queues.contains(name));
             let ready = staff().filter(|line| line.is_ready && line.busy < line.capacity).count();
-            // Where a node does not tell, the matchmaker knows more.
-            let line = lines.get(name).copied().filter(|_| !all.silent.is_empty()).unwrap_or_default();
+            // The overview is incomplete while a node does not report.
+            let fallback = queues.get(name).copied().filter(|_| !all.silent.is_empty()).unwrap_or_default();
             QueueRow {
                 queue: name,
-                waiting: known.count.max(line.waiting),
+                waiting: known.count.max(fallback.waiting),
                 longest_since: known.since.map(Moment),
-                staffed: u32::try_from(staff().count()).unwrap_or(u32::MAX).max(line.staffed.into()),
+                staffed: u32::try_from(staff().count()).unwrap_or(u32::MAX).max(fallback.staffed.into()),
                 ready: u32::try_from(ready).unwrap_or(u32::MAX),
             }
         };
-        queues.map(row).collect()
+        visible.map(row).collect()
     }
 
-    /// Those whom the caller may see, and how many were left out.
+    /// The visible agents, and how many of them were omitted.
     fn agents(&self, all: &'a Overview) -> (Vec<AgentRow<'a>>, u32) {
         let lines: BTreeMap<&AgentId, &AgentLine> =
             all.agents.iter().map(|line| (&line.agent, line)).collect();
-        let theirs =
+        let is_supervised =
             |agent: &Agent| self.supervises() && agent.units.iter().any(|unit| self.who.units.contains(unit));
-        let seen = self.center.agents.iter().filter(|(name, agent)| self.is_self(name) || theirs(agent));
+        let seen =
+            self.center.agents.iter().filter(|(name, agent)| self.is_self(name) || is_supervised(agent));
         let mut rows: Vec<_> =
             seen.map(|(name, agent)| agent_row((name, agent), lines.get(name).copied(), all)).collect();
         rows.sort_by_key(|row| row.state == "signed_out");
-        let left = rows.len().saturating_sub(AGENTS);
-        rows.truncate(AGENTS);
-        (rows, u32::try_from(left).unwrap_or(u32::MAX))
+        let omitted = rows.len().saturating_sub(AGENTS_MAX);
+        rows.truncate(AGENTS_MAX);
+        (rows, u32::try_from(omitted).unwrap_or(u32::MAX))
     }
 }
 

@@ -1,29 +1,21 @@
-//! The staff API: what agents, supervisors and integrations do. Every handler parses, calls the router and renders. Roles
-//! are checked here, membership in a session and units by the `SessionRouter`.
+//! The staff API, for agents, supervisors and integrations: one module per resource. Handlers check roles;
+//! the `SessionRouter` checks units and membership in a session.
 
+mod agents;
 pub mod board;
-pub mod choices;
-pub mod me;
-pub mod named;
+pub mod lookup;
 pub mod offers;
-pub mod providers;
-pub mod reading;
 pub mod records;
-pub mod responses;
-pub mod sessions;
+mod responses;
+mod sessions;
 pub mod sign_in;
-pub(super) mod through;
 pub mod work;
 pub mod writes;
-pub mod ws;
 
-use std::sync::Arc;
-
-use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::ApiState;
-use super::files::staff as files;
+use super::resource::Routes;
 use crate::center::StaffRole;
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
@@ -32,31 +24,16 @@ use crate::session::input::Act;
 use crate::shard::api::Principal;
 use crate::types::{Audience, Role};
 
-/// The routes of the staff API, with their description.
-#[must_use]
-pub fn routes() -> OpenApiRouter<Arc<ApiState>> {
-    OpenApiRouter::new()
-        .routes(routes!(sign_in::sign_in))
-        .routes(routes!(providers::ways))
-        .routes(routes!(providers::renew))
-        .routes(routes!(
-            providers::identities::show_identity,
-            providers::identities::bind_identity,
-            providers::identities::unbind_identity
-        ))
-        .routes(routes!(sign_in::sign_out))
-        .routes(routes!(board::show))
-        .routes(routes!(choices::list))
-        .routes(routes!(me::show))
-        .routes(routes!(me::state))
-        .routes(routes!(me::events))
-        .routes(routes!(ws::socket))
+/// The routes of the staff API.
+pub fn routes() -> Routes {
+    sign_in::routes()
+        .merge(agents::routes())
+        .merge(board::routes())
+        .merge(sessions::routes())
+        .merge(records::routes())
+        .merge(responses::routes())
         .routes(routes!(offers::accept))
         .routes(routes!(offers::decline))
-        .routes(routes!(sessions::create))
-        .routes(routes!(sessions::invite))
-        .routes(routes!(sessions::join))
-        .routes(routes!(sessions::show))
         .routes(routes!(writes::send))
         .routes(routes!(writes::notice))
         .routes(routes!(writes::typing))
@@ -69,24 +46,15 @@ pub fn routes() -> OpenApiRouter<Arc<ApiState>> {
         .routes(routes!(work::note))
         .routes(routes!(work::disposition))
         .routes(routes!(work::turn))
-        .routes(routes!(files::limits, files::upload))
-        .routes(routes!(files::link, files::remove))
-        .routes(routes!(super::api::files::download))
-        .routes(routes!(reading::events))
-        .routes(routes!(reading::transcript))
-        .routes(routes!(records::list))
-        .routes(routes!(records::show))
-        .routes(routes!(records::transcript))
-        .routes(routes!(responses::list, responses::change))
-        .routes(routes!(
-            responses::entries::list_entries,
-            responses::entries::put_entry,
-            responses::entries::delete_entry
-        ))
-        .routes(routes!(responses::send_file))
 }
 
-/// What a staff member asks for who enters a session; coaching and silence are a supervisor's.
+/// Every write to a session requires the role agent or supervisor.
+pub fn require_writer(who: &Principal) -> Result<(), Problem> {
+    let is_writer = who.roles.contains(&StaffRole::Agent) || who.roles.contains(&StaffRole::Supervisor);
+    if is_writer { Ok(()) } else { Err(Code::NotAllowed.into()) }
+}
+
+/// The act with which a staff member joins a session. Only a supervisor may join silently.
 pub fn join_act(
     who: &Principal,
     shared: &ApiState,
@@ -105,7 +73,7 @@ pub fn join_act(
     let silent = audience == Audience::Supervisors;
     let center = shared.router.center();
     let known = center.agents.get(agent);
-    // A bot comes by offers alone: here it would pass for a person.
+    // A bot joins only by an offer; here it would appear as a person.
     let is_bot = known.is_some_and(|known| known.is_bot);
     if is_bot || !who.roles.contains(&needs) || silent && role != Role::Supervisor {
         return Err(Code::NotAllowed.into());

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::extract::{Path, State};
 use axum::response::Response;
 
-use super::sessions::writer;
+use super::require_writer;
 use super::writes::Author;
 use crate::edge::ApiState;
 use crate::edge::api::ops;
@@ -82,7 +82,7 @@ pub async fn turn(
     key: Key,
     Body(body): Body<bodies::BotTurn>,
 ) -> Result {
-    writer(&caller)?;
+    require_writer(&caller.who)?;
     let wants = || Problem::malformed("turn", "`turn` must be the `webhook-id` of the original request.");
     let (session, party, seq) = turn_of(&asked).ok_or_else(wants)?;
     let id = key.id(&shared, None)?;

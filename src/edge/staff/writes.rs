@@ -5,8 +5,8 @@ use std::sync::Arc;
 use axum::extract::State;
 use axum::response::Response;
 
-use super::named;
-use super::sessions::writer;
+use super::lookup;
+use super::require_writer;
 use crate::edge::ApiState;
 use crate::edge::api::ops;
 use crate::edge::auth::{Party, Session, Staff};
@@ -37,7 +37,7 @@ impl axum::extract::FromRequestParts<Arc<ApiState>> for Author {
     ) -> Result<Self> {
         let caller = Staff::from_request_parts(parts, shared).await?;
         let Session(session) = Session::from_request_parts(parts, shared).await?;
-        writer(&caller)?;
+        require_writer(&caller.who)?;
         Ok(Self { caller, session })
     }
 }
@@ -45,7 +45,7 @@ impl axum::extract::FromRequestParts<Arc<ApiState>> for Author {
 impl Author {
     /// Writes as this caller.
     pub async fn write(self, shared: &Arc<ApiState>, id: (MessageId, Option<u64>), act: Act) -> Result {
-        let act = named::target(&shared.router.center(), &self.caller.who, act)?;
+        let act = lookup::resolve_target(&shared.router.center(), &self.caller.who, act)?;
         ops::write(shared, self.caller.who, self.session, id, act).await
     }
 }

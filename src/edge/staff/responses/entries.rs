@@ -1,26 +1,28 @@
-//! Standard responses one by one, as JSON, for pages. Each change is a version of the one text; nothing is kept beside it.
+//! Single standard responses as JSON. Each change creates a new version of the TOML document.
 
-use std::sync::Arc;
-
-use axum::extract::State;
+use axum::Json;
 use axum::http::HeaderMap;
-use axum::{Extension, Json};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{NewVersion, apply, base, malformed, manager, may_read, not_own};
+use super::{NewVersion, apply, base, malformed, may_read, not_own, require_manager};
 use crate::center::StaffRole;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::{Body, Params};
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::responses::{Wording, edit, read_change};
 use crate::json::errors::{Code, Problem};
 use crate::limits::NAME_CHARS;
 use crate::shard::api::StaffRouter;
 
+pub(super) fn routes() -> Routes {
+    handlers![list_entries, put_entry, delete_entry]
+}
+
 /// All standard responses.
 #[derive(Serialize, ToSchema)]
-pub struct ResponseEntries {
+struct ResponseEntries {
     /// The version of the responses document.
     version: u64,
     /// By name.
@@ -29,7 +31,7 @@ pub struct ResponseEntries {
 
 /// One response, not rendered.
 #[derive(Serialize, ToSchema)]
-pub struct ResponseEntry {
+struct ResponseEntry {
     name: String,
     wording: Wording,
     /// Whether it has structured content.
@@ -45,12 +47,12 @@ pub struct ResponseEntry {
 /// Admins get all of them. Supervisors get the shared responses and those of their units.
 #[utoipa::path(get, path = "/v1/responses/entries", tag = "responses", security(("bearer" = [])),
     responses((status = 200, body = ResponseEntries), (status = 403, description = "not_allowed")))]
-pub async fn list_entries(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn list_entries(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
 ) -> Result<Json<ResponseEntries>, Problem> {
-    manager(&caller)?;
+    require_manager(&caller)?;
     let latest = shared.responses.of(&router.responses());
     let entries =
         latest.1.iter().filter(|(_, response)| may_read(&caller, response)).map(|(name, response)| {
@@ -72,15 +74,15 @@ pub async fn list_entries(
     request_body = Wording, params(("name" = String, Query), ("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
-pub async fn put_entry(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn put_entry(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     params: Params,
     headers: HeaderMap,
     Body(wording): Body<Wording>,
 ) -> Result<Json<NewVersion>, Problem> {
-    change(&shared, &*router, &caller, (&params, &headers), Some(&wording)).await
+    change(&shared, router.as_ref(), &caller, &params, &headers, Some(&wording)).await
 }
 
 /// Delete one standard response
@@ -88,24 +90,25 @@ pub async fn put_entry(
     params(("name" = String, Query), ("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict")))]
-pub async fn delete_entry(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn delete_entry(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     params: Params,
     headers: HeaderMap,
 ) -> Result<Json<NewVersion>, Problem> {
-    change(&shared, &*router, &caller, (&params, &headers), None).await
+    change(&shared, router.as_ref(), &caller, &params, &headers, None).await
 }
 
 async fn change(
     shared: &ApiState,
     router: &dyn StaffRouter,
     caller: &Staff,
-    (params, headers): (&Params, &HeaderMap),
+    params: &Params,
+    headers: &HeaderMap,
     wording: Option<&Wording>,
 ) -> Result<Json<NewVersion>, Problem> {
-    manager(caller)?;
+    require_manager(caller)?;
     let name = params.words("name").unwrap_or_default();
     if name.trim().is_empty() || name.chars().count() > NAME_CHARS {
         let detail = format!("The name of a response must have 1 to {NAME_CHARS} characters.");
@@ -119,9 +122,9 @@ async fn change(
     let old = latest.1.get(name).map(Wording::from).unwrap_or_default();
     let text = edit(&base.text, name, &old, wording).ok_or(Code::Internal)?;
     let new = read_change("responses", &text, &latest.1).map_err(|findings| {
-        // The caller has seen no file and no line.
-        let (said, place) = (findings.join("\n"), format!("response.{name}: "));
-        malformed(said.split_once(&place).map_or(said.as_str(), |(_, why)| why).to_owned())
+        // The caller sent no file, so omit the file name and line.
+        let (message, prefix) = (findings.join("\n"), format!("response.{name}: "));
+        malformed(message.split_once(&prefix).map_or(message.as_str(), |(_, why)| why).to_owned())
     })?;
     apply(shared, router, caller, &base, (text, &new)).await
 }

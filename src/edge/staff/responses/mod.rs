@@ -1,24 +1,24 @@
-//! Standard responses: found and filled in for a conversation, and the text that they all stand in. Supervisors change those of their units.
+//! Standard responses: searching them for a conversation, and reading or replacing their TOML document.
 
-pub mod entries;
+mod entries;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use axum::Json;
 use axum::body::Body;
-use axum::extract::State;
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
-use axum::{Extension, Json};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::sessions::writer;
+use super::require_writer;
 use crate::center::StaffRole;
 use crate::edge::ApiState;
 use crate::edge::auth::{Session, Staff};
 use crate::edge::files::{self, NewFile};
 use crate::edge::http::{Key, Params};
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::responses::{
     Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
 };
@@ -30,9 +30,13 @@ use crate::shard::api::{ApplyError, Document, StaffRouter};
 use crate::text::encoding;
 use crate::types::{Audience, SessionId};
 
+pub(super) fn routes() -> Routes {
+    handlers![list, change, send_file].merge(entries::routes())
+}
+
 /// The result of a search.
 #[derive(Serialize, ToSchema)]
-pub struct FoundResponses {
+struct FoundResponses {
     /// The version of the responses document.
     version: u64,
     /// Best match first.
@@ -41,7 +45,7 @@ pub struct FoundResponses {
 
 /// The result of a change.
 #[derive(Serialize, ToSchema)]
-pub struct NewVersion {
+struct NewVersion {
     /// The active version.
     version: u64,
     /// Effects that may be unintended.
@@ -58,15 +62,15 @@ pub struct NewVersion {
 #[utoipa::path(get, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
     params(("session" = Option<String>, Query), ("q" = Option<String>, Query), ("limit" = Option<usize>, Query)),
     responses((status = 200, body = FoundResponses), (status = 403, description = "not_allowed")))]
-pub async fn list(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn list(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     params: Params,
 ) -> Result<Response, Problem> {
     let document = router.responses();
     let Some(session) = params.text("session") else {
-        manager(&caller)?;
+        require_manager(&caller)?;
         let headers = [
             (header::CONTENT_TYPE, "application/toml; charset=utf-8".to_owned()),
             (header::ETAG, format!("\"{}\"", document.version)),
@@ -80,8 +84,8 @@ pub async fn list(
         return Ok((headers, text).into_response());
     };
     let session = SessionId::parse(session).ok_or(Code::NoSession)?;
-    let (most, usual) = limits::PAGE_RESPONSES;
-    let limit = params.number("limit")?.unwrap_or(usual).clamp(1, most);
+    let (max, default) = limits::PAGE_RESPONSES;
+    let limit = params.number("limit")?.unwrap_or(default).clamp(1, max);
     let summary = shared.router.summary(caller.who.clone(), session).await?;
     let center = shared.router.center();
     let nick = match &caller.who.by {
@@ -90,8 +94,8 @@ pub async fn list(
     };
     let known = Known::of(&summary, nick.unwrap_or_default());
     let latest = shared.responses.of(&document);
-    let typed = params.text("q").unwrap_or_default();
-    let listing = find(&latest.1, &caller.who.units, typed, (&known, limit));
+    let query = params.text("q").unwrap_or_default();
+    let listing = find(&latest.1, &caller.who.units, query, (&known, limit));
     listing.failures.iter().for_each(|(name, error)| shared.responses.report_failure(name, error));
     Ok(Json(FoundResponses { version: latest.0, responses: listing.found }).into_response())
 }
@@ -105,15 +109,15 @@ pub async fn list(
     request_body(content = String, content_type = "application/toml"), params(("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
-pub async fn change(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn change(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Json<NewVersion>, Problem> {
-    manager(&caller)?;
-    let base = base(&*router, &headers).await?;
+    require_manager(&caller)?;
+    let base = base(router.as_ref(), &headers).await?;
     let body = crate::edge::http::buffer::read(body, limits::RESPONSES_BYTES).await?;
     let mut text = encoding::text(&body).map_err(|why| malformed(why.to_string()))?;
     let (latest, units) = (shared.responses.of(&base), &caller.who.units);
@@ -125,7 +129,7 @@ pub async fn change(
         text = with_hidden(&text, &base.text, &latest.1, units).ok_or(Code::Internal)?;
         new = read_stored(&text).map_err(invalid)?;
     }
-    let mut applied = apply(&shared, &*router, &caller, &base, (text, &new)).await?;
+    let mut applied = apply(&shared, router.as_ref(), &caller, &base, (text, &new)).await?;
     if warning.is_some() {
         tracing::warn!(
             version = applied.version,
@@ -137,7 +141,7 @@ pub async fn change(
     Ok(applied)
 }
 
-/// The version that a change is made from; this node may not have heard of it yet.
+/// The version in `If-Match`, which may be newer than the one that this node has loaded.
 async fn base(router: &dyn StaffRouter, headers: &HeaderMap) -> Result<Arc<Document>, Problem> {
     let version = headers.get(header::IF_MATCH).and_then(|value| value.to_str().ok());
     let version: u64 =
@@ -157,7 +161,7 @@ fn conflict(current: u64) -> Problem {
     Problem { detail: detail.into(), ..Code::VersionConflict.into() }
 }
 
-/// Puts a text in force, if the caller may change all in which it differs from its base.
+/// Activates a document if the caller may change every response in which it differs from `base`.
 async fn apply(
     shared: &ApiState,
     router: &dyn StaffRouter,
@@ -166,7 +170,7 @@ async fn apply(
     (text, new): (String, &Responses),
 ) -> Result<Json<NewVersion>, Problem> {
     if !caller.is(StaffRole::Admin) {
-        within(&caller.who.units, &shared.responses.of(base).1, new)?;
+        check_ownership(&caller.who.units, &shared.responses.of(base).1, new)?;
     }
     let base = base.version;
     let applied = router.apply_responses(base, text).await;
@@ -186,15 +190,15 @@ async fn apply(
     params(("session" = String, Path), ("response" = String, Query), ("id" = Option<String>, Query)),
     responses((status = 200, body = Written), (status = 404, description = "no_file"),
         (status = 503, description = "unknown: retry with the same id")))]
-pub async fn send_file(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn send_file(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     Session(session): Session,
     key: Key,
     params: Params,
 ) -> Result<Response, Problem> {
-    writer(&caller)?;
+    require_writer(&caller.who)?;
     let latest = shared.responses.of(&router.responses());
     let response = params.words("response").and_then(|name| latest.1.get(name));
     let response = response.filter(|response| response.is_for(&caller.who.units));
@@ -218,9 +222,9 @@ pub async fn send_file(
     Ok(Json(Written::new(&id, None, &receipt)).into_response())
 }
 
-fn manager(caller: &Staff) -> Result<(), Problem> {
-    let may = caller.is(StaffRole::Supervisor) || caller.is(StaffRole::Admin);
-    if may { Ok(()) } else { Err(Code::NotAllowed.into()) }
+fn require_manager(caller: &Staff) -> Result<(), Problem> {
+    let is_manager = caller.is(StaffRole::Supervisor) || caller.is(StaffRole::Admin);
+    if is_manager { Ok(()) } else { Err(Code::NotAllowed.into()) }
 }
 
 /// Admins read every response, and supervisors the shared ones and those of their units.
@@ -233,7 +237,7 @@ fn malformed(detail: String) -> Problem {
 }
 
 /// Checks that every changed response belongs only to these units, and has a file that they already have.
-fn within(units: &[String], old: &Responses, new: &Responses) -> Result<(), Problem> {
+fn check_ownership(units: &[String], old: &Responses, new: &Responses) -> Result<(), Problem> {
     let reject = |detail: String| Err(Problem { detail: detail.into(), ..Code::NotAllowed.into() });
     let readable = old.values().filter(|response| response.is_for(units));
     let files: BTreeSet<String> =

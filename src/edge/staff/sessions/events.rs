@@ -1,40 +1,43 @@
-//! What staff read of a session: events and the transcript.
+//! The events and the transcript of a session, as staff see them.
 
 use std::sync::Arc;
 
-use axum::extract::State;
 use axum::http::HeaderMap;
 use axum::response::Response;
 
-use crate::edge::ApiState;
 use crate::edge::api::stream::{self, Reader};
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::Params;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::transcript as transcripts;
 use crate::json::errors::Problem;
+
+pub(super) fn routes() -> Routes {
+    handlers![events, transcript]
+}
 
 /// Read events by page, long poll or SSE
 #[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("from" = Option<u64>, Query), ("wait" = Option<u64>, Query),
         ("limit" = Option<usize>, Query), ("Last-Event-ID" = Option<u64>, Header)),
     responses((status = 200, body = Object, description = "events, next, more, state")))]
-pub async fn events(
-    State(shared): State<Arc<ApiState>>,
+async fn events(
+    shared: SharedState,
     caller: Staff,
     Session(session): Session,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
     let reader = Reader { who: caller.who, session, until: caller.expires, staff: true };
-    stream::events(shared, reader, &headers, &params).await
+    stream::events(shared.0, reader, &headers, &params).await
 }
 
 /// Get the transcript visible to the caller, as JSON or XML
 #[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("format" = Option<String>, Query)),
     responses((status = 200, body = Object, description = "session, state, events")))]
-pub async fn transcript(
-    State(shared): State<Arc<ApiState>>,
+async fn transcript(
+    shared: SharedState,
     caller: Staff,
     Session(session): Session,
     headers: HeaderMap,
@@ -42,7 +45,7 @@ pub async fn transcript(
 ) -> Result<Response, Problem> {
     let (name, format) = (caller.name(), transcripts::format(&headers, &params)?);
     let reader = Reader { who: caller.who, session, until: caller.expires, staff: true };
-    let answer = transcripts::answer(Arc::clone(&shared), reader, format).await;
-    shared.audit(name, "transcript_read", session.to_string(), answer.is_ok());
-    answer
+    let response = transcripts::answer(Arc::clone(&shared), reader, format).await;
+    shared.audit(name, "transcript_read", session.to_string(), response.is_ok());
+    response
 }

@@ -1,22 +1,24 @@
-//! All that a page of staff offers to choose from, for the caller's units: nobody has to know a name by heart.
+//! The configured names that a desktop offers in its selection lists.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use axum::Json;
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::center::Center;
-use crate::edge::ApiState;
 use crate::edge::auth::Staff;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::Problem;
+
+pub(super) fn routes() -> Routes {
+    handlers![list]
+}
 
 /// Options for selection lists.
 #[derive(Serialize, ToSchema)]
-pub struct Choices<'a> {
+struct Choices<'a> {
     /// Version of the configuration.
     version: u64,
     /// The caller's units.
@@ -33,14 +35,14 @@ pub struct Choices<'a> {
 
 /// A business unit.
 #[derive(Serialize, ToSchema)]
-pub struct UnitChoice<'a> {
+struct UnitChoice<'a> {
     unit: &'a str,
     title: &'a str,
 }
 
 /// A queue.
 #[derive(Serialize, ToSchema)]
-pub struct QueueChoice<'a> {
+struct QueueChoice<'a> {
     queue: &'a str,
     title: &'a str,
     unit: &'a str,
@@ -48,7 +50,7 @@ pub struct QueueChoice<'a> {
 
 /// An agent or supervisor.
 #[derive(Serialize, ToSchema)]
-pub struct AgentChoice<'a> {
+struct AgentChoice<'a> {
     agent: &'a str,
     nick: &'a str,
     units: &'a [String],
@@ -57,7 +59,7 @@ pub struct AgentChoice<'a> {
 
 /// A service.
 #[derive(Serialize, ToSchema)]
-pub struct ServiceChoice<'a> {
+struct ServiceChoice<'a> {
     service: &'a str,
     title: &'a str,
     unit: &'a str,
@@ -71,17 +73,17 @@ pub struct ServiceChoice<'a> {
 /// Units, queues, agents, services with their dispositions, and not-ready reasons, within the caller's units.
 #[utoipa::path(get, path = "/v1/choices", tag = "agents", security(("bearer" = [])),
     responses((status = 200, body = Choices)))]
-pub async fn list(State(shared): State<Arc<ApiState>>, caller: Staff) -> Result<Response, Problem> {
+async fn list(shared: SharedState, caller: Staff) -> Result<Response, Problem> {
     let center = shared.router.center();
     Ok(Json(choices(&center, &caller.who.units)).into_response())
 }
 
 fn choices<'a>(center: &'a Center, units: &[String]) -> Choices<'a> {
-    let is_theirs = |unit: &String| units.contains(unit);
-    let of_units = || center.units.iter().filter(|(name, _)| is_theirs(name));
-    let queues = center.queues.iter().filter(|(_, queue)| is_theirs(&queue.unit));
-    let agents = center.agents.iter().filter(|(_, agent)| agent.units.iter().any(is_theirs));
-    let services = center.services.iter().filter(|(_, service)| is_theirs(&service.unit));
+    let is_own_unit = |unit: &String| units.contains(unit);
+    let of_units = || center.units.iter().filter(|(name, _)| is_own_unit(name));
+    let queues = center.queues.iter().filter(|(_, queue)| is_own_unit(&queue.unit));
+    let agents = center.agents.iter().filter(|(_, agent)| agent.units.iter().any(is_own_unit));
+    let services = center.services.iter().filter(|(_, service)| is_own_unit(&service.unit));
     let reasons: BTreeSet<&str> =
         of_units().flat_map(|(_, unit)| unit.reasons.iter().map(String::as_str)).collect();
     Choices {

@@ -1,18 +1,19 @@
-//! The customer's WebSocket: one session, both directions.
+//! The customer's WebSocket, which carries one session.
 
-use std::sync::Arc;
-
-use axum::extract::State;
 use axum::extract::ws::WebSocketUpgrade;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::response::Response;
 
-use crate::edge::ApiState;
 use crate::edge::auth::Customer;
 use crate::edge::http::Params;
 use crate::edge::live::connection::{Peer, serve};
 use crate::edge::live::socket::sized;
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::errors::{Code, Problem};
+
+pub(super) fn routes() -> Routes {
+    handlers![socket]
+}
 
 /// Open the session WebSocket
 ///
@@ -21,8 +22,8 @@ use crate::json::errors::{Code, Problem};
 #[utoipa::path(get, path = "/v1/sessions/{session}/ws", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("from" = Option<u64>, Query)),
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]
-pub async fn socket(
-    State(shared): State<Arc<ApiState>>,
+async fn socket(
+    shared: SharedState,
     caller: Customer,
     params: Params,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
@@ -36,5 +37,5 @@ pub async fn socket(
         grant: None,
         expires: Some(caller.expires),
     };
-    Ok(sized(upgrade).on_upgrade(move |socket| serve(Box::new(socket), shared, peer, from)))
+    Ok(sized(upgrade).on_upgrade(move |socket| serve(Box::new(socket), shared.0, peer, from)))
 }

@@ -1,16 +1,17 @@
-//! The list of records, open ones included, and one record with its transcript. Staff see their units only, agents the
-//! records that they took part in, supervisors all of their units.
+//! Records of conversations, including open ones. Agents see the records that they took part in, and
+//! supervisors all records of their units.
+
+pub mod related_sessions;
 
 use std::sync::Arc;
 
+use axum::Json;
 use axum::body::{Body, Bytes};
-use axum::extract::State;
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
-use axum::{Extension, Json};
 use futures_util::stream::{self, StreamExt as _};
 
-use super::through::{Through, through};
+use self::related_sessions::{RelatedAccess, requested_access};
 use crate::center::{Center, StaffRole};
 use crate::edge::ApiState;
 use crate::edge::api::stream::Reader;
@@ -18,6 +19,7 @@ use crate::edge::auth::{Session, Staff};
 use crate::edge::http::Params;
 use crate::edge::http::layers::StreamError;
 use crate::edge::http::params::{Given, choice};
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::transcript::{self as transcripts, csv};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::HeadJson;
@@ -29,7 +31,7 @@ use crate::shard::is_cursor;
 use crate::text::normalize::fold;
 use crate::types::{AgentId, SessionId};
 
-/// The words for states: those of records, and those of sessions, which people see beside them.
+/// Values of the `state` filter. Session states are accepted too.
 const STATES: [(&str, &[RecordState]); 6] = [
     ("new", &[RecordState::New]),
     ("open", &[RecordState::Open]),
@@ -40,6 +42,10 @@ const STATES: [(&str, &[RecordState]); 6] = [
 ];
 
 const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), ("0", false)];
+
+pub(super) fn routes() -> Routes {
+    handlers![list, show, transcript]
+}
 
 /// List records, newest first
 ///
@@ -60,44 +66,42 @@ const FLAG: [(&str, bool); 4] = [("true", true), ("false", false), ("1", true), 
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query), ("format" = Option<String>, Query),
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
     responses((status = 200, body = Object, description = "records, cursor")))]
-pub async fn list(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn list(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     params: Params,
 ) -> Result<Response, Problem> {
     let contact = params.below("contact.").find(|(_, given)| !given.typed.is_empty());
-    let through = through(&shared, &caller, (&params, contact)).await?;
+    let related = requested_access(&shared, &caller, &params, contact).await?;
     let query = query(&shared.router.center(), &caller, &params)?;
     let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
-    let mark = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
-    let in_pages = params.text("limit").or(params.text("cursor")).is_some();
-    let query = if as_csv && !in_pages { RecordQuery { limit: PAGE_RECORDS.0, ..query } } else { query };
-    let mut list = List { router, who: caller.who, query, without: None };
-    let page = match through {
-        Some(through) => list.through(through, &params).await?,
+    let bom = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
+    let is_paged = params.text("limit").or(params.text("cursor")).is_some();
+    let query = if as_csv && !is_paged { RecordQuery { limit: PAGE_RECORDS.0, ..query } } else { query };
+    let mut list = List { router: router.0, who: caller.who, query, excluded: None };
+    let page = match related {
+        Some(access) => list.first_related(access, &params).await?,
         None => list.first(&params).await?,
     };
-    Ok(match (as_csv, in_pages) {
-        (false, _) => json_answer(&page),
-        (true, true) => csv_page(&page, mark, separator),
-        (true, false) => csv_whole(list, page, mark, separator),
+    Ok(match (as_csv, is_paged) {
+        (false, _) => json_page(&page),
+        (true, true) => csv_page(&page, bom, separator),
+        (true, false) => csv_whole(list, page, bom, separator),
     })
 }
 
 /// Filters are not checked against the configuration: records outlive the agents and services in them.
 fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery, Problem> {
-    let (most, usual) = PAGE_RECORDS;
+    let (max, default) = PAGE_RECORDS;
     let named = |Given { typed, .. }: &Given| {
         center.agent(typed).map_or_else(|| AgentId(fold(typed)), |(id, _)| id.clone())
     };
     let agent = params.given("agent").map(named);
     let agent = match (&caller.who.by, caller.is(StaffRole::Supervisor)) {
         (_, true) => agent,
-        (Actor::Staff(own), false)
-            if agent.as_ref().is_none_or(|asked| asked == own || asked.0.is_empty()) =>
-        {
+        (Actor::Staff(own), false) if agent.as_ref().is_none_or(|name| name == own || name.0.is_empty()) => {
             agent.or_else(|| Some(own.clone()))
         }
         _ => return Err(Code::NotAllowed.into()),
@@ -118,7 +122,7 @@ fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery
         disposition: params.text("disposition").map(str::to_owned),
         states: states.concat(),
         contact: params.below("contact.").map(|(key, given)| (key.to_owned(), given.typed.clone())).collect(),
-        limit: params.number("limit")?.unwrap_or(usual).clamp(1, most),
+        limit: params.number("limit")?.unwrap_or(default).clamp(1, max),
         cursor: cursor.map(str::to_owned),
     })
 }
@@ -128,18 +132,18 @@ struct List {
     router: Arc<dyn StaffRouter>,
     who: Principal,
     query: RecordQuery,
-    /// The conversation by which it is read.
-    without: Option<SessionId>,
+    /// The `through` session, which is not listed.
+    excluded: Option<SessionId>,
 }
 
 impl List {
     async fn page(&self) -> Result<RecordPage, RequestError> {
         let mut page = self.router.records(self.who.clone(), self.query.clone()).await?;
-        page.heads.retain(|(session, _)| Some(*session) != self.without);
+        page.heads.retain(|(session, _)| Some(*session) != self.excluded);
         Ok(page)
     }
 
-    /// The first page. A plus in a filter is a plus; if no record matches, it was a form's space.
+    /// The first page. A `+` in a filter is literal; if no record matches, it is tried as a form-encoded space.
     async fn first(&mut self, params: &Params) -> Result<RecordPage, Problem> {
         let page = self.page().await?;
         let as_form = RecordQuery {
@@ -162,65 +166,65 @@ impl List {
         Ok(other)
     }
 
-    /// The first page of what one person said elsewhere, to whomever.
-    async fn through(&mut self, through: Through, params: &Params) -> Result<RecordPage, Problem> {
+    /// The first page of a customer's other conversations, with any agent.
+    async fn first_related(&mut self, access: RelatedAccess, params: &Params) -> Result<RecordPage, Problem> {
         if params.text("agent").is_none() {
             self.query.agent = None;
         }
-        self.query.contact.retain(|(key, _)| *key != through.contact.0);
-        self.query.contact.push(through.contact);
-        (self.who, self.without) = (through.who, Some(through.session));
+        self.query.contact.retain(|(key, _)| *key != access.contact.0);
+        self.query.contact.push(access.contact);
+        (self.who, self.excluded) = (access.who, Some(access.session));
         Ok(self.page().await?)
     }
 }
 
-fn json_answer(page: &RecordPage) -> Response {
+fn json_page(page: &RecordPage) -> Response {
     let heads: Vec<_> = page.heads.iter().map(|(session, head)| HeadJson::new(*session, head)).collect();
     Json(serde_json::json!({"records": heads, "cursor": page.cursor})).into_response()
 }
 
-const AS_CSV: [(header::HeaderName, &str); 2] = [
+const CSV_HEADERS: [(header::HeaderName, &str); 2] = [
     (header::CONTENT_TYPE, "text/csv; charset=utf-8"),
     (header::CONTENT_DISPOSITION, "attachment; filename=\"records.csv\""),
 ];
 
-/// One page, for programs that ask for the next.
-fn csv_page(page: &RecordPage, mark: &[u8], separator: u8) -> Response {
-    let mut response = (AS_CSV, [mark, &csv::write(&page.heads, separator, true)].concat()).into_response();
+/// One page, with the next cursor in a header.
+fn csv_page(page: &RecordPage, bom: &[u8], separator: u8) -> Response {
+    let mut response =
+        (CSV_HEADERS, [bom, &csv::write(&page.heads, separator, true)].concat()).into_response();
     if let Some(cursor) = page.cursor.as_deref().and_then(|cursor| HeaderValue::from_str(cursor).ok()) {
         response.headers_mut().insert("x-next-cursor", cursor);
     }
     response
 }
 
-/// The whole list for a spreadsheet, page by page, so that it is never in memory at once. A failure breaks the body off, which every client
-/// notices.
-fn csv_whole(list: List, first: RecordPage, mark: &'static [u8], separator: u8) -> Response {
-    let mark = stream::iter([Ok::<_, StreamError>(Bytes::from_static(mark))]);
-    let pages = stream::try_unfold((list, Some(first), true), move |(mut list, next, begins)| async move {
+/// Streams the whole list page by page. A failure aborts the body, which the client notices.
+fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -> Response {
+    let bom = stream::iter([Ok::<_, StreamError>(Bytes::from_static(bom))]);
+    let pages = stream::try_unfold((list, Some(first), true), move |(mut list, next, is_first)| async move {
         let page = match (next, &list.query.cursor) {
             (Some(page), _) => page,
             (None, Some(_)) => list.page().await?,
             (None, None) => return Ok(None),
         };
-        let lines = csv::write(&page.heads, separator, begins);
+        let lines = csv::write(&page.heads, separator, is_first);
         list.query.cursor = page.cursor;
         Ok(Some((Bytes::from(lines), (list, None, false))))
     });
-    (AS_CSV, Body::from_stream(mark.chain(pages))).into_response()
+    (CSV_HEADERS, Body::from_stream(bom.chain(pages))).into_response()
 }
 
 /// Get a record's summary
 #[utoipa::path(get, path = "/v1/records/{session}", tag = "records", security(("bearer" = [])),
     params(("session" = String, Path), ("through" = Option<String>, Query)),
     responses((status = 200, body = Object), (status = 404)))]
-pub async fn show(
-    State(shared): State<Arc<ApiState>>,
+async fn show(
+    shared: SharedState,
     caller: Staff,
     Session(session): Session,
     params: Params,
 ) -> Result<Response, Problem> {
-    let (head, _) = readable((&shared, &params), &caller, session).await?;
+    let (head, _) = authorize(&shared, &params, &caller, session).await?;
     Ok(Json(HeadJson::new(session, &head)).into_response())
 }
 
@@ -228,34 +232,35 @@ pub async fn show(
 #[utoipa::path(get, path = "/v1/records/{session}/transcript", tag = "records", security(("bearer" = [])),
     params(("session" = String, Path), ("format" = Option<String>, Query), ("through" = Option<String>, Query)),
     responses((status = 200, body = Object, description = "session, state, events")))]
-pub async fn transcript(
-    State(shared): State<Arc<ApiState>>,
+async fn transcript(
+    shared: SharedState,
     caller: Staff,
     Session(session): Session,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
     let format = transcripts::format(&headers, &params)?;
-    let allowed = readable((&shared, &params), &caller, session).await;
+    let allowed = authorize(&shared, &params, &caller, session).await;
     shared.audit(caller.name(), "transcript_read", session.to_string(), allowed.is_ok());
     let (_, who) = allowed?;
     let reader = Reader { who, session, until: caller.expires, staff: true };
-    transcripts::answer(shared, reader, format).await
+    transcripts::answer(shared.0, reader, format).await
 }
 
-/// The head, for those who may read the record, and as whom they do. Others learn no more than that of a session that is not there.
-async fn readable(
-    (shared, params): (&Arc<ApiState>, &Params),
+/// The record and the identity for reading it. A caller without access gets `no_session`, as for an unknown id.
+async fn authorize(
+    shared: &Arc<ApiState>,
+    params: &Params,
     caller: &Staff,
     session: SessionId,
 ) -> Result<(Head, Principal), Problem> {
-    if let Some(through) = through(shared, caller, (params, None)).await? {
-        let head = shared.router.summary(through.who.clone(), session).await?.head;
-        return if through.reaches(&head) { Ok((head, through.who)) } else { Err(Code::NoSession.into()) };
+    if let Some(access) = requested_access(shared, caller, params, None).await? {
+        let head = shared.router.summary(access.who.clone(), session).await?.head;
+        return if access.covers(&head) { Ok((head, access.who)) } else { Err(Code::NoSession.into()) };
     }
     let head = shared.router.summary(caller.who.clone(), session).await?.head;
     let own = matches!(&caller.who.by, Actor::Staff(agent) if head.agents.contains(agent));
     let in_unit = caller.who.units.contains(&head.unit);
-    let may = in_unit && (own || caller.is(StaffRole::Supervisor));
-    if may { Ok((head, caller.who.clone())) } else { Err(Code::NoSession.into()) }
+    let is_allowed = in_unit && (own || caller.is(StaffRole::Supervisor));
+    if is_allowed { Ok((head, caller.who.clone())) } else { Err(Code::NoSession.into()) }
 }

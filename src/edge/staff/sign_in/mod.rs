@@ -1,13 +1,16 @@
-//! Signing in and out. Attempts are limited, an unknown agent takes as long as a known one, and every try is audited.
+//! Signing in and out, and token renewal. Attempts are rate-limited and audited, and an unknown name takes as
+//! long as a known one.
+
+mod accounts;
+mod identities;
+mod providers;
 
 use std::sync::Arc;
 
-use axum::extract::State;
+use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
-use axum::{Extension, Json};
 
-use super::providers;
 use crate::agent::event::AgentAct;
 use crate::center::sign_in::Revocation;
 use crate::edge::ApiState;
@@ -16,6 +19,7 @@ use crate::edge::auth::attempts::Who;
 use crate::edge::auth::callers::{Renewal, password_mark};
 use crate::edge::http::{Address, Body};
 use crate::edge::live::jobs;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::{SignedIn, moment};
 use crate::json::{bodies, enums};
@@ -24,8 +28,12 @@ use crate::shard::api::StaffRouter;
 use crate::text::normalize::{fold, line};
 use crate::types::{AgentId, Time};
 
-/// Longest name or password that is looked at; thousands of attempts may wait for a verifier.
+/// Maximum length of a name or password; thousands of attempts may be waiting for verification.
 const CREDENTIAL_BYTES: usize = 4_096;
+
+pub(super) fn routes() -> Routes {
+    handlers![sign_in, renew, sign_out].merge(providers::routes()).merge(identities::routes())
+}
 
 /// Sign in on a device
 ///
@@ -34,14 +42,14 @@ const CREDENTIAL_BYTES: usize = 4_096;
 #[utoipa::path(post, path = "/v1/sign-in", tag = "agents", request_body = bodies::SignIn,
     responses((status = 200, body = SignedIn), (status = 401, description = "sign_in_failed"),
         (status = 429, description = "too_many_attempts")))]
-pub async fn sign_in(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn sign_in(
+    shared: SharedState,
+    router: StaffBackend,
     Address(address): Address,
     Body(body): Body<bodies::SignIn>,
 ) -> Result<Response, Problem> {
     if body.code.is_some() {
-        return by_provider((&shared, &router), body).await;
+        return sign_in_with_provider(&shared, &router, body).await;
     }
     let typed = body.agent.ok_or_else(|| Problem::malformed("agent", "Please enter your name."))?;
     let password =
@@ -49,38 +57,39 @@ pub async fn sign_in(
     if typed.len().max(password.len()) > CREDENTIAL_BYTES || typed.trim().is_empty() || password.is_empty() {
         return Err(Code::SignInFailed.into());
     }
-    // From here on there is one name, however it was typed.
+    // Use the configured spelling, so that all variants of a name share one rate limit.
     let center = shared.router.center();
     let name = center.agent(&typed).map_or_else(|| fold(&typed), |(agent, _)| agent.0.clone());
-    let tries = Who { agent: &name, device: body.device.as_deref(), address };
-    let device = device(&shared, tries.device)?;
-    let allowed = check(&shared, tries, password).await;
-    // The name is cut: it is what somebody typed.
+    let attempt = Who { agent: &name, device: body.device.as_deref(), address };
+    let device = device(&shared, attempt.device)?;
+    let allowed = verify_password(&shared, attempt, password).await;
+    // The name is untrusted input, so truncate it for the audit log.
     let who: String = name.chars().take(64).filter(|c| !c.is_control()).collect();
     shared.audit(format!("agent:{who}"), "sign_in", device.clone(), allowed.is_ok());
     let (mark, agent) = (allowed?, AgentId(name));
-    let until = sign_in_end((&shared, &*router), &agent, &device).await?;
+    let until = sign_in_end(&shared, router.as_ref(), &agent, &device).await?;
     jobs::sign_in((&shared, &router), &agent, &device).await?;
     let renewal = Renewal { mark, until, is_short: false };
-    Ok(Json(signed_in(&shared, &agent, &device, renewal)?).into_response())
+    Ok(Json(issue_token(&shared, &agent, &device, renewal)?).into_response())
 }
 
-/// The end of a sign-in that an identity provider has proved.
-async fn by_provider(
-    (shared, router): (&Arc<ApiState>, &Arc<dyn StaffRouter>),
+/// Signs in with an identity provider's authorization code.
+async fn sign_in_with_provider(
+    shared: &Arc<ApiState>,
+    router: &Arc<dyn StaffRouter>,
     body: bodies::SignIn,
 ) -> Result<Response, Problem> {
     let device = device(shared, body.device.as_deref())?;
-    let found = providers::returned((shared, router), body, &device).await;
+    let found = providers::complete_sign_in(shared, router.as_ref(), body, &device).await;
     let who = found.as_ref().map_or_else(|_| "agent:".to_owned(), |(agent, _)| format!("agent:{}", agent.0));
     shared.audit(who, "sign_in", device.clone(), found.is_ok());
     let (agent, renewal) = found?;
     jobs::sign_in((shared, router), &agent, &device).await?;
-    Ok(Json(signed_in(shared, &agent, &device, renewal)?).into_response())
+    Ok(Json(issue_token(shared, &agent, &device, renewal)?).into_response())
 }
 
-/// A token for a device, as long as what it rests on still counts.
-pub fn signed_in(
+/// Issues a token for a device, unless its password or identity provider is no longer valid.
+pub fn issue_token(
     shared: &ApiState,
     agent: &AgentId,
     device: &str,
@@ -100,9 +109,10 @@ pub fn signed_in(
     })
 }
 
-/// When a sign-in that starts now ends: after every revocation of the device, whatever the nodes' clocks say.
-pub async fn sign_in_end(
-    (shared, router): (&ApiState, &dyn StaffRouter),
+/// When a sign-in that starts now ends: after every revocation of the device, even with clock skew.
+async fn sign_in_end(
+    shared: &ApiState,
+    router: &dyn StaffRouter,
     agent: &AgentId,
     device: &str,
 ) -> Result<Time, Problem> {
@@ -111,10 +121,11 @@ pub async fn sign_in_end(
     Ok(shared.runtime.now().plus(STAFF_TOKEN).max(cutoff.plus(1)))
 }
 
-/// Revokes on all nodes every token issued so far: those of one device, whose current sign-in ends at the given
-/// time, or those of all devices.
-pub async fn revoke(
-    (shared, router): (&ApiState, &dyn StaffRouter),
+/// Revokes on all nodes every token issued so far: those of one device, whose current sign-in ends at the
+/// given time, or those of all devices.
+async fn revoke(
+    shared: &ApiState,
+    router: &dyn StaffRouter,
     agent: &AgentId,
     device: Option<(&str, Time)>,
 ) -> Result<(), Problem> {
@@ -124,7 +135,7 @@ pub async fn revoke(
 }
 
 /// Verifies a password. Returns the mark of the hash that it matched, which may have been replaced meanwhile.
-async fn check(shared: &Arc<ApiState>, who: Who<'_>, password: String) -> Result<u64, Problem> {
+async fn verify_password(shared: &Arc<ApiState>, who: Who<'_>, password: String) -> Result<u64, Problem> {
     let attempt = shared.attempts.begin(who, shared.runtime.monotonic())?;
     let center = shared.router.center();
     let known =
@@ -160,19 +171,28 @@ fn device(shared: &ApiState, given: Option<&str>) -> Result<String, Problem> {
     }
 }
 
+/// Renew the token of a signed-in device
+///
+/// Single sign-on tokens last an hour and can be renewed for twelve hours. The staff WebSocket sends new ones
+/// automatically.
+#[utoipa::path(post, path = "/v1/agents/me/token", tag = "agents", security(("bearer" = [])),
+    responses((status = 200, body = SignedIn)))]
+async fn renew(shared: SharedState, caller: Staff) -> Result<Json<SignedIn>, Problem> {
+    let (agent, device) = caller.agent()?;
+    let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
+    issue_token(&shared, agent, device, renewal).map(Json)
+}
+
 /// Sign the device out
 ///
-/// Revokes every token of this device and ends its streams: on this node at once, on the others within a second.
+/// Revokes every token of this device and ends its streams: on this node at once, on the others within a
+/// second.
 #[utoipa::path(post, path = "/v1/sign-out", tag = "agents", security(("bearer" = [])), responses((status = 204)))]
-pub async fn sign_out(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
-    caller: Staff,
-) -> Result<Response, Problem> {
+async fn sign_out(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
     let (agent, device) = caller.agent()?;
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;
     // Revoke first: a client that still has a valid token signs its device in again when it reconnects.
-    let revoked = revoke((&shared, &*router), agent, Some((device, renewal.until))).await;
+    let revoked = revoke(&shared, router.as_ref(), agent, Some((device, renewal.until))).await;
     let act = AgentAct::SignOut { device: device.to_owned() };
     router.ask_agent(agent.clone(), shared.draw_id(), act).await?;
     revoked?;

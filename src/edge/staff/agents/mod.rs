@@ -1,33 +1,36 @@
-//! An agent's own working day: how it stands, ready or not, and a long poll for those who have no WebSocket.
+//! The signed-in agent: status, availability, and a long poll for clients without a WebSocket.
+
+mod choices;
+mod socket;
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::extract::State;
+use axum::Json;
 use axum::response::{IntoResponse, Response};
-use axum::{Extension, Json};
 
 use crate::agent::event::{AgentAct, Stage};
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::{Body, Key, Params};
 use crate::edge::live::{agent_side, jobs};
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::Problem;
 use crate::json::responses::Written;
 use crate::json::{acts, bodies};
 use crate::limits::{MAILBOX_PLACES, POLL_SECONDS};
 use crate::shard::api::{AgentSummary, Mailbox, StaffRouter};
 use crate::text::normalize::line;
-use crate::types::{AgentId, Seq};
+use crate::types::AgentId;
+
+pub(super) fn routes() -> Routes {
+    handlers![show, state, events].merge(choices::routes()).merge(socket::routes())
+}
 
 /// Get the agent's state, offers and sessions
 #[utoipa::path(get, path = "/v1/agents/me", tag = "agents", security(("bearer" = [])),
     responses((status = 200, body = Object, description = "state, reason, capacity, busy, seq, offers, sessions")))]
-pub async fn show(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
-    caller: Staff,
-) -> Result<Response, Problem> {
+async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
     let (agent, _) = caller.agent()?;
     let summary = router.agent(agent.clone()).await?;
     Ok(Json(snapshot(&shared, &caller, &summary).await).into_response())
@@ -36,9 +39,9 @@ pub async fn show(
 /// Set the agent's availability
 #[utoipa::path(post, path = "/v1/agents/me/state", tag = "agents", security(("bearer" = [])),
     request_body = bodies::State, responses((status = 200, body = Written)))]
-pub async fn state(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn state(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     key: Key,
     Body(body): Body<bodies::State>,
@@ -60,9 +63,9 @@ pub async fn state(
 #[utoipa::path(get, path = "/v1/agents/me/events", tag = "agents", security(("bearer" = [])),
     params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query)),
     responses((status = 200, body = Object, description = "state, reason, capacity, busy, seq, offers, sessions")))]
-pub async fn events(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn events(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     params: Params,
 ) -> Result<Response, Problem> {
@@ -72,7 +75,8 @@ pub async fn events(
     let (mailbox, mut inbox) = Mailbox::open(MAILBOX_PLACES);
     let _attached = Attached { router: Arc::clone(&router), agent: agent.clone(), mailbox: mailbox.clone() };
     let mut summary = jobs::present((&shared, &router), agent.clone(), device.to_owned(), mailbox).await?;
-    if is_old(&summary, from) && wait > 0 {
+    // The seq restarts at 1 with each working day, so any other value is a change.
+    if summary.seq == from && wait > 0 {
         tokio::select! {
             _ = inbox.recv() => {}
             () = shared.streams.ended() => {}
@@ -83,7 +87,7 @@ pub async fn events(
     Ok(Json(snapshot(&shared, &caller, &summary).await).into_response())
 }
 
-/// Ends the attachment when the poll does, also when its client goes away in the middle.
+/// Detaches the device when the poll ends, also if the client disconnects.
 struct Attached {
     router: Arc<dyn StaffRouter>,
     agent: AgentId,
@@ -94,11 +98,6 @@ impl Drop for Attached {
     fn drop(&mut self) {
         self.router.detach_agent(&self.agent, &self.mailbox);
     }
-}
-
-/// A new day counts from 1 again, so anything but the same seq is news.
-fn is_old(summary: &AgentSummary, from: Seq) -> bool {
-    summary.seq == from
 }
 
 async fn snapshot(shared: &Arc<ApiState>, caller: &Staff, summary: &AgentSummary) -> serde_json::Value {

@@ -9,41 +9,44 @@ use crate::shard::api::StaffRouter;
 use crate::types::AgentId;
 
 /// Groups that an error lists, and characters of each.
-const LISTED: (usize, usize) = (10, 80);
+const LISTED_GROUPS: usize = 10;
+const GROUP_CHARS: usize = 80;
 
 /// The account of a user whom the provider `name` has authenticated; binds it at the first sign-in.
 pub async fn resolve(
     router: &dyn StaffRouter,
-    (name, way): (&str, &SignIn),
+    name: &str,
+    provider: &SignIn,
     identity: Identity,
 ) -> Result<AgentId, Problem> {
     let center = router.center();
-    let binding = identity.subject.as_deref().map(|subject| Binding::new(way, subject));
+    let binding = identity.subject.as_deref().map(|subject| Binding::new(provider, subject));
     let agent = own_account(router, binding.clone()).await?.unwrap_or(identity.agent);
     let stored = router.binding(agent.clone()).await?;
     let is_own = stored.is_some() && stored == binding;
     // A binding to a provider that is no longer configured would lock its user out.
-    if !is_own && stored.as_ref().is_some_and(|old| center.sign_in.values().any(|way| old.is_from(way))) {
-        return Err(taken(way, &agent));
+    let is_current = |old: &Binding| center.sign_in.values().any(|provider| old.is_from(provider));
+    if !is_own && stored.as_ref().is_some_and(is_current) {
+        return Err(already_bound(provider, &agent));
     }
     let is_configured = !router.is_person(&agent);
-    let person =
-        Person { nick: identity.nick, way: name.to_owned(), groups: known_groups(way, &identity.groups) };
+    let groups = known_groups(provider, &identity.groups);
+    let person = Person { nick: identity.nick, way: name.to_owned(), groups };
     if !is_configured && person.groups.is_empty() {
         // Their other devices lose access too. Keycloak omits the claim for a user without groups.
         if is_own && matches!(identity.groups, Groups::Listed(_) | Groups::Absent) {
             router.put_person(agent.clone(), person).await?;
         }
-        return Err(no_group(way, &agent, &identity.groups));
+        return Err(no_group(provider, &agent, &identity.groups));
     }
     if binding.is_none() {
         tracing::warn!(
-            outside = way.issuer,
+            outside = provider.issuer,
             agent = agent.0,
             "the ID token has no `sub`; the account stays unbound"
         );
     } else if !is_own && !router.rebind(agent.clone(), stored, binding).await? {
-        return Err(taken(way, &agent));
+        return Err(already_bound(provider, &agent));
     }
     if !is_configured {
         router.put_person(agent.clone(), person).await?;
@@ -57,23 +60,25 @@ async fn own_account(router: &dyn StaffRouter, binding: Option<Binding>) -> Resu
     Ok(router.bound_account(binding).await?.filter(|own| router.center().agents.contains_key(own)))
 }
 
-fn known_groups(way: &SignIn, groups: &Groups) -> Vec<String> {
+fn known_groups(provider: &SignIn, groups: &Groups) -> Vec<String> {
     match groups {
-        Groups::Listed(all) => all.iter().filter(|group| way.group.contains_key(*group)).cloned().collect(),
+        Groups::Listed(all) => {
+            all.iter().filter(|group| provider.group.contains_key(*group)).cloned().collect()
+        }
         Groups::Absent | Groups::Overage | Groups::Unavailable => Vec::new(),
     }
 }
 
-fn taken(way: &SignIn, agent: &AgentId) -> Problem {
+fn already_bound(provider: &SignIn, agent: &AgentId) -> Problem {
     let detail = format!(
         "The account {} is bound to another user of the identity provider. Ask an admin to rebind it.",
         agent.0
     );
-    rejected(way, agent, Code::SignInFailed, detail)
+    rejected(provider, agent, Code::SignInFailed, detail)
 }
 
-fn no_group(way: &SignIn, agent: &AgentId, groups: &Groups) -> Problem {
-    let claim = &way.groups;
+fn no_group(provider: &SignIn, agent: &AgentId, groups: &Groups) -> Problem {
+    let claim = &provider.groups;
     let cause = match groups {
         Groups::Unavailable => return Code::ProviderUnavailable.into(),
         Groups::Absent => format!("The identity provider sent no `{claim}` claim."),
@@ -82,16 +87,17 @@ fn no_group(way: &SignIn, agent: &AgentId, groups: &Groups) -> Problem {
         }
         Groups::Listed(all) if all.is_empty() => "The identity provider lists no groups for you.".into(),
         Groups::Listed(all) => {
-            let short = |group: &String| group.chars().filter(|c| !c.is_control()).take(LISTED.1).collect();
-            let first: Vec<String> = all.iter().take(LISTED.0).map(short).collect();
-            let more = if all.len() > LISTED.0 { ", …" } else { "" };
+            let short =
+                |group: &String| group.chars().filter(|c| !c.is_control()).take(GROUP_CHARS).collect();
+            let first: Vec<String> = all.iter().take(LISTED_GROUPS).map(short).collect();
+            let more = if all.len() > LISTED_GROUPS { ", …" } else { "" };
             format!("None of your groups has access: {}{more}.", first.join(", "))
         }
     };
-    rejected(way, agent, Code::NoGroup, format!("{cause} Ask an admin for access."))
+    rejected(provider, agent, Code::NoGroup, format!("{cause} Ask an admin for access."))
 }
 
-fn rejected(way: &SignIn, agent: &AgentId, code: Code, detail: String) -> Problem {
-    tracing::warn!(outside = way.issuer, agent = agent.0, error = detail, "single sign-on rejected");
+fn rejected(provider: &SignIn, agent: &AgentId, code: Code, detail: String) -> Problem {
+    tracing::warn!(outside = provider.issuer, agent = agent.0, error = detail, "single sign-on rejected");
     Problem { detail: detail.into(), ..code.into() }
 }

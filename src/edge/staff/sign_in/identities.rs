@@ -1,11 +1,9 @@
 //! Routes for admins to see, set and remove the identity that an account is bound to. Like the configuration, they
 //! are not limited to the admin's units.
 
-use std::sync::Arc;
-
-use axum::extract::{Path, State};
+use axum::Json;
+use axum::extract::Path;
 use axum::http::StatusCode;
-use axum::{Extension, Json};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -15,14 +13,21 @@ use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::auth::oidc::SUBJECT_BYTES;
 use crate::edge::http::Body;
-use crate::edge::staff::sign_in::revoke;
+
+use super::providers::find_provider;
+use super::revoke;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::{Code, Problem};
 use crate::shard::api::StaffRouter;
 use crate::types::AgentId;
 
+pub(super) fn routes() -> Routes {
+    handlers![show_identity, bind_identity, unbind_identity]
+}
+
 /// The identity that an account is bound to; both fields are null while it is unbound.
 #[derive(Serialize, ToSchema)]
-pub struct BoundIdentity {
+struct BoundIdentity {
     /// The provider's issuer URL.
     issuer: Option<String>,
     /// The `sub` claim.
@@ -32,7 +37,7 @@ pub struct BoundIdentity {
 /// The identity to bind an account to.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub struct NewIdentity {
+struct NewIdentity {
     /// The provider's name; optional if there is only one.
     provider: Option<String>,
     /// The `sub` claim.
@@ -43,8 +48,8 @@ pub struct NewIdentity {
 #[utoipa::path(get, path = "/v1/identities/{agent}", tag = "agents", security(("bearer" = [])),
     params(("agent" = String, Path)),
     responses((status = 200, body = BoundIdentity), (status = 403, description = "not_allowed")))]
-pub async fn show_identity(
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn show_identity(
+    router: StaffBackend,
     caller: Staff,
     Path(name): Path<String>,
 ) -> Result<Json<BoundIdentity>, Problem> {
@@ -55,13 +60,14 @@ pub async fn show_identity(
 
 /// Bind an account to an identity
 ///
-/// The account need not exist yet. Unless it was bound to this identity already, all its devices are signed out.
+/// The account need not exist yet. Unless it was already bound to this identity, all its devices are signed
+/// out.
 #[utoipa::path(put, path = "/v1/identities/{agent}", tag = "agents", security(("bearer" = [])),
     params(("agent" = String, Path)), request_body = NewIdentity,
     responses((status = 204), (status = 403, description = "not_allowed")))]
-pub async fn bind_identity(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn bind_identity(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     Path(name): Path<String>,
     Body(body): Body<NewIdentity>,
@@ -70,8 +76,8 @@ pub async fn bind_identity(
     if !(1..=SUBJECT_BYTES).contains(&body.subject.len()) {
         return Err(Problem::malformed("subject", "`subject` must have 1 to 255 bytes."));
     }
-    let binding = Binding::new(super::way(&router.center(), body.provider.as_deref())?.1, &body.subject);
-    replace((&shared, &*router), &caller, agent, Some(binding)).await
+    let binding = Binding::new(find_provider(&router.center(), body.provider.as_deref())?.1, &body.subject);
+    replace(&shared, router.as_ref(), &caller, agent, Some(binding)).await
 }
 
 /// Unbind an account
@@ -79,14 +85,14 @@ pub async fn bind_identity(
 /// All its devices are signed out, and the next single sign-on under its name binds it again.
 #[utoipa::path(delete, path = "/v1/identities/{agent}", tag = "agents", security(("bearer" = [])),
     params(("agent" = String, Path)), responses((status = 204), (status = 403, description = "not_allowed")))]
-pub async fn unbind_identity(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn unbind_identity(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     Path(name): Path<String>,
 ) -> Result<StatusCode, Problem> {
     let agent = account(&caller, &name)?;
-    replace((&shared, &*router), &caller, agent, None).await
+    replace(&shared, router.as_ref(), &caller, agent, None).await
 }
 
 fn account(caller: &Staff, name: &str) -> Result<AgentId, Problem> {
@@ -104,7 +110,8 @@ fn account(caller: &Staff, name: &str) -> Result<AgentId, Problem> {
 }
 
 async fn replace(
-    (shared, router): (&ApiState, &dyn StaffRouter),
+    shared: &ApiState,
+    router: &dyn StaffRouter,
     caller: &Staff,
     agent: AgentId,
     new: Option<Binding>,
@@ -112,7 +119,7 @@ async fn replace(
     let old = router.binding(agent.clone()).await?;
     if new.is_none() || old != new {
         // First, because a retry that finds the new binding skips this.
-        revoke((shared, router), &agent, None).await?;
+        revoke(shared, router, &agent, None).await?;
     }
     if !router.rebind(agent.clone(), old, new).await? {
         return Err(Problem::retry_after(Code::Busy, 100));

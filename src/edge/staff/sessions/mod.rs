@@ -1,22 +1,21 @@
-//! Sessions as staff begin, enter and look at them.
+//! Sessions for staff: creating one, inviting a customer, joining, and the status.
 
-use std::sync::Arc;
+mod events;
+mod files;
 
 use axum::Json;
-use axum::extract::State;
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
 use super::join_act;
 use crate::center::{StaffRole, meant};
 use crate::edge::ApiState;
-use crate::edge::api::{
-    ops,
-    sessions::{begin, no_service, normalized},
-};
+use crate::edge::api::ops;
+use crate::edge::api::sessions::{begin, no_service, normalized};
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::ids::Caller;
 use crate::edge::http::{Body, Key};
+use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::bodies;
 use crate::json::enums::session_state;
 use crate::json::errors::{Code, Problem};
@@ -28,6 +27,10 @@ use crate::shard::api::Receipt;
 use crate::text::normalize::line;
 use crate::types::SessionId;
 
+pub(super) fn routes() -> Routes {
+    handlers![create, invite, join, show].merge(events::routes()).merge(files::routes())
+}
+
 /// Create a session for a customer who joins later
 ///
 /// Returns an invitation unless `invite` is false. With an `Idempotency-Key`, a retry returns the same
@@ -35,8 +38,8 @@ use crate::types::SessionId;
 #[utoipa::path(post, path = "/v1/sessions", tag = "sessions", security(("bearer" = [])),
     request_body = bodies::StaffCreate, params(("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = Invited)))]
-pub async fn create(
-    State(shared): State<Arc<ApiState>>,
+async fn create(
+    shared: SharedState,
     caller: Staff,
     key: Key,
     Body(body): Body<bodies::StaffCreate>,
@@ -48,10 +51,10 @@ pub async fn create(
     }
     let session = key.session(&shared, name, &Caller::Staff(&caller.name()))?;
     let (contact, data) = (body.contact.unwrap_or_default(), body.data.unwrap_or_default());
-    let typed = key.create(&(&body.nick, &contact, &data));
+    let legacy_id = key.create(&(&body.nick, &contact, &data));
     let nick = body.nick.map(|nick| line(&nick).into_owned());
     let id = key.create(&(&nick, normalized(&contact), normalized(&data)));
-    let birth = SessionInit {
+    let init = SessionInit {
         service: name.clone(),
         unit: service.unit.clone(),
         config: center.version,
@@ -60,8 +63,8 @@ pub async fn create(
         creator: caller.who.by.clone(),
         data,
     };
-    let act = Act::Create { birth: Box::new(birth), customer: None, text: None }.plain();
-    let receipt = begin(&shared, &caller.who, session, (id, typed), act).await?;
+    let act = Act::Create { birth: Box::new(init), customer: None, text: None }.plain();
+    let receipt = begin(&shared, &caller.who, session, (id, legacy_id), act).await?;
     let nick = body.invite.unwrap_or(true).then_some(nick);
     Ok(invited(&shared, session, nick, Some(&receipt)))
 }
@@ -85,11 +88,7 @@ fn invited(
 /// Invite a customer into a session
 #[utoipa::path(post, path = "/v1/sessions/{session}/invitations", tag = "sessions", security(("bearer" = [])),
     params(("session" = String, Path)), responses((status = 201, body = Invited)))]
-pub async fn invite(
-    State(shared): State<Arc<ApiState>>,
-    caller: Staff,
-    Session(session): Session,
-) -> Result<Response, Problem> {
+async fn invite(shared: SharedState, caller: Staff, Session(session): Session) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who.clone(), session).await?;
     // An agent may read a conversation after leaving it, but must not add a customer to it.
     let is_present = |agent| summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
@@ -112,8 +111,8 @@ pub async fn invite(
 #[utoipa::path(post, path = "/v1/sessions/{session}/join", tag = "sessions", security(("bearer" = [])),
     request_body = bodies::StaffJoin, params(("session" = String, Path)),
     responses((status = 200, body = Written), (status = 403, description = "not_allowed")))]
-pub async fn join(
-    State(shared): State<Arc<ApiState>>,
+async fn join(
+    shared: SharedState,
     caller: Staff,
     Session(session): Session,
     key: Key,
@@ -129,20 +128,7 @@ pub async fn join(
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions", security(("bearer" = [])),
     params(("session" = String, Path)),
     responses((status = 200, body = Object, description = "session, state, seq, service, parties, queue, head")))]
-pub async fn show(
-    State(shared): State<Arc<ApiState>>,
-    caller: Staff,
-    Session(session): Session,
-) -> Result<Response, Problem> {
+async fn show(shared: SharedState, caller: Staff, Session(session): Session) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who.clone(), session).await?;
     Ok(Json(responses::summary(session, &summary, true)).into_response())
-}
-
-/// Refuses who may not write at all: every write of staff needs the role agent or supervisor.
-pub fn writer(caller: &Staff) -> Result<(), Problem> {
-    if caller.is(StaffRole::Agent) || caller.is(StaffRole::Supervisor) {
-        Ok(())
-    } else {
-        Err(Code::NotAllowed.into())
-    }
 }

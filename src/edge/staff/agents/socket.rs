@@ -1,23 +1,22 @@
-//! The staff WebSocket: many sessions and the agent's own feed, both directions.
+//! The staff WebSocket, which carries many sessions and the agent's state and offers.
 
-use std::sync::Arc;
-
-use axum::Extension;
-use axum::extract::State;
 use axum::extract::ws::WebSocketUpgrade;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
 use axum::response::Response;
 
-use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
 use crate::edge::live::agent_side::AgentSide;
 use crate::edge::live::connection::{AtWork, Peer, serve};
 use crate::edge::live::follows::Follows;
 use crate::edge::live::socket::sized;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::{Code, Problem};
-use crate::shard::api::StaffRouter;
 use crate::types::{AgentId, Seq};
+
+pub(super) fn routes() -> Routes {
+    handlers![socket]
+}
 
 /// Open the agent WebSocket
 ///
@@ -28,9 +27,9 @@ use crate::types::{AgentId, Seq};
 #[utoipa::path(get, path = "/v1/agents/me/ws", tag = "agents", security(("bearer" = [])),
     params(("watches" = Option<usize>, Query)),
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]
-pub async fn socket(
-    State(shared): State<Arc<ApiState>>,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn socket(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     params: Params,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
@@ -41,7 +40,7 @@ pub async fn socket(
     let at_work = |(agent, device): (&AgentId, &str)| {
         Box::new(AtWork {
             side: AgentSide::new(agent.clone(), device.to_owned()),
-            router,
+            router: router.0,
             watches,
             follows: Follows::default(),
             renewal,
@@ -50,5 +49,5 @@ pub async fn socket(
     let agent = caller.agent().ok().map(at_work);
     let grant = Some(Box::new(caller.grant.without_expiry()));
     let peer = Peer { who: caller.who, only: None, agent, grant, expires: caller.expires };
-    Ok(sized(upgrade).on_upgrade(move |socket| serve(Box::new(socket), shared, peer, Seq(0))))
+    Ok(sized(upgrade).on_upgrade(move |socket| serve(Box::new(socket), shared.0, peer, Seq(0))))
 }

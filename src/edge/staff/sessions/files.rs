@@ -1,37 +1,35 @@
-//! Files in the conversations of staff: as customers send and have them, and for colleagues alone.
+//! Files of a session, for staff.
 
-use std::sync::Arc;
-
+use axum::Json;
 use axum::body::Body;
-use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::Response;
-use axum::{Extension, Json};
 
-use super::{FileLimits, Link};
 use crate::center::StaffRole;
-use crate::edge::ApiState;
-use crate::edge::api::files::take;
+use crate::edge::api::files::{download_route, receive_upload};
 use crate::edge::auth::{Event, Session, Staff};
+use crate::edge::files::{self, FileLimits, Link};
 use crate::edge::http::{Key, Params};
-use crate::edge::staff::sessions::writer;
-use crate::edge::staff::through::reading_as;
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::staff::records::related_sessions::reader_of;
+use crate::edge::staff::require_writer;
 use crate::json::errors::Problem;
 use crate::json::responses::Written;
-use crate::shard::api::StaffRouter;
 use crate::types::SessionId;
 
-type Shares = State<Arc<ApiState>>;
+pub(super) fn routes() -> Routes {
+    handlers![limits, upload, link, remove].merge(download_route())
+}
 
 /// Get file limits and usage
 #[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files", params(("session" = String, Path)),
     security(("bearer" = [])), responses((status = 200, body = FileLimits)))]
-pub async fn limits(
-    State(shared): Shares,
+async fn limits(
+    shared: SharedState,
     caller: Staff,
     Session(session): Session,
 ) -> Result<Json<FileLimits>, Problem> {
-    super::limits(&shared, caller.who, session).await.map(Json)
+    files::limits(&shared, caller.who, session).await.map(Json)
 }
 
 /// Send a file
@@ -44,8 +42,8 @@ pub async fn limits(
     responses((status = 200, body = Written), (status = 413, description = "file_too_large"),
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
         (status = 503, description = "unknown: retry the request")))]
-pub async fn upload(
-    State(shared): Shares,
+async fn upload(
+    shared: SharedState,
     caller: Staff,
     Session(session): Session,
     key: Key,
@@ -53,8 +51,8 @@ pub async fn upload(
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Problem> {
-    writer(&caller)?;
-    take(&shared, (caller.who, session), (&key, &params, &headers), body).await
+    require_writer(&caller.who)?;
+    receive_upload(&shared, (caller.who, session), (&key, &params, &headers), body).await
 }
 
 /// Get a file link, valid for five minutes
@@ -65,9 +63,9 @@ pub async fn upload(
         ("through" = Option<String>, Query)),
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
-pub async fn link(
-    State(shared): Shares,
-    Extension(router): Extension<Arc<dyn StaffRouter>>,
+async fn link(
+    shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     Session(session): Session,
     Event(seq): Event,
@@ -75,7 +73,7 @@ pub async fn link(
 ) -> Result<Json<Link>, Problem> {
     let (who, through) = match params {
         Ok(params) => (
-            reading_as(&shared, &caller, &params, session).await?,
+            reader_of(&shared, &caller, &params, session).await?,
             params.text("through").and_then(SessionId::parse),
         ),
         // Earlier releases ignore the query of this route, so an invalid one must not fail the request.
@@ -85,7 +83,7 @@ pub async fn link(
     let is_supervisor = caller.is(StaffRole::Supervisor);
     let grant = router.all_nodes_support(3).then(|| Box::new(caller.grant));
     let through = through.filter(|_| grant.is_some() && !is_supervisor);
-    super::serve::link_while(&shared, (who, grant, through), session, seq).await.map(Json)
+    files::link_while(&shared, (who, grant, through), session, seq).await.map(Json)
 }
 
 /// Delete any participant's file
@@ -95,17 +93,17 @@ pub async fn link(
 #[utoipa::path(delete, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
     params(("session" = String, Path), ("seq" = u64, Path)),
     responses((status = 204), (status = 404, description = "no_file")))]
-pub async fn remove(
-    State(shared): Shares,
+async fn remove(
+    shared: SharedState,
     caller: Staff,
     Session(session): Session,
     key: Key,
     Event(seq): Event,
 ) -> Result<StatusCode, Problem> {
-    writer(&caller)?;
+    require_writer(&caller.who)?;
     let id = key.id(&shared, None)?;
     let name = caller.name();
-    let removed = super::remove(&shared, caller.who, session, (seq, id)).await;
+    let removed = files::remove(&shared, caller.who, session, (seq, id)).await;
     shared.audit(name, "file_delete", session.to_string(), removed.is_ok());
     removed.map(|()| StatusCode::NO_CONTENT)
 }

@@ -1,5 +1,6 @@
-//! A customer's earlier conversations. An agent may read them, within their own units, while they hold or are offered
-//! a conversation with that customer that was routed to them. Checked at every request, and audited.
+//! Access to a customer's other conversations by `through=SESSION`. An agent may read them, within their own
+//! units, while they hold or are offered a conversation with that customer that was routed to them. Access is
+//! checked and audited at every request.
 
 use std::sync::Arc;
 
@@ -16,48 +17,50 @@ use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, Summary};
 use crate::types::{Seq, SessionId};
 
-/// What says who somebody is, the strongest first. A name does not, and what a company calls otherwise has to be asked for by `contact.KEY`.
-const KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
+/// Contact attributes that identify a customer, strongest first. Another one must be named by `contact.KEY`.
+const IDENTIFYING_KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
 
-/// The right to read what one person said before.
+/// Permission to read one customer's other conversations.
 #[derive(Clone, Debug)]
-pub struct Through {
-    /// By this conversation.
+pub struct RelatedAccess {
+    /// The conversation that grants it.
     pub session: SessionId,
     /// The attribute that the conversations have in common.
     pub contact: (String, String),
-    /// As whom the others are read: staff of the caller's units, who see no more than those who served.
+    /// The identity for reading them: the caller's units without any role.
     pub who: Principal,
 }
 
-/// The right that `through=SESSION` gives; `None` when the request does not ask for it.
-pub async fn through(
+/// The access that `through=SESSION` grants, or `None` without that parameter. `filter` is the request's
+/// `contact.KEY` filter.
+pub async fn requested_access(
     shared: &Arc<ApiState>,
     caller: &Staff,
-    (params, asked): (&Params, Option<(&str, &Given)>),
-) -> Result<Option<Through>, Problem> {
+    params: &Params,
+    filter: Option<(&str, &Given)>,
+) -> Result<Option<RelatedAccess>, Problem> {
     let Some(text) = params.text("through") else { return Ok(None) };
-    let wrong = |why| Problem::field(Code::MalformedQuery, "through", why);
-    let session = SessionId::parse(text).ok_or_else(|| wrong("`through` must be a session ID."))?;
-    let found = contact(shared, caller, session, asked).await;
+    let invalid = |why| Problem::field(Code::MalformedQuery, "through", why);
+    let session = SessionId::parse(text).ok_or_else(|| invalid("`through` must be a session ID."))?;
+    let found = contact(shared, caller, session, filter).await;
     shared.audit(caller.name(), "history_read", session.to_string(), found.is_ok());
     let contact = found?.ok_or_else(|| {
-        wrong("That conversation has no `customer`, `email` or `phone` attribute to search by.")
+        invalid("That conversation has no `customer`, `email` or `phone` attribute to search by.")
     })?;
     let who = Principal {
         by: Actor::Integration("through".into()),
         roles: Vec::new(),
         units: caller.who.units.clone(),
     };
-    Ok(Some(Through { session, contact, who }))
+    Ok(Some(RelatedAccess { session, contact, who }))
 }
 
-/// What the conversation says of the person, if the caller may still look them up by it.
+/// The attribute that identifies the session's customer. Fails unless the caller may search by it.
 async fn contact(
     shared: &Arc<ApiState>,
     caller: &Staff,
     session: SessionId,
-    asked: Option<(&str, &Given)>,
+    filter: Option<(&str, &Given)>,
 ) -> Result<Option<(String, String)>, Problem> {
     let summary = shared.router.summary(caller.who.clone(), session).await?;
     let head = &summary.head;
@@ -70,9 +73,9 @@ async fn contact(
         return Err(Problem::field(Code::NotAllowed, "through", detail));
     }
     let known = |key: &&str| head.contact.get(*key).map(|value| ((*key).to_owned(), value.clone()));
-    Ok(match asked {
+    Ok(match filter {
         Some((key, given)) => known(&key).filter(|(_, known)| [&given.typed, &given.form].contains(&known)),
-        None => KEYS.iter().find_map(known),
+        None => IDENTIFYING_KEYS.iter().find_map(known),
     })
 }
 
@@ -85,13 +88,13 @@ pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId)
     Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
 }
 
-/// Whether an agent holds or is offered a conversation whose contact attributes they did not choose themselves.
+/// Whether the agent holds or is offered the conversation and did not choose its contact attributes.
 async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> Result<bool, Problem> {
     let (Actor::Staff(agent), session) = (&who.by, summary.head.id) else { return Ok(false) };
-    let day = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
+    let status = shared.router.send(Request::AgentSummary { agent: agent.clone() }).await?.into_agent()?;
     // The agent's journal learns of a transfer a moment after the session does.
     let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
-    let holds = day.held.values().filter(|held| held.session == session).any(|held| match held.stage {
+    let holds = status.held.values().filter(|held| held.session == session).any(|held| match held.stage {
         Stage::Reserved | Stage::Offered => true,
         Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
     });
@@ -103,28 +106,30 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
     Ok(first
         .events
         .iter()
-        .any(|event| matches!(&event.what, EventKind::Created(birth) if birth.creator != who.by)))
+        .any(|event| matches!(&event.what, EventKind::Created(init) if init.creator != who.by)))
 }
 
 /// The identity with which the caller reads `session`: the one that `through=` grants, or else their own.
 ///
 /// # Errors
 /// `through` is invalid or gives no access to `session`.
-pub async fn reading_as(
+pub async fn reader_of(
     shared: &Arc<ApiState>,
     caller: &Staff,
     params: &Params,
     session: SessionId,
 ) -> Result<Principal, Problem> {
-    let Some(through) = through(shared, caller, (params, None)).await? else { return Ok(caller.who.clone()) };
-    let head = shared.router.summary(through.who.clone(), session).await?.head;
-    if through.reaches(&head) { Ok(through.who) } else { Err(Code::NoSession.into()) }
+    let Some(access) = requested_access(shared, caller, params, None).await? else {
+        return Ok(caller.who.clone());
+    };
+    let head = shared.router.summary(access.who.clone(), session).await?.head;
+    if access.covers(&head) { Ok(access.who) } else { Err(Code::NoSession.into()) }
 }
 
-impl Through {
-    /// Whether a record is of the same person.
+impl RelatedAccess {
+    /// Whether a record belongs to the same customer and to one of the caller's units.
     #[must_use]
-    pub fn reaches(&self, head: &Head) -> bool {
+    pub fn covers(&self, head: &Head) -> bool {
         let (key, value) = &self.contact;
         self.who.units.contains(&head.unit) && head.contact.get(key) == Some(value)
     }

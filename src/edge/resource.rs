@@ -1,0 +1,31 @@
+//! What every resource module needs to declare its routes.
+//!
+//! A resource module has private handlers with `#[utoipa::path]` and a `routes()` that lists them, so the
+//! compiler reports a handler or a module that is not routed. A handler's doc comment is its public API
+//! documentation, and its name is its operation id.
+
+use std::sync::Arc;
+
+use axum::Extension;
+use axum::extract::State;
+use utoipa_axum::router::OpenApiRouter;
+
+use super::ApiState;
+use crate::shard::api::StaffRouter;
+
+/// Routes together with their OpenAPI description.
+pub type Routes = OpenApiRouter<Arc<ApiState>>;
+
+/// Extracts the state that all handlers share.
+pub type SharedState = State<Arc<ApiState>>;
+
+/// Extracts the router for agents, records and configuration. Only the staff listener has it.
+pub type StaffBackend = Extension<Arc<dyn StaffRouter>>;
+
+/// Builds [`Routes`] from the names of handlers.
+macro_rules! handlers {
+    ($($handler:ident),+ $(,)?) => {
+        utoipa_axum::router::OpenApiRouter::new()$(.routes(utoipa_axum::routes!($handler)))+
+    };
+}
+pub(crate) use handlers;

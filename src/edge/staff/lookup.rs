@@ -1,0 +1,42 @@
+//! Resolves the target of a transfer, ignoring case and surrounding spaces. An unknown name is rejected with
+//! the nearest name in the caller's own units.
+
+use crate::center::{Center, meant};
+use crate::json::errors::{Code, Problem};
+use crate::session::event::Target;
+use crate::session::input::Act;
+use crate::shard::api::Principal;
+use crate::text::normalize::hint;
+use crate::types::AgentId;
+
+/// Replaces the target of a transfer by its configured name. Other acts are returned unchanged.
+pub fn resolve_target(center: &Center, who: &Principal, act: Act) -> Result<Act, Problem> {
+    let Act::Transfer { target } = act else { return Ok(act) };
+    let target = match target {
+        Target::Agent(AgentId(name)) => {
+            let found = center.agent(&name).map(|(agent, _)| agent.clone());
+            Target::Agent(found.ok_or_else(|| unknown_agent(center, who, &name))?)
+        }
+        Target::Queue(name) => {
+            let found = meant(&center.queues, &name).map(|(queue, _)| queue.clone());
+            Target::Queue(found.ok_or_else(|| {
+                let own = center.queues.iter().filter(|(_, queue)| who.units.contains(&queue.unit));
+                unknown("queue", &name, own.map(|(queue, _)| queue.as_str()))
+            })?)
+        }
+    };
+    Ok(Act::Transfer { target })
+}
+
+fn unknown_agent(center: &Center, who: &Principal, name: &str) -> Problem {
+    let colleague = |units: &[String]| units.iter().any(|unit| who.units.contains(unit));
+    let own = center.agents.iter().filter(|(_, agent)| colleague(&agent.units));
+    unknown("agent", name, own.map(|(agent, _)| agent.0.as_str()))
+}
+
+fn unknown<'a>(field: &'static str, name: &str, known: impl Iterator<Item = &'a str>) -> Problem {
+    let hint = hint(name, known);
+    let stop = if hint.is_empty() { "." } else { "" };
+    let name: String = name.chars().take(64).collect();
+    Problem::field(Code::NoTarget, field, format!("Unknown {field} `{name}`{hint}{stop}"))
+}

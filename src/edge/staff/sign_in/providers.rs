@@ -1,0 +1,117 @@
+//! Single sign-on: the list of providers, and the last step of a sign-in. The page keeps the state of a pending
+//! sign-in, so any node can complete it.
+
+use axum::Json;
+use axum::response::{IntoResponse, Response};
+use futures_util::future::join_all;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::{accounts, sign_in_end};
+use crate::center::{Center, Passwords, SignIn};
+use crate::edge::ApiState;
+use crate::edge::auth::callers::Renewal;
+use crate::edge::auth::oidc::Return;
+use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::json::bodies;
+use crate::json::errors::Problem;
+use crate::shard::api::StaffRouter;
+use crate::types::AgentId;
+
+/// Longest parameter that is passed on to a provider. The codes of Entra ID have about 2 KiB.
+const PARAMETER_BYTES: usize = 16 * 1024;
+
+pub(super) fn routes() -> Routes {
+    handlers![methods]
+}
+
+/// Available sign-in methods.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Ways)]
+struct SignInMethods<'a> {
+    /// Who may use a password: `all` or `admins`.
+    passwords: &'static str,
+    /// Identity providers.
+    providers: Vec<Provider<'a>>,
+}
+
+/// An identity provider.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Way)]
+struct Provider<'a> {
+    /// Its name, for `POST /v1/sign-in`.
+    provider: &'a str,
+    /// Display title.
+    title: &'a str,
+    /// Its issuer URL, to compare with the `iss` parameter of the authorization response.
+    issuer: &'a str,
+    /// The authorization endpoint; null while the provider is unavailable.
+    authorize: Option<String>,
+    /// `client_id`.
+    client: &'a str,
+    /// `scope`.
+    scope: &'a str,
+}
+
+/// List sign-in methods
+#[utoipa::path(get, path = "/v1/sign-in", tag = "agents", operation_id = "ways",
+    responses((status = 200, body = SignInMethods)))]
+async fn methods(shared: SharedState) -> Response {
+    let (center, shared) = (shared.router.center(), &shared);
+    let mut pending = Vec::new();
+    for (name, provider) in &center.sign_in {
+        pending.push(async move {
+            Provider {
+                provider: name,
+                title: provider.title.as_deref().unwrap_or(name),
+                issuer: &provider.issuer,
+                authorize: shared.providers.authorization_endpoint(provider, &*shared.runtime).await.ok(),
+                client: &provider.client,
+                scope: &provider.scope,
+            }
+        });
+    }
+    let providers = join_all(pending).await;
+    let only_admins = center.sign_in.values().any(|provider| provider.passwords == Passwords::Admins);
+    Json(SignInMethods { passwords: if only_admins { "admins" } else { "all" }, providers }).into_response()
+}
+
+/// Completes a single sign-on: the account, and the sign-in that its tokens belong to.
+pub async fn complete_sign_in(
+    shared: &ApiState,
+    router: &dyn StaffRouter,
+    body: bodies::SignIn,
+    device: &str,
+) -> Result<(AgentId, Renewal), Problem> {
+    let center = shared.router.center();
+    let (name, provider) = find_provider(&center, body.provider.as_deref())?;
+    let required = |field: &'static str, value: Option<String>| match value {
+        Some(value) if value.len() > PARAMETER_BYTES => {
+            Err(Problem::too_large(field, PARAMETER_BYTES as u64))
+        }
+        Some(value) => Ok(value),
+        None => Err(Problem::malformed(field, "`code` requires `verifier`, `nonce` and `redirect`.")),
+    };
+    let callback = Return {
+        code: required("code", body.code)?,
+        verifier: required("verifier", body.verifier)?,
+        nonce: required("nonce", body.nonce)?,
+        redirect: required("redirect", body.redirect)?,
+    };
+    let identity = shared.providers.exchange(provider, &callback, &*shared.runtime).await?;
+    let agent = accounts::resolve(router, name, provider, identity).await?;
+    let until = sign_in_end(shared, router, &agent, device).await?;
+    Ok((agent, Renewal::by_way(name, until)))
+}
+
+/// The named provider. The name is optional if only one is configured.
+pub fn find_provider<'a>(center: &'a Center, name: Option<&str>) -> Result<(&'a str, &'a SignIn), Problem> {
+    let found = match name {
+        Some(name) => center.sign_in.get_key_value(name),
+        None => center.sign_in.first_key_value().filter(|_| center.sign_in.len() == 1),
+    };
+    let (name, provider) = found.ok_or_else(|| {
+        Problem::malformed("provider", "`provider` must be one of the names that `GET /v1/sign-in` lists.")
+    })?;
+    Ok((name, provider))
+}
