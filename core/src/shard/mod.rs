@@ -33,6 +33,7 @@ pub mod takeovers;
 #[cfg(test)]
 mod tests;
 pub mod wire;
+#[deny(clippy::wildcard_enum_match_arm)]
 mod worker;
 
 pub use config::secrets::read_secret_files;

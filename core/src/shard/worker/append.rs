@@ -4,10 +4,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::journal::{Item, Leaving, Machine, OpenJournal, WriteInFlight};
-use super::open::event_hash;
+use super::journal::{Item, Journals, Machine, OpenJournal, Trigger, WriteInFlight};
 use super::publish::Replaced;
-use super::{Done, Worker, open};
+use super::requests::senders::event_hash;
+use super::{Done, Key, Worker, backoff};
 use crate::agent::AgentDraft;
 use crate::agent::event::AgentEvent;
 use crate::limits;
@@ -107,9 +107,8 @@ impl Worker {
         let mut mutations = Vec::with_capacity(events + 2);
         let mut list = None;
         if events > 0 {
-            if matches!(journal.leaving, Leaving::GoingDormant | Leaving::Unlisting) {
+            if journal.stage.advance(Trigger::Append) {
                 // A deadline has passed before it was out of memory. It must not leave with a write that is unknown, nor at once.
-                journal.leaving = Leaving::No;
                 journal.used = self.now();
             }
             // Whoever adopted this journal must have made the claim before anything is built on it.
@@ -150,10 +149,7 @@ impl Worker {
             return;
         }
         journal.checkpoint = seq;
-        let state = match &journal.machine {
-            Machine::Session(session, _) => encoded(|out| codec::encode_session(session, out)),
-            Machine::Agent(day, _) => encoded(|out| codec::encode_agent(day, out)),
-        };
+        let state = journal.machine.encode();
         let (writer, chain, ids) = (self.epoch, journal.chain.clone(), journal.ids.hashes());
         journal.states.push_back(Checkpoint { seq, writer, chain, ids, state });
     }
@@ -185,59 +181,56 @@ impl Worker {
     }
 
     fn write(&mut self, journal: &OpenJournal, ticket: u64, batch: &Batch) {
-        let key = open::key_of(&journal.id);
+        let key = journal.key();
         let write = self.shared.rows.write(batch.clone());
         self.wait(async move { Done::Wrote(key, ticket, write.await) });
     }
 
-    pub(super) fn wrote(&mut self, key: &super::Key, ticket: u64, result: Result<(), WriteError>) {
-        let Some(journal) = self.journal(key) else { return };
-        match result {
-            Ok(()) => {
-                let Some(flight) = journal.flights.remove(&ticket) else { return };
-                let (first, last) = flight.events;
-                if flight.claim {
-                    journal.window.claim_stored(last);
-                }
-                if flight.list.is_some() {
-                    journal.window.list_stored();
-                }
-                journal.window.stored(first, last);
-                let listed = flight.list.map(|place| Replaced::ByRow(journal.id.clone(), place));
-                let took = self.shared.runtime.monotonic().saturating_sub(flight.sent);
-                crate::metrics::shard().store_write_seconds.observe(seconds(took));
-                self.stored.insert(key.clone());
-                self.replaced.extend(listed);
-            }
-            Err(error) => self.repeat_later(key, ticket, &error),
+    pub(super) fn wrote(
+        &mut self,
+        journals: &mut Journals,
+        key: Key,
+        ticket: u64,
+        result: Result<(), WriteError>,
+    ) {
+        let Some(journal) = journals.get_open(&key) else { return };
+        if let Err(error) = result {
+            return self.repeat_later(journal, ticket, &error);
         }
+        let Some(flight) = journal.flights.remove(&ticket) else { return };
+        let (first, last) = flight.events;
+        if flight.claim {
+            journal.window.claim_stored(last);
+        }
+        if flight.list.is_some() {
+            journal.window.list_stored();
+        }
+        journal.window.stored(first, last);
+        let took = Duration::from_nanos(self.shared.runtime.monotonic().saturating_sub(flight.sent));
+        crate::metrics::shard().store_write_seconds.observe(took.as_secs_f64());
+        self.stored.insert(key);
+        self.replaced.extend(flight.list.map(|place| Replaced::ByRow(journal.id.clone(), place)));
     }
 
-    /// An unknown outcome is not a failure: the same bytes again, until it is known (rule of section 1).
-    fn repeat_later(&mut self, key: &super::Key, ticket: u64, error: &WriteError) {
-        let Some(flight) = self.journal(key).and_then(|journal| journal.flights.get_mut(&ticket)) else {
-            return;
-        };
+    /// An unknown outcome is not a failure: the same bytes are sent again until the outcome is known.
+    fn repeat_later(&mut self, journal: &mut OpenJournal, ticket: u64, error: &WriteError) {
+        let Some(flight) = journal.flights.get_mut(&ticket) else { return };
         flight.tries += 1;
         let tries = flight.tries;
-        let wait = limits::REWRITE_AFTER.saturating_mul(1 << tries.min(10)).min(limits::REWRITE_MAX);
         crate::metrics::shard().store_unknown_total.inc();
         tracing::debug!(shard = self.shard, tries, error = %error, "write outcome unknown; retrying");
-        let sleep = self.shared.runtime.sleep(Duration::from_millis(wait));
-        let key = key.clone();
+        let (key, sleep) = (journal.key(), self.shared.runtime.sleep(backoff(tries)));
         self.wait(async move {
             sleep.await;
             Done::Rewrite(key, ticket)
         });
     }
 
-    pub(super) fn rewrite(&mut self, key: &super::Key, ticket: u64) {
-        self.with(key, |worker, journal| {
-            if let Some(flight) = journal.flights.get(&ticket) {
-                let batch = flight.batch.clone();
-                worker.write(journal, ticket, &batch);
-            }
-        });
+    pub(super) fn rewrite(&mut self, journals: &mut Journals, key: &Key, ticket: u64) {
+        let Some(journal) = journals.get_open(key) else { return };
+        if let Some(flight) = journal.flights.get(&ticket) {
+            self.write(journal, ticket, &flight.batch);
+        }
     }
 
     /// The event that is in memory at `seq`, for answers about it.
@@ -250,6 +243,7 @@ impl Worker {
 }
 
 /// Counts what an event means for queues and offers, before it is applied.
+#[expect(clippy::wildcard_enum_match_arm, reason = "other events have no metric")]
 fn count(session: &Session, event: &Event) {
     let shard = crate::metrics::shard();
     let offers = &shard.offers_total;
@@ -271,16 +265,4 @@ fn count(session: &Session, event: &Event) {
         let waited = Duration::from_millis(event.at.since(since)).as_secs_f64();
         shard.queue_wait.with_label_values(&[queue, outcome]).observe(waited);
     }
-}
-
-/// Nanoseconds as seconds, for a histogram.
-fn seconds(nanos: u64) -> f64 {
-    Duration::from_nanos(nanos).as_secs_f64()
-}
-
-/// The bytes that an encoder writes.
-pub(super) fn encoded(encode: impl FnOnce(&mut Vec<u8>)) -> Vec<u8> {
-    let mut out = Vec::with_capacity(1024);
-    encode(&mut out);
-    out
 }

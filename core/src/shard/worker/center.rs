@@ -1,15 +1,14 @@
 //! Another configuration is in force, and reaches those who are there already: agents at work, customers in line, conversations. What a
 //! machine can see by itself, it is only woken for; what tells of a change is asked of it here. Never decides what comes of it.
 
-use super::journal::{Machine, OpenJournal, PendingInput};
+use super::journal::{Journals, Machine, OpenJournal, PendingInput};
 use super::{Done, Worker};
 use crate::agent::AgentDay;
 use crate::agent::event::AgentAct;
 use crate::center::{Agent, Center, StaffRole};
 use crate::session::event::{Actor, AfterLeave, Notice};
-use crate::session::input::{Act, ActRequest, FromAgent};
+use crate::session::input::{Act, FromAgent};
 use crate::session::{DecisionContext, Session};
-use crate::shard::api::Principal;
 use crate::shard::api::messages::{Reply, ToAgent, ToSession};
 use crate::shard::config::centers::Place;
 use crate::types::{Audience, MessageId, Role};
@@ -41,15 +40,12 @@ impl Worker {
     }
 
     /// Everybody here hears of it.
-    pub(super) fn renewed(&mut self) {
+    pub(super) fn renewed(&mut self, journals: &mut Journals) {
         let before = std::mem::replace(&mut self.center, self.shared.centers.current());
         self.heed_center();
-        let keys: Vec<_> = self.slots.keys().cloned().collect();
-        for key in keys {
-            self.with(&key, |worker, journal| {
-                worker.heed(journal, &before);
-                worker.wake(journal);
-            });
+        for journal in journals.all_open() {
+            self.heed(journal, &before);
+            self.wake(journal);
         }
     }
 
@@ -81,17 +77,13 @@ impl Worker {
             // A party keeps the powers of its role, so a demoted supervisor must leave.
             if party.role == Role::Supervisor && supervises(was) && !supervises(is) {
                 let act = Act::Leave { then: AfterLeave::Keep };
-                let ask = ActRequest { by: Actor::Staff(agent.clone()), id: self.drawn(), after: None, act };
-                let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-                asks.push(PendingInput::Session(ToSession::Act(who, ask, Reply::Nobody)));
+                asks.push(PendingInput::internal(Actor::Staff(agent.clone()), self.drawn(), act));
                 continue;
             }
             // Who has another name than the configuration gave them keeps it.
             if was.nick != is.nick && party.nick == was.nick {
                 let act = Act::Notice { notice: Notice::Nick(is.nick.clone()), audience: Audience::All };
-                let ask = ActRequest { by: Actor::Staff(agent.clone()), id: self.drawn(), after: None, act };
-                let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-                asks.push(PendingInput::Session(ToSession::Act(who, ask, Reply::Nobody)));
+                asks.push(PendingInput::internal(Actor::Staff(agent.clone()), self.drawn(), act));
             }
         }
         if let Some((agent, reservation)) = session.assigned() {

@@ -29,31 +29,31 @@ pub mod workers;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::future::Future;
-use std::pin::Pin;
+
 use std::sync::Arc;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
 use futures_util::stream::{FuturesUnordered, StreamExt};
 
-use self::journal::{OpenJournal, PendingInput};
+use self::journal::{JournalState, Journals, OpenJournal, PendingInput};
 use self::publish::Replaced;
 use crate::center::Center;
 use crate::limits;
 use crate::runtime::{Steady, mpsc, oneshot};
 use crate::session::Asked;
-use crate::shard::api::Delivery;
 use crate::shard::api::messages::{Msg, ToMatchmaker, ToSession};
 use crate::shard::api::outbound::Answer;
+use crate::shard::api::{Delivery, RequestError};
 use crate::shard::fence::FenceChecks;
 use crate::shard::history::reading::Opened;
 use crate::shard::services::NodeServices;
 use crate::shard::services::recovery::{PendingRecovery, RecoveryPermit};
 use crate::store::journal::Epoch;
 use crate::store::journal::lists::{ActiveList, ListClock};
-use crate::store::journal::window::Part;
+
 use crate::store::reading::Active;
-use crate::store::rows::{Pending, ReadError, WriteError};
+use crate::store::rows::{Batch, Mutation, Pending, ReadError, WriteError};
 use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
 /// What all workers of an incarnation share: what their node has, and the looks for this incarnation's fence.
@@ -80,18 +80,17 @@ pub(super) enum Key {
     Agent(AgentId),
 }
 
-/// A journal as the worker knows it.
-#[derive(Debug)]
-enum JournalState {
-    /// Somebody follows it and nobody asks anything of it: it is read when its turn among those of all shards comes.
-    Queued(Vec<PendingInput>),
-    /// It is being read; what came for it waits.
-    Loading(Vec<PendingInput>),
-    /// It is open.
-    Open(Box<OpenJournal>),
-    /// It is in the hands of a method.
-    Lent,
+impl Key {
+    fn of(id: &JournalId) -> Self {
+        match id {
+            JournalId::Session(id) => Self::Session(*id),
+            JournalId::Agent(agent, _) => Self::Agent(agent.clone()),
+        }
+    }
 }
+
+/// The response to a request for which a queue has no room.
+const BUSY: RequestError = RequestError::Busy { retry_ms: limits::REPEAT_AFTER };
 
 /// What the worker waited for.
 enum Done {
@@ -115,12 +114,12 @@ enum Done {
     /// A journal that somebody follows may be opened.
     Turn(Key, Option<RecoveryPermit>),
     Relisted(open::Relisting, Result<(), WriteError>),
-    Woken(Result<timers::Woken, ReadError>),
+    Woken(Result<dormant::Woken, ReadError>),
     Left(Key, dormant::Left),
     Archived(JournalId),
     /// A system outside has answered, or will not.
     Outside(Key, Asked, Answer),
-    Paged(read::Paged),
+
     Scanned(requests::Scanned),
     /// Lists of records know a session as it was at this seq.
     Projected(Key, Seq),
@@ -150,7 +149,7 @@ pub struct Worker {
     /// The configuration that everybody here has heard of.
     center: Arc<Center>,
     inbox: mpsc::Receiver<Msg>,
-    slots: BTreeMap<Key, JournalState>,
+
     waits: FuturesUnordered<Pending<Done>>,
     timers: BTreeSet<(Time, Key)>,
     sleep: Option<(Time, Pending<()>)>,
@@ -213,7 +212,7 @@ impl Worker {
             shard,
             epoch,
             inbox,
-            slots: BTreeMap::new(),
+
             waits: FuturesUnordered::new(),
             timers: BTreeSet::new(),
             sleep: None,
@@ -241,7 +240,13 @@ impl Worker {
     }
 
     /// Recovers the shard's active journals and serves until it is stopped or finds itself deposed.
-    pub async fn run(mut self) -> End {
+    pub async fn run(self) -> End {
+        // The journals outlive the inbox, so a caller that is released cannot retry at this worker.
+        let mut journals = Journals::default();
+        self.serve(&mut journals).await
+    }
+
+    async fn serve(mut self, journals: &mut Journals) -> End {
         let fenced = self.shared.fence_checks.fenced();
         self.wait(async move {
             fenced.await;
@@ -253,21 +258,21 @@ impl Worker {
             let turn = self.turn().await;
             self.heed_clock();
             match turn {
-                Turn::Msgs(msgs) => msgs.into_iter().for_each(|msg| self.take(msg)),
-                Turn::Done(done) => done.into_iter().for_each(|done| self.done(done)),
-                Turn::Clock => self.clock(),
+                Turn::Msgs(msgs) => msgs.into_iter().for_each(|msg| self.take(journals, msg)),
+                Turn::Done(done) => done.into_iter().for_each(|done| self.done(journals, done)),
+                Turn::Clock => self.clock(journals),
                 Turn::Closed => break,
             }
-            self.check_fences();
+            self.check_fences(journals);
             if self.stamps.nearly_used_up() {
-                self.leave_readers();
+                Self::leave_readers(journals);
                 return End::UsedUp;
             }
-            if self.deposed || self.is_stopped() {
+            if self.deposed || self.is_stopped(journals) {
                 break;
             }
         }
-        self.leave_readers();
+        Self::leave_readers(journals);
         if let Some(stopping) = self.stopping.take() {
             // Whoever stops us may have given up waiting.
             let _ = stopping.send(());
@@ -277,7 +282,7 @@ impl Worker {
 
     /// Streams end with "resume", nothing more is taken in or opened, and what is in flight comes to its end. Whoever waits
     /// for something that was not decided yet is let go without an answer, and asks the next owner.
-    fn begin_stop(&mut self, done: oneshot::Sender<()>, within: Duration) {
+    fn begin_stop(&mut self, journals: &mut Journals, done: oneshot::Sender<()>, within: Duration) {
         self.stopping = Some(done);
         let late = self.shared.runtime.sleep(within);
         self.wait(async move {
@@ -287,19 +292,14 @@ impl Worker {
         self.inbox.close();
         self.recovering.clear();
         self.to_open.clear();
-        self.slots.retain(|_, slot| !matches!(slot, JournalState::Queued(_) | JournalState::Loading(_)));
-        self.leave_readers();
-        for slot in self.slots.values_mut() {
-            if let JournalState::Open(journal) = slot {
-                journal.held.clear();
-            }
-        }
+        journals.cancel_loading();
+        Self::leave_readers(journals);
+        journals.all_open().for_each(|journal| journal.held.clear());
     }
 
     /// Everybody who reads here is told to come back: to the next owner, by then.
-    fn leave_readers(&mut self) {
-        for slot in self.slots.values_mut() {
-            let JournalState::Open(journal) = slot else { continue };
+    fn leave_readers(journals: &mut Journals) {
+        for journal in journals.all_open() {
             for follower in journal.followers.drain(..) {
                 follower.to.put(match journal.id {
                     JournalId::Session(session) => Delivery::Ended { session, resume: true },
@@ -310,14 +310,11 @@ impl Worker {
     }
 
     /// What was said to others may have been lost with an owner: it is said again, unless it was answered.
-    fn repeat_wants(&mut self) {
-        let keys: Vec<Key> = self.slots.keys().cloned().collect();
-        for key in keys {
-            self.with(&key, |worker, journal| {
-                journal.sent.clear();
-                worker.effects(journal);
-                worker.after_change(journal);
-            });
+    fn repeat_wants(&mut self, journals: &mut Journals) {
+        for journal in journals.all_open() {
+            journal.sent.clear();
+            self.effects(journal);
+            self.after_change(journal);
         }
     }
 
@@ -329,55 +326,55 @@ impl Worker {
         }
     }
 
-    fn is_stopped(&self) -> bool {
-        let still = |slot: &JournalState| match slot {
-            JournalState::Open(journal) => {
-                journal.window.is_still() || journal.window.claimed() == Part::Missing
-            }
-            JournalState::Queued(_) | JournalState::Loading(_) | JournalState::Lent => true,
-        };
-        self.stopping.is_some() && (self.stop_now || self.slots.values().all(still))
+    fn is_stopped(&self, journals: &mut Journals) -> bool {
+        self.stopping.is_some() && (self.stop_now || journals.all_open().all(|journal| journal.is_settled()))
     }
 
-    fn take(&mut self, msg: Msg) {
+    fn take(&mut self, journals: &mut Journals, msg: Msg) {
         match msg {
             Msg::Session(id, what) => {
                 if matches!(what, ToSession::Act(..)) {
                     self.shared.recovery.asked();
                 }
-                self.deliver(Key::Session(id), PendingInput::Session(what));
+                self.deliver(journals, Key::Session(id), PendingInput::Session(what));
             }
-            Msg::Agent(id, what) => self.deliver(Key::Agent(id), PendingInput::Agent(what)),
-            Msg::OwnersChanged => self.repeat_wants(),
+            Msg::Agent(id, what) => self.deliver(journals, Key::Agent(id), PendingInput::Agent(what)),
+            Msg::OwnersChanged => self.repeat_wants(journals),
             Msg::Recovered(reply) => {
                 self.recovering.push(reply);
                 self.tell_recovered();
             }
-            Msg::Stop(done, within) => self.begin_stop(done, within),
+            Msg::Stop(done, within) => self.begin_stop(journals, done, within),
         }
     }
 
-    fn done(&mut self, done: Done) {
+    fn done(&mut self, journals: &mut Journals, done: Done) {
         match done {
-            Done::Opened(key, listed, result) => self.opened(key, listed, result),
+            Done::Opened(key, listed, result) => self.opened(journals, key, listed, result),
             Done::EarlierDay(id, result) => self.earlier_day(id, result),
-            Done::Wrote(key, ticket, result) => self.wrote(&key, ticket, result),
-            Done::Rewrite(key, ticket) => self.rewrite(&key, ticket),
-            Done::FenceChecked(clean) => self.fence_checked(clean),
+            Done::Wrote(key, ticket, result) => self.wrote(journals, key, ticket, result),
+            Done::Rewrite(key, ticket) => self.rewrite(journals, &key, ticket),
+            Done::FenceChecked(clean) => self.fence_checked(journals, clean),
             Done::Fenced => self.fenced(),
-            Done::Renewed => self.renewed(),
+            Done::Renewed => self.renewed(journals),
             Done::StopNow => self.stop_now = true,
             Done::Listed(result) => self.listed(result),
-            Done::Admitted(turn) => self.admitted(turn),
-            Done::Turn(key, turn) => self.open_waiting(&key, turn),
+            Done::Admitted(turn) => self.admitted(journals, turn),
+            Done::Turn(key, turn) => {
+                if let Some(JournalState::Queued(_)) = journals.get(&key) {
+                    self.load(journals, key, None, turn);
+                }
+            }
             Done::Relisted(anew, result) => self.relisted(anew, result),
-            Done::Woken(result) => self.woken(result),
-            Done::Left(key, left) => self.left(key, left),
-            Done::Archived(id) => self.archived(&id),
-            Done::Outside(key, asked, answer) => self.answered_outside(key, asked, answer),
-            Done::Paged(paged) => self.paged(paged),
-            Done::Scanned(scanned) => self.scanned(scanned),
-            Done::Projected(key, told) => self.projected(&key, told),
+            Done::Woken(result) => self.woken(journals, result),
+            Done::Left(key, left) => self.left(journals, key, left),
+            Done::Archived(id) => self.archived(journals, &id),
+            Done::Outside(key, asked, answer) => self.answered_outside(journals, key, asked, answer),
+
+            Done::Scanned(scanned) => self.scanned(journals, scanned),
+            Done::Projected(key, told) => {
+                journals.get_open(&key).into_iter().for_each(|journal| journal.projection.stored(told));
+            }
             Done::Side => {}
         }
     }
@@ -465,17 +462,24 @@ impl Worker {
 
     /// Waits for something beside everything else.
     fn wait(&mut self, what: impl Future<Output = Done> + Send + 'static) {
-        self.waits.push(Box::pin(what) as Pin<Box<_>>);
+        self.waits.push(Box::pin(what));
     }
 
-    fn journal(&mut self, key: &Key) -> Option<&mut OpenJournal> {
-        match self.slots.get_mut(key) {
-            Some(JournalState::Open(journal)) => Some(journal),
-            _ => None,
-        }
+    /// Sends a write whose outcome does not matter.
+    fn write_aside(&mut self, mutations: Vec<Mutation>) {
+        let write = self.shared.rows.write(Batch { mutations });
+        self.wait(async move {
+            let _ = write.await;
+            Done::Side
+        });
     }
 
     fn tell_matchmaker(&self, what: ToMatchmaker) -> bool {
         self.shared.local_shards.tell_matchmaker(what)
     }
+}
+
+/// The delay before the next attempt of a write or read that has failed `tries` times.
+fn backoff(tries: u32) -> Duration {
+    Duration::from_millis(limits::REWRITE_AFTER.saturating_mul(1 << tries.min(10)).min(limits::REWRITE_MAX))
 }

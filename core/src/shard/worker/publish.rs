@@ -1,16 +1,16 @@
 //! Rule 11: what is stored and covered by a clean fence check is published, in order: callers are answered, readers are shown,
 //! other journals are told. Nothing else in the program makes an event visible.
 
-use super::journal::{AfterPublish, Follower, Item, Leaving, Machine, OpenJournal};
-use super::{Done, Key, Worker, open};
+use super::journal::{AfterPublish, Follower, Item, Journals, Machine, OpenJournal};
+use super::{BUSY, Done, Key, Worker};
 use crate::limits;
-use crate::session::Refusal;
 use crate::session::event::{Actor, EventKind};
 use crate::session::input::ReservationReply;
+use crate::session::{Presence, Refusal, Session};
 use crate::shard::api::messages::{Query, Reply, ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::{Delivery, RequestError};
 use crate::store::journal::lists::ListPosition;
-use crate::store::rows::{Batch, FenceState};
+use crate::store::rows::FenceState;
 use crate::types::{JournalId, Seq, Time};
 
 /// What a clean fence check allows.
@@ -54,15 +54,19 @@ pub(super) enum Replaced {
 
 impl Worker {
     /// Asks for a fence check that covers everything that is known to be stored now.
-    pub(super) fn check_fences(&mut self) {
+    pub(super) fn check_fences(&mut self, journals: &mut Journals) {
         if self.stored.is_empty() && self.replaced.is_empty() {
             return;
         }
-        let covered = self.covered();
+        let covered = self.covered(journals);
         if covered.publish.is_empty() && covered.replaced.is_empty() {
             return;
         }
-        self.check_fence_for(covered);
+        match self.shared.fence_checks.now() {
+            Some(FenceState::Clean) => self.clean(journals, covered),
+            Some(FenceState::Fenced) => self.fenced(),
+            None => self.check_later(covered),
+        }
     }
 
     /// Refuses a caller who knows more than there is. A former owner must say nothing: the events are at a later one. The
@@ -71,25 +75,21 @@ impl Worker {
         let refusal = if journal.window.last() > Seq(0) { Refusal::Rewound } else { Refusal::NoSession };
         let waiting: usize = self.checking.iter().map(|(_, covered)| covered.ahead.len()).sum();
         if waiting >= limits::SESSION_HELD {
-            return who.refuse(RequestError::Busy { retry_ms: limits::REPEAT_AFTER });
+            return who.refuse(BUSY);
         }
-        self.check_fence_for(Covered { ahead: vec![(who, refusal)], ..Covered::default() });
-    }
-
-    fn check_fence_for(&mut self, covered: Covered) {
         match self.shared.fence_checks.now() {
-            Some(FenceState::Clean) => self.clean(covered),
+            Some(FenceState::Clean) => who.refuse(refusal.into()),
             Some(FenceState::Fenced) => self.fenced(),
-            None => self.check_later(covered),
+            None => self.check_later(Covered { ahead: vec![(who, refusal)], ..Covered::default() }),
         }
     }
 
     /// What a clean fence check that begins now would allow to publish.
-    fn covered(&mut self) -> Covered {
+    fn covered(&mut self, journals: &mut Journals) -> Covered {
         let replaced = std::mem::take(&mut self.replaced);
         let mut covered = Vec::with_capacity(self.stored.len());
         for key in std::mem::take(&mut self.stored) {
-            let Some(journal) = self.journal(&key) else { continue };
+            let Some(journal) = journals.get_open(&key) else { continue };
             match journal.window.publishable() {
                 Some(upto) => covered.push((journal.id.clone(), upto)),
                 // Nothing new, but an answer may wait for a fence check all the same: a refusal is shown, too. So may inputs
@@ -134,10 +134,10 @@ impl Worker {
     }
 
     /// Every need up to a number is served.
-    pub(super) fn fence_checked(&mut self, clean: u64) {
+    pub(super) fn fence_checked(&mut self, journals: &mut Journals, clean: u64) {
         while self.checking.front().is_some_and(|(need, _)| *need <= clean) {
             let Some((_, covered)) = self.checking.pop_front() else { break };
-            self.clean(covered);
+            self.clean(journals, covered);
         }
         self.await_check();
     }
@@ -151,19 +151,19 @@ impl Worker {
     }
 
     /// A fence check that began after all this was stored found nothing.
-    fn clean(&mut self, covered: Covered) {
+    fn clean(&mut self, journals: &mut Journals, covered: Covered) {
         crate::metrics::shard().looks_shared.inc_by(covered.publish.len() as u64);
         covered.ahead.into_iter().for_each(|(who, refusal)| who.refuse(refusal.into()));
         for (id, upto) in covered.publish {
             // An agent's next day may have begun meanwhile: the fence check was not for it.
-            self.with(&open::key_of(&id), |worker, journal| {
-                (journal.id == id).then(|| worker.publish(journal, upto))
-            });
+            if let Some(journal) = journals.get_open(&Key::of(&id)).filter(|journal| journal.id == id) {
+                self.publish(journal, upto);
+            }
         }
         for replaced in covered.replaced {
             match replaced {
                 Replaced::ByRow(id, place) => self.listed_for_good(&id, place),
-                Replaced::ByWakeup(key, wake) => self.going_dormant(&key, wake),
+                Replaced::ByWakeup(key, wake) => self.going_dormant(journals, &key, wake),
             }
         }
     }
@@ -245,11 +245,8 @@ impl Worker {
                     self.shared.local_shards.tell_agent(&agent, ToAgent::Told(reservation, told));
                 }
                 AfterPublish::Answer(session, message) => {
-                    let agent = match &journal.id {
-                        crate::types::JournalId::Agent(agent, _) => agent.clone(),
-                        crate::types::JournalId::Session(_) => continue,
-                    };
-                    self.shared.local_shards.tell_session(session, ToSession::Agent(agent, message));
+                    let JournalId::Agent(agent, _) = &journal.id else { continue };
+                    self.shared.local_shards.tell_session(session, ToSession::Agent(agent.clone(), message));
                 }
                 AfterPublish::Summary(reply, summary) => drop(reply.send(*summary)),
                 AfterPublish::AgentSummary(reply, summary) => drop(reply.send(Ok(summary))),
@@ -272,7 +269,7 @@ impl Worker {
         let at = journal.window.last();
         journal.due.push_back((at, due));
         if at == journal.window.published() {
-            self.stored.insert(open::key_of(&journal.id));
+            self.stored.insert(journal.key());
         }
     }
 
@@ -285,21 +282,13 @@ impl Worker {
         if let Some(point) = newest {
             journal.projection.again();
             // A lost checkpoint costs a longer read and nothing else, so nobody waits for it.
-            let batch = Batch { mutations: vec![point.put(&journal.id)] };
-            let write = self.shared.rows.write(batch);
-            self.wait(async move {
-                let _ = write.await;
-                Done::Side
-            });
+            self.write_aside(vec![point.put(&journal.id)]);
         }
     }
 
     /// Takes up what waited, oldest first, while it may be decided.
     pub(super) fn release_held(&mut self, journal: &mut OpenJournal) {
-        while Self::is_claimed(journal)
-            && Self::takes_inputs(journal)
-            && matches!(journal.leaving, Leaving::No)
-        {
+        while Self::is_claimed(journal) && Self::takes_inputs(journal) && !journal.stage.is_leaving() {
             let Some(what) = journal.held.pop_front() else { return };
             let waiting = journal.held.len();
             self.handle(journal, what);
@@ -311,7 +300,7 @@ impl Worker {
 
     /// Everyone who follows hears that the stream ends here.
     pub(super) fn end_streams(journal: &mut OpenJournal, resume: bool) {
-        if let crate::types::JournalId::Session(session) = journal.id {
+        if let JournalId::Session(session) = journal.id {
             for follower in journal.followers.drain(..) {
                 follower.to.put(Delivery::Ended { session, resume });
             }
@@ -325,12 +314,7 @@ impl Worker {
 }
 
 /// A follower who just joined reads as the new party, too, and counts as connected.
-fn join_follower(
-    follower: &mut Follower,
-    session: &crate::session::Session,
-    presence: &mut crate::session::Presence,
-    now: crate::types::Time,
-) {
+fn join_follower(follower: &mut Follower, session: &Session, presence: &mut Presence, now: Time) {
     if follower.reader.is_none() {
         return;
     }

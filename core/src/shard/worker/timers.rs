@@ -1,25 +1,19 @@
 //! When machines wake: one timer per journal in memory, one list in the store for those that sleep. A deadline fires once,
 //! by the event that it makes. Never fires anything that a machine did not ask for.
 
-use super::journal::{Leaving, Machine, OpenJournal};
-use super::publish::Replaced;
-use super::{Done, JournalState, Worker, open};
+use super::Worker;
+use super::journal::{Journals, Machine, OpenJournal};
 use crate::limits;
 use crate::session::DecisionContext;
-use crate::shard::services::recovery::RecoveryQueue;
-use crate::store::journal::window::Part;
-use crate::store::journal::{keys, lists};
-use crate::store::reading::{self, Due};
-use crate::store::rows::{Mutation, ReadError, Rows, Table};
-use crate::types::{JournalId, Time};
+use crate::types::Time;
 
 impl Worker {
     /// Everything whose time has come.
-    pub(super) fn clock(&mut self) {
+    pub(super) fn clock(&mut self, journals: &mut Journals) {
         let now = self.now();
         while self.timers.first().is_some_and(|(at, _)| *at <= now) {
             let Some((_, key)) = self.timers.pop_first() else { break };
-            self.with(&key, |worker, journal| worker.wake(journal));
+            journals.get_open(&key).into_iter().for_each(|journal| self.wake(journal));
         }
         if self.next_wakeup.is_some_and(|at| at <= self.today()) {
             self.next_wakeup = None;
@@ -64,7 +58,7 @@ impl Worker {
         if journal.wake.is_some_and(|set| set <= at) {
             return;
         }
-        let key = open::key_of(&journal.id);
+        let key = journal.key();
         if let Some(old) = journal.wake.replace(at) {
             self.timers.remove(&(old, key.clone()));
         }
@@ -90,169 +84,9 @@ impl Worker {
         }
     }
 
-    // -- those that sleep --
-
-    pub(super) fn read_wakeups(&mut self) {
-        let (rows, shard, now) = (self.shared.rows.clone(), self.shard, self.today());
-        let (turns, from) = (self.shared.recovery.clone(), self.wakeups_from.clone());
-        self.wait(async move {
-            Done::Woken(match from {
-                None => read_marked(&*rows, &turns, (shard, now)).await,
-                Some(from) => {
-                    reading::due(&*rows, shard, from, now).await.map(|found| Woken { mark: None, found })
-                }
-            })
-        });
-    }
-
-    /// Opens what is due, paced by the page. The wake-ups themselves stay until something else remembers the journal.
-    pub(super) fn woken(&mut self, result: Result<Woken, ReadError>) {
-        let Ok(Woken { mark, found: Due { due, next, from } }) = result else {
-            self.next_wakeup = Some(self.today().plus(limits::REPEAT_AFTER));
-            return;
-        };
-        self.wake_mark = mark.or(self.wake_mark);
-        let next = if due.len() >= limits::WAKEUPS_PAGE { Some(self.today().plus(10)) } else { next };
-        // Whoever fell asleep while this was read is not in it.
-        next.into_iter().for_each(|at| self.schedule_wakeup(at));
-        self.wakeups_from = Some(from);
-        for (at, id) in due {
-            let key = open::key_of(&id);
-            self.wakeups.entry(key.clone()).or_default().push(at);
-            match self.slots.get(&key) {
-                None => {
-                    self.slots.insert(key.clone(), JournalState::Loading(Vec::new()));
-                    self.open(key, Some(id));
-                }
-                Some(JournalState::Open(journal)) if journal.window.listed() == Part::Stored => {
-                    // The active row remembers it, once that is looked at.
-                    self.replaced.extend(self.listing.own(&id).map(|place| Replaced::ByRow(id, place)));
-                }
-                Some(JournalState::Queued(_)) => self.open_waiting(&key, None),
-                Some(_) => {}
-            }
-        }
-    }
-
-    /// When a wake-up that is written now may be due at the earliest: what lies before is not read any more, whatever the clock
-    /// says. `None` when that is not known yet, and nothing may fall asleep.
-    pub(super) fn wake_row_time(&self, wake: Option<Time>) -> Option<Option<Time>> {
-        let (Some(at), Some(mark), Some(from)) = (wake, self.wake_mark, &self.wakeups_from) else {
-            return wake.is_none().then_some(None);
-        };
-        Some(Some(at.max(mark).max(keys::due_of(from).plus(1))))
-    }
-
-    /// The wake-up's row, and with the first of this epoch the mark of this epoch: a stale owner's mark, made by a clock that
-    /// was ahead, must not hide it.
-    pub(super) fn wake_rows(&mut self, id: &JournalId, wake: Option<Time>) -> Vec<Mutation> {
-        let (Some(at), Some(mark)) = (wake, self.wake_mark) else { return Vec::new() };
-        let mut rows = vec![lists::wake_at(self.shard, at, id, self.stamps.draw())];
-        if !self.wake_marked {
-            rows.push(lists::mark_wakeups(self.shard, mark, self.stamps.draw()));
-        }
-        rows
-    }
-
-    /// Deletes the wake-ups of a journal that the active list or a later wake-up (`kept`) remembers.
-    pub(super) fn forget_wakeups(&mut self, id: &JournalId, kept: Option<Time>) {
-        let Some(times) = self.wakeups.remove(&open::key_of(id)) else { return };
-        let mut forget = Vec::new();
-        for at in times.into_iter().filter(|at| Some(*at) != kept) {
-            forget.push(lists::woken(self.shard, at, id, self.stamps.draw()));
-        }
-        if forget.is_empty() {
-            return;
-        }
-        self.wakeups_dealt += forget.len();
-        if self.wakeups_dealt >= limits::WAKEUPS_MARK_EVERY {
-            forget.extend(self.move_wake_mark());
-        }
-        // A wake-up that stays wakes a journal once for nothing.
-        self.write_aside(forget);
-    }
-
-    /// A mark that leaves behind what was dealt with: nothing that fired earlier still waits for its journal.
-    fn move_wake_mark(&mut self) -> Option<Mutation> {
-        self.wakeups_dealt = 0;
-        let read = keys::due_of(self.wakeups_from.as_ref()?);
-        let waiting = self.wakeups.values().flatten().min().copied();
-        let low = waiting.map_or(read, |at| at.min(read));
-        if self.wake_mark.is_none_or(|mark| low <= mark) {
-            return None;
-        }
-        self.wake_mark = Some(low);
-        Some(lists::mark_wakeups(self.shard, low, self.stamps.draw()))
-    }
-
-    /// A new wake-up was stored.
-    pub(super) fn schedule_wakeup(&mut self, at: Time) {
-        self.next_wakeup = Some(self.next_wakeup.map_or(at, |known| known.min(at)));
-    }
-
     /// When the journal may be asked again whether it has anything left to do.
     fn leave_at(&self, journal: &OpenJournal) -> Option<Time> {
-        (journal.is_idle() && journal.leaving == Leaving::No)
+        (journal.is_idle() && !journal.stage.is_leaving())
             .then(|| journal.used.plus(limits::DORMANT_AFTER).max(self.now().plus(1_000)))
-    }
-}
-
-/// What a reading of the list of sleepers found, and in the first one its mark.
-pub(super) struct Woken {
-    mark: Option<Time>,
-    found: Due,
-}
-
-/// The first reading, from the mark.
-async fn read_marked(
-    rows: &dyn Rows,
-    turns: &RecoveryQueue,
-    (shard, now): (u16, Time),
-) -> Result<Woken, ReadError> {
-    let turn = turns.next_mark().await;
-    let mark = reading::mark(rows, Table::Wakeups, shard).await?;
-    drop(turn);
-    let _turn = turns.next().await;
-    let due = mark.as_ref().map_or(Time(0), keys::due_of);
-    let found = reading::due(rows, shard, mark.unwrap_or(reading::AFTER_MARK), now).await?;
-    Ok(Woken { mark: Some(due), found })
-}
-
-#[cfg(test)]
-mod tests {
-    use std::sync::Arc;
-
-    use super::*;
-    use crate::runtime::{Real, Runtime, mpsc};
-    use crate::shard::fence::{CheckPace, FenceChecks};
-    use crate::shard::services::local::NoRemoteShards;
-    use crate::shard::start::services;
-    use crate::shard::worker::WorkerServices;
-    use crate::store::journal::Epoch;
-    use crate::store::rows::FenceKey;
-    use crate::store::rows::embedded::{Options, open};
-
-    #[tokio::test]
-    async fn a_wake_up_that_is_stored_while_the_sleepers_are_read_is_heeded() {
-        let folder = tempfile::tempdir().unwrap();
-        let rows = open(Options { reserve_bytes: 0, ..Options::new(folder.path()) }).unwrap();
-        let runtime: Arc<dyn Runtime> = Real::start();
-        let services =
-            services((runtime.clone(), rows.clone()), (1, [0; 32]), Arc::new(NoRemoteShards), None)
-                .await
-                .unwrap();
-        let fence_checks =
-            FenceChecks::start(&runtime, rows, FenceKey { generation: 1, number: 1 }, CheckPace::default());
-        let (_door, inbox) = mpsc::channel(1);
-        let mut worker = Worker::new(WorkerServices { services, fence_checks }, 0, Epoch::new(1, 1), inbox);
-        let later = |worker: &Worker, millis| worker.now().plus(millis);
-        let (soon, late) = (later(&worker, 60_000), later(&worker, 90_000));
-        for next in [None, Some(late)] {
-            worker.next_wakeup = None;
-            worker.schedule_wakeup(soon);
-            let found = Due { due: Vec::new(), next, from: reading::AFTER_MARK };
-            worker.woken(Ok(Woken { mark: None, found }));
-            assert_eq!(worker.next_wakeup, Some(soon));
-        }
     }
 }

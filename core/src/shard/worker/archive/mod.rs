@@ -7,21 +7,21 @@ use std::sync::Arc;
 
 pub(super) use projection::Projection;
 
-use super::append::encoded;
-use super::journal::{Leaving, Machine, OpenJournal, PendingInput};
-use super::{Done, JournalState, Key, Worker, open};
+use super::journal::{Follower, Journals, Machine, OpenJournal, PendingInput, Stage, Trigger};
+use super::{Done, Key, Worker, backoff};
+use crate::agent::event::{AgentAct, AgentEventKind};
 use crate::limits;
-use crate::runtime::Runtime;
+use crate::runtime::{Runtime, oneshot};
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::shard::api::RequestError;
-use crate::shard::api::messages::ToAgent;
+use crate::shard::api::messages::{Reply, ToAgent};
 use crate::store::codec;
 use crate::store::journal::epoch_start::Chain;
 use crate::store::journal::record::{Parts, RecordHead, delete_journal};
 use crate::store::journal::row::Stored;
 use crate::store::reading;
 use crate::store::rows::{Batch, Mutation, Rows};
-use crate::types::{AgentId, JournalId, ReservationId, Seq};
+use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq};
 
 /// Where the record comes from.
 enum Record {
@@ -49,43 +49,23 @@ struct Sealing {
 impl Worker {
     /// Begins the end of a journal whose last event is published.
     pub(super) fn archive(&mut self, journal: &mut OpenJournal) {
-        if journal.leaving == Leaving::Archiving || !journal.window.is_still() || !journal.due.is_empty() {
+        if !journal.window.is_still() || !journal.due.is_empty() || !journal.stage.advance(Trigger::Archive) {
             return;
         }
-        journal.leaving = Leaving::Archiving;
-        let state = match &journal.machine {
-            Machine::Session(session, _) => encoded(|out| codec::encode_session(session, out)),
-            Machine::Agent(day, _) => encoded(|out| codec::encode_agent(day, out)),
-        };
-        let heads = self.head_rows(journal);
-        let places = self.listing.begin_end(&journal.id);
-        let unlists = self.unlists(&journal.id, places);
-        let sealing = Sealing {
-            rows: self.shared.rows.clone(),
-            runtime: self.shared.runtime.clone(),
-            id: journal.id.clone(),
-            chain: journal.chain.clone(),
-            last: journal.window.last(),
-            record: Record::New(state),
-            heads,
-            unlists,
-        };
-        let id = journal.id.clone();
-        self.wait(async move {
-            sealing.run().await;
-            Done::Archived(id)
-        });
+        let (record, heads) = (Record::New(journal.machine.encode()), self.head_rows(journal));
+        self.start_archiver(journal.id.clone(), journal.chain.clone(), journal.window.last(), record, heads);
     }
 
     /// A journal whose record is there: whoever waits is answered from the record, and the removal is finished.
     pub(super) fn closed(
         &mut self,
+        journals: &mut Journals,
         id: JournalId,
         proof: RecordHead,
         remove: bool,
         waiting: Vec<PendingInput>,
     ) {
-        let key = open::key_of(&id);
+        let key = Key::of(&id);
         // A wake-up that came after the end is for nobody.
         self.forget_wakeups(&id, None);
         // Whoever lists a journal and finds its record takes it off the list in its own epoch, also when it was opened for
@@ -103,26 +83,29 @@ impl Worker {
             }
             // The waiters of an agent go to the next day, which is found by name.
             _ if matches!(id, JournalId::Agent(..)) => {
-                waiting.into_iter().for_each(|what| self.deliver(key.clone(), what));
+                waiting.into_iter().for_each(|what| self.deliver(journals, key.clone(), what));
             }
-            _ => waiting.into_iter().for_each(|what| open::refuse(what, RequestError::Quarantined)),
+            _ => waiting.into_iter().for_each(|what| what.reject(RequestError::Quarantined)),
         }
     }
 
-    /// Ends what an earlier owner began: its record is there.
+    /// Completes the archiving of a journal whose record a previous owner stored.
     pub(super) fn finish(&mut self, id: JournalId, proof: &RecordHead) {
+        self.start_archiver(id, Vec::new(), proof.last, Record::Found(Box::new(proof.clone())), Vec::new());
+    }
+
+    fn start_archiver(
+        &mut self,
+        id: JournalId,
+        chain: Chain,
+        last: Seq,
+        record: Record,
+        heads: Vec<Mutation>,
+    ) {
         let places = self.listing.begin_end(&id);
         let unlists = self.unlists(&id, places);
-        let sealing = Sealing {
-            rows: self.shared.rows.clone(),
-            runtime: self.shared.runtime.clone(),
-            id: id.clone(),
-            chain: Vec::new(),
-            last: proof.last,
-            record: Record::Found(Box::new(proof.clone())),
-            heads: Vec::new(),
-            unlists,
-        };
+        let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
+        let sealing = Sealing { rows, runtime, id: id.clone(), chain, last, record, heads, unlists };
         self.wait(async move {
             sealing.run().await;
             Done::Archived(id)
@@ -130,19 +113,19 @@ impl Worker {
     }
 
     /// The record is stored and the journal gone.
-    pub(super) fn archived(&mut self, id: &JournalId) {
-        let key = open::key_of(id);
+    pub(super) fn archived(&mut self, journals: &mut Journals, id: &JournalId) {
+        let key = Key::of(id);
         // The list may have been read while the journal ended, and named it once more.
         let late = self.listing.unended_rows(id);
         self.listing.remove_all(id);
         self.take_off(id, late);
         self.maintain_list();
         let Some(journal) =
-            self.journal(&key).filter(|journal| journal.id == *id && journal.leaving == Leaving::Archiving)
+            journals.get_open(&key).filter(|journal| journal.id == *id && journal.stage == Stage::Archiving)
         else {
             // An earlier owner's record: what that day still held begins a new one when the agent's name is opened, if
             // nobody has done so meanwhile.
-            return self.open_day(key);
+            return self.open_day(journals, key);
         };
         let next_day = match &journal.machine {
             Machine::Agent(day, _) => Some(day.next_day())
@@ -158,50 +141,50 @@ impl Worker {
         };
         // What came while the day was sealed is newer than what the day hands on.
         let held = std::mem::take(&mut journal.held);
-        self.gone(&key);
+        self.gone(journals, &key);
         if next_day.is_none() && followers.is_empty() && held.is_empty() {
-            return self.open_day(key);
+            return self.open_day(journals, key);
         }
-        self.deliver_next_day(key.clone(), next_day.unwrap_or_default(), followers);
-        held.into_iter().for_each(|what| self.deliver(key.clone(), what));
+        self.deliver_next_day(journals, key.clone(), next_day.unwrap_or_default(), followers);
+        held.into_iter().for_each(|what| self.deliver(journals, key.clone(), what));
     }
 
-    fn open_day(&mut self, key: Key) {
-        if matches!(key, Key::Agent(_)) && !self.slots.contains_key(&key) {
-            self.slots.insert(key.clone(), JournalState::Loading(Vec::new()));
-            self.open(key, None);
+    fn open_day(&mut self, journals: &mut Journals, key: Key) {
+        if matches!(key, Key::Agent(_)) && journals.get(&key).is_none() {
+            self.load(journals, key, None, None);
         }
     }
 
     /// An agent who is still signed in goes on in a new day, with the streams that follow.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only sign-ins and readiness carry over")]
     fn deliver_next_day(
         &mut self,
+        journals: &mut Journals,
         key: Key,
-        what: Vec<crate::agent::event::AgentEventKind>,
-        followers: Vec<super::journal::Follower>,
+        what: Vec<AgentEventKind>,
+        followers: Vec<Follower>,
     ) {
         let Key::Agent(_) = &key else { return };
         for follower in followers {
             let device = follower.device.clone().unwrap_or_default();
-            let (reply, _) = crate::runtime::oneshot::channel();
-            self.deliver(key.clone(), PendingInput::Agent(ToAgent::Attach(device, follower.to, reply)));
+            let (reply, _) = oneshot::channel();
+            self.deliver(
+                journals,
+                key.clone(),
+                PendingInput::Agent(ToAgent::Attach(device, follower.to, reply)),
+            );
         }
         for what in what {
             let act = match what {
-                crate::agent::event::AgentEventKind::SignedIn { device, capacity, queues } => {
-                    crate::agent::event::AgentAct::SignIn { device, capacity, queues }
+                AgentEventKind::SignedIn { device, capacity, queues } => {
+                    AgentAct::SignIn { device, capacity, queues }
                 }
-                crate::agent::event::AgentEventKind::State { ready, reason } => {
-                    crate::agent::event::AgentAct::State { ready, reason }
-                }
+                AgentEventKind::State { ready, reason } => AgentAct::State { ready, reason },
                 // The opening is written by whoever opens the new day, with what the record says is held.
                 _ => continue,
             };
-            let id = crate::types::MessageId(format!("{:032x}", self.shared.runtime.random()));
-            self.deliver(
-                key.clone(),
-                PendingInput::Agent(ToAgent::Act(id, act, crate::shard::api::messages::Reply::Nobody)),
-            );
+            let id = MessageId(format!("{:032x}", self.shared.runtime.random()));
+            self.deliver(journals, key.clone(), PendingInput::Agent(ToAgent::Act(id, act, Reply::Nobody)));
         }
     }
 
@@ -280,16 +263,12 @@ impl Sealing {
                 return Err(proof);
             }
             tries += 1;
-            self.pause(tries).await;
+            self.runtime.sleep(backoff(tries)).await;
         }
     }
 
     async fn store(&self, mutations: Vec<Mutation>) {
         store(&*self.rows, &*self.runtime, mutations).await;
-    }
-
-    async fn pause(&self, tries: u32) {
-        pause(&*self.runtime, tries).await;
     }
 }
 
@@ -302,13 +281,8 @@ pub(super) async fn store(rows: &dyn Rows, runtime: &dyn Runtime, mutations: Vec
     let mut tries = 0;
     while rows.write(batch.clone()).await.is_err() {
         tries += 1;
-        pause(runtime, tries).await;
+        runtime.sleep(backoff(tries)).await;
     }
-}
-
-async fn pause(runtime: &dyn Runtime, tries: u32) {
-    let wait = limits::REWRITE_AFTER.saturating_mul(1 << tries.min(10)).min(limits::REWRITE_MAX);
-    runtime.sleep(std::time::Duration::from_millis(wait)).await;
 }
 
 #[cfg(test)]

@@ -3,10 +3,9 @@
 
 use futures_util::future::OptionFuture;
 
-use crate::session::event::EventKind;
 use crate::shard::history::records::{index_names, month};
-use crate::shard::worker::journal::{Item, Leaving, OpenJournal};
-use crate::shard::worker::{Done, Worker, open};
+use crate::shard::worker::journal::{Item, OpenJournal};
+use crate::shard::worker::{Done, Worker};
 use crate::store::codec::encode_head;
 use crate::store::journal::Epoch;
 use crate::store::journal::adopt::Adopted;
@@ -57,14 +56,14 @@ impl Projection {
     }
 
     /// What was told of this seq is stored.
-    fn stored(&mut self, told: Seq) {
+    pub fn stored(&mut self, told: Seq) {
         self.is_stored |= self.told == told;
     }
 }
 
 impl Worker {
     /// The record's head and the rows by which it is found, as the published state says.
-    pub(in crate::shard::worker) fn head_rows(&mut self, journal: &mut OpenJournal) -> Vec<Mutation> {
+    pub(crate) fn head_rows(&mut self, journal: &mut OpenJournal) -> Vec<Mutation> {
         let JournalId::Session(_) = journal.id else { return Vec::new() };
         let Some(session) = journal.session() else { return Vec::new() };
         let head = session.head();
@@ -79,10 +78,10 @@ impl Worker {
     }
 
     /// Tells the lists when something that they show has changed and all of it is published.
-    pub(in crate::shard::worker) fn project(&mut self, journal: &mut OpenJournal) {
+    pub(crate) fn project(&mut self, journal: &mut OpenJournal) {
         let published = journal.window.published();
         let known = journal.projection;
-        if published != journal.window.last() || known.upto == published || journal.leaving != Leaving::No {
+        if published != journal.window.last() || known.upto == published || journal.stage.is_leaving() {
             return;
         }
         if !known.is_due && !has_changed(journal) {
@@ -94,7 +93,7 @@ impl Worker {
         if mutations.is_empty() {
             return;
         }
-        let (rows, key) = (self.shared.rows.clone(), open::key_of(&journal.id));
+        let (rows, key) = (self.shared.rows.clone(), journal.key());
         self.wait(async move {
             let _turn = turn.await;
             // What is lost is told again with the next change, by the next owner, or when the session sleeps or ends.
@@ -104,26 +103,13 @@ impl Worker {
             }
         });
     }
-
-    pub(in crate::shard::worker) fn projected(&mut self, key: &super::Key, told: Seq) {
-        self.journal(key).into_iter().for_each(|journal| journal.projection.stored(told));
-    }
 }
 
 /// Whether more than the time of the last activity has changed since the lists were told.
 fn has_changed(journal: &OpenJournal) -> bool {
     let since = journal.projection.upto;
     journal.recent.iter().rev().take_while(|recent| recent.seq > since).any(|recent| match &recent.item {
-        Item::Session(event) => matches!(
-            event.what,
-            EventKind::Created(_)
-                | EventKind::Joined(_)
-                | EventKind::Queued { .. }
-                | EventKind::Assigned { .. }
-                | EventKind::Closed { .. }
-                | EventKind::Stopped { .. }
-                | EventKind::Disposition { .. }
-        ),
+        Item::Session(event) => event.what.properties().changes_head,
         Item::Agent(_) => false,
     })
 }

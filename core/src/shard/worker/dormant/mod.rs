@@ -1,9 +1,13 @@
 //! Rule 20, dormancy: a journal that nobody follows and that waits for nothing soon leaves memory. What remains is its rows
 //! and one that says when to wake it. Never leaves while a write is unknown.
 
-use super::journal::{Leaving, Machine, OpenJournal};
+mod wakeups;
+
+pub(super) use wakeups::Woken;
+
+use super::journal::{Journals, Machine, OpenJournal, Stage, Trigger};
 use super::publish::Replaced;
-use super::{Done, JournalState, Key, Worker, archive, open};
+use super::{Done, Key, Worker, archive};
 use crate::limits;
 use crate::store::journal::window::Part;
 use crate::store::rows::{Batch, WriteError};
@@ -21,13 +25,14 @@ impl Worker {
     /// Lets a journal go that has nothing left to do.
     pub(super) fn consider_leaving(&mut self, journal: &mut OpenJournal) {
         let now = self.now();
-        if !journal.is_idle() || journal.leaving != Leaving::No {
+        if !journal.is_idle() || journal.stage != Stage::Active {
             return;
         }
         if journal.window.last() == Seq(0) {
             // Nothing was ever written under this id: nothing is there to remember.
-            self.drop_later(journal);
-            return;
+            journal.stage.advance(Trigger::Discard);
+            let key = journal.key();
+            return self.wait(async move { Done::Left(key, Left::Unlisted) });
         }
         let wake = self.machine_wake(journal);
         let soon = wake.is_some_and(|at| at < now.plus(limits::DORMANT_AHEAD));
@@ -39,7 +44,7 @@ impl Worker {
         };
         // Its deadline is by its own time, and who wakes it goes by the time of day.
         let is_apart = wake.is_some() && journal.ahead.abs_diff(self.set) > limits::CLOCK_ASLEEP;
-        if !rested || soon || wanted || is_apart || journal.storing_wakeup {
+        if !rested || soon || wanted || is_apart {
             return;
         }
         if journal.window.claimed() != Part::Stored {
@@ -48,19 +53,18 @@ impl Worker {
             return self.ensure_claimed(journal);
         }
         let Some(wake) = self.wake_row_time(wake.map(|at| at.moved(journal.ahead))) else { return };
-        journal.leaving = Leaving::GoingDormant;
-        journal.storing_wakeup = true;
+        journal.stage.advance(Trigger::WakeupSent);
         self.save_state(journal);
         let mut mutations: Vec<_> =
             journal.states.drain(..).next_back().map(|point| point.put(&journal.id)).into_iter().collect();
         mutations.extend(self.wake_rows(&journal.id, wake));
         mutations.extend(self.head_rows(journal));
-        let key = open::key_of(&journal.id);
+        let key = journal.key();
         let write = self.shared.rows.write(Batch { mutations });
         self.wait(async move { Done::Left(key, Left::WakeupStored(wake, write.await)) });
     }
 
-    pub(super) fn left(&mut self, key: Key, left: Left) {
+    pub(super) fn left(&mut self, journals: &mut Journals, key: Key, left: Left) {
         match left {
             Left::WakeupStored(wake, Ok(())) => {
                 self.wake_marked |= wake.is_some();
@@ -68,61 +72,45 @@ impl Worker {
                 self.replaced.push(Replaced::ByWakeup(key, wake));
             }
             Left::WakeupStored(_, Err(_)) => {
-                self.with(&key, |worker, journal| {
-                    journal.storing_wakeup = false;
-                    if journal.leaving == Leaving::GoingDormant {
-                        journal.leaving = Leaving::No;
-                    }
-                    journal.used = worker.now();
-                });
+                let Some(journal) = journals.get_open(&key) else { return };
+                journal.stage.advance(Trigger::WakeupAbandoned);
+                journal.used = self.now();
             }
-            Left::Unlisted => self.unlisted(&key),
+            Left::Unlisted => self.unlisted(journals, key),
         }
     }
 
     /// The active rows are gone, and so is the journal, unless something has happened meanwhile: a store that is silent for long
     /// lets deadlines pass.
-    fn unlisted(&mut self, key: &Key) {
-        let Some(journal) = self.journal(key).filter(|journal| journal.leaving == Leaving::Unlisting) else {
+    fn unlisted(&mut self, journals: &mut Journals, key: Key) {
+        let Some(journal) = journals.get_open(&key).filter(|journal| journal.stage == Stage::Unlisting)
+        else {
             return;
         };
         let was_ever = journal.window.last() > Seq(0);
-        self.gone(key);
-        if was_ever && self.wakeups.contains_key(key) && !self.slots.contains_key(key) {
+        self.gone(journals, &key);
+        if was_ever && self.wakeups.contains_key(&key) && journals.get(&key).is_none() {
             // Its wake-up came before it was asleep, and does not come again.
-            self.slots.insert(key.clone(), JournalState::Loading(Vec::new()));
-            self.open(key.clone(), None);
+            self.load(journals, key, None, None);
         }
         self.maintain_list();
     }
 
-    /// The wake-up is stored and checked: the active row may go, unless something came meanwhile.
-    pub(super) fn going_dormant(&mut self, key: &Key, wake: Option<Time>) {
-        self.with(key, |worker, journal| {
-            journal.storing_wakeup = false;
-            worker.forget_wakeups(&journal.id, wake);
-            worker.begin_unlisting(journal);
-        });
-    }
-
-    fn begin_unlisting(&mut self, journal: &mut OpenJournal) {
-        if journal.leaving != Leaving::GoingDormant {
-            return;
+    /// The wake-up is stored and checked, so the active-list rows may be deleted if the journal is still idle.
+    pub(super) fn going_dormant(&mut self, journals: &mut Journals, key: &Key, wake: Option<Time>) {
+        let Some(journal) = journals.get_open(key) else { return };
+        self.forget_wakeups(&journal.id, wake);
+        let trigger = if journal.is_idle() { Trigger::WakeupConfirmed } else { Trigger::WakeupAbandoned };
+        if journal.stage.advance(trigger) && journal.stage == Stage::Unlisting {
+            self.unlist(journal);
         }
-        if !journal.is_idle() {
-            journal.leaving = Leaving::No;
-            return;
-        }
-        journal.leaving = Leaving::Unlisting;
-        self.unlist(journal);
     }
 
     fn unlist(&mut self, journal: &mut OpenJournal) {
         journal.window.unlisted();
         let places = self.listing.remove_all(&journal.id);
         let deletes = self.unlists(&journal.id, places);
-        let (key, rows, runtime) =
-            (open::key_of(&journal.id), self.shared.rows.clone(), self.shared.runtime.clone());
+        let (key, rows, runtime) = (journal.key(), self.shared.rows.clone(), self.shared.runtime.clone());
         // Until they are gone, it is unknown whether it is listed, and whoever comes waits.
         self.wait(async move {
             archive::store(&*rows, &*runtime, deletes).await;
@@ -131,8 +119,8 @@ impl Worker {
     }
 
     /// The journal is out of memory; what came meanwhile opens it again.
-    pub(super) fn gone(&mut self, key: &Key) {
-        let Some(JournalState::Open(mut journal)) = self.slots.remove(key) else { return };
+    pub(super) fn gone(&mut self, journals: &mut Journals, key: &Key) {
+        let Some(mut journal) = journals.remove(key) else { return };
         if let Some(at) = journal.wake {
             self.timers.remove(&(at, key.clone()));
         }
@@ -143,14 +131,7 @@ impl Worker {
         // It is not counted any more when somebody opens it again.
         drop(journal);
         for what in held {
-            self.deliver(key.clone(), what);
+            self.deliver(journals, key.clone(), what);
         }
-    }
-
-    /// Forgets a journal that never was, once the present turn has let go of it.
-    fn drop_later(&mut self, journal: &mut OpenJournal) {
-        journal.leaving = Leaving::Unlisting;
-        let key = open::key_of(&journal.id);
-        self.wait(async move { Done::Left(key, Left::Unlisted) });
     }
 }

@@ -3,8 +3,8 @@
 
 mod outbound;
 
+use super::Worker;
 use super::journal::{Machine, NoteContent, NoteTopic, OpenJournal};
-use super::{Done, Worker};
 use crate::agent::event::AgentInput;
 use crate::agent::{AgentEffect, PendingAgentEffect};
 use crate::limits;
@@ -12,8 +12,8 @@ use crate::routing::Seek;
 use crate::session::Effect;
 use crate::session::input::FromAgent;
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use crate::store::rows::Batch;
-use crate::types::{JournalId, Time};
+use crate::store::journal::record::put_head;
+use crate::types::{JournalId, Seq, Time};
 
 impl Worker {
     /// Performs what the state wants now, as far as it is published.
@@ -45,7 +45,9 @@ impl Worker {
         let (id, effects) = (session.id(), session.effects());
         let (mut seeks, mut asks) = (false, false);
         for effect in effects {
-            let Some(()) = self.ready(journal, effect.after) else { continue };
+            if !self.ready(journal, effect.after) {
+                continue;
+            }
             match effect.what {
                 Effect::Seek { queue, priority, since, prefer, avoid } => {
                     seeks = true;
@@ -89,7 +91,9 @@ impl Worker {
         let Machine::Agent(day, _) = &journal.machine else { return };
         let (agent, effects) = (day.agent().clone(), day.effects(now));
         for effect in effects {
-            let Some(()) = self.ready(journal, effect.after) else { continue };
+            if !self.ready(journal, effect.after) {
+                continue;
+            }
             match effect.want {
                 AgentEffect::Announce { queues, free, idle_since } => {
                     let idle_since = idle_since.moved(self.set - journal.ahead);
@@ -107,7 +111,7 @@ impl Worker {
                     }
                 }
                 AgentEffect::Tell { session, message } => {
-                    let message = by_day(message, self.set - journal.ahead);
+                    let message = shift_deadline(message, self.set - journal.ahead);
                     if self.due_again(journal, NoteTopic::Tell(session), NoteContent::Told(message.clone())) {
                         self.shared
                             .local_shards
@@ -126,13 +130,13 @@ impl Worker {
         }
     }
 
-    /// Whether an effect's event is published; one that waits for an adopted event makes the claim happen.
-    fn ready(&mut self, journal: &mut OpenJournal, after: crate::types::Seq) -> Option<()> {
-        if after <= journal.window.published() {
-            return Some(());
+    /// Whether the event that an effect depends on is published. If it was only adopted, this sends the claim.
+    fn ready(&mut self, journal: &mut OpenJournal, after: Seq) -> bool {
+        let is_published = after <= journal.window.published();
+        if !is_published {
+            self.ensure_claimed(journal);
         }
-        self.ensure_claimed(journal);
-        None
+        is_published
     }
 
     /// Whether something that others have not answered is to be said now: it is new, or was said long enough ago.
@@ -182,31 +186,25 @@ impl Worker {
         }
     }
 
-    /// Notes which day of an agent is the present one, so that it is found by the agent's name.
+    /// Stores which day of an agent is the current one, so that it can be found by the agent's name.
     pub(super) fn note_day(&mut self, journal: &OpenJournal) {
         let JournalId::Agent(agent, run) = &journal.id else { return };
-        let note = crate::store::journal::record::put_head(
-            &JournalId::Agent(agent.clone(), 0),
-            run.to_be_bytes().to_vec(),
-            i64::from(*run),
-        );
-        let write = self.shared.rows.write(Batch { mutations: vec![note] });
-        self.wait(async move {
-            // A note that is lost costs a few reads more: the days are found one after another.
-            let _ = write.await;
-            Done::Side
-        });
+        let row = put_head(&JournalId::Agent(agent.clone(), 0), run.to_be_bytes().to_vec(), i64::from(*run));
+        // If this write is lost, a reader finds the day by reading the days in order.
+        self.write_aside(vec![row]);
     }
 }
 
-/// What an agent's journal says, with its deadline by the time of day.
-fn by_day(message: FromAgent, later: i64) -> FromAgent {
-    match message {
-        FromAgent::Reserved { reservation, agent, queue, deadline } => {
-            FromAgent::Reserved { reservation, agent, queue, deadline: deadline.moved(later) }
-        }
-        other => other,
+/// The message with its deadline shifted by `millis`. Journals exchange deadlines in wall-clock time.
+pub(super) fn shift_deadline(mut message: FromAgent, millis: i64) -> FromAgent {
+    match &mut message {
+        FromAgent::Reserved { deadline, .. } => *deadline = deadline.moved(millis),
+        FromAgent::GaveUp { .. }
+        | FromAgent::Holds { .. }
+        | FromAgent::Left { .. }
+        | FromAgent::Done { .. } => {}
     }
+    message
 }
 
 /// When an agent's journal must say it again, if nobody answers.

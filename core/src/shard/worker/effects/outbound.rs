@@ -6,16 +6,14 @@ use std::time::Duration;
 
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice};
-use crate::session::input::{Act, ActRequest};
+use crate::session::input::Act;
 use crate::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry};
 use crate::session::{Asked, Session};
-use crate::shard::api::Principal;
-use crate::shard::api::messages::{Reply, ToSession};
 use crate::shard::api::outbound::{Answer, Request};
 use crate::shard::config::centers::Place;
 use crate::shard::history::reading;
-use crate::shard::worker::journal::{Machine, OpenJournal, PendingInput};
-use crate::shard::worker::{Done, Key, Worker, open};
+use crate::shard::worker::journal::{Journals, Machine, OpenJournal, PendingInput};
+use crate::shard::worker::{Done, Key, Worker};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
@@ -32,7 +30,7 @@ impl Worker {
             return;
         }
         journal.outside = Some(asked);
-        let key = open::key_of(&journal.id);
+        let key = journal.key();
         let Some((request, place)) = self.request(journal, asked) else {
             // A bot that is no longer configured fails by the clock, at once.
             if let (Asked::Step(_), Some(session)) = (asked, journal.session()) {
@@ -93,8 +91,14 @@ impl Worker {
     }
 
     /// Passes a response to the session, unless the request is obsolete.
-    pub(crate) fn answered_outside(&mut self, key: Key, asked: Asked, answer: Answer) {
-        let Some(journal) = self.journal(&key).filter(|journal| journal.outside == Some(asked)) else {
+    pub(crate) fn answered_outside(
+        &mut self,
+        journals: &mut Journals,
+        key: Key,
+        asked: Asked,
+        answer: Answer,
+    ) {
+        let Some(journal) = journals.get_open(&key).filter(|journal| journal.outside == Some(asked)) else {
             return;
         };
         let act = match (asked, answer) {
@@ -122,9 +126,7 @@ impl Worker {
             log_failure(session, &format!("invalid response: {refusal}"));
         }
         let id = MessageId(format!("outside-{:032x}", self.shared.runtime.random()));
-        let ask = ActRequest { by: Actor::System, id, after: None, act };
-        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
-        self.deliver(key, PendingInput::Session(ToSession::Act(who, ask, Reply::Nobody)));
+        self.deliver(journals, key, PendingInput::internal(Actor::System, id, act));
     }
 }
 
@@ -167,7 +169,27 @@ impl TranscriptBuilder {
                 self.authors.insert(joined.id, (joined.role, joined.nick.clone()));
                 return None;
             }
-            _ => return None,
+            EventKind::Notice(Notice::Custom { .. } | Notice::Read(_))
+            | EventKind::Created(_)
+            | EventKind::Left { .. }
+            | EventKind::Away(_)
+            | EventKind::Back(_)
+            | EventKind::Data { .. }
+            | EventKind::Step { .. }
+            | EventKind::Queued { .. }
+            | EventKind::Offered { .. }
+            | EventKind::OfferEnded { .. }
+            | EventKind::Assigned { .. }
+            | EventKind::Concluded { .. }
+            | EventKind::Transferred(_)
+            | EventKind::Disposition { .. }
+            | EventKind::Note { .. }
+            | EventKind::IdleAlert { .. }
+            | EventKind::Closed { .. }
+            | EventKind::Stopped { .. }
+            | EventKind::FileGone { .. }
+            | EventKind::Settled { .. }
+            | EventKind::Unknown(_) => return None,
         };
         let is_visible = match event.audience {
             Audience::All => true,

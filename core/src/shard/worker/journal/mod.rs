@@ -2,8 +2,10 @@
 //! Never performs IO and never decides what an input means.
 
 mod gauge;
+mod state;
 
-pub(super) use gauge::OpenGauge;
+use gauge::OpenGauge;
+pub(super) use state::{JournalState, Journals, Stage, Trigger};
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -14,12 +16,14 @@ use crate::limits;
 use crate::routing::Seek;
 use crate::runtime::oneshot;
 use crate::session::event::{Actor, Event, ReservationCommand};
-use crate::session::input::{FromAgent, ReservationReply};
+use crate::session::input::{Act, ActRequest, FromAgent, ReservationReply};
 use crate::session::{Asked, Presence, Reader, Session};
 use crate::shard::api::messages::{Query, Reply, ToAgent, ToSession};
 use crate::shard::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
+use crate::shard::worker::Key;
 use crate::shard::worker::archive::Projection;
 use crate::shard::worker::read::Originals;
+use crate::store::codec;
 use crate::store::journal::adopt::Adopted;
 use crate::store::journal::checkpoint::Checkpoint;
 use crate::store::journal::epoch_start::Chain;
@@ -27,7 +31,7 @@ use crate::store::journal::ids::Ids;
 use crate::store::journal::lists::ListPosition;
 use crate::store::journal::window::{Part, Window};
 use crate::store::rows::Batch;
-use crate::types::{AgentId, JournalId, PartyId, ReservationId, Seq, SessionId, Time};
+use crate::types::{AgentId, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
 
 /// The machine of a journal.
 #[derive(Debug)]
@@ -36,6 +40,18 @@ pub enum Machine {
     Session(Box<Session>, Presence),
     /// An agent's day.
     Agent(Box<AgentDay>, DevicePresence),
+}
+
+impl Machine {
+    /// The state, as a checkpoint or record stores it.
+    pub fn encode(&self) -> Vec<u8> {
+        let mut out = Vec::with_capacity(1024);
+        match self {
+            Self::Session(session, _) => codec::encode_session(session, &mut out),
+            Self::Agent(day, _) => codec::encode_agent(day, &mut out),
+        }
+        out
+    }
 }
 
 /// An event as it goes to readers.
@@ -66,7 +82,7 @@ pub enum AfterPublish {
     /// An agent's journal gets a session's answer.
     Told(AgentId, ReservationId, ReservationReply),
     /// A session gets an agent's answer.
-    Answer(SessionId, crate::session::input::FromAgent),
+    Answer(SessionId, FromAgent),
     /// Somebody gets the state as it was when asked, now that it is published.
     Summary(oneshot::Sender<Result<Summary, RequestError>>, Box<Result<Summary, RequestError>>),
     /// The same of an agent.
@@ -102,6 +118,41 @@ pub enum PendingInput {
 }
 
 impl PendingInput {
+    /// An act that the worker itself requests, and whose result it does not wait for.
+    pub fn internal(by: Actor, id: MessageId, act: Act) -> Self {
+        let who = Principal { by: Actor::System, roles: Vec::new(), units: Vec::new() };
+        Self::Session(ToSession::Act(who, ActRequest { by, id, after: None, act }, Reply::Nobody))
+    }
+
+    /// Sends an error to the caller, if one is waiting.
+    pub fn reject(self, error: RequestError) {
+        match self {
+            Self::Session(ToSession::Act(_, _, reply)) | Self::Agent(ToAgent::Act(_, _, reply)) => {
+                reply.give(Err(error));
+            }
+            Self::Session(ToSession::Query(_, query)) => query.refuse(error),
+            Self::Agent(ToAgent::Summary(reply)) => drop(reply.send(Err(error))),
+            Self::Agent(ToAgent::Attach(_, _, reply)) => drop(reply.send(Err(error))),
+            // State machines resend what got no response, and a closed connection needs none.
+            Self::Session(ToSession::Agent(..) | ToSession::Detach(_))
+            | Self::Agent(
+                ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Told(..) | ToAgent::Detach(_),
+            ) => {}
+        }
+    }
+
+    /// Whether it may change its journal.
+    pub const fn is_change(&self) -> bool {
+        match self {
+            Self::Session(ToSession::Act(..) | ToSession::Agent(..))
+            | Self::Agent(
+                ToAgent::Act(..) | ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Told(..),
+            ) => true,
+            Self::Session(ToSession::Query(..) | ToSession::Detach(_))
+            | Self::Agent(ToAgent::Summary(_) | ToAgent::Attach(..) | ToAgent::Detach(_)) => false,
+        }
+    }
+
     /// Whether it only wants to hear what others say.
     pub fn only_follows(&self) -> bool {
         matches!(self, Self::Session(ToSession::Query(_, Query::Attach { .. })))
@@ -123,19 +174,6 @@ pub struct WriteInFlight {
     pub sent: u64,
     /// How often it was sent again.
     pub tries: u32,
-}
-
-/// Where a journal is on its way out of memory.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Leaving {
-    /// It stays.
-    No,
-    /// Its wake-up is being stored; anything that comes keeps it.
-    GoingDormant,
-    /// Its active row is being deleted; anything that comes waits and opens it again.
-    Unlisting,
-    /// Its record is being stored and its journal removed; anything that comes waits.
-    Archiving,
 }
 
 /// What a journal says things to others about.
@@ -211,9 +249,7 @@ pub struct OpenJournal {
     /// Whether old rows are being read for a message id: until that is known, no later input is decided.
     pub searching: bool,
     /// Whether it is on its way out of memory.
-    pub leaving: Leaving,
-    /// A wake-up is being stored; another is not begun before its outcome is known.
-    pub storing_wakeup: bool,
+    pub stage: Stage,
     /// What was said to others and when, so that it is repeated and not flooded.
     pub sent: BTreeMap<NoteTopic, (Time, NoteContent)>,
     /// Whether the matchmaker may think that it seeks or is there.
@@ -225,6 +261,68 @@ pub struct OpenJournal {
 }
 
 impl OpenJournal {
+    /// A journal in which nothing has happened yet.
+    pub(super) fn new(id: JournalId, window: Window, (used, ahead): (Time, i64)) -> Self {
+        let now = used.moved(ahead);
+        let machine = match &id {
+            JournalId::Session(id) => {
+                let session = Session::new(*id);
+                let presence = Presence::opened(now);
+                Machine::Session(Box::new(session), presence)
+            }
+            JournalId::Agent(agent, run) => {
+                let day = AgentDay::new(agent.clone(), *run);
+                let presence = DevicePresence::opened(now, &day);
+                Machine::Agent(Box::new(day), presence)
+            }
+        };
+        Self {
+            id,
+            machine,
+            window,
+            ids: Ids::default(),
+            chain: Vec::new(),
+            adopted: None,
+            recent: VecDeque::new(),
+            recent_bytes: 0,
+            originals: Default::default(),
+            followers: Vec::new(),
+            due: VecDeque::new(),
+            held: VecDeque::new(),
+            flights: BTreeMap::new(),
+            states: VecDeque::new(),
+            checkpoint: Seq(0),
+            wake: None,
+            used,
+            ahead,
+            projection: Projection::default(),
+            gauge: OpenGauge::new(),
+            searching: false,
+            stage: Stage::Active,
+            sent: BTreeMap::new(),
+            announced: false,
+            outside: None,
+            deferred: None,
+        }
+    }
+
+    pub(super) fn soften(&mut self, now: Time) {
+        match &mut self.machine {
+            Machine::Session(_, presence) => *presence = Presence::opened(now),
+            Machine::Agent(day, presence) => *presence = DevicePresence::opened(now, day),
+        }
+    }
+
+    /// Its key in the worker.
+    pub fn key(&self) -> Key {
+        Key::of(&self.id)
+    }
+
+    /// Whether no write of this owner is unpublished.
+    pub fn is_settled(&self) -> bool {
+        self.window.is_still() || self.window.claimed() == Part::Missing
+    }
+
     /// Notes an event that was just decided or adopted.
     pub fn remember(&mut self, seq: Seq, item: Item, bytes: usize) {
         self.recent_bytes += bytes;
@@ -279,23 +377,12 @@ impl OpenJournal {
     /// Whether it may leave memory as far as the protocol and its users go.
     #[must_use]
     pub fn is_idle(&self) -> bool {
-        (self.window.is_still() || self.window.claimed() == Part::Missing)
+        self.is_settled()
             && self.followers.is_empty()
             && self.due.is_empty()
             && self.held.is_empty()
             && self.flights.is_empty()
             && !self.searching
             && !self.gauge.is_quarantined()
-    }
-}
-
-/// How a sender is called in the scope of its message ids; a party of a later stay is another sender.
-#[must_use]
-pub fn sender(by: &Actor) -> String {
-    match by {
-        Actor::Party(party) => format!("p{}", party.0),
-        Actor::Staff(agent) => format!("s{}", agent.0),
-        Actor::Integration(name) => format!("i{name}"),
-        Actor::System => "y".into(),
     }
 }

@@ -7,9 +7,9 @@ use std::time::Duration;
 use crate::limits;
 use crate::shard::history::reading::{self as history, Opened};
 use crate::shard::services::recovery::{RecoveryPermit, RecoveryQueue};
-use crate::shard::worker::journal::PendingInput;
+use crate::shard::worker::journal::{JournalState, Journals};
 use crate::shard::worker::publish::Replaced;
-use crate::shard::worker::{Done, JournalState, Key, Worker, archive};
+use crate::shard::worker::{Done, Key, Worker, archive, backoff};
 use crate::store::journal::lists::{self, ListPosition};
 use crate::store::reading::{self, Active};
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Table, WriteError};
@@ -17,7 +17,7 @@ use crate::types::JournalId;
 
 /// Journals that are listed anew: their new rows, written until it is known that they are stored.
 #[derive(Debug)]
-pub(in crate::shard::worker) struct Relisting {
+pub(crate) struct Relisting {
     rows: Vec<(JournalId, ListPosition)>,
     batch: Batch,
     tries: u32,
@@ -25,12 +25,12 @@ pub(in crate::shard::worker) struct Relisting {
 
 impl Worker {
     /// Reads the shard's active list after a takeover.
-    pub(in crate::shard::worker) fn list(&mut self) {
+    pub(crate) fn list(&mut self) {
         let (rows, turns, shard) = (self.shared.rows.clone(), self.shared.recovery.clone(), self.shard);
         self.wait(async move { Done::Listed(in_turn(&*rows, &turns, shard).await) });
     }
 
-    pub(in crate::shard::worker) fn listed(&mut self, result: Result<Active, ReadError>) {
+    pub(crate) fn listed(&mut self, result: Result<Active, ReadError>) {
         let active = match result {
             Ok(active) => active,
             Err(error) => {
@@ -61,9 +61,7 @@ impl Worker {
     }
 
     /// A turn among all that a takeover brings with it and nobody asks for.
-    pub(in crate::shard::worker) fn recovery_turn(
-        &self,
-    ) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
+    pub(crate) fn recovery_turn(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
         self.shared.recovery.next()
     }
 
@@ -78,7 +76,7 @@ impl Worker {
 
     /// Opens what the list named, one after the other as their turns come, so that requests for others are not held up. A
     /// journal that waits for its turn is opened at once by whoever asks for it.
-    pub(in crate::shard::worker) fn open_more(&mut self) {
+    pub(crate) fn open_more(&mut self) {
         if !self.to_open.is_empty() && !self.admitting {
             self.admitting = true;
             let turn = self.recovery_turn();
@@ -87,27 +85,25 @@ impl Worker {
         self.tell_recovered();
     }
 
-    pub(in crate::shard::worker) fn admitted(&mut self, turn: Option<RecoveryPermit>) {
+    pub(crate) fn admitted(&mut self, journals: &mut Journals, turn: Option<RecoveryPermit>) {
         self.admitting = false;
         while let Some((id, _)) = self.to_open.pop() {
-            let key = super::key_of(&id);
-            if let Some(waiting) = self.unread(&key) {
-                self.slots.insert(key.clone(), JournalState::Loading(waiting));
-                self.open_in_turn(key, Some(id), turn);
-                break;
+            let key = Key::of(&id);
+            let is_current = match journals.get(&key) {
+                None | Some(JournalState::Queued(_)) => {
+                    self.load(journals, key, Some(id), turn);
+                    break;
+                }
+                Some(JournalState::Loading(_)) => false,
+                Some(JournalState::Open(journal)) => journal.id == id,
+            };
+            // A request loads an agent's current day. The list may name an earlier one, which a previous owner
+            // did not finish archiving.
+            if !is_current && matches!(id, JournalId::Agent(..)) {
+                self.read_earlier_day(id, false);
             }
-            self.look_at_earlier_day(&key, id);
         }
         self.open_more();
-    }
-
-    /// An agent who asks is given the present day, and the list may name one before it, which an earlier owner has not removed
-    /// to its end.
-    fn look_at_earlier_day(&mut self, key: &Key, id: JournalId) {
-        let is_present = self.journal(key).is_some_and(|journal| journal.id == id);
-        if !is_present && matches!(id, JournalId::Agent(..)) {
-            self.read_earlier_day(id, false);
-        }
     }
 
     fn read_earlier_day(&mut self, id: JournalId, is_repeat: bool) {
@@ -119,7 +115,7 @@ impl Worker {
         });
     }
 
-    pub(in crate::shard::worker) fn earlier_day(&mut self, id: JournalId, result: Result<Opened, ReadError>) {
+    pub(crate) fn earlier_day(&mut self, id: JournalId, result: Result<Opened, ReadError>) {
         match result {
             Ok(Opened::Record(id, proof, _)) => self.finish(id, &proof),
             // It is the present one.
@@ -128,36 +124,20 @@ impl Worker {
         }
     }
 
-    /// What waits for a journal that nobody reads yet; `None` when somebody does.
-    fn unread(&mut self, key: &Key) -> Option<Vec<PendingInput>> {
-        match self.slots.remove(key) {
-            None => Some(Vec::new()),
-            Some(JournalState::Queued(waiting)) => Some(waiting),
-            Some(other) => {
-                self.slots.insert(key.clone(), other);
-                None
-            }
-        }
-    }
-
     /// A new active row of a journal, and its place.
-    pub(in crate::shard::worker) fn list_row(&mut self, id: &JournalId) -> (ListPosition, Mutation) {
+    pub(crate) fn list_row(&mut self, id: &JournalId) -> (ListPosition, Mutation) {
         let at = self.stamps.place();
         self.listing.listed(at.0, id);
         (at.0, lists::list(self.shard, id, at))
     }
 
     /// The deletes of a journal's rows.
-    pub(in crate::shard::worker) fn unlists(
-        &mut self,
-        id: &JournalId,
-        places: Vec<ListPosition>,
-    ) -> Vec<Mutation> {
+    pub(crate) fn unlists(&mut self, id: &JournalId, places: Vec<ListPosition>) -> Vec<Mutation> {
         places.into_iter().map(|place| lists::unlist(self.shard, id, place, self.stamps.draw())).collect()
     }
 
     /// A journal's row at `place` is stored and a fence check that began after that was clean: what it replaces may go.
-    pub(in crate::shard::worker) fn listed_for_good(&mut self, id: &JournalId, place: ListPosition) {
+    pub(crate) fn listed_for_good(&mut self, id: &JournalId, place: ListPosition) {
         let old = self.listing.replaced_rows(id, place);
         if !old.is_empty() {
             self.take_off(id, old);
@@ -168,7 +148,7 @@ impl Worker {
 
     /// Deletes rows that nothing knows any more, until they are known to be gone: one that stays is read by every later owner,
     /// and keeps naming a session that may have ended long ago.
-    pub(in crate::shard::worker) fn take_off(&mut self, id: &JournalId, places: Vec<ListPosition>) {
+    pub(crate) fn take_off(&mut self, id: &JournalId, places: Vec<ListPosition>) {
         if places.is_empty() {
             return;
         }
@@ -181,7 +161,7 @@ impl Worker {
     }
 
     /// Keeps the list fast to read: lists anew what keeps its beginning from moving up, and moves it up.
-    pub(in crate::shard::worker) fn maintain_list(&mut self) {
+    pub(crate) fn maintain_list(&mut self) {
         let ids = self.listing.entries_to_relist(limits::LIST_ANEW);
         if !ids.is_empty() {
             let (mut rows, mut mutations) = (Vec::new(), Vec::new());
@@ -201,8 +181,7 @@ impl Worker {
 
     fn relist(&mut self, anew: Relisting) {
         let write = self.shared.rows.write(anew.batch.clone());
-        let pause = limits::REWRITE_AFTER.saturating_mul(1 << anew.tries.min(10)).min(limits::REWRITE_MAX);
-        let pause = (anew.tries > 0).then(|| self.shared.runtime.sleep(Duration::from_millis(pause)));
+        let pause = (anew.tries > 0).then(|| self.shared.runtime.sleep(backoff(anew.tries)));
         self.wait(async move {
             if let Some(pause) = pause {
                 pause.await;
@@ -212,7 +191,7 @@ impl Worker {
         });
     }
 
-    pub(in crate::shard::worker) fn relisted(&mut self, mut anew: Relisting, result: Result<(), WriteError>) {
+    pub(crate) fn relisted(&mut self, mut anew: Relisting, result: Result<(), WriteError>) {
         match result {
             Ok(()) => {
                 self.replaced.extend(anew.rows.into_iter().map(|(id, place)| Replaced::ByRow(id, place)));
@@ -223,15 +202,6 @@ impl Worker {
                 self.relist(anew);
             }
         }
-    }
-
-    /// A write that nobody waits for.
-    pub(in crate::shard::worker) fn write_aside(&mut self, mutations: Vec<Mutation>) {
-        let write = self.shared.rows.write(Batch { mutations });
-        self.wait(async move {
-            let _ = write.await;
-            Done::Side
-        });
     }
 }
 

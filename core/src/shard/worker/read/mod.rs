@@ -12,7 +12,8 @@ use std::sync::Arc;
 use self::authors::{Kept, Published};
 use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
 use super::publish::KnowsMore;
-use super::{Done, Worker, open};
+use super::requests::senders;
+use super::{BUSY, Done, Worker};
 use crate::center::Center;
 use crate::center::StaffRole;
 use crate::limits;
@@ -23,15 +24,9 @@ use crate::shard::api::messages::{Query, ToSession};
 use crate::shard::api::{
     AgentSummary, Delivery, EventPage, Mailbox, Principal, RequestError, Summary, Voice,
 };
-use crate::shard::history::reading;
+use crate::shard::history::{idempotency, reading};
 use crate::store::rows::ReadError;
 use crate::types::Seq;
-
-/// A page that was read from the store.
-pub(super) struct Paged {
-    result: Result<EventPage, RequestError>,
-    reply: oneshot::Sender<Result<EventPage, RequestError>>,
-}
 
 impl Worker {
     pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
@@ -97,7 +92,7 @@ impl Worker {
     /// Lets a question wait for the next publication.
     fn hold_query(journal: &mut OpenJournal, who: Principal, query: Query) {
         if journal.held.len() >= limits::SESSION_HELD {
-            query.refuse(RequestError::Busy { retry_ms: limits::REPEAT_AFTER });
+            query.refuse(BUSY);
         } else {
             journal.held.push_back(PendingInput::Session(ToSession::Query(who, query)));
         }
@@ -119,7 +114,7 @@ impl Worker {
             return Err(RequestError::Behind);
         }
         if journal.followers.len() >= limits::SESSION_FOLLOWERS {
-            return Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER });
+            return Err(BUSY);
         }
         let Some(session) = journal.session() else { return Err(RequestError::Closing) };
         let id = session.id();
@@ -213,8 +208,7 @@ impl Worker {
             let source = self.published(journal);
             self.wait(async move {
                 let named = source.name(&mut page, &reader).await;
-                let result = named.map(|()| page).map_err(|_| RequestError::Unknown);
-                Done::Paged(Paged { result, reply })
+                send_page(reply, named.map(|()| page))
             });
             return;
         }
@@ -223,7 +217,7 @@ impl Worker {
         let source = self.published(journal);
         self.wait(async move {
             let result = source.page(&reader, (from, limit), phase, voices.voices).await;
-            Done::Paged(Paged { result: result.map_err(|_| RequestError::Unknown), reply })
+            send_page(reply, result)
         });
     }
 
@@ -249,12 +243,6 @@ impl Worker {
             self.tick(journal);
         }
     }
-
-    pub(super) fn paged(&mut self, paged: Paged) {
-        let _ = paged.reply.send(paged.result);
-    }
-
-    // -- agents --
 
     pub(super) fn agent_summary(
         &mut self,
@@ -285,7 +273,7 @@ impl Worker {
         reply: oneshot::Sender<Result<(), RequestError>>,
     ) {
         if journal.followers.len() >= limits::SESSION_FOLLOWERS {
-            let _ = reply.send(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER }));
+            let _ = reply.send(Err(BUSY));
             return;
         }
         let now = self.time_of(journal);
@@ -318,18 +306,18 @@ impl Worker {
                         let source = Published { rows, id, last: session.seq(), kept: Kept::Record(parts) };
                         let limit = limit.clamp(1, limits::PAGE_EVENTS);
                         let page = source.page(&reader, (from, limit), Phase::Stopped, Vec::new()).await;
-                        Done::Paged(Paged { result: page.map_err(|_| RequestError::Unknown), reply })
+                        send_page(reply, page)
                     }),
                 }
             }
             ToSession::Act(who, ask, reply) => self.wait(async move {
-                let authors = open::authors(&session, &who.by, &ask.by);
+                let authors = senders::authors(&session, &who.by, &ask.by);
                 let wanted = reading::Wanted { ask: &ask, authors: &authors };
                 let found = reading::find_recorded(&*rows, &id, parts, &wanted).await;
                 let result = match found {
                     Err(_) => Err(RequestError::Unknown),
                     Ok(Some(event)) if in_units(&session, &who) => {
-                        crate::shard::history::idempotency::answer(&ask, &event).map_err(RequestError::from)
+                        idempotency::answer(&ask, &event).map_err(RequestError::from)
                     }
                     Ok(_) => Err(Refusal::Stopped.into()),
                 };
@@ -449,4 +437,12 @@ fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Su
 /// Userdata for staff; customers read their own in the events.
 fn shown_data(session: &Session, reader: &Reader) -> BTreeMap<String, String> {
     if reader.level() == Level::Customer { BTreeMap::new() } else { session.data().clone() }
+}
+
+fn send_page(
+    reply: oneshot::Sender<Result<EventPage, RequestError>>,
+    page: Result<EventPage, ReadError>,
+) -> Done {
+    let _ = reply.send(page.map_err(|_| RequestError::Unknown));
+    Done::Side
 }

@@ -1,26 +1,29 @@
 //! An input reaches its machine: known ids are answered as before, new ones are decided, and what was decided is appended.
 //! Never answers anything itself before it is published.
 
-use std::collections::BTreeMap;
+mod agent;
+pub(super) mod senders;
+
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
+use self::senders::{authors, canonical, sender};
 use super::center::report_template_failures;
-use super::journal::{AfterPublish, Leaving, Machine, OpenJournal, PendingInput, sender};
-use super::open::{authors, canonical, key_of, refuse};
+use super::effects::shift_deadline;
+use super::journal::{AfterPublish, Journals, Machine, OpenJournal, PendingInput, Trigger};
 use super::publish::KnowsMore;
-use super::{Done, Key, Worker};
+use super::{BUSY, Done, Key, Worker};
 use crate::agent::event::AgentInput;
-use crate::agent::{AgentReceipt, AgentRefusal};
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::{Decision, Phase, Refusal, Session};
-use crate::shard::api::messages::{Reply, ToAgent, ToMatchmaker, ToSession};
+use crate::shard::api::messages::{Reply, ToAgent, ToSession};
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::shard::history::idempotency;
 use crate::shard::history::reading;
 use crate::store::journal::ids::{IdLookup, hash};
+use crate::store::rows::Refused;
 use crate::types::{AgentId, Seq, Time};
 
 /// A request with who asks and where the answer goes.
@@ -46,26 +49,13 @@ fn known(journal: &OpenJournal, session: &Session, ask: &ActRequest, after: Opti
     known.find(|known| matches!(known, IdLookup::Perhaps(_))).unwrap_or(first)
 }
 
-/// Whether an input may change its journal.
-fn changes(what: &PendingInput) -> bool {
-    match what {
-        PendingInput::Session(what) => matches!(what, ToSession::Act(..) | ToSession::Agent(..)),
-        PendingInput::Agent(what) => {
-            matches!(what, ToAgent::Act(..) | ToAgent::Errand(..) | ToAgent::Reserve(..) | ToAgent::Told(..))
-        }
-    }
-}
-
 impl Worker {
     /// Everything that comes for an open journal enters here.
     pub(super) fn input(&mut self, journal: &mut OpenJournal, what: PendingInput) {
-        if journal.leaving == Leaving::GoingDormant {
-            journal.leaving = Leaving::No;
-        }
+        journal.stage.advance(Trigger::Input);
         journal.used = self.now();
-        let waits = matches!(journal.leaving, Leaving::Unlisting | Leaving::Archiving)
-            || self.must_wait(journal, &what);
-        if waits || changes(&what) {
+        let waits = journal.stage.is_leaving() || self.must_wait(journal, &what);
+        if waits || what.is_change() {
             // Whatever comes of it is shown after the claim, also a refusal.
             self.ensure_claimed(journal);
         }
@@ -73,7 +63,7 @@ impl Worker {
             return self.handle(journal, what);
         }
         if journal.held.len() >= limits::SESSION_HELD {
-            return refuse(what, RequestError::Busy { retry_ms: limits::REPEAT_AFTER });
+            return what.reject(BUSY);
         }
         journal.held.push_back(what);
     }
@@ -103,12 +93,12 @@ impl Worker {
                 PendingInput::Session(ToSession::Act(_, ask, _)) => {
                     ask.after.is_some_and(|after| after > journal.window.last())
                         || !Self::takes_inputs(journal)
-                        || journal.held.iter().any(changes)
+                        || journal.held.iter().any(PendingInput::is_change)
                 }
                 PendingInput::Session(_) | PendingInput::Agent(_) => true,
             };
         }
-        changes(what)
+        what.is_change()
             && !journal.gauge.is_quarantined()
             && (!Self::takes_inputs(journal) || !journal.held.is_empty())
     }
@@ -126,8 +116,6 @@ impl Worker {
             ToSession::Detach(mailbox) => self.detach(journal, &mailbox),
         }
     }
-
-    // -- sessions --
 
     fn ask(&mut self, journal: &mut OpenJournal, who: Principal, ask: ActRequest, reply: Reply) {
         let Machine::Session(session, _) = &journal.machine else { return };
@@ -167,7 +155,7 @@ impl Worker {
     fn search(&mut self, journal: &mut OpenJournal, (who, ask, reply): Asked, after: Seq, last: Seq) {
         let Machine::Session(session, _) = &journal.machine else { return };
         let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
-        let (key, authors) = (key_of(&journal.id), authors(session, &who.by, &ask.by));
+        let (key, authors) = (journal.key(), authors(session, &who.by, &ask.by));
         journal.searching = true;
         self.wait(async move {
             let wanted = reading::Wanted { ask: &ask, authors: &authors };
@@ -176,18 +164,17 @@ impl Worker {
         });
     }
 
-    pub(super) fn scanned(&mut self, scanned: Scanned) {
+    pub(super) fn scanned(&mut self, journals: &mut Journals, scanned: Scanned) {
         let Scanned { key, who, ask, reply, found } = scanned;
         // A journal that is searched for somebody does not leave memory.
-        self.with(&key, |worker, journal| {
-            journal.searching = false;
-            match found {
-                Err(_) => reply.give(Err(RequestError::Unknown)),
-                Ok(found) => worker.ask_known(journal, (who, ask, reply), found),
-            }
-            worker.release_held(journal);
-            worker.after_change(journal);
-        });
+        let Some(journal) = journals.get_open(&key) else { return };
+        journal.searching = false;
+        match found {
+            Err(_) => reply.give(Err(RequestError::Unknown)),
+            Ok(found) => self.ask_known(journal, (who, ask, reply), found),
+        }
+        self.release_held(journal);
+        self.after_change(journal);
     }
 
     /// An event may carry this id: answer as before, refuse another content, or go on when it is somebody else's.
@@ -220,11 +207,9 @@ impl Worker {
     fn has_space(&self) -> Result<(), RequestError> {
         match self.shared.rows.admits() {
             None => Ok(()),
-            Some(crate::store::rows::Refused::Full) => Err(RequestError::Full),
-            Some(crate::store::rows::Refused::Busy) => {
-                Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER })
-            }
-            Some(crate::store::rows::Refused::Closing) => Err(RequestError::Closing),
+            Some(Refused::Full) => Err(RequestError::Full),
+            Some(Refused::Busy) => Err(BUSY),
+            Some(Refused::Closing) => Err(RequestError::Closing),
         }
     }
 
@@ -333,13 +318,7 @@ impl Worker {
     fn hear_agent(&mut self, journal: &mut OpenJournal, agent: AgentId, message: FromAgent) {
         let now = self.time_of(journal);
         let (reservation, told) = super::archive::denial(&message);
-        let message = match message {
-            FromAgent::Reserved { reservation, agent, queue, deadline } => {
-                let deadline = deadline.moved(journal.ahead - self.set);
-                FromAgent::Reserved { reservation, agent, queue, deadline }
-            }
-            other => other,
-        };
+        let message = shift_deadline(message, journal.ahead - self.set);
         if journal.gauge.is_quarantined() {
             return;
         }
@@ -376,94 +355,5 @@ impl Worker {
                 let _ = self.decide_agent(journal, &AgentInput::Clock);
             }
         }
-    }
-
-    // -- agents --
-
-    fn agent_input(&mut self, journal: &mut OpenJournal, what: ToAgent) {
-        match what {
-            ToAgent::Act(id, act, reply) => self.ask_agent(journal, AgentInput::Request { id, act }, reply),
-            ToAgent::Errand(session, input) => {
-                let answer = self.decide_agent(journal, &input);
-                if let Ok(AgentReceipt::Answer(message)) = answer {
-                    self.reply_when_published(journal, AfterPublish::Answer(session, message));
-                }
-            }
-            ToAgent::Reserve(reservation, input) => match self.reserve(journal, input) {
-                Ok(_) => self.reply_when_published(journal, AfterPublish::Reserved(reservation)),
-                Err(refusal) => {
-                    self.tell_matchmaker(ToMatchmaker::Answered(reservation, Err(refusal)));
-                }
-            },
-            ToAgent::Told(reservation, answer) => {
-                let _ = self.decide_agent(journal, &AgentInput::Told { reservation, answer });
-            }
-            ToAgent::Summary(reply) => self.agent_summary(journal, reply),
-            ToAgent::Attach(device, to, reply) => self.attach_agent(journal, device, to, reply),
-            ToAgent::Detach(mailbox) => self.detach(journal, &mailbox),
-        }
-    }
-
-    fn ask_agent(&mut self, journal: &mut OpenJournal, input: AgentInput, reply: Reply) {
-        let AgentInput::Request { id, act } = &input else { return };
-        if let IdLookup::Perhaps(seq) = journal.ids.look_up(hash("", &id.0), None) {
-            // The caller's ids are drawn anew for each request, so a repeat is the same request.
-            let receipt = Receipt { seq, at: self.time_of(journal), repeated: true, party: None, masked: 0 };
-            return self.reply_when_published(journal, AfterPublish::Reply(reply, Ok(receipt)));
-        }
-        if journal.window.last() == Seq(0) && matches!(act, crate::agent::event::AgentAct::SignIn { .. }) {
-            self.begin_day(journal, BTreeMap::new());
-        }
-        let before = journal.window.last();
-        let result = self.decide_agent(journal, &input);
-        let seq = if journal.window.last() > before { before.next() } else { before };
-        let receipt = Receipt { seq, at: self.time_of(journal), repeated: false, party: None, masked: 0 };
-        let result = result.map(|_| receipt).map_err(RequestError::AgentRefused);
-        self.reply_when_published(journal, AfterPublish::Reply(reply, result));
-    }
-
-    fn decide_agent(
-        &mut self,
-        journal: &mut OpenJournal,
-        input: &AgentInput,
-    ) -> Result<AgentReceipt, AgentRefusal> {
-        let now = self.time_of(journal);
-        let Machine::Agent(day, presence) = &mut journal.machine else { return Err(AgentRefusal::Ended) };
-        if journal.gauge.is_quarantined() {
-            return Err(AgentRefusal::Ended);
-        }
-        let decided = catch_unwind(AssertUnwindSafe(|| day.decide(presence, input, now)));
-        let Ok(decision) = decided else {
-            self.quarantine(journal, &"the agent state machine panicked on an input");
-            return Err(AgentRefusal::Ended);
-        };
-        let decision = decision?;
-        self.append_agent(journal, decision.drafts, now);
-        Ok(decision.receipt)
-    }
-
-    /// A proposal's deadline is by the time of day, as everything is that one journal says to another.
-    fn reserve(
-        &mut self,
-        journal: &mut OpenJournal,
-        mut input: AgentInput,
-    ) -> Result<AgentReceipt, AgentRefusal> {
-        if let AgentInput::Reserve { deadline, .. } = &mut input {
-            *deadline = deadline.moved(journal.ahead - self.set);
-        }
-        self.decide_agent(journal, &input)
-    }
-
-    /// Event 1 of an agent's day, with what the day before still held.
-    pub(super) fn begin_day(
-        &mut self,
-        journal: &mut OpenJournal,
-        held: crate::shard::history::reading::HeldBefore,
-    ) {
-        let now = self.time_of(journal);
-        let Machine::Agent(day, _) = &journal.machine else { return };
-        let what = day.open_event(held);
-        self.append_agent(journal, vec![crate::agent::AgentDraft { id: None, what }], now);
-        self.note_day(journal);
     }
 }

@@ -1,0 +1,203 @@
+//! The life cycle of a journal in its worker's memory, with every transition. Performs no I/O.
+//!
+//! ```text
+//! not loaded ─► Queued ─► Loading ─► Open: Active ─► GoingDormant ─► Unlisting ─► not loaded
+//!                                            ▲             │
+//!                                            └─ DormancyCanceled        any stage ─► Archiving ─► not loaded
+//! ```
+
+use std::collections::BTreeMap;
+
+use super::{OpenJournal, PendingInput};
+use crate::shard::worker::Key;
+
+/// The state of a journal. One that is dormant, archived or unknown has no entry in [`Journals`].
+#[derive(Debug)]
+pub enum JournalState {
+    /// Only followers wait for it, so it is read when the node's recovery queue permits.
+    Queued(Vec<PendingInput>),
+    /// It is being read, and its inputs wait.
+    Loading(Vec<PendingInput>),
+    /// It is in memory, in one of the [`Stage`]s.
+    Open(Box<OpenJournal>),
+}
+
+/// How far an open journal is on its way out of memory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stage {
+    Active,
+    /// Its wake-up is being stored, or waits for a fence check (rule 20).
+    GoingDormant,
+    /// It is in use again. It cannot start to go dormant before the outcome of the last attempt is known.
+    DormancyCanceled,
+    /// Its active-list rows are being deleted. Inputs wait, and then load it again.
+    Unlisting,
+    /// Its record is being stored and its rows deleted (rule 16). Inputs wait.
+    Archiving,
+}
+
+/// What can change the [`Stage`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Trigger {
+    /// An input arrived.
+    Input,
+    /// Events are about to be appended. A deadline can cause this without an input.
+    Append,
+    /// The write of the wake-up was sent.
+    WakeupSent,
+    /// The wake-up is stored, a later fence check was clean, and the journal is still idle.
+    WakeupConfirmed,
+    /// The write of the wake-up failed, or the journal is no longer idle.
+    WakeupAbandoned,
+    /// The journal is idle and has no events, so nothing needs to be stored.
+    Discard,
+    /// Its last event is published.
+    Archive,
+}
+
+impl Stage {
+    /// Performs the transition, and returns whether the stage changed.
+    pub fn advance(&mut self, trigger: Trigger) -> bool {
+        use Trigger::{Append, Archive, Discard, Input, WakeupAbandoned, WakeupConfirmed, WakeupSent};
+        let next = match (*self, trigger) {
+            (_, Archive) => Self::Archiving,
+            (Self::Active, WakeupSent) => Self::GoingDormant,
+            (Self::Active, Discard) | (Self::GoingDormant, WakeupConfirmed) => Self::Unlisting,
+            (Self::GoingDormant, Input | Append) => Self::DormancyCanceled,
+            // A journal must not leave memory while the outcome of a write is unknown.
+            (Self::Unlisting, Append)
+            | (Self::GoingDormant, WakeupAbandoned)
+            | (Self::DormancyCanceled, WakeupConfirmed | WakeupAbandoned) => Self::Active,
+            (Self::Active, Input | Append | WakeupConfirmed | WakeupAbandoned)
+            | (Self::GoingDormant, WakeupSent | Discard)
+            | (Self::DormancyCanceled, Input | Append | WakeupSent | Discard)
+            | (Self::Unlisting, Input | WakeupSent | WakeupConfirmed | WakeupAbandoned | Discard)
+            | (Self::Archiving, _) => return false,
+        };
+        std::mem::replace(self, next) != next
+    }
+
+    /// Whether the journal is on its way out of memory.
+    pub const fn is_leaving(self) -> bool {
+        match self {
+            Self::Active | Self::DormancyCanceled => false,
+            Self::GoingDormant | Self::Unlisting | Self::Archiving => true,
+        }
+    }
+}
+
+/// The journals of one shard. They are separate from the worker, so that a method that works on one journal
+/// cannot reach it a second time, replace it or unload it.
+#[derive(Debug, Default)]
+pub struct Journals(BTreeMap<Key, JournalState>);
+
+impl Journals {
+    /// The journal's state; `None` if it is not loaded.
+    pub fn get(&mut self, key: &Key) -> Option<&mut JournalState> {
+        self.0.get_mut(key)
+    }
+
+    /// The journal, if it is open.
+    pub fn get_open(&mut self, key: &Key) -> Option<&mut OpenJournal> {
+        self.0.get_mut(key)?.as_open()
+    }
+
+    /// All open journals, in key order.
+    pub fn all_open(&mut self) -> impl Iterator<Item = &mut OpenJournal> {
+        self.0.values_mut().filter_map(JournalState::as_open)
+    }
+
+    /// From not loaded to `Queued`.
+    pub fn queue(&mut self, key: Key, waiting: Vec<PendingInput>) {
+        self.0.entry(key).or_insert(JournalState::Queued(waiting));
+    }
+
+    /// From not loaded or `Queued` to `Loading`. Returns false if the journal is already loading or open.
+    pub fn start_loading(&mut self, key: &Key) -> bool {
+        let waiting = match self.0.get_mut(key) {
+            None => Vec::new(),
+            Some(JournalState::Queued(waiting)) => std::mem::take(waiting),
+            Some(JournalState::Loading(_) | JournalState::Open(_)) => return false,
+        };
+        self.0.insert(key.clone(), JournalState::Loading(waiting));
+        true
+    }
+
+    /// Removes a journal whose read has ended, and returns its waiting inputs; `None` if it is already open.
+    pub fn finish_loading(&mut self, key: &Key) -> Option<Vec<PendingInput>> {
+        let waiting = match self.0.get_mut(key) {
+            None => Vec::new(),
+            Some(JournalState::Queued(waiting) | JournalState::Loading(waiting)) => std::mem::take(waiting),
+            Some(JournalState::Open(_)) => return None,
+        };
+        self.0.remove(key);
+        Some(waiting)
+    }
+
+    /// After [`Self::finish_loading`], back to `Loading` for another read.
+    pub fn reload(&mut self, key: Key, waiting: Vec<PendingInput>) {
+        self.0.insert(key, JournalState::Loading(waiting));
+    }
+
+    /// After [`Self::finish_loading`], to `Open`.
+    pub fn insert(&mut self, journal: OpenJournal) {
+        self.0.insert(journal.key(), JournalState::Open(Box::new(journal)));
+    }
+
+    /// From `Open` to not loaded.
+    pub fn remove(&mut self, key: &Key) -> Option<Box<OpenJournal>> {
+        self.get_open(key)?;
+        let JournalState::Open(journal) = self.0.remove(key)? else { return None };
+        Some(journal)
+    }
+
+    /// From `Queued` or `Loading` to not loaded, for all journals. Their inputs get no response.
+    pub fn cancel_loading(&mut self) {
+        self.0.retain(|_, state| state.as_open().is_some());
+    }
+}
+
+impl JournalState {
+    fn as_open(&mut self) -> Option<&mut OpenJournal> {
+        match self {
+            Self::Open(journal) => Some(journal),
+            Self::Queued(_) | Self::Loading(_) => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Trigger::{Append, Archive, Discard, Input, WakeupAbandoned, WakeupConfirmed, WakeupSent};
+    use super::*;
+
+    #[test]
+    fn only_an_uninterrupted_confirmed_wakeup_unlists_a_journal() {
+        let cases: [(&[Trigger], Stage); 9] = [
+            (&[WakeupSent, WakeupConfirmed], Stage::Unlisting),
+            (&[WakeupSent, WakeupAbandoned], Stage::Active),
+            (&[WakeupSent, Input, WakeupConfirmed], Stage::Active),
+            (&[WakeupSent, Append, WakeupConfirmed], Stage::Active),
+            // The confirmation of the first attempt must not count for a second one.
+            (&[WakeupSent, Input, WakeupSent, WakeupConfirmed], Stage::Active),
+            (&[WakeupConfirmed], Stage::Active),
+            (&[WakeupSent, WakeupConfirmed, Input], Stage::Unlisting),
+            (&[WakeupSent, WakeupConfirmed, Append], Stage::Active),
+            (&[WakeupSent, Archive, Input, Append, WakeupConfirmed, Discard], Stage::Archiving),
+        ];
+        for (triggers, expected) in cases {
+            let mut stage = Stage::Active;
+            for trigger in triggers {
+                let before = stage;
+                assert_eq!(stage.advance(*trigger), stage != before, "{triggers:?}");
+            }
+            assert_eq!(stage, expected, "{triggers:?}");
+        }
+    }
+
+    #[test]
+    fn the_state_of_a_journal_stays_small() {
+        assert_eq!(size_of::<Stage>(), 1);
+        assert!(size_of::<JournalState>() <= 4 * size_of::<usize>());
+    }
+}

@@ -1,0 +1,96 @@
+//! Rebuilds a journal's state from its checkpoint and events. If that fails, only this journal is quarantined.
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+
+use crate::session::event::EventKind;
+use crate::shard::worker::Worker;
+use crate::shard::worker::archive::Projection;
+use crate::shard::worker::journal::{Item, Machine, OpenJournal};
+use crate::shard::worker::requests::senders::event_hash;
+use crate::store::codec;
+use crate::store::journal::adopt::{Adopted, Read};
+use crate::store::journal::checkpoint::Checkpoint;
+use crate::store::journal::ids::{Ids, hash};
+use crate::store::journal::row::Stored;
+use crate::store::journal::window::Window;
+use crate::types::{JournalId, Seq};
+
+impl Worker {
+    /// The state that the journal's owner had (promise P10), from checkpoint and rows.
+    pub(super) fn replay(&self, id: JournalId, read: &Read, mut adopted: Adopted) -> OpenJournal {
+        let window = Window::open(adopted.watermark, adopted.last, adopted.claimed);
+        let mut journal = OpenJournal::new(id, window, (self.now(), self.set));
+        let outcome =
+            catch_unwind(AssertUnwindSafe(|| fill(&mut journal, read.checkpoint.as_ref(), &adopted)));
+        match outcome {
+            Ok(Ok(())) => {}
+            Ok(Err(error)) => self.quarantine(&mut journal, &error),
+            Err(_) => self.quarantine(&mut journal, &"the state machine panicked on replay"),
+        }
+        journal.projection = Projection::adopted(&journal, &adopted, self.epoch);
+        journal.chain = adopted.chain.clone();
+        // The owner before may have died before it told the matchmaker that nobody is sought, or there, any more.
+        journal.announced = match &journal.machine {
+            Machine::Session(session, _) => session.offered().is_some(),
+            Machine::Agent(day, _) => day.signed_in().is_empty(),
+        };
+        let last = match &journal.machine {
+            Machine::Session(session, _) => session.last_at(),
+            Machine::Agent(day, _) => day.last_at(),
+        };
+        journal.ahead = journal.ahead.max(last.ahead_of(self.now()));
+        journal.soften(self.time_of(&journal));
+        // The claim repeats what is above the watermark only; the rest was read and is not kept.
+        adopted.rows.retain(|(_, seq, _)| *seq > adopted.watermark);
+        adopted.rows.shrink_to_fit();
+        journal.adopted = (!adopted.claimed).then_some(adopted);
+        journal
+    }
+}
+
+/// Fills a machine, its message ids and its recent events from what was read.
+fn fill(journal: &mut OpenJournal, checkpoint: Option<&Checkpoint>, adopted: &Adopted) -> Result<(), String> {
+    if let Some(point) = checkpoint {
+        journal.machine = match &journal.machine {
+            Machine::Session(_, presence) => {
+                let session = codec::decode_session(&point.state).map_err(|e| e.to_string())?;
+                Machine::Session(Box::new(session), presence.clone())
+            }
+            Machine::Agent(_, presence) => {
+                let day = codec::decode_agent(&point.state).map_err(|e| e.to_string())?;
+                Machine::Agent(Box::new(day), presence.clone())
+            }
+        };
+        journal.ids = Ids::open(&point.ids, point.seq);
+        journal.checkpoint = point.seq;
+    }
+    for (_, seq, stored) in &adopted.rows {
+        replay_one(journal, *seq, stored)?;
+    }
+    Ok(())
+}
+
+fn replay_one(journal: &mut OpenJournal, seq: Seq, stored: &Stored) -> Result<(), String> {
+    let (item, id_hash) = match &mut journal.machine {
+        Machine::Session(session, _) => {
+            let event = codec::decode_event(seq, &stored.body).map_err(|e| e.to_string())?;
+            let id_hash = event_hash(session, &event);
+            #[cfg(test)]
+            crate::shard::tests::poison::panic_on(&event);
+            session.apply(&event);
+            crate::metrics::shard().events_later.inc_by(matches!(event.what, EventKind::Unknown(_)).into());
+            (Item::Session(Arc::new(event)), id_hash)
+        }
+        Machine::Agent(day, _) => {
+            let event = codec::decode_agent_event(seq, &stored.body).map_err(|e| e.to_string())?;
+            day.apply(&event);
+            let id_hash = event.id.as_ref().map_or(0, |id| hash("", &id.0));
+            (Item::Agent(Arc::new(event)), id_hash)
+        }
+    };
+    journal.ids.push(id_hash);
+    journal.remember(seq, item, stored.value.len());
+    journal.trim();
+    Ok(())
+}
