@@ -16,18 +16,25 @@
 //! level-triggered all the same: should a journal end within a decision, as one of an early release may, then
 //! [`Session::next_wake`] is at once, and one [`input::Input::Clock`] makes it go on.
 
+#[deny(clippy::wildcard_enum_match_arm)]
 mod apply;
 pub mod content;
+#[deny(clippy::wildcard_enum_match_arm)]
 mod decide;
+#[deny(clippy::wildcard_enum_match_arm)]
 mod effects;
 pub mod event;
 pub mod input;
 mod printed;
+#[deny(clippy::wildcard_enum_match_arm)]
+mod properties;
 pub mod refusal;
+#[deny(clippy::wildcard_enum_match_arm)]
 mod sanitize;
 mod state;
 #[cfg(test)]
 pub(crate) mod tests;
+#[deny(clippy::wildcard_enum_match_arm)]
 mod view;
 
 pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};

@@ -49,11 +49,9 @@ impl Reader {
     /// closed after it; a reader that is made later knows it by itself.
     #[must_use]
     pub fn ends_with(&self, event: &Event) -> bool {
-        match event.what {
-            EventKind::Left { reason: LeaveReason::Closed | LeaveReason::Idle, .. } => false,
-            EventKind::Left { party, .. } => self.level == Level::Customer && self.parties.contains(&party),
-            _ => false,
-        }
+        let EventKind::Left { party, reason, .. } = event.what else { return false };
+        let chat_ended = matches!(reason, LeaveReason::Closed | LeaveReason::Idle);
+        !chat_ended && self.level == Level::Customer && self.parties.contains(&party)
     }
 
     /// Whether all that this reader may ever see is at or below `published`.
@@ -121,7 +119,7 @@ impl Session {
             Actor::Party(party) if level == Level::Customer => {
                 self.past.iter().find(|gone| gone.id == *party)
             }
-            _ => None,
+            Actor::Party(_) | Actor::Staff(_) | Actor::Integration(_) | Actor::System => None,
         };
         Ok(Reader { who: who.clone(), parties, level, until: until.and_then(|gone| gone.until) })
     }

@@ -17,6 +17,7 @@ use self::chat::messages;
 use crate::center::StaffRole;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::{Act, ActRequest, Input};
+use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
 use crate::session::{
     Decision, DecisionContext, Draft, Hidden, Phase, Presence, Present, Receipt, Refusal, Session,
@@ -100,12 +101,7 @@ impl Session {
                 presence.seen(here.party.id, now);
             }
             messages::spend(presence, &caller, &ask.act, rules.service.rate, now)?;
-            self.may_share(&caller, &ask.act, rules)?;
-            match self.talk(&caller, &ask.act, rules)? {
-                Some(decision) if self.may_answer(ask, rules) => self.answered(decision, rules, now),
-                Some(decision) => decision,
-                None => self.act(&caller, &ask.act, rules, now)?,
-            }
+            self.act(&caller, ask, rules, now)?
         };
         if let Some(first) = decision.drafts.first_mut() {
             first.id = Some(ask.id.clone());
@@ -166,12 +162,27 @@ impl Session {
     fn act(
         &self,
         caller: &Caller<'_>,
-        act: &Act,
+        ask: &ActRequest,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
+        // For acts that change neither parties nor routing. They skip `settle` and the copy of the state, unless
+        // they answer the flow's question.
+        let direct = |decision: Decision| {
+            #[cfg(feature = "next")]
+            let decision = next::beside(decision);
+            if self.may_answer(ask, rules) { self.answered(decision, rules, now) } else { decision }
+        };
         let mut case = DecisionBuilder::new(self, rules, now);
-        match act {
+        match &ask.act {
+            Act::Send { text, rich, audience } => {
+                return self.message(caller, text, rich.as_deref(), *audience, rules).map(direct);
+            }
+            Act::Notice { notice, audience } => {
+                return self.notice(caller, notice, *audience, rules).map(direct);
+            }
+            Act::Typing { on, preview } => return self.typing(caller, *on, preview.as_deref()).map(direct),
+            Act::Data { set, remove } => return self.change_data(caller, set, remove).map(direct),
             Act::Join { role, nick, agent, audience, holder } => {
                 let who = (nick.as_str(), agent.as_ref(), holder.as_ref());
                 case.join(caller, *role, who, *audience)?;
@@ -192,12 +203,8 @@ impl Session {
                 case.hear_bot(caller, (*party, *seq), acts, done.as_deref())?;
             }
             Act::RemoveFile { file } => case.remove_file(caller, *file)?,
-            // These were answered by `ask` and `talk`.
-            Act::Create { .. }
-            | Act::Send { .. }
-            | Act::Notice { .. }
-            | Act::Typing { .. }
-            | Act::Data { .. } => {}
+            // Decided earlier, because it has no caller yet.
+            Act::Create { .. } => {}
         }
         Ok(case.close_out())
     }
@@ -212,11 +219,8 @@ impl Session {
             }
             Actor::Integration(_) | Actor::System => false,
         };
-        match ask.act {
-            Act::Leave { .. } => was_here,
-            Act::Close => self.phase >= Phase::Offline && (was_here || !matches!(ask.by, Actor::Party(_))),
-            _ => false,
-        }
+        let is_closed = self.phase >= Phase::Offline && (was_here || !matches!(ask.by, Actor::Party(_)));
+        matches!(ask.act, Act::Leave { .. } if was_here) || matches!(ask.act, Act::Close if is_closed)
     }
 
     fn caller<'a>(&'a self, by: &'a Actor, rules: &DecisionContext<'_>) -> Result<Caller<'a>, Refusal> {
@@ -252,16 +256,10 @@ impl Session {
         match self.phase {
             Phase::Stopped => Err(Refusal::Stopped),
             Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Refusal::Closed),
-            Phase::Offline => match act {
-                Act::Note { .. }
-                | Act::Disposition { .. }
-                | Act::Conclude { .. }
-                | Act::Data { .. }
-                | Act::Answer { .. }
-                | Act::Turn { .. }
-                | Act::RemoveFile { .. } => Ok(()),
-                Act::Accept { .. } | Act::Decline { .. } if self.follows_up(rules) => Ok(()),
-                _ => Err(Refusal::Closed),
+            Phase::Offline => match act.properties().after_close {
+                AfterClose::Allowed => Ok(()),
+                AfterClose::DuringFollowUp if self.follows_up(rules) => Ok(()),
+                AfterClose::DuringFollowUp | AfterClose::Rejected => Err(Refusal::Closed),
             },
             Phase::Unborn | Phase::Online => Ok(()),
         }

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use crate::center::Rate;
 use crate::limits;
 use crate::session::event::{Actor, EventKind};
+use crate::session::properties::RateBucket;
 use crate::session::{Decision, Refusal, Session};
 use crate::types::{Audience, PartyId, Time};
 
@@ -119,13 +120,16 @@ impl Presence {
         party: PartyId,
         rate: Rate,
         now: Time,
-        typing: bool,
+        bucket: RateBucket,
     ) -> Result<(), Refusal> {
         if rate.events_per_second == 0 || rate.burst == 0 {
             return Ok(());
         }
         let traces = self.parties.entry(party).or_default();
-        let full = if typing { &mut traces.typing } else { &mut traces.events };
+        let full = match bucket {
+            RateBucket::Events => &mut traces.events,
+            RateBucket::Typing => &mut traces.typing,
+        };
         let cost = 1_000_000 / u64::from(rate.events_per_second);
         let micros = now.0.saturating_mul(1_000);
         let after = micros.max(*full).saturating_add(cost);

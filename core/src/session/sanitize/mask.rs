@@ -4,11 +4,11 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use super::{Text, TextField};
 use crate::limits;
 use crate::masking::{Keys, Masked, Masks};
 use crate::session::Draft;
-use crate::session::event::{EventKind, Notice};
-use crate::session::input::{Act, ActRequest, BotAct};
+use crate::session::input::ActRequest;
 
 /// What was hidden in an event.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -17,23 +17,6 @@ pub struct Hidden {
     pub places: u32,
     /// The text of a message with what staff who are here may see for a while. Never stored.
     pub live: Option<String>,
-}
-
-/// The event that a text goes into.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum TextField {
-    SessionInit,
-    Party,
-    Message,
-    /// Beside the text of a message.
-    Beside,
-    Notice,
-    /// Userdata: what the customer sees is an event of its own.
-    Data {
-        shared: bool,
-    },
-    Note,
-    Disposition,
 }
 
 /// What was hidden in an act.
@@ -52,7 +35,7 @@ pub(crate) fn ask<'a>(ask: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActRequest
         return (Cow::Borrowed(ask), Found::default());
     }
     let (mut shown, mut hiding) = (ask.clone(), Hiding { masks, found: Found::default() });
-    hiding.act(&mut shown.act);
+    shown.act.texts_mut(|place, text| hiding.visit(place, text));
     (Cow::Owned(shown), hiding.found)
 }
 
@@ -65,7 +48,7 @@ impl Found {
     /// Says in the events what was hidden in each.
     pub(crate) fn tell(mut self, drafts: &mut [Draft]) {
         for draft in &mut *drafts {
-            let place = place(&draft.what);
+            let place = draft.what.properties().text;
             if let Some(at) = self.0.iter().position(|(found, _)| Some(*found) == place) {
                 draft.hidden = self.0.swap_remove(at).1;
             }
@@ -78,73 +61,26 @@ impl Found {
 }
 
 impl Hiding<'_> {
-    fn act(&mut self, act: &mut Act) {
-        match act {
-            Act::Create { birth, customer, text } => {
-                self.map(&mut birth.contact, |_| (TextField::SessionInit, 0));
-                self.map(&mut birth.data, |key| (TextField::SessionInit, namespace(key)));
-                customer.iter_mut().for_each(|nick| self.text(TextField::Party, nick));
-                text.iter_mut().for_each(|text| self.text(TextField::Message, text));
+    fn visit(&mut self, place: TextField, text: Text<'_>) {
+        match text {
+            Text::Line(text)
+            | Text::Lines(text)
+            | Text::Url(text)
+            | Text::Data(text)
+            | Text::Verbatim(text) => {
+                self.text(place, text);
             }
-            Act::Join { nick, .. } => self.text(TextField::Party, nick),
-            Act::Send { text, rich, .. } => {
-                self.text(TextField::Message, text);
-                rich.iter_mut().for_each(|rich| rich.texts(|text| self.text(TextField::Beside, text)));
-            }
-            Act::Notice { notice, .. } => self.notice(notice),
-            // Never stored, and half a number is not yet one.
-            Act::Typing { preview, .. } => preview.iter_mut().for_each(|preview| {
+            // A preview is never stored, so nothing is counted. It may end in the first half of a number.
+            Text::Preview(preview) => {
                 if let Cow::Owned(shown) = self.masks.hide_unfinished(preview) {
                     *preview = shown;
                 }
-            }),
-            Act::Data { set, remove } => {
-                self.data(set);
-                self.removals(remove);
             }
-            Act::Conclude { disposition, note } => {
-                disposition.iter_mut().for_each(|code| self.text(TextField::Disposition, code));
-                note.iter_mut().for_each(|text| self.text(TextField::Note, text));
-            }
-            Act::Note { text } => self.text(TextField::Note, text),
-            Act::Disposition { code } => self.text(TextField::Disposition, code),
-            Act::Answer { keep, .. } => self.data(keep),
-            Act::Turn { acts, .. } => acts.iter_mut().for_each(|act| match act {
-                BotAct::Say(text) => self.text(TextField::Beside, text),
-                BotAct::Show(text, rich) => {
-                    self.text(TextField::Beside, text);
-                    rich.texts(|text| self.text(TextField::Beside, text));
-                }
-                BotAct::Set(set) => self.data(set),
-            }),
-            Act::Leave { .. }
-            | Act::Remove { .. }
-            | Act::Close
-            | Act::Accept { .. }
-            | Act::Decline { .. }
-            | Act::Transfer { .. }
-            | Act::RemoveFile { .. } => {}
+            Text::Rich(rich) => rich.texts(|text| self.text(place, text)),
+            Text::Attributes(map) => self.map(map, |_| (place, 0)),
+            Text::Userdata(map) => self.map(map, |key| (place.for_keys([key]), namespace(key))),
+            Text::RemovedKeys(keys) => self.removals(keys),
         }
-    }
-
-    fn notice(&mut self, notice: &mut Notice) {
-        match notice {
-            Notice::Url(text) | Notice::Nick(text) => self.text(TextField::Notice, text),
-            Notice::Custom { name, data } => {
-                self.text(TextField::Notice, name);
-                self.text(TextField::Notice, data);
-            }
-            // The id of the file in its store is no text that a person wrote.
-            Notice::File { name, mime, .. } => {
-                self.text(TextField::Notice, name);
-                self.text(TextField::Notice, mime);
-            }
-            Notice::Read(_) => {}
-        }
-    }
-
-    fn data(&mut self, set: &mut BTreeMap<String, String>) {
-        self.map(set, |key| (TextField::Data { shared: is_shared(key) }, namespace(key)));
     }
 
     /// Masks keys and values. `of` gives the event of a key, and how many of its first bytes must stay.
@@ -169,7 +105,7 @@ impl Hiding<'_> {
             if name.len() > limits::DATA_KEY_BYTES || remove.len() >= limits::DATA_KEYS {
                 continue;
             }
-            let shown = self.record(TextField::Data { shared: is_shared(fixed) }, self.masks.hide(name));
+            let shown = self.record(TextField::Userdata.for_keys([fixed]), self.masks.hide(name));
             let shown = shown.map(|name| format!("{fixed}{name}")).filter(|key| !remove.contains(key));
             remove.extend(shown);
         }
@@ -197,24 +133,4 @@ impl Hiding<'_> {
 /// The length of a userdata key's namespace, such as `customer.`.
 fn namespace(key: &str) -> usize {
     key.find('.').map_or(0, |dot| dot + 1)
-}
-
-/// Whether customers see this key of the userdata.
-pub(crate) fn is_shared(key: &str) -> bool {
-    key.starts_with("customer.")
-}
-
-/// Which texts of an act went into an event.
-fn place(what: &EventKind) -> Option<TextField> {
-    match what {
-        EventKind::Created(_) => Some(TextField::SessionInit),
-        // Nicknames of staff are those of the configuration.
-        EventKind::Joined(party) => party.agent.is_none().then_some(TextField::Party),
-        EventKind::Message { .. } => Some(TextField::Message),
-        EventKind::Notice(_) => Some(TextField::Notice),
-        EventKind::Data { set, .. } => Some(TextField::Data { shared: set.keys().any(|key| is_shared(key)) }),
-        EventKind::Note { .. } => Some(TextField::Note),
-        EventKind::Disposition { .. } => Some(TextField::Disposition),
-        _ => None,
-    }
 }

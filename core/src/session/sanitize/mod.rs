@@ -1,5 +1,133 @@
 //! Prepares an act for a decision: normalizes its texts, validates them, and masks sensitive values.
+//! `Act::texts_mut` lists the texts once, for both normalization and masking.
 
 pub(super) mod mask;
 mod normalize;
 pub(super) mod validate;
+
+use std::collections::BTreeMap;
+
+use crate::session::content::Rich;
+use crate::session::event::Notice;
+use crate::session::input::{Act, BotAct};
+
+/// A part of an act that contains text. Every variant is masked; the variant decides how it is normalized.
+enum Text<'a> {
+    /// A name or code on a single line.
+    Line(&'a mut String),
+    /// Prose, which may have several lines.
+    Lines(&'a mut String),
+    /// Prose that is still being typed.
+    Preview(&'a mut String),
+    Url(&'a mut String),
+    /// Data for programs, which is kept byte for byte if it can be stored.
+    Data(&'a mut String),
+    /// Text that is never normalized.
+    Verbatim(&'a mut String),
+    Rich(&'a mut Rich),
+    /// Data under arbitrary keys.
+    Attributes(&'a mut BTreeMap<String, String>),
+    /// Data under keys that start with a namespace.
+    Userdata(&'a mut BTreeMap<String, String>),
+    /// Userdata keys to remove.
+    RemovedKeys(&'a mut Vec<String>),
+}
+
+/// The event in which a text is stored.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum TextField {
+    SessionInit,
+    Party,
+    Message,
+    Notice,
+    Userdata,
+    /// Userdata that the customer sees, which is stored in an event of its own.
+    SharedUserdata,
+    Note,
+    Disposition,
+    /// No particular event: masked values are counted in the first event of the decision.
+    Other,
+}
+
+impl TextField {
+    /// Distinguishes the two userdata events by their keys. Other fields are returned unchanged.
+    pub(super) fn for_keys<'a>(self, keys: impl IntoIterator<Item = &'a str>) -> Self {
+        if self == Self::Userdata && keys.into_iter().any(is_shared) { Self::SharedUserdata } else { self }
+    }
+}
+
+/// Whether customers see this userdata key.
+pub(super) fn is_shared(key: &str) -> bool {
+    key.starts_with("customer.")
+}
+
+impl Act {
+    /// Visits all text that the sender wrote. The patterns name every field, so that a new field does not
+    /// compile until it is classified here.
+    fn texts_mut(&mut self, mut visit: impl FnMut(TextField, Text<'_>)) {
+        match self {
+            Self::Create { birth, customer, text } => {
+                visit(TextField::SessionInit, Text::Attributes(&mut birth.contact));
+                visit(TextField::SessionInit, Text::Userdata(&mut birth.data));
+                customer.iter_mut().for_each(|nick| visit(TextField::Party, Text::Line(nick)));
+                text.iter_mut().for_each(|text| visit(TextField::Message, Text::Lines(text)));
+            }
+            Self::Join { nick, role: _, agent: _, audience: _, holder: _ } => {
+                visit(TextField::Party, Text::Line(nick))
+            }
+            Self::Send { text, rich, audience: _ } => {
+                visit(TextField::Message, Text::Lines(text));
+                rich.iter_mut().for_each(|rich| visit(TextField::Other, Text::Rich(rich)));
+            }
+            Self::Notice { notice, audience: _ } => notice.texts_mut(|text| visit(TextField::Notice, text)),
+            Self::Typing { preview, on: _ } => {
+                preview.iter_mut().for_each(|text| visit(TextField::Other, Text::Preview(text)));
+            }
+            Self::Data { set, remove } => {
+                visit(TextField::Userdata, Text::Userdata(set));
+                visit(TextField::Userdata, Text::RemovedKeys(remove));
+            }
+            Self::Conclude { disposition, note } => {
+                disposition.iter_mut().for_each(|code| visit(TextField::Disposition, Text::Line(code)));
+                note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
+            }
+            Self::Note { text } => visit(TextField::Note, Text::Lines(text)),
+            Self::Disposition { code } => visit(TextField::Disposition, Text::Line(code)),
+            Self::Answer { keep, seq: _, result: _ } => visit(TextField::Userdata, Text::Userdata(keep)),
+            Self::Turn { acts, party: _, seq: _, done: _ } => acts.iter_mut().for_each(|act| match act {
+                BotAct::Say(text) => visit(TextField::Other, Text::Lines(text)),
+                BotAct::Show(text, rich) => {
+                    visit(TextField::Other, Text::Lines(text));
+                    visit(TextField::Other, Text::Rich(rich));
+                }
+                BotAct::Set(set) => visit(TextField::Userdata, Text::Userdata(set)),
+            }),
+            Self::Leave { then: _ }
+            | Self::Remove { party: _ }
+            | Self::Close
+            | Self::Accept { reservation: _ }
+            | Self::Decline { reservation: _ }
+            | Self::Transfer { target: _ }
+            | Self::RemoveFile { file: _ } => {}
+        }
+    }
+}
+
+impl Notice {
+    fn texts_mut(&mut self, mut visit: impl FnMut(Text<'_>)) {
+        match self {
+            Self::Url(url) => visit(Text::Url(url)),
+            Self::Custom { name, data } => {
+                visit(Text::Line(name));
+                visit(Text::Data(data));
+            }
+            // The file's id is not text that a person wrote.
+            Self::File { name, mime, file: _, bytes: _ } => {
+                visit(Text::Line(name));
+                visit(Text::Verbatim(mime));
+            }
+            Self::Nick(nick) => visit(Text::Line(nick)),
+            Self::Read(_) => {}
+        }
+    }
+}

@@ -9,7 +9,7 @@ use crate::session::content::Rich;
 use crate::session::event::{Actor, Notice};
 use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::outbound::BOT_ACTS;
-use crate::session::sanitize::mask::is_shared;
+use crate::session::sanitize::is_shared;
 
 const EMPTY: &str = "is empty";
 const CONTROLS: &str = "contains control characters";
@@ -27,13 +27,14 @@ impl Act {
     }
 
     /// Whether it is too large to be worth normalizing.
-    pub(crate) fn is_far_too_large(&self) -> bool {
+    pub(super) fn is_far_too_large(&self) -> bool {
         Sizes { slack: NORMALIZED_UP_TO }.act(self).is_err()
     }
 }
 
 /// The input, if it is small enough to be masked. Nobody would receive the rejection of a response that the
 /// node fetched itself, so an oversized bot turn fails and oversized userdata from a webhook is dropped.
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other oversized act is rejected")]
 pub(crate) fn bounded(ask: &ActRequest) -> Result<Cow<'_, ActRequest>, Refusal> {
     let Err(refusal) = ask.act.check_size() else { return Ok(Cow::Borrowed(ask)) };
     let act = match &ask.act {
@@ -251,7 +252,7 @@ fn clean(field: &'static str, value: &str) -> Result<(), Refusal> {
 
 /// Whether there is a control character other than tab, line feed and return. Reads bytes: a character of U+0080 to
 /// U+009F is the byte C2 and one below A0, and all other control characters are one byte.
-pub(crate) fn forbidden(text: &str) -> bool {
+pub(super) fn forbidden(text: &str) -> bool {
     let bytes = text.as_bytes();
     let low = bytes.iter().fold(false, |found, byte| {
         found | (*byte < 0x20 && !matches!(byte, b'\n' | b'\t' | b'\r')) | (*byte == 0x7f)

@@ -2,15 +2,16 @@
 //! so both sides are compared as they were meant. Pure.
 
 use std::collections::BTreeMap;
+use std::mem::discriminant;
 use std::sync::Arc;
 
-use crate::session::event::{Actor, Event, EventKind, Notice};
+use crate::session::event::{Actor, Event, EventKind, Notice, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::Receipt;
 use crate::text::normalize::{fold, line, lines};
-use crate::types::PartyId;
 use crate::types::file::FileId;
+use crate::types::{Audience, PartyId};
 
 /// The first result again, or a refusal when the content is another.
 ///
@@ -25,10 +26,12 @@ pub fn answer(ask: &ActRequest, event: &Event) -> Result<Receipt, Refusal> {
         let created = matches!(ask.act, Act::Create { .. });
         return Err(if created { Refusal::AlreadyCreated } else { Refusal::IdReused });
     }
-    let party = match &event.what {
-        EventKind::Joined(party) => Some(party.id),
-        EventKind::Created(birth) if matches!(birth.creator, Actor::Party(_)) => Some(PartyId(1)),
-        _ => None,
+    let by_customer =
+        matches!(&event.what, EventKind::Created(init) if matches!(init.creator, Actor::Party(_)));
+    let party = if let EventKind::Joined(party) = &event.what {
+        Some(party.id)
+    } else {
+        by_customer.then_some(PartyId(1))
     };
     Ok(Receipt { seq: event.seq, at: event.at, repeated: true, party, masked: event.masked })
 }
@@ -80,98 +83,100 @@ fn same_notice(one: &Notice, two: &Notice) -> bool {
     one == two || plain(one) == plain(two)
 }
 
-/// Whether an act may have made an event in which something was hidden: what was typed there is not known any more.
-fn same_kind(act: &Act, event: &Event) -> bool {
-    match (act, &event.what) {
-        (Act::Create { birth, .. }, EventKind::Created(stored)) => {
-            birth.service == stored.service
-                && birth.identity == stored.identity
-                && birth.creator == stored.creator
+/// Whether `event` can be the first event of `act`. If something in the event was masked, the original text is
+/// unknown, so texts are not compared.
+fn same_content(act: &Act, event: &Event) -> bool {
+    use EventKind as Kind;
+    let (kind, masked) = (&event.what, event.masked > 0);
+    match act {
+        Act::Create { birth, .. } => {
+            matches!(kind, Kind::Created(stored) if same_init(birth, stored, masked))
         }
-        (Act::Join { role, agent, .. }, EventKind::Joined(stored)) => {
-            *role == stored.role && *agent == stored.agent
+        // Nicknames of staff come from the configuration, which may have changed.
+        Act::Join { role, agent, nick, .. } => {
+            let Kind::Joined(stored) = kind else { return false };
+            *role == stored.role
+                && *agent == stored.agent
+                && (masked || agent.is_some() || same_line(nick, &stored.nick))
         }
-        (Act::Notice { notice, .. }, EventKind::Notice(stored)) => {
-            std::mem::discriminant(notice) == std::mem::discriminant(stored)
+        Act::Send { text, rich, audience } => {
+            let Kind::Message { text: stored, rich: stored_rich } = kind else { return false };
+            // Only the text was stored if some node could not read structured content yet.
+            masked
+                || same_text(text, stored)
+                    && (rich == stored_rich || stored_rich.is_none())
+                    && (*audience == event.audience || event.audience != Audience::All)
         }
-        (Act::Data { set, .. }, EventKind::Data { set: stored, .. }) => {
-            // A masked key is stored under another name, in the same namespace.
-            let renamed = |key: &String| {
-                let mut unmatched = set.keys().filter(|typed| !stored.contains_key(*typed));
-                unmatched.any(|typed| typed.split('.').next() == key.split('.').next())
-            };
-            stored.len() <= set.len() && stored.keys().all(|key| set.contains_key(key) || renamed(key))
+        Act::Notice { notice, .. } => {
+            let Kind::Notice(stored) = kind else { return false };
+            if masked { discriminant(notice) == discriminant(stored) } else { same_notice(notice, stored) }
         }
-        (Act::Answer { .. } | Act::Turn { .. }, _)
-        | (Act::Send { .. }, EventKind::Message { .. })
-        | (Act::Note { .. }, EventKind::Note { .. })
-        | (Act::Disposition { .. }, EventKind::Disposition { .. })
-        | (Act::Conclude { .. }, EventKind::Note { .. } | EventKind::Disposition { .. }) => true,
-        _ => false,
+        Act::Data { set, remove } => {
+            let Kind::Data { set: stored, removed } = kind else { return false };
+            if masked {
+                return same_masked_keys(set, stored);
+            }
+            stored.iter().all(|(key, value)| set.get(key).is_some_and(|own| same_text(own, value)))
+                && removed.iter().all(|key| remove.contains(key))
+        }
+        Act::Note { text } => {
+            matches!(kind, Kind::Note { text: stored } if masked || same_text(text, stored))
+        }
+        Act::Disposition { code } => {
+            matches!(kind, Kind::Disposition { code: stored } if masked || fold(code) == fold(stored))
+        }
+        // The first event of these two acts varies, and later events carry the rest of their content.
+        Act::Conclude { .. } => {
+            matches!(kind, Kind::Disposition { .. } | Kind::Note { .. })
+                || !masked && matches!(kind, Kind::Concluded { .. } | Kind::Closed { .. } | Kind::Left { .. })
+        }
+        Act::Transfer { target } => {
+            !masked
+                && (matches!(kind, Kind::Transferred(stored) if target == stored)
+                    || matches!(kind, Kind::Concluded { .. }))
+        }
+        Act::Accept { reservation: id } => {
+            !masked && matches!(kind, Kind::Assigned { reservation, .. } if reservation == id)
+        }
+        Act::Decline { reservation: id } => {
+            !masked && matches!(kind, Kind::OfferEnded { reservation, .. } if reservation == id)
+        }
+        Act::RemoveFile { file } => {
+            !masked && matches!(kind, Kind::FileGone { file: stored, .. } if file == stored)
+        }
+        Act::Remove { party } => {
+            !masked && matches!(kind, Kind::Left { party: stored, .. } if party == stored)
+        }
+        Act::Leave { .. } => !masked && matches!(kind, Kind::Left { .. }),
+        Act::Close => !masked && matches!(kind, Kind::Closed { .. }),
+        // A late response changed nothing, and all events of a timely one came from that response.
+        Act::Answer { .. } | Act::Turn { .. } => true,
+        // Never stored.
+        Act::Typing { .. } => false,
     }
 }
 
-fn same_content(act: &Act, event: &Event) -> bool {
-    if event.masked > 0 {
-        return same_kind(act, event);
-    }
-    match (act, &event.what) {
-        (Act::Send { text, rich, audience }, EventKind::Message { text: stored, rich: kept }) => {
-            // Where not all nodes could read it yet, the text alone was kept.
-            same_text(text, stored)
-                && (rich == kept || kept.is_none())
-                && (*audience == event.audience || event.audience != crate::types::Audience::All)
-        }
-        (Act::Notice { notice, .. }, EventKind::Notice(stored)) => same_notice(notice, stored),
-        (Act::Data { set, remove }, EventKind::Data { set: stored_set, removed }) => {
-            stored_set.iter().all(|(key, value)| set.get(key).is_some_and(|own| same_text(own, value)))
-                && removed.iter().all(|key| remove.contains(key))
-        }
-        (Act::Create { birth, .. }, EventKind::Created(stored)) => {
-            birth.service == stored.service
-                && same_values(&birth.contact, &stored.contact)
-                && same_values(&birth.data, &stored.data)
-                && birth.identity == stored.identity
-                && birth.creator == stored.creator
-        }
-        // Staff's nicknames come from the configuration, which may have changed since.
-        (Act::Join { role, agent, nick, .. }, EventKind::Joined(stored)) => {
-            *role == stored.role
-                && *agent == stored.agent
-                && (agent.is_some() || same_line(nick, &stored.nick))
-        }
-        (Act::Note { text }, EventKind::Note { text: stored }) => same_text(text, stored),
-        (Act::Disposition { code }, EventKind::Disposition { code: stored }) => fold(code) == fold(stored),
-        (Act::Transfer { target }, EventKind::Transferred(stored)) => target == stored,
-        (Act::Accept { reservation }, EventKind::Assigned { reservation: stored, .. })
-        | (Act::Decline { reservation }, EventKind::OfferEnded { reservation: stored, .. }) => {
-            reservation == stored
-        }
-        (Act::RemoveFile { file }, EventKind::FileGone { file: stored, .. }) => file == stored,
-        (Act::Remove { party }, EventKind::Left { party: stored, .. }) => party == stored,
-        // What came too late changed nothing, and what was in time came of one answer.
-        (Act::Answer { .. } | Act::Turn { .. }, _) => true,
-        // The first event of these may be any of several, and their content is in what follows.
-        (Act::Leave { .. }, EventKind::Left { .. })
-        | (Act::Close, EventKind::Closed { .. })
-        | (Act::Transfer { .. }, EventKind::Concluded { .. })
-        | (
-            Act::Conclude { .. },
-            EventKind::Concluded { .. }
-            | EventKind::Disposition { .. }
-            | EventKind::Note { .. }
-            | EventKind::Closed { .. }
-            | EventKind::Left { .. },
-        ) => true,
-        _ => false,
-    }
+fn same_init(init: &SessionInit, stored: &SessionInit, masked: bool) -> bool {
+    init.service == stored.service
+        && init.identity == stored.identity
+        && init.creator == stored.creator
+        && (masked || same_values(&init.contact, &stored.contact) && same_values(&init.data, &stored.data))
+}
+
+/// A masked key is stored under another name, in the same namespace.
+fn same_masked_keys(set: &BTreeMap<String, String>, stored: &BTreeMap<String, String>) -> bool {
+    let renamed = |key: &String| {
+        let mut unmatched = set.keys().filter(|typed| !stored.contains_key(*typed));
+        unmatched.any(|typed| typed.split('.').next() == key.split('.').next())
+    };
+    stored.len() <= set.len() && stored.keys().all(|key| set.contains_key(key) || renamed(key))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::session::event::Party;
-    use crate::types::{Audience, MessageId, Role, Seq, Time};
+    use crate::types::{MessageId, Role, Seq, Time};
 
     fn event(what: EventKind) -> Event {
         let id = Some(MessageId("invited-1".into()));

@@ -3,7 +3,6 @@
 use crate::center::Files;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
 use crate::session::event::{Actor, EventKind, GoneWhy, Notice};
-use crate::session::input::Act;
 use crate::session::{DecisionContext, Refusal, Session};
 use crate::types::file::FileId;
 use crate::types::{Audience, Seq};
@@ -13,13 +12,13 @@ const GONE_SINCE: u32 = 2;
 
 impl Session {
     /// Whether an act that shares a file may: whoever took the bytes has asked before, but others may have sent files since.
-    pub(in crate::session::decide) fn may_share(
+    pub(super) fn may_share(
         &self,
         caller: &Caller<'_>,
-        act: &Act,
+        notice: &Notice,
         rules: &DecisionContext<'_>,
     ) -> Result<(), Refusal> {
-        let Act::Notice { notice: Notice::File { file, bytes, mime, .. }, .. } = act else { return Ok(()) };
+        let Notice::File { file, bytes, mime, .. } = notice else { return Ok(()) };
         let configured = rules.service.files.as_ref();
         if FileId::parse(file).is_none() {
             // It lies elsewhere. Where the service says what may be sent, only programs are believed.

@@ -8,35 +8,25 @@ use crate::session::content::{self, Rich};
 use crate::session::decide::{Caller, Rank, validate};
 use crate::session::event::{Actor, EventKind, Notice};
 use crate::session::input::Act;
-use crate::session::sanitize::mask;
+use crate::session::sanitize::is_shared;
 use crate::session::{
     Decision, DecisionContext, Draft, Ephemeral, Hidden, Phase, Presence, Refusal, Session,
 };
 use crate::types::{Audience, PartyId, Role, Time};
 
 impl Session {
-    /// The decision on an act of talk; `None` if the act is another.
-    pub(in crate::session::decide) fn talk(
+    pub(in crate::session::decide) fn message(
         &self,
         caller: &Caller<'_>,
-        act: &Act,
+        text: &str,
+        rich: Option<&Rich>,
+        audience: Audience,
         rules: &DecisionContext<'_>,
-    ) -> Result<Option<Decision>, Refusal> {
-        let decision = match act {
-            Act::Send { text, rich, audience } => {
-                validate::text("text", text)?;
-                let rich = rich.as_ref().map(|rich| self.beside(rich, rules)).transpose()?.flatten();
-                let audience = self.heard_by(caller, *audience)?;
-                caller.says(audience, EventKind::Message { text: text.clone(), rich })
-            }
-            Act::Notice { notice, audience } => self.notice(caller, notice, *audience)?,
-            Act::Typing { on, preview } => self.typing(caller, *on, preview.as_deref())?,
-            Act::Data { set, remove } => self.change_data(caller, set, remove)?,
-            _ => return Ok(None),
-        };
-        #[cfg(feature = "next")]
-        let decision = crate::session::decide::next::beside(decision);
-        Ok(Some(decision))
+    ) -> Result<Decision, Refusal> {
+        validate::text("text", text)?;
+        let rich = rich.map(|rich| self.beside(rich, rules)).transpose()?.flatten();
+        let audience = self.heard_by(caller, audience)?;
+        Ok(caller.says(audience, EventKind::Message { text: text.to_owned(), rich }))
     }
 
     /// What is kept of a message beside its text: nothing where a node could not read it, for the text says the same.
@@ -52,7 +42,14 @@ impl Session {
         Ok((rules.has_level(content::LEVEL)).then(|| Box::new(rich.clone())))
     }
 
-    fn notice(&self, caller: &Caller<'_>, notice: &Notice, audience: Audience) -> Result<Decision, Refusal> {
+    pub(in crate::session::decide) fn notice(
+        &self,
+        caller: &Caller<'_>,
+        notice: &Notice,
+        audience: Audience,
+        rules: &DecisionContext<'_>,
+    ) -> Result<Decision, Refusal> {
+        self.may_share(caller, notice, rules)?;
         validate::notice(notice)?;
         let audience = self.heard_by(caller, audience)?;
         if let Notice::Read(seq) = notice {
@@ -70,7 +67,12 @@ impl Session {
         Ok(caller.says(audience, EventKind::Notice(notice.clone())))
     }
 
-    fn typing(&self, caller: &Caller<'_>, on: bool, preview: Option<&str>) -> Result<Decision, Refusal> {
+    pub(in crate::session::decide) fn typing(
+        &self,
+        caller: &Caller<'_>,
+        on: bool,
+        preview: Option<&str>,
+    ) -> Result<Decision, Refusal> {
         let here = caller.here.ok_or(Refusal::NotInSession)?;
         validate::preview(preview.unwrap_or_default())?;
         let ephemeral = Ephemeral {
@@ -83,7 +85,7 @@ impl Session {
     }
 
     /// Changes of the customer's own name space are for all; the rest is for staff, as an event of its own.
-    fn change_data(
+    pub(in crate::session::decide) fn change_data(
         &self,
         caller: &Caller<'_>,
         set: &BTreeMap<String, String>,
@@ -112,7 +114,7 @@ impl Session {
         remove: &[String],
         shared: bool,
     ) -> Option<EventKind> {
-        let of = |key: &str| mask::is_shared(key) == shared;
+        let of = |key: &str| is_shared(key) == shared;
         let removed: Vec<String> =
             remove.iter().filter(|key| of(key) && self.data.contains_key(*key)).cloned().collect();
         let set: BTreeMap<String, String> = set
@@ -163,7 +165,11 @@ impl Session {
             _ if caller.rank == Rank::Customer && hidden => Err(Refusal::NoParty),
             Audience::Staff if target.role == Role::Customer => Err(Refusal::NotAllowed),
             Audience::Supervisors if target.role != Role::Supervisor => Err(Refusal::NotAllowed),
-            _ => Ok(()),
+            Audience::All
+            | Audience::Staff
+            | Audience::Supervisors
+            | Audience::Only(_)
+            | Audience::Nobody => Ok(()),
         }
     }
 }
@@ -191,16 +197,12 @@ pub(in crate::session::decide) fn spend(
     rate: Rate,
     now: Time,
 ) -> Result<(), Refusal> {
-    let typing = match act {
-        Act::Typing { .. } => true,
-        Act::Send { .. } | Act::Notice { .. } | Act::Data { .. } => false,
-        _ => return Ok(()),
-    };
+    let Some(bucket) = act.properties().rate_limit else { return Ok(()) };
     let Some(here) = caller.here.filter(|here| here.is_person()) else { return Ok(()) };
     if matches!(act, Act::Typing { on: true, .. }) && caller.open() {
         presence.typed_at = Some(now);
     }
-    presence.spend(here.party.id, rate, now, typing)
+    presence.spend(here.party.id, rate, now, bucket)
 }
 
 /// The name spaces that each may write.

@@ -27,7 +27,11 @@ impl<'a> DecisionBuilder<'a> {
             StepAction::Bot(bot) => entered.bot = Some(bot.clone()),
             StepAction::Call(call) => entered.request = self.call(&step.name, call),
             StepAction::Mail(mail) => entered.request = self.email(&step.name, mail),
-            _ => {}
+            StepAction::Pass
+            | StepAction::Say(_)
+            | StepAction::Ask(_)
+            | StepAction::Wait(_)
+            | StepAction::Close(_) => {}
         }
         let bot = entered.bot.clone();
         self.push_entered(standing, place, entered);

@@ -88,7 +88,15 @@ impl Session {
                 StepAction::Ask(_) if self.surveyed().is_none() => Some(Move::Done("left")),
                 StepAction::Queue(_) => self.follow_up_move(rules),
                 StepAction::Wait(Pause::WrapUp) => self.line.work.is_none().then_some(Move::Done("done")),
-                _ => None,
+                StepAction::Pass
+                | StepAction::Say(_)
+                | StepAction::Set(_)
+                | StepAction::Ask(_)
+                | StepAction::Bot(_)
+                | StepAction::Call(_)
+                | StepAction::Mail(_)
+                | StepAction::Wait(Pause::For(_))
+                | StepAction::Close(_) => None,
             };
         }
         if !self.has_customer() {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::center::flow::steps::StepAction;
 use crate::limits;
+use crate::session::decide::messages::may_write;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
 use crate::session::input::BotAct;
@@ -36,11 +37,7 @@ impl Session {
             match act {
                 BotAct::Say(text) => validate::text("say", text)?,
                 BotAct::Show(text, rich) => validate::text("say", text).and_then(|()| rich.check())?,
-                BotAct::Set(set)
-                    if set
-                        .keys()
-                        .all(|key| crate::session::decide::messages::may_write(Rank::Program, key)) =>
-                {
+                BotAct::Set(set) if set.keys().all(|key| may_write(Rank::Program, key)) => {
                     validate::data(&self.data, set, &[])?;
                 }
                 BotAct::Set(_) => return Err(Refusal::WrongNamespace),

@@ -7,7 +7,7 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{
     Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Target,
 };
-use crate::session::{Phase, Receipt, Refusal};
+use crate::session::{Phase, Present, Receipt, Refusal};
 use crate::text::normalize::fold;
 use crate::types::{AgentId, Audience, PartyId, ReservationId};
 
@@ -73,7 +73,7 @@ impl DecisionBuilder<'_> {
         let theirs = work.is_some_and(|work| Some(&work.agent) == caller.agent);
         let nobodys = work.is_none()
             && caller.rank == Rank::Agent
-            && (caller.here.is_some_and(crate::session::Present::serves) || self.may_wrap_up(caller));
+            && (caller.here.is_some_and(Present::serves) || self.may_wrap_up(caller));
         if matches!(caller.rank, Rank::Customer | Rank::Bot) {
             return Err(Refusal::NotAllowed);
         }

@@ -9,6 +9,7 @@
 //! | `heard` | an edge's side: what it was told, by whom it is told anything, and so who owns what |
 
 mod feed;
+#[deny(clippy::wildcard_enum_match_arm)]
 mod rights;
 mod view;
 

@@ -35,16 +35,11 @@ impl PeerRights {
         match request {
             Request::Change { who, ask, .. } => {
                 self.ask(who, ask)?;
-                match &mut ask.act {
-                    Act::Create { birth, .. } => match center.services.get(&birth.service) {
-                        Some(service) if service.anonymous || birth.identity.is_some() => {
-                            birth.unit.clone_from(&service.unit);
-                            Ok(())
-                        }
-                        _ => Err(Denied("service")),
-                    },
-                    _ => Ok(()),
-                }
+                let Act::Create { birth, .. } = &mut ask.act else { return Ok(()) };
+                let service = center.services.get(&birth.service);
+                let service = service.filter(|service| service.anonymous || birth.identity.is_some());
+                birth.unit.clone_from(&service.ok_or(Denied("service"))?.unit);
+                Ok(())
             }
             Request::Page { who, .. } | Request::Summary { who, .. } => customer(who),
             Request::QueuePosition { .. } => Ok(()),
@@ -99,31 +94,46 @@ impl PeerRights {
         }
         match &ask.act {
             // The right of whoever invited: the customer has no party yet.
-            Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => match who.by {
-                Actor::System if is_plain(who) => Ok(()),
-                _ => Err(Denied("who")),
-            },
+            Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => {
+                if who.by == Actor::System && is_plain(who) { Ok(()) } else { Err(Denied("who")) }
+            }
             Act::Create { birth, customer: Some(_), .. } if birth.creator == ask.by => customer(who),
             // Only a node takes the bytes of a file, and says that it has them.
             Act::Notice { notice: Notice::File { file, .. }, .. } if FileId::is_claimed(file) => {
                 Err(Denied("file"))
             }
             Act::Send { .. }
-            | Act::Notice { .. }
+            | Act::Notice {
+                notice:
+                    Notice::Url(_)
+                    | Notice::Custom { .. }
+                    | Notice::File { .. }
+                    | Notice::Nick(_)
+                    | Notice::Read(_),
+                ..
+            }
             | Act::Typing { .. }
             | Act::Data { .. }
             | Act::Leave { .. }
             | Act::Close => customer(who),
-            _ => Err(Denied("act")),
+            Act::Create { .. }
+            | Act::Join { .. }
+            | Act::Remove { .. }
+            | Act::Accept { .. }
+            | Act::Decline { .. }
+            | Act::Conclude { .. }
+            | Act::Transfer { .. }
+            | Act::Note { .. }
+            | Act::Disposition { .. }
+            | Act::RemoveFile { .. }
+            | Act::Answer { .. }
+            | Act::Turn { .. } => Err(Denied("act")),
         }
     }
 }
 
 fn customer(who: &Principal) -> Result<(), Denied> {
-    match who.by {
-        Actor::Party(_) if is_plain(who) => Ok(()),
-        _ => Err(Denied("who")),
-    }
+    if matches!(who.by, Actor::Party(_)) && is_plain(who) { Ok(()) } else { Err(Denied("who")) }
 }
 
 fn is_plain(who: &Principal) -> bool {

@@ -1,0 +1,122 @@
+//! Applies the events of the chat: parties, messages and notices.
+
+use crate::limits;
+use crate::session::content::Rich;
+use crate::session::event::{Actor, AfterLeave, Event, LeaveReason, Notice, Party};
+use crate::session::{Past, Present, Session, SharedFile};
+use crate::types::file::FileId;
+use crate::types::{Audience, PartyId, Role, Seq};
+
+impl Session {
+    pub(super) fn apply_joined(&mut self, event: &Event, party: &Party) {
+        self.next_party = self.next_party.max(party.id.0.saturating_add(1));
+        self.customer_seen |= party.role == Role::Customer;
+        self.present.retain(|here| here.party.id != party.id);
+        self.present.push(Present { party: party.clone(), since: event.at, away: None, read: Seq(0) });
+        if party.role != Role::Flow {
+            self.stir(event);
+        }
+    }
+
+    pub(super) fn apply_left(
+        &mut self,
+        event: &Event,
+        party: PartyId,
+        reason: LeaveReason,
+        then: AfterLeave,
+    ) {
+        if let Some(at) = self.present.iter().position(|here| here.party.id == party) {
+            let Party { id, role, agent, audience, .. } = self.present.remove(at).party;
+            if self.past.len() >= limits::PAST_PARTIES {
+                self.past.pop_front();
+            }
+            let chat_ended = matches!(reason, LeaveReason::Closed | LeaveReason::Idle);
+            self.past.push_back(Past {
+                id,
+                role,
+                agent,
+                audience,
+                until: (!chat_ended).then_some(event.seq),
+            });
+        }
+        if let Some(own) = self.flow.as_mut().and_then(|at| at.own.as_mut()) {
+            own.bot.take_if(|bot| bot.party == party);
+        }
+        if reason == LeaveReason::Own {
+            self.after_leave = then;
+        }
+    }
+
+    pub(super) fn apply_message(&mut self, event: &Event, rich: Option<&Rich>) {
+        self.tally.messages += 1;
+        self.ask_customer(event, rich);
+        self.hear(event);
+        self.turn_to_bot(event);
+    }
+
+    pub(super) fn with(&mut self, party: PartyId, change: impl FnOnce(&mut Present)) {
+        if let Some(here) = self.present.iter_mut().find(|here| here.party.id == party) {
+            change(here);
+        }
+    }
+
+    pub(super) fn apply_notice(&mut self, event: &Event, notice: &Notice) {
+        if let Notice::File { file, bytes, .. } = notice
+            && FileId::parse(file).is_some()
+        {
+            self.share(event, *bytes);
+        }
+        let Actor::Party(party) = event.by else { return self.hear(event) };
+        match notice {
+            // A client tells by itself what it has shown: that is no sign of a person.
+            Notice::Read(seq) => {
+                self.with(party, |here| here.read = here.read.max(*seq));
+                if let Some(bot) = self.bot().filter(|bot| bot.party == party) {
+                    bot.turns.retain(|turn| turn > seq);
+                    bot.since = event.at;
+                }
+            }
+            Notice::Nick(nick) => {
+                self.with(party, |here| here.party.nick.clone_from(nick));
+                self.hear(event);
+            }
+            Notice::Url(_) | Notice::Custom { .. } | Notice::File { .. } => self.hear(event),
+        }
+    }
+
+    /// A question to the customer is the open one until the next.
+    fn ask_customer(&mut self, event: &Event, rich: Option<&Rich>) {
+        if let Some(Rich::Content(content)) = rich
+            && matches!(event.audience, Audience::All | Audience::Only(_))
+            && let Some(question) = content.question(event.seq)
+        {
+            self.question = Some(Box::new(question));
+        }
+    }
+
+    fn share(&mut self, event: &Event, bytes: u64) {
+        if self.files.len() >= limits::SESSION_FILES {
+            self.files.pop_front();
+        }
+        let is_customers = matches!(event.by, Actor::Party(party) if !self.is_of_staff(party));
+        let (by, audience) = (event.by.clone(), event.audience);
+        self.files.push_back(SharedFile { seq: event.seq, by, audience, bytes, is_customers });
+    }
+
+    /// Somebody said something. The flow's own words do not count as life, but are remembered for its step.
+    fn hear(&mut self, event: &Event) {
+        let flow = match event.by {
+            Actor::Party(party) => self.find(party).is_some_and(|here| here.party.role == Role::Flow),
+            Actor::System => true,
+            Actor::Staff(_) | Actor::Integration(_) => false,
+        };
+        if !flow {
+            self.stir(event);
+        } else if let Some(at) = &mut self.flow {
+            if let Some(own) = at.own.as_mut().filter(|_| at.said && self.idle_closes.is_none()) {
+                own.repeats = own.repeats.saturating_add(1);
+            }
+            (at.said, at.said_at) = (true, event.at);
+        }
+    }
+}

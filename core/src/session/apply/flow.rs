@@ -1,0 +1,75 @@
+//! Applies flow steps, and tracks the turns of a flow's bot.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use crate::session::event::{Actor, Event, StepState};
+use crate::session::outbound::BOT_TURNS;
+use crate::session::{BotAt, FlowAt, OwnStep, Phase, Present, Session};
+use crate::types::{Audience, PartyId, Seq, Time};
+
+impl Session {
+    pub(super) fn apply_step(&mut self, event: &Event, step: &str, state: &StepState) {
+        let nick = self.customer_nick().to_owned();
+        let before = self.flow.take();
+        let said_at = before.as_ref().map_or(Time(0), |at| at.said_at);
+        let own = match state {
+            StepState::Begun => None,
+            StepState::Entered(entered) => {
+                self.idle.alert_after = entered.idle_alert_after.or(self.idle.alert_after);
+                self.idle.close_after = entered.idle_close_after.or(self.idle.close_after);
+                if entered.prefer.is_some() {
+                    self.line.prefer.clone_from(&entered.prefer);
+                }
+                let (flow, seq, request) = (entered.flow.clone(), event.seq, entered.request.clone());
+                let bot = entered.bot.clone().map(|name| BotAt {
+                    name,
+                    party: PartyId(self.next_party),
+                    turns: VecDeque::from([Seq(event.seq.0.saturating_add(1))]),
+                    since: event.at,
+                });
+                Some(Box::new(OwnStep {
+                    flow,
+                    seq,
+                    since: event.at,
+                    result: before.and_then(|at| at.own).map(|own| own.result).unwrap_or_default(),
+                    nick,
+                    request,
+                    bot,
+                    repeats: 0,
+                }))
+            }
+            StepState::Done(result) => before.and_then(|at| at.own).map(|own| {
+                // The wait for an agent after the chat takes nothing from the time of the steps below.
+                if self.phase == Phase::Offline && self.line.waiting {
+                    self.last_talk = event.at;
+                }
+                // Whoever leaves such a step is not sought for any more.
+                self.line.waiting = false;
+                self.line.changed = event.seq;
+                Box::new(OwnStep { result: result.clone(), bot: None, request: BTreeMap::new(), ..*own })
+            }),
+        };
+        let begun = !matches!(state, StepState::Done(_));
+        self.flow = Some(FlowAt { step: step.to_owned(), begun, said: false, said_at, own });
+    }
+
+    /// The bot that the flow lets talk.
+    pub(super) fn bot(&mut self) -> Option<&mut BotAt> {
+        self.flow.as_mut()?.own.as_mut()?.bot.as_mut()
+    }
+
+    /// What a person says to everybody is a turn of the bot.
+    pub(super) fn turn_to_bot(&mut self, event: &Event) {
+        let Actor::Party(party) = event.by else { return };
+        let is_person = self.find(party).is_some_and(Present::is_person);
+        if let Some(bot) = self.bot().filter(|_| is_person && event.audience == Audience::All) {
+            if bot.turns.is_empty() {
+                bot.since = event.at;
+            }
+            // One more than it may leave open tells that it has failed.
+            if bot.turns.len() <= BOT_TURNS {
+                bot.turns.push_back(event.seq);
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! Applies the events of routing: queues, offers and assignments, and the outbox for agents' journals.
+
+use crate::limits;
+use crate::session::event::{Event, OfferEnd, ReservationCommand, Target};
+use crate::session::{Entry, Phase, QueueEntry, Session, Work};
+use crate::types::{AgentId, ReservationId, Time};
+
+impl Session {
+    pub(super) fn apply_queued(&mut self, event: &Event, queue: &str, priority: i32, since: Time) {
+        if !self.line.waiting {
+            self.line.wait_from = event.at;
+            self.line.avoid.clear();
+        }
+        self.line.place = Some(QueueEntry { queue: queue.to_owned(), priority, since });
+        self.line.waiting = matches!(self.phase, Phase::Online | Phase::Offline);
+        self.line.changed = event.seq;
+        self.stir(event);
+    }
+
+    pub(super) fn apply_assigned(&mut self, event: &Event, reservation: ReservationId, agent: &AgentId) {
+        self.line.offer = None;
+        self.line.waiting = false;
+        self.line.prefer = None;
+        self.line.avoid.clear();
+        self.line.work = Some(Work { reservation, agent: agent.clone() });
+        if self.tally.agents.len() < limits::PAST_PARTIES && !self.tally.agents.contains(agent) {
+            self.tally.agents.push(agent.clone());
+        }
+        self.send(event, reservation, agent.clone(), ReservationCommand::Engage);
+        self.stir(event);
+    }
+
+    pub(super) fn apply_concluded(&mut self, event: &Event, reservation: ReservationId, agent: &AgentId) {
+        self.line.work.take_if(|work| work.reservation == reservation);
+        self.send(event, reservation, agent.clone(), ReservationCommand::Release);
+    }
+
+    pub(super) fn apply_transferred(&mut self, target: &Target) {
+        self.line.sent = true;
+        self.line.prefer = match target {
+            Target::Agent(agent) => Some(agent.clone()),
+            Target::Queue(_) => None,
+        };
+    }
+
+    pub(super) fn end_offer(&mut self, event: &Event, reservation: ReservationId, why: OfferEnd) {
+        let Some(offer) = self.line.offer.take_if(|offer| offer.reservation == reservation) else { return };
+        self.line.changed = event.seq;
+        if self.line.prefer.as_ref() == Some(&offer.agent) {
+            self.line.prefer = None;
+        }
+        if matches!(why, OfferEnd::Declined | OfferEnd::TimedOut) {
+            self.line.avoid.retain(|agent| *agent != offer.agent);
+            self.line.avoid.push(offer.agent.clone());
+            if self.line.avoid.len() > limits::AVOIDED_AGENTS {
+                self.line.avoid.remove(0);
+            }
+        }
+        self.send(event, reservation, offer.agent, ReservationCommand::Release);
+    }
+
+    /// A later errand about the same reservation takes the place of the earlier: released is released.
+    fn send(
+        &mut self,
+        event: &Event,
+        reservation: ReservationId,
+        agent: AgentId,
+        errand: ReservationCommand,
+    ) {
+        self.line.outbox.retain(|entry| entry.reservation != reservation);
+        self.line.outbox.push(Entry { reservation, agent, errand, seq: event.seq });
+        if errand == ReservationCommand::Release && !self.line.ended.contains(&reservation) {
+            if self.line.ended.len() >= limits::ENDED_RESERVATIONS {
+                self.line.ended.pop_front();
+            }
+            self.line.ended.push_back(reservation);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! What other modules need to know about each kind of act and event. The matches are exhaustive, so a new kind
+//! does not compile until it has a row here.
+
+use crate::session::event::EventKind;
+use crate::session::input::Act;
+use crate::session::sanitize::TextField;
+
+/// The rules that apply to an act before it is decided.
+pub(crate) struct ActProperties {
+    pub(crate) after_close: AfterClose,
+    /// The rate limit that it counts against when a person sends it.
+    pub(crate) rate_limit: Option<RateBucket>,
+}
+
+/// Whether staff and programs may send an act after the chat has closed.
+#[derive(Clone, Copy)]
+pub(crate) enum AfterClose {
+    Rejected,
+    Allowed,
+    /// Only while the flow is in a follow-up step.
+    DuringFollowUp,
+}
+
+/// Typing has its own budget, so that a fast typist never loses a message.
+#[derive(Clone, Copy)]
+pub(crate) enum RateBucket {
+    Events,
+    Typing,
+}
+
+/// What an event means outside the session's state.
+pub(crate) struct EventProperties {
+    /// Whether the record's head must be written again. The message count and the time of the last activity
+    /// alone do not require that.
+    pub(crate) changes_head: bool,
+    /// The texts of an act that the event stores. Their masked values are counted in this event.
+    pub(crate) text: Option<TextField>,
+}
+
+impl Act {
+    pub(crate) const fn properties(&self) -> ActProperties {
+        let (after_close, rate_limit) = match self {
+            Self::Send { .. } | Self::Notice { .. } => (AfterClose::Rejected, Some(RateBucket::Events)),
+            Self::Typing { .. } => (AfterClose::Rejected, Some(RateBucket::Typing)),
+            Self::Data { .. } => (AfterClose::Allowed, Some(RateBucket::Events)),
+            Self::Accept { .. } | Self::Decline { .. } => (AfterClose::DuringFollowUp, None),
+            Self::Note { .. }
+            | Self::Disposition { .. }
+            | Self::Conclude { .. }
+            | Self::Answer { .. }
+            | Self::Turn { .. }
+            | Self::RemoveFile { .. } => (AfterClose::Allowed, None),
+            Self::Create { .. }
+            | Self::Join { .. }
+            | Self::Leave { .. }
+            | Self::Remove { .. }
+            | Self::Close
+            | Self::Transfer { .. } => (AfterClose::Rejected, None),
+        };
+        ActProperties { after_close, rate_limit }
+    }
+}
+
+impl EventKind {
+    pub(crate) fn properties(&self) -> EventProperties {
+        let (changes_head, text) = match self {
+            Self::Created(_) => (true, Some(TextField::SessionInit)),
+            // Nicknames of staff come from the configuration.
+            Self::Joined(party) => (true, party.agent.is_none().then_some(TextField::Party)),
+            Self::Disposition { .. } => (true, Some(TextField::Disposition)),
+            Self::Queued { .. } | Self::Assigned { .. } | Self::Closed { .. } | Self::Stopped { .. } => {
+                (true, None)
+            }
+            Self::Message { .. } => (false, Some(TextField::Message)),
+            Self::Notice(_) => (false, Some(TextField::Notice)),
+            Self::Data { set, .. } => {
+                (false, Some(TextField::Userdata.for_keys(set.keys().map(String::as_str))))
+            }
+            Self::Note { .. } => (false, Some(TextField::Note)),
+            Self::Left { .. }
+            | Self::Away(_)
+            | Self::Back(_)
+            | Self::Step { .. }
+            | Self::Offered { .. }
+            | Self::OfferEnded { .. }
+            | Self::Concluded { .. }
+            | Self::Transferred(_)
+            | Self::IdleAlert { .. }
+            | Self::FileGone { .. }
+            | Self::Settled { .. }
+            | Self::Unknown(_) => (false, None),
+        };
+        EventProperties { changes_head, text }
+    }
+}
