@@ -1,4 +1,4 @@
-//! What is found by a pattern: one's own rules, and e-mail addresses.
+//! Masking by regular expression: custom rules and email addresses.
 
 use std::ops::Range;
 use std::sync::{Arc, LazyLock};
@@ -7,19 +7,19 @@ use regex::{Regex, RegexBuilder};
 
 use super::Cover;
 
-/// Bytes that one pattern may take when it is compiled: what takes more is slow on long texts.
+/// The size limit of a compiled pattern. Larger ones are slow on long texts.
 const COMPILED_BYTES: usize = 1 << 20;
 
-/// A rule of one's own, or what is changed of one that there is.
+/// A custom rule, or changes to a built-in one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pattern {
-    /// A regular expression; empty for a rule that there is. Digits of all scripts are read as ASCII digits.
+    /// A regular expression; empty for a built-in rule. Digits of all scripts are read as ASCII digits.
     pub pattern: String,
-    /// What stands in its place; `None` hides letters and digits one by one.
+    /// The replacement; `None` masks each letter and digit.
     pub replace: Option<String>,
-    /// An exception: what it hits is not hidden, whatever other rules say.
+    /// An exception: its matches are not masked, whatever other rules find.
     pub keep: bool,
-    /// Staff who are in the conversation may see for a quarter of an hour what it hides.
+    /// Staff in the conversation may see the original for 15 minutes.
     pub live: bool,
 }
 
@@ -27,7 +27,7 @@ impl Pattern {
     /// Whether the pattern can be used.
     ///
     /// # Errors
-    /// Why not, in words for whoever wrote it.
+    /// A description of the problem for the rule's author.
     pub fn check(&self) -> Result<(), BadPattern> {
         Compiled::new(self).map(drop)
     }
@@ -38,7 +38,6 @@ impl Pattern {
 #[error("{0}")]
 pub struct BadPattern(String);
 
-/// A pattern that can be looked for.
 #[derive(Clone, Debug)]
 pub(super) struct Compiled {
     regex: Arc<Regex>,
@@ -54,7 +53,7 @@ impl Compiled {
                     regex::Error::CompiledTooBig(_) => {
                         BadPattern("it is too large; shorten it or split it into several rules".into())
                     }
-                    // The last line says what is wrong; those before repeat the pattern.
+                    // The last line describes the error; the earlier ones repeat the pattern.
                     error => BadPattern(
                         error
                             .to_string()
@@ -81,20 +80,21 @@ impl Compiled {
     pub(super) fn cover(&self) -> Cover {
         match (&self.replace, self.keep) {
             (_, true) => Cover::Keep,
-            (Some(word), false) => Cover::Word(word.clone()),
+            (Some(replacement), false) => Cover::Word(replacement.clone()),
             (None, false) => Cover::Stars { leaves: 0 },
         }
     }
 }
 
-/// Addresses in Latin letters, and in those of any other script. Not in both: Chinese and others write no space before an address.
+/// An address in Latin letters or in other scripts, but not mixed, because Chinese and some other languages
+/// put no space before an address.
 const ADDRESS: &str = r"(?x)
     (?: [\p{Latin}\p{M}0-9._%+'\-]+ | [[\p{L}\p{M}0-9._%+'\-]&&[^\p{Latin}]]+ )
     @
     (?: (?:[\p{Latin}\p{M}0-9\-]+\.)+ [\p{Latin}0-9\-]*\p{Latin}[\p{Latin}0-9]+
       | (?:[[\p{L}\p{M}0-9\-]&&[^\p{Latin}]]+\.)+ [[\p{L}\p{M}]&&[^\p{Latin}]]{2,} )";
 
-/// All e-mail addresses.
+/// Finds all email addresses.
 pub(super) fn addresses(text: &str) -> Vec<Range<usize>> {
     static PATTERN: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(ADDRESS).ok());
     let pattern = PATTERN.as_ref().filter(|_| text.contains('@'));

@@ -1,20 +1,20 @@
-//! The conversation, pure: `decide` says what an input makes happen, `apply` makes it so. Replay uses `apply` only.
-//! No IO, no clock, no randomness, no async, ordered maps only.
+//! The state machine of a conversation: `decide` turns an input into events, and `apply` updates the state.
+//! Replay uses only `apply`. Pure: no I/O, clock, randomness or async, and ordered maps only.
 //!
-//! | file | what it answers |
+//! | Module | Purpose |
 //! |---|---|
-//! | [`event`], [`input`], [`refusal`] | the closed lists: what can have happened, be asked, be refused |
-//! | [`content`] | what a message has beside its text |
-//! | `state`, `apply` | what is remembered, and what each event does to it |
-//! | `presence` | who was seen when, and how fast they write: forgotten by a takeover without harm |
-//! | `decide`, `masked` | what an input makes happen · what is hidden of it first |
-//! | `effects` | what the state wants from others, and when it wants to be woken |
-//! | `view` | who may see what |
-//! | `printed` | how acts and events are printed: without words |
+//! | [`event`], [`input`], [`refusal`] | All events, inputs and rejections |
+//! | [`content`] | The structured part of a message |
+//! | `properties` | What other modules need to know about each kind of act and event |
+//! | `sanitize` | Normalizes, validates and masks an act |
+//! | `decide` | Decides an input |
+//! | `state`, `apply` | The state, and how each event changes it |
+//! | `effects` | What the state needs from the matchmaker, agents' journals and external systems |
+//! | `view` | Who may see what |
 //!
-//! **Tearing.** A decision is several events; the journal adopts and publishes them whole or not at all. The rules are
-//! level-triggered all the same: should a journal end within a decision, as one of an early release may, then
-//! [`Session::next_wake`] is at once, and one [`input::Input::Clock`] makes it go on.
+//! **Torn decisions.** The journal adopts and publishes the events of a decision together or not at all, but
+//! a journal of an early release may end within one. The rules are therefore level-triggered: in that case
+//! [`Session::next_wake`] is due immediately, and one [`input::Input::Clock`] completes the decision.
 
 #[deny(clippy::wildcard_enum_match_arm)]
 mod apply;

@@ -1,27 +1,27 @@
-//! Characters that look like others and are not: word processors, phones and chats put them where a file wants plain ones. Never
-//! changes a text: it says what stands there and what belongs there.
+//! Detects characters that resemble ASCII ones, which word processors, phones and chat apps insert. Reports
+//! the character and its replacement, and never changes the text.
 
 use super::normalize::is_invisible;
 
-/// A character that was taken for another.
+/// A character that resembles another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lookalike {
-    /// What stands there.
+    /// The character that was found.
     pub is: char,
-    /// What it is called.
+    /// Its description.
     pub name: &'static str,
-    /// What was meant; `None` for nothing at all.
+    /// Its replacement; `None` if it should be deleted.
     pub meant: Option<char>,
 }
 
-/// Letters of other alphabets beside the Latin ones that they look like.
+/// Letters of other alphabets, and the Latin ones that they resemble.
 const LETTERS: [(&str, &str, &str); 2] = [
     ("a Cyrillic letter", "аеорсухіјѕһԁԛԝкмтвнАВЕКМНОРСТУХІЈЅ", "aeopcyxijshdqwkmtbhABEKMHOPCTYXIJS"),
     ("a Greek letter", "αορνικυχΑΒΕΖΗΙΚΜΝΟΡΤΥΧ", "aopvikuxABEZHIKMNOPTYX"),
 ];
 
 impl Lookalike {
-    /// What a character is, if it looks like another.
+    /// Describes a character, if it resembles another.
     #[must_use]
     pub fn of(is: char) -> Option<Self> {
         let found = |name, meant| Some(Self { is, name, meant });
@@ -45,7 +45,7 @@ impl Lookalike {
         }
     }
 
-    /// The first in a text that is not plain.
+    /// The first lookalike in a text.
     #[must_use]
     pub fn within(text: &str) -> Option<Self> {
         text.chars().find_map(Self::of)
@@ -53,8 +53,8 @@ impl Lookalike {
 }
 
 fn letter(is: char) -> Option<Lookalike> {
-    LETTERS.iter().find_map(|(name, theirs, ours)| {
-        let (_, meant) = theirs.chars().zip(ours.chars()).find(|(theirs, _)| *theirs == is)?;
+    LETTERS.iter().find_map(|(name, foreign, latin)| {
+        let (_, meant) = foreign.chars().zip(latin.chars()).find(|(foreign, _)| *foreign == is)?;
         Some(Lookalike { is, name, meant: Some(meant) })
     })
 }
@@ -79,8 +79,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_is_named_with_what_was_meant() {
-        for (text, told) in [
+    fn each_lookalike_is_reported_with_its_replacement() {
+        for (text, message) in [
             ("„Büro", "„ (U+201E) is a typographic quotation mark: write \""),
             ("9–17", "– (U+2013) is a dash: write -"),
             ("a\u{a0}b", "(U+00A0) is a no-break space: write a plain space"),
@@ -89,15 +89,15 @@ mod tests {
             ("Βonn", "Β (U+0392) is a Greek letter: write B"),
             ("＝", "＝ (U+FF1D) is a wide character: write ="),
         ] {
-            assert_eq!(Lookalike::within(text).map(|found| found.to_string()).as_deref(), Some(told));
+            assert_eq!(Lookalike::within(text).map(|found| found.to_string()).as_deref(), Some(message));
         }
         assert_eq!(Lookalike::within("Köln 'x' \"y\" a-b ß 日本"), None);
     }
 
     #[test]
-    fn the_alphabets_are_pairs() {
-        for (name, theirs, ours) in LETTERS {
-            assert_eq!(theirs.chars().count(), ours.chars().count(), "{name}");
+    fn the_letter_tables_have_equal_lengths() {
+        for (name, foreign, latin) in LETTERS {
+            assert_eq!(foreign.chars().count(), latin.chars().count(), "{name}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Text as people type and save it: decoding, normalization and matching. Pure.
+//! Normalization, decoding and comparison of text that people type. Pure.
 
 pub mod email;
 pub mod encoding;

@@ -1,5 +1,5 @@
-//! What people type, taken as they mean it: line breaks of any kind, characters that nobody sees, names in any case. Never refuses
-//! anything, and never changes a letter that can be seen.
+//! Normalizes typed text: line breaks, control characters and the case of names. Also suggests corrections
+//! for misspelled words. Never rejects anything.
 
 use std::borrow::Cow;
 
@@ -8,33 +8,34 @@ use icu_normalizer::{ComposingNormalizer, ComposingNormalizerBorrowed};
 const NFC: ComposingNormalizerBorrowed<'static> = ComposingNormalizer::new_nfc();
 const NFKC: ComposingNormalizerBorrowed<'static> = ComposingNormalizer::new_nfkc();
 
-/// Text that may have lines. Every line break is a line feed: texts from slides, documents, Windows and old Macs have others. Of the
-/// other control characters the tab stays, and the rest, which nobody sees or meant, falls away.
+/// Normalizes multiline text. Every kind of line break (from slides, documents, Windows or old Macs) becomes
+/// a line feed, and all other control characters except the tab are removed.
 #[must_use]
 pub fn lines(text: &str) -> Cow<'_, str> {
-    if is_plain(text.as_bytes()) {
+    if is_normalized(text.as_bytes()) {
         return Cow::Borrowed(text);
     }
-    let mut plain = String::with_capacity(text.len());
-    let mut letters = text.chars().peekable();
-    while let Some(letter) = letters.next() {
-        match letter {
+    let mut normalized = String::with_capacity(text.len());
+    let mut chars = text.chars().peekable();
+    while let Some(c) = chars.next() {
+        match c {
             '\r' => {
-                letters.next_if_eq(&'\n');
-                plain.push('\n');
+                chars.next_if_eq(&'\n');
+                normalized.push('\n');
             }
-            '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => plain.push('\n'),
-            '\n' | '\t' => plain.push(letter),
-            letter if letter.is_control() => {}
-            letter => plain.push(letter),
+            '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => normalized.push('\n'),
+            '\n' | '\t' => normalized.push(c),
+            c if c.is_control() => {}
+            c => normalized.push(c),
         }
     }
-    Cow::Owned(plain)
+    Cow::Owned(normalized)
 }
 
-/// Whether [`lines`] would change nothing. Reads bytes, for every message comes by here: the controls U+0080 to U+009F are the byte
-/// C2 and one below A0, the separators U+2028 and U+2029 are E2 80 A8 and E2 80 A9, and all others are one byte.
-fn is_plain(bytes: &[u8]) -> bool {
+/// Whether [`lines`] would change nothing. Works on bytes because every message passes here: U+0080 to U+009F
+/// are C2 followed by a byte below A0, U+2028 and U+2029 are E2 80 A8 and E2 80 A9, and all other control
+/// characters are one byte.
+fn is_normalized(bytes: &[u8]) -> bool {
     let low = bytes.iter().fold(false, |found, byte| {
         found | (*byte < 0x20 && !matches!(byte, b'\n' | b'\t')) | (*byte == 0x7f)
     });
@@ -43,7 +44,8 @@ fn is_plain(bytes: &[u8]) -> bool {
     !low && !bytes.windows(2).any(high) && !bytes.windows(3).any(separator)
 }
 
-/// Text of one line, such as a name: a line break or tab within it is a space, and none stands at its ends.
+/// Normalizes single-line text, such as a name. Line breaks and tabs become spaces, or are removed at the
+/// ends.
 #[must_use]
 pub fn line(text: &str) -> Cow<'_, str> {
     let lines = lines(text);
@@ -54,21 +56,20 @@ pub fn line(text: &str) -> Cow<'_, str> {
     Cow::Owned(parts.join(" "))
 }
 
-/// A name without what people do not mean by it: case, spaces around, wide letters, letters composed in another way. Two names that
-/// are the same here are one to whoever types them.
+/// The form in which names are compared: ignores case, surrounding spaces, character width and composition.
 #[must_use]
 pub fn fold(name: &str) -> String {
-    let around = |c: char| c.is_whitespace() || c.is_control() || is_invisible(c);
-    NFC.normalize(&NFKC.normalize(name.trim_matches(around)).to_lowercase()).into_owned()
+    let is_padding = |c: char| c.is_whitespace() || c.is_control() || is_invisible(c);
+    NFC.normalize(&NFKC.normalize(name.trim_matches(is_padding)).to_lowercase()).into_owned()
 }
 
-/// Whether nothing is shown of a character that is no space.
+/// Whether a character is invisible without being a space.
 #[must_use]
 pub const fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
 }
 
-/// The text with every letter in its composed form, for secrets that are typed on different keyboards.
+/// The text in NFC, for secrets that are typed on different keyboards.
 #[must_use]
 pub fn composed(text: &str) -> Cow<'_, str> {
     NFC.normalize(text)
@@ -76,7 +77,7 @@ pub fn composed(text: &str) -> Cow<'_, str> {
 
 /// The candidate that was probably meant, if any is close.
 pub fn nearest<'a>(word: &str, allowed: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    // A very long word is no misspelling, and comparing it would cost.
+    // A very long word is not a misspelling, and would be expensive to compare.
     if word.len() > 64 {
         return None;
     }
@@ -90,18 +91,18 @@ pub fn hint<'a>(word: &str, allowed: impl Iterator<Item = &'a str>) -> String {
     nearest(word, allowed).map_or_else(String::new, |meant| format!("; did you mean `{meant}`?"))
 }
 
-/// How many letters are to be added, removed, changed or changed places with their neighbour.
+/// The edit distance: insertions, deletions, substitutions and swaps of adjacent characters.
 #[must_use]
-pub fn distance(one: &str, two: &str) -> usize {
-    let (one, two): (Vec<char>, Vec<char>) = (one.chars().collect(), two.chars().collect());
+pub fn distance(a: &str, b: &str) -> usize {
+    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
     let mut before: Vec<usize> = Vec::new();
-    let mut row: Vec<usize> = (0..=two.len()).collect();
-    for (at, letter) in one.iter().enumerate() {
+    let mut row: Vec<usize> = (0..=b.len()).collect();
+    for (at, c) in a.iter().enumerate() {
         let mut next = vec![at + 1];
-        for (column, other) in two.iter().enumerate() {
-            let changed = row[column] + usize::from(letter != other);
+        for (column, other) in b.iter().enumerate() {
+            let changed = row[column] + usize::from(c != other);
             let mut least = changed.min(row[column + 1] + 1).min(next[column] + 1);
-            if at > 0 && column > 0 && one[at - 1] == *other && *letter == two[column - 1] {
+            if at > 0 && column > 0 && a[at - 1] == *other && *c == b[column - 1] {
                 least = least.min(before[column - 1] + 1);
             }
             next.push(least);
@@ -116,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_line_break_is_a_line_feed_and_what_nobody_sees_is_gone() {
+    fn line_breaks_become_line_feeds_and_controls_are_removed() {
         for (typed, meant) in [
             ("a\r\nb\rc\nd", "a\nb\nc\nd"),
             ("a\u{b}b\u{c}c\u{85}d\u{2028}e\u{2029}f", "a\nb\nc\nd\ne\nf"),
@@ -125,7 +126,7 @@ mod tests {
             ("\ttab stays, so do\u{a0}spaces — 👩‍🚀 «é» £½", "\ttab stays, so do\u{a0}spaces — 👩‍🚀 «é» £½"),
         ] {
             assert_eq!(lines(typed), meant);
-            assert!(matches!(lines(meant), Cow::Borrowed(_)), "{meant:?} is as it should be");
+            assert!(matches!(lines(meant), Cow::Borrowed(_)), "{meant:?} is already normalized");
         }
     }
 
@@ -143,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn names_that_look_the_same_are_the_same() {
+    fn equivalent_names_fold_to_the_same_text() {
         for typed in
             ["lou.b@shop", "Lou.B@Shop", " lou.b@shop\u{a0}", "\u{feff}lou.b@shop\r\n", "ｌｏｕ.b＠shop"]
         {
@@ -154,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn the_nearest_word_is_offered_and_a_strange_one_is_not() {
+    fn only_a_close_word_is_suggested() {
         let words = || ["agent", "service", "state", "from"].into_iter();
         for (typed, meant) in
             [("agnet", "agent"), ("sate", "state"), ("servcie", "service"), ("form", "from")]

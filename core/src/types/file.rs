@@ -1,33 +1,33 @@
-//! The id of a file that was uploaded here. It says itself which copy it is, what its bytes hash to and whether a scanner saw them, so the
-//! event that names it has no more fields than that of a file which lies elsewhere, and every release reads it. Never says who may have it.
+//! The id of an uploaded file. It contains the storage key, the content's hash and the scan result, so the
+//! event needs no more fields than for an external file, and every release can read it. It grants no access.
 
 use std::fmt;
 
-/// What an id begins with. Nobody but an upload may name such a file.
-const MARK: &str = "here-";
+/// Only an upload may create an id with this prefix.
+const PREFIX: &str = "here-";
 
 /// The id of an uploaded file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FileId {
-    /// Drawn for each upload: a repeated one has another.
+    /// Random for each upload, including a retry.
     pub key: u128,
     /// SHA-256 of the bytes.
     pub sha256: [u8; 32],
-    /// Whether a scanner has seen them, and found nothing.
+    /// Whether a virus scanner checked the file and found nothing.
     pub scanned: bool,
 }
 
 impl FileId {
-    /// Whether a text claims to be such an id.
+    /// Whether a text has the prefix of such an id.
     #[must_use]
     pub fn is_claimed(text: &str) -> bool {
-        text.trim_start().starts_with(MARK)
+        text.trim_start().starts_with(PREFIX)
     }
 
-    /// Reads what `Display` wrote.
+    /// Parses the output of `Display`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let mut parts = text.strip_prefix(MARK)?.split('-');
+        let mut parts = text.strip_prefix(PREFIX)?.split('-');
         let (key, hash, scanned) = (parts.next()?, parts.next()?, parts.next()?);
         let is_hex = |text: &str, len| {
             text.len() == len && text.bytes().all(|b| matches!(b, b'0'..=b'9' | b'a'..=b'f'))
@@ -50,7 +50,7 @@ impl FileId {
 
 impl fmt::Display for FileId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{MARK}{:032x}-", self.key)?;
+        write!(f, "{PREFIX}{:032x}-", self.key)?;
         for byte in self.sha256 {
             write!(f, "{byte:02x}")?;
         }
@@ -63,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_id_says_what_it_is() {
+    fn an_id_round_trips_and_malformed_ones_are_rejected() {
         for scanned in [true, false] {
             let id = FileId { key: 7 << 100, sha256: [0xa9; 32], scanned };
             let text = id.to_string();

@@ -14,7 +14,7 @@ impl Session {
         self.present.retain(|here| here.party.id != party.id);
         self.present.push(Present { party: party.clone(), since: event.at, away: None, read: Seq(0) });
         if party.role != Role::Flow {
-            self.stir(event);
+            self.reset_idle(event);
         }
     }
 
@@ -49,12 +49,12 @@ impl Session {
 
     pub(super) fn apply_message(&mut self, event: &Event, rich: Option<&Rich>) {
         self.tally.messages += 1;
-        self.ask_customer(event, rich);
-        self.hear(event);
-        self.turn_to_bot(event);
+        self.record_question(event, rich);
+        self.record_activity(event);
+        self.queue_bot_turn(event);
     }
 
-    pub(super) fn with(&mut self, party: PartyId, change: impl FnOnce(&mut Present)) {
+    pub(super) fn update_party(&mut self, party: PartyId, change: impl FnOnce(&mut Present)) {
         if let Some(here) = self.present.iter_mut().find(|here| here.party.id == party) {
             change(here);
         }
@@ -64,28 +64,28 @@ impl Session {
         if let Notice::File { file, bytes, .. } = notice
             && FileId::parse(file).is_some()
         {
-            self.share(event, *bytes);
+            self.record_file(event, *bytes);
         }
-        let Actor::Party(party) = event.by else { return self.hear(event) };
+        let Actor::Party(party) = event.by else { return self.record_activity(event) };
         match notice {
-            // A client tells by itself what it has shown: that is no sign of a person.
+            // Clients send read receipts automatically, so they are not activity.
             Notice::Read(seq) => {
-                self.with(party, |here| here.read = here.read.max(*seq));
+                self.update_party(party, |here| here.read = here.read.max(*seq));
                 if let Some(bot) = self.bot().filter(|bot| bot.party == party) {
                     bot.turns.retain(|turn| turn > seq);
                     bot.since = event.at;
                 }
             }
             Notice::Nick(nick) => {
-                self.with(party, |here| here.party.nick.clone_from(nick));
-                self.hear(event);
+                self.update_party(party, |here| here.party.nick.clone_from(nick));
+                self.record_activity(event);
             }
-            Notice::Url(_) | Notice::Custom { .. } | Notice::File { .. } => self.hear(event),
+            Notice::Url(_) | Notice::Custom { .. } | Notice::File { .. } => self.record_activity(event),
         }
     }
 
-    /// A question to the customer is the open one until the next.
-    fn ask_customer(&mut self, event: &Event, rich: Option<&Rich>) {
+    /// A question to the customer stays open until the next one.
+    fn record_question(&mut self, event: &Event, rich: Option<&Rich>) {
         if let Some(Rich::Content(content)) = rich
             && matches!(event.audience, Audience::All | Audience::Only(_))
             && let Some(question) = content.question(event.seq)
@@ -94,7 +94,7 @@ impl Session {
         }
     }
 
-    fn share(&mut self, event: &Event, bytes: u64) {
+    fn record_file(&mut self, event: &Event, bytes: u64) {
         if self.files.len() >= limits::SESSION_FILES {
             self.files.pop_front();
         }
@@ -103,15 +103,15 @@ impl Session {
         self.files.push_back(SharedFile { seq: event.seq, by, audience, bytes, is_customers });
     }
 
-    /// Somebody said something. The flow's own words do not count as life, but are remembered for its step.
-    fn hear(&mut self, event: &Event) {
+    /// The flow's own messages do not reset the idle timer, but are recorded for its step.
+    fn record_activity(&mut self, event: &Event) {
         let flow = match event.by {
             Actor::Party(party) => self.find(party).is_some_and(|here| here.party.role == Role::Flow),
             Actor::System => true,
             Actor::Staff(_) | Actor::Integration(_) => false,
         };
         if !flow {
-            self.stir(event);
+            self.reset_idle(event);
         } else if let Some(at) = &mut self.flow {
             if let Some(own) = at.own.as_mut().filter(|_| at.said && self.idle_closes.is_none()) {
                 own.repeats = own.repeats.saturating_add(1);

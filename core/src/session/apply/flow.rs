@@ -39,11 +39,11 @@ impl Session {
                 }))
             }
             StepState::Done(result) => before.and_then(|at| at.own).map(|own| {
-                // The wait for an agent after the chat takes nothing from the time of the steps below.
+                // Time spent waiting for a follow-up agent does not count against the later steps.
                 if self.phase == Phase::Offline && self.line.waiting {
                     self.last_talk = event.at;
                 }
-                // Whoever leaves such a step is not sought for any more.
+                // Leaving the step also leaves its queue.
                 self.line.waiting = false;
                 self.line.changed = event.seq;
                 Box::new(OwnStep { result: result.clone(), bot: None, request: BTreeMap::new(), ..*own })
@@ -53,20 +53,20 @@ impl Session {
         self.flow = Some(FlowAt { step: step.to_owned(), begun, said: false, said_at, own });
     }
 
-    /// The bot that the flow lets talk.
+    /// The current step's bot.
     pub(super) fn bot(&mut self) -> Option<&mut BotAt> {
         self.flow.as_mut()?.own.as_mut()?.bot.as_mut()
     }
 
-    /// What a person says to everybody is a turn of the bot.
-    pub(super) fn turn_to_bot(&mut self, event: &Event) {
+    /// Each public message of a person is a turn for the bot.
+    pub(super) fn queue_bot_turn(&mut self, event: &Event) {
         let Actor::Party(party) = event.by else { return };
         let is_person = self.find(party).is_some_and(Present::is_person);
         if let Some(bot) = self.bot().filter(|_| is_person && event.audience == Audience::All) {
             if bot.turns.is_empty() {
                 bot.since = event.at;
             }
-            // One more than it may leave open tells that it has failed.
+            // One turn above the limit marks the bot as failed.
             if bot.turns.len() <= BOT_TURNS {
                 bot.turns.push_back(event.seq);
             }

@@ -1,5 +1,5 @@
-//! What each event does to the state. Total over every event ever written: it never refuses and never panics, whatever
-//! order the events come in, because an old journal must open under every later release.
+//! How each event changes the state. This never rejects an event or panics, whatever the order of events,
+//! because an old journal must open in every later release.
 
 mod chat;
 mod flow;
@@ -9,7 +9,7 @@ use crate::session::event::{AfterLeave, Event, EventKind};
 use crate::session::{Ended, Offer, Phase, Session};
 
 impl Session {
-    /// Makes the event so.
+    /// Applies an event to the state.
     pub fn apply(&mut self, event: &Event) {
         self.seq = event.seq;
         self.last_at = self.last_at.max(event.at);
@@ -25,8 +25,8 @@ impl Session {
             }
             EventKind::Joined(party) => self.apply_joined(event, party),
             EventKind::Left { party, reason, then } => self.apply_left(event, *party, *reason, *then),
-            EventKind::Away(party) => self.with(*party, |here| here.away = Some(event.at)),
-            EventKind::Back(party) => self.with(*party, |here| here.away = None),
+            EventKind::Away(party) => self.update_party(*party, |here| here.away = Some(event.at)),
+            EventKind::Back(party) => self.update_party(*party, |here| here.away = None),
             EventKind::Message { rich, .. } => self.apply_message(event, rich.as_deref()),
             EventKind::Notice(notice) => self.apply_notice(event, notice),
             EventKind::Data { set, removed } => {
@@ -41,7 +41,7 @@ impl Session {
                 self.line.offer =
                     Some(Offer { reservation: *reservation, agent: agent.clone(), deadline: *deadline });
             }
-            EventKind::OfferEnded { reservation, why } => self.end_offer(event, *reservation, *why),
+            EventKind::OfferEnded { reservation, why } => self.apply_offer_ended(event, *reservation, *why),
             EventKind::Assigned { reservation, agent } => self.apply_assigned(event, *reservation, agent),
             EventKind::Concluded { reservation, agent, .. } => {
                 self.apply_concluded(event, *reservation, agent)
@@ -70,8 +70,7 @@ impl Session {
         }
     }
 
-    /// Starts the silence anew.
-    const fn stir(&mut self, event: &Event) {
+    const fn reset_idle(&mut self, event: &Event) {
         self.last_talk = event.at;
         self.idle_closes = None;
     }

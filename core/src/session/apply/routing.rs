@@ -14,7 +14,7 @@ impl Session {
         self.line.place = Some(QueueEntry { queue: queue.to_owned(), priority, since });
         self.line.waiting = matches!(self.phase, Phase::Online | Phase::Offline);
         self.line.changed = event.seq;
-        self.stir(event);
+        self.reset_idle(event);
     }
 
     pub(super) fn apply_assigned(&mut self, event: &Event, reservation: ReservationId, agent: &AgentId) {
@@ -26,13 +26,13 @@ impl Session {
         if self.tally.agents.len() < limits::PAST_PARTIES && !self.tally.agents.contains(agent) {
             self.tally.agents.push(agent.clone());
         }
-        self.send(event, reservation, agent.clone(), ReservationCommand::Engage);
-        self.stir(event);
+        self.add_to_outbox(event, reservation, agent.clone(), ReservationCommand::Engage);
+        self.reset_idle(event);
     }
 
     pub(super) fn apply_concluded(&mut self, event: &Event, reservation: ReservationId, agent: &AgentId) {
         self.line.work.take_if(|work| work.reservation == reservation);
-        self.send(event, reservation, agent.clone(), ReservationCommand::Release);
+        self.add_to_outbox(event, reservation, agent.clone(), ReservationCommand::Release);
     }
 
     pub(super) fn apply_transferred(&mut self, target: &Target) {
@@ -43,7 +43,7 @@ impl Session {
         };
     }
 
-    pub(super) fn end_offer(&mut self, event: &Event, reservation: ReservationId, why: OfferEnd) {
+    pub(super) fn apply_offer_ended(&mut self, event: &Event, reservation: ReservationId, why: OfferEnd) {
         let Some(offer) = self.line.offer.take_if(|offer| offer.reservation == reservation) else { return };
         self.line.changed = event.seq;
         if self.line.prefer.as_ref() == Some(&offer.agent) {
@@ -56,11 +56,11 @@ impl Session {
                 self.line.avoid.remove(0);
             }
         }
-        self.send(event, reservation, offer.agent, ReservationCommand::Release);
+        self.add_to_outbox(event, reservation, offer.agent, ReservationCommand::Release);
     }
 
-    /// A later errand about the same reservation takes the place of the earlier: released is released.
-    fn send(
+    /// A later command for a reservation replaces the earlier one, because a release is final.
+    fn add_to_outbox(
         &mut self,
         event: &Event,
         reservation: ReservationId,

@@ -1,5 +1,5 @@
-//! What an input makes happen: the one entry, who the caller is, and the scratch copy on which the consequences of a
-//! decision are worked out. A plain message never needs that copy. Never changes the session itself.
+//! Decides what an input causes: identifies the caller, dispatches the act, and works out the consequences on
+//! a copy of the state. A plain message needs no copy. Never changes the session itself.
 
 mod chat;
 mod custom_flow;
@@ -25,7 +25,7 @@ use crate::session::{
 };
 use crate::types::{AgentId, Audience, PartyId, Role, Time};
 
-/// What a caller counts as.
+/// A caller's privileges.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Rank {
     Customer,
@@ -36,7 +36,7 @@ enum Rank {
     Program,
 }
 
-/// Who asks, looked up once.
+/// The sender of an act, resolved against the session.
 struct Caller<'a> {
     by: Actor,
     here: Option<&'a Present>,
@@ -44,7 +44,7 @@ struct Caller<'a> {
     rank: Rank,
 }
 
-/// A decision in the making.
+/// A decision under construction, with a copy of the state to which its events are applied.
 struct DecisionBuilder<'a> {
     state: Cow<'a, Session>,
     rules: &'a DecisionContext<'a>,
@@ -55,11 +55,11 @@ struct DecisionBuilder<'a> {
 }
 
 impl Session {
-    /// What the input makes happen. The events are for the worker to place, store and apply; this session is unchanged.
-    /// [`Input::Clock`] fires what came due, however long ago, and mends what was torn.
+    /// Decides an input. The worker numbers, stores and applies the events; this session is unchanged.
+    /// [`Input::Clock`] fires all deadlines that have passed, and completes a torn decision.
     ///
     /// # Errors
-    /// A domain refusal: nothing happens, and the same input is refused again unless something else changes first.
+    /// A rejection: nothing happens, and the same input is rejected again unless the state changes.
     pub fn decide(
         &self,
         presence: &mut Presence,
@@ -69,100 +69,101 @@ impl Session {
     ) -> Result<Decision, Refusal> {
         let now = now.max(self.last_at);
         match input {
-            Input::Request(ask) => self.ask(presence, ask, rules, now),
-            Input::Agent(from) => Ok(self.hear_agent(from, rules, now)),
+            Input::Request(request) => self.decide_request(presence, request, rules, now),
+            Input::Agent(from) => Ok(self.on_agent_message(from, rules, now)),
             Input::Clock => Ok(self.tick(presence, rules, now)),
         }
     }
 
-    fn ask(
+    fn decide_request(
         &self,
         presence: &mut Presence,
-        ask: &ActRequest,
+        request: &ActRequest,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
-        if self.changes_nothing(ask) {
+        if self.changes_nothing(request) {
             return Ok(Decision::default());
         }
-        let ask = validate::bounded(ask)?;
-        let (ask, found) = mask::ask(&ask, rules.masks);
-        let ask = &*ask;
-        let mut decision = if let Some(case) = self.answer_after_chat(ask, rules, now)? {
-            case.close_out()
-        } else if let Act::Create { birth, customer, text } = &ask.act {
-            let mut case = DecisionBuilder::new(self, rules, now);
-            case.create(&ask.by, birth, customer.as_deref(), text.as_deref())?;
-            case.close_out()
+        let request = validate::bounded(request)?;
+        let (request, report) = mask::apply(&request, rules.masks);
+        let request = &*request;
+        let mut decision = if let Some(builder) = self.answer_after_chat(request, rules, now)? {
+            builder.finish()
+        } else if let Act::Create { birth, customer, text } = &request.act {
+            let mut builder = DecisionBuilder::new(self, rules, now);
+            builder.create(&request.by, birth, customer.as_deref(), text.as_deref())?;
+            builder.finish()
         } else {
-            let caller = self.caller(&ask.by, rules)?;
-            self.gate(&caller, &ask.act, rules)?;
+            let caller = self.caller(&request.by, rules)?;
+            self.check_phase(&caller, &request.act, rules)?;
             if let Some(here) = caller.here {
                 presence.seen(here.party.id, now);
             }
-            messages::spend(presence, &caller, &ask.act, rules.service.rate, now)?;
-            self.act(&caller, ask, rules, now)?
+            messages::check_rate(presence, &caller, &request.act, rules.service.rate, now)?;
+            self.dispatch(&caller, request, rules, now)?
         };
         if let Some(first) = decision.drafts.first_mut() {
-            first.id = Some(ask.id.clone());
+            first.id = Some(request.id.clone());
         }
-        decision.masked = found.places();
-        found.tell(&mut decision.drafts);
+        decision.masked = report.places();
+        report.annotate(&mut decision.drafts);
         Ok(decision)
     }
 
-    /// Whether a message may answer what a flow of one's own asks: it is the customer's, and was written when the question was seen.
-    fn may_answer(&self, ask: &ActRequest, rules: &DecisionContext<'_>) -> bool {
+    /// Whether a message can answer a custom flow's question: the customer sent it after seeing the question.
+    fn may_answer(&self, request: &ActRequest, rules: &DecisionContext<'_>) -> bool {
         let Some(own) = self.flow.as_ref().and_then(|at| at.own.as_ref()) else { return false };
-        let Actor::Party(party) = ask.by else { return false };
+        let Actor::Party(party) = request.by else { return false };
         let is_customer = self.find(party).is_none_or(|here| here.party.role == Role::Customer);
-        matches!(ask.act, Act::Send { audience: Audience::All, .. })
+        matches!(request.act, Act::Send { audience: Audience::All, .. })
             && is_customer
-            && ask.after.is_none_or(|after| after > own.seq)
-            && self.own_step(rules).is_some()
+            && request.after.is_none_or(|after| after > own.seq)
+            && self.custom_step(rules).is_some()
     }
 
-    /// The consequences of what the customer has said.
-    fn answered(&self, decision: Decision, rules: &DecisionContext<'_>, now: Time) -> Decision {
-        let mut case = DecisionBuilder::new(self, rules, now);
-        let mut said = None;
+    /// Extends the decision on a customer's message with its effect as an answer.
+    fn with_answer(&self, decision: Decision, rules: &DecisionContext<'_>, now: Time) -> Decision {
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        let mut answer = None;
         for Draft { by, audience, what, .. } in decision.drafts {
             if let EventKind::Message { text, .. } = &what {
-                said = Some(text.clone());
+                answer = Some(text.clone());
             }
-            case.push(by, audience, what);
+            builder.push(by, audience, what);
         }
-        said.iter().for_each(|text| case.hear_answer(text));
-        case.close_out()
+        answer.iter().for_each(|text| builder.on_answer(text));
+        builder.finish()
     }
 
-    /// After the chat its customer may still say one thing: the answer to what the flow asks.
+    /// After the close, the customer may only answer the flow's question.
     fn answer_after_chat<'a>(
         &'a self,
-        ask: &ActRequest,
+        request: &ActRequest,
         rules: &'a DecisionContext<'a>,
         now: Time,
     ) -> Result<Option<DecisionBuilder<'a>>, Refusal> {
-        let (Actor::Party(party), Act::Send { text, rich, audience: Audience::All }) = (&ask.by, &ask.act)
+        let (Actor::Party(party), Act::Send { text, rich, audience: Audience::All }) =
+            (&request.by, &request.act)
         else {
             return Ok(None);
         };
-        if !self.is_surveyed(*party, rules) || !self.may_answer(ask, rules) {
+        if !self.is_surveyed(*party, rules) || !self.may_answer(request, rules) {
             return Ok(None);
         }
         validate::text("text", text)?;
-        let rich = rich.as_ref().map(|rich| self.beside(rich, rules)).transpose()?.flatten();
-        let mut case = DecisionBuilder::new(self, rules, now);
-        case.push(ask.by.clone(), Audience::All, EventKind::Message { text: text.clone(), rich });
-        case.hear_answer(text);
-        Ok(Some(case))
+        let rich = rich.as_ref().map(|rich| self.storable_rich(rich, rules)).transpose()?.flatten();
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        builder.push(request.by.clone(), Audience::All, EventKind::Message { text: text.clone(), rich });
+        builder.on_answer(text);
+        Ok(Some(builder))
     }
 
-    /// Acts that change who is here or whose work it is, with all that follows from them.
-    fn act(
+    /// Decides an act, with all its consequences.
+    fn dispatch(
         &self,
         caller: &Caller<'_>,
-        ask: &ActRequest,
+        request: &ActRequest,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Result<Decision, Refusal> {
@@ -171,10 +172,10 @@ impl Session {
         let direct = |decision: Decision| {
             #[cfg(feature = "next")]
             let decision = next::beside(decision);
-            if self.may_answer(ask, rules) { self.answered(decision, rules, now) } else { decision }
+            if self.may_answer(request, rules) { self.with_answer(decision, rules, now) } else { decision }
         };
-        let mut case = DecisionBuilder::new(self, rules, now);
-        match &ask.act {
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        match &request.act {
             Act::Send { text, rich, audience } => {
                 return self.message(caller, text, rich.as_deref(), *audience, rules).map(direct);
             }
@@ -185,42 +186,42 @@ impl Session {
             Act::Data { set, remove } => return self.change_data(caller, set, remove).map(direct),
             Act::Join { role, nick, agent, audience, holder } => {
                 let who = (nick.as_str(), agent.as_ref(), holder.as_ref());
-                case.join(caller, *role, who, *audience)?;
+                builder.join(caller, *role, who, *audience)?;
             }
-            Act::Leave { then } => case.leave(caller, *then)?,
-            Act::Remove { party } => case.remove(caller, *party)?,
-            Act::Close => case.close(caller)?,
-            Act::Accept { reservation } => case.accept(caller, *reservation)?,
-            Act::Decline { reservation } => case.decline(caller, *reservation)?,
+            Act::Leave { then } => builder.leave(caller, *then)?,
+            Act::Remove { party } => builder.remove(caller, *party)?,
+            Act::Close => builder.close(caller)?,
+            Act::Accept { reservation } => builder.accept(caller, *reservation)?,
+            Act::Decline { reservation } => builder.decline(caller, *reservation)?,
             Act::Conclude { disposition, note } => {
-                case.conclude(caller, disposition.as_deref(), note.as_deref())?;
+                builder.conclude(caller, disposition.as_deref(), note.as_deref())?;
             }
-            Act::Transfer { target } => case.transfer(caller, target)?,
-            Act::Note { text } => case.note(caller, text)?,
-            Act::Disposition { code } => case.disposition(caller, code)?,
-            Act::Answer { seq, result, keep } => case.hear_outside(caller, (*seq, result), keep)?,
+            Act::Transfer { target } => builder.transfer(caller, target)?,
+            Act::Note { text } => builder.note(caller, text)?,
+            Act::Disposition { code } => builder.disposition(caller, code)?,
+            Act::Answer { seq, result, keep } => builder.on_step_response(caller, (*seq, result), keep)?,
             Act::Turn { party, seq, acts, done } => {
-                case.hear_bot(caller, (*party, *seq), acts, done.as_deref())?;
+                builder.on_bot_turn(caller, (*party, *seq), acts, done.as_deref())?;
             }
-            Act::RemoveFile { file } => case.remove_file(caller, *file)?,
+            Act::RemoveFile { file } => builder.remove_file(caller, *file)?,
             // Decided earlier, because it has no caller yet.
             Act::Create { .. } => {}
         }
-        Ok(case.close_out())
+        Ok(builder.finish())
     }
 
-    /// Leaving after one has left, and closing what is closed, is done already.
-    fn changes_nothing(&self, ask: &ActRequest) -> bool {
-        let was_here = match &ask.by {
+    /// Leaving twice or closing twice succeeds without events.
+    fn changes_nothing(&self, request: &ActRequest) -> bool {
+        let was_here = match &request.by {
             Actor::Party(party) => party.0 > 0 && party.0 < self.next_party && self.find(*party).is_none(),
             Actor::Staff(agent) => {
                 self.party_of(agent).is_none()
-                    && self.past.iter().any(|gone| gone.agent.as_ref() == Some(agent))
+                    && self.past.iter().any(|past| past.agent.as_ref() == Some(agent))
             }
             Actor::Integration(_) | Actor::System => false,
         };
-        let is_closed = self.phase >= Phase::Offline && (was_here || !matches!(ask.by, Actor::Party(_)));
-        matches!(ask.act, Act::Leave { .. } if was_here) || matches!(ask.act, Act::Close if is_closed)
+        let is_closed = self.phase >= Phase::Offline && (was_here || !matches!(request.by, Actor::Party(_)));
+        matches!(request.act, Act::Leave { .. } if was_here) || matches!(request.act, Act::Close if is_closed)
     }
 
     fn caller<'a>(&'a self, by: &'a Actor, rules: &DecisionContext<'_>) -> Result<Caller<'a>, Refusal> {
@@ -229,12 +230,12 @@ impl Session {
         }
         match by {
             Actor::Party(party) => {
-                let here = self.find(*party).ok_or_else(|| self.gone(*party))?;
+                let here = self.find(*party).ok_or_else(|| self.absent_error(*party))?;
                 Ok(Caller::present(here))
             }
             Actor::Staff(agent) => {
                 let here = self.present.iter().rfind(|here| here.party.agent.as_ref() == Some(agent));
-                Ok(here.map_or_else(|| Caller::outside(by, agent, rules), Caller::present))
+                Ok(here.map_or_else(|| Caller::absent(by, agent, rules), Caller::present))
             }
             Actor::Integration(_) | Actor::System => {
                 Ok(Caller { by: by.clone(), here: None, agent: None, rank: Rank::Program })
@@ -242,8 +243,8 @@ impl Session {
         }
     }
 
-    /// Why a party that is not here is refused.
-    const fn gone(&self, party: PartyId) -> Refusal {
+    /// The error for a party that is not in the session.
+    const fn absent_error(&self, party: PartyId) -> Refusal {
         match self.phase {
             Phase::Stopped => Refusal::Stopped,
             Phase::Offline if party.0 < self.next_party => Refusal::Closed,
@@ -251,8 +252,13 @@ impl Session {
         }
     }
 
-    /// After the close only staff and programs go on, and only with what belongs to the interaction.
-    fn gate(&self, caller: &Caller<'_>, act: &Act, rules: &DecisionContext<'_>) -> Result<(), Refusal> {
+    /// After the close, only staff and programs may act, and only with acts that belong to the wrap-up.
+    fn check_phase(
+        &self,
+        caller: &Caller<'_>,
+        act: &Act,
+        rules: &DecisionContext<'_>,
+    ) -> Result<(), Refusal> {
         match self.phase {
             Phase::Stopped => Err(Refusal::Stopped),
             Phase::Offline if matches!(caller.rank, Rank::Customer | Rank::Bot) => Err(Refusal::Closed),
@@ -279,23 +285,23 @@ impl<'a> Caller<'a> {
         Self { by: Actor::Party(here.party.id), here: Some(here), agent: here.party.agent.as_ref(), rank }
     }
 
-    fn outside(by: &Actor, agent: &'a AgentId, rules: &DecisionContext<'_>) -> Self {
+    fn absent(by: &Actor, agent: &'a AgentId, rules: &DecisionContext<'_>) -> Self {
         let roles = rules.center.agents.get(agent).map_or(&[][..], |agent| &agent.roles);
         let rank = if roles.contains(&StaffRole::Supervisor) { Rank::Supervisor } else { Rank::Agent };
         Self { by: by.clone(), here: None, agent: Some(agent), rank }
     }
 
-    /// Whether the caller may act for others: move them, close, send on.
-    const fn manages(&self) -> bool {
+    /// Whether the caller may act for others: remove them, close the chat or transfer it.
+    const fn can_manage(&self) -> bool {
         matches!(self.rank, Rank::Supervisor | Rank::Program)
     }
 
     /// Whether the customer sees this caller.
-    fn open(&self) -> bool {
+    fn is_visible(&self) -> bool {
         self.here.is_none_or(|here| here.party.audience == Audience::All)
     }
 
-    /// The audience of what staff do for staff: a silent supervisor stays silent.
+    /// The audience of an event for staff. A silent supervisor stays hidden from agents.
     fn staff_audience(&self) -> Audience {
         match self.here.map(|here| here.party.audience) {
             Some(Audience::Supervisors) => Audience::Supervisors,
@@ -310,7 +316,7 @@ impl<'a> DecisionBuilder<'a> {
         Self { state: Cow::Borrowed(state), rules, now, drafts, receipt: Receipt::None, template_failures }
     }
 
-    /// Lets something happen, on the scratch copy.
+    /// Adds an event, and applies it to the copy of the state.
     fn push(&mut self, by: Actor, audience: Audience, what: EventKind) {
         let state = self.state.to_mut();
         let event = Event { seq: state.seq.next(), at: self.now, by, audience, id: None, masked: 0, what };
@@ -323,8 +329,8 @@ impl<'a> DecisionBuilder<'a> {
         self.push(Actor::System, audience, what);
     }
 
-    /// Works out what follows and hands the decision over.
-    fn close_out(mut self) -> Decision {
+    /// Adds the consequences, and returns the decision.
+    fn finish(mut self) -> Decision {
         self.settle();
         let Self { drafts, receipt, template_failures, .. } = self;
         Decision { drafts, receipt, template_failures, ..Decision::default() }

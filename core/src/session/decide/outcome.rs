@@ -1,4 +1,4 @@
-//! What a decision rests on and what comes of it. Never decides.
+//! The context of a decision, and its result.
 
 use crate::center::flow::templates::TemplateError;
 use crate::center::{Center, Queue, Service};
@@ -8,36 +8,36 @@ use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::ReservationReply;
 use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 
-/// What the session lives by, and the little it must know of the world; put together by the worker for each decision.
+/// The configuration and outside facts that a decision depends on. The worker builds it for each decision.
 #[derive(Clone, Copy, Debug)]
 pub struct DecisionContext<'a> {
-    /// Its service, in the version in force.
+    /// The session's service in the active configuration.
     pub service: &'a Service,
     /// The service's queue.
     pub queue: &'a Queue,
-    /// Whether it is within the opening hours.
+    /// Whether the service is within its opening hours.
     pub open: bool,
-    /// When it closed, if that was seen.
+    /// When the opening hours last ended, if that was observed.
     pub closed_at: Time,
-    /// Whether somebody is signed in for the queue, as far as routing knows.
+    /// Whether an agent is signed in for the queue, as far as routing knows.
     pub staffed: bool,
-    /// How many others wait in the queue.
+    /// The number of other sessions in the queue.
     pub waiting: u32,
-    /// The contact center as it is now: agents, their roles and the queues that one can send on to are looked up here.
+    /// The active configuration, for agents, their roles and transfer targets.
     pub center: &'a Center,
-    /// The other queues, for conditions of a flow of one's own.
+    /// All queues, for the conditions of a custom flow.
     pub queues: &'a dyn Queues,
-    /// What its service hides; nothing below level 2.
+    /// The service's masking rules; none below level 2.
     pub masks: &'a Masks,
 }
 
-/// What is known of queues: a hint, never a promise.
+/// Queue statistics, which may be stale.
 pub trait Queues: std::fmt::Debug + Sync {
-    /// How many wait in a queue, and whether somebody is signed in for it.
+    /// The length of a queue, and whether an agent is signed in for it.
     fn queue(&self, name: &str) -> (u32, bool);
 }
 
-/// Nobody waits, and everybody is there.
+/// Every queue is empty and staffed.
 impl Queues for () {
     fn queue(&self, _: &str) -> (u32, bool) {
         (0, true)
@@ -51,36 +51,33 @@ impl DecisionContext<'_> {
         self.center.agents.get(agent).is_some_and(|agent| agent.is_bot)
     }
 
-    /// As what an agent serves.
+    /// The role in which an agent joins.
     pub(crate) fn role_of(&self, agent: &AgentId) -> Role {
         if self.is_bot(agent) { Role::Bot } else { Role::Agent }
     }
 
-    /// Whether all nodes understand this level of what is stored. Fields and kinds of events that came with a level are written only then;
-    /// below it an event is as releases before know it.
+    /// Whether all nodes support this storage level. Fields and event kinds of a level may be written only
+    /// then; below it, events keep the form that earlier releases know.
     #[must_use]
     pub const fn has_level(&self, level: u32) -> bool {
         self.center.level >= level
     }
 }
 
-/// An event before the worker gives it its place and time.
+/// An event that has no number and time yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Draft {
-    /// Who causes it.
     pub by: Actor,
-    /// Who may see it.
     pub audience: Audience,
-    /// The asker's id, on the first draft of an [`crate::session::input::ActRequest`].
+    /// The request's id, on the first draft of an [`crate::session::input::ActRequest`].
     pub id: Option<MessageId>,
-    /// What happens.
     pub what: EventKind,
-    /// What was hidden in it.
     pub hidden: Hidden,
 }
 
 impl Draft {
-    /// The event at its place and time: `at` is the later of the owner's clock and the session's latest event.
+    /// The event with its number and time. `at` is the later of the owner's clock and the latest event's
+    /// time.
     #[must_use]
     pub fn at(self, seq: Seq, at: Time) -> Event {
         let masked = self.hidden.places;
@@ -88,14 +85,13 @@ impl Draft {
     }
 }
 
-/// Something that is shown and forgotten: it has no `seq` and is never stored.
+/// A typing indicator. It has no `seq` and is never stored.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Ephemeral {
-    /// Whose.
     pub party: PartyId,
-    /// Who may see it; the sender need not.
+    /// Who may see it, which need not include the sender.
     pub audience: Audience,
-    /// Typing began or ended.
+    /// Whether typing started or stopped.
     pub on: bool,
     /// The text so far; only for readers who [`crate::session::Reader::may_preview`].
     pub preview: Option<String>,
@@ -104,32 +100,27 @@ pub struct Ephemeral {
 /// What the caller gets besides the `seq` and time of the first event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Receipt {
-    /// Nothing.
     #[default]
     None,
-    /// A party to speak as.
-    Joined {
-        /// Which.
-        party: PartyId,
-    },
+    /// The caller's party.
+    Joined { party: PartyId },
 }
 
-/// What an input makes happen.
+/// The result of an input.
 ///
-/// An ask that would change nothing (leaving or closing twice, setting the data that is there, reading up to where one
-/// has read) succeeds without drafts: nothing is stored, its id is not remembered, the answer names the session's
-/// present `seq`. Repeating it is judged anew, which is harmless because such asks describe a state and not a change.
+/// A request that would change nothing (leaving or closing twice, setting unchanged data, a read receipt that
+/// does not advance) succeeds without drafts. Nothing is stored, its id is not remembered, and the response
+/// has the session's current `seq`. A retry is decided again, which is harmless because such a request
+/// describes a state, not a change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Decision {
     /// The events, in order.
     pub drafts: Vec<Draft>,
-    /// What is shown and forgotten.
     pub ephemeral: Vec<Ephemeral>,
-    /// The answer to an agent's journal, to be given when all of the session up to here is published.
+    /// The reply to an agent's journal, sent once all events up to here are published.
     pub told: Option<ReservationReply>,
-    /// What the caller gets.
     pub receipt: Receipt,
-    /// In how many places the input was masked.
+    /// The number of masked values in the input.
     pub masked: u32,
     /// Templates that failed, for the log and the metric.
     pub template_failures: Vec<TemplateFailure>,
@@ -140,6 +131,5 @@ pub struct Decision {
 pub struct TemplateFailure {
     /// Where it is configured, such as `flow.shop.hello` or `service.shop.greeting`.
     pub template: String,
-    /// Why it failed.
     pub error: TemplateError,
 }

@@ -71,7 +71,7 @@ impl Session {
     /// Who waits in line follows the configuration: the service's queue, unless somebody has sent them on to another that is still
     /// there, and that queue's priority. An open offer is let run out first.
     fn move_line<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
-        if self.standing(rules).is_some() {
+        if self.flow_position(rules).is_some() {
             return None;
         }
         let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none())?;
@@ -107,7 +107,7 @@ impl Session {
             return Some(Next::Lose(work.clone()));
         }
         // A flow of one's own may still have something to say.
-        let goes_on = self.standing(rules).is_some_and(|standing| standing.place.is_some());
+        let goes_on = self.flow_position(rules).is_some_and(|position| position.place.is_some());
         let leaves = |here: &&Present| !goes_on || here.party.role != Role::Flow;
         self.present.iter().find(leaves).map(|here| Next::Leave(here.party.id))
     }
@@ -120,8 +120,8 @@ impl Session {
 
     /// The flow's next command, if it has one.
     fn step<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
-        if let Some(standing) = self.standing(rules) {
-            return self.own_move(standing, rules).map(Next::Own);
+        if let Some(position) = self.flow_position(rules) {
+            return self.custom_move(position, rules).map(Next::Own);
         }
         let world = flow::World {
             service: rules.service,
@@ -175,7 +175,7 @@ impl DecisionBuilder<'_> {
     fn end_stay(&mut self, party: PartyId) {
         let idle = self.state.closed.is_some_and(|closed| closed.why == CloseWhy::Idle);
         let reason = if idle { LeaveReason::Idle } else { LeaveReason::Closed };
-        self.of(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
+        self.party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }
 
     fn perform(&mut self, command: Command<'_>) {

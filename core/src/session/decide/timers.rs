@@ -1,5 +1,5 @@
-//! Time: every deadline, computed from the state and from who was seen, and what happens when it comes. The same list
-//! says when to wake up and what to do then, so that the two cannot disagree. `docs/reference/endings.md` has a row for each.
+//! A session's deadlines, computed from its state and presence, and what happens at each. One list determines
+//! both when to wake and what to do, so the two cannot disagree. `docs/reference/endings.md` lists them.
 
 use super::DecisionBuilder;
 use crate::center::{ServiceText, Timers};
@@ -28,19 +28,19 @@ enum Due {
     IdleClose,
     WrapUp,
     PostMax,
-    /// A step of a flow of one's own is over, with this result.
+    /// A custom flow's step ends with this result.
     Step(&'static str),
-    /// Those who wait in line are told something again.
+    /// The queue announcement is repeated.
     Announce,
-    /// The flow's bot has not answered in time.
+    /// The flow's bot did not respond in time.
     Bot,
-    /// Something follows from the state already: its journal was torn.
-    Mend,
+    /// The journal ends within a decision, whose remaining events are due.
+    Settle,
 }
 
 impl Session {
-    /// When this session wants an [`crate::session::input::Input::Clock`] at the latest; a moment that has passed means
-    /// at once, as does a session whose journal was torn. To be asked again after every change of the state or of `presence`.
+    /// The latest time for the next [`crate::session::input::Input::Clock`]. A past time means immediately,
+    /// as after a torn decision. Call it again after every change of the state or of `presence`.
     #[must_use]
     pub fn next_wake(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<Time> {
         self.earliest(presence, rules).map(|(at, _)| at)
@@ -48,16 +48,16 @@ impl Session {
 
     pub(super) fn tick(&self, presence: &mut Presence, rules: &DecisionContext<'_>, now: Time) -> Decision {
         presence.prune(self);
-        let mut case = DecisionBuilder::new(self, rules, now);
-        case.settle();
-        while let Some((_, due)) = case.state.earliest(presence, rules).filter(|(at, _)| *at <= now) {
-            if case.drafts.len() >= limits::DECISION_EVENTS {
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        builder.settle();
+        while let Some((_, due)) = builder.state.earliest(presence, rules).filter(|(at, _)| *at <= now) {
+            if builder.drafts.len() >= limits::DECISION_EVENTS {
                 break;
             }
-            case.fire(due);
-            case.settle();
+            builder.fire(due);
+            builder.settle();
         }
-        case.close_out()
+        builder.finish()
     }
 
     fn earliest(&self, presence: &Presence, rules: &DecisionContext<'_>) -> Option<(Time, Due)> {
@@ -68,20 +68,20 @@ impl Session {
             }
         };
         if self.next_move(rules).is_some() {
-            each(self.last_at, Due::Mend);
+            each(self.last_at, Due::Settle);
         }
         match self.phase {
             Phase::Unborn | Phase::Stopped => {}
             Phase::Online => {
-                self.present.iter().for_each(|here| self.presence(here, presence, rules, &mut each));
-                self.waits(presence, rules, &mut each);
+                self.present.iter().for_each(|here| self.presence_deadline(here, presence, rules, &mut each));
+                self.online_deadlines(presence, rules, &mut each);
             }
-            Phase::Offline => self.after_close(rules, &mut each),
+            Phase::Offline => self.offline_deadlines(rules, &mut each),
         }
         first
     }
 
-    fn presence(
+    fn presence_deadline(
         &self,
         here: &Present,
         presence: &Presence,
@@ -99,7 +99,7 @@ impl Session {
         }
         let Some(quiet) = presence.quiet_from(party, here.since) else { return };
         if here.is_bot_agent() {
-            // Nobody waits minutes for a program to come back.
+            // A bot gets no grace period as away.
             each(quiet.plus(timers.absent_after), Due::Absent(party));
         } else if here.away.is_some() {
             each(quiet.plus(timers.leave_after), Due::Absent(party));
@@ -108,13 +108,18 @@ impl Session {
         }
     }
 
-    fn waits(&self, presence: &Presence, rules: &DecisionContext<'_>, each: &mut impl FnMut(Time, Due)) {
+    fn online_deadlines(
+        &self,
+        presence: &Presence,
+        rules: &DecisionContext<'_>,
+        each: &mut impl FnMut(Time, Due),
+    ) {
         let timers = &rules.service.timers;
         if let Some(offer) = &self.line.offer {
             each(offer.deadline, Due::OfferLapse);
         }
-        let own = self.own_due(rules);
-        if let Some((at, result)) = own {
+        let step = self.step_deadline(rules);
+        if let Some((at, result)) = step {
             each(at, Due::Step(result));
         }
         if let Some(at) = self.bot_due(rules) {
@@ -126,16 +131,16 @@ impl Session {
         if self.awaits_customer() {
             each(self.born_at.plus(timers.longest_wait), Due::Invitation);
         } else if self.line.waiting && !self.served_but(None) {
-            // Whoever waits in line is silent for a good reason. An open offer is let run out first.
-            if self.line.offer.is_none() && own.is_none() {
+            // A queued customer is not idle. An open offer may expire first.
+            if self.line.offer.is_none() && step.is_none() {
                 each(self.line.wait_from.plus(timers.longest_wait), Due::LongestWait);
             }
         } else {
-            self.silence(presence, timers, each);
+            self.idle_deadlines(presence, timers, each);
         }
     }
 
-    fn silence(&self, presence: &Presence, timers: &Timers, each: &mut impl FnMut(Time, Due)) {
+    fn idle_deadlines(&self, presence: &Presence, timers: &Timers, each: &mut impl FnMut(Time, Due)) {
         let alert_after = self.idle.alert_after.unwrap_or(timers.idle_alert_after);
         let close_after = self.idle.close_after.unwrap_or(timers.idle_close_after);
         let grace = close_after.clamp(TYPING_GRACE.0, TYPING_GRACE.1);
@@ -155,17 +160,17 @@ impl Session {
         }
     }
 
-    fn after_close(&self, rules: &DecisionContext<'_>, each: &mut impl FnMut(Time, Due)) {
+    fn offline_deadlines(&self, rules: &DecisionContext<'_>, each: &mut impl FnMut(Time, Due)) {
         let timers = &rules.service.timers;
         let closed = self.closed.map_or(self.born_at, |closed| closed.at);
         let grace =
             if self.line.work.is_none() && !self.line.outbox.is_empty() { limits::STOP_GRACE } else { 0 };
         if self.line.work.is_some() {
-            // Work that was taken after the chat counts from then.
+            // Follow-up work counts from its assignment.
             let since = if self.is_follow_up_queued(rules) { self.last_talk } else { closed };
             each(since.plus(timers.wrap_up_max), Due::WrapUp);
         }
-        if let Some((at, result)) = self.own_due(rules) {
+        if let Some((at, result)) = self.step_deadline(rules) {
             each(at, Due::Step(result));
         }
         if !self.follows_up(rules) {
@@ -177,11 +182,11 @@ impl Session {
 impl DecisionBuilder<'_> {
     fn fire(&mut self, due: Due) {
         match due {
-            Due::Away(party) => self.of(party, EventKind::Away(party)),
-            Due::Back(party) => self.of(party, EventKind::Back(party)),
+            Due::Away(party) => self.party_event(party, EventKind::Away(party)),
+            Due::Back(party) => self.party_event(party, EventKind::Back(party)),
             Due::Absent(party) => {
                 let (reason, then) = (LeaveReason::Absent, AfterLeave::Keep);
-                self.of(party, EventKind::Left { party, reason, then });
+                self.party_event(party, EventKind::Left { party, reason, then });
             }
             Due::OfferLapse => self.withdraw(OfferEnd::TimedOut),
             Due::LongestWait => {
@@ -201,16 +206,16 @@ impl DecisionBuilder<'_> {
             Due::WrapUp => self.conclude_late(),
             Due::Step(result) => self.end_step(result),
             Due::Announce => self.announce_again(),
-            Due::Bot => self.bot_fails(),
+            Due::Bot => self.fail_bot(),
             // `settle` has done it.
-            Due::Mend => {}
+            Due::Settle => {}
             Due::PostMax if self.state.line.work.is_some() => self.conclude_late(),
             Due::PostMax => self.system(Audience::Staff, EventKind::Stopped { why: StopWhy::TooLong }),
         }
     }
 
-    /// Something about a party, for those who may know that it is here.
-    pub(super) fn of(&mut self, party: PartyId, what: EventKind) {
+    /// Adds an event about a party, for the audience that may know of that party.
+    pub(super) fn party_event(&mut self, party: PartyId, what: EventKind) {
         let audience = self.state.find(party).map_or(Audience::Staff, |here| here.party.audience);
         self.system(audience, what);
     }

@@ -1,5 +1,5 @@
-//! What the state wants from others now. Level-triggered: read again after every change and after every takeover, so
-//! that nothing has to be remembered about what was already asked. Never performs anything.
+//! What a session needs from others. Effects are derived from the state after every change and takeover, so
+//! nothing about earlier requests must be remembered. The worker performs them.
 
 pub mod outbound;
 
@@ -7,63 +7,54 @@ use crate::session::Session;
 use crate::session::event::ReservationCommand;
 use crate::types::{AgentId, PartyId, ReservationId, Seq, Time};
 
-/// Something wanted, and the event that must be published before anybody is asked for it.
+/// An effect, and the event that must be published before it is performed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PendingEffect {
-    /// Waits until this event is published.
     pub after: Seq,
-    /// What.
     pub what: Effect,
 }
 
-/// What is wanted.
+/// A request of a session to another component.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// An agent.
+    /// Find an agent.
     Seek {
-        /// From which queue.
         queue: String,
         /// Larger is served first.
         priority: i32,
         /// Earlier is served first.
         since: Time,
-        /// To be asked first, if free.
+        /// Gets the offer first, if available.
         prefer: Option<AgentId>,
-        /// Who just declined or did not answer. To be asked last; not a ban, or a lone agent would never be asked again.
+        /// Agents who just declined or missed an offer. They are asked last but not excluded, or a lone agent
+        /// would never be asked again.
         avoid: Vec<AgentId>,
     },
-    /// An answer from an agent's journal, [`crate::session::input::FromAgent::Done`].
-    Errand {
-        /// Whose journal.
-        agent: AgentId,
-        /// About which reservation.
-        reservation: ReservationId,
-        /// What.
-        errand: ReservationCommand,
-    },
-    /// An answer from a system outside.
+    /// A command to an agent's journal, which confirms it with [`crate::session::input::FromAgent::Done`].
+    Errand { agent: AgentId, reservation: ReservationId, errand: ReservationCommand },
+    /// A request to an external system.
     Outside(Asked),
-    /// The record sealed.
+    /// Archive the session as a record.
     Seal,
 }
 
-/// What is asked of a system outside.
+/// Identifies a request to an external system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Asked {
-    /// The call or letter of the step that was entered with this event.
+    /// The webhook call or email of the step that this event entered.
     Step(Seq),
-    /// A bot's answer to this event.
+    /// A bot's turn for this event.
     Turn(PartyId, Seq),
 }
 
 impl Session {
-    /// All that the state wants now.
+    /// All effects that are currently pending.
     #[must_use]
     pub fn effects(&self) -> Vec<PendingEffect> {
         if let Some((_, after)) = self.stopped {
             return vec![PendingEffect { after, what: Effect::Seal }];
         }
-        let errands = self.line.outbox.iter().map(|entry| PendingEffect {
+        let commands = self.line.outbox.iter().map(|entry| PendingEffect {
             after: entry.seq,
             what: Effect::Errand {
                 agent: entry.agent.clone(),
@@ -71,10 +62,10 @@ impl Session {
                 errand: entry.errand,
             },
         });
-        errands.chain(self.seek()).chain(self.asked_outside()).collect()
+        commands.chain(self.seek()).chain(self.outbound_effect()).collect()
     }
 
-    fn asked_outside(&self) -> Option<PendingEffect> {
+    fn outbound_effect(&self) -> Option<PendingEffect> {
         let own = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?;
         let turn = own.bot.as_ref().and_then(|bot| Some((bot.party, *bot.turns.front()?)));
         let (after, asked) = match turn {

@@ -29,9 +29,7 @@ pub enum OutboundRequest {
     Call {
         /// The webhook's configured name.
         name: String,
-        /// The webhook.
         to: Box<Webhook>,
-        /// The data to send.
         data: BTreeMap<String, String>,
         /// Userdata keys, each with the path of its value in the response, such as `customer.tier`.
         keep: BTreeMap<String, String>,
@@ -47,7 +45,6 @@ pub enum OutboundRequest {
 pub struct Turn {
     /// The bot's configured name.
     pub name: String,
-    /// The bot.
     pub bot: Bot,
     /// Its party in the session.
     pub party: PartyId,
@@ -68,9 +65,7 @@ pub struct Turn {
 pub struct Email {
     /// The SMTP settings.
     pub by: Mail,
-    /// The recipient.
     pub to: String,
-    /// The subject.
     pub subject: String,
     /// The text above the transcript.
     pub text: String,
@@ -81,19 +76,15 @@ pub struct Email {
 /// A message, file or URL in a conversation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TranscriptEntry {
-    /// Its event.
     pub seq: Seq,
-    /// Its time.
     pub at: Time,
     /// The author; `None` for an API key or another author who did not join.
     pub party: Option<PartyId>,
-    /// The author's role.
     pub role: Role,
     /// The author's nickname; empty if unknown.
     pub nick: String,
     /// The message's text, the file's name or the URL.
     pub text: String,
-    /// What it is.
     pub kind: EntryKind,
 }
 
@@ -104,7 +95,6 @@ pub enum EntryKind {
     Message(Option<Box<Rich>>),
     /// A shared file.
     File {
-        /// Its size.
         bytes: u64,
         /// Its media type.
         mime: String,
@@ -197,7 +187,7 @@ impl Session {
             };
             return Some((OutboundRequest::Turn(Box::new(turn)), within));
         }
-        let within = self.own_due(rules)?.0.since(now);
+        let within = self.step_deadline(rules)?.0.since(now);
         let part = |key: &str| own.request.get(key).cloned().unwrap_or_default();
         if own.request.contains_key(MAIL) {
             let by = rules.center.mail.clone()?;
@@ -211,7 +201,7 @@ impl Session {
             .request
             .iter()
             .filter_map(|(key, value)| Some((key.strip_prefix(DATA)?.to_owned(), value.clone())));
-        let keep = match self.own_step(rules) {
+        let keep = match self.custom_step(rules) {
             Some(Step { verb: StepAction::Call(call), .. }) => call.keep.clone(),
             _ => BTreeMap::new(),
         };

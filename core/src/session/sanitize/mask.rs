@@ -1,5 +1,5 @@
-//! Hides in what is asked everything that a service's masks hit, before any of it becomes an event. Every act comes by here, whoever asks,
-//! and a new one does not compile before somebody says what of it is text.
+//! Masks sensitive values in an act before any of it becomes an event. Every act passes through here, whoever
+//! sends it.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -10,65 +10,64 @@ use crate::masking::{Keys, Masked, Masks};
 use crate::session::Draft;
 use crate::session::input::ActRequest;
 
-/// What was hidden in an event.
+/// What was masked in an event.
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct Hidden {
-    /// In how many places.
+    /// The number of masked values.
     pub places: u32,
-    /// The text of a message with what staff who are here may see for a while. Never stored.
+    /// The message's text as staff in the session may briefly see it. Never stored.
     pub live: Option<String>,
 }
 
-/// What was hidden in an act.
+/// What was masked in an act.
 #[derive(Default)]
-pub(crate) struct Found(Vec<(TextField, Hidden)>);
+pub(crate) struct MaskReport(Vec<(TextField, Hidden)>);
 
-/// Hides in one text after the other.
-struct Hiding<'a> {
+struct Masker<'a> {
     masks: &'a Masks,
-    found: Found,
+    report: MaskReport,
 }
 
-/// What is asked, with everything hidden that the masks hit.
-pub(crate) fn ask<'a>(ask: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActRequest>, Found) {
+/// The request with its sensitive values masked.
+pub(crate) fn apply<'a>(request: &'a ActRequest, masks: &Masks) -> (Cow<'a, ActRequest>, MaskReport) {
     if masks.is_empty() {
-        return (Cow::Borrowed(ask), Found::default());
+        return (Cow::Borrowed(request), MaskReport::default());
     }
-    let (mut shown, mut hiding) = (ask.clone(), Hiding { masks, found: Found::default() });
-    shown.act.texts_mut(|place, text| hiding.visit(place, text));
-    (Cow::Owned(shown), hiding.found)
+    let (mut masked, mut masker) = (request.clone(), Masker { masks, report: MaskReport::default() });
+    masked.act.texts_mut(|field, text| masker.visit(field, text));
+    (Cow::Owned(masked), masker.report)
 }
 
-impl Found {
-    /// In how many places the act was masked.
+impl MaskReport {
+    /// The number of masked values.
     pub(crate) fn places(&self) -> u32 {
         self.0.iter().map(|(_, hidden)| hidden.places).sum()
     }
 
-    /// Says in the events what was hidden in each.
-    pub(crate) fn tell(mut self, drafts: &mut [Draft]) {
+    /// Records in each event what was masked in it.
+    pub(crate) fn annotate(mut self, drafts: &mut [Draft]) {
         for draft in &mut *drafts {
-            let place = draft.what.properties().text;
-            if let Some(at) = self.0.iter().position(|(found, _)| Some(*found) == place) {
+            let field = draft.what.properties().text;
+            if let Some(at) = self.0.iter().position(|(known, _)| Some(*known) == field) {
                 draft.hidden = self.0.swap_remove(at).1;
             }
         }
-        // A repeat is compared with the first event: it says what no other does.
+        // A retry is compared with the first event, so that one counts what belongs to no other.
         if let Some(first) = drafts.first_mut() {
             first.hidden.places += self.places();
         }
     }
 }
 
-impl Hiding<'_> {
-    fn visit(&mut self, place: TextField, text: Text<'_>) {
+impl Masker<'_> {
+    fn visit(&mut self, field: TextField, text: Text<'_>) {
         match text {
             Text::Line(text)
             | Text::Lines(text)
             | Text::Url(text)
             | Text::Data(text)
             | Text::Verbatim(text) => {
-                self.text(place, text);
+                self.text(field, text);
             }
             // A preview is never stored, so nothing is counted. It may end in the first half of a number.
             Text::Preview(preview) => {
@@ -76,22 +75,22 @@ impl Hiding<'_> {
                     *preview = shown;
                 }
             }
-            Text::Rich(rich) => rich.texts(|text| self.text(place, text)),
-            Text::Attributes(map) => self.map(map, |_| (place, 0)),
-            Text::Userdata(map) => self.map(map, |key| (place.for_keys([key]), namespace(key))),
+            Text::Rich(rich) => rich.texts(|text| self.text(field, text)),
+            Text::Attributes(map) => self.map(map, |_| (field, 0)),
+            Text::Userdata(map) => self.map(map, |key| (field.for_keys([key]), namespace(key))),
             Text::RemovedKeys(keys) => self.removals(keys),
         }
     }
 
-    /// Masks keys and values. `of` gives the event of a key, and how many of its first bytes must stay.
+    /// Masks keys and values. `of` returns a key's field, and the length of its prefix that is never masked.
     fn map(&mut self, map: &mut BTreeMap<String, String>, of: impl Fn(&str) -> (TextField, usize)) {
         let mut keys = Keys::default();
         for (mut key, mut value) in std::mem::take(map) {
-            let (place, fixed) = of(&key);
-            if let Some(shown) = self.record(place, self.masks.hide_value(&key, &value)) {
+            let (field, fixed) = of(&key);
+            if let Some(shown) = self.record(field, self.masks.hide_value(&key, &value)) {
                 value = shown;
             }
-            if let Some(shown) = self.record(place, self.masks.hide(&key[fixed..])) {
+            if let Some(shown) = self.record(field, self.masks.hide(&key[fixed..])) {
                 key = keys.distinct(&key, format!("{}{shown}", &key[..fixed]));
             }
             map.insert(key, value);
@@ -111,20 +110,20 @@ impl Hiding<'_> {
         }
     }
 
-    fn text(&mut self, place: TextField, text: &mut String) {
-        if let Some(shown) = self.record(place, self.masks.hide(text)) {
+    fn text(&mut self, field: TextField, text: &mut String) {
+        if let Some(shown) = self.record(field, self.masks.hide(text)) {
             *text = shown;
         }
     }
 
     /// Counts the matches and returns the masked text, if there were any.
-    fn record(&mut self, place: TextField, masked: Masked<'_>) -> Option<String> {
+    fn record(&mut self, field: TextField, masked: Masked<'_>) -> Option<String> {
         let Cow::Owned(shown) = masked.text else { return None };
         let places = u32::try_from(masked.hits.len()).unwrap_or(u32::MAX);
-        let hidden = Hidden { places, live: masked.live.filter(|_| place == TextField::Message) };
-        match self.found.0.iter_mut().find(|(known, _)| *known == place) {
+        let hidden = Hidden { places, live: masked.live.filter(|_| field == TextField::Message) };
+        match self.report.0.iter_mut().find(|(known, _)| *known == field) {
             Some((_, known)) => known.places = known.places.saturating_add(hidden.places),
-            None => self.found.0.push((place, hidden)),
+            None => self.report.0.push((field, hidden)),
         }
         Some(shown)
     }

@@ -34,7 +34,7 @@ fn normalize(text: Text<'_>) {
     match text {
         Text::Line(text) => rewrite(text, line),
         Text::Lines(text) | Text::Preview(text) => rewrite(text, lines),
-        Text::Url(url) => address(url),
+        Text::Url(url) => normalize_url(url),
         Text::Data(data) => storable(data),
         Text::Rich(rich) => {
             let has_json = matches!(rich, Rich::Attributes(_));
@@ -45,13 +45,13 @@ fn normalize(text: Text<'_>) {
     }
 }
 
-/// An address is pasted with the spaces around it, and phones begin it with a capital.
-fn address(url: &mut String) {
-    let mut plain: String = url.trim().chars().filter(|c| !c.is_control()).collect();
-    if let Some(end) = plain.find("://") {
-        plain[..end].make_ascii_lowercase();
+/// URLs are pasted with surrounding spaces, and phones capitalize their first letter.
+fn normalize_url(url: &mut String) {
+    let mut normalized: String = url.trim().chars().filter(|c| !c.is_control()).collect();
+    if let Some(end) = normalized.find("://") {
+        normalized[..end].make_ascii_lowercase();
     }
-    *url = plain;
+    *url = normalized;
 }
 
 fn rewrite(text: &mut String, with: impl Fn(&str) -> Cow<'_, str>) {

@@ -1,4 +1,4 @@
-//! What may be written: sizes and characters. Says which field is wrong and never repeats its content.
+//! Validates sizes and characters. An error names the field and never repeats its content.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -35,10 +35,10 @@ impl Act {
 /// The input, if it is small enough to be masked. Nobody would receive the rejection of a response that the
 /// node fetched itself, so an oversized bot turn fails and oversized userdata from a webhook is dropped.
 #[expect(clippy::wildcard_enum_match_arm, reason = "any other oversized act is rejected")]
-pub(crate) fn bounded(ask: &ActRequest) -> Result<Cow<'_, ActRequest>, Refusal> {
-    let Err(refusal) = ask.act.check_size() else { return Ok(Cow::Borrowed(ask)) };
-    let act = match &ask.act {
-        Act::Turn { party, seq, .. } if ask.by == Actor::System => {
+pub(crate) fn bounded(request: &ActRequest) -> Result<Cow<'_, ActRequest>, Refusal> {
+    let Err(refusal) = request.act.check_size() else { return Ok(Cow::Borrowed(request)) };
+    let act = match &request.act {
+        Act::Turn { party, seq, .. } if request.by == Actor::System => {
             Act::Turn { party: *party, seq: *seq, acts: Vec::new(), done: Some("failed".into()) }
         }
         Act::Answer { seq, result, keep } => {
@@ -50,7 +50,7 @@ pub(crate) fn bounded(ask: &ActRequest) -> Result<Cow<'_, ActRequest>, Refusal> 
         }
         _ => return Err(refusal),
     };
-    Ok(Cow::Owned(ActRequest { by: ask.by.clone(), id: ask.id.clone(), after: ask.after, act }))
+    Ok(Cow::Owned(ActRequest { by: request.by.clone(), id: request.id.clone(), after: request.after, act }))
 }
 
 /// Size limits, each multiplied by `slack`.
@@ -144,33 +144,32 @@ impl Sizes {
         self.at_most(field, name.chars().take(chars * self.slack + 1).count(), chars)
     }
 
-    fn at_most(&self, field: &'static str, is: usize, limit: usize) -> Result<(), Refusal> {
-        size(field, is.div_ceil(self.slack), limit)
+    fn at_most(&self, field: &'static str, actual: usize, limit: usize) -> Result<(), Refusal> {
+        size(field, actual.div_ceil(self.slack), limit)
     }
 }
 
-/// Whether a text may be said.
+/// Validates a message or note.
 pub(crate) fn text(field: &'static str, text: &str) -> Result<(), Refusal> {
     size(field, text.len(), limits::TEXT_BYTES)?;
     if text.is_empty() {
         return Err(Refusal::Malformed { field, wants: EMPTY });
     }
-    clean(field, text)
+    no_controls(field, text)
 }
 
-/// Whether a preview may be shown: like a text, but it may be empty.
+/// Validates a typing preview, which may be empty.
 pub(crate) fn preview(preview: &str) -> Result<(), Refusal> {
     if preview.is_empty() { Ok(()) } else { text("preview", preview) }
 }
 
-/// Whether a nickname may be shown.
 pub(crate) fn nick(nick: &str) -> Result<(), Refusal> {
     name("nick", nick, limits::NICK_CHARS)
 }
 
-/// Whether a short name may be used.
+/// Validates a single-line name of at most `chars` characters.
 pub(crate) fn name(field: &'static str, name: &str, chars: usize) -> Result<(), Refusal> {
-    // A character is 4 bytes at most: this keeps counting off huge inputs.
+    // A character has at most 4 bytes, so huge inputs are rejected without counting.
     if name.len() > chars * 4 || name.chars().count() > chars {
         return Err(Refusal::TooLarge { field, limit: chars as u64 });
     }
@@ -179,7 +178,6 @@ pub(crate) fn name(field: &'static str, name: &str, chars: usize) -> Result<(), 
     if fits { Ok(()) } else { Err(Refusal::Malformed { field, wants }) }
 }
 
-/// Whether a notice may be shown.
 pub(crate) fn notice(notice: &Notice) -> Result<(), Refusal> {
     match notice {
         Notice::Url(url) => {
@@ -193,22 +191,22 @@ pub(crate) fn notice(notice: &Notice) -> Result<(), Refusal> {
             }
             Ok(())
         }
-        Notice::Custom { name: called, data } => {
-            name("name", called, limits::NICK_CHARS)?;
-            size("data", called.len() + data.len(), limits::TEXT_BYTES)?;
-            clean("data", data)
+        Notice::Custom { name: label, data } => {
+            name("name", label, limits::NICK_CHARS)?;
+            size("data", label.len() + data.len(), limits::TEXT_BYTES)?;
+            no_controls("data", data)
         }
-        Notice::File { file, name: called, mime, .. } => {
+        Notice::File { file, name: label, mime, .. } => {
             name("file", file, limits::NAME_CHARS)?;
-            name("name", called, limits::NAME_CHARS)?;
+            name("name", label, limits::NAME_CHARS)?;
             name("mime", mime, limits::NAME_CHARS)
         }
-        Notice::Nick(called) => nick(called),
+        Notice::Nick(label) => nick(label),
         Notice::Read(_) => Ok(()),
     }
 }
 
-/// Whether a change of userdata may be made to `old`.
+/// Validates a change to the userdata `old`, including its size afterwards.
 pub(crate) fn data(
     old: &BTreeMap<String, String>,
     set: &BTreeMap<String, String>,
@@ -218,7 +216,7 @@ pub(crate) fn data(
     for (key, value) in set {
         size("data key", key.len(), limits::DATA_KEY_BYTES)?;
         name("data key", key, limits::DATA_KEY_BYTES)?;
-        clean("data", value)?;
+        no_controls("data", value)?;
     }
     let kept = old.iter().filter(|(key, _)| !set.contains_key(*key) && !remove.contains(key));
     let all = kept.chain(set.iter().filter(|(key, _)| !remove.contains(key)));
@@ -227,11 +225,11 @@ pub(crate) fn data(
     size("data", bytes, limits::DATA_BYTES)
 }
 
-/// Whether these attributes may be kept of a person.
+/// Validates contact attributes.
 pub(crate) fn contact(contact: &BTreeMap<String, String>) -> Result<(), Refusal> {
     for (key, value) in contact {
         name("contact key", key, limits::DATA_KEY_BYTES)?;
-        clean("contact", value)?;
+        no_controls("contact", value)?;
     }
     let (keys, bytes) = measure(contact.iter());
     size("contact", keys, limits::CONTACT_KEYS)?;
@@ -242,16 +240,16 @@ fn measure<'a>(pairs: impl Iterator<Item = (&'a String, &'a String)>) -> (usize,
     pairs.fold((0, 0), |(keys, bytes), (key, value)| (keys + 1, bytes + key.len() + value.len()))
 }
 
-fn size(field: &'static str, is: usize, limit: usize) -> Result<(), Refusal> {
-    if is > limit { Err(Refusal::TooLarge { field, limit: limit as u64 }) } else { Ok(()) }
+fn size(field: &'static str, actual: usize, limit: usize) -> Result<(), Refusal> {
+    if actual > limit { Err(Refusal::TooLarge { field, limit: limit as u64 }) } else { Ok(()) }
 }
 
-fn clean(field: &'static str, value: &str) -> Result<(), Refusal> {
+fn no_controls(field: &'static str, value: &str) -> Result<(), Refusal> {
     if forbidden(value) { Err(Refusal::Malformed { field, wants: CONTROLS }) } else { Ok(()) }
 }
 
-/// Whether there is a control character other than tab, line feed and return. Reads bytes: a character of U+0080 to
-/// U+009F is the byte C2 and one below A0, and all other control characters are one byte.
+/// Whether the text has a control character other than tab, line feed and carriage return. Works on bytes:
+/// U+0080 to U+009F are C2 followed by a byte below A0, and all other control characters are one byte.
 pub(super) fn forbidden(text: &str) -> bool {
     let bytes = text.as_bytes();
     let low = bytes.iter().fold(false, |found, byte| {

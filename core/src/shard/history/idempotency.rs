@@ -1,5 +1,5 @@
-//! Whether an input repeats an event's input, and what its sender gets then (promise P3). Earlier releases stored texts as they were typed,
-//! so both sides are compared as they were meant. Pure.
+//! Decides whether a request is a retry of the one that caused an event, and what its sender gets (promise
+//! P3). Earlier releases stored texts unnormalized, so both sides are normalized for the comparison. Pure.
 
 use std::collections::BTreeMap;
 use std::mem::discriminant;
@@ -13,17 +13,17 @@ use crate::text::normalize::{fold, line, lines};
 use crate::types::file::FileId;
 use crate::types::{Audience, PartyId};
 
-/// The first result again, or a refusal when the content is another.
+/// The original result, or an error if the content differs.
 ///
 /// # Errors
 /// [`Refusal::IdReused`] or, for a create, [`Refusal::AlreadyCreated`].
-pub fn answer(ask: &ActRequest, event: &Event) -> Result<Receipt, Refusal> {
-    if let (Act::Join { holder: Some(_), .. }, EventKind::Joined(_)) = (&ask.act, &event.what) {
-        if !is_holder(ask, event) {
+pub fn answer(request: &ActRequest, event: &Event) -> Result<Receipt, Refusal> {
+    if let (Act::Join { holder: Some(_), .. }, EventKind::Joined(_)) = (&request.act, &event.what) {
+        if !is_holder(request, event) {
             return Err(Refusal::InvitationUsed);
         }
-    } else if !same_content(&ask.act, event) {
-        let created = matches!(ask.act, Act::Create { .. });
+    } else if !same_content(&request.act, event) {
+        let created = matches!(request.act, Act::Create { .. });
         return Err(if created { Refusal::AlreadyCreated } else { Refusal::IdReused });
     }
     let by_customer =
@@ -43,36 +43,36 @@ pub fn with_masked_of(receipt: Receipt, later: impl Iterator<Item = Arc<Event>>)
     Receipt { masked: receipt.masked + same_input.map(|event| event.masked).sum::<u32>(), ..receipt }
 }
 
-/// Whether the invitation by which the event's party came is in the same hands. A node of the first release notes no holder: then it is a
-/// repeat to the letter.
-fn is_holder(ask: &ActRequest, event: &Event) -> bool {
-    let (Act::Join { holder, nick, .. }, EventKind::Joined(party)) = (&ask.act, &event.what) else {
+/// Whether the request comes from the client that first used the invitation. The first release stored no
+/// holder, so then the nickname must match.
+fn is_holder(request: &ActRequest, event: &Event) -> bool {
+    let (Act::Join { holder, nick, .. }, EventKind::Joined(party)) = (&request.act, &event.what) else {
         return false;
     };
     event.id == *holder || party.holder == *holder || (party.holder.is_none() && same_line(nick, &party.nick))
 }
 
-fn same_text(one: &str, two: &str) -> bool {
-    one == two || lines(one) == lines(two)
+fn same_text(a: &str, b: &str) -> bool {
+    a == b || lines(a) == lines(b)
 }
 
-fn same_line(one: &str, two: &str) -> bool {
-    one == two || line(one) == line(two)
+fn same_line(a: &str, b: &str) -> bool {
+    a == b || line(a) == line(b)
 }
 
-fn same_values(one: &BTreeMap<String, String>, two: &BTreeMap<String, String>) -> bool {
-    one.len() == two.len() && one.iter().all(|(key, one)| two.get(key).is_some_and(|two| same_text(one, two)))
+fn same_values(a: &BTreeMap<String, String>, b: &BTreeMap<String, String>) -> bool {
+    a.len() == b.len() && a.iter().all(|(key, a)| b.get(key).is_some_and(|b| same_text(a, b)))
 }
 
-fn same_notice(one: &Notice, two: &Notice) -> bool {
-    let plain = |notice: &Notice| {
+fn same_notice(a: &Notice, b: &Notice) -> bool {
+    let normalized = |notice: &Notice| {
         let mut notice = notice.clone();
         notice.plain();
         // Release 0.2.0 stored the data with normalized line breaks.
         if let Notice::Custom { data, .. } = &mut notice {
             *data = lines(data).into_owned();
         }
-        // Whoever repeats an upload sends the same bytes in another copy.
+        // A retried upload stores the same bytes under another key.
         if let Notice::File { file, .. } = &mut notice
             && let Some(id) = FileId::parse(file)
         {
@@ -80,7 +80,7 @@ fn same_notice(one: &Notice, two: &Notice) -> bool {
         }
         notice
     };
-    one == two || plain(one) == plain(two)
+    a == b || normalized(a) == normalized(b)
 }
 
 /// Whether `event` can be the first event of `act`. If something in the event was masked, the original text is
@@ -183,35 +183,35 @@ mod tests {
         Event { seq: Seq(3), at: Time(9), by: Actor::System, audience: Audience::All, id, masked: 0, what }
     }
 
-    fn ask(act: Act) -> ActRequest {
+    fn request(act: Act) -> ActRequest {
         ActRequest { by: Actor::System, id: MessageId("invited-1".into()), after: None, act }
     }
 
     #[test]
-    fn what_the_first_release_stored_as_it_was_typed_is_repeated() {
+    fn a_retry_matches_text_that_the_first_release_stored_unnormalized() {
         let stored = event(EventKind::said("Rue 12\r\nLyon"));
         for (text, same) in [("Rue 12\r\nLyon", true), ("Rue 12\nLyon", true), ("Rue 12 Lyon", false)] {
-            let send = ask(Act::say(text, Audience::All).plain());
+            let send = request(Act::say(text, Audience::All).plain());
             assert_eq!(answer(&send, &stored).is_ok(), same, "{text:?}");
         }
         let stored = event(EventKind::Disposition { code: "R\u{fc}ckruf".into() });
-        assert!(answer(&ask(Act::Disposition { code: "ru\u{308}ckruf ".into() }), &stored).is_ok());
+        assert!(answer(&request(Act::Disposition { code: "ru\u{308}ckruf ".into() }), &stored).is_ok());
     }
 
     #[test]
-    fn what_was_masked_is_repeated_as_it_was_typed() {
+    fn a_retry_matches_its_masked_event() {
         let stored = |masked| Event { masked, ..event(EventKind::said("************1111")) };
-        let send = ask(Act::say("4111111111111111", Audience::All));
+        let send = request(Act::say("4111111111111111", Audience::All));
         assert!(answer(&send, &stored(1)).is_ok());
-        assert_eq!(answer(&send, &stored(0)), Err(Refusal::IdReused), "somebody typed the stars");
+        assert_eq!(answer(&send, &stored(0)), Err(Refusal::IdReused), "the asterisks were typed, not masked");
         assert_eq!(
-            answer(&ask(Act::Note { text: "4111111111111111".into() }), &stored(1)),
+            answer(&request(Act::Note { text: "4111111111111111".into() }), &stored(1)),
             Err(Refusal::IdReused)
         );
     }
 
     #[test]
-    fn an_invitation_stays_in_one_hand() {
+    fn only_the_first_holder_can_use_an_invitation() {
         let joined = |holder: Option<&str>| {
             let holder = holder.map(|holder| MessageId(holder.into()));
             let (role, audience) = (Role::Customer, Audience::All);
@@ -227,7 +227,7 @@ mod tests {
         let join = |holder: &str, nick: &str| {
             let (role, audience) = (Role::Customer, Audience::All);
             let holder = Some(MessageId(holder.into()));
-            ask(Act::Join { role, nick: nick.into(), agent: None, audience, holder })
+            request(Act::Join { role, nick: nick.into(), agent: None, audience, holder })
         };
         assert_eq!(
             answer(&join("kim", "Kimberley"), &joined(Some("kim"))).map(|got| got.party),

@@ -1,5 +1,5 @@
-//! What was decided becomes events with a place and a time, and one write that is repeated, same bytes, until its outcome
-//! is known. Never answers and never shows.
+//! Numbers and timestamps the events of a decision, and stores them in one write, which is retried with the
+//! same bytes until its outcome is known. Discloses nothing.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,7 +7,7 @@ use std::time::Duration;
 use super::journal::{Item, Journals, Machine, OpenJournal, Trigger, WriteInFlight};
 use super::publish::Replaced;
 use super::requests::senders::event_hash;
-use super::{Done, Key, Worker, backoff};
+use super::{Completion, Key, Worker, backoff};
 use crate::agent::AgentDraft;
 use crate::agent::event::AgentEvent;
 use crate::limits;
@@ -24,42 +24,42 @@ use crate::store::journal::window::Part;
 use crate::store::rows::{Batch, Mutation, WriteError};
 use crate::types::{Seq, Time};
 
-/// The write that one decision grows into.
-struct Growing {
+/// The write of one decision, under construction.
+struct WriteBuilder {
     mutations: Vec<Mutation>,
     first: Seq,
-    /// Events of the decision that have no place yet.
-    left: u32,
-    /// Where the active row in it lies.
+    /// Events of the decision that are not added yet.
+    remaining: u32,
+    /// The position of its active-list row.
     list: Option<ListPosition>,
 }
 
-/// One event on its way into a write.
-struct Placing<'a> {
+struct EncodedEvent<'a> {
     seq: Seq,
-    /// Under which a repeat of its input is looked up; 0 without id.
+    /// The hash under which a retry is looked up; 0 if the event has no id.
     id_hash: u64,
     body: &'a [u8],
     item: Item,
 }
 
 impl Worker {
-    /// Appends a session's events; the first one's seq, or the last seq when there are none.
+    /// Appends a session's events. Returns the first one's seq and time, or the last event's if there are
+    /// none.
     pub(super) fn append_session(
         &mut self,
         journal: &mut OpenJournal,
         drafts: Vec<Draft>,
         now: Time,
     ) -> (Seq, Time) {
-        let mut growing = self.grow(journal, drafts.len());
-        let mut began = None;
+        let mut write = self.begin_write(journal, drafts.len());
+        let mut first = None;
         for mut draft in drafts {
             let live = draft.hidden.live.take();
             let Machine::Session(session, _) = &mut journal.machine else { break };
             let event = draft.at(session.seq().next(), now.max(session.last_at()));
-            began.get_or_insert((event.seq, event.at));
+            first.get_or_insert((event.seq, event.at));
             let id_hash = event_hash(session, &event);
-            count(session, &event);
+            record_metrics(session, &event);
             session.apply(&event);
             let mut body = Vec::with_capacity(160);
             codec::encode_event(&event, &mut body);
@@ -67,51 +67,52 @@ impl Worker {
             let event = Arc::new(event);
             live.iter().for_each(|text| journal.originals.keep(&event, text));
             let item = Item::Session(event);
-            self.place(journal, &mut growing, Placing { seq, id_hash, body: &body, item });
+            self.add_event(journal, &mut write, EncodedEvent { seq, id_hash, body: &body, item });
         }
         let now_at = journal.session().map_or((Seq(0), now), |session| (session.seq(), session.last_at()));
-        self.send_grown(journal, growing);
-        began.unwrap_or(now_at)
+        self.finish_write(journal, write);
+        first.unwrap_or(now_at)
     }
 
-    /// Appends events of an agent's journal; the first one's seq, or the last seq when there are none.
+    /// The same for an agent's journal.
     pub(super) fn append_agent(
         &mut self,
         journal: &mut OpenJournal,
         drafts: Vec<AgentDraft>,
         now: Time,
     ) -> (Seq, Time) {
-        let mut growing = self.grow(journal, drafts.len());
-        let mut began = None;
+        let mut write = self.begin_write(journal, drafts.len());
+        let mut first = None;
         for draft in drafts {
             let Machine::Agent(day, _) = &mut journal.machine else { break };
             let at = now.max(day.last_at());
             let event = AgentEvent { seq: day.seq().next(), at, id: draft.id, what: draft.what };
-            began.get_or_insert((event.seq, event.at));
+            first.get_or_insert((event.seq, event.at));
             let id_hash = event.id.as_ref().map_or(0, |id| hash("", &id.0));
             day.apply(&event);
             let mut body = Vec::with_capacity(96);
             codec::encode_agent_event(&event, &mut body);
             let seq = event.seq;
             let item = Item::Agent(Arc::new(event));
-            self.place(journal, &mut growing, Placing { seq, id_hash, body: &body, item });
+            self.add_event(journal, &mut write, EncodedEvent { seq, id_hash, body: &body, item });
         }
         let last = journal.window.last();
-        self.send_grown(journal, growing);
-        began.unwrap_or((last, now))
+        self.finish_write(journal, write);
+        first.unwrap_or((last, now))
     }
 
-    /// The write begins with what every publication of this epoch waits for: the epoch start of a birth, the active row.
-    fn grow(&mut self, journal: &mut OpenJournal, events: usize) -> Growing {
+    /// Starts a write with the rows that publishing in this epoch requires: the epoch start of a new journal,
+    /// and the active-list row.
+    fn begin_write(&mut self, journal: &mut OpenJournal, events: usize) -> WriteBuilder {
         let first = journal.window.last().next();
         let mut mutations = Vec::with_capacity(events + 2);
         let mut list = None;
         if events > 0 {
             if journal.stage.advance(Trigger::Append) {
-                // A deadline has passed before it was out of memory. It must not leave with a write that is unknown, nor at once.
+                // A deadline passed while it was being unloaded. It now stays for the usual time.
                 journal.used = self.now();
             }
-            // Whoever adopted this journal must have made the claim before anything is built on it.
+            // An adopted journal must be claimed before anything is appended.
             self.ensure_claimed(journal);
             if journal.window.claimed() == Part::Missing {
                 mutations.push(claim::birth(&journal.id, self.epoch));
@@ -122,27 +123,27 @@ impl Worker {
                 list = Some(place);
             }
         }
-        Growing { mutations, first, list, left: u32::try_from(events).unwrap_or(u32::MAX) }
+        WriteBuilder { mutations, first, list, remaining: u32::try_from(events).unwrap_or(u32::MAX) }
     }
 
-    fn place(&self, journal: &mut OpenJournal, growing: &mut Growing, placing: Placing<'_>) {
-        let Placing { seq, id_hash, body, item } = placing;
-        growing.left = growing.left.saturating_sub(1);
+    fn add_event(&self, journal: &mut OpenJournal, write: &mut WriteBuilder, event: EncodedEvent<'_>) {
+        let EncodedEvent { seq, id_hash, body, item } = event;
+        write.remaining = write.remaining.saturating_sub(1);
         let published = journal.window.published();
         let known = WriterState { last_final: published, is_listed: journal.projection.covered(published) };
-        let stored = Stored::new(known, growing.left, body);
-        let placed = journal.window.push(stored.value.len(), growing.left == 0);
-        assert_eq!(placed, seq, "window and machine count alike");
+        let stored = Stored::new(known, write.remaining, body);
+        let placed = journal.window.push(stored.value.len(), write.remaining == 0);
+        assert_eq!(placed, seq, "the window and the state machine must number events alike");
         extend(&mut journal.chain, self.epoch, seq);
         journal.ids.push(id_hash);
         journal.remember(seq, item, stored.value.len());
-        growing.mutations.push(claim::put_event(&journal.id, self.epoch, seq, &stored));
+        write.mutations.push(claim::put_event(&journal.id, self.epoch, seq, &stored));
         if seq.0 - journal.checkpoint.0 >= limits::CHECKPOINT_EVENTS {
             self.save_state(journal);
         }
     }
 
-    /// Notes the state as it is now; it becomes a checkpoint when this seq is published (rule 19).
+    /// Saves the current state, which becomes a checkpoint once its last event is published (rule 19).
     pub(super) fn save_state(&self, journal: &mut OpenJournal) {
         let seq = journal.window.last();
         if journal.checkpoint == seq {
@@ -154,21 +155,21 @@ impl Worker {
         journal.states.push_back(Checkpoint { seq, writer, chain, ids, state });
     }
 
-    fn send_grown(&mut self, journal: &mut OpenJournal, growing: Growing) {
-        if growing.mutations.is_empty() {
+    fn finish_write(&mut self, journal: &mut OpenJournal, write: WriteBuilder) {
+        if write.mutations.is_empty() {
             return;
         }
         let claim = journal.window.claimed() == Part::Missing;
-        let list = growing.list;
+        let list = write.list;
         if claim {
             journal.window.claim_sent();
         }
         if list.is_some() {
             journal.window.list_sent();
         }
-        // Space was asked for before the input was taken; from here on the write must come to an end.
-        let batch = Batch { mutations: growing.mutations };
-        let events = (growing.first, journal.window.last());
+        // The store had space when the input was accepted. From here on, the write must be completed.
+        let batch = Batch { mutations: write.mutations };
+        let events = (write.first, journal.window.last());
         self.send(journal, WriteInFlight { batch, events, claim, list, sent: 0, tries: 0 });
     }
 
@@ -183,10 +184,10 @@ impl Worker {
     fn write(&mut self, journal: &OpenJournal, ticket: u64, batch: &Batch) {
         let key = journal.key();
         let write = self.shared.rows.write(batch.clone());
-        self.wait(async move { Done::Wrote(key, ticket, write.await) });
+        self.wait(async move { Completion::Written(key, ticket, write.await) });
     }
 
-    pub(super) fn wrote(
+    pub(super) fn on_written(
         &mut self,
         journals: &mut Journals,
         key: Key,
@@ -195,7 +196,7 @@ impl Worker {
     ) {
         let Some(journal) = journals.get_open(&key) else { return };
         if let Err(error) = result {
-            return self.repeat_later(journal, ticket, &error);
+            return self.retry_later(journal, ticket, &error);
         }
         let Some(flight) = journal.flights.remove(&ticket) else { return };
         let (first, last) = flight.events;
@@ -213,7 +214,7 @@ impl Worker {
     }
 
     /// An unknown outcome is not a failure: the same bytes are sent again until the outcome is known.
-    fn repeat_later(&mut self, journal: &mut OpenJournal, ticket: u64, error: &WriteError) {
+    fn retry_later(&mut self, journal: &mut OpenJournal, ticket: u64, error: &WriteError) {
         let Some(flight) = journal.flights.get_mut(&ticket) else { return };
         flight.tries += 1;
         let tries = flight.tries;
@@ -222,18 +223,18 @@ impl Worker {
         let (key, sleep) = (journal.key(), self.shared.runtime.sleep(backoff(tries)));
         self.wait(async move {
             sleep.await;
-            Done::Rewrite(key, ticket)
+            Completion::RetryWrite(key, ticket)
         });
     }
 
-    pub(super) fn rewrite(&mut self, journals: &mut Journals, key: &Key, ticket: u64) {
+    pub(super) fn retry_write(&mut self, journals: &mut Journals, key: &Key, ticket: u64) {
         let Some(journal) = journals.get_open(key) else { return };
         if let Some(flight) = journal.flights.get(&ticket) {
             self.write(journal, ticket, &flight.batch);
         }
     }
 
-    /// The event that is in memory at `seq`, for answers about it.
+    /// The session event at `seq`, if it is in memory.
     pub(super) fn event_at(journal: &OpenJournal, seq: Seq) -> Option<Arc<Event>> {
         match &journal.recent_at(seq)?.item {
             Item::Session(event) => Some(event.clone()),
@@ -242,9 +243,9 @@ impl Worker {
     }
 }
 
-/// Counts what an event means for queues and offers, before it is applied.
+/// Records the metrics of flows, offers and queues. Call it before the event is applied.
 #[expect(clippy::wildcard_enum_match_arm, reason = "other events have no metric")]
-fn count(session: &Session, event: &Event) {
+fn record_metrics(session: &Session, event: &Event) {
     let shard = crate::metrics::shard();
     let offers = &shard.offers_total;
     let outcome = match &event.what {

@@ -1,8 +1,8 @@
-//! Another configuration is in force, and reaches those who are there already: agents at work, customers in line, conversations. What a
-//! machine can see by itself, it is only woken for; what tells of a change is asked of it here. Never decides what comes of it.
+//! Applies a new configuration to open journals. A state machine is only woken for changes that it can detect
+//! itself; for the others, the worker sends it an input.
 
 use super::journal::{Journals, Machine, OpenJournal, PendingInput};
-use super::{Done, Worker};
+use super::{Completion, Worker};
 use crate::agent::AgentDay;
 use crate::agent::event::AgentAct;
 use crate::center::{Agent, Center, StaffRole};
@@ -14,14 +14,14 @@ use crate::shard::config::centers::Place;
 use crate::types::{Audience, MessageId, Role};
 
 impl Worker {
-    /// What the machine of a conversation has to know beside its own state, `ahead` being how far its time is before this worker's.
-    pub(super) fn rules<'a>(&'a self, place: &'a Place, ahead: i64) -> DecisionContext<'a> {
+    /// The context for a session's decision. `clock_offset` is how far its time is ahead of the worker's.
+    pub(super) fn rules<'a>(&'a self, place: &'a Place, clock_offset: i64) -> DecisionContext<'a> {
         let queue_now = self.shared.queue_stats.queue(&place.service().queue);
         DecisionContext {
             service: place.service(),
             queue: place.queue(),
             open: place.open(),
-            closed_at: place.closed_at(ahead - self.set),
+            closed_at: place.closed_at(clock_offset - self.clock_offset),
             staffed: queue_now.staffed,
             waiting: queue_now.waiting,
             center: place.center(),
@@ -31,59 +31,60 @@ impl Worker {
     }
 
     /// Waits for the next configuration.
-    pub(super) fn heed_center(&mut self) {
+    pub(super) fn watch_center(&mut self) {
         let renewed = self.shared.centers.renewed(self.center.version);
         self.wait(async move {
             renewed.await;
-            Done::Renewed
+            Completion::CenterChanged
         });
     }
 
-    /// Everybody here hears of it.
-    pub(super) fn renewed(&mut self, journals: &mut Journals) {
+    /// Applies the active configuration to all open journals.
+    pub(super) fn on_center_changed(&mut self, journals: &mut Journals) {
         let before = std::mem::replace(&mut self.center, self.shared.centers.current());
-        self.heed_center();
+        self.watch_center();
         for journal in journals.all_open() {
-            self.heed(journal, &before);
+            self.apply_center(journal, &before);
             self.wake(journal);
         }
     }
 
-    /// What follows for one journal from the step from one configuration to that in force.
-    pub(super) fn heed(&mut self, journal: &mut OpenJournal, before: &Center) {
+    /// Applies the changes between `before` and the active configuration to one journal.
+    pub(super) fn apply_center(&mut self, journal: &mut OpenJournal, before: &Center) {
         let center = self.center.clone();
-        let asks = match &journal.machine {
+        let requests = match &journal.machine {
             Machine::Agent(day, _) => {
                 let knew = self.shared.centers.knew(day.agent());
                 let acts = for_agent(day, (before, &center), knew).into_iter();
-                acts.map(|act| PendingInput::Agent(ToAgent::Act(self.drawn(), act, Reply::Nobody))).collect()
+                acts.map(|act| PendingInput::Agent(ToAgent::Act(self.random_id(), act, Reply::Nobody)))
+                    .collect()
             }
             Machine::Session(session, _) => self.for_session(session, (before, &center)),
         };
-        asks.into_iter().for_each(|ask: PendingInput| self.input(journal, ask));
+        requests.into_iter().for_each(|request: PendingInput| self.input(journal, request));
     }
 
-    fn drawn(&self) -> MessageId {
+    fn random_id(&self) -> MessageId {
         MessageId(format!("center-{:032x}", self.shared.runtime.random()))
     }
 
-    /// New names of those who are here, and who may not go on with their work.
+    /// The inputs that rename parties, and remove those who have lost a role or unit.
     fn for_session(&self, session: &Session, (before, now): (&Center, &Center)) -> Vec<PendingInput> {
-        let mut asks = Vec::new();
+        let mut requests = Vec::new();
         for (party, _) in session.parties() {
             let Some(agent) = &party.agent else { continue };
-            let (Some(was), Some(is)) = (before.agents.get(agent), now.agents.get(agent)) else { continue };
+            let (Some(old), Some(new)) = (before.agents.get(agent), now.agents.get(agent)) else { continue };
             let supervises = |known: &Agent| known.roles.contains(&StaffRole::Supervisor);
             // A party keeps the powers of its role, so a demoted supervisor must leave.
-            if party.role == Role::Supervisor && supervises(was) && !supervises(is) {
+            if party.role == Role::Supervisor && supervises(old) && !supervises(new) {
                 let act = Act::Leave { then: AfterLeave::Keep };
-                asks.push(PendingInput::internal(Actor::Staff(agent.clone()), self.drawn(), act));
+                requests.push(PendingInput::internal(Actor::Staff(agent.clone()), self.random_id(), act));
                 continue;
             }
-            // Who has another name than the configuration gave them keeps it.
-            if was.nick != is.nick && party.nick == was.nick {
-                let act = Act::Notice { notice: Notice::Nick(is.nick.clone()), audience: Audience::All };
-                asks.push(PendingInput::internal(Actor::Staff(agent.clone()), self.drawn(), act));
+            // A party that chose its own nickname keeps it.
+            if old.nick != new.nick && party.nick == old.nick {
+                let act = Act::Notice { notice: Notice::Nick(new.nick.clone()), audience: Audience::All };
+                requests.push(PendingInput::internal(Actor::Staff(agent.clone()), self.random_id(), act));
             }
         }
         if let Some((agent, reservation)) = session.assigned() {
@@ -93,10 +94,10 @@ impl Worker {
             };
             if may(before) && !may(now) {
                 let left = FromAgent::Left { reservation, agent: agent.clone() };
-                asks.push(PendingInput::Session(ToSession::Agent(agent.clone(), left)));
+                requests.push(PendingInput::Session(ToSession::Agent(agent.clone(), left)));
             }
         }
-        asks
+        requests
     }
 }
 
@@ -108,18 +109,18 @@ pub(super) fn report_template_failures(session: &Session, decision: &crate::sess
     }
 }
 
-/// What is asked of an agent's day in their name: to be signed out, or to go on with what the configuration says.
+/// The acts that sign an agent out, or update their capacity and queues.
 fn for_agent(day: &AgentDay, (before, now): (&Center, &Center), knew: bool) -> Vec<AgentAct> {
     let is_agent = |known: &&Agent| known.roles.contains(&StaffRole::Agent);
-    let was = before.agents.get(day.agent());
-    let Some(is) = now.agents.get(day.agent()) else {
+    let old = before.agents.get(day.agent());
+    let Some(new) = now.agents.get(day.agent()) else {
         return if knew { sign_out(day) } else { Vec::new() };
     };
-    let lost_role = was.filter(is_agent).is_some() && !is_agent(&is);
-    if lost_role || was.is_some_and(|was| was.password != is.password) {
+    let lost_role = old.filter(is_agent).is_some() && !is_agent(&new);
+    if lost_role || old.is_some_and(|old| old.password != new.password) {
         return sign_out(day);
     }
-    let (capacity, queues) = (is.capacity, is.serves());
+    let (capacity, queues) = (new.capacity, new.serves());
     let differs = day.capacity() != capacity || day.queues() != queues;
     let devices = day.signed_in().keys().filter(|_| differs).cloned();
     devices.map(|device| AgentAct::SignIn { device, capacity, queues: queues.to_vec() }).collect()

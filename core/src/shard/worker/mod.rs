@@ -1,18 +1,18 @@
-//! One task per shard: it owns the machines of the shard's journals, hands them inputs, stores what they decide and
-//! performs what they want, strictly after what it rests on is published. No lock, no clock and no task but through
-//! [`crate::runtime::Runtime`]; never knows a wire format.
+//! The task that runs one shard. It passes inputs to the state machines of the shard's journals, stores their
+//! events, and performs their effects once the events behind them are published. It takes no locks, gets time
+//! and tasks only from [`crate::runtime::Runtime`], and knows no wire format.
 //!
-//! | file | what it does |
+//! | Module | Purpose |
 //! |---|---|
-//! | `journal` | a journal open in memory |
-//! | `open` | protocol rules 5 to 8: read, adopt, claim |
-//! | `requests`, `append` | an input becomes events and a write |
-//! | `publish` | stored and checked: answered, shown, acted on |
-//! | `read` | attachments, pages and summaries |
-//! | `effects`, `timers` | what machines want of others, and when they wake |
-//! | `outside` | what they want of systems outside |
-//! | `dormant`, `archive` | out of memory: with a wake-up, or as a record |
-//! | `workers` | starts and ends the workers of an incarnation |
+//! | `journal` | A journal in memory, and its life cycle |
+//! | `open` | Reads, adopts and claims journals (rules 5 to 8) |
+//! | `requests`, `append` | Turn an input into events, and events into a write |
+//! | `publish` | Acknowledges and delivers events that are stored and checked |
+//! | `read` | Streams, pages and summaries |
+//! | `effects` | Requests to the matchmaker, other journals and external systems |
+//! | `timers`, `center` | Deadlines; configuration changes |
+//! | `dormant`, `archive` | Unload a journal, with a wake-up or as a record |
+//! | `workers` | Starts and stops the workers of an incarnation |
 
 mod append;
 mod archive;
@@ -56,10 +56,9 @@ use crate::store::reading::Active;
 use crate::store::rows::{Batch, Mutation, Pending, ReadError, WriteError};
 use crate::types::{AgentId, JournalId, Seq, SessionId, Time};
 
-/// What all workers of an incarnation share: what their node has, and the looks for this incarnation's fence.
+/// What all workers of an incarnation share.
 #[derive(Clone)]
 pub struct WorkerServices {
-    /// What the node has whatever it owns.
     pub services: NodeServices,
     /// The fence checks of the incarnation under which this node owns its shards.
     pub fence_checks: FenceChecks,
@@ -73,7 +72,7 @@ impl std::ops::Deref for WorkerServices {
     }
 }
 
-/// What identifies a journal within its shard, whichever day of an agent it is.
+/// Identifies a journal within its shard. All days of an agent have the same key.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Key {
     Session(SessionId),
@@ -92,48 +91,48 @@ impl Key {
 /// The response to a request for which a queue has no room.
 const BUSY: RequestError = RequestError::Busy { retry_ms: limits::REPEAT_AFTER };
 
-/// What the worker waited for.
-enum Done {
+/// The result of an operation that the worker started.
+enum Completion {
     /// A journal was read; the active list may have named it.
     Opened(Key, Option<JournalId>, Result<Opened, ReadError>),
-    /// An earlier day of an agent was read, whose present one is open.
+    /// An earlier day of an agent was read, while the current one is loaded.
     EarlierDay(JournalId, Result<Opened, ReadError>),
-    Wrote(Key, u64, Result<(), WriteError>),
-    Rewrite(Key, u64),
-    /// Needs up to this number are served by a clean fence check.
+    Written(Key, u64, Result<(), WriteError>),
+    RetryWrite(Key, u64),
+    /// A clean fence check covers the requests up to this number.
     FenceChecked(u64),
     /// The incarnation is fenced.
     Fenced,
-    /// Another configuration is in force.
-    Renewed,
-    /// What is in flight is not waited for any longer.
+    /// Another configuration is active.
+    CenterChanged,
+    /// The time to wait for in-flight writes is over.
     StopNow,
     Listed(Result<Active, ReadError>),
     /// The next journal of the active list may be opened.
     Admitted(Option<RecoveryPermit>),
-    /// A journal that somebody follows may be opened.
-    Turn(Key, Option<RecoveryPermit>),
+    /// A queued journal may be read.
+    PermitGranted(Key, Option<RecoveryPermit>),
     Relisted(open::Relisting, Result<(), WriteError>),
-    Woken(Result<dormant::Woken, ReadError>),
-    Left(Key, dormant::Left),
+    WakeupPage(Result<dormant::WakeupPage, ReadError>),
+    Dormancy(Key, dormant::DormancyStep),
     Archived(JournalId),
-    /// A system outside has answered, or will not.
-    Outside(Key, Asked, Answer),
+    /// An outbound request ended, with or without a response.
+    Outbound(Key, Asked, Answer),
 
-    Scanned(requests::Scanned),
-    /// Lists of records know a session as it was at this seq.
+    IdSearch(requests::IdSearch),
+    /// The record's head is stored as of this event.
     Projected(Key, Seq),
-    Side,
+    Nothing,
 }
 
 /// Why a worker ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// It was told to, or nobody can reach it any more.
+    /// It was stopped, or its inbox was closed.
     Stopped,
-    /// A later owner is there.
+    /// A later owner exists.
     Deposed,
-    /// Rule 20's counter is nearly used up: only a new epoch has another one.
+    /// The counter of rule 20 is nearly exhausted, so the shard needs a new epoch.
     UsedUp,
 }
 
@@ -142,15 +141,15 @@ pub struct Worker {
     shared: WorkerServices,
     shard: u16,
     epoch: Epoch,
-    /// For all that lasts: timers here, and the time of each journal.
+    /// The monotonic time behind timers and each journal's clock.
     steady: Steady,
-    /// Milliseconds that the time of day is ahead of that, since somebody set the clock.
-    set: i64,
-    /// The configuration that everybody here has heard of.
+    /// Milliseconds by which the wall clock is ahead of `steady`, because it was adjusted.
+    clock_offset: i64,
+    /// The configuration that has been applied to all open journals.
     center: Arc<Center>,
     inbox: mpsc::Receiver<Msg>,
 
-    waits: FuturesUnordered<Pending<Done>>,
+    waits: FuturesUnordered<Pending<Completion>>,
     timers: BTreeSet<(Time, Key)>,
     sleep: Option<(Time, Pending<()>)>,
     stamps: ListClock,
@@ -159,29 +158,29 @@ pub struct Worker {
     stored: BTreeSet<Key>,
     /// Rows of lists that may replace others after a clean fence check.
     replaced: Vec<Replaced>,
-    /// What waits for a clean fence check, by the number that it needs at least.
+    /// What waits for a clean fence check, by the lowest check number that covers it.
     checking: VecDeque<(u64, publish::Covered)>,
-    /// Where the active rows lie.
+    /// The positions of the active-list rows.
     listing: ActiveList,
-    /// The active list after a takeover, not opened yet.
+    /// Journals on the active list that are not opened yet after a takeover.
     to_open: Vec<(JournalId, PendingRecovery)>,
-    /// Whether the next of them waits for its turn among those of all shards.
+    /// Whether the next of them is waiting for a recovery permit.
     admitting: bool,
     opening: usize,
     /// Whether the active list was read.
     is_listed: bool,
-    /// Who wants to hear that all of it is open.
+    /// Callers to notify once all of it is open.
     recovering: Vec<oneshot::Sender<()>>,
-    /// When the next sleeping session must wake.
+    /// When the next dormant journal must wake.
     next_wakeup: Option<Time>,
-    /// Where the reading of the sleepers goes on; `None` before the first.
+    /// Where the next read of wake-ups starts; `None` before the first.
     wakeups_from: Option<bytes::Bytes>,
-    /// No living wake-up is due before this; `None` before it is known.
+    /// No remaining wake-up is due before this; `None` until that is known.
     wake_mark: Option<Time>,
     /// Whether a mark of this epoch is stored.
     wake_marked: bool,
-    /// Wake-ups dealt with since the last mark.
-    wakeups_dealt: usize,
+    /// Wake-ups deleted since the last mark.
+    wakeups_deleted: usize,
     /// Wake-ups that fired and are not deleted yet, by journal.
     wakeups: BTreeMap<Key, Vec<Time>>,
     /// Whether anything was acknowledged in this epoch.
@@ -191,10 +190,10 @@ pub struct Worker {
     stop_now: bool,
 }
 
-/// What a turn of the loop begins with.
-enum Turn {
+/// The work for one iteration of the loop.
+enum Work {
     Msgs(Vec<Msg>),
-    Done(Vec<Done>),
+    Completions(Vec<Completion>),
     Clock,
     Closed,
 }
@@ -207,7 +206,7 @@ impl Worker {
             stamps: ListClock::new(epoch),
             center: shared.centers.current(),
             steady: Steady::new(shared.runtime.clone()),
-            set: 0,
+            clock_offset: 0,
             shared,
             shard,
             epoch,
@@ -230,7 +229,7 @@ impl Worker {
             wakeups_from: None,
             wake_mark: None,
             wake_marked: false,
-            wakeups_dealt: 0,
+            wakeups_deleted: 0,
             wakeups: BTreeMap::new(),
             has_acknowledged: false,
             deposed: false,
@@ -250,55 +249,57 @@ impl Worker {
         let fenced = self.shared.fence_checks.fenced();
         self.wait(async move {
             fenced.await;
-            Done::Fenced
+            Completion::Fenced
         });
-        self.heed_center();
-        self.list();
+        self.watch_center();
+        self.read_list();
         loop {
-            let turn = self.turn().await;
-            self.heed_clock();
-            match turn {
-                Turn::Msgs(msgs) => msgs.into_iter().for_each(|msg| self.take(journals, msg)),
-                Turn::Done(done) => done.into_iter().for_each(|done| self.done(journals, done)),
-                Turn::Clock => self.clock(journals),
-                Turn::Closed => break,
+            let work = self.next_work().await;
+            self.detect_clock_change();
+            match work {
+                Work::Msgs(msgs) => msgs.into_iter().for_each(|msg| self.on_message(journals, msg)),
+                Work::Completions(done) => {
+                    done.into_iter().for_each(|done| self.on_completion(journals, done))
+                }
+                Work::Clock => self.fire_timers(journals),
+                Work::Closed => break,
             }
             self.check_fences(journals);
             if self.stamps.nearly_used_up() {
-                Self::leave_readers(journals);
+                Self::disconnect_followers(journals);
                 return End::UsedUp;
             }
             if self.deposed || self.is_stopped(journals) {
                 break;
             }
         }
-        Self::leave_readers(journals);
+        Self::disconnect_followers(journals);
         if let Some(stopping) = self.stopping.take() {
-            // Whoever stops us may have given up waiting.
+            // The caller may have stopped waiting.
             let _ = stopping.send(());
         }
         if self.deposed { End::Deposed } else { End::Stopped }
     }
 
-    /// Streams end with "resume", nothing more is taken in or opened, and what is in flight comes to its end. Whoever waits
-    /// for something that was not decided yet is let go without an answer, and asks the next owner.
+    /// Ends streams with "resume", accepts and opens nothing more, and lets in-flight writes finish.
+    /// Undecided requests get no response, and are retried at the next owner.
     fn begin_stop(&mut self, journals: &mut Journals, done: oneshot::Sender<()>, within: Duration) {
         self.stopping = Some(done);
         let late = self.shared.runtime.sleep(within);
         self.wait(async move {
             late.await;
-            Done::StopNow
+            Completion::StopNow
         });
         self.inbox.close();
         self.recovering.clear();
         self.to_open.clear();
         journals.cancel_loading();
-        Self::leave_readers(journals);
+        Self::disconnect_followers(journals);
         journals.all_open().for_each(|journal| journal.held.clear());
     }
 
-    /// Everybody who reads here is told to come back: to the next owner, by then.
-    fn leave_readers(journals: &mut Journals) {
+    /// Tells all followers to resume, which they do at the next owner.
+    fn disconnect_followers(journals: &mut Journals) {
         for journal in journals.all_open() {
             for follower in journal.followers.drain(..) {
                 follower.to.put(match journal.id {
@@ -309,8 +310,8 @@ impl Worker {
         }
     }
 
-    /// What was said to others may have been lost with an owner: it is said again, unless it was answered.
-    fn repeat_wants(&mut self, journals: &mut Journals) {
+    /// Resends unanswered effects, because they may have been lost with another shard's owner.
+    fn resend_effects(&mut self, journals: &mut Journals) {
         for journal in journals.all_open() {
             journal.sent.clear();
             self.effects(journal);
@@ -318,10 +319,10 @@ impl Worker {
         }
     }
 
-    /// Tells whoever waits for it that the journals of the active list are open.
-    fn tell_recovered(&mut self) {
+    /// Notifies waiting callers once all journals of the active list are open.
+    fn notify_recovered(&mut self) {
         if self.is_listed && self.to_open.is_empty() && self.opening == 0 {
-            // Whoever asked may have gone on.
+            // The caller may have stopped waiting.
             self.recovering.drain(..).for_each(|reply| reply.send(()).unwrap_or_default());
         }
     }
@@ -330,57 +331,59 @@ impl Worker {
         self.stopping.is_some() && (self.stop_now || journals.all_open().all(|journal| journal.is_settled()))
     }
 
-    fn take(&mut self, journals: &mut Journals, msg: Msg) {
+    fn on_message(&mut self, journals: &mut Journals, msg: Msg) {
         match msg {
-            Msg::Session(id, what) => {
-                if matches!(what, ToSession::Act(..)) {
+            Msg::Session(id, message) => {
+                if matches!(message, ToSession::Act(..)) {
                     self.shared.recovery.asked();
                 }
-                self.deliver(journals, Key::Session(id), PendingInput::Session(what));
+                self.deliver(journals, Key::Session(id), PendingInput::Session(message));
             }
-            Msg::Agent(id, what) => self.deliver(journals, Key::Agent(id), PendingInput::Agent(what)),
-            Msg::OwnersChanged => self.repeat_wants(journals),
+            Msg::Agent(id, message) => self.deliver(journals, Key::Agent(id), PendingInput::Agent(message)),
+            Msg::OwnersChanged => self.resend_effects(journals),
             Msg::Recovered(reply) => {
                 self.recovering.push(reply);
-                self.tell_recovered();
+                self.notify_recovered();
             }
             Msg::Stop(done, within) => self.begin_stop(journals, done, within),
         }
     }
 
-    fn done(&mut self, journals: &mut Journals, done: Done) {
+    fn on_completion(&mut self, journals: &mut Journals, done: Completion) {
         match done {
-            Done::Opened(key, listed, result) => self.opened(journals, key, listed, result),
-            Done::EarlierDay(id, result) => self.earlier_day(id, result),
-            Done::Wrote(key, ticket, result) => self.wrote(journals, key, ticket, result),
-            Done::Rewrite(key, ticket) => self.rewrite(journals, &key, ticket),
-            Done::FenceChecked(clean) => self.fence_checked(journals, clean),
-            Done::Fenced => self.fenced(),
-            Done::Renewed => self.renewed(journals),
-            Done::StopNow => self.stop_now = true,
-            Done::Listed(result) => self.listed(result),
-            Done::Admitted(turn) => self.admitted(journals, turn),
-            Done::Turn(key, turn) => {
+            Completion::Opened(key, listed, result) => self.on_opened(journals, key, listed, result),
+            Completion::EarlierDay(id, result) => self.on_earlier_day(id, result),
+            Completion::Written(key, ticket, result) => self.on_written(journals, key, ticket, result),
+            Completion::RetryWrite(key, ticket) => self.retry_write(journals, &key, ticket),
+            Completion::FenceChecked(clean) => self.on_fence_checked(journals, clean),
+            Completion::Fenced => self.on_fenced(),
+            Completion::CenterChanged => self.on_center_changed(journals),
+            Completion::StopNow => self.stop_now = true,
+            Completion::Listed(result) => self.on_active_list(result),
+            Completion::Admitted(permit) => self.on_admitted(journals, permit),
+            Completion::PermitGranted(key, permit) => {
                 if let Some(JournalState::Queued(_)) = journals.get(&key) {
-                    self.load(journals, key, None, turn);
+                    self.load(journals, key, None, permit);
                 }
             }
-            Done::Relisted(anew, result) => self.relisted(anew, result),
-            Done::Woken(result) => self.woken(journals, result),
-            Done::Left(key, left) => self.left(journals, key, left),
-            Done::Archived(id) => self.archived(journals, &id),
-            Done::Outside(key, asked, answer) => self.answered_outside(journals, key, asked, answer),
-
-            Done::Scanned(scanned) => self.scanned(journals, scanned),
-            Done::Projected(key, told) => {
-                journals.get_open(&key).into_iter().for_each(|journal| journal.projection.stored(told));
+            Completion::Relisted(relisting, result) => self.on_relisted(relisting, result),
+            Completion::WakeupPage(result) => self.on_wakeups(journals, result),
+            Completion::Dormancy(key, step) => self.on_dormancy_step(journals, key, step),
+            Completion::Archived(id) => self.on_archived(journals, &id),
+            Completion::Outbound(key, asked, answer) => {
+                self.on_outbound_response(journals, key, asked, answer)
             }
-            Done::Side => {}
+
+            Completion::IdSearch(search) => self.on_id_search(journals, search),
+            Completion::Projected(key, written) => {
+                journals.get_open(&key).into_iter().for_each(|journal| journal.projection.stored(written));
+            }
+            Completion::Nothing => {}
         }
     }
 
-    /// What comes next. Completions go first, for they free room; then messages, then the clock.
-    fn turn(&mut self) -> impl Future<Output = Turn> + '_ {
+    /// Completions go first because they free capacity, then messages, then timers.
+    fn next_work(&mut self) -> impl Future<Output = Work> + '_ {
         self.set_sleep();
         std::future::poll_fn(|cx| {
             let mut done = Vec::new();
@@ -390,68 +393,67 @@ impl Worker {
                 done.push(next);
             }
             if !done.is_empty() {
-                return Poll::Ready(Turn::Done(done));
+                return Poll::Ready(Work::Completions(done));
             }
-            if let Poll::Ready(turn) = self.poll_inbox(cx) {
-                return Poll::Ready(turn);
+            if let Poll::Ready(work) = self.poll_inbox(cx) {
+                return Poll::Ready(work);
             }
             match self.sleep.as_mut().map(|(_, sleep)| sleep.as_mut().poll(cx)) {
                 Some(Poll::Ready(())) => {
                     self.sleep = None;
-                    Poll::Ready(Turn::Clock)
+                    Poll::Ready(Work::Clock)
                 }
                 _ => Poll::Pending,
             }
         })
     }
 
-    fn poll_inbox(&mut self, cx: &mut Context<'_>) -> Poll<Turn> {
+    fn poll_inbox(&mut self, cx: &mut Context<'_>) -> Poll<Work> {
         if self.stopping.is_some() {
-            // What waits in the queue is for the next owner.
+            // Queued messages are left for the next owner.
             return Poll::Pending;
         }
         let mut msgs = Vec::new();
         match self.inbox.poll_recv_many(cx, &mut msgs, limits::SHARD_TURN) {
-            Poll::Ready(0) => Poll::Ready(Turn::Closed),
-            Poll::Ready(_) => Poll::Ready(Turn::Msgs(msgs)),
+            Poll::Ready(0) => Poll::Ready(Work::Closed),
+            Poll::Ready(_) => Poll::Ready(Work::Msgs(msgs)),
             Poll::Pending => Poll::Pending,
         }
     }
 
     fn set_sleep(&mut self) {
         let first = self.timers.first().map(|(at, _)| *at);
-        let wakeup = self.next_wakeup.map(|at| at.moved(-self.set));
+        let wakeup = self.next_wakeup.map(|at| at.moved(-self.clock_offset));
         let Some(at) = first.into_iter().chain(wakeup).min() else {
             self.sleep = None;
             return;
         };
-        if self.sleep.as_ref().is_some_and(|(for_when, _)| *for_when == at) {
+        if self.sleep.as_ref().is_some_and(|(until, _)| *until == at) {
             return;
         }
         let wait = at.since(self.now()).max(1);
         self.sleep = Some((at, self.shared.runtime.sleep(Duration::from_millis(wait))));
     }
 
-    /// The time of this worker, for what lasts.
+    /// The worker's monotonic time, for durations.
     fn now(&self) -> Time {
         self.steady.now()
     }
 
-    /// The time of day: opening hours and the list of sleepers go by it.
-    fn today(&self) -> Time {
-        self.now().moved(self.set)
+    /// The time for opening hours and stored wake-ups.
+    fn wall_clock(&self) -> Time {
+        self.now().moved(self.clock_offset)
     }
 
-    /// The time of a journal: what a clock that is set does to others, it does not to those who are in the middle of something.
+    /// A journal's time. Adjusting the wall clock does not affect a journal that is open.
     fn time_of(&self, journal: &OpenJournal) -> Time {
-        self.now().moved(journal.ahead)
+        self.now().moved(journal.clock_offset)
     }
 
-    /// Notes whether somebody has set the clock.
-    fn heed_clock(&mut self) {
-        let set = self.shared.runtime.now().ahead_of(self.now());
-        if set.abs_diff(self.set) > limits::CLOCK_NEAR {
-            self.set = set;
+    fn detect_clock_change(&mut self) {
+        let offset = self.shared.runtime.now().ahead_of(self.now());
+        if offset.abs_diff(self.clock_offset) > limits::CLOCK_NEAR {
+            self.clock_offset = offset;
         }
     }
 
@@ -460,22 +462,22 @@ impl Worker {
         self.tickets
     }
 
-    /// Waits for something beside everything else.
-    fn wait(&mut self, what: impl Future<Output = Done> + Send + 'static) {
-        self.waits.push(Box::pin(what));
+    /// Runs a future concurrently, and handles its result in the worker's loop.
+    fn wait(&mut self, future: impl Future<Output = Completion> + Send + 'static) {
+        self.waits.push(Box::pin(future));
     }
 
     /// Sends a write whose outcome does not matter.
-    fn write_aside(&mut self, mutations: Vec<Mutation>) {
+    fn write_best_effort(&mut self, mutations: Vec<Mutation>) {
         let write = self.shared.rows.write(Batch { mutations });
         self.wait(async move {
             let _ = write.await;
-            Done::Side
+            Completion::Nothing
         });
     }
 
-    fn tell_matchmaker(&self, what: ToMatchmaker) -> bool {
-        self.shared.local_shards.tell_matchmaker(what)
+    fn tell_matchmaker(&self, message: ToMatchmaker) -> bool {
+        self.shared.local_shards.tell_matchmaker(message)
     }
 }
 

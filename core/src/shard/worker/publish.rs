@@ -1,8 +1,9 @@
-//! Rule 11: what is stored and covered by a clean fence check is published, in order: callers are answered, readers are shown,
-//! other journals are told. Nothing else in the program makes an event visible.
+//! Rule 11: events that are stored and covered by a clean fence check are published in order: callers get
+//! their responses, followers get the events, and other journals are notified. Nothing else makes an event
+//! visible.
 
 use super::journal::{AfterPublish, Follower, Item, Journals, Machine, OpenJournal};
-use super::{BUSY, Done, Key, Worker};
+use super::{BUSY, Completion, Key, Worker};
 use crate::limits;
 use crate::session::event::{Actor, EventKind};
 use crate::session::input::ReservationReply;
@@ -20,40 +21,38 @@ pub(super) struct Covered {
     publish: Vec<(JournalId, Seq)>,
     /// Rows of lists that may replace others.
     replaced: Vec<Replaced>,
-    /// Callers who know more than there is, and what they are told.
-    ahead: Vec<(KnowsMore, Refusal)>,
+    /// Callers that are ahead of their journal, and the error for each.
+    ahead: Vec<(CallerAhead, Refusal)>,
 }
 
-/// Somebody who knows of events that this owner does not have.
+/// A caller that has seen events which this owner does not have.
 #[derive(Debug)]
-pub(super) enum KnowsMore {
-    /// By reading from there on.
-    Reads(Query),
-    /// By saying something after it.
-    Asks(Reply),
+pub(super) enum CallerAhead {
+    Query(Query),
+    Request(Reply),
 }
 
-impl KnowsMore {
-    fn refuse(self, error: RequestError) {
+impl CallerAhead {
+    fn reject(self, error: RequestError) {
         match self {
-            Self::Reads(query) => query.refuse(error),
-            Self::Asks(reply) => reply.give(Err(error)),
+            Self::Query(query) => query.refuse(error),
+            Self::Request(reply) => reply.give(Err(error)),
         }
     }
 }
 
-/// A stored row that remembers a journal in place of another one, which may be deleted once a fence check was clean: then no later
-/// owner can miss both (rule 20).
+/// A stored row that records a journal in place of another row. That one may be deleted after a clean fence
+/// check, because then no later owner can miss both (rule 20).
 #[derive(Debug)]
 pub(super) enum Replaced {
-    /// An active row at a place.
+    /// An active-list row.
     ByRow(JournalId, ListPosition),
-    /// The wake-up of a journal that goes to sleep; `None`: nothing wakes it but a request.
+    /// The wake-up of a journal that is going dormant; `None` if only a request wakes it.
     ByWakeup(Key, Option<Time>),
 }
 
 impl Worker {
-    /// Asks for a fence check that covers everything that is known to be stored now.
+    /// Requests a fence check that covers everything that is known to be stored now.
     pub(super) fn check_fences(&mut self, journals: &mut Journals) {
         if self.stored.is_empty() && self.replaced.is_empty() {
             return;
@@ -63,24 +62,25 @@ impl Worker {
             return;
         }
         match self.shared.fence_checks.now() {
-            Some(FenceState::Clean) => self.clean(journals, covered),
-            Some(FenceState::Fenced) => self.fenced(),
+            Some(FenceState::Clean) => self.on_clean_check(journals, covered),
+            Some(FenceState::Fenced) => self.on_fenced(),
             None => self.check_later(covered),
         }
     }
 
-    /// Refuses a caller who knows more than there is. A former owner must say nothing: the events are at a later one. The
-    /// present owner has adopted all that was ever shown. Only a fence check that begins after the question tells which one this is.
-    pub(super) fn refuse_who_knows_more(&mut self, journal: &OpenJournal, who: KnowsMore) {
+    /// Rejects a caller that is ahead of the journal. A former owner must not respond, because a later one
+    /// has the events; the current owner has adopted everything that was ever published. Only a fence check
+    /// that starts after the request can tell which of the two this is.
+    pub(super) fn reject_caller_ahead(&mut self, journal: &OpenJournal, caller: CallerAhead) {
         let refusal = if journal.window.last() > Seq(0) { Refusal::Rewound } else { Refusal::NoSession };
         let waiting: usize = self.checking.iter().map(|(_, covered)| covered.ahead.len()).sum();
         if waiting >= limits::SESSION_HELD {
-            return who.refuse(BUSY);
+            return caller.reject(BUSY);
         }
         match self.shared.fence_checks.now() {
-            Some(FenceState::Clean) => who.refuse(refusal.into()),
-            Some(FenceState::Fenced) => self.fenced(),
-            None => self.check_later(Covered { ahead: vec![(who, refusal)], ..Covered::default() }),
+            Some(FenceState::Clean) => caller.reject(refusal.into()),
+            Some(FenceState::Fenced) => self.on_fenced(),
+            None => self.check_later(Covered { ahead: vec![(caller, refusal)], ..Covered::default() }),
         }
     }
 
@@ -92,8 +92,9 @@ impl Worker {
             let Some(journal) = journals.get_open(&key) else { continue };
             match journal.window.publishable() {
                 Some(upto) => covered.push((journal.id.clone(), upto)),
-                // Nothing new, but an answer may wait for a fence check all the same: a refusal is shown, too. So may inputs
-                // that came before a claim in which nothing was adopted above the watermark. None before the claim is stored (rule 8).
+                // There are no new events, but a rejection also needs a fence check, and so do inputs that
+                // waited for a claim that adopted nothing above the watermark. Neither may proceed before the
+                // claim is stored (rule 8).
                 None if Self::is_claimed(journal)
                     && (journal.due.front().is_some_and(|(at, _)| *at <= journal.window.published())
                         || !journal.held.is_empty()) =>
@@ -107,11 +108,11 @@ impl Worker {
         Covered { publish: covered, replaced, ahead: Vec::new() }
     }
 
-    /// Lets it wait for the first look that begins after now, with whatever else waits for that one.
+    /// Waits for the first fence check that starts after now, together with whatever else needs that check.
     fn check_later(&mut self, mut covered: Covered) {
-        let need = self.shared.fence_checks.request();
+        let check = self.shared.fence_checks.request();
         if let Some((number, waiting)) = self.checking.back_mut()
-            && *number == need
+            && *number == check
         {
             waiting.publish.append(&mut covered.publish);
             waiting.replaced.append(&mut covered.replaced);
@@ -119,51 +120,51 @@ impl Worker {
             return;
         }
         let first = self.checking.is_empty();
-        self.checking.push_back((need, covered));
+        self.checking.push_back((check, covered));
         if first {
             self.await_check();
         }
     }
 
-    /// Waits for what waits longest; what needs a later fence check is waited for after that.
+    /// Waits for the oldest check that is needed. Later ones are awaited after it.
     fn await_check(&mut self) {
-        if let Some((need, _)) = self.checking.front() {
-            let served = self.shared.fence_checks.answered(*need);
-            self.wait(async move { Done::FenceChecked(served.await) });
+        if let Some((check, _)) = self.checking.front() {
+            let served = self.shared.fence_checks.answered(*check);
+            self.wait(async move { Completion::FenceChecked(served.await) });
         }
     }
 
-    /// Every need up to a number is served.
-    pub(super) fn fence_checked(&mut self, journals: &mut Journals, clean: u64) {
-        while self.checking.front().is_some_and(|(need, _)| *need <= clean) {
+    /// All checks up to this number were clean.
+    pub(super) fn on_fence_checked(&mut self, journals: &mut Journals, clean: u64) {
+        while self.checking.front().is_some_and(|(check, _)| *check <= clean) {
             let Some((_, covered)) = self.checking.pop_front() else { break };
-            self.clean(journals, covered);
+            self.on_clean_check(journals, covered);
         }
         self.await_check();
     }
 
-    /// Nothing more is shown, answered or looked for. Whoever waits is not told that anything failed: it may be adopted by
-    /// the next owner, and is repeated there under the same id.
-    pub(super) fn fenced(&mut self) {
+    /// Stops all publishing, responses and fence checks. Waiting callers get no failure: the next owner may
+    /// adopt their events, and they retry there with the same id.
+    pub(super) fn on_fenced(&mut self) {
         tracing::debug!(shard = self.shard, "this incarnation has ended; stopping the shard");
         self.checking.clear();
         self.deposed = true;
     }
 
     /// A fence check that began after all this was stored found nothing.
-    fn clean(&mut self, journals: &mut Journals, covered: Covered) {
+    fn on_clean_check(&mut self, journals: &mut Journals, covered: Covered) {
         crate::metrics::shard().looks_shared.inc_by(covered.publish.len() as u64);
-        covered.ahead.into_iter().for_each(|(who, refusal)| who.refuse(refusal.into()));
+        covered.ahead.into_iter().for_each(|(caller, refusal)| caller.reject(refusal.into()));
         for (id, upto) in covered.publish {
-            // An agent's next day may have begun meanwhile: the fence check was not for it.
+            // The agent's next day may have begun since, and the fence check does not cover it.
             if let Some(journal) = journals.get_open(&Key::of(&id)).filter(|journal| journal.id == id) {
                 self.publish(journal, upto);
             }
         }
         for replaced in covered.replaced {
             match replaced {
-                Replaced::ByRow(id, place) => self.listed_for_good(&id, place),
-                Replaced::ByWakeup(key, wake) => self.going_dormant(journals, &key, wake),
+                Replaced::ByRow(id, place) => self.on_listing_confirmed(&id, place),
+                Replaced::ByWakeup(key, wake) => self.on_wakeup_confirmed(journals, &key, wake),
             }
         }
     }
@@ -174,9 +175,9 @@ impl Worker {
         for seq in before.0 + 1..=upto.0 {
             let Some(recent) = journal.recent_at(Seq(seq)) else { continue };
             let item = recent.item.clone();
-            self.show(journal, &item);
+            self.deliver_event(journal, &item);
         }
-        self.answer(journal);
+        self.run_due(journal);
         self.checkpoint(journal);
         journal.trim();
         self.project(journal);
@@ -185,14 +186,14 @@ impl Worker {
         self.after_change(journal);
     }
 
-    /// Shows one published event to everybody who follows and may see it.
-    fn show(&mut self, journal: &mut OpenJournal, item: &Item) {
+    /// Sends a published event to every follower that may see it.
+    fn deliver_event(&mut self, journal: &mut OpenJournal, item: &Item) {
         let now = self.time_of(journal);
         let OpenJournal { followers, machine, originals, .. } = journal;
         match (item, machine) {
             (Item::Session(event), Machine::Session(session, presence)) => {
                 if matches!(event.what, EventKind::Joined(_)) {
-                    followers.iter_mut().for_each(|f| join_follower(f, session, presence, now));
+                    followers.iter_mut().for_each(|f| refresh_follower(f, session, presence, now));
                 }
                 let id = session.id();
                 followers.retain(|follower| {
@@ -226,25 +227,25 @@ impl Worker {
         }
     }
 
-    /// Gives everything whose time has come, in order.
-    fn answer(&mut self, journal: &mut OpenJournal) {
+    /// Performs, in order, the actions whose events are published.
+    fn run_due(&mut self, journal: &mut OpenJournal) {
         while journal.due.front().is_some_and(|(at, _)| *at <= journal.window.published()) {
             let Some((_, due)) = journal.due.pop_front() else { return };
             match due {
                 AfterPublish::Reply(reply, result) => {
                     if result.as_ref().is_ok_and(|receipt| !receipt.repeated) {
                         crate::metrics::shard().sends_acknowledged.inc();
-                        self.acknowledges();
+                        self.record_acknowledgement();
                     }
                     reply.give(result);
                 }
-                // What does not fit is asked again by whoever waits for it.
-                AfterPublish::Told(agent, reservation, told) => {
-                    // Whoever offers what is not sought has not heard that: it is said again.
+                // If the recipient's queue is full, the recipient asks again.
+                AfterPublish::ToAgent(agent, reservation, told) => {
+                    // The matchmaker evidently missed that no agent is needed, so it is notified again.
                     journal.announced |= told == ReservationReply::Denied;
                     self.shared.local_shards.tell_agent(&agent, ToAgent::Told(reservation, told));
                 }
-                AfterPublish::Answer(session, message) => {
+                AfterPublish::ToSession(session, message) => {
                     let JournalId::Agent(agent, _) = &journal.id else { continue };
                     self.shared.local_shards.tell_session(session, ToSession::Agent(agent.clone(), message));
                 }
@@ -257,14 +258,14 @@ impl Worker {
         }
     }
 
-    /// The first acknowledgement of an epoch is the end of what its takeover cost.
-    fn acknowledges(&mut self) {
+    /// The first acknowledgement of an epoch ends the measured takeover time.
+    fn record_acknowledgement(&mut self) {
         if !std::mem::replace(&mut self.has_acknowledged, true) {
             self.shared.takeover_log.acknowledged(self.shard, self.epoch);
         }
     }
 
-    /// Promises an answer for when everything up to now is published and checked.
+    /// Defers an action until all events so far are published and checked.
     pub(super) fn reply_when_published(&mut self, journal: &mut OpenJournal, due: AfterPublish) {
         let at = journal.window.last();
         journal.due.push_back((at, due));
@@ -273,32 +274,32 @@ impl Worker {
         }
     }
 
-    /// States whose seq is published become the checkpoint; the newest is enough.
+    /// Stores the newest published state as the checkpoint.
     fn checkpoint(&mut self, journal: &mut OpenJournal) {
         let mut newest = None;
         while journal.states.front().is_some_and(|state| state.seq <= journal.window.published()) {
             newest = journal.states.pop_front();
         }
         if let Some(point) = newest {
-            journal.projection.again();
-            // A lost checkpoint costs a longer read and nothing else, so nobody waits for it.
-            self.write_aside(vec![point.put(&journal.id)]);
+            journal.projection.force();
+            // A lost checkpoint only makes the next read longer.
+            self.write_best_effort(vec![point.put(&journal.id)]);
         }
     }
 
-    /// Takes up what waited, oldest first, while it may be decided.
+    /// Handles held inputs, oldest first, while the journal accepts them.
     pub(super) fn release_held(&mut self, journal: &mut OpenJournal) {
-        while Self::is_claimed(journal) && Self::takes_inputs(journal) && !journal.stage.is_leaving() {
-            let Some(what) = journal.held.pop_front() else { return };
+        while Self::is_claimed(journal) && Self::accepts_changes(journal) && !journal.stage.is_leaving() {
+            let Some(input) = journal.held.pop_front() else { return };
             let waiting = journal.held.len();
-            self.handle(journal, what);
+            self.handle(journal, input);
             if journal.held.len() > waiting {
                 return;
             }
         }
     }
 
-    /// Everyone who follows hears that the stream ends here.
+    /// Ends all streams. Callers that are still waiting get an unknown outcome.
     pub(super) fn end_streams(journal: &mut OpenJournal, resume: bool) {
         if let JournalId::Session(session) = journal.id {
             for follower in journal.followers.drain(..) {
@@ -313,8 +314,8 @@ impl Worker {
     }
 }
 
-/// A follower who just joined reads as the new party, too, and counts as connected.
-fn join_follower(follower: &mut Follower, session: &Session, presence: &mut Presence, now: Time) {
+/// A follower that has just joined also reads as its new party, and counts as connected.
+fn refresh_follower(follower: &mut Follower, session: &Session, presence: &mut Presence, now: Time) {
     if follower.reader.is_none() {
         return;
     }

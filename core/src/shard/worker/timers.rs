@@ -1,5 +1,5 @@
-//! When machines wake: one timer per journal in memory, one list in the store for those that sleep. A deadline fires once,
-//! by the event that it makes. Never fires anything that a machine did not ask for.
+//! One timer for each open journal, set to the earliest time at which it has something to do. A deadline
+//! fires once, because its event removes it from the state.
 
 use super::Worker;
 use super::journal::{Journals, Machine, OpenJournal};
@@ -8,14 +8,14 @@ use crate::session::DecisionContext;
 use crate::types::Time;
 
 impl Worker {
-    /// Everything whose time has come.
-    pub(super) fn clock(&mut self, journals: &mut Journals) {
+    /// Wakes every journal that is due, open or dormant.
+    pub(super) fn fire_timers(&mut self, journals: &mut Journals) {
         let now = self.now();
         while self.timers.first().is_some_and(|(at, _)| *at <= now) {
             let Some((_, key)) = self.timers.pop_first() else { break };
             journals.get_open(&key).into_iter().for_each(|journal| self.wake(journal));
         }
-        if self.next_wakeup.is_some_and(|at| at <= self.today()) {
+        if self.next_wakeup.is_some_and(|at| at <= self.wall_clock()) {
             self.next_wakeup = None;
             self.read_wakeups();
         }
@@ -23,12 +23,12 @@ impl Worker {
 
     pub(super) fn wake(&mut self, journal: &mut OpenJournal) {
         journal.wake = None;
-        let gone = journal
+        let closed = journal
             .followers
             .iter()
             .find(|follower| follower.to.is_closed())
             .map(|follower| follower.to.clone());
-        if let Some(mailbox) = gone {
+        if let Some(mailbox) = closed {
             self.detach(journal, &mailbox);
         }
         if Self::is_claimed(journal) || self.has_deadline(journal) {
@@ -43,17 +43,17 @@ impl Worker {
         self.machine_wake(journal).is_some_and(|at| at <= self.now())
     }
 
-    /// After anything happened: leaves memory if nothing is left to do, else sets the timer.
+    /// Call after every change: starts unloading an idle journal, and sets its timer.
     pub(super) fn after_change(&mut self, journal: &mut OpenJournal) {
-        self.consider_leaving(journal);
+        self.unload_if_idle(journal);
         self.schedule(journal);
     }
 
-    /// Sets the timer to the earliest thing that the journal waits for. An earlier timer than needed is harmless.
+    /// Sets the timer to the journal's earliest deadline. A timer that fires too early is harmless.
     pub(super) fn schedule(&mut self, journal: &mut OpenJournal) {
-        let candidates = [self.machine_wake(journal), self.repeat_at(journal), self.leave_at(journal)];
+        let candidates = [self.machine_wake(journal), self.next_resend(journal), self.unload_at(journal)];
         let Some(at) = candidates.into_iter().flatten().min() else { return };
-        // What is overdue waits for room or for a write, so it is tried again soon and not at once.
+        // An overdue deadline is waiting for room or for a write, so retry soon but not immediately.
         let at = at.max(self.now().plus(limits::OVERDUE_AGAIN));
         if journal.wake.is_some_and(|set| set <= at) {
             return;
@@ -65,27 +65,27 @@ impl Worker {
         self.timers.insert((at, key));
     }
 
-    /// When the machine itself has a deadline, by the time of this worker.
+    /// The state machine's next deadline, in the worker's time.
     pub(super) fn machine_wake(&self, journal: &OpenJournal) -> Option<Time> {
         if journal.gauge.is_quarantined() {
             return None;
         }
         match &journal.machine {
             Machine::Session(session, presence) => {
-                let place = self.shared.centers.place(session.service(), false, self.today())?;
-                // A conversation that sleeps wakes by its own deadlines, whoever else waits.
+                let place = self.shared.centers.place(session.service(), false, self.wall_clock())?;
+                // A session's deadlines must not depend on the queue, which it cannot observe while dormant.
                 let rules =
-                    DecisionContext { staffed: true, waiting: 0, ..self.rules(&place, journal.ahead) };
-                session.next_wake(presence, &rules).map(|at| at.moved(-journal.ahead))
+                    DecisionContext { staffed: true, waiting: 0, ..self.rules(&place, journal.clock_offset) };
+                session.next_wake(presence, &rules).map(|at| at.moved(-journal.clock_offset))
             }
             Machine::Agent(day, presence) => {
-                day.next_wake(presence, self.time_of(journal)).map(|at| at.moved(-journal.ahead))
+                day.next_wake(presence, self.time_of(journal)).map(|at| at.moved(-journal.clock_offset))
             }
         }
     }
 
-    /// When the journal may be asked again whether it has anything left to do.
-    fn leave_at(&self, journal: &OpenJournal) -> Option<Time> {
+    /// When to check again whether the journal can be unloaded.
+    fn unload_at(&self, journal: &OpenJournal) -> Option<Time> {
         (journal.is_idle() && !journal.stage.is_leaving())
             .then(|| journal.used.plus(limits::DORMANT_AFTER).max(self.now().plus(1_000)))
     }

@@ -1,4 +1,5 @@
-//! The workers that run under one incarnation, and the matchmaker where its shard is. Never decides who owns what.
+//! Starts and stops the workers of one incarnation, and the matchmaker with its shard. Never decides
+//! ownership.
 
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
@@ -18,11 +19,9 @@ use crate::store::journal::Epoch;
 /// A worker has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ended {
-    /// Of which shard.
     pub shard: u16,
-    /// In which epoch.
     pub epoch: Epoch,
-    /// How; `None`: it failed, and its memory is lost.
+    /// `None` if it panicked and its memory is lost.
     pub how: Option<End>,
 }
 
@@ -33,14 +32,14 @@ pub struct ShardWorkers {
 }
 
 impl ShardWorkers {
-    /// Nobody works yet; and where the ends of those who will come.
+    /// No workers yet, and the channel that reports when one ends.
     #[must_use]
     pub fn new(services: &NodeServices, fence_checks: FenceChecks) -> (Arc<Self>, mpsc::Receiver<Ended>) {
         let (ended, ends) = mpsc::channel(usize::from(services.local_shards.count()) + 1);
         (Arc::new(Self { shared: WorkerServices { services: services.clone(), fence_checks }, ended }), ends)
     }
 
-    /// Starts the worker of a shard that was granted. What an earlier epoch knew is not kept.
+    /// Starts the worker of a newly granted shard. It keeps nothing from an earlier epoch.
     pub fn start(&self, shard: u16, epoch: Epoch) {
         let inbox = self.shared.local_shards.enter(shard);
         if shard == place::shard_of_matchmaker(self.shared.local_shards.count()) {
@@ -51,29 +50,29 @@ impl ShardWorkers {
         let worker = AssertUnwindSafe(Worker::new(self.shared.clone(), shard, epoch, inbox).run());
         let ended = self.ended.clone();
         self.shared.runtime.spawn(Box::pin(async move {
-            // A worker that lost its memory never goes on in the same epoch.
+            // A worker that lost its memory must never continue in the same epoch.
             let how = worker.catch_unwind().await.ok();
             overviews.leave(shard, epoch);
-            // Nobody listens any more when the whole incarnation has ended.
+            // The receiver is gone if the whole incarnation has ended.
             let _ = ended.send(Ended { shard, epoch, how }).await;
         }));
     }
 
-    /// Ends the worker of a shard for good, once nothing of its is in flight or so much time has passed.
+    /// Stops a shard's worker permanently, once it has no writes in flight or `within` has passed.
     pub async fn stop(&self, shard: u16, within: Duration) {
         if shard == place::shard_of_matchmaker(self.shared.local_shards.count()) {
             self.shared.local_shards.leave_matchmaker();
         }
         let Some(worker) = self.shared.local_shards.leave(shard) else { return };
         let (done, ended) = oneshot::channel();
-        // A full queue is waited for: stopping is never urgent enough to lose the order.
+        // Wait for room in the queue, so that the stop keeps its place after earlier messages.
         if worker.send(Msg::Stop(done, within)).await.is_ok() {
-            // A worker that fails instead of stopping has ended, too.
+            // A worker that panics has also ended.
             let _ = ended.await;
         }
     }
 
-    /// Everything of this incarnation ends now: nothing is published, answered or looked for any more.
+    /// Ends the incarnation immediately: no more publishing, responses or fence checks.
     pub fn end(&self) {
         self.shared.fence_checks.end();
         self.shared.local_shards.leave_matchmaker();

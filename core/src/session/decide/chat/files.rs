@@ -1,4 +1,4 @@
-//! Files that people send each other: whether one may be shared, and who may have it deleted. The bytes lie elsewhere and never pass here.
+//! Who may share and delete files. The files' content never passes through a session.
 
 use crate::center::Files;
 use crate::session::decide::{Caller, DecisionBuilder, Rank};
@@ -7,11 +7,12 @@ use crate::session::{DecisionContext, Refusal, Session};
 use crate::types::file::FileId;
 use crate::types::{Audience, Seq};
 
-/// The level of what is stored from which the deletion of a file is an event.
-const GONE_SINCE: u32 = 2;
+/// The storage level from which deleting a file is an event.
+const FILE_GONE_LEVEL: u32 = 2;
 
 impl Session {
-    /// Whether an act that shares a file may: whoever took the bytes has asked before, but others may have sent files since.
+    /// Whether the caller may share a file. The upload was checked too, but other files may have arrived
+    /// since.
     pub(super) fn may_share(
         &self,
         caller: &Caller<'_>,
@@ -21,16 +22,16 @@ impl Session {
         let Notice::File { file, bytes, mime, .. } = notice else { return Ok(()) };
         let configured = rules.service.files.as_ref();
         if FileId::parse(file).is_none() {
-            // It lies elsewhere. Where the service says what may be sent, only programs are believed.
-            let is_believed = configured.is_none() || caller.rank == Rank::Program;
-            return if is_believed { Ok(()) } else { Err(Refusal::NotAllowed) };
+            // An external file. If the service restricts files, only programs are trusted to describe one.
+            let is_trusted = configured.is_none() || caller.rank == Rank::Program;
+            return if is_trusted { Ok(()) } else { Err(Refusal::NotAllowed) };
         }
-        let usual;
+        let default;
         let files = if let Some(files) = configured {
             files
         } else {
-            usual = Files::default();
-            &usual
+            default = Files::default();
+            &default
         };
         files.admit_type(mime)?;
         if caller.rank == Rank::Customer {
@@ -41,23 +42,23 @@ impl Session {
 }
 
 impl DecisionBuilder<'_> {
-    /// Deletes a file: its sender may, and whoever serves.
+    /// Deletes a file, which its sender and staff may do.
     pub(crate) fn remove_file(&mut self, caller: &Caller<'_>, file: Seq) -> Result<(), Refusal> {
         let shared = self.state.files.iter().find(|shared| shared.seq == file).ok_or(Refusal::NoFile)?;
         let why = match caller.rank {
             _ if shared.by == caller.by => GoneWhy::Sender,
             Rank::Program if caller.by == Actor::System => GoneWhy::Rule,
-            // They know nothing of what staff send each other.
+            // Customers must not learn of files that staff send each other.
             Rank::Customer if shared.audience != Audience::All => return Err(Refusal::NoFile),
             Rank::Customer | Rank::Bot => return Err(Refusal::NotAllowed),
             Rank::Agent | Rank::Supervisor | Rank::Program => GoneWhy::Staff,
         };
         let audience = shared.audience;
         if why != GoneWhy::Rule {
-            self.state.may_file(caller)?;
+            self.state.may_edit(caller)?;
         }
-        // Before that whoever opens the file learns that it is gone.
-        if self.rules.has_level(GONE_SINCE) {
+        // Below that level, a client learns of the deletion when it opens the file.
+        if self.rules.has_level(FILE_GONE_LEVEL) {
             self.push(caller.by.clone(), audience, EventKind::FileGone { file, why });
         }
         Ok(())

@@ -1,4 +1,4 @@
-//! What parties say and show: texts, notices, typing, userdata. These change nobody's place and so have no
+//! Messages, notices, typing and userdata. These change neither parties nor routing, so they have no
 //! consequences to work out, which keeps the common case cheap.
 
 use std::collections::BTreeMap;
@@ -24,13 +24,13 @@ impl Session {
         rules: &DecisionContext<'_>,
     ) -> Result<Decision, Refusal> {
         validate::text("text", text)?;
-        let rich = rich.map(|rich| self.beside(rich, rules)).transpose()?.flatten();
-        let audience = self.heard_by(caller, audience)?;
-        Ok(caller.says(audience, EventKind::Message { text: text.to_owned(), rich }))
+        let rich = rich.map(|rich| self.storable_rich(rich, rules)).transpose()?.flatten();
+        let audience = self.effective_audience(caller, audience)?;
+        Ok(caller.emit(audience, EventKind::Message { text: text.to_owned(), rich }))
     }
 
-    /// What is kept of a message beside its text: nothing where a node could not read it, for the text says the same.
-    pub(crate) fn beside(
+    /// The structured part of a message. It is dropped if some node cannot read it; the text says the same.
+    pub(crate) fn storable_rich(
         &self,
         rich: &Rich,
         rules: &DecisionContext<'_>,
@@ -51,7 +51,7 @@ impl Session {
     ) -> Result<Decision, Refusal> {
         self.may_share(caller, notice, rules)?;
         validate::notice(notice)?;
-        let audience = self.heard_by(caller, audience)?;
+        let audience = self.effective_audience(caller, audience)?;
         if let Notice::Read(seq) = notice {
             let here = caller.here.ok_or(Refusal::NotInSession)?;
             if *seq > self.seq {
@@ -64,7 +64,7 @@ impl Session {
                 return Ok(Decision::default());
             }
         }
-        Ok(caller.says(audience, EventKind::Notice(notice.clone())))
+        Ok(caller.emit(audience, EventKind::Notice(notice.clone())))
     }
 
     pub(in crate::session::decide) fn typing(
@@ -77,21 +77,21 @@ impl Session {
         validate::preview(preview.unwrap_or_default())?;
         let ephemeral = Ephemeral {
             party: here.party.id,
-            audience: self.heard_by(caller, Audience::All)?,
+            audience: self.effective_audience(caller, Audience::All)?,
             on,
             preview: preview.map(str::to_owned),
         };
         Ok(Decision { ephemeral: vec![ephemeral], ..Decision::default() })
     }
 
-    /// Changes of the customer's own name space are for all; the rest is for staff, as an event of its own.
+    /// Changes in the customer's namespace are visible to all. The others are a separate event for staff.
     pub(in crate::session::decide) fn change_data(
         &self,
         caller: &Caller<'_>,
         set: &BTreeMap<String, String>,
         remove: &[String],
     ) -> Result<Decision, Refusal> {
-        self.may_file(caller)?;
+        self.may_edit(caller)?;
         for key in set.keys().chain(remove) {
             if !may_write(caller.rank, key) {
                 return Err(Refusal::WrongNamespace);
@@ -100,9 +100,9 @@ impl Session {
         validate::data(&self.data, set, remove)?;
         let mut decision = Decision::default();
         for (shared, audience) in [(true, Audience::All), (false, Audience::Staff)] {
-            let audience = if caller.open() { audience } else { caller.staff_audience() };
+            let audience = if caller.is_visible() { audience } else { caller.staff_audience() };
             if let Some(what) = self.data_change(set, remove, shared) {
-                decision.drafts.extend(caller.says(audience, what).drafts);
+                decision.drafts.extend(caller.emit(audience, what).drafts);
             }
         }
         Ok(decision)
@@ -125,10 +125,10 @@ impl Session {
         (!set.is_empty() || !removed.is_empty()).then_some(EventKind::Data { set, removed })
     }
 
-    /// Whether the caller may write about the interaction: whoever is in it, programs, and, after the close or while it
-    /// is their work, the agents who served.
-    pub(in crate::session::decide) fn may_file(&self, caller: &Caller<'_>) -> Result<(), Refusal> {
-        if caller.here.is_some() || caller.manages() {
+    /// Whether the caller may edit the interaction: parties, supervisors and programs, the assigned agent,
+    /// and after the close any agent who served it.
+    pub(in crate::session::decide) fn may_edit(&self, caller: &Caller<'_>) -> Result<(), Refusal> {
+        if caller.here.is_some() || caller.can_manage() {
             return Ok(());
         }
         let agent = caller.agent.ok_or(Refusal::NotInSession)?;
@@ -137,14 +137,14 @@ impl Session {
         if assigned || served { Ok(()) } else { Err(Refusal::NotInSession) }
     }
 
-    /// The audience that this caller's words get: what was asked, but never wider than the caller's own.
-    fn heard_by(&self, caller: &Caller<'_>, asked: Audience) -> Result<Audience, Refusal> {
+    /// The requested audience, narrowed to the caller's own.
+    fn effective_audience(&self, caller: &Caller<'_>, asked: Audience) -> Result<Audience, Refusal> {
         if caller.here.is_none() && caller.rank != Rank::Program {
             return Err(Refusal::NotInSession);
         }
         match asked {
             Audience::Nobody => Err(Refusal::NotAllowed),
-            Audience::Only(party) => self.whispered(caller, party).map(|()| asked),
+            Audience::Only(party) => self.may_whisper(caller, party).map(|()| asked),
             Audience::Staff | Audience::Supervisors if caller.rank == Rank::Customer => {
                 Err(Refusal::NotAllowed)
             }
@@ -155,13 +155,13 @@ impl Session {
         }
     }
 
-    /// Whether the caller may write to this party alone.
-    fn whispered(&self, caller: &Caller<'_>, to: PartyId) -> Result<(), Refusal> {
+    /// Whether the caller may send a direct message to this party.
+    fn may_whisper(&self, caller: &Caller<'_>, to: PartyId) -> Result<(), Refusal> {
         let target = &self.find(to).ok_or(Refusal::NoParty)?.party;
         let own = caller.here.map_or(Audience::All, |here| here.party.audience);
         let hidden = target.audience != Audience::All;
         match own {
-            // To a customer somebody hidden is not here at all.
+            // A customer must not learn of a hidden party.
             _ if caller.rank == Rank::Customer && hidden => Err(Refusal::NoParty),
             Audience::Staff if target.role == Role::Customer => Err(Refusal::NotAllowed),
             Audience::Supervisors if target.role != Role::Supervisor => Err(Refusal::NotAllowed),
@@ -175,8 +175,8 @@ impl Session {
 }
 
 impl Caller<'_> {
-    /// One event of the caller; an away party that says something is back.
-    fn says(&self, audience: Audience, what: EventKind) -> Decision {
+    /// A decision with one event of the caller. A party that was away is back.
+    fn emit(&self, audience: Audience, what: EventKind) -> Decision {
         let mut drafts = Vec::with_capacity(1);
         drafts.push(Draft { by: self.by.clone(), audience, id: None, what, hidden: Hidden::default() });
         if let Some(here) = self.here.filter(|here| here.away.is_some()) {
@@ -188,9 +188,9 @@ impl Caller<'_> {
     }
 }
 
-/// Counts what a person says against the service's rate; programs and all other acts cost nothing.
-/// Also records typing, which defers the idle timers.
-pub(in crate::session::decide) fn spend(
+/// Counts a person's act against the service's rate limit; programs are not limited. Also records typing,
+/// which defers the idle timers.
+pub(in crate::session::decide) fn check_rate(
     presence: &mut Presence,
     caller: &Caller<'_>,
     act: &Act,
@@ -199,13 +199,13 @@ pub(in crate::session::decide) fn spend(
 ) -> Result<(), Refusal> {
     let Some(bucket) = act.properties().rate_limit else { return Ok(()) };
     let Some(here) = caller.here.filter(|here| here.is_person()) else { return Ok(()) };
-    if matches!(act, Act::Typing { on: true, .. }) && caller.open() {
+    if matches!(act, Act::Typing { on: true, .. }) && caller.is_visible() {
         presence.typed_at = Some(now);
     }
     presence.spend(here.party.id, rate, now, bucket)
 }
 
-/// The name spaces that each may write.
+/// Whether a caller of this rank may write the key's namespace.
 pub(in crate::session::decide) fn may_write(rank: Rank, key: &str) -> bool {
     match key.split_once('.') {
         Some(("customer", name)) => !name.is_empty(),

@@ -1,5 +1,5 @@
-//! Coming and going: the birth of a session, joining, leaving, removing, closing. Who else must then go, and what the
-//! interaction then needs, is worked out in `settle`.
+//! Creating a session, and joining, leaving, removing and closing. `settle` works out who else must then
+//! leave, and what the interaction needs next.
 
 use crate::limits;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, messages, validate};
@@ -8,7 +8,7 @@ use crate::session::{Phase, Receipt, Refusal};
 use crate::types::{AgentId, Audience, MessageId, PartyId, Role};
 
 impl DecisionBuilder<'_> {
-    /// A session is born. A customer, or the agent who creates it, is its first party.
+    /// Creates the session. Its first party is the agent who creates it, or the customer.
     pub(crate) fn create(
         &mut self,
         by: &Actor,
@@ -19,8 +19,8 @@ impl DecisionBuilder<'_> {
         if self.state.phase != Phase::Unborn {
             return Err(Refusal::AlreadyCreated);
         }
-        let own = matches!(by, Actor::Party(_));
-        if own && customer.is_none() {
+        let by_customer = matches!(by, Actor::Party(_));
+        if by_customer && customer.is_none() {
             return Err(Refusal::Malformed { field: "nick", wants: "is missing" });
         }
         customer.map_or(Ok(()), validate::nick)?;
@@ -35,8 +35,9 @@ impl DecisionBuilder<'_> {
             return Err(Refusal::WrongNamespace);
         }
         validate::data(&std::collections::BTreeMap::new(), &birth.data, &[])?;
-        let by = if own { Actor::Party(PartyId(1)) } else { by.clone() };
-        // Staff only: it carries contact attributes and name spaces that the customer does not see.
+        let by = if by_customer { Actor::Party(PartyId(1)) } else { by.clone() };
+        // For staff only, because it contains contact attributes and namespaces that the customer must not
+        // see.
         let created = SessionInit { creator: by.clone(), ..birth.clone() };
         self.push(by.clone(), Audience::Staff, EventKind::Created(created));
         self.first_parties(&by, customer, text);
@@ -47,20 +48,20 @@ impl DecisionBuilder<'_> {
         let mut speaker = by.clone();
         if let Actor::Staff(agent) = by {
             let party =
-                self.newcomer(self.rules.role_of(agent), self.nick_of(agent), Some(agent), Audience::All);
-            speaker = Actor::Party(self.enter(by, party));
+                self.new_party(self.rules.role_of(agent), self.nick_of(agent), Some(agent), Audience::All);
+            speaker = Actor::Party(self.add_party(by, party));
         }
         if let Some(nick) = customer {
-            let party = self.newcomer(Role::Customer, nick.to_owned(), None, Audience::All);
-            speaker = Actor::Party(self.enter(by, party));
+            let party = self.new_party(Role::Customer, nick.to_owned(), None, Audience::All);
+            speaker = Actor::Party(self.add_party(by, party));
         }
         if let Some(text) = text {
             self.push(speaker, Audience::All, EventKind::said(text));
         }
     }
 
-    /// The next party, not here yet.
-    pub(crate) fn newcomer(
+    /// A party with the next id, which has not joined yet.
+    pub(crate) fn new_party(
         &self,
         role: Role,
         nick: String,
@@ -77,8 +78,8 @@ impl DecisionBuilder<'_> {
         }
     }
 
-    /// Lets a party enter and makes it the receipt.
-    pub(crate) fn enter(&mut self, by: &Actor, party: Party) -> PartyId {
+    /// Joins a party, and returns it in the receipt.
+    pub(crate) fn add_party(&mut self, by: &Actor, party: Party) -> PartyId {
         let id = party.id;
         self.push(by.clone(), party.audience, EventKind::Joined(party));
         self.receipt = Receipt::Joined { party: id };
@@ -89,7 +90,7 @@ impl DecisionBuilder<'_> {
         self.rules.center.agents.get(agent).map_or_else(|| agent.0.clone(), |known| known.nick.clone())
     }
 
-    /// A party enters. An agent or supervisor who is here already gets the party that they have.
+    /// Joins a party. An agent or supervisor who is already present gets their existing party.
     pub(crate) fn join(
         &mut self,
         caller: &Caller<'_>,
@@ -108,8 +109,8 @@ impl DecisionBuilder<'_> {
         if self.state.present.len() >= limits::PARTIES {
             return Err(Refusal::TooLarge { field: "parties", limit: limits::PARTIES as u64 });
         }
-        let party = self.newcomer(role, nick.to_owned(), agent, audience);
-        self.enter(&caller.by, Party { holder: holder.cloned(), ..party });
+        let party = self.new_party(role, nick.to_owned(), agent, audience);
+        self.add_party(&caller.by, Party { holder: holder.cloned(), ..party });
         Ok(())
     }
 
@@ -121,43 +122,43 @@ impl DecisionBuilder<'_> {
         audience: Audience,
     ) -> Result<(), Refusal> {
         let program = caller.rank == Rank::Program;
-        let oneself = agent.is_some() && agent == caller.agent;
+        let is_self = agent.is_some() && agent == caller.agent;
         let allowed = match role {
             Role::Customer | Role::Bot | Role::System => program,
-            // An agent comes by an offer, or comes back to a session that they served.
+            // An agent joins through an offer, or returns to a session that they served.
             Role::Agent => {
                 program && agent.is_some()
-                    || oneself && (caller.manages() || caller.here.is_some())
-                    || oneself && agent.is_some_and(|agent| self.state.has_served(agent))
+                    || is_self && (caller.can_manage() || caller.here.is_some())
+                    || is_self && agent.is_some_and(|agent| self.state.has_served(agent))
             }
-            Role::Supervisor => agent.is_some() && (program || oneself && caller.rank == Rank::Supervisor),
+            Role::Supervisor => agent.is_some() && (program || is_self && caller.rank == Rank::Supervisor),
             Role::Flow => false,
         };
-        let seen = match audience {
+        let audience_allowed = match audience {
             Audience::All => true,
             Audience::Staff => matches!(role, Role::Agent | Role::Supervisor | Role::Bot | Role::System),
             Audience::Supervisors => role == Role::Supervisor,
             Audience::Only(_) | Audience::Nobody => false,
         };
-        if allowed && seen { Ok(()) } else { Err(Refusal::NotAllowed) }
+        if allowed && audience_allowed { Ok(()) } else { Err(Refusal::NotAllowed) }
     }
 
     pub(crate) fn leave(&mut self, caller: &Caller<'_>, then: AfterLeave) -> Result<(), Refusal> {
         let here = caller.here.ok_or(Refusal::NotInSession)?;
         let (party, audience) = (here.party.id, here.party.audience);
-        // Whoever the customer does not see cannot end the chat by leaving it.
-        let then = if caller.open() { then } else { AfterLeave::Keep };
+        // A party that is hidden from the customer cannot end the chat by leaving.
+        let then = if caller.is_visible() { then } else { AfterLeave::Keep };
         self.push(caller.by.clone(), audience, EventKind::Left { party, reason: LeaveReason::Own, then });
         Ok(())
     }
 
     pub(crate) fn remove(&mut self, caller: &Caller<'_>, party: PartyId) -> Result<(), Refusal> {
-        let staff = caller.here.is_some() && caller.rank == Rank::Agent && caller.open();
-        if !staff && !caller.manages() {
+        let staff = caller.here.is_some() && caller.rank == Rank::Agent && caller.is_visible();
+        if !staff && !caller.can_manage() {
             return Err(Refusal::NotAllowed);
         }
         let audience = self.state.find(party).ok_or(Refusal::NoParty)?.party.audience;
-        // An agent does not even learn that somebody silent is here.
+        // An agent must not learn of a silent supervisor.
         if staff && audience == Audience::Supervisors {
             return Err(Refusal::NoParty);
         }
@@ -167,11 +168,11 @@ impl DecisionBuilder<'_> {
     }
 
     pub(crate) fn close(&mut self, caller: &Caller<'_>) -> Result<(), Refusal> {
-        let hidden_agent = caller.rank == Rank::Agent && !caller.open();
+        let hidden_agent = caller.rank == Rank::Agent && !caller.is_visible();
         if caller.rank == Rank::Bot || hidden_agent {
             return Err(Refusal::NotAllowed);
         }
-        if caller.here.is_none() && !caller.manages() {
+        if caller.here.is_none() && !caller.can_manage() {
             return Err(Refusal::NotInSession);
         }
         self.push(caller.by.clone(), Audience::All, EventKind::Closed { why: CloseWhy::Asked });
@@ -180,7 +181,7 @@ impl DecisionBuilder<'_> {
 }
 
 impl crate::session::Session {
-    /// Whether this agent has had the interaction, or created it.
+    /// Whether this agent was assigned the interaction, or created it.
     pub(crate) fn has_served(&self, agent: &AgentId) -> bool {
         let creator = self.birth.as_ref().map(|birth| &birth.creator);
         self.tally.agents.contains(agent) || creator == Some(&Actor::Staff(agent.clone()))

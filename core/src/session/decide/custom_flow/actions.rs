@@ -12,8 +12,8 @@ use crate::text::email::find_address;
 use crate::types::{AgentId, Audience, Role};
 
 impl<'a> DecisionBuilder<'a> {
-    pub(super) fn enter_step(&mut self, standing: FlowPosition<'a>, place: usize) {
-        let step: &'a Step = &standing.flow.steps[place];
+    pub(super) fn enter_step(&mut self, position: FlowPosition<'a>, place: usize) {
+        let step: &'a Step = &position.flow.steps[place];
         let mut entered = Entered::default();
         match &step.verb {
             StepAction::Set(set) => {
@@ -34,7 +34,7 @@ impl<'a> DecisionBuilder<'a> {
             | StepAction::Close(_) => {}
         }
         let bot = entered.bot.clone();
-        self.push_entered(standing, place, entered);
+        self.push_entered(position, place, entered);
         if let Some(bot) = bot {
             self.let_in(&bot);
         }
@@ -60,7 +60,7 @@ impl<'a> DecisionBuilder<'a> {
 
     fn let_in(&mut self, bot: &str) {
         let nick = self.rules.center.bots.get(bot).map_or_else(|| bot.to_owned(), |bot| bot.nick.clone());
-        let party = self.newcomer(Role::Bot, nick, None, Audience::All);
+        let party = self.new_party(Role::Bot, nick, None, Audience::All);
         self.system(Audience::All, EventKind::Joined(party));
     }
 
@@ -160,7 +160,7 @@ impl<'a> DecisionBuilder<'a> {
 
     /// Tells those who wait in line how it stands.
     pub(in crate::session::decide) fn announce(&mut self) {
-        let Some(step) = self.state.own_step(self.rules) else { return };
+        let Some(step) = self.state.custom_step(self.rules) else { return };
         let StepAction::Queue(line) = &step.verb else { return };
         let text = self.message(&line.announce);
         self.say(&text);
@@ -171,10 +171,10 @@ impl<'a> DecisionBuilder<'a> {
         let before = self.drafts.len();
         self.announce();
         if self.drafts.len() == before
-            && let Some(standing) = self.state.standing(self.rules)
-            && let Some(place) = standing.place
+            && let Some(position) = self.state.flow_position(self.rules)
+            && let Some(place) = position.place
         {
-            self.push_entered(standing, place, Entered::default());
+            self.push_entered(position, place, Entered::default());
         }
     }
 }

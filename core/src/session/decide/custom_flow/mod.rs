@@ -48,7 +48,7 @@ pub(super) struct FlowPosition<'a> {
 impl Session {
     /// The flow of one's own that the session goes through; `None` when it is the one that every service has, or the configuration has
     /// lost the step that it stood at.
-    pub(super) fn standing<'a>(&self, rules: &DecisionContext<'a>) -> Option<FlowPosition<'a>> {
+    pub(super) fn flow_position<'a>(&self, rules: &DecisionContext<'a>) -> Option<FlowPosition<'a>> {
         let name = match &self.flow {
             None => rules.service.flow.as_ref()?,
             Some(at) => &at.own.as_ref()?.flow,
@@ -62,15 +62,19 @@ impl Session {
     }
 
     /// The step that it stands at, entered and not left.
-    pub(crate) fn own_step<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Step> {
+    pub(crate) fn custom_step<'a>(&self, rules: &DecisionContext<'a>) -> Option<&'a Step> {
         let begun = self.flow.as_ref().is_some_and(|at| at.begun);
-        let standing = self.standing(rules).filter(|_| begun)?;
-        standing.flow.steps.get(standing.place?)
+        let position = self.flow_position(rules).filter(|_| begun)?;
+        position.flow.steps.get(position.place?)
     }
 
     /// What follows from the state; `None` waits for an event or a deadline.
-    pub(super) fn own_move(&self, standing: FlowPosition<'_>, rules: &DecisionContext<'_>) -> Option<Move> {
-        let FlowPosition { flow, place, .. } = standing;
+    pub(super) fn custom_move(
+        &self,
+        position: FlowPosition<'_>,
+        rules: &DecisionContext<'_>,
+    ) -> Option<Move> {
+        let FlowPosition { flow, place, .. } = position;
         let Some(place) = place else {
             // An agent has written first.
             if self.phase == Phase::Online && self.served_but(None) {
@@ -109,19 +113,19 @@ impl Session {
             || self.line.work.is_some();
         match (with_agents, is_queue) {
             (true, false) => flow.rest(place).map(Move::Rest),
-            (true, true) if self.served_but(None) && self.own_bot().is_some() => Some(Move::Relieve),
-            (true, true) => self.is_line_gone(rules).then_some(Move::Done("timeout")),
+            (true, true) if self.served_but(None) && self.flow_bot().is_some() => Some(Move::Relieve),
+            (true, true) => self.is_queue_removed(rules).then_some(Move::Done("timeout")),
             (false, true) => Some(Move::Again),
             // Somebody has sent the bot away.
             (false, false) if begun && matches!(step.verb, StepAction::Bot(_)) => {
-                self.own_bot().is_none().then_some(Move::Done("failed"))
+                self.flow_bot().is_none().then_some(Move::Done("failed"))
             }
             (false, false) => (!begun).then_some(Move::On),
         }
     }
 
     /// Whether it waits in a queue that was taken out of the configuration.
-    pub(super) fn is_line_gone(&self, rules: &DecisionContext<'_>) -> bool {
+    pub(super) fn is_queue_removed(&self, rules: &DecisionContext<'_>) -> bool {
         let place = self.line.place.as_ref().filter(|_| self.line.waiting && self.line.offer.is_none());
         place.is_some_and(|place| !rules.center.queues.contains_key(&place.queue))
     }
@@ -134,13 +138,13 @@ impl Session {
 
     /// Whether this party may answer what is asked after the chat.
     pub(super) fn is_surveyed(&self, party: PartyId, rules: &DecisionContext<'_>) -> bool {
-        let asks = || matches!(self.own_step(rules), Some(Step { verb: StepAction::Ask(_), .. }));
+        let asks = || matches!(self.custom_step(rules), Some(Step { verb: StepAction::Ask(_), .. }));
         self.phase == Phase::Offline && self.surveyed() == Some(party) && asks()
     }
 
     /// When the step ends by itself, and with which result.
-    pub(crate) fn own_due(&self, rules: &DecisionContext<'_>) -> Option<(Time, &'static str)> {
-        let step = self.own_step(rules)?;
+    pub(crate) fn step_deadline(&self, rules: &DecisionContext<'_>) -> Option<(Time, &'static str)> {
+        let step = self.custom_step(rules)?;
         let since = self.flow.as_ref()?.own.as_ref()?.since;
         match &step.verb {
             StepAction::Ask(_) => {
@@ -172,7 +176,7 @@ impl Session {
 
     /// When those who wait in line are told something again.
     pub(super) fn announce_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
-        let Some(Step { verb: StepAction::Queue(line), .. }) = self.own_step(rules) else { return None };
+        let Some(Step { verb: StepAction::Queue(line), .. }) = self.custom_step(rules) else { return None };
         let waits = self.line.waiting && self.line.offer.is_none() && !line.announce.0.is_empty();
         let at = self.flow.as_ref().filter(|_| waits)?;
         let told = at.said_at.max(at.own.as_ref()?.since).max(self.line.wait_from);
@@ -187,16 +191,16 @@ impl<'a> DecisionBuilder<'a> {
             Move::Done(result) => self.end_step(result),
             Move::On => self.advance(),
             Move::FollowUp => self.queue_follow_up(),
-            Move::Relieve => self.bot_leaves(),
+            Move::Relieve => self.remove_bot(),
             Move::Rest(place) => {
-                self.bot_leaves();
-                if let Some(standing) = self.state.standing(self.rules) {
-                    self.push_entered(standing, place, Entered::default());
+                self.remove_bot();
+                if let Some(position) = self.state.flow_position(self.rules) {
+                    self.push_entered(position, place, Entered::default());
                 }
             }
             Move::Again => {
                 self.say_service_text(ServiceText::Again);
-                if let Some(Step { verb: StepAction::Queue(line), .. }) = self.state.own_step(self.rules) {
+                if let Some(Step { verb: StepAction::Queue(line), .. }) = self.state.custom_step(self.rules) {
                     self.line_up(line);
                 }
             }
@@ -205,24 +209,24 @@ impl<'a> DecisionBuilder<'a> {
 
     /// The step that it stands at is over.
     pub(super) fn end_step(&mut self, result: &str) {
-        self.bot_leaves();
+        self.remove_bot();
         let asks =
-            self.state.own_step(self.rules).is_some_and(|step| matches!(step.verb, StepAction::Ask(_)));
+            self.state.custom_step(self.rules).is_some_and(|step| matches!(step.verb, StepAction::Ask(_)));
         self.at_step_for(seen(asks), self.step_name(), StepState::Done(result.to_owned()));
     }
 
     /// Enters the next step whose condition holds. At the end the chat is closed, and once it is, the rest is as in every service.
     fn advance(&mut self) {
-        let Some(standing) = self.state.standing(self.rules) else { return };
-        let (flow, is_online) = (standing.flow, self.state.phase == Phase::Online);
-        let mut next = match standing.place {
+        let Some(position) = self.state.flow_position(self.rules) else { return };
+        let (flow, is_online) = (position.flow, self.state.phase == Phase::Online);
+        let mut next = match position.place {
             place if !is_online && !place.is_some_and(|place| flow.is_after(place)) => flow.find(CLOSED),
             None => Some(0),
             Some(place) => {
                 let own = self.state.flow.as_ref().filter(|at| !at.begun).and_then(|at| at.own.as_ref());
                 let result = own.map_or("", |own| &own.result);
                 match (flow.is_unanswered(place, result), is_online) {
-                    (true, true) => return self.hand_over(standing, place),
+                    (true, true) => return self.hand_over(position, place),
                     (true, false) => flow.after_branches(place),
                     (false, _) => flow.after(place, result),
                 }
@@ -239,15 +243,15 @@ impl<'a> DecisionBuilder<'a> {
             next = Some(place + 1).filter(|next| *next < flow.steps.len());
         }
         match next {
-            Some(place) => self.enter_step(standing, place),
+            Some(place) => self.enter_step(position, place),
             None if is_online => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Flow }),
             None => self.at_step_for(Audience::Staff, "post-process".to_owned(), StepState::Begun),
         }
     }
 
-    fn push_entered(&mut self, standing: FlowPosition<'_>, place: usize, entered: Entered) {
-        let entered = Entered { flow: standing.name.to_owned(), ..entered };
-        let step = &standing.flow.steps[place];
+    fn push_entered(&mut self, position: FlowPosition<'_>, place: usize, entered: Entered) {
+        let entered = Entered { flow: position.name.to_owned(), ..entered };
+        let step = &position.flow.steps[place];
         let audience = seen(matches!(step.verb, StepAction::Ask(_)));
         self.at_step_for(audience, step.name.clone(), StepState::Entered(Box::new(entered)));
     }

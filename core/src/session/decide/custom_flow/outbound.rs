@@ -1,5 +1,5 @@
-//! What systems outside have answered. An answer to anything but the open step, or to the bot's present turn,
-//! changes nothing: it was given before, or came too late. All that follows from one is in one decision.
+//! Handles responses from external systems. A response to anything but the current step or the bot's current
+//! turn is a duplicate or late, and changes nothing. All effects of one response are one decision.
 
 use std::collections::BTreeMap;
 
@@ -13,12 +13,11 @@ use crate::session::outbound::{BOT_ACTS, BOT_TURNS};
 use crate::session::{Asked, DecisionContext, Refusal, Session};
 use crate::types::{Audience, PartyId, Seq, Time};
 
-/// The result of a step whose bot gave no answer.
+/// The result of a step whose bot did not respond.
 const FAILED: &str = "failed";
 
 impl Session {
-    /// When the bot must have answered: at once if the configuration has lost it, or it has left too much
-    /// open.
+    /// The bot's deadline: immediately if it is no longer configured or has too many unanswered turns.
     pub(crate) fn bot_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
         let bot = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?.bot.as_ref()?;
         let known = rules.center.bots.get(&bot.name).filter(|_| bot.turns.len() <= BOT_TURNS);
@@ -66,15 +65,15 @@ impl Session {
         is_deferred.then_some("the bot accepted the turn with 202 but did not respond in time")
     }
 
-    /// The bot that talks in this step.
-    pub(crate) fn own_bot(&self) -> Option<PartyId> {
+    /// The party of the current step's bot.
+    pub(crate) fn flow_bot(&self) -> Option<PartyId> {
         Some(self.flow.as_ref()?.own.as_ref()?.bot.as_ref()?.party)
     }
 }
 
 impl DecisionBuilder<'_> {
-    /// A call or a letter has come to an end.
-    pub(crate) fn hear_outside(
+    /// Handles the result of a webhook call or an email.
+    pub(crate) fn on_step_response(
         &mut self,
         caller: &Caller<'_>,
         (seq, result): (Seq, &str),
@@ -92,8 +91,8 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    /// The bot has answered: all of it happens, or nothing.
-    pub(crate) fn hear_bot(
+    /// Handles a bot's response, completely or not at all.
+    pub(crate) fn on_bot_turn(
         &mut self,
         caller: &Caller<'_>,
         (party, seq): (PartyId, Seq),
@@ -109,10 +108,10 @@ impl DecisionBuilder<'_> {
             return Ok(());
         }
         let checked = self.state.check_turn(acts, done);
-        // A refusal of what came as the answer to our request would reach nobody, and the customer would wait
-        // for nothing.
+        // If the node fetched the response itself, nobody would receive a rejection, and the customer would
+        // wait in vain.
         if done == Some(FAILED) || (checked.is_err() && caller.by == Actor::System) {
-            self.bot_fails();
+            self.fail_bot();
             return Ok(());
         }
         checked?;
@@ -134,27 +133,26 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    /// A bot gives no answer.
-    pub(crate) fn bot_fails(&mut self) {
+    pub(crate) fn fail_bot(&mut self) {
         self.end_bot(FAILED);
     }
 
-    /// The bot's part is over, and with it its step. Who waits in line stays there without it, unless the
-    /// step names the result.
+    /// Ends the bot's step. A queued customer stays in the queue without the bot, unless the step has a
+    /// branch for the result.
     fn end_bot(&mut self, result: &str) {
-        let step = self.state.own_step(self.rules);
+        let step = self.state.custom_step(self.rules);
         if step.is_some_and(|step| matches!(step.verb, StepAction::Queue(_)) && !step.on.contains_key(result))
         {
-            self.bot_leaves();
+            self.remove_bot();
         } else {
             self.withdraw(OfferEnd::Withdrawn);
             self.end_step(result);
         }
     }
 
-    /// The flow's bot goes, if one is here.
-    pub(crate) fn bot_leaves(&mut self) {
-        let Some(party) = self.state.own_bot() else { return };
+    /// Removes the flow's bot, if it is present.
+    pub(crate) fn remove_bot(&mut self) {
+        let Some(party) = self.state.flow_bot() else { return };
         if self.state.find(party).is_some() {
             let what = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
             self.push(Actor::Party(party), Audience::All, what);

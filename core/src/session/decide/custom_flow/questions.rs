@@ -51,9 +51,9 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     /// Handles a customer message that may answer the open question.
-    pub(in crate::session::decide) fn hear_answer(&mut self, text: &str) {
-        let Some(position) = self.state.standing(self.rules) else { return };
-        let Some(step @ Step { verb: StepAction::Ask(ask), .. }) = self.state.own_step(self.rules) else {
+    pub(in crate::session::decide) fn on_answer(&mut self, text: &str) {
+        let Some(position) = self.state.flow_position(self.rules) else { return };
+        let Some(step @ Step { verb: StepAction::Ask(ask), .. }) = self.state.custom_step(self.rules) else {
             return;
         };
         let choices: Vec<&str> = ask.choices.iter().map(String::as_str).collect();

@@ -68,7 +68,7 @@ impl DecisionBuilder<'_> {
 
     fn or_report<T: Default>(&mut self, step: &str, result: Result<T, TemplateError>) -> T {
         result.unwrap_or_else(|error| {
-            let flow = self.state.standing(self.rules).map_or("", |position| position.name);
+            let flow = self.state.flow_position(self.rules).map_or("", |position| position.name);
             self.template_failures.push(TemplateFailure { template: format!("flow.{flow}.{step}"), error });
             T::default()
         })

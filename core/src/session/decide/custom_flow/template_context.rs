@@ -9,37 +9,37 @@ use crate::session::{DecisionContext, Session};
 use crate::types::{AgentId, Role, Time};
 
 impl Session {
-    /// What conditions and texts may know.
+    /// The variables for conditions and texts.
     pub(crate) fn template_context(&self, rules: &DecisionContext<'_>, now: Time) -> Context {
-        let mut names = Context::default();
+        let mut context = Context::default();
         let birth = self.birth.as_deref();
-        names.put("nick", self.customer_nick());
-        names.put("identity", birth.and_then(|birth| birth.identity.as_deref()).unwrap_or_default());
-        names.put_all("contact", birth.map(|birth| birth.contact.clone()).unwrap_or_default());
-        for space in ["customer", "staff", "system"] {
+        context.put("nick", self.customer_nick());
+        context.put("identity", birth.and_then(|birth| birth.identity.as_deref()).unwrap_or_default());
+        context.put_all("contact", birth.map(|birth| birth.contact.clone()).unwrap_or_default());
+        for namespace in ["customer", "staff", "system"] {
             let of = |(key, value): (&String, &String)| {
                 let (found, name) = key.split_once('.')?;
-                (found == space).then(|| (name.to_owned(), value.clone()))
+                (found == namespace).then(|| (name.to_owned(), value.clone()))
             };
-            names.put_all(space, self.data.iter().filter_map(of));
+            context.put_all(namespace, self.data.iter().filter_map(of));
         }
-        names.put("service", self.service());
-        names.put("session", self.id.to_string());
-        names.put("language", self.language());
-        names.put("disposition", self.tally.disposition.as_deref().unwrap_or_default());
+        context.put("service", self.service());
+        context.put("session", self.id.to_string());
+        context.put("language", self.language());
+        context.put("disposition", self.tally.disposition.as_deref().unwrap_or_default());
         let last = self.last_agent().filter(|agent| !rules.is_bot(agent));
-        names.put("last_agent", last.map(|agent| agent.0.as_str()).unwrap_or_default());
+        context.put("last_agent", last.map(|agent| agent.0.as_str()).unwrap_or_default());
         let nick = last.and_then(|agent| rules.center.agents.get(agent)).map(|agent| agent.nick.as_str());
-        names.put("last_nick", nick.unwrap_or_default());
-        names.put("why", self.closed.map(|closed| why(closed.why)).unwrap_or_default());
+        context.put("last_nick", nick.unwrap_or_default());
+        context.put("why", self.closed.map(|closed| close_reason(closed.why)).unwrap_or_default());
         let own = self.flow.as_ref().and_then(|at| at.own.as_ref());
-        names.put("result", own.map(|own| own.result.as_str()).unwrap_or_default());
-        self.put_world(&mut names, rules, now);
-        names
+        context.put("result", own.map(|own| own.result.as_str()).unwrap_or_default());
+        self.put_environment(&mut context, rules, now);
+        context
     }
 
-    /// What is so outside: the time, opening hours, queues.
-    fn put_world(&self, names: &mut Context, rules: &DecisionContext<'_>, now: Time) {
+    /// Adds the time, opening hours and queues.
+    fn put_environment(&self, context: &mut Context, rules: &DecisionContext<'_>, now: Time) {
         let center = rules.center;
         let hours = rules.service.hours.as_ref().and_then(|name| center.hours.get(name));
         let zone = hours.and_then(|hours| TimeZone::get(&hours.zone).ok()).unwrap_or(TimeZone::UTC);
@@ -51,19 +51,19 @@ impl Session {
                 ("weekday", day.into()),
                 ("date", at.date().to_string().into()),
             ];
-            names.put_all("now", parts.map(|(name, value)| (name.to_owned(), value)));
+            context.put_all("now", parts.map(|(name, value)| (name.to_owned(), value)));
         }
         let open = center.hours.iter().map(|(name, hours)| (name.clone(), hours.is_open(now).into()));
-        names.put_table("open", open.collect());
+        context.put_table("open", open.collect());
         let queues = center.queues.keys().map(|name| {
             let (waiting, staffed) = rules.queues.queue(name);
             let now = [("waiting".to_owned(), waiting.into()), ("staffed".to_owned(), staffed.into())];
             (name.clone(), templates::map(now))
         });
-        names.put_table("queue", queues.collect());
+        context.put_table("queue", queues.collect());
     }
 
-    /// What the customer is called, also after the chat.
+    /// The customer's nickname, also after the chat.
     pub(crate) fn customer_nick(&self) -> &str {
         let here = self.present.iter().find(|here| here.party.role == Role::Customer);
         let own = self.flow.as_ref().and_then(|at| at.own.as_ref());
@@ -72,21 +72,21 @@ impl Session {
             .unwrap_or_default()
     }
 
-    /// The language in which the customer reads, if that is known.
+    /// The customer's language; empty if unknown.
     pub(crate) fn language(&self) -> &str {
         let of_contact = || self.birth.as_ref()?.contact.get("language");
         self.data.get("customer.language").or_else(of_contact).map_or("", String::as_str)
     }
 
-    /// Who serves, or served last.
+    /// The current or most recent agent.
     fn last_agent(&self) -> Option<&AgentId> {
         let work = self.line.work.as_ref().map(|work| &work.agent);
-        let gone = self.past.iter().rev().filter(|gone| gone.role == Role::Agent);
-        work.or_else(|| gone.filter_map(|gone| gone.agent.as_ref()).next()).or(self.tally.agents.last())
+        let past = self.past.iter().rev().filter(|past| past.role == Role::Agent);
+        work.or_else(|| past.filter_map(|past| past.agent.as_ref()).next()).or(self.tally.agents.last())
     }
 }
 
-const fn why(why: CloseWhy) -> &'static str {
+const fn close_reason(why: CloseWhy) -> &'static str {
     match why {
         CloseWhy::Asked => "asked",
         CloseWhy::AfterLeave => "after_leave",

@@ -1,5 +1,5 @@
-//! The agents' work: taking and turning down offers, sending on, filing, finishing. Never keeps an agent's capacity:
-//! that lives in the agent's journal, which the state's outbox tells.
+//! Accepting and declining offers, transfers, notes, dispositions and concluding. An agent's capacity is kept
+//! in the agent's own journal, which the session updates through its outbox.
 
 use crate::center::StaffRole;
 use crate::limits;
@@ -12,21 +12,21 @@ use crate::text::normalize::fold;
 use crate::types::{AgentId, Audience, PartyId, ReservationId};
 
 impl DecisionBuilder<'_> {
-    /// The agent takes the offer and is in the session with the same decision.
+    /// The agent accepts the offer and joins in the same decision.
     pub(crate) fn accept(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
         let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
-        let had = self
+        let is_assigned = self
             .state
             .line
             .work
             .as_ref()
             .is_some_and(|work| work.reservation == reservation && work.agent == *agent);
-        if had {
+        if is_assigned {
             self.receipt =
                 self.state.party_of(agent).map_or(Receipt::None, |party| Receipt::Joined { party });
             return Ok(());
         }
-        self.offered(agent, reservation)?;
+        self.check_offer(agent, reservation)?;
         let what = EventKind::Assigned { reservation, agent: agent.clone() };
         self.push(caller.by.clone(), Audience::Staff, what);
         if self.state.phase == Phase::Offline {
@@ -37,47 +37,48 @@ impl DecisionBuilder<'_> {
                 self.receipt = Receipt::Joined { party: here.party.id };
                 return Ok(());
             }
-            // A coach who takes the work comes out into the open as a new party.
-            Some(here) => self.part(caller, here.party.id, LeaveReason::Own),
+            // A coach who accepts rejoins as a new, visible party.
+            Some(here) => self.remove_party(caller, here.party.id, LeaveReason::Own),
             None => {}
         }
         let by = Actor::Staff(agent.clone());
-        let party = self.newcomer(self.rules.role_of(agent), self.nick_of(agent), Some(agent), Audience::All);
-        self.enter(&by, party);
+        let party =
+            self.new_party(self.rules.role_of(agent), self.nick_of(agent), Some(agent), Audience::All);
+        self.add_party(&by, party);
         Ok(())
     }
 
     pub(crate) fn decline(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
         let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
-        self.offered(agent, reservation)?;
+        self.check_offer(agent, reservation)?;
         let what = EventKind::OfferEnded { reservation, why: OfferEnd::Declined };
         self.push(caller.by.clone(), Audience::Staff, what);
         Ok(())
     }
 
-    fn offered(&self, agent: &AgentId, reservation: ReservationId) -> Result<(), Refusal> {
+    fn check_offer(&self, agent: &AgentId, reservation: ReservationId) -> Result<(), Refusal> {
         let offer = self.state.line.offer.as_ref().ok_or(Refusal::NoOffer)?;
-        let theirs = offer.reservation == reservation && offer.agent == *agent;
-        if theirs && self.now < offer.deadline { Ok(()) } else { Err(Refusal::NoOffer) }
+        let is_callers = offer.reservation == reservation && offer.agent == *agent;
+        if is_callers && self.now < offer.deadline { Ok(()) } else { Err(Refusal::NoOffer) }
     }
 
-    fn part(&mut self, caller: &Caller<'_>, party: PartyId, reason: LeaveReason) {
+    fn remove_party(&mut self, caller: &Caller<'_>, party: PartyId, reason: LeaveReason) {
         let Some(audience) = self.state.find(party).map(|here| here.party.audience) else { return };
         self.push(caller.by.clone(), audience, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }
 
-    /// Whose work the caller finishes or sends on: their own; for programs and supervisors, whoever's it is. An agent
-    /// who is openly in a session that is nobody's work may do so too.
-    fn whose(&self, caller: &Caller<'_>) -> Result<Option<(AgentId, ReservationId)>, Refusal> {
+    /// The assignment that the caller may conclude or transfer: their own, or any for programs and
+    /// supervisors. A visible agent may also do so in a session that has no assignment.
+    fn assignment_for(&self, caller: &Caller<'_>) -> Result<Option<(AgentId, ReservationId)>, Refusal> {
         let work = self.state.line.work.as_ref();
-        let theirs = work.is_some_and(|work| Some(&work.agent) == caller.agent);
-        let nobodys = work.is_none()
+        let is_callers = work.is_some_and(|work| Some(&work.agent) == caller.agent);
+        let unassigned = work.is_none()
             && caller.rank == Rank::Agent
             && (caller.here.is_some_and(Present::serves) || self.may_wrap_up(caller));
         if matches!(caller.rank, Rank::Customer | Rank::Bot) {
             return Err(Refusal::NotAllowed);
         }
-        if theirs || caller.manages() || nobodys {
+        if is_callers || caller.can_manage() || unassigned {
             return Ok(work.map(|work| (work.agent.clone(), work.reservation)));
         }
         Err(Refusal::NotAssigned)
@@ -87,19 +88,20 @@ impl DecisionBuilder<'_> {
         self.state.phase == Phase::Offline && caller.agent.is_some_and(|agent| self.state.has_served(agent))
     }
 
-    /// The end of an agent's work. Without anybody else who serves, it is the end of the chat too.
+    /// Ends an agent's work. This closes the chat unless other staff are serving it.
     pub(crate) fn conclude(
         &mut self,
         caller: &Caller<'_>,
         disposition: Option<&str>,
         note: Option<&str>,
     ) -> Result<(), Refusal> {
-        let work = self.whose(caller)?;
-        let bot = caller.here.filter(|here| here.is_bot_agent() && self.state.own_step(self.rules).is_some());
+        let work = self.assignment_for(caller)?;
+        let bot =
+            caller.here.filter(|here| here.is_bot_agent() && self.state.custom_step(self.rules).is_some());
         if let (Some(bot), Some(work)) = (bot, &work) {
             return self.conclude_bot(caller, (bot.party.id, work.clone()), disposition, note);
         }
-        let disposition = disposition.map(|code| self.code(code)).transpose()?;
+        let disposition = disposition.map(|code| self.disposition_code(code)).transpose()?;
         note.map_or(Ok(()), |note| validate::text("note", note))?;
         let audience = caller.staff_audience();
         if let Some(code) = disposition {
@@ -108,16 +110,16 @@ impl DecisionBuilder<'_> {
         if let Some(text) = note {
             self.push(caller.by.clone(), audience, EventKind::Note { text: text.to_owned() });
         }
-        let worker = work.as_ref().map(|(agent, _)| agent).or(caller.agent).cloned();
+        let assignee = work.as_ref().map(|(agent, _)| agent).or(caller.agent).cloned();
         if let Some((agent, reservation)) = work {
             let what = EventKind::Concluded { reservation, agent, why: ConcludeWhy::Done };
             self.push(caller.by.clone(), Audience::Staff, what);
         }
         if self.state.phase == Phase::Online {
-            let party = worker.and_then(|agent| self.state.party_of(&agent));
+            let party = assignee.and_then(|agent| self.state.party_of(&agent));
             match party {
                 Some(party) if self.state.served_but(Some(party)) => {
-                    self.part(caller, party, LeaveReason::Own)
+                    self.remove_party(caller, party, LeaveReason::Own)
                 }
                 _ => self.push(caller.by.clone(), Audience::All, EventKind::Closed { why: CloseWhy::Asked }),
             }
@@ -125,7 +127,8 @@ impl DecisionBuilder<'_> {
         Ok(())
     }
 
-    /// In a flow of one's own a bot concludes its step and not the chat: with a result in its own word, and a summary for whoever comes next.
+    /// In a custom flow, a bot concludes its step instead of the chat, with a result of its choice and a
+    /// summary for the next agent.
     fn conclude_bot(
         &mut self,
         caller: &Caller<'_>,
@@ -144,21 +147,21 @@ impl DecisionBuilder<'_> {
         self.keep(
             summary.iter().map(|summary| ("system.summary".to_owned(), (*summary).to_owned())).collect(),
         );
-        self.part(caller, party, LeaveReason::Own);
+        self.remove_party(caller, party, LeaveReason::Own);
         self.end_step(result);
         Ok(())
     }
 
-    /// Sends the interaction on; the customer keeps the place in line that they have earned.
+    /// Transfers the interaction. The customer's waiting time so far still counts in the new queue.
     pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &Target) -> Result<(), Refusal> {
-        let work = self.whose(caller)?;
+        let work = self.assignment_for(caller)?;
         let (queue, priority) = self.destination(target)?;
         if let Some(offer) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
             let what = EventKind::OfferEnded { reservation: offer, why: OfferEnd::Withdrawn };
             self.push(caller.by.clone(), Audience::Staff, what);
         }
         let own = caller.agent.filter(|_| caller.rank == Rank::Agent).cloned();
-        let worker = work.as_ref().map(|(agent, _)| agent.clone()).or(own);
+        let assignee = work.as_ref().map(|(agent, _)| agent.clone()).or(own);
         if let Some((agent, reservation)) = work {
             let what = EventKind::Concluded { reservation, agent, why: ConcludeWhy::Transferred };
             self.push(caller.by.clone(), Audience::Staff, what);
@@ -166,8 +169,8 @@ impl DecisionBuilder<'_> {
         self.push(caller.by.clone(), Audience::Staff, EventKind::Transferred(target.clone()));
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
         self.push(caller.by.clone(), Audience::All, EventKind::Queued { queue, priority, since });
-        if let Some(party) = worker.and_then(|agent| self.state.party_of(&agent)) {
-            self.part(caller, party, LeaveReason::Transferred);
+        if let Some(party) = assignee.and_then(|agent| self.state.party_of(&agent)) {
+            self.remove_party(caller, party, LeaveReason::Transferred);
         }
         Ok(())
     }
@@ -199,7 +202,7 @@ impl DecisionBuilder<'_> {
 
     pub(crate) fn disposition(&mut self, caller: &Caller<'_>, code: &str) -> Result<(), Refusal> {
         self.may_annotate(caller)?;
-        let code = self.code(code)?;
+        let code = self.disposition_code(code)?;
         self.push(caller.by.clone(), caller.staff_audience(), EventKind::Disposition { code });
         Ok(())
     }
@@ -208,11 +211,11 @@ impl DecisionBuilder<'_> {
         if matches!(caller.rank, Rank::Customer | Rank::Bot) {
             return Err(Refusal::NotAllowed);
         }
-        self.state.may_file(caller)
+        self.state.may_edit(caller)
     }
 
-    /// The code that is meant: the service's own, however it was typed; any where the service names none.
-    fn code(&self, code: &str) -> Result<String, Refusal> {
+    /// The service's spelling of a code. Any code is valid if the service defines none.
+    fn disposition_code(&self, code: &str) -> Result<String, Refusal> {
         validate::name("disposition", code, limits::NAME_CHARS)?;
         let codes = &self.rules.service.dispositions;
         let exactly = codes.iter().find(|known| *known == code);

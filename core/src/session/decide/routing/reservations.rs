@@ -1,4 +1,5 @@
-//! What agents' journals tell and ask. Every answer may be given again: two journals agree by repeating themselves.
+//! Handles messages from agents' journals. Every message is idempotent, because two journals reach agreement
+//! by resending.
 
 use crate::session::decide::DecisionBuilder;
 use crate::session::event::{
@@ -9,22 +10,27 @@ use crate::session::{Decision, DecisionContext, Phase, Session};
 use crate::types::{AgentId, Audience, ReservationId, Time};
 
 impl Session {
-    pub(crate) fn hear_agent(&self, from: &FromAgent, rules: &DecisionContext<'_>, now: Time) -> Decision {
-        let mut case = DecisionBuilder::new(self, rules, now);
-        let told = match from {
+    pub(crate) fn on_agent_message(
+        &self,
+        from: &FromAgent,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Decision {
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        let reply = match from {
             FromAgent::Reserved { reservation, agent, queue, deadline } => {
-                case.reserved(*reservation, agent, queue, *deadline)
+                builder.reserved(*reservation, agent, queue, *deadline)
             }
-            FromAgent::GaveUp { reservation, agent } => case.gave_up(*reservation, agent),
-            FromAgent::Left { reservation, agent } => case.signed_out(*reservation, agent),
+            FromAgent::GaveUp { reservation, agent } => builder.gave_up(*reservation, agent),
+            FromAgent::Left { reservation, agent } => builder.signed_out(*reservation, agent),
             FromAgent::Holds { reservation, agent } if self.holds(*reservation, agent) => {
                 ReservationReply::Held
             }
             FromAgent::Holds { .. } => ReservationReply::NotHeld,
-            FromAgent::Done { reservation, errand } => case.done(*reservation, *errand),
+            FromAgent::Done { reservation, errand } => builder.done(*reservation, *errand),
         };
-        let decision = if case.drafts.is_empty() { Decision::default() } else { case.close_out() };
-        Decision { told: Some(told), ..decision }
+        let decision = if builder.drafts.is_empty() { Decision::default() } else { builder.finish() };
+        Decision { told: Some(reply), ..decision }
     }
 
     /// Whether the reservation is offered or in use here.
@@ -35,8 +41,8 @@ impl Session {
             && (offer == Some((reservation, agent)) || work == Some((reservation, agent)))
     }
 
-    /// Whether the agent's journal has not answered this errand yet.
-    fn sends(&self, reservation: ReservationId, errand: ReservationCommand) -> bool {
+    /// Whether the agent's journal has yet to confirm this command.
+    fn is_in_outbox(&self, reservation: ReservationId, errand: ReservationCommand) -> bool {
         self.line.outbox.iter().any(|entry| (entry.reservation, entry.errand) == (reservation, errand))
     }
 }
@@ -56,7 +62,7 @@ impl DecisionBuilder<'_> {
         let wanted = (state.phase == Phase::Online || state.follows_up(self.rules))
             && state.queue() == Some(queue)
             && state.line.offer.is_none()
-            // An old copy of the question: it was offered before, never twice.
+            // A delayed duplicate: a reservation is never offered twice.
             && !state.line.ended.contains(&reservation)
             && !state.line.outbox.iter().any(|entry| entry.reservation == reservation)
             && self.now < deadline;
@@ -77,8 +83,8 @@ impl DecisionBuilder<'_> {
             self.system(Audience::Staff, EventKind::OfferEnded { reservation, why: OfferEnd::AgentGone });
             return ReservationReply::Noted;
         }
-        if !self.state.sends(reservation, ReservationCommand::Engage) {
-            // The agent's journal has confirmed the engagement: what it once gave up, it took up later.
+        if !self.state.is_in_outbox(reservation, ReservationCommand::Engage) {
+            // The agent's journal has confirmed the engagement, so this message is outdated.
             return ReservationReply::Held;
         }
         let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::Left };
@@ -92,15 +98,15 @@ impl DecisionBuilder<'_> {
         ReservationReply::Noted
     }
 
-    /// Who signs out leaves the conversations that are theirs; after the close they may still come back to wrap them up.
+    /// An agent who signs out leaves their chats. After the close they may still return to wrap them up.
     fn signed_out(&mut self, reservation: ReservationId, agent: &AgentId) -> ReservationReply {
         let state = &self.state;
         if !state.holds(reservation, agent) {
             return ReservationReply::NotHeld;
         }
-        let is_theirs = state.line.work.as_ref().is_some_and(|work| work.reservation == reservation);
+        let is_assignee = state.line.work.as_ref().is_some_and(|work| work.reservation == reservation);
         let here = state.present.iter().find(|here| here.party.agent.as_ref() == Some(agent));
-        let leaves = here.filter(|_| is_theirs && state.phase == Phase::Online);
+        let leaves = here.filter(|_| is_assignee && state.phase == Phase::Online);
         if let Some((party, audience)) = leaves.map(|here| (here.party.id, here.party.audience)) {
             let left = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
             self.push(Actor::Party(party), audience, left);
@@ -109,7 +115,7 @@ impl DecisionBuilder<'_> {
     }
 
     fn done(&mut self, reservation: ReservationId, errand: ReservationCommand) -> ReservationReply {
-        if self.state.sends(reservation, errand) && self.state.phase != Phase::Stopped {
+        if self.state.is_in_outbox(reservation, errand) && self.state.phase != Phase::Stopped {
             self.system(Audience::Nobody, EventKind::Settled { reservation, errand });
         }
         ReservationReply::Noted

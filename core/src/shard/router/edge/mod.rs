@@ -1,12 +1,12 @@
-//! Edges: processes that serve customers alone, without store, shard or vote, in front of the nodes of a cluster. What a node
-//! lets them do and tells them, and what they know by that. An edge's router is a [`super::ClusterRouter`] that owns nothing.
-//! Never gives an edge what a customer's router does not need: one may be captured.
+//! Support for edges: processes in front of a cluster that serve only customers, and have no store, shards or
+//! vote. An edge's router is a [`super::ClusterRouter`] that owns nothing. An edge may be compromised, so it
+//! gets only what serving customers requires.
 //!
-//! | file | what it does |
+//! | Module | Purpose |
 //! |---|---|
-//! | `rights` | what may be asked: by a node everything, by an edge what customers ask |
-//! | `tell` | a node's side: what it tells an edge for as long as that listens |
-//! | `heard` | an edge's side: what it was told, by whom it is told anything, and so who owns what |
+//! | `rights` | Which requests a node accepts from an edge |
+//! | `feed` | The node's side: what it streams to an edge |
+//! | `view` | The edge's side: the shard owners, configuration and reachable nodes that it knows |
 
 mod feed;
 #[deny(clippy::wildcard_enum_match_arm)]

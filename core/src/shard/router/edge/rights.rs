@@ -1,5 +1,5 @@
-//! What may be asked of this node: by other nodes everything, by an edge what a customer's router asks. Everything that an edge
-//! sends is looked at as if a thief had the edge: it may speak as a customer and as nobody else. Never waits.
+//! What a peer may request: a node anything, an edge only what customers do. An edge is assumed to be
+//! compromised, so it may act as a customer and as nobody else.
 
 use std::collections::BTreeMap;
 
@@ -13,21 +13,20 @@ use crate::shard::wire::Open;
 use crate::types::file::FileId;
 use crate::types::{Audience, Role};
 
-/// Who asks.
+/// The kind of peer that sent a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PeerRights {
     /// A node of the cluster.
     Node,
-    /// An edge.
     Edge,
 }
 
-/// What was asked for by an edge, and is not done for one; the label of the metric.
+/// A request that an edge may not make; holds the metric's label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Denied(pub &'static str);
 
 impl PeerRights {
-    /// Whether a request is answered. What an edge need not know, it does not say: the unit of a new session is the service's.
+    /// Authorizes a request. An edge does not know units, so a new session gets the unit of its service here.
     pub(in crate::shard) fn request(self, request: &mut Request, center: &Center) -> Result<(), Denied> {
         if self == Self::Node {
             return Ok(());
@@ -51,12 +50,12 @@ impl PeerRights {
         }
     }
 
-    /// Whether notes are taken: journals and the matchmaker speak by them, and none is on an edge.
+    /// Authorizes a note. Only journals and the matchmaker send notes, and an edge has neither.
     pub(in crate::shard) fn note(self) -> Result<(), Denied> {
         if self == Self::Node { Ok(()) } else { Err(Denied("note")) }
     }
 
-    /// Whether a stream is served.
+    /// Authorizes a stream.
     pub(in crate::shard) fn open(self, open: &Open) -> Result<(), Denied> {
         match (self, open) {
             (Self::Node, _) => Ok(()),
@@ -65,7 +64,7 @@ impl PeerRights {
         }
     }
 
-    /// How a session stands, as far as whoever asks needs it: an edge shows none of what staff know of the person.
+    /// The summary that the peer may see. An edge gets nothing that only staff know about the customer.
     pub(in crate::shard) fn shown(self, summary: Summary) -> Summary {
         if self == Self::Node {
             return summary;
@@ -83,8 +82,8 @@ impl PeerRights {
         Summary { head, parties, seq, position, data: BTreeMap::new(), files, asks }
     }
 
-    /// Whether a change may be asked for, up a stream as well as by a call. That the party is a customer's is known only where
-    /// the session is: its owner takes no party's word but a customer's.
+    /// Authorizes an act, from a call or a stream. Only the session's owner knows whether the party is a
+    /// customer, and it rejects any other party.
     pub(in crate::shard) fn ask(self, who: &Principal, ask: &ActRequest) -> Result<(), Denied> {
         if self == Self::Node {
             return Ok(());
@@ -93,12 +92,12 @@ impl PeerRights {
             return Err(Denied("who"));
         }
         match &ask.act {
-            // The right of whoever invited: the customer has no party yet.
+            // An invited customer has no party yet, and acts with the inviter's authority.
             Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => {
-                if who.by == Actor::System && is_plain(who) { Ok(()) } else { Err(Denied("who")) }
+                if who.by == Actor::System && is_unprivileged(who) { Ok(()) } else { Err(Denied("who")) }
             }
             Act::Create { birth, customer: Some(_), .. } if birth.creator == ask.by => customer(who),
-            // Only a node takes the bytes of a file, and says that it has them.
+            // Only the node that received an upload may announce it.
             Act::Notice { notice: Notice::File { file, .. }, .. } if FileId::is_claimed(file) => {
                 Err(Denied("file"))
             }
@@ -133,9 +132,9 @@ impl PeerRights {
 }
 
 fn customer(who: &Principal) -> Result<(), Denied> {
-    if matches!(who.by, Actor::Party(_)) && is_plain(who) { Ok(()) } else { Err(Denied("who")) }
+    if matches!(who.by, Actor::Party(_)) && is_unprivileged(who) { Ok(()) } else { Err(Denied("who")) }
 }
 
-fn is_plain(who: &Principal) -> bool {
+fn is_unprivileged(who: &Principal) -> bool {
     who.roles.is_empty() && who.units.is_empty()
 }

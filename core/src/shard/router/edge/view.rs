@@ -1,6 +1,6 @@
-//! What an edge knows: what nodes tell it, each for itself, the newest of it counting. It listens to every node that it can
-//! reach, so that none is missed when it dies. An edge that hears nobody who can do anything for its clients is isolated. Never
-//! asks, never stores, and never believes an older map while somebody who told a newer one is heard.
+//! An edge's view of the cluster, from the feeds of all nodes that it can reach, so that it does not depend
+//! on any one. The newest information wins: an older owner table is ignored while another node is sending
+//! heartbeats. An edge without heartbeats from a node that can serve its clients is isolated.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -25,129 +25,130 @@ use crate::shard::wire::{Feed, OwnerTable, PublicCenter};
 /// A node and the number of one connection to it.
 type Source = (Arc<str>, u64);
 
-/// What an edge knows.
+/// An edge's view of the cluster.
 pub struct EdgeView {
     runtime: Arc<dyn Runtime>,
-    chart: ArcSwap<OwnerTable>,
+    owners: ArcSwap<OwnerTable>,
     center: ArcSwap<Center>,
-    /// Who is heard, and whether each of them is isolated itself; the number is that of the listening.
-    voices: Mutex<BTreeMap<(Arc<str>, u64), bool>>,
+    /// The connections with recent heartbeats, and whether each of those nodes is itself isolated.
+    heartbeats: Mutex<BTreeMap<Source, bool>>,
     /// The last configuration from each connected node, the most recently received last.
     centers: Mutex<Vec<(Source, PublicCenter)>>,
-    /// Grows with each map.
-    charts: watch::Sender<u64>,
+    /// Incremented for each new owner table.
+    owner_changes: watch::Sender<u64>,
     key: watch::Sender<Option<[u8; 32]>>,
-    /// Whether somebody is heard who can do something for clients.
-    company: watch::Sender<bool>,
+    /// Whether a node that can serve clients is sending heartbeats.
+    reachable: watch::Sender<bool>,
     isolated: watch::Sender<bool>,
 }
 
 impl EdgeView {
-    /// Nothing yet.
+    /// An empty view. Starts the task that detects isolation.
     #[must_use]
     pub fn nothing(runtime: Arc<dyn Runtime>) -> Arc<Self> {
-        let heard = Arc::new(Self {
+        let view = Arc::new(Self {
             runtime,
-            chart: ArcSwap::default(),
+            owners: ArcSwap::default(),
             center: ArcSwap::default(),
-            voices: Mutex::default(),
+            heartbeats: Mutex::default(),
             centers: Mutex::default(),
-            charts: watch::channel(0).0,
+            owner_changes: watch::channel(0).0,
             key: watch::channel(None).0,
-            company: watch::channel(false).0,
+            reachable: watch::channel(false).0,
             isolated: watch::channel(false).0,
         });
-        let drifting = heard.clone();
-        heard.runtime.spawn(Box::pin(async move { drifting.drift().await }));
-        heard
+        let watcher = view.clone();
+        view.runtime.spawn(Box::pin(async move { watcher.watch_isolation().await }));
+        view
     }
 
-    /// Listens to a node until what it tells ends. One that falls silent is not counted until it is heard again.
-    pub async fn listen(&self, node: &str, mut told: BoxStream<'static, Bytes>) {
+    /// Reads a node's feed until it ends. A silent node does not count until its next heartbeat.
+    pub async fn listen(&self, node: &str, mut stream: BoxStream<'static, Bytes>) {
         let number = u64::try_from(self.runtime.random() & u128::from(u64::MAX)).unwrap_or(0);
-        let voice = FeedSource { heard: self, of: (node.into(), number) };
+        let source = FeedSource { view: self, id: (node.into(), number) };
         loop {
             let silent = self.runtime.sleep(Duration::from_millis(limits::EDGE_SILENT));
-            let feed = match select(told.next(), silent).await {
+            let feed = match select(stream.next(), silent).await {
                 Either::Left((Some(bytes), _)) => Feed::decode(&bytes),
                 Either::Left((None, _)) => return,
                 Either::Right(_) => {
-                    voice.falls_silent();
+                    source.on_silence();
                     continue;
                 }
             };
             match feed {
-                Ok(Feed::Chart(chart)) => self.charted(chart, voice.is_alone()),
-                Ok(Feed::Center(digest)) => self.configured((voice.of.clone(), digest), voice.is_alone()),
-                Ok(Feed::Key(key)) => self.keyed(key),
-                Ok(Feed::Beat { isolated }) => voice.beats(isolated),
-                // A later release may tell more than this one understands.
+                Ok(Feed::Chart(table)) => self.on_owner_table(table, source.is_alone()),
+                Ok(Feed::Center(public)) => self.on_center((source.id.clone(), public), source.is_alone()),
+                Ok(Feed::Key(key)) => self.on_key(key),
+                Ok(Feed::Beat { isolated }) => source.on_heartbeat(isolated),
+                // A later release may send messages that this one does not know.
                 Err(_) => {}
             }
         }
     }
 
-    /// Waits until enough is known to serve; the number of shards.
+    /// Waits until the edge can serve clients, and returns the number of shards.
     pub async fn enough(&self) -> u16 {
-        let (mut charts, mut key) = (self.charts.subscribe(), self.key.subscribe());
-        let mut company = self.company.subscribe();
-        // Their senders live as long as this does.
-        let _ = charts.wait_for(|count| *count > 0 && !self.chart.load().shards.is_empty()).await;
+        let (mut changes, mut key) = (self.owner_changes.subscribe(), self.key.subscribe());
+        let mut reachable = self.reachable.subscribe();
+        // The senders live as long as the view.
+        let _ = changes.wait_for(|count| *count > 0 && !self.owners.load().shards.is_empty()).await;
         let _ = key.wait_for(Option::is_some).await;
-        let _ = company.wait_for(|company| *company).await;
-        u16::try_from(self.chart.load().shards.len()).unwrap_or(u16::MAX)
+        let _ = reachable.wait_for(|reachable| *reachable).await;
+        u16::try_from(self.owners.load().shards.len()).unwrap_or(u16::MAX)
     }
 
-    /// The map.
+    /// The current owner table.
     #[must_use]
     pub fn chart(&self) -> Arc<OwnerTable> {
-        self.chart.load_full()
+        self.owners.load_full()
     }
 
-    /// Sees a number that grows with every change of the map.
+    /// A counter that increases whenever the owner table changes.
     #[must_use]
     pub fn charts(&self) -> watch::Receiver<u64> {
-        self.charts.subscribe()
+        self.owner_changes.subscribe()
     }
 
-    /// The customers' key, once it is known.
+    /// The customer token key, once it is known.
     #[must_use]
     pub fn key(&self) -> watch::Receiver<Option<[u8; 32]>> {
         self.key.subscribe()
     }
 
-    /// Whether nobody is heard who can do something for clients.
+    /// Whether no node that can serve clients is reachable.
     #[must_use]
     pub fn isolated(&self) -> Isolated {
         self.isolated.subscribe()
     }
 
-    /// How many nodes are heard.
+    /// The number of nodes that are sending heartbeats.
     #[must_use]
     pub fn count(&self) -> usize {
-        let voices = self.voices.lock();
-        let mut names: Vec<&Arc<str>> = voices.keys().map(|(name, _)| name).collect();
+        let heartbeats = self.heartbeats.lock();
+        let mut names: Vec<&Arc<str>> = heartbeats.keys().map(|(name, _)| name).collect();
         names.dedup();
         names.len()
     }
 
-    /// Whoever hears one node alone believes it: the cluster may have been founded anew meanwhile.
-    fn charted(&self, new: OwnerTable, alone: bool) {
+    /// The only reachable node is trusted even with an older table: the cluster may have been bootstrapped
+    /// again.
+    fn on_owner_table(&self, new: OwnerTable, alone: bool) {
         let mut taken = false;
-        self.chart.rcu(|old| {
+        self.owners.rcu(|old| {
             let is_newer = (new.generation, new.applied) > (old.generation, old.applied);
             taken = is_newer || alone;
             if taken { Arc::new(new.clone()) } else { old.clone() }
         });
         if taken {
-            self.charts.send_modify(|count| *count += 1);
+            self.owner_changes.send_modify(|count| *count += 1);
         }
     }
 
-    fn configured(&self, (source, digest): (Source, PublicCenter), alone: bool) {
+    fn on_center(&self, (source, public): (Source, PublicCenter), alone: bool) {
         let mut centers = self.centers.lock();
         centers.retain(|(known, _)| *known != source);
-        centers.push((source, digest));
+        centers.push((source, public));
         self.merge(&centers, alone);
     }
 
@@ -156,8 +157,8 @@ impl EdgeView {
     /// it.
     fn merge(&self, centers: &[(Source, PublicCenter)], alone: bool) {
         let active = self.center.load().version;
-        let mut newest_first = centers.iter().rev().map(|(_, digest)| digest);
-        let Some(latest) = newest_first.find(|digest| alone || digest.version >= active) else { return };
+        let mut newest_first = centers.iter().rev().map(|(_, public)| public);
+        let Some(latest) = newest_first.find(|public| alone || public.version >= active) else { return };
         let mut new = center(latest);
         for other in
             newest_first.filter(|other| other.version == latest.version).flat_map(|other| &other.services)
@@ -177,68 +178,68 @@ impl EdgeView {
         self.merge(&centers, false);
     }
 
-    fn keyed(&self, key: [u8; 32]) {
+    fn on_key(&self, key: [u8; 32]) {
         self.key.send_if_modified(|known| known.replace(key) != Some(key));
     }
 
-    /// Whoever hears nobody for a while is isolated until it hears somebody.
-    async fn drift(&self) {
-        let mut company = self.company.subscribe();
-        // Their senders live as long as this does.
-        while company.wait_for(|company| !company).await.is_ok() {
+    /// Marks the edge as isolated after some time without heartbeats, until they resume.
+    async fn watch_isolation(&self) {
+        let mut reachable = self.reachable.subscribe();
+        // The senders live as long as the view.
+        while reachable.wait_for(|reachable| !reachable).await.is_ok() {
             let late = self.runtime.sleep(Duration::from_millis(limits::ADRIFT_AFTER));
-            let came = Box::pin(company.wait_for(|company| *company));
-            if matches!(select(came, late).await, Either::Left(_)) {
+            let recovered = Box::pin(reachable.wait_for(|reachable| *reachable));
+            if matches!(select(recovered, late).await, Either::Left(_)) {
                 continue;
             }
-            if *self.charts.borrow() == 0 {
-                // It has never heard of anybody, and has no clients.
-                let _ = company.wait_for(|company| *company).await;
+            if *self.owner_changes.borrow() == 0 {
+                // The edge has never reached a node, so it has no clients.
+                let _ = reachable.wait_for(|reachable| *reachable).await;
                 continue;
             }
             tracing::warn!("no heartbeat from any node; turning clients away");
             self.isolated.send_replace(true);
-            let _ = company.wait_for(|company| *company).await;
+            let _ = reachable.wait_for(|reachable| *reachable).await;
             tracing::info!("node heartbeats resumed; accepting clients");
             self.isolated.send_replace(false);
         }
     }
 
-    fn tell_company(&self, voices: &BTreeMap<(Arc<str>, u64), bool>) {
-        let now = voices.values().any(|isolated| !isolated);
-        self.company.send_if_modified(|company| std::mem::replace(company, now) != now);
+    fn update_reachable(&self, heartbeats: &BTreeMap<Source, bool>) {
+        let now = heartbeats.values().any(|isolated| !isolated);
+        self.reachable.send_if_modified(|reachable| std::mem::replace(reachable, now) != now);
     }
 }
 
-/// One node that is listened to.
+/// One connection to a node.
 struct FeedSource<'a> {
-    heard: &'a EdgeView,
-    of: (Arc<str>, u64),
+    view: &'a EdgeView,
+    id: Source,
 }
 
 impl FeedSource<'_> {
-    fn beats(&self, isolated: bool) {
-        let mut voices = self.heard.voices.lock();
-        voices.insert(self.of.clone(), isolated);
-        self.heard.tell_company(&voices);
+    fn on_heartbeat(&self, isolated: bool) {
+        let mut heartbeats = self.view.heartbeats.lock();
+        heartbeats.insert(self.id.clone(), isolated);
+        self.view.update_reachable(&heartbeats);
     }
 
-    /// Whether no other node is heard.
+    /// Whether no other connection has recent heartbeats.
     fn is_alone(&self) -> bool {
-        self.heard.voices.lock().keys().all(|voice| *voice == self.of)
+        self.view.heartbeats.lock().keys().all(|source| *source == self.id)
     }
 
-    fn falls_silent(&self) {
-        let mut voices = self.heard.voices.lock();
-        voices.remove(&self.of);
-        self.heard.tell_company(&voices);
+    fn on_silence(&self) {
+        let mut heartbeats = self.view.heartbeats.lock();
+        heartbeats.remove(&self.id);
+        self.view.update_reachable(&heartbeats);
     }
 }
 
 impl Drop for FeedSource<'_> {
     fn drop(&mut self) {
-        self.falls_silent();
-        self.heard.disconnected(&self.of);
+        self.on_silence();
+        self.view.disconnected(&self.id);
     }
 }
 
@@ -248,34 +249,34 @@ impl CenterSource for Arc<EdgeView> {
     }
 }
 
-/// Nothing is here.
+/// An edge owns no shard.
 impl Owners for Arc<EdgeView> {
     fn owner(&self, shard: u16) -> Owner {
-        let chart = self.chart.load();
-        let Some((Some(owner), epoch)) = chart.shards.get(usize::from(shard)) else { return Owner::Nobody };
-        match chart.nodes.get(usize::from(*owner)) {
+        let table = self.owners.load();
+        let Some((Some(owner), epoch)) = table.shards.get(usize::from(shard)) else { return Owner::Nobody };
+        match table.nodes.get(usize::from(*owner)) {
             Some((name, _)) => Owner::There(name.as_str().into(), *epoch),
             None => Owner::Nobody,
         }
     }
 
     fn changed(&self, shard: u16, from: Owner) -> Wait<()> {
-        let (heard, mut charts) = (self.clone(), self.charts.subscribe());
+        let (view, mut changes) = (self.clone(), self.owner_changes.subscribe());
         Box::pin(async move {
-            // Their sender lives as long as this does.
-            let _ = charts.wait_for(|_| heard.owner(shard) != from).await;
+            // The sender lives as long as the view.
+            let _ = changes.wait_for(|_| view.owner(shard) != from).await;
         })
     }
 
     fn others(&self) -> Vec<Arc<str>> {
-        self.chart.load().nodes.iter().map(|(name, _)| name.as_str().into()).collect()
+        self.owners.load().nodes.iter().map(|(name, _)| name.as_str().into()).collect()
     }
 }
 
-/// The contact center as the public router sees it; what it does not need is as if nothing were configured.
-fn center(digest: &PublicCenter) -> Center {
-    let mut center = Center { version: digest.version, gms: digest.gms.clone(), ..Center::default() };
-    for known in &digest.services {
+/// The configuration for the public router. Whatever it does not need has the default value.
+fn center(public: &PublicCenter) -> Center {
+    let mut center = Center { version: public.version, gms: public.gms.clone(), ..Center::default() };
+    for known in &public.services {
         let hours = known.hours.clone().map(|hours| {
             center.hours.insert(known.name.clone(), hours);
             known.name.clone()

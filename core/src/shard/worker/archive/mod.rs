@@ -1,5 +1,5 @@
-//! Rule 16: the interaction is over. The record is stored, part 0 last; only then is the journal deleted, and last of all taken
-//! off the list, so that the next owner finishes it if this one dies. Never deletes before the record is proof.
+//! Rule 16: archives a finished journal. The record is stored with part 0 last, then the journal is deleted,
+//! and its active-list row last of all, so that the next owner completes the work if this one fails.
 
 mod projection;
 
@@ -8,7 +8,7 @@ use std::sync::Arc;
 pub(super) use projection::Projection;
 
 use super::journal::{Follower, Journals, Machine, OpenJournal, PendingInput, Stage, Trigger};
-use super::{Done, Key, Worker, backoff};
+use super::{Completion, Key, Worker, backoff};
 use crate::agent::event::{AgentAct, AgentEventKind};
 use crate::limits;
 use crate::runtime::{Runtime, oneshot};
@@ -25,73 +25,80 @@ use crate::types::{AgentId, JournalId, MessageId, ReservationId, Seq};
 
 /// Where the record comes from.
 enum Record {
-    /// It is made from the journal and the machine's last state.
+    /// It is built from the journal and this final state.
     New(Vec<u8>),
-    /// It was found. Whoever wrote it may have died before it was on a quorum, so it is stored again before anything is deleted:
-    /// else the next owner might find neither record nor journal.
+    /// It already exists. Its writer may have failed before it reached a quorum, so it is stored again before
+    /// anything is deleted; otherwise the next owner might find neither record nor journal.
     Found(Box<RecordHead>),
 }
 
-/// What sealing needs, apart from the worker.
-struct Sealing {
+/// Archives one journal, independently of the worker.
+struct Archiver {
     rows: Arc<dyn Rows>,
     runtime: Arc<dyn Runtime>,
     id: JournalId,
     chain: Chain,
     last: Seq,
     record: Record,
-    /// How lists of records show it from now on.
-    heads: Vec<Mutation>,
-    /// What takes it off the active list, once nothing else of it is there: whoever finds it listed finishes what was begun.
+    /// The record's final entry in record lists.
+    index_rows: Vec<Mutation>,
+    /// The deletes of its active-list rows. They go last, because an owner that finds it listed completes the
+    /// work.
     unlists: Vec<Mutation>,
 }
 
 impl Worker {
-    /// Begins the end of a journal whose last event is published.
+    /// Starts archiving a journal whose last event is published.
     pub(super) fn archive(&mut self, journal: &mut OpenJournal) {
         if !journal.window.is_still() || !journal.due.is_empty() || !journal.stage.advance(Trigger::Archive) {
             return;
         }
-        let (record, heads) = (Record::New(journal.machine.encode()), self.head_rows(journal));
-        self.start_archiver(journal.id.clone(), journal.chain.clone(), journal.window.last(), record, heads);
+        let (record, index_rows) = (Record::New(journal.machine.encode()), self.head_rows(journal));
+        self.start_archiver(
+            journal.id.clone(),
+            journal.chain.clone(),
+            journal.window.last(),
+            record,
+            index_rows,
+        );
     }
 
-    /// A journal whose record is there: whoever waits is answered from the record, and the removal is finished.
-    pub(super) fn closed(
+    /// The journal has a record: serves the waiting inputs from it, and completes the archiving.
+    pub(super) fn on_record_found(
         &mut self,
         journals: &mut Journals,
         id: JournalId,
-        proof: RecordHead,
+        head: RecordHead,
         remove: bool,
         waiting: Vec<PendingInput>,
     ) {
         let key = Key::of(&id);
-        // A wake-up that came after the end is for nobody.
+        // A wake-up after the end is obsolete.
         self.forget_wakeups(&id, None);
-        // Whoever lists a journal and finds its record takes it off the list in its own epoch, also when it was opened for
-        // somebody who asked.
+        // An owner that finds a record for a listed journal unlists it in its own epoch, even if a request
+        // opened it.
         if remove || waiting.is_empty() || !self.listing.unended_rows(&id).is_empty() {
-            self.finish(id.clone(), &proof);
+            self.finish_archiving(id.clone(), &head);
         }
-        match codec::decode_session(&proof.state) {
+        match codec::decode_session(&head.state) {
             Ok(session) if matches!(id, JournalId::Session(_)) => {
-                for what in waiting {
-                    if let PendingInput::Session(what) = what {
-                        self.answer_closed(session.clone(), proof.parts, what);
+                for input in waiting {
+                    if let PendingInput::Session(input) = input {
+                        self.serve_from_record(session.clone(), head.parts, input);
                     }
                 }
             }
-            // The waiters of an agent go to the next day, which is found by name.
+            // An agent's inputs go to the next day, which is found by name.
             _ if matches!(id, JournalId::Agent(..)) => {
-                waiting.into_iter().for_each(|what| self.deliver(journals, key.clone(), what));
+                waiting.into_iter().for_each(|input| self.deliver(journals, key.clone(), input));
             }
-            _ => waiting.into_iter().for_each(|what| what.reject(RequestError::Quarantined)),
+            _ => waiting.into_iter().for_each(|input| input.reject(RequestError::Quarantined)),
         }
     }
 
     /// Completes the archiving of a journal whose record a previous owner stored.
-    pub(super) fn finish(&mut self, id: JournalId, proof: &RecordHead) {
-        self.start_archiver(id, Vec::new(), proof.last, Record::Found(Box::new(proof.clone())), Vec::new());
+    pub(super) fn finish_archiving(&mut self, id: JournalId, head: &RecordHead) {
+        self.start_archiver(id, Vec::new(), head.last, Record::Found(Box::new(head.clone())), Vec::new());
     }
 
     fn start_archiver(
@@ -100,31 +107,31 @@ impl Worker {
         chain: Chain,
         last: Seq,
         record: Record,
-        heads: Vec<Mutation>,
+        index_rows: Vec<Mutation>,
     ) {
         let places = self.listing.begin_end(&id);
         let unlists = self.unlists(&id, places);
         let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
-        let sealing = Sealing { rows, runtime, id: id.clone(), chain, last, record, heads, unlists };
+        let archiver = Archiver { rows, runtime, id: id.clone(), chain, last, record, index_rows, unlists };
         self.wait(async move {
-            sealing.run().await;
-            Done::Archived(id)
+            archiver.run().await;
+            Completion::Archived(id)
         });
     }
 
-    /// The record is stored and the journal gone.
-    pub(super) fn archived(&mut self, journals: &mut Journals, id: &JournalId) {
+    /// The record is stored and the journal deleted.
+    pub(super) fn on_archived(&mut self, journals: &mut Journals, id: &JournalId) {
         let key = Key::of(id);
-        // The list may have been read while the journal ended, and named it once more.
+        // The list may have been read during the archiving, and named the journal again.
         let late = self.listing.unended_rows(id);
         self.listing.remove_all(id);
-        self.take_off(id, late);
+        self.delete_list_rows(id, late);
         self.maintain_list();
         let Some(journal) =
             journals.get_open(&key).filter(|journal| journal.id == *id && journal.stage == Stage::Archiving)
         else {
-            // An earlier owner's record: what that day still held begins a new one when the agent's name is opened, if
-            // nobody has done so meanwhile.
+            // A previous owner's record. Opening the agent by name starts a new day with the reservations
+            // that this one still held, unless that has already happened.
             return self.open_day(journals, key);
         };
         let next_day = match &journal.machine {
@@ -139,14 +146,14 @@ impl Worker {
                 Vec::new()
             }
         };
-        // What came while the day was sealed is newer than what the day hands on.
+        // Inputs that arrived during the archiving are newer than what the day carries over.
         let held = std::mem::take(&mut journal.held);
-        self.gone(journals, &key);
+        self.unload(journals, &key);
         if next_day.is_none() && followers.is_empty() && held.is_empty() {
             return self.open_day(journals, key);
         }
         self.deliver_next_day(journals, key.clone(), next_day.unwrap_or_default(), followers);
-        held.into_iter().for_each(|what| self.deliver(journals, key.clone(), what));
+        held.into_iter().for_each(|input| self.deliver(journals, key.clone(), input));
     }
 
     fn open_day(&mut self, journals: &mut Journals, key: Key) {
@@ -155,13 +162,13 @@ impl Worker {
         }
     }
 
-    /// An agent who is still signed in goes on in a new day, with the streams that follow.
+    /// An agent who is still signed in continues in a new day, with the same streams.
     #[expect(clippy::wildcard_enum_match_arm, reason = "only sign-ins and readiness carry over")]
     fn deliver_next_day(
         &mut self,
         journals: &mut Journals,
         key: Key,
-        what: Vec<AgentEventKind>,
+        events: Vec<AgentEventKind>,
         followers: Vec<Follower>,
     ) {
         let Key::Agent(_) = &key else { return };
@@ -174,13 +181,13 @@ impl Worker {
                 PendingInput::Agent(ToAgent::Attach(device, follower.to, reply)),
             );
         }
-        for what in what {
-            let act = match what {
+        for event in events {
+            let act = match event {
                 AgentEventKind::SignedIn { device, capacity, queues } => {
                     AgentAct::SignIn { device, capacity, queues }
                 }
                 AgentEventKind::State { ready, reason } => AgentAct::State { ready, reason },
-                // The opening is written by whoever opens the new day, with what the record says is held.
+                // Opening the new day writes its first event, from the reservations in the record.
                 _ => continue,
             };
             let id = MessageId(format!("{:032x}", self.shared.runtime.random()));
@@ -188,14 +195,14 @@ impl Worker {
         }
     }
 
-    /// An agent's journal asks about a session that is over: it holds nothing, and has heard everything.
-    pub(super) fn deny_closed(&self, agent: &AgentId, message: &FromAgent) {
+    /// Replies to an agent's journal for an archived session, which holds no reservation and needs no update.
+    pub(super) fn deny_archived(&self, agent: &AgentId, message: &FromAgent) {
         let (reservation, told) = denial(message);
         self.shared.local_shards.tell_agent(agent, ToAgent::Told(reservation, told));
     }
 }
 
-/// What an agent's journal is told about a session that is over or never was.
+/// The reply to an agent's journal for a session that has ended or never existed.
 pub(super) const fn denial(message: &FromAgent) -> (ReservationId, ReservationReply) {
     match message {
         FromAgent::Reserved { reservation, .. } => (*reservation, ReservationReply::Denied),
@@ -208,15 +215,15 @@ pub(super) const fn denial(message: &FromAgent) -> (ReservationId, ReservationRe
     }
 }
 
-impl Sealing {
-    /// Every step until it is stored; an unknown outcome is repeated, same bytes.
+impl Archiver {
+    /// Runs the steps in order. A write with an unknown outcome is retried with the same bytes.
     async fn run(self) {
-        let proof = match &self.record {
-            Record::New(state) => self.made(state.clone()).await,
-            Record::Found(proof) => (**proof).clone(),
+        let head = match &self.record {
+            Record::New(state) => self.build(state.clone()).await,
+            Record::Found(head) => (**head).clone(),
         };
-        self.store(vec![proof.put(&self.id)]).await;
-        self.store(self.heads.clone()).await;
+        self.store(vec![head.put(&self.id)]).await;
+        self.store(self.index_rows.clone()).await;
         let (segments, heads) = delete_journal(&self.id, self.last);
         for segment in segments {
             self.store(vec![segment]).await;
@@ -225,15 +232,15 @@ impl Sealing {
         self.store(self.unlists.clone()).await;
     }
 
-    /// Writes the parts with events and makes the proof; or finds the one of an earlier owner, who has begun to delete the
-    /// journal below this one's hands.
-    async fn made(&self, state: Vec<u8>) -> RecordHead {
+    /// Writes the event parts and returns part 0. If a previous owner is concurrently deleting the journal,
+    /// returns that owner's part 0.
+    async fn build(&self, state: Vec<u8>) -> RecordHead {
         let mut parts = Parts::default();
         let mut at = Seq(0);
         while at < self.last {
             let page = match self.page(at).await {
                 Ok(page) => page,
-                Err(proof) => return proof,
+                Err(head) => return head,
             };
             for (seq, stored) in page {
                 at = seq;
@@ -248,8 +255,8 @@ impl Sealing {
         RecordHead { parts: parts.count(), last: self.last, state }
     }
 
-    /// The next events, read until they are: a long record is not begun anew for one read that failed. Where a published event
-    /// is missing, its record must be there, for nobody deletes a journal before.
+    /// Reads the next events with retries, so that one failed read does not restart a long record. If a
+    /// published event is missing, a record must exist, because a journal is never deleted before that.
     async fn page(&self, at: Seq) -> Result<Vec<(Seq, Stored)>, RecordHead> {
         let mut tries = 0;
         loop {
@@ -259,8 +266,8 @@ impl Sealing {
                 Ok(_) => tracing::warn!("cannot archive a record yet because an event is missing; retrying"),
                 Err(error) => tracing::warn!(error = %error, "could not archive a record; retrying"),
             }
-            if let Ok(Some(proof)) = reading::proof(&*self.rows, &self.id).await {
-                return Err(proof);
+            if let Ok(Some(head)) = reading::proof(&*self.rows, &self.id).await {
+                return Err(head);
             }
             tries += 1;
             self.runtime.sleep(backoff(tries)).await;

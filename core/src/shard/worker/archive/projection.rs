@@ -1,11 +1,11 @@
-//! How lists of records show a session that still lives (rule 18): the record's head and the rows by which it is found, written when
-//! something in them has changed. Never holds up what people say, and nothing is decided by it.
+//! Keeps an open session's entry in record lists current (rule 18): the record's head and index rows are
+//! written when their content changes. This never delays messages, and no decision depends on it.
 
 use futures_util::future::OptionFuture;
 
 use crate::shard::history::records::{index_names, month};
 use crate::shard::worker::journal::{Item, OpenJournal};
-use crate::shard::worker::{Done, Worker};
+use crate::shard::worker::{Completion, Worker};
 use crate::store::codec::encode_head;
 use crate::store::journal::Epoch;
 use crate::store::journal::adopt::Adopted;
@@ -14,55 +14,56 @@ use crate::store::journal::{lists, record};
 use crate::store::rows::{Batch, Mutation};
 use crate::types::{JournalId, Seq};
 
-/// What the lists were told of a session.
+/// How current a session's head and index rows are.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Projection {
-    /// Up to here nothing has happened that they show and were not told.
+    /// No change to them up to this event is unwritten.
     upto: Seq,
-    /// Whether they are to be told again all the same.
+    /// Whether to write them even without a change.
     is_due: bool,
-    /// The published seq whose state they were told last.
-    told: Seq,
-    /// Whether that is known to be stored.
+    /// The published event as of which they were last written.
+    written: Seq,
+    /// Whether that write is known to be stored.
     is_stored: bool,
 }
 
 impl Projection {
-    /// What the lists know of a journal that was just replayed, by its former owners' own words. There are none where an owner died too
-    /// early, and none count of an earlier generation: a restored backup may have kept the words and lost the lists.
+    /// The projection of a replayed journal, from the flags that previous owners set in its rows. An owner
+    /// that failed early set none. Flags of an earlier generation are ignored, because a restored backup may
+    /// have kept them and lost the indexes.
     pub fn adopted(journal: &OpenJournal, adopted: &Adopted, mine: Epoch) -> Self {
-        let is_word = |(epoch, _, row): &&(Epoch, Seq, Stored)| {
+        let vouches = |(epoch, _, row): &&(Epoch, Seq, Stored)| {
             row.is_listed && epoch.generation() == mine.generation()
         };
-        let word = adopted.rows.iter().rev().find(is_word).map(|(_, _, row)| row.last_final);
-        match word.filter(|upto| journal.recent_covers(*upto)) {
-            Some(upto) => Self { upto, is_due: false, told: upto, is_stored: true },
+        let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.last_final);
+        match confirmed.filter(|upto| journal.recent_covers(*upto)) {
+            Some(upto) => Self { upto, is_due: false, written: upto, is_stored: true },
             None => Self { upto: journal.checkpoint, is_due: true, ..Self::default() },
         }
     }
 
-    /// They are to be told with what is published next: when somebody was last heard is shown, too.
-    pub fn again(&mut self) {
+    /// Forces a write at the next publication, because the head also shows the time of the last activity.
+    pub fn force(&mut self) {
         self.is_due = true;
     }
 
-    /// Whether they are known to know all that they show of what is published.
+    /// Whether the stored rows are known to reflect all published events.
     pub fn covered(&self, published: Seq) -> bool {
         self.is_stored && self.upto == published
     }
 
-    fn tell(&mut self, published: Seq) {
-        *self = Self { upto: published, is_due: false, told: published, is_stored: false };
+    fn write(&mut self, published: Seq) {
+        *self = Self { upto: published, is_due: false, written: published, is_stored: false };
     }
 
-    /// What was told of this seq is stored.
-    pub fn stored(&mut self, told: Seq) {
-        self.is_stored |= self.told == told;
+    /// Records that the write as of this event is stored.
+    pub fn stored(&mut self, written: Seq) {
+        self.is_stored |= self.written == written;
     }
 }
 
 impl Worker {
-    /// The record's head and the rows by which it is found, as the published state says.
+    /// The record's head and index rows for the published state.
     pub(crate) fn head_rows(&mut self, journal: &mut OpenJournal) -> Vec<Mutation> {
         let JournalId::Session(_) = journal.id else { return Vec::new() };
         let Some(session) = journal.session() else { return Vec::new() };
@@ -73,11 +74,11 @@ impl Worker {
         for name in index_names(&head) {
             rows.push(record::index(&name, &month, head.started, &journal.id, 1));
         }
-        journal.projection.tell(journal.window.published());
+        journal.projection.write(journal.window.published());
         rows
     }
 
-    /// Tells the lists when something that they show has changed and all of it is published.
+    /// Writes the head and index rows if their content has changed and all events are published.
     pub(crate) fn project(&mut self, journal: &mut OpenJournal) {
         let published = journal.window.published();
         let known = journal.projection;
@@ -88,24 +89,25 @@ impl Worker {
             journal.projection.upto = published;
             return;
         }
-        let turn = OptionFuture::from(known.is_due.then(|| self.recovery_turn()));
+        let permit = OptionFuture::from(known.is_due.then(|| self.recovery_permit()));
         let mutations = self.head_rows(journal);
         if mutations.is_empty() {
             return;
         }
         let (rows, key) = (self.shared.rows.clone(), journal.key());
         self.wait(async move {
-            let _turn = turn.await;
-            // What is lost is told again with the next change, by the next owner, or when the session sleeps or ends.
+            let _permit = permit.await;
+            // A lost write is repeated at the next change, by the next owner, or when the session goes
+            // dormant or ends.
             match rows.write(Batch { mutations }).await {
-                Ok(()) => Done::Projected(key, published),
-                Err(_) => Done::Side,
+                Ok(()) => Completion::Projected(key, published),
+                Err(_) => Completion::Nothing,
             }
         });
     }
 }
 
-/// Whether more than the time of the last activity has changed since the lists were told.
+/// Whether more than the last activity has changed since the head was written.
 fn has_changed(journal: &OpenJournal) -> bool {
     let since = journal.projection.upto;
     journal.recent.iter().rev().take_while(|recent| recent.seq > since).any(|recent| match &recent.item {

@@ -1,11 +1,11 @@
-//! What is written in which order when a record was there already, as the store sees it.
+//! The order of writes when a record already exists.
 
 use std::sync::Arc;
 
 use bytes::Bytes;
 use parking_lot::Mutex;
 
-use super::{Record, Sealing};
+use super::{Archiver, Record};
 use crate::runtime::Real;
 use crate::store::journal::record::{RecordHead, delete_journal};
 use crate::store::journal::{Epoch, lists};
@@ -16,13 +16,13 @@ use crate::store::rows::{
 };
 use crate::types::{JournalId, Seq, SessionId};
 
-/// A store that notes what it is asked to write.
-struct Noting {
+/// A store that records its writes.
+struct RecordingStore {
     inner: Arc<Embedded>,
     written: Mutex<Vec<Mutation>>,
 }
 
-impl Rows for Noting {
+impl Rows for RecordingStore {
     fn admits(&self) -> Option<Refused> {
         self.inner.admits()
     }
@@ -57,38 +57,38 @@ impl Rows for Noting {
 
 const ID: JournalId = JournalId::Session(SessionId([7; 16]));
 
-fn proof() -> RecordHead {
+fn record_head() -> RecordHead {
     RecordHead { parts: 1, last: Seq(3), state: b"state".to_vec() }
 }
 
-/// Seals in a store that already has these rows; what was written then.
-async fn sealed(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
+/// Archives in a store that already has these rows, and returns the writes.
+async fn archive(before: Vec<Mutation>, record: Record) -> Vec<Mutation> {
     let folder = tempfile::tempdir().expect("a folder for the store");
     let inner = open(Options { reserve_bytes: 0, ..Options::new(folder.path()) }).expect("a new store");
     if !before.is_empty() {
         assert_eq!(inner.write(Batch { mutations: before }).await, Ok(()));
     }
-    let rows = Arc::new(Noting { inner, written: Mutex::default() });
+    let rows = Arc::new(RecordingStore { inner, written: Mutex::default() });
     let place = lists::ListPosition { epoch: Epoch::new(1, 1), k: 1 };
-    let sealing = Sealing {
+    let archiver = Archiver {
         rows: rows.clone(),
         runtime: Real::start(),
         id: ID,
         chain: vec![(Epoch::new(1, 1), Seq(3))],
         last: Seq(3),
         record,
-        heads: Vec::new(),
+        index_rows: Vec::new(),
         unlists: vec![lists::unlist(0, &ID, place, 2)],
     };
-    sealing.run().await;
+    archiver.run().await;
     std::mem::take(&mut *rows.written.lock())
 }
 
-/// The proof, byte for byte, then the journal's deletes, then the list's.
+/// Part 0 byte for byte, then the journal's deletes, then the list's.
 fn in_order() -> Vec<Mutation> {
     let (segments, heads) = delete_journal(&ID, Seq(3));
     let place = lists::ListPosition { epoch: Epoch::new(1, 1), k: 1 };
-    let mut order = vec![proof().put(&ID)];
+    let mut order = vec![record_head().put(&ID)];
     order.extend(segments);
     order.extend([heads, lists::unlist(0, &ID, place, 2)]);
     order
@@ -96,14 +96,15 @@ fn in_order() -> Vec<Mutation> {
 
 #[tokio::test]
 async fn a_record_that_was_found_is_stored_again_before_anything_is_deleted() {
-    // Its writer may have died when one replica had it: a reader that meets the two others would find nothing at all.
-    let written = sealed(vec![proof().put(&ID)], Record::Found(Box::new(proof()))).await;
+    // Its writer may have failed with it on one replica, and a read of the other two would find nothing.
+    let written = archive(vec![record_head().put(&ID)], Record::Found(Box::new(record_head()))).await;
     assert_eq!(written, in_order());
 }
 
 #[tokio::test]
-async fn an_owner_whose_journal_is_deleted_below_it_goes_on_from_the_record() {
-    // An earlier owner had sealed it and was deposed; its deletes come now, while this one makes the record again.
-    let written = sealed(vec![proof().put(&ID)], Record::New(b"other".to_vec())).await;
+async fn archiving_continues_from_the_record_if_the_journal_is_deleted_concurrently() {
+    // A previous owner archived it and was evicted. Its deletes arrive while this owner builds the record
+    // again.
+    let written = archive(vec![record_head().put(&ID)], Record::New(b"other".to_vec())).await;
     assert_eq!(written, in_order());
 }

@@ -5,7 +5,7 @@ use crate::limits;
 use crate::shard::services::recovery::RecoveryQueue;
 use crate::shard::worker::journal::{JournalState, Journals};
 use crate::shard::worker::publish::Replaced;
-use crate::shard::worker::{Done, Key, Worker};
+use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::journal::window::Part;
 use crate::store::journal::{keys, lists};
 use crate::store::reading::{self, Due};
@@ -14,27 +14,28 @@ use crate::types::{JournalId, Time};
 
 impl Worker {
     pub(crate) fn read_wakeups(&mut self) {
-        let (rows, shard, now) = (self.shared.rows.clone(), self.shard, self.today());
-        let (turns, from) = (self.shared.recovery.clone(), self.wakeups_from.clone());
+        let (rows, shard, now) = (self.shared.rows.clone(), self.shard, self.wall_clock());
+        let (recovery, from) = (self.shared.recovery.clone(), self.wakeups_from.clone());
         self.wait(async move {
-            Done::Woken(match from {
-                None => read_marked(&*rows, &turns, (shard, now)).await,
+            Completion::WakeupPage(match from {
+                None => read_marked(&*rows, &recovery, (shard, now)).await,
                 Some(from) => {
-                    reading::due(&*rows, shard, from, now).await.map(|found| Woken { mark: None, found })
+                    reading::due(&*rows, shard, from, now).await.map(|found| WakeupPage { mark: None, found })
                 }
             })
         });
     }
 
-    /// Opens what is due, paced by the page. The wake-ups themselves stay until something else remembers the journal.
-    pub(crate) fn woken(&mut self, journals: &mut Journals, result: Result<Woken, ReadError>) {
-        let Ok(Woken { mark, found: Due { due, next, from } }) = result else {
-            self.next_wakeup = Some(self.today().plus(limits::REPEAT_AFTER));
+    /// Opens the journals that are due, one page at a time. Each wake-up stays until another row records its
+    /// journal.
+    pub(crate) fn on_wakeups(&mut self, journals: &mut Journals, result: Result<WakeupPage, ReadError>) {
+        let Ok(WakeupPage { mark, found: Due { due, next, from } }) = result else {
+            self.next_wakeup = Some(self.wall_clock().plus(limits::REPEAT_AFTER));
             return;
         };
         self.wake_mark = mark.or(self.wake_mark);
-        let next = if due.len() >= limits::WAKEUPS_PAGE { Some(self.today().plus(10)) } else { next };
-        // Whoever fell asleep while this was read is not in it.
+        let next = if due.len() >= limits::WAKEUPS_PAGE { Some(self.wall_clock().plus(10)) } else { next };
+        // The page lacks journals that went dormant while it was read.
         next.into_iter().for_each(|at| self.schedule_wakeup(at));
         self.wakeups_from = Some(from);
         for (at, id) in due {
@@ -43,7 +44,7 @@ impl Worker {
             match journals.get(&key) {
                 None => self.load(journals, key, Some(id), None),
                 Some(JournalState::Open(journal)) if journal.window.listed() == Part::Stored => {
-                    // The active row remembers it, once that is looked at.
+                    // The active-list row replaces the wake-up after a fence check.
                     self.replaced.extend(self.listing.own(&id).map(|place| Replaced::ByRow(id, place)));
                 }
                 Some(JournalState::Queued(_)) => self.load(journals, key, None, None),
@@ -52,8 +53,9 @@ impl Worker {
         }
     }
 
-    /// When a wake-up that is written now may be due at the earliest: what lies before is not read any more, whatever the clock
-    /// says. `None` when that is not known yet, and nothing may fall asleep.
+    /// The time under which to store a wake-up: not before the read position, because earlier rows are never
+    /// read again, whatever the clock says. `None` while that position is unknown, and the journal must stay
+    /// open.
     pub(crate) fn wake_row_time(&self, wake: Option<Time>) -> Option<Option<Time>> {
         let (Some(at), Some(mark), Some(from)) = (wake, self.wake_mark, &self.wakeups_from) else {
             return wake.is_none().then_some(None);
@@ -61,8 +63,8 @@ impl Worker {
         Some(Some(at.max(mark).max(keys::due_of(from).plus(1))))
     }
 
-    /// The wake-up's row, and with the first of this epoch the mark of this epoch: a stale owner's mark, made by a clock that
-    /// was ahead, must not hide it.
+    /// The wake-up's row. The first in an epoch also writes the mark, so that a stale owner's mark from a
+    /// fast clock cannot hide it.
     pub(crate) fn wake_rows(&mut self, id: &JournalId, wake: Option<Time>) -> Vec<Mutation> {
         let (Some(at), Some(mark)) = (wake, self.wake_mark) else { return Vec::new() };
         let mut rows = vec![lists::wake_at(self.shard, at, id, self.stamps.draw())];
@@ -72,7 +74,7 @@ impl Worker {
         rows
     }
 
-    /// Deletes the wake-ups of a journal that the active list or a later wake-up (`kept`) remembers.
+    /// Deletes the wake-ups of a journal that the active list or a later wake-up (`kept`) now records.
     pub(crate) fn forget_wakeups(&mut self, id: &JournalId, kept: Option<Time>) {
         let Some(times) = self.wakeups.remove(&Key::of(id)) else { return };
         let mut forget = Vec::new();
@@ -82,17 +84,17 @@ impl Worker {
         if forget.is_empty() {
             return;
         }
-        self.wakeups_dealt += forget.len();
-        if self.wakeups_dealt >= limits::WAKEUPS_MARK_EVERY {
+        self.wakeups_deleted += forget.len();
+        if self.wakeups_deleted >= limits::WAKEUPS_MARK_EVERY {
             forget.extend(self.move_wake_mark());
         }
-        // A wake-up that stays wakes a journal once for nothing.
-        self.write_aside(forget);
+        // A lost delete only causes one needless wake-up.
+        self.write_best_effort(forget);
     }
 
-    /// A mark that leaves behind what was dealt with: nothing that fired earlier still waits for its journal.
+    /// Advances the mark past the handled wake-ups, but not past one that has fired and is still stored.
     fn move_wake_mark(&mut self) -> Option<Mutation> {
-        self.wakeups_dealt = 0;
+        self.wakeups_deleted = 0;
         let read = keys::due_of(self.wakeups_from.as_ref()?);
         let waiting = self.wakeups.values().flatten().min().copied();
         let low = waiting.map_or(read, |at| at.min(read));
@@ -109,25 +111,25 @@ impl Worker {
     }
 }
 
-/// What a reading of the list of sleepers found, and in the first one its mark.
-pub(crate) struct Woken {
+/// One page of wake-ups. The first also has the mark.
+pub(crate) struct WakeupPage {
     mark: Option<Time>,
     found: Due,
 }
 
-/// The first reading, from the mark.
+/// The first read, which starts at the mark.
 async fn read_marked(
     rows: &dyn Rows,
-    turns: &RecoveryQueue,
+    recovery: &RecoveryQueue,
     (shard, now): (u16, Time),
-) -> Result<Woken, ReadError> {
-    let turn = turns.next_mark().await;
+) -> Result<WakeupPage, ReadError> {
+    let permit = recovery.next_mark().await;
     let mark = reading::mark(rows, Table::Wakeups, shard).await?;
-    drop(turn);
-    let _turn = turns.next().await;
+    drop(permit);
+    let _permit = recovery.next().await;
     let due = mark.as_ref().map_or(Time(0), keys::due_of);
     let found = reading::due(rows, shard, mark.unwrap_or(reading::AFTER_MARK), now).await?;
-    Ok(Woken { mark: Some(due), found })
+    Ok(WakeupPage { mark: Some(due), found })
 }
 
 #[cfg(test)]
@@ -145,7 +147,7 @@ mod tests {
     use crate::store::rows::embedded::{Options, open};
 
     #[tokio::test]
-    async fn a_wake_up_that_is_stored_while_the_sleepers_are_read_is_heeded() {
+    async fn a_wakeup_stored_during_a_read_of_wakeups_still_fires() {
         let folder = tempfile::tempdir().unwrap();
         let rows = open(Options { reserve_bytes: 0, ..Options::new(folder.path()) }).unwrap();
         let runtime: Arc<dyn Runtime> = Real::start();
@@ -155,7 +157,7 @@ mod tests {
                 .unwrap();
         let fence_checks =
             FenceChecks::start(&runtime, rows, FenceKey { generation: 1, number: 1 }, CheckPace::default());
-        let (_door, inbox) = mpsc::channel(1);
+        let (_sender, inbox) = mpsc::channel(1);
         let mut worker = Worker::new(WorkerServices { services, fence_checks }, 0, Epoch::new(1, 1), inbox);
         let later = |worker: &Worker, millis| worker.now().plus(millis);
         let (soon, late) = (later(&worker, 60_000), later(&worker, 90_000));
@@ -163,7 +165,7 @@ mod tests {
             worker.next_wakeup = None;
             worker.schedule_wakeup(soon);
             let found = Due { due: Vec::new(), next, from: reading::AFTER_MARK };
-            worker.woken(&mut Journals::default(), Ok(Woken { mark: None, found }));
+            worker.on_wakeups(&mut Journals::default(), Ok(WakeupPage { mark: None, found }));
             assert_eq!(worker.next_wakeup, Some(soon));
         }
     }

@@ -1,5 +1,5 @@
-//! What machines want of others, done once what it rests on is published, and repeated until it is answered. The wants are
-//! read from the state again and again, so a takeover forgets nothing. Never changes a state by itself.
+//! Performs the state machines' effects once the events behind them are published, and resends them until
+//! they are answered. Effects are always derived from the state, so a takeover loses none.
 
 mod outbound;
 
@@ -16,20 +16,20 @@ use crate::store::journal::record::put_head;
 use crate::types::{JournalId, Seq, Time};
 
 impl Worker {
-    /// Performs what the state wants now, as far as it is published.
+    /// Performs the pending effects whose events are published.
     pub(super) fn effects(&mut self, journal: &mut OpenJournal) {
         if journal.gauge.is_quarantined() {
             return;
         }
-        self.write_down(journal);
+        self.update_overview(journal);
         match &journal.machine {
             Machine::Session(..) => self.session_effects(journal),
             Machine::Agent(..) => self.agent_effects(journal),
         }
     }
 
-    /// Writes down how the journal stands, for those who supervise: as published, or as it was adopted and nobody has changed since.
-    fn write_down(&self, journal: &OpenJournal) {
+    /// Updates the supervisors' overview, if the state is published or unchanged since it was adopted.
+    fn update_overview(&self, journal: &OpenJournal) {
         if journal.window.published() < journal.window.last() && journal.adopted.is_none() {
             return;
         }
@@ -43,42 +43,42 @@ impl Worker {
     fn session_effects(&mut self, journal: &mut OpenJournal) {
         let Some(session) = journal.session() else { return };
         let (id, effects) = (session.id(), session.effects());
-        let (mut seeks, mut asks) = (false, false);
+        let (mut seeks, mut has_outbound) = (false, false);
         for effect in effects {
-            if !self.ready(journal, effect.after) {
+            if !self.check_published(journal, effect.after) {
                 continue;
             }
             match effect.what {
                 Effect::Seek { queue, priority, since, prefer, avoid } => {
                     seeks = true;
-                    // The desk knows how long an offer lasts in this queue now.
-                    let since = since.moved(self.set - journal.ahead);
+                    // The matchmaker fills in the queue's current offer timeout.
+                    let since = since.moved(self.clock_offset - journal.clock_offset);
                     let seek = Seek { queue, priority, since, prefer, avoid, offer_timeout: 0 };
                     self.announce(journal, NoteContent::Seek(seek.clone()), ToMatchmaker::Seek(id, seek));
                 }
                 Effect::Errand { agent, reservation, errand } => {
-                    if self.due_again(journal, NoteTopic::Errand(reservation, errand), NoteContent::Once) {
+                    if self.should_send(journal, NoteTopic::Command(reservation, errand), NoteContent::Once) {
                         let input = AgentInput::Errand { reservation, errand };
                         self.shared.local_shards.tell_agent(&agent, ToAgent::Errand(id, input));
                     }
                 }
                 Effect::Outside(asked) => {
-                    asks = true;
-                    self.ask_outside(journal, asked);
+                    has_outbound = true;
+                    self.send_outbound(journal, asked);
                 }
                 Effect::Seal => self.archive(journal),
             }
         }
-        journal.outside.take_if(|_| !asks);
+        journal.outbound.take_if(|_| !has_outbound);
         if journal.announced && !seeks {
             journal.announced = !self.tell_matchmaker(ToMatchmaker::Unseek(id));
             journal.sent.remove(&NoteTopic::Matchmaker);
         }
     }
 
-    /// Tells the matchmaker what is sought or who is there, unless it was told that just now.
-    fn announce(&mut self, journal: &mut OpenJournal, said: NoteContent, what: ToMatchmaker) {
-        if self.due_again(journal, NoteTopic::Matchmaker, said) {
+    /// Notifies the matchmaker, unless it was just sent the same.
+    fn announce(&mut self, journal: &mut OpenJournal, content: NoteContent, what: ToMatchmaker) {
+        if self.should_send(journal, NoteTopic::Matchmaker, content) {
             journal.announced = self.tell_matchmaker(what);
             if !journal.announced {
                 journal.sent.remove(&NoteTopic::Matchmaker);
@@ -91,16 +91,16 @@ impl Worker {
         let Machine::Agent(day, _) = &journal.machine else { return };
         let (agent, effects) = (day.agent().clone(), day.effects(now));
         for effect in effects {
-            if !self.ready(journal, effect.after) {
+            if !self.check_published(journal, effect.after) {
                 continue;
             }
             match effect.want {
                 AgentEffect::Announce { queues, free, idle_since } => {
-                    let idle_since = idle_since.moved(self.set - journal.ahead);
-                    let said = NoteContent::Announce(queues.clone(), free, idle_since);
+                    let idle_since = idle_since.moved(self.clock_offset - journal.clock_offset);
+                    let content = NoteContent::Announce(queues.clone(), free, idle_since);
                     self.announce(
                         journal,
-                        said,
+                        content,
                         ToMatchmaker::Announce(agent.clone(), queues, free, idle_since),
                     );
                 }
@@ -111,15 +111,19 @@ impl Worker {
                     }
                 }
                 AgentEffect::Tell { session, message } => {
-                    let message = shift_deadline(message, self.set - journal.ahead);
-                    if self.due_again(journal, NoteTopic::Tell(session), NoteContent::Told(message.clone())) {
+                    let message = shift_deadline(message, self.clock_offset - journal.clock_offset);
+                    if self.should_send(
+                        journal,
+                        NoteTopic::Tell(session),
+                        NoteContent::ToSession(message.clone()),
+                    ) {
                         self.shared
                             .local_shards
                             .tell_session(session, ToSession::Agent(agent.clone(), message));
                     }
                 }
                 AgentEffect::Check { session, message } => {
-                    if self.due_rarely(journal, NoteTopic::Check(session)) {
+                    if self.should_send_check(journal, NoteTopic::Check(session)) {
                         self.shared
                             .local_shards
                             .tell_session(session, ToSession::Agent(agent.clone(), message));
@@ -131,7 +135,7 @@ impl Worker {
     }
 
     /// Whether the event that an effect depends on is published. If it was only adopted, this sends the claim.
-    fn ready(&mut self, journal: &mut OpenJournal, after: Seq) -> bool {
+    fn check_published(&mut self, journal: &mut OpenJournal, after: Seq) -> bool {
         let is_published = after <= journal.window.published();
         if !is_published {
             self.ensure_claimed(journal);
@@ -139,26 +143,27 @@ impl Worker {
         is_published
     }
 
-    /// Whether something that others have not answered is to be said now: it is new, or was said long enough ago.
-    fn due_again(&mut self, journal: &mut OpenJournal, topic: NoteTopic, said: NoteContent) -> bool {
+    /// Whether to send an unanswered message now: it is new, or was last sent long enough ago.
+    fn should_send(&mut self, journal: &mut OpenJournal, topic: NoteTopic, content: NoteContent) -> bool {
         let now = self.now();
         let again = match topic {
-            // The matchmaker answers nothing; it only forgets when its node dies, and then a new one is told.
+            // The matchmaker never replies. It only loses its state with its node, and then its successor is
+            // notified.
             NoteTopic::Matchmaker => limits::ANNOUNCE_AFTER,
-            NoteTopic::Errand(..) | NoteTopic::Tell(_) | NoteTopic::Check(_) => limits::REPEAT_AFTER,
+            NoteTopic::Command(..) | NoteTopic::Tell(_) | NoteTopic::Check(_) => limits::REPEAT_AFTER,
         };
-        if journal.sent.get(&topic).is_some_and(|(at, before)| *before == said && now < at.plus(again)) {
+        if journal.sent.get(&topic).is_some_and(|(at, before)| *before == content && now < at.plus(again)) {
             return false;
         }
         if journal.sent.len() > limits::ASKED_MAX {
             journal.sent.retain(|_, (at, _)| now < at.plus(limits::ANNOUNCE_AFTER));
         }
-        journal.sent.insert(topic, (now, said));
+        journal.sent.insert(topic, (now, content));
         true
     }
 
-    /// As [`Self::due_again`] for what nobody waits for: rarely, and not at once.
-    fn due_rarely(&self, journal: &mut OpenJournal, topic: NoteTopic) -> bool {
+    /// Like [`Self::should_send`] for a message that nothing waits for: rarely, and not immediately.
+    fn should_send_check(&self, journal: &mut OpenJournal, topic: NoteTopic) -> bool {
         let now = self.now();
         let (last, _) = journal.sent.entry(topic.clone()).or_insert((now, NoteContent::Once));
         let due = now >= last.plus(limits::AGENT_ENGAGED_CHECK);
@@ -168,8 +173,8 @@ impl Worker {
         due
     }
 
-    /// When something unanswered must be said again.
-    pub(super) fn repeat_at(&self, journal: &OpenJournal) -> Option<Time> {
+    /// When an unanswered effect must be resent.
+    pub(super) fn next_resend(&self, journal: &OpenJournal) -> Option<Time> {
         let now = self.now();
         if journal.gauge.is_quarantined() {
             return None;
@@ -181,17 +186,17 @@ impl Worker {
             }
             Machine::Agent(day, _) => {
                 let effects = day.effects(self.time_of(journal));
-                effects.iter().filter_map(|effect| again_at(journal, effect, now)).min()
+                effects.iter().filter_map(|effect| resend_at(journal, effect, now)).min()
             }
         }
     }
 
     /// Stores which day of an agent is the current one, so that it can be found by the agent's name.
-    pub(super) fn note_day(&mut self, journal: &OpenJournal) {
+    pub(super) fn store_current_day(&mut self, journal: &OpenJournal) {
         let JournalId::Agent(agent, run) = &journal.id else { return };
         let row = put_head(&JournalId::Agent(agent.clone(), 0), run.to_be_bytes().to_vec(), i64::from(*run));
         // If this write is lost, a reader finds the day by reading the days in order.
-        self.write_aside(vec![row]);
+        self.write_best_effort(vec![row]);
     }
 }
 
@@ -207,8 +212,8 @@ pub(super) fn shift_deadline(mut message: FromAgent, millis: i64) -> FromAgent {
     message
 }
 
-/// When an agent's journal must say it again, if nobody answers.
-fn again_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> Option<Time> {
+/// When an effect of an agent's journal must be resent if it stays unanswered.
+fn resend_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> Option<Time> {
     let soon = || now.plus(limits::REPEAT_AFTER);
     match &effect.want {
         AgentEffect::Tell { .. } | AgentEffect::SealDay => Some(soon()),
@@ -216,7 +221,7 @@ fn again_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> Op
             let last = journal.sent.get(&NoteTopic::Check(*session));
             Some(last.map_or_else(soon, |(at, _)| at.plus(limits::AGENT_ENGAGED_CHECK)))
         }
-        // It may have been lost on the way, and nothing else tells the matchmaker that somebody is there.
+        // It may have been lost, and nothing else tells the matchmaker that the agent is available.
         AgentEffect::Announce { .. } => {
             let last = journal.sent.get(&NoteTopic::Matchmaker);
             Some(last.map_or_else(soon, |(at, _)| at.plus(limits::ANNOUNCE_AFTER)))

@@ -13,7 +13,7 @@ use crate::shard::api::outbound::{Answer, Request};
 use crate::shard::config::centers::Place;
 use crate::shard::history::reading;
 use crate::shard::worker::journal::{Journals, Machine, OpenJournal, PendingInput};
-use crate::shard::worker::{Done, Key, Worker};
+use crate::shard::worker::{Completion, Key, Worker};
 use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{Audience, JournalId, MessageId, PartyId, Role, Seq, Time};
@@ -25,17 +25,17 @@ const EMAIL_EVENTS: usize = 20_000;
 
 impl Worker {
     /// Sends the request unless it is already in flight.
-    pub(crate) fn ask_outside(&mut self, journal: &mut OpenJournal, asked: Asked) {
-        if journal.outside == Some(asked) {
+    pub(crate) fn send_outbound(&mut self, journal: &mut OpenJournal, asked: Asked) {
+        if journal.outbound == Some(asked) {
             return;
         }
-        journal.outside = Some(asked);
+        journal.outbound = Some(asked);
         let key = journal.key();
         let Some((request, place)) = self.request(journal, asked) else {
             // A bot that is no longer configured fails by the clock, at once.
             if let (Asked::Step(_), Some(session)) = (asked, journal.session()) {
                 log_failure(session, "the destination is no longer configured");
-                self.wait(async move { Done::Outside(key, asked, Answer::Refused) });
+                self.wait(async move { Completion::Outbound(key, asked, Answer::Refused) });
             }
             return;
         };
@@ -56,14 +56,14 @@ impl Worker {
             if let OutboundRequest::Turn(turn) = &mut request.what {
                 turn.hide(place.bot_masks());
             }
-            Done::Outside(key, asked, outside.ask(request).await)
+            Completion::Outbound(key, asked, outside.ask(request).await)
         });
     }
 
     fn request(&self, journal: &OpenJournal, asked: Asked) -> Option<(Request, Place)> {
         let Machine::Session(session, _) = &journal.machine else { return None };
-        let place = self.shared.centers.place(session.service(), false, self.today())?;
-        let rules = self.rules(&place, journal.ahead);
+        let place = self.shared.centers.place(session.service(), false, self.wall_clock())?;
+        let rules = self.rules(&place, journal.clock_offset);
         let (what, within) = session.outbound_request(asked, &rules, self.time_of(journal))?;
         let (party, seq) = match asked {
             Asked::Step(seq) => (0, seq),
@@ -84,21 +84,25 @@ impl Worker {
         let Some(session) = journal.session().filter(|session| session.outbound_name().is_some()) else {
             return;
         };
-        let Some(place) = self.shared.centers.place(session.service(), false, self.today()) else { return };
-        if let Some(cause) = session.bot_overdue(journal.deferred, &self.rules(&place, journal.ahead), now) {
+        let Some(place) = self.shared.centers.place(session.service(), false, self.wall_clock()) else {
+            return;
+        };
+        if let Some(cause) =
+            session.bot_overdue(journal.deferred, &self.rules(&place, journal.clock_offset), now)
+        {
             log_failure(session, cause);
         }
     }
 
     /// Passes a response to the session, unless the request is obsolete.
-    pub(crate) fn answered_outside(
+    pub(crate) fn on_outbound_response(
         &mut self,
         journals: &mut Journals,
         key: Key,
         asked: Asked,
         answer: Answer,
     ) {
-        let Some(journal) = journals.get_open(&key).filter(|journal| journal.outside == Some(asked)) else {
+        let Some(journal) = journals.get_open(&key).filter(|journal| journal.outbound == Some(asked)) else {
             return;
         };
         let act = match (asked, answer) {

@@ -1,5 +1,5 @@
-//! A journal that is open in memory: its machine and everything around it that must outlive a panic of the machine.
-//! Never performs IO and never decides what an input means.
+//! A journal in memory: its state machine, and the state around it that must survive a panic of the machine.
+//! Performs no I/O and decides no input.
 
 mod gauge;
 mod state;
@@ -33,12 +33,10 @@ use crate::store::journal::window::{Part, Window};
 use crate::store::rows::Batch;
 use crate::types::{AgentId, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
 
-/// The machine of a journal.
+/// The state machine of a journal.
 #[derive(Debug)]
 pub enum Machine {
-    /// A conversation.
     Session(Box<Session>, Presence),
-    /// An agent's day.
     Agent(Box<AgentDay>, DevicePresence),
 }
 
@@ -54,23 +52,19 @@ impl Machine {
     }
 }
 
-/// An event as it goes to readers.
+/// An event of either kind of journal.
 #[derive(Clone, Debug)]
 pub enum Item {
-    /// Of a session.
     Session(Arc<Event>),
-    /// Of an agent's journal.
     Agent(Arc<AgentEvent>),
 }
 
-/// One of the last events.
+/// A recent event.
 #[derive(Clone, Debug)]
 pub struct Recent {
-    /// Its place.
     pub seq: Seq,
-    /// Itself.
     pub item: Item,
-    /// Bytes it holds, about.
+    /// Its approximate size.
     pub bytes: usize,
 }
 
@@ -79,28 +73,27 @@ pub struct Recent {
 pub enum AfterPublish {
     /// A caller gets its result.
     Reply(Reply, Result<Receipt, RequestError>),
-    /// An agent's journal gets a session's answer.
-    Told(AgentId, ReservationId, ReservationReply),
-    /// A session gets an agent's answer.
-    Answer(SessionId, FromAgent),
-    /// Somebody gets the state as it was when asked, now that it is published.
+    /// An agent's journal gets a session's reply.
+    ToAgent(AgentId, ReservationId, ReservationReply),
+    /// A session gets the reply of an agent's journal.
+    ToSession(SessionId, FromAgent),
+    /// A caller gets the state as of its request, now that this is published.
     Summary(oneshot::Sender<Result<Summary, RequestError>>, Box<Result<Summary, RequestError>>),
-    /// The same of an agent.
+    /// The same for an agent.
     AgentSummary(oneshot::Sender<Result<AgentSummary, RequestError>>, AgentSummary),
-    /// The matchmaker gets an agent's answer.
+    /// The matchmaker learns that a reservation was granted.
     Reserved(ReservationId),
 }
 
 /// A connection that follows the journal.
 #[derive(Debug)]
 pub struct Follower {
-    /// Its way in.
     pub to: Mailbox,
-    /// As whom, for a session; a device's name otherwise.
+    /// The reader, for a session; the system for an agent's journal.
     pub who: Principal,
-    /// What it had heard when it came.
+    /// The last event that it had when it attached.
     pub known: Seq,
-    /// What it may see; a session's only.
+    /// What it may see; only for a session.
     pub reader: Option<Reader>,
     /// The party that counts as connected while this follows.
     pub party: Option<PartyId>,
@@ -108,12 +101,10 @@ pub struct Follower {
     pub device: Option<String>,
 }
 
-/// Something that waits until the journal can take it.
+/// An input for a journal.
 #[derive(Debug)]
 pub enum PendingInput {
-    /// For a session.
     Session(ToSession),
-    /// For an agent.
     Agent(ToAgent),
 }
 
@@ -153,63 +144,58 @@ impl PendingInput {
         }
     }
 
-    /// Whether it only wants to hear what others say.
+    /// Whether it only attaches a follower to a session.
     pub fn only_follows(&self) -> bool {
         matches!(self, Self::Session(ToSession::Query(_, Query::Attach { .. })))
     }
 }
 
-/// A write whose outcome is not known yet: repeated, same bytes, until it is.
+/// A write that is retried with the same bytes until its outcome is known.
 #[derive(Debug)]
 pub struct WriteInFlight {
-    /// The bytes.
     pub batch: Batch,
-    /// The own events in it, first and last; empty when `first > last`.
+    /// Its first and last event; it has none if `first > last`.
     pub events: (Seq, Seq),
-    /// Whether the claim is in it.
+    /// Whether it contains the claim.
     pub claim: bool,
-    /// Where the active row in it lies, if one is.
+    /// The position of its active-list row, if it has one.
     pub list: Option<ListPosition>,
     /// When it was first sent, by the monotonic clock of the runtime.
     pub sent: u64,
-    /// How often it was sent again.
+    /// The number of retries.
     pub tries: u32,
 }
 
-/// What a journal says things to others about.
+/// The subject of a message to another component.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum NoteTopic {
-    /// To the matchmaker: what is sought, or who is there.
+    /// To the matchmaker: a session's request for an agent, or an agent's availability.
     Matchmaker,
     /// To an agent's journal.
-    Errand(ReservationId, ReservationCommand),
+    Command(ReservationId, ReservationCommand),
     /// To a session.
     Tell(SessionId),
-    /// To a session whose agent's journal has heard nothing of it for long.
+    /// To a session from which the agent's journal has not heard for a long time.
     Check(SessionId),
 }
 
-/// What was said last about a topic.
+/// The last message on a topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoteContent {
-    /// There is only one thing to say.
+    /// The topic has only one possible message.
     Once,
-    /// What is sought.
     Seek(Seek),
-    /// Who is there: queues, free capacity, idle since.
+    /// An agent's queues, free capacity, and since when they are idle.
     Announce(Vec<String>, u32, Time),
-    /// What an agent's journal told a session.
-    Told(FromAgent),
+    ToSession(FromAgent),
 }
 
 /// An open journal.
 #[derive(Debug)]
 pub struct OpenJournal {
-    /// Which.
     pub id: JournalId,
-    /// Its machine, in-flight events included.
+    /// Its state, including in-flight events.
     pub machine: Machine,
-    /// What is in flight.
     pub window: Window,
     /// Message ids of the last events.
     pub ids: Ids,
@@ -221,49 +207,47 @@ pub struct OpenJournal {
     pub recent: VecDeque<Recent>,
     /// Their bytes.
     pub recent_bytes: usize,
-    /// What masks hid of the last messages, for staff.
+    /// The unmasked text of recent messages, for staff.
     pub originals: Originals,
-    /// Who follows.
     pub followers: Vec<Follower>,
-    /// What waits for a seq to be published, in order.
+    /// Actions that wait for an event to be published, in order.
     pub due: VecDeque<(Seq, AfterPublish)>,
-    /// What waits for room or for the claim.
+    /// Inputs that wait for room in the window or for the claim.
     pub held: VecDeque<PendingInput>,
-    /// Writes under way, by ticket.
+    /// In-flight writes, by ticket.
     pub flights: BTreeMap<u64, WriteInFlight>,
     /// States that become checkpoints when their seq is published.
     pub states: VecDeque<Checkpoint>,
     /// The seq of the last checkpoint made.
     pub checkpoint: Seq,
-    /// The earliest wake-up asked for.
+    /// When its timer fires.
     pub wake: Option<Time>,
     /// When it was last used.
     pub used: Time,
-    /// Milliseconds that its own time is ahead of its worker's: it begins with the time of day, never before its last event, and then
-    /// goes on at one pace.
-    pub ahead: i64,
-    /// What lists of records know of it.
+    /// Milliseconds by which its clock is ahead of the worker's. The clock starts at the wall-clock time, but
+    /// not before the last event, and then runs monotonically.
+    pub clock_offset: i64,
+    /// How current the stored head of its record is.
     pub projection: Projection,
-    /// Whether its machine failed, and that it is counted.
+    /// Counts it in the metrics, and records whether it is quarantined.
     pub gauge: OpenGauge,
-    /// Whether old rows are being read for a message id: until that is known, no later input is decided.
+    /// Whether old rows are being searched for a message id. No later input is decided until that ends.
     pub searching: bool,
-    /// Whether it is on its way out of memory.
     pub stage: Stage,
-    /// What was said to others and when, so that it is repeated and not flooded.
+    /// The last message on each topic and its time, to pace resending.
     pub sent: BTreeMap<NoteTopic, (Time, NoteContent)>,
-    /// Whether the matchmaker may think that it seeks or is there.
+    /// Whether the matchmaker may have it listed as waiting or available.
     pub announced: bool,
-    /// What is being asked of a system outside.
-    pub outside: Option<Asked>,
+    /// The outbound request in flight.
+    pub outbound: Option<Asked>,
     /// The last turn that a bot accepted with status 202.
     pub deferred: Option<Asked>,
 }
 
 impl OpenJournal {
-    /// A journal in which nothing has happened yet.
-    pub(super) fn new(id: JournalId, window: Window, (used, ahead): (Time, i64)) -> Self {
-        let now = used.moved(ahead);
+    /// A journal without events.
+    pub(super) fn new(id: JournalId, window: Window, (used, clock_offset): (Time, i64)) -> Self {
+        let now = used.moved(clock_offset);
         let machine = match &id {
             JournalId::Session(id) => {
                 let session = Session::new(*id);
@@ -294,19 +278,19 @@ impl OpenJournal {
             checkpoint: Seq(0),
             wake: None,
             used,
-            ahead,
+            clock_offset,
             projection: Projection::default(),
             gauge: OpenGauge::new(),
             searching: false,
             stage: Stage::Active,
             sent: BTreeMap::new(),
             announced: false,
-            outside: None,
+            outbound: None,
             deferred: None,
         }
     }
 
-    pub(super) fn soften(&mut self, now: Time) {
+    pub(super) fn reset_presence(&mut self, now: Time) {
         match &mut self.machine {
             Machine::Session(_, presence) => *presence = Presence::opened(now),
             Machine::Agent(day, presence) => *presence = DevicePresence::opened(now, day),
@@ -323,13 +307,13 @@ impl OpenJournal {
         self.window.is_still() || self.window.claimed() == Part::Missing
     }
 
-    /// Notes an event that was just decided or adopted.
+    /// Adds an event that was just decided or adopted.
     pub fn remember(&mut self, seq: Seq, item: Item, bytes: usize) {
         self.recent_bytes += bytes;
         self.recent.push_back(Recent { seq, item, bytes });
     }
 
-    /// Forgets published events past the bound on memory.
+    /// Drops published events that exceed the memory limit.
     pub fn trim(&mut self) {
         let published = self.window.published();
         while self.recent.len() > limits::RECENT_EVENTS || self.recent_bytes > limits::RECENT_BYTES {
@@ -357,12 +341,13 @@ impl OpenJournal {
         from >= self.window.published() || self.recent.front().is_some_and(|first| first.seq <= from.next())
     }
 
-    /// Up to where readers are served: what is published, and of a quarantined journal what its machine has understood.
+    /// The last event that readers get: the last published one, but in a quarantined journal at most the last
+    /// one that its machine applied.
     #[must_use]
     pub fn readable(&self) -> Seq {
         let published = self.window.published();
-        let understood = || self.recent.back().map_or(self.checkpoint, |recent| recent.seq);
-        if self.gauge.is_quarantined() { understood().min(published) } else { published }
+        let applied = || self.recent.back().map_or(self.checkpoint, |recent| recent.seq);
+        if self.gauge.is_quarantined() { applied().min(published) } else { published }
     }
 
     /// The session's state; `None` for an agent's journal.
@@ -374,7 +359,7 @@ impl OpenJournal {
         }
     }
 
-    /// Whether it may leave memory as far as the protocol and its users go.
+    /// Whether neither the protocol nor a client keeps it in memory.
     #[must_use]
     pub fn is_idle(&self) -> bool {
         self.is_settled()

@@ -1,5 +1,5 @@
-//! Rule 20: which journals the shard's active list names, where their rows lie, and where its reading begins. Never opens a
-//! journal that is open, and never deletes a row before what replaces it is stored and checked.
+//! The shard's active list (rule 20): its journals, the positions of their rows, and the mark where reading
+//! starts. A row is never deleted before its replacement is stored and checked.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,13 +9,13 @@ use crate::shard::history::reading::{self as history, Opened};
 use crate::shard::services::recovery::{RecoveryPermit, RecoveryQueue};
 use crate::shard::worker::journal::{JournalState, Journals};
 use crate::shard::worker::publish::Replaced;
-use crate::shard::worker::{Done, Key, Worker, archive, backoff};
+use crate::shard::worker::{Completion, Key, Worker, archive, backoff};
 use crate::store::journal::lists::{self, ListPosition};
 use crate::store::reading::{self, Active};
 use crate::store::rows::{Batch, Mutation, ReadError, Rows, Table, WriteError};
 use crate::types::JournalId;
 
-/// Journals that are listed anew: their new rows, written until it is known that they are stored.
+/// New rows for listed journals, retried until they are known to be stored.
 #[derive(Debug)]
 pub(crate) struct Relisting {
     rows: Vec<(JournalId, ListPosition)>,
@@ -25,17 +25,17 @@ pub(crate) struct Relisting {
 
 impl Worker {
     /// Reads the shard's active list after a takeover.
-    pub(crate) fn list(&mut self) {
-        let (rows, turns, shard) = (self.shared.rows.clone(), self.shared.recovery.clone(), self.shard);
-        self.wait(async move { Done::Listed(in_turn(&*rows, &turns, shard).await) });
+    pub(crate) fn read_list(&mut self) {
+        let (rows, recovery, shard) = (self.shared.rows.clone(), self.shared.recovery.clone(), self.shard);
+        self.wait(async move { Completion::Listed(read_active_list(&*rows, &recovery, shard).await) });
     }
 
-    pub(crate) fn listed(&mut self, result: Result<Active, ReadError>) {
+    pub(crate) fn on_active_list(&mut self, result: Result<Active, ReadError>) {
         let active = match result {
             Ok(active) => active,
             Err(error) => {
                 tracing::warn!(shard = self.shard, error = %error, "could not read the active list; retrying");
-                return self.list_again();
+                return self.retry_read_list();
             }
         };
         let later = |(place, _): &(ListPosition, JournalId)| place.epoch > self.epoch;
@@ -50,48 +50,48 @@ impl Worker {
         self.shared.takeover_log.read(self.shard, self.epoch, active.sessions());
         self.listing.found(active.mark, &active.rows, active.unread == 0);
         for (_, id) in active.rows {
-            // Whoever was opened by a request meanwhile may have a row of this epoch already.
+            // A journal that a request opened in the meantime may already have a row of this epoch.
             self.replaced.extend(self.listing.own(&id).map(|place| Replaced::ByRow(id.clone(), place)));
             self.to_open.push((id, self.shared.recovery.expect()));
         }
         self.is_listed = true;
         self.open_more();
-        // Who sleeps has the time to wait for who does not.
-        self.schedule_wakeup(self.today().plus(limits::SLEEPERS_AFTER));
+        // Dormant journals are less urgent than active ones.
+        self.schedule_wakeup(self.wall_clock().plus(limits::SLEEPERS_AFTER));
     }
 
-    /// A turn among all that a takeover brings with it and nobody asks for.
-    pub(crate) fn recovery_turn(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
+    /// A permit for takeover work that no request is waiting for. All shards share the permits.
+    pub(crate) fn recovery_permit(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
         self.shared.recovery.next()
     }
 
-    fn list_again(&mut self) {
+    fn retry_read_list(&mut self) {
         let sleep = self.shared.runtime.sleep(Duration::from_millis(limits::REWRITE_AFTER));
-        let (rows, turns, shard) = (self.shared.rows.clone(), self.shared.recovery.clone(), self.shard);
+        let (rows, recovery, shard) = (self.shared.rows.clone(), self.shared.recovery.clone(), self.shard);
         self.wait(async move {
             sleep.await;
-            Done::Listed(in_turn(&*rows, &turns, shard).await)
+            Completion::Listed(read_active_list(&*rows, &recovery, shard).await)
         });
     }
 
-    /// Opens what the list named, one after the other as their turns come, so that requests for others are not held up. A
-    /// journal that waits for its turn is opened at once by whoever asks for it.
+    /// Opens the listed journals one at a time as permits arrive, so that requests are not delayed. A request
+    /// opens its journal immediately.
     pub(crate) fn open_more(&mut self) {
         if !self.to_open.is_empty() && !self.admitting {
             self.admitting = true;
-            let turn = self.recovery_turn();
-            self.wait(async move { Done::Admitted(turn.await) });
+            let permit = self.recovery_permit();
+            self.wait(async move { Completion::Admitted(permit.await) });
         }
-        self.tell_recovered();
+        self.notify_recovered();
     }
 
-    pub(crate) fn admitted(&mut self, journals: &mut Journals, turn: Option<RecoveryPermit>) {
+    pub(crate) fn on_admitted(&mut self, journals: &mut Journals, permit: Option<RecoveryPermit>) {
         self.admitting = false;
         while let Some((id, _)) = self.to_open.pop() {
             let key = Key::of(&id);
             let is_current = match journals.get(&key) {
                 None | Some(JournalState::Queued(_)) => {
-                    self.load(journals, key, Some(id), turn);
+                    self.load(journals, key, Some(id), permit);
                     break;
                 }
                 Some(JournalState::Loading(_)) => false,
@@ -106,25 +106,25 @@ impl Worker {
         self.open_more();
     }
 
-    fn read_earlier_day(&mut self, id: JournalId, is_repeat: bool) {
-        let (rows, turns) = (self.shared.rows.clone(), self.shared.recovery.clone());
+    fn read_earlier_day(&mut self, id: JournalId, is_retry: bool) {
+        let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
         self.wait(async move {
-            let _again = if is_repeat { turns.again().await } else { None };
+            let _again = if is_retry { recovery.again().await } else { None };
             let read = history::journal(&*rows, id.clone(), BTreeMap::new()).await;
-            Done::EarlierDay(id, read)
+            Completion::EarlierDay(id, read)
         });
     }
 
-    pub(crate) fn earlier_day(&mut self, id: JournalId, result: Result<Opened, ReadError>) {
+    pub(crate) fn on_earlier_day(&mut self, id: JournalId, result: Result<Opened, ReadError>) {
         match result {
-            Ok(Opened::Record(id, proof, _)) => self.finish(id, &proof),
-            // It is the present one.
+            Ok(Opened::Record(id, proof, _)) => self.finish_archiving(id, &proof),
+            // It is the current day.
             Ok(Opened::Journal(..)) => {}
             Err(_) => self.read_earlier_day(id, true),
         }
     }
 
-    /// A new active row of a journal, and its place.
+    /// A new active-list row for a journal, and its position.
     pub(crate) fn list_row(&mut self, id: &JournalId) -> (ListPosition, Mutation) {
         let at = self.stamps.place();
         self.listing.listed(at.0, id);
@@ -136,19 +136,20 @@ impl Worker {
         places.into_iter().map(|place| lists::unlist(self.shard, id, place, self.stamps.draw())).collect()
     }
 
-    /// A journal's row at `place` is stored and a fence check that began after that was clean: what it replaces may go.
-    pub(crate) fn listed_for_good(&mut self, id: &JournalId, place: ListPosition) {
+    /// The journal's row at `place` is stored and a later fence check was clean, so the rows that it replaces
+    /// may be deleted.
+    pub(crate) fn on_listing_confirmed(&mut self, id: &JournalId, place: ListPosition) {
         let old = self.listing.replaced_rows(id, place);
         if !old.is_empty() {
-            self.take_off(id, old);
+            self.delete_list_rows(id, old);
             self.maintain_list();
         }
         self.forget_wakeups(id, None);
     }
 
-    /// Deletes rows that nothing knows any more, until they are known to be gone: one that stays is read by every later owner,
-    /// and keeps naming a session that may have ended long ago.
-    pub(crate) fn take_off(&mut self, id: &JournalId, places: Vec<ListPosition>) {
+    /// Deletes obsolete rows, with retries. A leftover row would be read by every later owner, and name a
+    /// session that may have ended long ago.
+    pub(crate) fn delete_list_rows(&mut self, id: &JournalId, places: Vec<ListPosition>) {
         if places.is_empty() {
             return;
         }
@@ -156,11 +157,11 @@ impl Worker {
         let (rows, runtime) = (self.shared.rows.clone(), self.shared.runtime.clone());
         self.wait(async move {
             archive::store(&*rows, &*runtime, deletes).await;
-            Done::Side
+            Completion::Nothing
         });
     }
 
-    /// Keeps the list fast to read: lists anew what keeps its beginning from moving up, and moves it up.
+    /// Keeps the list fast to read: relists the journals that hold back its mark, and advances the mark.
     pub(crate) fn maintain_list(&mut self) {
         let ids = self.listing.entries_to_relist(limits::LIST_ANEW);
         if !ids.is_empty() {
@@ -174,41 +175,46 @@ impl Worker {
         }
         if let Some(mark) = self.listing.advance(self.stamps.next()) {
             let timestamp = self.stamps.draw();
-            // A mark that is lost costs a longer reading.
-            self.write_aside(vec![lists::mark_active(self.shard, mark, timestamp)]);
+            // A lost mark only makes the next read longer.
+            self.write_best_effort(vec![lists::mark_active(self.shard, mark, timestamp)]);
         }
     }
 
-    fn relist(&mut self, anew: Relisting) {
-        let write = self.shared.rows.write(anew.batch.clone());
-        let pause = (anew.tries > 0).then(|| self.shared.runtime.sleep(backoff(anew.tries)));
+    fn relist(&mut self, relisting: Relisting) {
+        let write = self.shared.rows.write(relisting.batch.clone());
+        let pause = (relisting.tries > 0).then(|| self.shared.runtime.sleep(backoff(relisting.tries)));
         self.wait(async move {
             if let Some(pause) = pause {
                 pause.await;
             }
             let result = write.await;
-            Done::Relisted(anew, result)
+            Completion::Relisted(relisting, result)
         });
     }
 
-    pub(crate) fn relisted(&mut self, mut anew: Relisting, result: Result<(), WriteError>) {
+    pub(crate) fn on_relisted(&mut self, mut relisting: Relisting, result: Result<(), WriteError>) {
         match result {
             Ok(()) => {
-                self.replaced.extend(anew.rows.into_iter().map(|(id, place)| Replaced::ByRow(id, place)));
+                self.replaced
+                    .extend(relisting.rows.into_iter().map(|(id, place)| Replaced::ByRow(id, place)));
             }
-            // The same rows at the same places, until they are stored.
+            // Retry the same rows at the same positions.
             Err(_) => {
-                anew.tries += 1;
-                self.relist(anew);
+                relisting.tries += 1;
+                self.relist(relisting);
             }
         }
     }
 }
 
-async fn in_turn(rows: &dyn Rows, turns: &RecoveryQueue, shard: u16) -> Result<Active, ReadError> {
-    let turn = turns.next_mark().await;
+async fn read_active_list(
+    rows: &dyn Rows,
+    recovery: &RecoveryQueue,
+    shard: u16,
+) -> Result<Active, ReadError> {
+    let permit = recovery.next_mark().await;
     let mark = reading::mark(rows, Table::ActiveSessions, shard).await?;
-    drop(turn);
-    let _turn = turns.next().await;
+    drop(permit);
+    let _permit = recovery.next().await;
     reading::active_from(rows, shard, mark).await
 }

@@ -1,5 +1,5 @@
-//! Protocol rules 5 to 8: a journal is read, adopted and, when somebody needs it, taken. Never shows or answers anything
-//! before the claim is stored and checked.
+//! Rules 5 to 8: reads and adopts a journal, and claims it once that is needed. Nothing is disclosed before
+//! the claim is stored and checked.
 
 mod list;
 mod replay;
@@ -9,7 +9,7 @@ pub(super) use list::Relisting;
 use std::collections::BTreeMap;
 
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};
-use super::{BUSY, Done, Key, Worker};
+use super::{BUSY, Completion, Key, Worker};
 use crate::limits;
 use crate::shard::config::former::Wanted;
 use crate::shard::history::reading::{self, HeldBefore, Opened};
@@ -22,26 +22,26 @@ use crate::types::{JournalId, Seq};
 
 impl Worker {
     /// Passes an input to its journal, and loads the journal first if necessary.
-    pub(super) fn deliver(&mut self, journals: &mut Journals, key: Key, what: PendingInput) {
+    pub(super) fn deliver(&mut self, journals: &mut Journals, key: Key, input: PendingInput) {
         // When an owner fails, all followers of its sessions arrive here at once. Their journals wait for a
         // permit, so that senders are not delayed by them.
-        let is_urgent = !what.only_follows();
+        let is_urgent = !input.only_follows();
         match journals.get(&key) {
             Some(JournalState::Open(journal)) => {
-                self.input(journal, what);
+                self.input(journal, input);
                 return self.after_change(journal);
             }
             Some(JournalState::Loading(waiting) | JournalState::Queued(waiting)) => {
                 if waiting.len() >= limits::SESSION_HELD {
-                    return what.reject(BUSY);
+                    return input.reject(BUSY);
                 }
-                waiting.push(what);
+                waiting.push(input);
             }
             None => {
-                journals.queue(key.clone(), vec![what]);
+                journals.queue(key.clone(), vec![input]);
                 if !is_urgent {
-                    let turn = self.recovery_turn();
-                    return self.wait(async move { Done::Turn(key, turn.await) });
+                    let permit = self.recovery_permit();
+                    return self.wait(async move { Completion::PermitGranted(key, permit.await) });
                 }
             }
         }
@@ -57,25 +57,25 @@ impl Worker {
         journals: &mut Journals,
         key: Key,
         listed: Option<JournalId>,
-        turn: Option<RecoveryPermit>,
+        permit: Option<RecoveryPermit>,
     ) {
         if !journals.start_loading(&key) {
             return;
         }
         self.opening += 1;
         crate::metrics::shard().opened_total.inc();
-        let (rows, turns) = (self.shared.rows.clone(), self.shared.recovery.clone());
+        let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
         self.wait(async move {
             let reading = read(&*rows, &key, listed.clone());
-            let read = match turn {
-                Some(turn) => turns.open(turn, reading).await,
+            let read = match permit {
+                Some(permit) => recovery.open(permit, reading).await,
                 None => reading.await,
             };
-            Done::Opened(key, listed, read)
+            Completion::Opened(key, listed, read)
         });
     }
 
-    pub(super) fn opened(
+    pub(super) fn on_opened(
         &mut self,
         journals: &mut Journals,
         key: Key,
@@ -86,16 +86,18 @@ impl Worker {
         let Some(waiting) = journals.finish_loading(&key) else { return self.open_more() };
         match result {
             Ok(Opened::Journal(id, read, held)) => self.adopt(journals, (id, listed), &read, held, waiting),
-            Ok(Opened::Record(id, proof, remove)) => self.closed(journals, id, proof, remove, waiting),
+            Ok(Opened::Record(id, proof, remove)) => {
+                self.on_record_found(journals, id, proof, remove, waiting)
+            }
             Err(error) => {
                 tracing::warn!(shard = self.shard, error = %error, "could not read a journal; retrying");
                 journals.reload(key.clone(), waiting);
-                let (rows, turns) = (self.shared.rows.clone(), self.shared.recovery.clone());
+                let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
                 self.opening += 1;
                 self.wait(async move {
-                    let _again = turns.again().await;
+                    let _again = recovery.again().await;
                     let read = read(&*rows, &key, listed.clone()).await;
-                    Done::Opened(key, listed, read)
+                    Completion::Opened(key, listed, read)
                 });
             }
         }
@@ -123,7 +125,7 @@ impl Worker {
                 Ok(()) => read(&*rows, &key, listed.clone()).await,
                 Err(error) => Err(error),
             };
-            Done::Opened(key, listed, read)
+            Completion::Opened(key, listed, read)
         });
     }
 
@@ -146,13 +148,13 @@ impl Worker {
                 return;
             }
             Verdict::Empty => {
-                OpenJournal::new(id, Window::open(Seq(0), Seq(0), false), (self.now(), self.set))
+                OpenJournal::new(id, Window::open(Seq(0), Seq(0), false), (self.now(), self.clock_offset))
             }
             Verdict::Damaged { last, promised } => {
                 tracing::error!(journal = %name(&id), last = last.0, promised = promised.0,
                     "published events are missing from the store; quarantining the session");
                 let mut journal =
-                    OpenJournal::new(id, Window::open(last, last, true), (self.now(), self.set));
+                    OpenJournal::new(id, Window::open(last, last, true), (self.now(), self.clock_offset));
                 journal.gauge.quarantine();
                 journal
             }
@@ -164,12 +166,12 @@ impl Worker {
             return self.reopen_with(wanted, key, listed);
         }
         match &read.damage {
-            // What was read may lack something, so it is no ground for a claim: only what is final is shown.
+            // The read may be incomplete, so it cannot support a claim. Only final events are shown.
             Some(why) => {
                 journal.adopted = None;
                 self.quarantine(&mut journal, why);
             }
-            // All of it is there, and it is this owner's to keep, whoever can read it.
+            // The journal is complete, so this owner claims it even though it cannot replay it.
             None if journal.gauge.is_quarantined() => self.ensure_claimed(&mut journal),
             None => {}
         }
@@ -184,10 +186,10 @@ impl Worker {
         }
         if matches!(journal.machine, Machine::Agent(..)) {
             // The configuration may have changed while nobody owned the journal.
-            self.heed(&mut journal, &self.center.clone());
+            self.apply_center(&mut journal, &self.center.clone());
         }
-        for what in waiting {
-            self.input(&mut journal, what);
+        for input in waiting {
+            self.input(&mut journal, input);
         }
         self.effects(&mut journal);
         self.after_change(&mut journal);
@@ -199,7 +201,7 @@ impl Worker {
         journal.gauge.quarantine();
     }
 
-    /// Rule 7: makes the claim if there is none; whoever needs it waits in `held` or `due`.
+    /// Rule 7: sends the claim, unless it was sent already. Whatever needs it waits in `held` or `due`.
     pub(super) fn ensure_claimed(&mut self, journal: &mut OpenJournal) {
         let Some(adopted) = journal.adopted.take() else { return };
         let mut mutations = claim::claim(&journal.id, self.epoch, &adopted);
@@ -215,7 +217,7 @@ impl Worker {
         );
     }
 
-    /// Whether everything that was adopted is this owner's own word, so that it may be shown and built on.
+    /// Whether the adopted events are claimed, so that they may be disclosed and built on.
     pub(super) fn is_claimed(journal: &OpenJournal) -> bool {
         journal.gauge.is_quarantined()
             || journal.window.last() == Seq(0)
@@ -223,7 +225,7 @@ impl Worker {
     }
 }
 
-/// How a journal is called in a log: ids only.
+/// A journal's name for the log; contains only ids.
 fn name(id: &JournalId) -> String {
     match id {
         JournalId::Session(id) => id.to_string(),
@@ -235,7 +237,8 @@ async fn read(rows: &dyn Rows, key: &Key, listed: Option<JournalId>) -> Result<O
     match (key, listed) {
         (Key::Session(id), _) => reading::journal(rows, JournalId::Session(*id), BTreeMap::new()).await,
         (Key::Agent(agent), Some(id)) => match reading::journal(rows, id, BTreeMap::new()).await? {
-            // Its row came through and its first event did not: whoever begins it must know what the day before held.
+            // Its list row was stored but its first event was not. Starting the day requires the previous
+            // day's reservations.
             Opened::Journal(_, read, _) if reading::never_began(&read) => reading::day(rows, agent).await,
             found => Ok(found),
         },

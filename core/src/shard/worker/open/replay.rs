@@ -17,12 +17,12 @@ use crate::store::journal::window::Window;
 use crate::types::{JournalId, Seq};
 
 impl Worker {
-    /// The state that the journal's owner had (promise P10), from checkpoint and rows.
+    /// Rebuilds the state that the previous owner had (promise P10).
     pub(super) fn replay(&self, id: JournalId, read: &Read, mut adopted: Adopted) -> OpenJournal {
         let window = Window::open(adopted.watermark, adopted.last, adopted.claimed);
-        let mut journal = OpenJournal::new(id, window, (self.now(), self.set));
+        let mut journal = OpenJournal::new(id, window, (self.now(), self.clock_offset));
         let outcome =
-            catch_unwind(AssertUnwindSafe(|| fill(&mut journal, read.checkpoint.as_ref(), &adopted)));
+            catch_unwind(AssertUnwindSafe(|| restore(&mut journal, read.checkpoint.as_ref(), &adopted)));
         match outcome {
             Ok(Ok(())) => {}
             Ok(Err(error)) => self.quarantine(&mut journal, &error),
@@ -30,7 +30,7 @@ impl Worker {
         }
         journal.projection = Projection::adopted(&journal, &adopted, self.epoch);
         journal.chain = adopted.chain.clone();
-        // The owner before may have died before it told the matchmaker that nobody is sought, or there, any more.
+        // The previous owner may have failed before it withdrew this journal from the matchmaker.
         journal.announced = match &journal.machine {
             Machine::Session(session, _) => session.offered().is_some(),
             Machine::Agent(day, _) => day.signed_in().is_empty(),
@@ -39,9 +39,9 @@ impl Worker {
             Machine::Session(session, _) => session.last_at(),
             Machine::Agent(day, _) => day.last_at(),
         };
-        journal.ahead = journal.ahead.max(last.ahead_of(self.now()));
-        journal.soften(self.time_of(&journal));
-        // The claim repeats what is above the watermark only; the rest was read and is not kept.
+        journal.clock_offset = journal.clock_offset.max(last.ahead_of(self.now()));
+        journal.reset_presence(self.time_of(&journal));
+        // The claim rewrites only the events above the watermark, so the others are dropped.
         adopted.rows.retain(|(_, seq, _)| *seq > adopted.watermark);
         adopted.rows.shrink_to_fit();
         journal.adopted = (!adopted.claimed).then_some(adopted);
@@ -49,8 +49,12 @@ impl Worker {
     }
 }
 
-/// Fills a machine, its message ids and its recent events from what was read.
-fn fill(journal: &mut OpenJournal, checkpoint: Option<&Checkpoint>, adopted: &Adopted) -> Result<(), String> {
+/// Restores the state machine, the message ids and the recent events.
+fn restore(
+    journal: &mut OpenJournal,
+    checkpoint: Option<&Checkpoint>,
+    adopted: &Adopted,
+) -> Result<(), String> {
     if let Some(point) = checkpoint {
         journal.machine = match &journal.machine {
             Machine::Session(_, presence) => {

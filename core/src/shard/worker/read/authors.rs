@@ -1,5 +1,5 @@
-//! Who speaks in a page of events, so that a reader who has not followed from the beginning can show "Ann: …": whoever is here, and whoever
-//! wrote it and has left. Never names anybody whom the reader may not know.
+//! Finds the names of a page's authors, present or past, for a reader who has not followed from the start.
+//! Never names a party that the reader may not know of.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use crate::store::journal::epoch_start::Chain;
 use crate::store::rows::{ReadError, Rows};
 use crate::types::{JournalId, PartyId, Seq, Time};
 
-/// Adds to a page who is here and who types, and of those who have left whom the events in memory name.
+/// Adds the present parties and whether they are typing, and the past ones that events in memory name.
 pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, now: Time) {
     let Machine::Session(session, presence) = &journal.machine else { return };
     let types = |party: PartyId| {
@@ -25,7 +25,7 @@ pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, 
     page.voices = here.map(|party| Voice { types: types(party.id), ..voice(party, true) }).collect();
     let published = journal.readable();
     let recent = journal.recent.iter().take_while(|recent| recent.seq <= published);
-    learn(
+    add_names(
         page,
         recent.filter_map(|recent| if let Item::Session(event) = &recent.item { Some(event) } else { None }),
     );
@@ -35,8 +35,8 @@ fn voice(party: &Party, is_here: bool) -> Voice {
     Voice { party: party.id, role: party.role, nick: party.nick.clone(), is_here, types: false }
 }
 
-/// Who wrote the events of a page, or left in them, and has no name yet.
-fn nameless(page: &EventPage) -> BTreeSet<PartyId> {
+/// The parties that wrote or left in a page's events and have no name yet.
+fn unnamed(page: &EventPage) -> BTreeSet<PartyId> {
     let authors = page.events.iter().filter_map(|event| match (&event.what, &event.by) {
         (EventKind::Left { party, .. }, _) | (_, Actor::Party(party)) => Some(*party),
         _ => None,
@@ -44,9 +44,9 @@ fn nameless(page: &EventPage) -> BTreeSet<PartyId> {
     authors.filter(|party| !page.voices.iter().any(|voice| voice.party == *party)).collect()
 }
 
-/// Takes the names that are missing from events.
-fn learn<'a>(page: &mut EventPage, events: impl Iterator<Item = &'a Arc<Event>>) {
-    let missing = nameless(page);
+/// Adds the missing names that these events contain.
+fn add_names<'a>(page: &mut EventPage, events: impl Iterator<Item = &'a Arc<Event>>) {
+    let missing = unnamed(page);
     if missing.is_empty() {
         return;
     }
@@ -64,23 +64,18 @@ fn learn<'a>(page: &mut EventPage, events: impl Iterator<Item = &'a Arc<Event>>)
     }
 }
 
-/// What is published of a conversation, in the store.
+/// The published events of a conversation in the store.
 pub(super) struct Published {
-    /// The store.
     pub rows: Arc<dyn Rows>,
-    /// Whose.
     pub id: JournalId,
-    /// Its last event.
     pub last: Seq,
-    /// How it is kept.
-    pub kept: Kept,
+    pub storage: Storage,
 }
 
-/// How a conversation is kept.
-pub(super) enum Kept {
-    /// As a journal.
+/// How a conversation is stored.
+pub(super) enum Storage {
     Journal(Chain),
-    /// As a record of so many parts.
+    /// A record with this number of parts.
     Record(u32),
 }
 
@@ -88,27 +83,28 @@ impl Published {
     /// Events above `from`, at most `limit`.
     pub(super) async fn events(&self, from: Seq, limit: usize) -> Result<Vec<Arc<Event>>, ReadError> {
         let range = (from, self.last);
-        match &self.kept {
-            Kept::Journal(chain) => reading::events(&*self.rows, &self.id, chain, range, limit).await,
-            Kept::Record(parts) => reading::recorded(&*self.rows, &self.id, *parts, range, limit).await,
+        match &self.storage {
+            Storage::Journal(chain) => reading::events(&*self.rows, &self.id, chain, range, limit).await,
+            Storage::Record(parts) => reading::recorded(&*self.rows, &self.id, *parts, range, limit).await,
         }
     }
 
-    /// Names whoever left long before the page. Only customers are told: their clients may have no other way to know.
+    /// Names the parties that left long before the page. Only customers get this, because their clients may
+    /// have no other source.
     pub(super) async fn name(&self, page: &mut EventPage, reader: &Reader) -> Result<(), ReadError> {
-        learn(page, page.events.clone().iter());
+        add_names(page, page.events.clone().iter());
         let mut from = Seq(0);
-        while reader.level() == Level::Customer && from < self.last && !nameless(page).is_empty() {
+        while reader.level() == Level::Customer && from < self.last && !unnamed(page).is_empty() {
             let events = self.events(from, limits::PAGE_EVENTS).await?;
             let Some(last) = events.last() else { break };
             from = last.seq;
-            learn(page, events.iter());
+            add_names(page, events.iter());
         }
         Ok(())
     }
 }
 
-/// Whether somebody has to be looked for in the store.
+/// Whether a name must be looked up in the store.
 pub(super) fn lacks_names(page: &EventPage, reader: &Reader) -> bool {
-    reader.level() == Level::Customer && !nameless(page).is_empty()
+    reader.level() == Level::Customer && !unnamed(page).is_empty()
 }

@@ -1,5 +1,5 @@
-//! Rule 12: readers are served what is published, always a prefix, through the reader that the machine made for them
-//! (promise P7). Never shows what is in flight.
+//! Rule 12: serves a prefix of the published events, filtered by the caller's `Reader` (promise P7). Never
+//! discloses an event that is in flight.
 
 mod authors;
 mod originals;
@@ -9,11 +9,11 @@ pub(super) use originals::Originals;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use self::authors::{Kept, Published};
+use self::authors::{Published, Storage};
 use super::journal::{AfterPublish, Follower, Item, Machine, OpenJournal, PendingInput};
-use super::publish::KnowsMore;
+use super::publish::CallerAhead;
 use super::requests::senders;
-use super::{BUSY, Done, Worker};
+use super::{BUSY, Completion, Worker};
 use crate::center::Center;
 use crate::center::StaffRole;
 use crate::limits;
@@ -32,7 +32,7 @@ impl Worker {
     pub(super) fn query(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
         if !has_nothing_new_for(journal, &who, &query) {
             if journal.window.published() == Seq(0) {
-                return self.query_unshown(journal, who, query);
+                return self.query_unpublished(journal, who, query);
             }
             if Self::must_publish_first(journal, &query) {
                 return Self::hold_query(journal, who, query);
@@ -43,7 +43,7 @@ impl Worker {
             Err(refusal) => return query.refuse(refusal.into()),
         };
         if query.from() > journal.window.last() && !journal.gauge.is_quarantined() {
-            return self.refuse_who_knows_more(journal, KnowsMore::Reads(query));
+            return self.reject_caller_ahead(journal, CallerAhead::Query(query));
         }
         match query {
             Query::Attach { from, to, reply } => {
@@ -56,7 +56,7 @@ impl Worker {
             }
             Query::Summary(reply) => {
                 let summary = summary(journal, &reader, &self.center);
-                // The state is that of the latest event, which nobody may be shown before it is published.
+                // The state includes the latest event, which must not be disclosed before it is published.
                 if journal.window.published() < journal.window.last() && !journal.gauge.is_quarantined() {
                     self.reply_when_published(journal, AfterPublish::Summary(reply, Box::new(summary)));
                 } else {
@@ -66,22 +66,23 @@ impl Worker {
         }
     }
 
-    /// Nothing is published: either the birth is under way, or there is no such session.
-    fn query_unshown(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
+    /// Nothing is published: either the session is being created, or it does not exist.
+    fn query_unpublished(&mut self, journal: &mut OpenJournal, who: Principal, query: Query) {
         if journal.gauge.is_quarantined() {
-            // Nothing of it is known to be final, as far as this owner could read it.
+            // None of the events that this owner could read is known to be final.
             query.refuse(RequestError::Quarantined);
         } else if journal.window.last() > Seq(0) {
             Self::hold_query(journal, who, query);
         } else if query.from() > Seq(0) {
-            self.refuse_who_knows_more(journal, KnowsMore::Reads(query));
+            self.reject_caller_ahead(journal, CallerAhead::Query(query));
         } else {
             query.refuse(Refusal::NoSession.into());
         }
     }
 
-    /// Whether the asker has seen what this owner has, but has not published yet, or may have: a former owner had, and the fence check
-    /// that lets this one show it is under way. Who reads a page does not say what they were shown beyond its beginning.
+    /// Whether the caller has seen, or may have seen, events that a former owner published and this one has
+    /// not yet, because its fence check is pending. A page reader does not state what it saw beyond the
+    /// page's start.
     fn must_publish_first(journal: &OpenJournal, query: &Query) -> bool {
         let from = query.from();
         let is_page = matches!(query, Query::Page { .. });
@@ -89,7 +90,7 @@ impl Worker {
         !journal.gauge.is_quarantined() && is_ahead && from <= journal.window.last()
     }
 
-    /// Lets a question wait for the next publication.
+    /// Holds a query until the next publication.
     fn hold_query(journal: &mut OpenJournal, who: Principal, query: Query) {
         if journal.held.len() >= limits::SESSION_HELD {
             query.refuse(BUSY);
@@ -106,7 +107,7 @@ impl Worker {
         (from, to): (Seq, Mailbox),
     ) -> Result<Seq, RequestError> {
         let published = journal.readable();
-        // Of a quarantined session the machine has not understood everything that was shown.
+        // The machine of a quarantined session has not applied everything that was published.
         if from > published && journal.gauge.is_quarantined() {
             return Err(Refusal::Stale { known: published }.into());
         }
@@ -130,7 +131,7 @@ impl Worker {
             to.put(Delivery::Ended { session: id, resume: false });
             return Ok(published);
         }
-        // All of them: whoever comes back does not say what they still have.
+        // Send all originals, because a resuming client does not state which ones it has.
         journal.originals.show(session, (&who, &reader, &to), (Seq(0), published), self.time_of(journal));
         let known = from.max(published);
         self.follow(journal, who, reader, (known, to));
@@ -158,13 +159,13 @@ impl Worker {
         self.tick(journal);
     }
 
-    /// A connection is gone; whoever it was counts as unseen from now on.
+    /// Removes a closed connection. Its party or device counts as unseen from now on.
     pub(super) fn detach(&mut self, journal: &mut OpenJournal, mailbox: &Mailbox) {
         let now = self.time_of(journal);
         let OpenJournal { followers, machine, .. } = journal;
         followers.retain(|follower| {
-            let gone = follower.to.is(mailbox) || follower.to.is_closed();
-            match (gone, &mut *machine) {
+            let is_gone = follower.to.is(mailbox) || follower.to.is_closed();
+            match (is_gone, &mut *machine) {
                 (true, Machine::Session(_, presence)) => {
                     follower.party.into_iter().for_each(|party| presence.gone(party, now))
                 }
@@ -173,7 +174,7 @@ impl Worker {
                 }
                 (false, _) => {}
             }
-            !gone
+            !is_gone
         });
         self.schedule(journal);
     }
@@ -199,7 +200,7 @@ impl Worker {
                 Item::Session(event) => Some(event.clone()),
                 Item::Agent(_) => None,
             });
-            let mut page = rendered(events.collect(), &reader, (from, published), phase);
+            let mut page = visible_page(events.collect(), &reader, (from, published), phase);
             authors::add(&mut page, journal, &reader, now);
             if !authors::lacks_names(&page, &reader) {
                 let _ = reply.send(Ok(page));
@@ -212,7 +213,7 @@ impl Worker {
             });
             return;
         }
-        let mut voices = rendered(Vec::new(), &reader, (from, published), phase);
+        let mut voices = visible_page(Vec::new(), &reader, (from, published), phase);
         authors::add(&mut voices, journal, &reader, now);
         let source = self.published(journal);
         self.wait(async move {
@@ -226,11 +227,11 @@ impl Worker {
             rows: self.shared.rows.clone(),
             id: journal.id.clone(),
             last: journal.readable(),
-            kept: Kept::Journal(journal.chain.clone()),
+            storage: Storage::Journal(journal.chain.clone()),
         }
     }
 
-    /// A customer who reads without being connected is here, too.
+    /// A customer who polls counts as present.
     fn polled(&mut self, journal: &mut OpenJournal, who: &Principal) {
         let now = self.time_of(journal);
         let (Actor::Party(party), Machine::Session(session, presence)) = (&who.by, &mut journal.machine)
@@ -286,10 +287,10 @@ impl Worker {
         let _ = reply.send(Ok(()));
     }
 
-    /// Answers from a finished record, one by one.
-    pub(super) fn answer_closed(&mut self, session: Session, parts: u32, what: ToSession) {
+    /// Handles one input for an archived session.
+    pub(super) fn serve_from_record(&mut self, session: Session, parts: u32, input: ToSession) {
         let (rows, id) = (self.shared.rows.clone(), crate::types::JournalId::Session(session.id()));
-        match what {
+        match input {
             ToSession::Query(who, query) => {
                 let reader = in_unit_reader(&session, &who);
                 match (query, reader) {
@@ -303,40 +304,42 @@ impl Worker {
                         let _ = reply.send(Ok(summary));
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => self.wait(async move {
-                        let source = Published { rows, id, last: session.seq(), kept: Kept::Record(parts) };
+                        let source =
+                            Published { rows, id, last: session.seq(), storage: Storage::Record(parts) };
                         let limit = limit.clamp(1, limits::PAGE_EVENTS);
                         let page = source.page(&reader, (from, limit), Phase::Stopped, Vec::new()).await;
                         send_page(reply, page)
                     }),
                 }
             }
-            ToSession::Act(who, ask, reply) => self.wait(async move {
-                let authors = senders::authors(&session, &who.by, &ask.by);
-                let wanted = reading::Wanted { ask: &ask, authors: &authors };
+            ToSession::Act(who, request, reply) => self.wait(async move {
+                let authors = senders::authors(&session, &who.by, &request.by);
+                let wanted = reading::Wanted { ask: &request, authors: &authors };
                 let found = reading::find_recorded(&*rows, &id, parts, &wanted).await;
                 let result = match found {
                     Err(_) => Err(RequestError::Unknown),
                     Ok(Some(event)) if in_units(&session, &who) => {
-                        idempotency::answer(&ask, &event).map_err(RequestError::from)
+                        idempotency::answer(&request, &event).map_err(RequestError::from)
                     }
                     Ok(_) => Err(Refusal::Stopped.into()),
                 };
                 reply.give(result);
-                Done::Side
+                Completion::Nothing
             }),
-            ToSession::Agent(agent, message) => self.deny_closed(&agent, &message),
+            ToSession::Agent(agent, message) => self.deny_archived(&agent, &message),
             ToSession::Detach(_) => {}
         }
     }
 }
 
-/// Whether a caller has the supervisor's eyes.
+/// Whether a caller may read what supervisors may.
 pub(super) fn is_supervisor(who: &Principal) -> bool {
     who.roles.contains(&StaffRole::Supervisor) || who.roles.contains(&StaffRole::Admin)
 }
 
-/// Whether staff or an integration belongs to the session's unit; a customer's token names the session itself. Who serves comes
-/// by name and never as a party: whoever holds customers' keys alone can make up a party's number.
+/// Whether staff or an integration belongs to the session's unit; a customer's token names the session
+/// itself. Staff must identify by name, never as a party, because anyone with only the customer key can forge
+/// a party number.
 pub(super) fn in_units(session: &Session, who: &Principal) -> bool {
     match who.by {
         Actor::Party(party) => !session.is_of_staff(party),
@@ -357,14 +360,14 @@ fn reader(journal: &OpenJournal, who: &Principal) -> Result<Reader, Refusal> {
     in_unit_reader(session, who)
 }
 
-/// Whether nothing that was adopted and is not published yet is news to somebody who wants to follow. Then nothing is said by
-/// letting them, and no claim is needed for it: when a node dies, most of those who come to the next owner know everything and
-/// have nothing to say.
+/// Whether a new follower would get none of the adopted, unpublished events. Attaching it then discloses
+/// nothing and needs no claim. After a node fails, most clients that reconnect are up to date and send
+/// nothing.
 pub(super) fn has_nothing_new_for(journal: &OpenJournal, who: &Principal, query: &Query) -> bool {
     let Query::Attach { from, .. } = query else { return false };
     let (shown, last) = (journal.readable(), journal.window.last());
-    let goes_on = journal.session().is_some_and(|session| session.phase() != Phase::Stopped);
-    if shown == last || *from > last || !goes_on || journal.gauge.is_quarantined() {
+    let is_open = journal.session().is_some_and(|session| session.phase() != Phase::Stopped);
+    if shown == last || *from > last || !is_open || journal.gauge.is_quarantined() {
         return false;
     }
     let Ok(reader) = reader(journal, who) else { return false };
@@ -373,24 +376,24 @@ pub(super) fn has_nothing_new_for(journal: &OpenJournal, who: &Principal, query:
     journal.recent_covers(*from) && !reader.is_over(last) && !news.any(|recent| is_news(&recent.item))
 }
 
-/// How far the interaction got, as far as it is published.
+/// The session's phase as of its published events.
 fn shown_phase(journal: &OpenJournal) -> Phase {
     let published = journal.window.published();
     let hides = |is: fn(&EventKind) -> bool| {
         let mut hidden = journal.recent.iter().rev().take_while(|recent| recent.seq > published);
         hidden.any(|recent| matches!(&recent.item, Item::Session(event) if is(&event.what)))
     };
-    if hides(|what| matches!(what, EventKind::Closed { .. })) {
+    if hides(|kind| matches!(kind, EventKind::Closed { .. })) {
         return Phase::Online;
     }
-    if hides(|what| matches!(what, EventKind::Stopped { .. })) {
+    if hides(|kind| matches!(kind, EventKind::Stopped { .. })) {
         return Phase::Offline;
     }
     journal.session().map_or(Phase::Unborn, Session::phase)
 }
 
-/// The events that the reader may see, and where to go on: what was looked at counts, seen or not.
-fn rendered(
+/// The events that the reader may see. The next page starts after the last event examined, visible or not.
+fn visible_page(
     events: Vec<Arc<Event>>,
     reader: &Reader,
     (from, published): (Seq, Seq),
@@ -402,7 +405,7 @@ fn rendered(
 }
 
 impl Published {
-    /// A page of it, with the names that are known already.
+    /// Reads a page. `voices` are the authors that are already known.
     async fn page(
         &self,
         reader: &Reader,
@@ -411,7 +414,7 @@ impl Published {
         voices: Vec<Voice>,
     ) -> Result<EventPage, ReadError> {
         let events = self.events(from, limit).await?;
-        let mut page = EventPage { voices, ..rendered(events, reader, (from, self.last), phase) };
+        let mut page = EventPage { voices, ..visible_page(events, reader, (from, self.last), phase) };
         self.name(&mut page, reader).await?;
         Ok(page)
     }
@@ -442,7 +445,7 @@ fn shown_data(session: &Session, reader: &Reader) -> BTreeMap<String, String> {
 fn send_page(
     reply: oneshot::Sender<Result<EventPage, RequestError>>,
     page: Result<EventPage, ReadError>,
-) -> Done {
+) -> Completion {
     let _ = reply.send(page.map_err(|_| RequestError::Unknown));
-    Done::Side
+    Completion::Nothing
 }

@@ -1,5 +1,5 @@
-//! What a mask hid in the last messages, for staff who are in the conversation, where `live = "staff"` says so. In the owner's memory alone:
-//! never stored, and gone with a takeover.
+//! The unmasked text of recent messages, for staff in the conversation if `live = "staff"` is set. It exists
+//! only in the owner's memory: it is never stored, and a takeover loses it.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -10,12 +10,12 @@ use crate::session::{Reader, Session};
 use crate::shard::api::{Delivery, Mailbox, Original, Principal};
 use crate::types::{Role, Seq, Time};
 
-/// The last of them, the oldest first.
+/// The most recent originals, oldest first.
 #[derive(Debug, Default)]
 pub struct Originals(VecDeque<(Arc<Event>, Original)>);
 
 impl Originals {
-    /// Keeps what was typed in place of an event's text, and forgets what is too old.
+    /// Keeps the original text of an event, and drops expired ones.
     pub fn keep(&mut self, event: &Arc<Event>, text: &str) {
         self.0.retain(|(_, original)| original.until > event.at);
         if self.0.len() >= limits::ORIGINALS {
@@ -25,7 +25,7 @@ impl Originals {
         self.0.push_back((event.clone(), Original { seq: event.seq, until, text: text.into() }));
     }
 
-    /// Shows those of these events to somebody who may see them.
+    /// Sends the originals of the events in a range to a reader who may see them.
     pub fn show(
         &self,
         session: &Session,

@@ -14,13 +14,15 @@ use crate::store::journal::ids::{IdLookup, hash};
 use crate::types::Seq;
 
 impl Worker {
-    pub(super) fn agent_input(&mut self, journal: &mut OpenJournal, what: ToAgent) {
-        match what {
-            ToAgent::Act(id, act, reply) => self.ask_agent(journal, AgentInput::Request { id, act }, reply),
+    pub(super) fn agent_input(&mut self, journal: &mut OpenJournal, input: ToAgent) {
+        match input {
+            ToAgent::Act(id, act, reply) => {
+                self.on_agent_request(journal, AgentInput::Request { id, act }, reply)
+            }
             ToAgent::Errand(session, input) => {
                 let answer = self.decide_agent(journal, &input);
                 if let Ok(AgentReceipt::Answer(message)) = answer {
-                    self.reply_when_published(journal, AfterPublish::Answer(session, message));
+                    self.reply_when_published(journal, AfterPublish::ToSession(session, message));
                 }
             }
             ToAgent::Reserve(reservation, input) => match self.reserve(journal, input) {
@@ -38,10 +40,10 @@ impl Worker {
         }
     }
 
-    fn ask_agent(&mut self, journal: &mut OpenJournal, input: AgentInput, reply: Reply) {
+    fn on_agent_request(&mut self, journal: &mut OpenJournal, input: AgentInput, reply: Reply) {
         let AgentInput::Request { id, act } = &input else { return };
         if let IdLookup::Perhaps(seq) = journal.ids.look_up(hash("", &id.0), None) {
-            // The caller's ids are drawn anew for each request, so a repeat is the same request.
+            // Callers generate a new id for each request, so the same id is the same request.
             let receipt = Receipt { seq, at: self.time_of(journal), repeated: true, party: None, masked: 0 };
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Ok(receipt)));
         }
@@ -76,24 +78,24 @@ impl Worker {
         Ok(decision.receipt)
     }
 
-    /// A proposal's deadline is by the time of day, as everything is that one journal says to another.
+    /// A proposal's deadline is in wall-clock time, like every time that journals exchange.
     fn reserve(
         &mut self,
         journal: &mut OpenJournal,
         mut input: AgentInput,
     ) -> Result<AgentReceipt, AgentRefusal> {
         if let AgentInput::Reserve { deadline, .. } = &mut input {
-            *deadline = deadline.moved(journal.ahead - self.set);
+            *deadline = deadline.moved(journal.clock_offset - self.clock_offset);
         }
         self.decide_agent(journal, &input)
     }
 
-    /// Event 1 of an agent's day, with what the day before still held.
+    /// Appends event 1 of an agent's day, with the reservations that the previous day still held.
     pub(crate) fn begin_day(&mut self, journal: &mut OpenJournal, held: HeldBefore) {
         let now = self.time_of(journal);
         let Machine::Agent(day, _) = &journal.machine else { return };
         let what = day.open_event(held);
         self.append_agent(journal, vec![AgentDraft { id: None, what }], now);
-        self.note_day(journal);
+        self.store_current_day(journal);
     }
 }

@@ -1,5 +1,5 @@
-//! An input reaches its machine: known ids are answered as before, new ones are decided, and what was decided is appended.
-//! Never answers anything itself before it is published.
+//! Passes inputs to their state machine. A duplicate gets its original result; anything new is decided and
+//! appended. No result is sent before it is published.
 
 mod agent;
 pub(super) mod senders;
@@ -11,8 +11,8 @@ use self::senders::{authors, canonical, sender};
 use super::center::report_template_failures;
 use super::effects::shift_deadline;
 use super::journal::{AfterPublish, Journals, Machine, OpenJournal, PendingInput, Trigger};
-use super::publish::KnowsMore;
-use super::{BUSY, Done, Key, Worker};
+use super::publish::CallerAhead;
+use super::{BUSY, Completion, Key, Worker};
 use crate::agent::event::AgentInput;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind};
@@ -26,22 +26,22 @@ use crate::store::journal::ids::{IdLookup, hash};
 use crate::store::rows::Refused;
 use crate::types::{AgentId, Seq, Time};
 
-/// A request with who asks and where the answer goes.
-type Asked = (Principal, ActRequest, Reply);
+/// A request with its sender and reply channel.
+type Request = (Principal, ActRequest, Reply);
 
-/// What a search for an old message id found.
-pub(super) struct Scanned {
+/// The result of searching stored events for a message id.
+pub(super) struct IdSearch {
     key: Key,
     who: Principal,
-    ask: ActRequest,
+    request: ActRequest,
     reply: Reply,
     found: Result<Option<Arc<Event>>, String>,
 }
 
-/// What the window of ids knows of an input.
-fn known(journal: &OpenJournal, session: &Session, ask: &ActRequest, after: Option<Seq>) -> IdLookup {
-    let sender = sender(&canonical(session, &ask.by));
-    let mut known = ask.ids().map(|id| journal.ids.look_up(hash(&sender, &id.0), after));
+/// Looks up a request's ids among those in memory.
+fn known(journal: &OpenJournal, session: &Session, request: &ActRequest, after: Option<Seq>) -> IdLookup {
+    let sender = sender(&canonical(session, &request.by));
+    let mut known = request.ids().map(|id| journal.ids.look_up(hash(&sender, &id.0), after));
     let first = known.next().unwrap_or(IdLookup::New);
     if matches!(first, IdLookup::Perhaps(_)) {
         return first;
@@ -50,74 +50,75 @@ fn known(journal: &OpenJournal, session: &Session, ask: &ActRequest, after: Opti
 }
 
 impl Worker {
-    /// Everything that comes for an open journal enters here.
-    pub(super) fn input(&mut self, journal: &mut OpenJournal, what: PendingInput) {
+    /// The entry point for all inputs of an open journal.
+    pub(super) fn input(&mut self, journal: &mut OpenJournal, input: PendingInput) {
         journal.stage.advance(Trigger::Input);
         journal.used = self.now();
-        let waits = journal.stage.is_leaving() || self.must_wait(journal, &what);
-        if waits || what.is_change() {
-            // Whatever comes of it is shown after the claim, also a refusal.
+        let waits = journal.stage.is_leaving() || self.must_wait(journal, &input);
+        if waits || input.is_change() {
+            // Any result, even a rejection, may be disclosed only after the claim.
             self.ensure_claimed(journal);
         }
         if !waits {
-            return self.handle(journal, what);
+            return self.handle(journal, input);
         }
         if journal.held.len() >= limits::SESSION_HELD {
-            return what.reject(BUSY);
+            return input.reject(BUSY);
         }
-        journal.held.push_back(what);
+        journal.held.push_back(input);
     }
 
-    /// Gives an input to its machine.
-    pub(super) fn handle(&mut self, journal: &mut OpenJournal, what: PendingInput) {
-        match what {
-            PendingInput::Session(what) => self.session_input(journal, what),
-            PendingInput::Agent(what) => self.agent_input(journal, what),
+    /// Passes an input to its state machine.
+    pub(super) fn handle(&mut self, journal: &mut OpenJournal, input: PendingInput) {
+        match input {
+            PendingInput::Session(input) => self.session_input(journal, input),
+            PendingInput::Agent(input) => self.agent_input(journal, input),
         }
     }
 
-    /// Whether the input must wait: for the claim, for room, or for its elders who wait.
-    fn must_wait(&self, journal: &OpenJournal, what: &PendingInput) -> bool {
+    /// Whether the input must wait for the claim, for room in the window, or behind earlier inputs.
+    fn must_wait(&self, journal: &OpenJournal, input: &PendingInput) -> bool {
         if matches!(
-            what,
+            input,
             PendingInput::Session(ToSession::Detach(_)) | PendingInput::Agent(ToAgent::Detach(_))
         ) {
             return false;
         }
         if !Self::is_claimed(journal) {
-            return match what {
+            return match input {
                 PendingInput::Session(ToSession::Query(who, query)) => {
                     !super::read::has_nothing_new_for(journal, who, query)
                 }
-                // Own events follow the claim at once (rule 7), and every answer waits for it. Who knows more than was adopted waits, too.
-                PendingInput::Session(ToSession::Act(_, ask, _)) => {
-                    ask.after.is_some_and(|after| after > journal.window.last())
-                        || !Self::takes_inputs(journal)
+                // New events may be pipelined behind the claim (rule 7), and every response waits for it. A
+                // sender that is ahead of the adopted events must wait.
+                PendingInput::Session(ToSession::Act(_, request, _)) => {
+                    request.after.is_some_and(|after| after > journal.window.last())
+                        || !Self::accepts_changes(journal)
                         || journal.held.iter().any(PendingInput::is_change)
                 }
                 PendingInput::Session(_) | PendingInput::Agent(_) => true,
             };
         }
-        what.is_change()
+        input.is_change()
             && !journal.gauge.is_quarantined()
-            && (!Self::takes_inputs(journal) || !journal.held.is_empty())
+            && (!Self::accepts_changes(journal) || !journal.held.is_empty())
     }
 
-    /// Whether a change may be decided now: there is room, and no older one is being searched for.
-    pub(super) fn takes_inputs(journal: &OpenJournal) -> bool {
+    /// Whether a change may be decided now: the window has room, and no id search is running.
+    pub(super) fn accepts_changes(journal: &OpenJournal) -> bool {
         journal.window.has_room() && !journal.searching
     }
 
-    fn session_input(&mut self, journal: &mut OpenJournal, what: ToSession) {
-        match what {
-            ToSession::Act(who, ask, reply) => self.ask(journal, who, ask, reply),
+    fn session_input(&mut self, journal: &mut OpenJournal, input: ToSession) {
+        match input {
+            ToSession::Act(who, request, reply) => self.on_request(journal, who, request, reply),
             ToSession::Query(who, query) => self.query(journal, who, query),
-            ToSession::Agent(agent, message) => self.hear_agent(journal, agent, message),
+            ToSession::Agent(agent, message) => self.on_agent_message(journal, agent, message),
             ToSession::Detach(mailbox) => self.detach(journal, &mailbox),
         }
     }
 
-    fn ask(&mut self, journal: &mut OpenJournal, who: Principal, ask: ActRequest, reply: Reply) {
+    fn on_request(&mut self, journal: &mut OpenJournal, who: Principal, request: ActRequest, reply: Reply) {
         let Machine::Session(session, _) = &journal.machine else { return };
         if journal.gauge.is_quarantined() {
             return reply.give(Err(RequestError::Quarantined));
@@ -125,24 +126,24 @@ impl Worker {
         if let Err(refusal) = Self::admit(journal, &who) {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(refusal)));
         }
-        if ask.after.is_some_and(|after| after > journal.window.last()) {
-            return self.refuse_who_knows_more(journal, KnowsMore::Asks(reply));
+        if request.after.is_some_and(|after| after > journal.window.last()) {
+            return self.reject_caller_ahead(journal, CallerAhead::Request(reply));
         }
-        let ask = ActRequest { act: ask.act.plain(), ..ask };
-        match known(journal, session, &ask, ask.after) {
-            IdLookup::New => self.ask_new(journal, ask, reply),
+        let request = ActRequest { act: request.act.plain(), ..request };
+        match known(journal, session, &request, request.after) {
+            IdLookup::New => self.decide_new(journal, request, reply),
             IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
-                Some(event) => self.ask_known(journal, (who, ask, reply), Some(event)),
-                None => self.search(journal, (who, ask, reply), Seq(seq.0 - 1), seq),
+                Some(event) => self.decide_known(journal, (who, request, reply), Some(event)),
+                None => self.search(journal, (who, request, reply), Seq(seq.0 - 1), seq),
             },
             IdLookup::Before(after) => {
                 let last = Seq(journal.ids.first().0 - 1);
-                self.search(journal, (who, ask, reply), after, last);
+                self.search(journal, (who, request, reply), after, last);
             }
         }
     }
 
-    /// What needs no machine to be refused: a stranger's unit.
+    /// Rejects a caller from another unit.
     fn admit(journal: &OpenJournal, who: &Principal) -> Result<(), RequestError> {
         let Some(session) = journal.session() else { return Err(RequestError::Closing) };
         if session.phase() != Phase::Unborn && !super::read::in_units(session, who) {
@@ -151,45 +152,57 @@ impl Worker {
         Ok(())
     }
 
-    /// Rule 9: the rows between are read, along the chain only, before the id is taken for new.
-    fn search(&mut self, journal: &mut OpenJournal, (who, ask, reply): Asked, after: Seq, last: Seq) {
+    /// Rule 9: reads the rows in this range, only along the chain, before the id counts as new.
+    fn search(&mut self, journal: &mut OpenJournal, (who, request, reply): Request, after: Seq, last: Seq) {
         let Machine::Session(session, _) = &journal.machine else { return };
         let (rows, id, chain) = (self.shared.rows.clone(), journal.id.clone(), journal.chain.clone());
-        let (key, authors) = (journal.key(), authors(session, &who.by, &ask.by));
+        let (key, authors) = (journal.key(), authors(session, &who.by, &request.by));
         journal.searching = true;
         self.wait(async move {
-            let wanted = reading::Wanted { ask: &ask, authors: &authors };
+            let wanted = reading::Wanted { ask: &request, authors: &authors };
             let found = reading::find_id(&*rows, &id, &chain, (after, last), &wanted).await;
-            Done::Scanned(Scanned { key, who, ask, reply, found: found.map_err(|e| e.to_string()) })
+            Completion::IdSearch(IdSearch {
+                key,
+                who,
+                request,
+                reply,
+                found: found.map_err(|e| e.to_string()),
+            })
         });
     }
 
-    pub(super) fn scanned(&mut self, journals: &mut Journals, scanned: Scanned) {
-        let Scanned { key, who, ask, reply, found } = scanned;
-        // A journal that is searched for somebody does not leave memory.
+    pub(super) fn on_id_search(&mut self, journals: &mut Journals, search: IdSearch) {
+        let IdSearch { key, who, request, reply, found } = search;
+        // A journal is not unloaded during a search.
         let Some(journal) = journals.get_open(&key) else { return };
         journal.searching = false;
         match found {
             Err(_) => reply.give(Err(RequestError::Unknown)),
-            Ok(found) => self.ask_known(journal, (who, ask, reply), found),
+            Ok(found) => self.decide_known(journal, (who, request, reply), found),
         }
         self.release_held(journal);
         self.after_change(journal);
     }
 
-    /// An event may carry this id: answer as before, refuse another content, or go on when it is somebody else's.
-    fn ask_known(&mut self, journal: &mut OpenJournal, (who, ask, reply): Asked, event: Option<Arc<Event>>) {
+    /// `event` may have the request's id. Returns the original result, rejects different content, or decides
+    /// the request if the id is another sender's.
+    fn decide_known(
+        &mut self,
+        journal: &mut OpenJournal,
+        (who, request, reply): Request,
+        event: Option<Arc<Event>>,
+    ) {
         let Machine::Session(session, _) = &journal.machine else { return };
-        let authors = authors(session, &who.by, &ask.by);
-        // The window knows by its hash whose id it is, also of a stay that the session has forgotten.
-        let known = known(journal, session, &ask, None);
+        let authors = authors(session, &who.by, &request.by);
+        // The hash identifies the sender, even for a past party that the session has forgotten.
+        let known = known(journal, session, &request, None);
         let same_sender =
             |event: &Event| authors.contains(&event.by) || known == IdLookup::Perhaps(event.seq);
-        match event.filter(|event| ask.is_of(event) && same_sender(event)) {
-            None => self.ask_new(journal, ask, reply),
+        match event.filter(|event| request.is_of(event) && same_sender(event)) {
+            None => self.decide_new(journal, request, reply),
             Some(event) => {
                 let later = (event.seq.0 + 1..).map_while(|seq| Self::event_at(journal, Seq(seq)));
-                let result = idempotency::answer(&ask, &event).map_err(RequestError::from);
+                let result = idempotency::answer(&request, &event).map_err(RequestError::from);
                 let result = result.map(|receipt| idempotency::with_masked_of(receipt, later));
                 let at = event.seq.max(journal.window.published());
                 let due = AfterPublish::Reply(reply, result);
@@ -203,7 +216,7 @@ impl Worker {
         }
     }
 
-    /// A full store takes nothing new; what it holds already is answered all the same.
+    /// A full store accepts nothing new, but duplicates still get their result.
     fn has_space(&self) -> Result<(), RequestError> {
         match self.shared.rows.admits() {
             None => Ok(()),
@@ -213,33 +226,33 @@ impl Worker {
         }
     }
 
-    fn ask_new(&mut self, journal: &mut OpenJournal, mut ask: ActRequest, reply: Reply) {
+    fn decide_new(&mut self, journal: &mut OpenJournal, mut request: ActRequest, reply: Reply) {
         if let Err(error) = self.has_space() {
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error)));
         }
         let now = self.time_of(journal);
         if let Machine::Session(session, presence) = &mut journal.machine {
-            let party = match &ask.by {
+            let party = match &request.by {
                 Actor::Party(party) if session.phase() == Phase::Online => Some(*party),
                 Actor::Staff(agent) => session.party_of(agent),
                 Actor::Party(_) | Actor::Integration(_) | Actor::System => None,
             };
             party.into_iter().for_each(|party| presence.seen(party, now));
         }
-        if let Act::Create { birth, .. } = &mut ask.act {
+        if let Act::Create { birth, .. } = &mut request.act {
             birth.config = self.shared.centers.current().version;
         }
-        match self.decide(journal, &Input::Request(ask), now) {
+        match self.decide(journal, &Input::Request(request), now) {
             Err(error) => self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error))),
             Ok(decision) => {
-                self.hint(journal, &decision);
+                self.send_typing(journal, &decision);
                 let party = match decision.receipt {
                     crate::session::Receipt::Joined { party } => Some(party),
                     crate::session::Receipt::None => None,
                 };
                 if matches!(decision.drafts.first(), Some(draft) if matches!(draft.what, EventKind::Message { .. }))
                 {
-                    self.set_right(journal);
+                    self.catch_up_clock(journal);
                 }
                 let now = self.time_of(journal);
                 let (seq, at) = self.append_session(journal, decision.drafts, now);
@@ -249,20 +262,20 @@ impl Worker {
         }
     }
 
-    /// A session whose clock was behind comes to the true time when somebody speaks and nothing else is timed. One that is ahead cannot:
-    /// its time goes on at its pace, to its end.
-    fn set_right(&self, journal: &mut OpenJournal) {
-        let by = self.set - journal.ahead;
+    /// A session whose clock is behind catches up at a message, if no other deadline is running. A clock that
+    /// is ahead is never set back.
+    fn catch_up_clock(&self, journal: &mut OpenJournal) {
+        let by = self.clock_offset - journal.clock_offset;
         if let Machine::Session(session, presence) = &mut journal.machine
             && by > limits::CLOCK_NEAR.cast_signed()
             && session.is_at_ease()
         {
             presence.moved(by);
-            journal.ahead = self.set;
+            journal.clock_offset = self.clock_offset;
         }
     }
 
-    /// Asks the machine. A panic quarantines this session and nothing else (design §6).
+    /// Runs the state machine. A panic quarantines only this session.
     pub(super) fn decide(
         &mut self,
         journal: &mut OpenJournal,
@@ -277,10 +290,10 @@ impl Worker {
             Input::Request(_) | Input::Agent(_) | Input::Clock => session.service().to_owned(),
         };
         let begins = session.phase() == Phase::Unborn;
-        let Some(place) = self.shared.centers.place(&service, begins, self.today()) else {
+        let Some(place) = self.shared.centers.place(&service, begins, self.wall_clock()) else {
             return Err(Refusal::Malformed { field: "service", wants: "names an unknown service" }.into());
         };
-        let rules = self.rules(&place, journal.ahead);
+        let rules = self.rules(&place, journal.clock_offset);
         let decided = catch_unwind(AssertUnwindSafe(|| session.decide(presence, input, &rules, now)));
         match decided {
             Ok(result) => Ok(result.inspect(|decision| report_template_failures(session, decision))?),
@@ -291,8 +304,8 @@ impl Worker {
         }
     }
 
-    /// Shows what is never stored, at once.
-    fn hint(&mut self, journal: &mut OpenJournal, decision: &Decision) {
+    /// Sends typing indicators immediately, because they are never stored.
+    fn send_typing(&mut self, journal: &mut OpenJournal, decision: &Decision) {
         let now = self.time_of(journal);
         let Machine::Session(session, presence) = &mut journal.machine else { return };
         presence.shown(decision, now);
@@ -315,26 +328,26 @@ impl Worker {
         }
     }
 
-    fn hear_agent(&mut self, journal: &mut OpenJournal, agent: AgentId, message: FromAgent) {
+    fn on_agent_message(&mut self, journal: &mut OpenJournal, agent: AgentId, message: FromAgent) {
         let now = self.time_of(journal);
         let (reservation, told) = super::archive::denial(&message);
-        let message = shift_deadline(message, journal.ahead - self.set);
+        let message = shift_deadline(message, journal.clock_offset - self.clock_offset);
         if journal.gauge.is_quarantined() {
             return;
         }
         if journal.window.last() == Seq(0) {
-            // Nothing was ever stored under this id: whatever is asked about it is denied, after a fence check.
-            return self.reply_when_published(journal, AfterPublish::Told(agent, reservation, told));
+            // Nothing was ever stored under this id, so the request is denied after a fence check.
+            return self.reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, told));
         }
         if let Ok(decision) = self.decide(journal, &Input::Agent(message), now) {
             self.append_session(journal, decision.drafts, now);
             if let Some(told) = decision.told {
-                self.reply_when_published(journal, AfterPublish::Told(agent, reservation, told));
+                self.reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, told));
             }
         }
     }
 
-    /// The clock's input: deadlines that have come.
+    /// Fires the deadlines that have passed.
     pub(super) fn tick(&mut self, journal: &mut OpenJournal) {
         let now = self.time_of(journal);
         if journal.gauge.is_quarantined() || !journal.window.has_room() {
@@ -351,7 +364,7 @@ impl Worker {
                 }
             }
             Machine::Agent(..) => {
-                // The clock asks for nothing, so nobody waits for its answer.
+                // No caller waits for the result.
                 let _ = self.decide_agent(journal, &AgentInput::Clock);
             }
         }

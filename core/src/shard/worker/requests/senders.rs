@@ -4,22 +4,23 @@ use crate::session::Session;
 use crate::session::event::{Actor, Event};
 use crate::store::journal::ids::hash;
 
-/// The hash under which a repeat of the event's input is looked up; 0 when it has no id. Call before the event is applied.
+/// The hash under which a retry is looked up; 0 if the event has no id. Call it before the event is applied.
 pub fn event_hash(session: &Session, event: &Event) -> u64 {
     event.id.as_ref().map_or(0, |id| hash(&sender(&canonical(session, &event.by)), &id.0))
 }
 
-/// Staff ask by name and act as a party: their ids belong to the name, so that a re-join does not make them strangers.
+/// Staff send by name but act as a party. Their ids belong to the name, so that they still match after a
+/// rejoin.
 pub fn canonical(session: &Session, by: &Actor) -> Actor {
     let Actor::Party(party) = by else { return by.clone() };
     let here =
         session.parties().find(|(known, _)| known.id == *party).and_then(|(known, _)| known.agent.as_ref());
-    // A repeat may come after its sender has left, for the answer was lost with a node.
+    // A retry may arrive after its sender has left, if the response was lost with a node.
     let before = || session.past.iter().find(|stay| stay.id == *party).and_then(|stay| stay.agent.as_ref());
     here.or_else(before).map_or_else(|| by.clone(), |agent| Actor::Staff(agent.clone()))
 }
 
-/// Under which names the sender of an input may have authored events of this session.
+/// The actors as which the sender of a request may have authored events of this session.
 pub fn authors(session: &Session, who: &Actor, by: &Actor) -> Vec<Actor> {
     let mut names = vec![by.clone(), canonical(session, by), who.clone()];
     let staff = names.iter().find_map(|name| match name {
@@ -36,7 +37,7 @@ pub fn authors(session: &Session, who: &Actor, by: &Actor) -> Vec<Actor> {
     names
 }
 
-/// How a sender is called in the scope of its message ids; a party of a later stay is another sender.
+/// The scope of a sender's message ids. A party that rejoins is a different sender.
 pub fn sender(by: &Actor) -> String {
     match by {
         Actor::Party(party) => format!("p{}", party.0),
