@@ -39,7 +39,7 @@ mod view;
 
 pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
 pub use decide::presence::Presence;
-pub use effects::{Asked, Effect, PendingEffect, outbound};
+pub use effects::{Effect, OutboundId, PendingEffect, outbound};
 pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
 pub(crate) use state::{

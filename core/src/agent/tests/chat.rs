@@ -162,8 +162,8 @@ impl Side for Chat {
 
     fn outbox(&self) -> Vec<(u128, ReservationCommand)> {
         let errands = self.session.effects().into_iter().filter_map(|effect| match effect.what {
-            Effect::Errand { reservation, errand, .. } => Some((reservation.0, errand)),
-            Effect::Seek { .. } | Effect::Seal | Effect::Outside(_) => None,
+            Effect::Reservation { reservation, errand, .. } => Some((reservation.0, errand)),
+            Effect::Seek { .. } | Effect::Archive | Effect::Outbound(_) => None,
         });
         errands.collect()
     }

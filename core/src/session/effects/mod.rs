@@ -31,16 +31,16 @@ pub enum Effect {
         avoid: Vec<AgentId>,
     },
     /// A command to an agent's journal, which confirms it with [`crate::session::input::FromAgent::Done`].
-    Errand { agent: AgentId, reservation: ReservationId, errand: ReservationCommand },
+    Reservation { agent: AgentId, reservation: ReservationId, errand: ReservationCommand },
     /// A request to an external system.
-    Outside(Asked),
+    Outbound(OutboundId),
     /// Archive the session as a record.
-    Seal,
+    Archive,
 }
 
 /// Identifies a request to an external system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Asked {
+pub enum OutboundId {
     /// The webhook call or email of the step that this event entered.
     Step(Seq),
     /// A bot's turn for this event.
@@ -52,11 +52,11 @@ impl Session {
     #[must_use]
     pub fn effects(&self) -> Vec<PendingEffect> {
         if let Some((_, after)) = self.stopped {
-            return vec![PendingEffect { after, what: Effect::Seal }];
+            return vec![PendingEffect { after, what: Effect::Archive }];
         }
         let commands = self.line.outbox.iter().map(|entry| PendingEffect {
             after: entry.seq,
-            what: Effect::Errand {
+            what: Effect::Reservation {
                 agent: entry.agent.clone(),
                 reservation: entry.reservation,
                 errand: entry.errand,
@@ -68,12 +68,12 @@ impl Session {
     fn outbound_effect(&self) -> Option<PendingEffect> {
         let own = self.flow.as_ref().filter(|at| at.begun)?.own.as_ref()?;
         let turn = own.bot.as_ref().and_then(|bot| Some((bot.party, *bot.turns.front()?)));
-        let (after, asked) = match turn {
-            Some((party, seq)) => (seq, Asked::Turn(party, seq)),
+        let (after, id) = match turn {
+            Some((party, seq)) => (seq, OutboundId::Turn(party, seq)),
             None if own.request.is_empty() => return None,
-            None => (own.seq, Asked::Step(own.seq)),
+            None => (own.seq, OutboundId::Step(own.seq)),
         };
-        Some(PendingEffect { after, what: Effect::Outside(asked) })
+        Some(PendingEffect { after, what: Effect::Outbound(id) })
     }
 
     fn seek(&self) -> Option<PendingEffect> {

@@ -8,7 +8,7 @@ use crate::center::flow::steps::{Step, StepAction};
 use crate::center::integrations::{Bot, Mail, Webhook};
 use crate::masking::Masks;
 use crate::session::content::{Answer, Rich};
-use crate::session::{Asked, DecisionContext, Session};
+use crate::session::{DecisionContext, OutboundId, Session};
 use crate::types::{PartyId, Role, Seq, Time};
 
 /// Unanswered turns beyond which a bot has failed.
@@ -164,12 +164,12 @@ impl Session {
     #[must_use]
     pub fn outbound_request(
         &self,
-        asked: Asked,
+        outbound: OutboundId,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<(OutboundRequest, u64)> {
         let own = self.flow.as_ref()?.own.as_ref()?;
-        if let Asked::Turn(party, seq) = asked {
+        if let OutboundId::Turn(party, seq) = outbound {
             let at = own.bot.as_ref()?;
             let bot = rules.center.bots.get(&at.name)?.clone();
             let within = at.since.plus(bot.answer_within).since(now);

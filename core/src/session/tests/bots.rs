@@ -3,7 +3,7 @@
 use super::flows::with;
 use crate::session::event::Actor;
 use crate::session::input::{Act, BotAct};
-use crate::session::{Asked, Effect};
+use crate::session::{Effect, OutboundId};
 use crate::types::{PartyId, Seq};
 
 const FLOW: &str = r#"
@@ -34,21 +34,21 @@ step = "bye"
 close = "Bye"
 "#;
 
-fn asked(play: &super::Play) -> Option<Asked> {
+fn asked(play: &super::Play) -> Option<OutboundId> {
     play.session.effects().into_iter().find_map(|effect| match effect.what {
-        Effect::Outside(asked) => Some(asked),
+        Effect::Outbound(asked) => Some(asked),
         _ => None,
     })
 }
 
 fn turn(play: &mut super::Play, say: &str, done: Option<&str>) {
-    let Some(Asked::Turn(party, seq)) = asked(play) else { panic!("the bot has no turn") };
+    let Some(OutboundId::Turn(party, seq)) = asked(play) else { panic!("the bot has no turn") };
     let acts = if say.is_empty() { Vec::new() } else { vec![BotAct::Say(say.into())] };
     play.ask(Actor::System, Act::Turn { party, seq, acts, done: done.map(str::to_owned) });
 }
 
 fn answer(play: &mut super::Play, result: &str, tier: &str) {
-    let Some(Asked::Step(seq)) = asked(play) else { panic!("nothing is called") };
+    let Some(OutboundId::Step(seq)) = asked(play) else { panic!("nothing is called") };
     let keep = [("system.tier".to_owned(), tier.to_owned())].into();
     play.ask(Actor::System, Act::Answer { seq, result: result.into(), keep });
 }
@@ -57,7 +57,7 @@ fn answer(play: &mut super::Play, result: &str, tier: &str) {
 fn a_bot_takes_turns_and_hands_over() {
     let mut play = with(FLOW);
     play.script("0:00 customer creates");
-    assert_eq!(asked(&play), Some(Asked::Step(Seq(3))));
+    assert_eq!(asked(&play), Some(OutboundId::Step(Seq(3))));
     answer(&mut play, "ok", "gold");
     // It was invited, and may greet.
     turn(&mut play, "Hello", None);

@@ -386,7 +386,7 @@ impl Play {
     pub fn answer(&mut self) {
         for effect in self.session.effects() {
             assert!(effect.after <= self.session.seq());
-            if let Effect::Errand { reservation, errand, .. } = effect.what {
+            if let Effect::Reservation { reservation, errand, .. } = effect.what {
                 self.input(&Input::Agent(FromAgent::Done { reservation, errand }));
             }
         }

@@ -273,7 +273,7 @@ fn errands_wait_for_their_event_and_end_with_the_answer() {
     let assigned =
         play.events.iter().find(|event| matches!(event.what, EventKind::Assigned { .. })).unwrap().seq;
     let errand =
-        |errand| Effect::Errand { agent: AgentId("eve".into()), reservation: ReservationId(1), errand };
+        |errand| Effect::Reservation { agent: AgentId("eve".into()), reservation: ReservationId(1), errand };
     assert_eq!(
         play.session.effects(),
         [PendingEffect { after: assigned, what: errand(ReservationCommand::Engage) }]
@@ -287,7 +287,7 @@ fn errands_wait_for_their_event_and_end_with_the_answer() {
     }));
     assert_eq!(seek(&play), [errand(ReservationCommand::Release)]);
     play.script("0:11 journals answer");
-    assert_eq!(seek(&play), [Effect::Seal]);
+    assert_eq!(seek(&play), [Effect::Archive]);
 }
 
 #[test]

@@ -41,7 +41,7 @@ use self::publish::Replaced;
 use crate::center::Center;
 use crate::limits;
 use crate::runtime::{Steady, mpsc, oneshot};
-use crate::session::Asked;
+use crate::session::OutboundId;
 use crate::shard::api::messages::{Msg, ToMatchmaker, ToSession};
 use crate::shard::api::outbound::Answer;
 use crate::shard::api::{Delivery, RequestError};
@@ -117,7 +117,7 @@ enum Completion {
     Dormancy(Key, dormant::DormancyStep),
     Archived(JournalId),
     /// An outbound request ended, with or without a response.
-    Outbound(Key, Asked, Answer),
+    Outbound(Key, OutboundId, Answer),
 
     IdSearch(requests::IdSearch),
     /// The record's head is stored as of this event.
@@ -370,8 +370,8 @@ impl Worker {
             Completion::WakeupPage(result) => self.on_wakeups(journals, result),
             Completion::Dormancy(key, step) => self.on_dormancy_step(journals, key, step),
             Completion::Archived(id) => self.on_archived(journals, &id),
-            Completion::Outbound(key, asked, answer) => {
-                self.on_outbound_response(journals, key, asked, answer)
+            Completion::Outbound(key, outbound, answer) => {
+                self.on_outbound_response(journals, key, outbound, answer)
             }
 
             Completion::IdSearch(search) => self.on_id_search(journals, search),

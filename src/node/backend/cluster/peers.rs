@@ -185,7 +185,7 @@ impl Handler for Served {
             let (down, mut downs) = mpsc::channel(limits::LANE_DOWNS);
             let feed: BoxFuture<'_, ()> = match (self.shards.get(), number) {
                 (Some((serve, _)), LANE) => Box::pin(serve.stream(&from.name, body, down)),
-                (Some((_, Some(edges))), FEED) => Box::pin(edges.edge_feed.tell(down)),
+                (Some((_, Some(edges))), FEED) => Box::pin(edges.edge_feed.serve(down)),
                 (Some(_), RELAY) => Box::pin(self.relayed(body, down)),
                 _ => return NOT_SERVED,
             };

@@ -48,10 +48,10 @@ impl Listening {
 
     /// Keeps a link to everybody who is up.
     async fn follow_map(self: Arc<Self>) {
-        let mut charts = self.heard.charts();
+        let mut charts = self.heard.owner_changes();
         while charts.changed().await.is_ok() {
             charts.mark_unchanged();
-            let nodes = &self.heard.chart().nodes;
+            let nodes = &self.heard.owner_table().nodes;
             let peers: Vec<Peer> = nodes.iter().map(|(name, address)| Peer::new(name, 0, address)).collect();
             self.links.set_peers(&peers);
             nodes.iter().for_each(|(name, _)| self.begin_to_follow(name));

@@ -55,10 +55,10 @@ async fn start(
     let dialer = Dialer::new(identity, tls.as_deref().map(Mutual::outward), counters.clone());
     // Whether a link is up is seen by what comes over it.
     let links = Links::new(dialer.clone(), Arc::new(|_, _| {}));
-    let heard = EdgeView::nothing(runtime.clone());
+    let heard = EdgeView::start(runtime.clone());
     let listening = Listening::new((runtime.clone(), life.clone()), heard.clone(), (dialer, links.clone()));
     listening.start(settings.cluster.join.0.clone());
-    let shards = heard.enough().await;
+    let shards = heard.ready().await;
     life.wait_for(None);
     tracing::info!(shards, count = heard.count(), "the edge connected to its cluster");
 

@@ -14,7 +14,7 @@ use crate::session::event::{
 };
 use crate::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use crate::session::outbound::OutboundRequest;
-use crate::session::{Asked, DecisionContext, Effect, Phase, Presence, Queues, Session};
+use crate::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
 use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, SessionId, Time};
 
 /// Wake-ups between two lines; past it something goes round in circles.
@@ -55,7 +55,7 @@ struct Play<'a> {
     seen: Vec<Seen>,
     steps: BTreeSet<(String, String)>,
     /// What is asked of a system outside, once that was shown.
-    asked_outside: Option<Asked>,
+    asked_outside: Option<OutboundId>,
 }
 
 /// Plays a scene to its last line.
@@ -213,10 +213,10 @@ impl<'a> Play<'a> {
     fn settle(&mut self) -> Result<(), String> {
         for effect in self.session.effects() {
             match effect.what {
-                Effect::Errand { reservation, errand, .. } => {
+                Effect::Reservation { reservation, errand, .. } => {
                     self.input(&Input::Agent(FromAgent::Done { reservation, errand }))?;
                 }
-                Effect::Outside(asked) if self.asked_outside != Some(asked) => {
+                Effect::Outbound(asked) if self.asked_outside != Some(asked) => {
                     self.asked_outside = Some(asked);
                     self.show_asked(asked);
                 }
@@ -227,7 +227,7 @@ impl<'a> Play<'a> {
     }
 
     /// What a system outside is sent.
-    fn show_asked(&mut self, asked: Asked) {
+    fn show_asked(&mut self, asked: OutboundId) {
         let line = match self.session.outbound_request(asked, &self.rules(), self.now) {
             Some((OutboundRequest::Call { name, data, .. }, _)) => {
                 let data: Vec<_> = data.iter().map(|(key, value)| format!("{key}={}", flat(value))).collect();
@@ -249,16 +249,16 @@ impl<'a> Play<'a> {
 
     /// A turn for which a bot has no line is answered with nothing.
     fn skip_turns(&mut self) -> Result<(), String> {
-        while let Some(Asked::Turn(party, seq)) = self.open() {
+        while let Some(OutboundId::Turn(party, seq)) = self.open() {
             self.ask(Actor::System, Act::Turn { party, seq, acts: Vec::new(), done: None })?;
         }
         Ok(())
     }
 
     /// What is asked of a system outside now.
-    fn open(&self) -> Option<Asked> {
+    fn open(&self) -> Option<OutboundId> {
         self.session.effects().into_iter().find_map(|effect| match effect.what {
-            Effect::Outside(asked) => Some(asked),
+            Effect::Outbound(asked) => Some(asked),
             _ => None,
         })
     }
@@ -267,7 +267,7 @@ impl<'a> Play<'a> {
     fn outside(&mut self, who: &str, rest: &str) -> Result<(), String> {
         let open = self.open().ok_or_else(|| format!("no request to `{who}` is pending"))?;
         let act = match open {
-            Asked::Turn(party, seq) => {
+            OutboundId::Turn(party, seq) => {
                 let said = rest.strip_prefix(':').ok_or("expected `NAME: words => result`")?;
                 let (said, done) = match said.split_once("=>") {
                     Some((said, done)) => (said, Some(done.trim().to_owned())),
@@ -277,7 +277,7 @@ impl<'a> Play<'a> {
                 let acts = if said.is_empty() { Vec::new() } else { vec![BotAct::Say(said)] };
                 Act::Turn { party, seq, acts, done }
             }
-            Asked::Step(seq) => {
+            OutboundId::Step(seq) => {
                 let (verb, values) = rest.trim().split_once(' ').unwrap_or((rest.trim(), ""));
                 let result = match verb {
                     "answers" => "ok",

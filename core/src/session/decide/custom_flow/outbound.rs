@@ -10,7 +10,7 @@ use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{Actor, AfterLeave, EventKind, LeaveReason, Notice, OfferEnd};
 use crate::session::input::BotAct;
 use crate::session::outbound::{BOT_ACTS, BOT_TURNS};
-use crate::session::{Asked, DecisionContext, Refusal, Session};
+use crate::session::{DecisionContext, OutboundId, Refusal, Session};
 use crate::types::{Audience, PartyId, Seq, Time};
 
 /// The result of a step whose bot did not respond.
@@ -49,7 +49,7 @@ impl Session {
     /// `deferred` is the turn that the bot accepted with status 202.
     pub(crate) fn bot_overdue(
         &self,
-        deferred: Option<Asked>,
+        deferred: Option<OutboundId>,
         rules: &DecisionContext<'_>,
         now: Time,
     ) -> Option<&'static str> {
@@ -61,7 +61,7 @@ impl Session {
         if bot.turns.len() > BOT_TURNS {
             return Some("too many messages are waiting for the bot");
         }
-        let is_deferred = deferred == Some(Asked::Turn(bot.party, *bot.turns.front()?));
+        let is_deferred = deferred == Some(OutboundId::Turn(bot.party, *bot.turns.front()?));
         is_deferred.then_some("the bot accepted the turn with 202 but did not respond in time")
     }
 

@@ -29,7 +29,7 @@ pub struct EdgeFeed {
 
 impl EdgeFeed {
     /// Streams to one edge until it disconnects.
-    pub async fn tell(&self, to: mpsc::Sender<Bytes>) {
+    pub async fn serve(&self, to: mpsc::Sender<Bytes>) {
         let (mut changed, mut isolated) = (self.ownership_log.changed(), self.isolated.clone());
         let (mut seen, mut sent, mut applied) = (None::<Arc<Center>>, None, None);
         let mut updates = vec![Feed::Key(self.customers)];

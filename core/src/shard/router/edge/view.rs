@@ -45,7 +45,7 @@ pub struct EdgeView {
 impl EdgeView {
     /// An empty view. Starts the task that detects isolation.
     #[must_use]
-    pub fn nothing(runtime: Arc<dyn Runtime>) -> Arc<Self> {
+    pub fn start(runtime: Arc<dyn Runtime>) -> Arc<Self> {
         let view = Arc::new(Self {
             runtime,
             owners: ArcSwap::default(),
@@ -88,7 +88,7 @@ impl EdgeView {
     }
 
     /// Waits until the edge can serve clients, and returns the number of shards.
-    pub async fn enough(&self) -> u16 {
+    pub async fn ready(&self) -> u16 {
         let (mut changes, mut key) = (self.owner_changes.subscribe(), self.key.subscribe());
         let mut reachable = self.reachable.subscribe();
         // The senders live as long as the view.
@@ -100,13 +100,13 @@ impl EdgeView {
 
     /// The current owner table.
     #[must_use]
-    pub fn chart(&self) -> Arc<OwnerTable> {
+    pub fn owner_table(&self) -> Arc<OwnerTable> {
         self.owners.load_full()
     }
 
     /// A counter that increases whenever the owner table changes.
     #[must_use]
-    pub fn charts(&self) -> watch::Receiver<u64> {
+    pub fn owner_changes(&self) -> watch::Receiver<u64> {
         self.owner_changes.subscribe()
     }
 

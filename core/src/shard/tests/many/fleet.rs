@@ -350,7 +350,7 @@ impl Fleet {
     /// An edge begins to listen to all nodes there are, and serves as soon as it has heard enough.
     pub async fn edge(&self, name: &str) -> Edge {
         let runtime = Mortal::new();
-        let heard = EdgeView::nothing(runtime.clone());
+        let heard = EdgeView::start(runtime.clone());
         let own = Arc::new(watch::channel(false).0);
         let ways = Arc::new(Ways {
             name: name.to_owned(),
@@ -362,7 +362,7 @@ impl Fleet {
             let listening = listen(heard.clone(), (node.clone(), reached.clone()), own.clone());
             runtime.spawn(Box::pin(listening));
         }
-        let shards = heard.enough().await;
+        let shards = heard.ready().await;
         let router = start_edge(runtime.clone(), shards, (&heard, ways.clone()));
         Edge { router, heard, ways, cut: own, _runtime: runtime }
     }
@@ -422,7 +422,7 @@ async fn listen(heard: Arc<EdgeView>, (node, reached): (String, Reached), own: A
         let _ = own.wait_for(|off| !off).await;
         let (down, downs) = mpsc::channel(64);
         let edge_feed = reached.edge_feed.clone();
-        reached.runtime.spawn(Box::pin(async move { edge_feed.tell(down).await }));
+        reached.runtime.spawn(Box::pin(async move { edge_feed.serve(down).await }));
         let told = stream::unfold(downs, |mut downs| async move { Some((downs.recv().await?, downs)) });
         tokio::select! {
             () = heard.listen(&node, told.boxed()) => {}

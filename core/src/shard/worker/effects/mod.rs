@@ -56,17 +56,17 @@ impl Worker {
                     let seek = Seek { queue, priority, since, prefer, avoid, offer_timeout: 0 };
                     self.announce(journal, NoteContent::Seek(seek.clone()), ToMatchmaker::Seek(id, seek));
                 }
-                Effect::Errand { agent, reservation, errand } => {
+                Effect::Reservation { agent, reservation, errand } => {
                     if self.should_send(journal, NoteTopic::Command(reservation, errand), NoteContent::Once) {
                         let input = AgentInput::Errand { reservation, errand };
                         self.shared.local_shards.tell_agent(&agent, ToAgent::Errand(id, input));
                     }
                 }
-                Effect::Outside(asked) => {
+                Effect::Outbound(outbound) => {
                     has_outbound = true;
-                    self.send_outbound(journal, asked);
+                    self.send_outbound(journal, outbound);
                 }
-                Effect::Seal => self.archive(journal),
+                Effect::Archive => self.archive(journal),
             }
         }
         journal.outbound.take_if(|_| !has_outbound);

@@ -8,7 +8,7 @@ use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice};
 use crate::session::input::Act;
 use crate::session::outbound::{EntryKind, OutboundRequest, TranscriptEntry};
-use crate::session::{Asked, Session};
+use crate::session::{OutboundId, Session};
 use crate::shard::api::outbound::{Answer, Request};
 use crate::shard::config::centers::Place;
 use crate::shard::history::reading;
@@ -25,17 +25,17 @@ const EMAIL_EVENTS: usize = 20_000;
 
 impl Worker {
     /// Sends the request unless it is already in flight.
-    pub(crate) fn send_outbound(&mut self, journal: &mut OpenJournal, asked: Asked) {
-        if journal.outbound == Some(asked) {
+    pub(crate) fn send_outbound(&mut self, journal: &mut OpenJournal, outbound: OutboundId) {
+        if journal.outbound == Some(outbound) {
             return;
         }
-        journal.outbound = Some(asked);
+        journal.outbound = Some(outbound);
         let key = journal.key();
-        let Some((request, place)) = self.request(journal, asked) else {
+        let Some((request, place)) = self.request(journal, outbound) else {
             // A bot that is no longer configured fails by the clock, at once.
-            if let (Asked::Step(_), Some(session)) = (asked, journal.session()) {
+            if let (OutboundId::Step(_), Some(session)) = (outbound, journal.session()) {
                 log_failure(session, "the destination is no longer configured");
-                self.wait(async move { Completion::Outbound(key, asked, Answer::Refused) });
+                self.wait(async move { Completion::Outbound(key, outbound, Answer::Refused) });
             }
             return;
         };
@@ -45,7 +45,7 @@ impl Worker {
         let builder = TranscriptBuilder::new(session, &request.what);
         self.wait(async move {
             let mut request = request;
-            let (Asked::Step(upto) | Asked::Turn(_, upto)) = asked;
+            let (OutboundId::Step(upto) | OutboundId::Turn(_, upto)) = outbound;
             let rows = &*rows;
             while read_transcript(rows, (&id, &chain, upto), builder.clone(), &mut request.what)
                 .await
@@ -56,18 +56,18 @@ impl Worker {
             if let OutboundRequest::Turn(turn) = &mut request.what {
                 turn.hide(place.bot_masks());
             }
-            Completion::Outbound(key, asked, outside.ask(request).await)
+            Completion::Outbound(key, outbound, outside.ask(request).await)
         });
     }
 
-    fn request(&self, journal: &OpenJournal, asked: Asked) -> Option<(Request, Place)> {
+    fn request(&self, journal: &OpenJournal, outbound: OutboundId) -> Option<(Request, Place)> {
         let Machine::Session(session, _) = &journal.machine else { return None };
         let place = self.shared.centers.place(session.service(), false, self.wall_clock())?;
         let rules = self.rules(&place, journal.clock_offset);
-        let (what, within) = session.outbound_request(asked, &rules, self.time_of(journal))?;
-        let (party, seq) = match asked {
-            Asked::Step(seq) => (0, seq),
-            Asked::Turn(party, seq) => (party.0, seq),
+        let (what, within) = session.outbound_request(outbound, &rules, self.time_of(journal))?;
+        let (party, seq) = match outbound {
+            OutboundId::Step(seq) => (0, seq),
+            OutboundId::Turn(party, seq) => (party.0, seq),
         };
         let request = Request {
             id: format!("{}.{party}.{seq}", session.id()),
@@ -99,18 +99,19 @@ impl Worker {
         &mut self,
         journals: &mut Journals,
         key: Key,
-        asked: Asked,
+        outbound: OutboundId,
         answer: Answer,
     ) {
-        let Some(journal) = journals.get_open(&key).filter(|journal| journal.outbound == Some(asked)) else {
+        let Some(journal) = journals.get_open(&key).filter(|journal| journal.outbound == Some(outbound))
+        else {
             return;
         };
-        let act = match (asked, answer) {
+        let act = match (outbound, answer) {
             (_, Answer::Later) => {
-                journal.deferred = Some(asked);
+                journal.deferred = Some(outbound);
                 return;
             }
-            (Asked::Step(seq), answer) => {
+            (OutboundId::Step(seq), answer) => {
                 let (result, keep) = match answer {
                     Answer::Done(keep) => ("ok", keep),
                     Answer::Timeout => ("timeout", BTreeMap::new()),
@@ -118,8 +119,8 @@ impl Worker {
                 };
                 Act::Answer { seq, result: result.to_owned(), keep }
             }
-            (Asked::Turn(party, seq), Answer::Turn(acts, done)) => Act::Turn { party, seq, acts, done },
-            (Asked::Turn(party, seq), _) => {
+            (OutboundId::Turn(party, seq), Answer::Turn(acts, done)) => Act::Turn { party, seq, acts, done },
+            (OutboundId::Turn(party, seq), _) => {
                 Act::Turn { party, seq, acts: Vec::new(), done: Some("failed".to_owned()) }
             }
         };

@@ -17,7 +17,7 @@ use crate::routing::Seek;
 use crate::runtime::oneshot;
 use crate::session::event::{Actor, Event, ReservationCommand};
 use crate::session::input::{Act, ActRequest, FromAgent, ReservationReply};
-use crate::session::{Asked, Presence, Reader, Session};
+use crate::session::{OutboundId, Presence, Reader, Session};
 use crate::shard::api::messages::{Query, Reply, ToAgent, ToSession};
 use crate::shard::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
 use crate::shard::worker::Key;
@@ -239,9 +239,9 @@ pub struct OpenJournal {
     /// Whether the matchmaker may have it listed as waiting or available.
     pub announced: bool,
     /// The outbound request in flight.
-    pub outbound: Option<Asked>,
+    pub outbound: Option<OutboundId>,
     /// The last turn that a bot accepted with status 202.
-    pub deferred: Option<Asked>,
+    pub deferred: Option<OutboundId>,
 }
 
 impl OpenJournal {
