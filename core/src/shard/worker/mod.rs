@@ -252,7 +252,7 @@ impl Worker {
             Completion::Fenced
         });
         self.watch_center();
-        self.read_list();
+        self.read_list(false);
         loop {
             let work = self.next_work().await;
             self.detect_clock_change();

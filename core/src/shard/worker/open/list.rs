@@ -2,7 +2,8 @@
 //! starts. A row is never deleted before its replacement is stored and checked.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
+
+use futures_util::future::OptionFuture;
 
 use crate::limits;
 use crate::shard::history::reading::{self as history, Opened};
@@ -25,9 +26,13 @@ pub(crate) struct Relisting {
 
 impl Worker {
     /// Reads the shard's active list after a takeover.
-    pub(crate) fn read_list(&mut self) {
+    pub(crate) fn read_list(&mut self, is_retry: bool) {
+        let delay = is_retry.then(|| self.shared.runtime.sleep(backoff(0)));
         let (rows, recovery, shard) = (self.shared.rows.clone(), self.shared.recovery.clone(), self.shard);
-        self.wait(async move { Completion::Listed(read_active_list(&*rows, &recovery, shard).await) });
+        self.wait(async move {
+            OptionFuture::from(delay).await;
+            Completion::Listed(read_active_list(&*rows, &recovery, shard).await)
+        });
     }
 
     pub(crate) fn on_active_list(&mut self, result: Result<Active, ReadError>) {
@@ -35,7 +40,7 @@ impl Worker {
             Ok(active) => active,
             Err(error) => {
                 tracing::warn!(shard = self.shard, error = %error, "could not read the active list; retrying");
-                return self.retry_read_list();
+                return self.read_list(true);
             }
         };
         let later = |(place, _): &(ListPosition, JournalId)| place.epoch > self.epoch;
@@ -63,15 +68,6 @@ impl Worker {
     /// A permit for takeover work that no request is waiting for. All shards share the permits.
     pub(crate) fn recovery_permit(&self) -> impl Future<Output = Option<RecoveryPermit>> + Send + 'static {
         self.shared.recovery.next()
-    }
-
-    fn retry_read_list(&mut self) {
-        let sleep = self.shared.runtime.sleep(Duration::from_millis(limits::REWRITE_AFTER));
-        let (rows, recovery, shard) = (self.shared.rows.clone(), self.shared.recovery.clone(), self.shard);
-        self.wait(async move {
-            sleep.await;
-            Completion::Listed(read_active_list(&*rows, &recovery, shard).await)
-        });
     }
 
     /// Opens the listed journals one at a time as permits arrive, so that requests are not delayed. A request
@@ -184,9 +180,7 @@ impl Worker {
         let write = self.shared.rows.write(relisting.batch.clone());
         let pause = (relisting.tries > 0).then(|| self.shared.runtime.sleep(backoff(relisting.tries)));
         self.wait(async move {
-            if let Some(pause) = pause {
-                pause.await;
-            }
+            OptionFuture::from(pause).await;
             let result = write.await;
             Completion::Relisted(relisting, result)
         });
