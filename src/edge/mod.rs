@@ -5,6 +5,7 @@
 //! |---|---|
 //! | [`api`] | the public routes, and what staff routes share with them |
 //! | [`mod@staff`] | the staff routes |
+//! | [`acts`] | the routes and socket operations that change a session |
 //! | [`gms`] | the chat API of Genesys Mobile Services, for clients that exist |
 //! | [`live`] | WebSocket connections and followers |
 //! | [`transcript`] | transcripts as JSON and XML, records as CSV |
@@ -14,6 +15,7 @@
 //! | [`resource`], [`mod@openapi`] | how routes are declared; the documents made from them |
 //! | [`pages`] | the built-in web pages |
 
+pub mod acts;
 pub mod api;
 pub mod auth;
 mod drain;

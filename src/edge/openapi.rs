@@ -21,7 +21,9 @@ pub fn document(routes: OpenApiRouter<Arc<ApiState>>, surface: Surface) -> Strin
 }
 
 fn split(routes: OpenApiRouter<Arc<ApiState>>, surface: Surface) -> (Router<Arc<ApiState>>, OpenApi) {
-    OpenApiRouter::with_openapi(head(surface)).merge(routes).split_for_parts()
+    let (router, mut document) = OpenApiRouter::with_openapi(head(surface)).merge(routes).split_for_parts();
+    super::acts::describe_sockets(&mut document, surface);
+    (router, document)
 }
 
 /// The routes with their document at `/openapi.json`, and the schema of structured messages.

@@ -1,19 +1,140 @@
-//! From the wire's words to what is asked of a session. Both REST and WebSocket come through here, so that they mean the
-//! same. Never checks limits or rights: the session does.
+//! Converts request bodies to acts, for both REST and WebSocket. The session checks limits and permissions.
 
+use serde::de::DeserializeOwned;
+use utoipa::ToSchema;
+
+use super::bodies;
+use super::content::rich;
 use super::errors::{Code, Problem};
 use crate::session::event::{AfterLeave, Notice, Target};
 use crate::session::input::Act;
 use crate::types::file::FileId;
 use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq};
 
-use super::bodies;
-use super::content::rich;
-use super::frames::{Frame, Op, Word};
+/// The request body of an act. One line in `edge::acts` gives it a route and a socket operation.
+pub trait ActBody: DeserializeOwned + ToSchema + Send + 'static {
+    /// Converts the body to its act.
+    fn into_write(self) -> Write;
+}
 
-/// Who may see it: one party, a named audience, or everyone.
-pub fn audience(to: Option<u32>, word: Option<&str>) -> Result<Audience, Problem> {
-    match (to, word) {
+/// A parsed act with its idempotency fields.
+#[derive(Debug)]
+pub struct Write {
+    /// The caller's idempotency ID.
+    pub id: Option<String>,
+    /// The last seq that the caller knew at its first attempt.
+    pub after: Option<u64>,
+    /// The act, or the invalid field. An invalid ID is reported first.
+    pub act: Result<Act, Problem>,
+}
+
+impl ActBody for bodies::Send {
+    fn into_write(self) -> Write {
+        let act = audience(self.to, self.audience.as_deref()).and_then(|audience| {
+            // With structured content, the session reports the missing text as an empty one.
+            if self.text.is_none() && self.content.is_none() && self.answer.is_none() {
+                return Err(Problem::field(Code::MalformedJson, "text", "missing field `text`"));
+            }
+            let rich = rich(self.content, self.answer)?;
+            Ok(Act::Send { text: self.text.unwrap_or_default(), rich, audience })
+        });
+        Write { id: self.id, after: self.after, act }
+    }
+}
+
+impl ActBody for bodies::Notice {
+    fn into_write(mut self) -> Write {
+        let (id, after) = (self.id.take(), self.after);
+        let audience = audience(self.to, self.audience.as_deref());
+        Write {
+            id,
+            after,
+            act: audience.and_then(|audience| Ok(Act::Notice { notice: notice(self)?, audience })),
+        }
+    }
+}
+
+fn notice(body: bodies::Notice) -> Result<Notice, Problem> {
+    match body.kind.as_str() {
+        "url" => Ok(Notice::Url(required("url", body.url)?)),
+        "custom" => {
+            Ok(Notice::Custom { name: required("name", body.name)?, data: body.data.unwrap_or_default() })
+        }
+        "file" if body.file.as_deref().is_some_and(FileId::is_claimed) => Err(Problem::malformed(
+            "file",
+            "A notice cannot refer to a stored file; upload it with `POST /v1/sessions/{session}/files`.",
+        )),
+        "file" => Ok(Notice::File {
+            file: required("file", body.file)?,
+            name: required("name", body.name)?,
+            bytes: required("bytes", body.bytes)?,
+            mime: required("mime", body.mime)?,
+        }),
+        "nick" => Ok(Notice::Nick(required("nick", body.nick)?)),
+        "read" => Ok(Notice::Read(Seq(required("seq", body.seq)?))),
+        _ => Err(Problem::malformed("kind", "`kind` must be one of url, custom, file, nick, read")),
+    }
+}
+
+impl ActBody for bodies::Data {
+    fn into_write(self) -> Write {
+        Write { id: self.id, after: self.after, act: Ok(Act::Data { set: self.set, remove: self.remove }) }
+    }
+}
+
+impl ActBody for bodies::Leave {
+    fn into_write(self) -> Write {
+        let then = match self.then.as_deref() {
+            None | Some("close_if_no_agent") => Ok(AfterLeave::CloseIfNoAgent),
+            Some("keep") => Ok(AfterLeave::Keep),
+            Some("close") => Ok(AfterLeave::Close),
+            Some(_) => {
+                Err(Problem::malformed("then", "`then` must be one of keep, close_if_no_agent, close"))
+            }
+        };
+        Write { id: self.id, after: None, act: then.map(|then| Act::Leave { then }) }
+    }
+}
+
+impl ActBody for bodies::Close {
+    fn into_write(self) -> Write {
+        Write { id: self.id, after: None, act: Ok(Act::Close) }
+    }
+}
+
+impl ActBody for bodies::Conclude {
+    fn into_write(self) -> Write {
+        let act = Ok(Act::Conclude { disposition: self.disposition, note: self.note });
+        Write { id: self.id, after: None, act }
+    }
+}
+
+impl ActBody for bodies::Transfer {
+    fn into_write(self) -> Write {
+        let target = match (self.agent, self.queue) {
+            (Some(agent), None) => Ok(Target::Agent(AgentId(agent))),
+            (None, Some(queue)) => Ok(Target::Queue(queue)),
+            _ => Err(Problem::malformed("agent", "A transfer needs exactly one of `agent` and `queue`.")),
+        };
+        Write { id: self.id, after: None, act: target.map(|target| Act::Transfer { target }) }
+    }
+}
+
+impl ActBody for bodies::Note {
+    fn into_write(self) -> Write {
+        Write { id: self.id, after: None, act: Ok(Act::Note { text: self.text }) }
+    }
+}
+
+impl ActBody for bodies::Disposition {
+    fn into_write(self) -> Write {
+        Write { id: self.id, after: None, act: Ok(Act::Disposition { code: self.code }) }
+    }
+}
+
+/// Parses the recipients: one party, a named group, or by default everyone.
+pub fn audience(to: Option<u32>, group: Option<&str>) -> Result<Audience, Problem> {
+    match (to, group) {
         (Some(_), Some(_)) => Err(Problem::malformed("audience", "`to` and `audience` cannot be combined")),
         (Some(party), None) => Ok(Audience::Only(PartyId(party))),
         (None, None | Some("all")) => Ok(Audience::All),
@@ -25,7 +146,7 @@ pub fn audience(to: Option<u32>, word: Option<&str>) -> Result<Audience, Problem
     }
 }
 
-/// An id that a client gave: 1 to 64 visible ASCII characters.
+/// Parses an idempotency ID: 1 to 64 visible ASCII characters.
 pub fn message_id(text: &str) -> Result<MessageId, Problem> {
     if (1..=64).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_graphic()) {
         Ok(MessageId(text.to_owned()))
@@ -34,159 +155,22 @@ pub fn message_id(text: &str) -> Result<MessageId, Problem> {
     }
 }
 
-/// A reservation that a client named.
+/// Parses a required reservation ID.
 pub fn reservation(text: Option<&str>) -> Result<ReservationId, Problem> {
-    let text = required("reservation", text)?;
-    ReservationId::parse(text)
+    ReservationId::parse(required("reservation", text)?)
         .ok_or_else(|| Problem::malformed("reservation", "`reservation` must be 32 hexadecimal digits."))
 }
 
-/// What a leaver asks to happen next.
-pub fn leave(then: Option<&str>) -> Result<Act, Problem> {
-    let then = match then {
-        None | Some("close_if_no_agent") => AfterLeave::CloseIfNoAgent,
-        Some("keep") => AfterLeave::Keep,
-        Some("close") => AfterLeave::Close,
-        Some(_) => {
-            return Err(Problem::malformed("then", "`then` must be one of keep, close_if_no_agent, close"));
-        }
-    };
-    Ok(Act::Leave { then })
-}
-
-/// Where a transfer goes.
-pub fn transfer(agent: Option<&str>, queue: Option<&str>) -> Result<Act, Problem> {
-    let target = match (agent, queue) {
-        (Some(agent), None) => Target::Agent(AgentId(agent.to_owned())),
-        (None, Some(queue)) => Target::Queue(queue.to_owned()),
-        _ => {
-            return Err(Problem::malformed("agent", "A transfer needs exactly one of `agent` and `queue`."));
-        }
-    };
-    Ok(Act::Transfer { target })
-}
-
-/// `true` for ready.
-pub fn state(word: Option<&str>) -> Result<bool, Problem> {
-    match word {
+/// Parses an agent's availability; `true` means ready.
+pub fn state(name: Option<&str>) -> Result<bool, Problem> {
+    match name {
         Some("ready") => Ok(true),
         Some("not_ready") => Ok(false),
         _ => Err(Problem::malformed("state", "`state` must be one of ready, not_ready")),
     }
 }
 
-/// The parts of a notice, from a body or a frame.
-#[derive(Debug)]
-pub struct NoticeParts<'a> {
-    pub kind: &'a str,
-    pub url: Option<&'a str>,
-    pub name: Option<&'a str>,
-    pub data: Option<&'a str>,
-    pub file: Option<&'a str>,
-    pub bytes: Option<u64>,
-    pub mime: Option<&'a str>,
-    pub nick: Option<&'a str>,
-    pub seq: Option<u64>,
-}
-
-/// A notice from its parts.
-pub fn notice(parts: &NoticeParts<'_>) -> Result<Notice, Problem> {
-    match parts.kind {
-        "url" => Ok(Notice::Url(required("url", parts.url)?.to_owned())),
-        "custom" => Ok(Notice::Custom {
-            name: required("name", parts.name)?.to_owned(),
-            data: parts.data.unwrap_or_default().to_owned(),
-        }),
-        "file" if parts.file.is_some_and(FileId::is_claimed) => Err(Problem::malformed(
-            "file",
-            "A notice cannot refer to a stored file; upload it with `POST /v1/sessions/{session}/files`.",
-        )),
-        "file" => Ok(Notice::File {
-            file: required("file", parts.file)?.to_owned(),
-            name: required("name", parts.name)?.to_owned(),
-            bytes: required("bytes", parts.bytes)?,
-            mime: required("mime", parts.mime)?.to_owned(),
-        }),
-        "nick" => Ok(Notice::Nick(required("nick", parts.nick)?.to_owned())),
-        "read" => Ok(Notice::Read(Seq(required("seq", parts.seq)?))),
-        _ => Err(Problem::malformed("kind", "`kind` must be one of url, custom, file, nick, read")),
-    }
-}
-
-impl bodies::Notice {
-    /// What it asks for.
-    pub fn act(&self) -> Result<Act, Problem> {
-        let parts = NoticeParts {
-            kind: &self.kind,
-            url: self.url.as_deref(),
-            name: self.name.as_deref(),
-            data: self.data.as_deref(),
-            file: self.file.as_deref(),
-            bytes: self.bytes,
-            mime: self.mime.as_deref(),
-            nick: self.nick.as_deref(),
-            seq: self.seq,
-        };
-        let audience = audience(self.to, self.audience.as_deref())?;
-        Ok(Act::Notice { notice: notice(&parts)?, audience })
-    }
-}
-
-impl Frame<'_> {
-    /// What it asks of a session; `None` for what is not asked of one.
-    pub fn act(&mut self) -> Result<Option<Act>, Problem> {
-        let act = match self.op {
-            Op::Send => Act::Send {
-                audience: audience(self.to, self.audience.as_deref())?,
-                text: required("text", self.text.take())?.into_owned(),
-                rich: rich(self.content.take().map(|it| *it), self.answer.take().map(|it| *it))?,
-            },
-            Op::Notice => self.notice()?,
-            Op::Typing => Act::Typing {
-                on: self.on.unwrap_or(true),
-                preview: self.preview.take().map(Word::into_owned),
-            },
-            Op::Data => Act::Data {
-                set: self.set.take().unwrap_or_default(),
-                remove: self.remove.take().unwrap_or_default(),
-            },
-            Op::Leave => leave(self.then.as_deref())?,
-            Op::Close => Act::Close,
-            Op::Accept => Act::Accept { reservation: reservation(self.reservation.as_deref())? },
-            Op::Decline => Act::Decline { reservation: reservation(self.reservation.as_deref())? },
-            Op::Conclude => Act::Conclude {
-                disposition: self.disposition.take().map(Word::into_owned),
-                note: self.note.take().map(Word::into_owned),
-            },
-            Op::Transfer => transfer(self.agent.as_deref(), self.queue.as_deref())?,
-            Op::Note => Act::Note { text: required("text", self.text.take())?.into_owned() },
-            Op::Disposition => Act::Disposition { code: required("code", self.code.take())?.into_owned() },
-            Op::Ping | Op::Watch | Op::Unwatch | Op::State | Op::Join | Op::Follow | Op::Unfollow => {
-                return Ok(None);
-            }
-        };
-        Ok(Some(act))
-    }
-
-    fn notice(&self) -> Result<Act, Problem> {
-        let parts = NoticeParts {
-            kind: required("kind", self.kind.as_deref())?,
-            url: self.url.as_deref(),
-            name: self.name.as_deref(),
-            data: self.data.as_deref(),
-            file: self.file.as_deref(),
-            bytes: self.bytes,
-            mime: self.mime.as_deref(),
-            nick: self.nick.as_deref(),
-            seq: self.seq,
-        };
-        let audience = audience(self.to, self.audience.as_deref())?;
-        Ok(Act::Notice { notice: notice(&parts)?, audience })
-    }
-}
-
-/// A field that must be there.
+/// Rejects a missing field.
 pub fn required<T>(field: &'static str, value: Option<T>) -> Result<T, Problem> {
-    let missing = || Problem::field(Code::Malformed, field, format!("`{field}` is missing"));
-    value.ok_or_else(missing)
+    value.ok_or_else(|| Problem::field(Code::Malformed, field, format!("`{field}` is missing")))
 }

@@ -1,5 +1,5 @@
-//! Bodies of requests, as the OpenAPI document shows them. Unknown fields are refused, so that a misspelt `after` does
-//! not silently cost its protection. Never checks more than the shape; limits belong to the session.
+//! Request bodies. Unknown fields are rejected, so that a misspelled `after` does not silently lose its
+//! protection. Doc comments become OpenAPI descriptions.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,6 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::content::{AnswerJson, ContentJson};
-use super::errors::{Code, Problem};
 pub use crate::json::bot_turn::{BotAct, BotTurn};
 
 /// Create a session as a customer.
@@ -87,21 +86,6 @@ pub struct Send {
     pub audience: Option<String>,
 }
 
-impl Send {
-    /// The text. What is without any is not the body that is expected here; of content or an answer it is the field that lacks.
-    pub fn take_text(&mut self) -> Result<String, Problem> {
-        match self.text.take() {
-            Some(text) => Ok(text),
-            None if self.content.is_some() || self.answer.is_some() => Ok(String::new()),
-            None => Err(Problem {
-                detail: "missing field `text`".into(),
-                field: Some("text".into()),
-                ..Code::MalformedJson.into()
-            }),
-        }
-    }
-}
-
 /// Send a notice: a link, file, nickname change, read receipt or custom event.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -174,6 +158,16 @@ pub struct Leave {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Bare {
+    /// The caller's idempotency ID for this request.
+    pub id: Option<String>,
+}
+
+/// A request with no fields other than its ID.
+// The body of `close`, under its released name. A type of its own, because a body determines its act.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, rename = "Bare")]
+#[schema(as = Bare)]
+pub struct Close {
     /// The caller's idempotency ID for this request.
     pub id: Option<String>,
 }

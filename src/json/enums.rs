@@ -1,160 +1,120 @@
-//! The fixed words of the wire, each beside the domain's own. Never more than a table per type.
+//! The JSON names of domain enums. A variant that is missing here does not compile.
 
-use serde::ser::{Serialize, SerializeMap, Serializer};
+use serde::Serialize;
+use utoipa::ToSchema;
 
 use crate::center::StaffRole;
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, GoneWhy, LeaveReason, OfferEnd, StopWhy};
 use crate::session::{Phase, RecordState};
 use crate::types::{Audience, PartyId, Role};
 
-/// Who may see something, as clients write and read it.
-#[derive(Clone, Copy, Debug)]
-pub struct AudienceJson(pub Audience);
+/// `Json(Domain) as Schema { Variant = "name", .. }` declares a string enum that converts from a domain enum.
+macro_rules! json_enums {
+    ($(#[doc = $doc:tt] $json:ident($domain:ident) as $schema:ident { $($variant:ident = $name:tt),+ })+) => {$(
+        #[doc = $doc]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+        #[schema(as = $schema)]
+        pub enum $json {
+            $(#[serde(rename = $name)] $variant,)+
+        }
 
-impl Serialize for AudienceJson {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match self.0 {
-            Audience::All => serializer.serialize_str("all"),
-            Audience::Staff => serializer.serialize_str("staff"),
-            Audience::Supervisors => serializer.serialize_str("supervisors"),
-            Audience::Nobody => serializer.serialize_str("nobody"),
-            Audience::Only(PartyId(party)) => {
-                let mut map = serializer.serialize_map(Some(1))?;
-                map.serialize_entry("only", &party)?;
-                map.end()
+        impl $json {
+            /// The name in JSON.
+            #[must_use]
+            pub const fn as_str(self) -> &'static str {
+                match self { $(Self::$variant => $name,)+ }
             }
+        }
+
+        impl From<$domain> for $json {
+            fn from(value: $domain) -> Self {
+                match value { $($domain::$variant => Self::$variant,)+ }
+            }
+        }
+    )+};
+}
+
+json_enums! {
+    /// A party's role in a session.
+    RoleJson(Role) as Role {
+        Customer = "customer", Agent = "agent", Supervisor = "supervisor", Bot = "bot", Flow = "flow",
+        System = "system"
+    }
+    /// A role of a staff member or API key.
+    StaffRoleJson(StaffRole) as StaffRole { Agent = "agent", Supervisor = "supervisor", Admin = "admin" }
+    /// A session is `online` during the chat, `offline` during wrap-up, and then `stopped`.
+    SessionState(Phase) as SessionState {
+        Unborn = "new", Online = "online", Offline = "offline", Stopped = "stopped"
+    }
+    /// The state of a session's record.
+    RecordStateJson(RecordState) as RecordState {
+        New = "new", Open = "open", Offline = "offline", Closed = "closed"
+    }
+    /// Why a party left.
+    LeaveReasonJson(LeaveReason) as LeaveReason {
+        Own = "own", Absent = "absent", Removed = "removed", Closed = "closed", Idle = "idle",
+        Transferred = "transferred"
+    }
+    /// What a leaving party asked to happen to the chat.
+    AfterLeaveJson(AfterLeave) as AfterLeave {
+        Keep = "keep", CloseIfNoAgent = "close_if_no_agent", Close = "close"
+    }
+    /// Why an offer ended without an assignment.
+    OfferEndReasonJson(OfferEnd) as OfferEndReason {
+        Declined = "declined", TimedOut = "timed_out", Withdrawn = "withdrawn", AgentGone = "agent_gone"
+    }
+    /// Why an agent's assignment ended.
+    ConcludeReasonJson(ConcludeWhy) as ConcludeReason {
+        Done = "done", Transferred = "transferred", Left = "left", TooLong = "too_long"
+    }
+    /// Why the chat closed.
+    CloseReasonJson(CloseWhy) as CloseReason {
+        Asked = "asked", AfterLeave = "after_leave", Empty = "empty", LongestWait = "longest_wait",
+        Idle = "idle", Flow = "flow"
+    }
+    /// Why the interaction ended.
+    StopReasonJson(StopWhy) as StopReason { Done = "done", TooLong = "too_long" }
+    /// Who deleted a file: its sender, staff, or the retention rule.
+    FileGoneReasonJson(GoneWhy) as FileGoneReason { Sender = "sender", Staff = "staff", Rule = "rule" }
+}
+
+/// Who may see an event or a party: a group, or `only` one party and the sender.
+#[derive(Clone, Copy, Debug, Serialize, ToSchema)]
+#[serde(untagged)]
+#[schema(as = Audience)]
+pub enum AudienceJson {
+    Group(AudienceGroup),
+    Direct { only: u32 },
+}
+
+/// A group of readers. Events for `nobody` are internal and never delivered.
+#[derive(Clone, Copy, Debug, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum AudienceGroup {
+    All,
+    Staff,
+    Supervisors,
+    Nobody,
+}
+
+impl From<Audience> for AudienceJson {
+    fn from(audience: Audience) -> Self {
+        match audience {
+            Audience::All => Self::Group(AudienceGroup::All),
+            Audience::Staff => Self::Group(AudienceGroup::Staff),
+            Audience::Supervisors => Self::Group(AudienceGroup::Supervisors),
+            Audience::Nobody => Self::Group(AudienceGroup::Nobody),
+            Audience::Only(PartyId(only)) => Self::Direct { only },
         }
     }
 }
 
-/// The word of a party's role.
-#[must_use]
-pub const fn role(role: Role) -> &'static str {
-    match role {
-        Role::Customer => "customer",
-        Role::Agent => "agent",
-        Role::Supervisor => "supervisor",
-        Role::Bot => "bot",
-        Role::Flow => "flow",
-        Role::System => "system",
-    }
-}
-
-/// The word of a staff member's role.
-#[must_use]
-pub const fn staff_role(role: StaffRole) -> &'static str {
-    match role {
-        StaffRole::Agent => "agent",
-        StaffRole::Supervisor => "supervisor",
-        StaffRole::Admin => "admin",
-    }
-}
-
-/// The word of a session's state.
-#[must_use]
-pub const fn phase(phase: Phase) -> &'static str {
-    match phase {
-        Phase::Unborn => "new",
-        Phase::Online => "online",
-        Phase::Offline => "offline",
-        Phase::Stopped => "stopped",
-    }
-}
-
-/// The word of a record's state.
-#[must_use]
-pub const fn record_state(state: RecordState) -> &'static str {
-    match state {
-        RecordState::New => "new",
-        RecordState::Open => "open",
-        RecordState::Offline => "offline",
-        RecordState::Closed => "closed",
-    }
-}
-
-/// The state of the session that a record is of.
+/// The phase of the session whose record is in this state.
 #[must_use]
 pub const fn session_state(state: RecordState) -> Phase {
     match state {
         RecordState::New | RecordState::Open => Phase::Online,
         RecordState::Offline => Phase::Offline,
         RecordState::Closed => Phase::Stopped,
-    }
-}
-
-/// The word of a leave's reason.
-#[must_use]
-pub const fn leave_reason(reason: LeaveReason) -> &'static str {
-    match reason {
-        LeaveReason::Own => "own",
-        LeaveReason::Absent => "absent",
-        LeaveReason::Removed => "removed",
-        LeaveReason::Closed => "closed",
-        LeaveReason::Idle => "idle",
-        LeaveReason::Transferred => "transferred",
-    }
-}
-
-/// The word of an after-action.
-#[must_use]
-pub const fn after_leave(then: AfterLeave) -> &'static str {
-    match then {
-        AfterLeave::Keep => "keep",
-        AfterLeave::CloseIfNoAgent => "close_if_no_agent",
-        AfterLeave::Close => "close",
-    }
-}
-
-/// The word of an offer's end.
-#[must_use]
-pub const fn offer_end(why: OfferEnd) -> &'static str {
-    match why {
-        OfferEnd::Declined => "declined",
-        OfferEnd::TimedOut => "timed_out",
-        OfferEnd::Withdrawn => "withdrawn",
-        OfferEnd::AgentGone => "agent_gone",
-    }
-}
-
-/// The word of a conclusion's reason.
-#[must_use]
-pub const fn conclude_why(why: ConcludeWhy) -> &'static str {
-    match why {
-        ConcludeWhy::Done => "done",
-        ConcludeWhy::Transferred => "transferred",
-        ConcludeWhy::Left => "left",
-        ConcludeWhy::TooLong => "too_long",
-    }
-}
-
-/// The word of a close's reason.
-#[must_use]
-pub const fn close_why(why: CloseWhy) -> &'static str {
-    match why {
-        CloseWhy::Asked => "asked",
-        CloseWhy::AfterLeave => "after_leave",
-        CloseWhy::Empty => "empty",
-        CloseWhy::LongestWait => "longest_wait",
-        CloseWhy::Idle => "idle",
-        CloseWhy::Flow => "flow",
-    }
-}
-
-/// The word for who had a file deleted.
-#[must_use]
-pub const fn gone_why(why: GoneWhy) -> &'static str {
-    match why {
-        GoneWhy::Sender => "sender",
-        GoneWhy::Staff => "staff",
-        GoneWhy::Rule => "rule",
-    }
-}
-
-/// The word of a stop's reason.
-#[must_use]
-pub const fn stop_why(why: StopWhy) -> &'static str {
-    match why {
-        StopWhy::Done => "done",
-        StopWhy::TooLong => "too_long",
     }
 }

@@ -1,240 +1,365 @@
-//! One event as JSON, for one kind of reader: customers do not see sign-in names, units or staff's userdata. Whether the
-//! reader may see the event at all was decided by the owner (promise P7).
+//! A session event as JSON. The journal's owner decides whether a reader sees an event at all (promise P7);
+//! this mapping decides which fields a customer sees. Doc comments become OpenAPI descriptions.
+
+#![deny(clippy::wildcard_enum_match_arm)]
 
 use std::collections::BTreeMap;
 
-use serde::ser::{Serialize, SerializeMap, Serializer};
+use serde::Serialize;
+use utoipa::ToSchema;
 
 use super::content::{AnswerJson, ContentJson};
 use super::enums::{
-    AudienceJson, after_leave, close_why, conclude_why, gone_why, leave_reason, offer_end, role, stop_why,
+    AfterLeaveJson, AudienceJson, CloseReasonJson, ConcludeReasonJson, FileGoneReasonJson, LeaveReasonJson,
+    OfferEndReasonJson, RoleJson, StopReasonJson,
 };
 use super::time::Moment;
 use crate::session::content::Rich;
 use crate::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit, StepState, Target};
-use crate::types::PartyId;
 use crate::types::file::FileId;
 
-/// An event as a reader of one kind sees it.
-#[derive(Clone, Copy, Debug)]
+/// An entry of a session's journal, identified by `type` and, for a notice, by `kind`. Later releases add
+/// types, kinds, fields and enum values: a client must ignore what it does not know, and still advance `seq`.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Event)]
 pub struct EventJson<'a> {
-    /// The event.
-    pub event: &'a Event,
-    /// Whether the reader is staff or an integration.
-    pub staff: bool,
+    /// Position in the journal. A reader sees gaps where events are hidden from it.
+    seq: u64,
+    at: Moment,
+    /// The party that caused the event.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    by: Option<u32>,
+    /// Staff only: the agent who caused the event without being a party.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    by_staff: Option<&'a str>,
+    /// Staff only: the name of the API key that caused the event.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    by_integration: Option<&'a str>,
+    audience: AudienceJson,
+    /// The sender's idempotency ID, on the first event of a write.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    id: Option<&'a str>,
+    /// In how many places sensitive data was masked. Absent if there were none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    masked: Option<u32>,
+    #[serde(flatten)]
+    #[schema(inline)]
+    kind: EventKindJson<'a>,
 }
 
-impl Serialize for EventJson<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let event = self.event;
-        let mut map = serializer.serialize_map(None)?;
-        map.serialize_entry("seq", &event.seq.0)?;
-        map.serialize_entry("at", &Moment(event.at))?;
-        match &event.by {
-            Actor::Party(PartyId(party)) => map.serialize_entry("by", party)?,
-            Actor::Staff(agent) if self.staff => map.serialize_entry("by_staff", &agent.0)?,
-            Actor::Integration(name) if self.staff => map.serialize_entry("by_integration", name)?,
-            Actor::Staff(_) | Actor::Integration(_) | Actor::System => {}
-        }
-        map.serialize_entry("audience", &AudienceJson(event.audience))?;
-        map.serialize_entry("type", kind(&event.what))?;
-        if let Some(id) = &event.id {
-            map.serialize_entry("id", &id.0)?;
-        }
-        if event.masked > 0 {
-            map.serialize_entry("masked", &event.masked)?;
-        }
-        what(&mut map, &event.what, self.staff)?;
-        map.end()
-    }
+#[derive(Serialize, ToSchema)]
+#[serde(tag = "type", rename_all = "snake_case")]
+enum EventKindJson<'a> {
+    /// The first event of a session. Customers see only `service` and the `customer.` keys of `data`.
+    Created {
+        service: &'a str,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        unit: Option<&'a str>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        contact: Option<&'a BTreeMap<String, String>>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        identity: Option<&'a str>,
+        data: BTreeMap<&'a str, &'a str>,
+    },
+    /// A party joined.
+    Joined {
+        party: PartyJson<'a>,
+    },
+    /// A party left.
+    Left {
+        party: u32,
+        reason: LeaveReasonJson,
+        then: AfterLeaveJson,
+    },
+    /// A party has been disconnected for a while.
+    Away {
+        party: u32,
+    },
+    /// A party that was away is connected again.
+    Back {
+        party: u32,
+    },
+    /// A text, with at most one of `content`, `answer` and the `attributes` of a Genesys client.
+    Message {
+        text: &'a str,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        content: Option<ContentJson>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        answer: Option<AnswerJson>,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        attributes: Option<&'a BTreeMap<String, String>>,
+    },
+    Notice(#[schema(inline)] NoticeJson<'a>),
+    /// Userdata changed.
+    Data {
+        set: &'a BTreeMap<String, String>,
+        removed: &'a [String],
+    },
+    /// A flow step began, or is done with a `result`.
+    Flow {
+        step: &'a str,
+        state: FlowStepState,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        result: Option<&'a str>,
+    },
+    /// The session waits in a queue. A higher `priority` is served first.
+    Queued {
+        queue: &'a str,
+        priority: i32,
+        since: Moment,
+    },
+    /// The session was offered to an agent.
+    Offered {
+        reservation: String,
+        agent: &'a str,
+        queue: &'a str,
+        deadline: Moment,
+    },
+    /// An offer ended without an assignment.
+    OfferEnded {
+        reservation: String,
+        why: OfferEndReasonJson,
+    },
+    /// An agent accepted the offer.
+    Assigned {
+        reservation: String,
+        agent: &'a str,
+    },
+    /// An agent's assignment ended.
+    Concluded {
+        reservation: String,
+        agent: &'a str,
+        why: ConcludeReasonJson,
+    },
+    /// The session was transferred.
+    Transferred {
+        to: TransferTarget<'a>,
+    },
+    /// The disposition was set.
+    Disposition {
+        code: &'a str,
+    },
+    /// A note by staff.
+    Note {
+        text: &'a str,
+    },
+    /// The chat is idle, and closes at `closes_at` unless someone writes.
+    IdleAlert {
+        closes_at: Moment,
+    },
+    /// The chat closed; wrap-up may follow.
+    Closed {
+        why: CloseReasonJson,
+    },
+    /// The interaction ended. This is the last event.
+    Stopped {
+        why: StopReasonJson,
+    },
+    /// The file shared by the event with the seq `of` was deleted.
+    FileGone {
+        of: u64,
+        why: FileGoneReasonJson,
+    },
+    /// Internal bookkeeping, which is never delivered.
+    Settled,
+    /// An event written by a later release, which this server cannot read.
+    Later,
 }
 
-/// The word of an event's type.
-#[must_use]
-pub const fn kind(what: &EventKind) -> &'static str {
-    match what {
-        EventKind::Created(_) => "created",
-        EventKind::Joined(_) => "joined",
-        EventKind::Left { .. } => "left",
-        EventKind::Away(_) => "away",
-        EventKind::Back(_) => "back",
-        EventKind::Message { .. } => "message",
-        EventKind::Notice(_) => "notice",
-        EventKind::Data { .. } => "data",
-        EventKind::Step { .. } => "flow",
-        EventKind::Queued { .. } => "queued",
-        EventKind::Offered { .. } => "offered",
-        EventKind::OfferEnded { .. } => "offer_ended",
-        EventKind::Assigned { .. } => "assigned",
-        EventKind::Concluded { .. } => "concluded",
-        EventKind::Transferred(_) => "transferred",
-        EventKind::Disposition { .. } => "disposition",
-        EventKind::Note { .. } => "note",
-        EventKind::IdleAlert { .. } => "idle_alert",
-        EventKind::Closed { .. } => "closed",
-        EventKind::Stopped { .. } => "stopped",
-        EventKind::Settled { .. } => "settled",
-        EventKind::FileGone { .. } => "file_gone",
-        EventKind::Unknown(_) => "later",
-    }
+#[derive(Serialize, ToSchema)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+enum NoticeJson<'a> {
+    /// A page to open.
+    Url { url: &'a str },
+    /// Data for programs.
+    Custom { name: &'a str, data: &'a str },
+    /// A shared file.
+    File {
+        file: &'a str,
+        name: &'a str,
+        bytes: u64,
+        mime: &'a str,
+        /// Present if the server stores the file: `GET /v1/sessions/{session}/files/{seq}` returns a link.
+        #[serde(skip_serializing_if = "std::ops::Not::not")]
+        here: bool,
+        /// With `here`: whether a virus scanner checked the file.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        scanned: Option<bool>,
+    },
+    /// The sender's new nickname.
+    Nick { nick: &'a str },
+    /// The sender has read all events up to the seq `read`.
+    Read { read: u64 },
 }
 
-fn what<M: SerializeMap>(map: &mut M, what: &EventKind, staff: bool) -> Result<(), M::Error> {
-    match what {
-        EventKind::Created(birth) => created(map, birth, staff),
-        EventKind::Joined(party) => map.serialize_entry("party", &PartyJson { party, staff }),
-        EventKind::Left { party, reason, then } => {
-            map.serialize_entry("party", &party.0)?;
-            map.serialize_entry("reason", leave_reason(*reason))?;
-            map.serialize_entry("then", after_leave(*then))
-        }
-        EventKind::Away(party) | EventKind::Back(party) => map.serialize_entry("party", &party.0),
-        EventKind::Message { text, rich } => {
-            map.serialize_entry("text", text)?;
-            match rich.as_deref() {
-                Some(Rich::Content(content)) => map.serialize_entry("content", &ContentJson::from(content)),
-                Some(Rich::Attributes(attributes)) => map.serialize_entry("attributes", attributes),
-                Some(Rich::Answer(answer)) => map.serialize_entry("answer", &AnswerJson::from(answer)),
-                None => Ok(()),
-            }
-        }
-        EventKind::Note { text } => map.serialize_entry("text", text),
-        EventKind::Notice(notice) => self::notice(map, notice),
-        EventKind::Data { set, removed } => {
-            map.serialize_entry("set", set)?;
-            map.serialize_entry("removed", removed)
-        }
-        EventKind::Disposition { code } => map.serialize_entry("code", code),
-        EventKind::FileGone { file, why } => {
-            map.serialize_entry("of", &file.0)?;
-            map.serialize_entry("why", gone_why(*why))
-        }
-        EventKind::IdleAlert { closes_at } => map.serialize_entry("closes_at", &Moment(*closes_at)),
-        EventKind::Closed { why } => map.serialize_entry("why", close_why(*why)),
-        EventKind::Stopped { why } => map.serialize_entry("why", stop_why(*why)),
-        _ => interaction(map, what),
-    }
+/// The progress of a flow step.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum FlowStepState {
+    Begun,
+    Done,
 }
 
-fn interaction<M: SerializeMap>(map: &mut M, what: &EventKind) -> Result<(), M::Error> {
-    match what {
-        EventKind::Step { step, state } => {
-            map.serialize_entry("step", step)?;
-            match state {
-                StepState::Begun | StepState::Entered(_) => map.serialize_entry("state", "begun"),
-                StepState::Done(result) => {
-                    map.serialize_entry("state", "done")?;
-                    map.serialize_entry("result", result)
-                }
-            }
-        }
-        EventKind::Queued { queue, priority, since } => {
-            map.serialize_entry("queue", queue)?;
-            map.serialize_entry("priority", priority)?;
-            map.serialize_entry("since", &Moment(*since))
-        }
-        EventKind::Offered { reservation, agent, queue, deadline } => {
-            map.serialize_entry("reservation", &format_args!("{reservation}"))?;
-            map.serialize_entry("agent", &agent.0)?;
-            map.serialize_entry("queue", queue)?;
-            map.serialize_entry("deadline", &Moment(*deadline))
-        }
-        EventKind::OfferEnded { reservation, why } => {
-            map.serialize_entry("reservation", &format_args!("{reservation}"))?;
-            map.serialize_entry("why", offer_end(*why))
-        }
-        EventKind::Assigned { reservation, agent } => {
-            map.serialize_entry("reservation", &format_args!("{reservation}"))?;
-            map.serialize_entry("agent", &agent.0)
-        }
-        EventKind::Concluded { reservation, agent, why } => {
-            map.serialize_entry("reservation", &format_args!("{reservation}"))?;
-            map.serialize_entry("agent", &agent.0)?;
-            map.serialize_entry("why", conclude_why(*why))
-        }
-        EventKind::Transferred(Target::Agent(agent)) => {
-            map.serialize_entry("to", &BTreeMap::from([("agent", &agent.0)]))
-        }
-        EventKind::Transferred(Target::Queue(queue)) => {
-            map.serialize_entry("to", &BTreeMap::from([("queue", queue)]))
-        }
-        // Bookkeeping between journals has no reader, and the rest is written by the caller.
-        _ => Ok(()),
-    }
+/// An agent's sign-in name, or the name of a queue.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum TransferTarget<'a> {
+    Agent(&'a str),
+    Queue(&'a str),
 }
 
-fn created<M: SerializeMap>(map: &mut M, birth: &SessionInit, staff: bool) -> Result<(), M::Error> {
-    map.serialize_entry("service", &birth.service)?;
-    if staff {
-        map.serialize_entry("unit", &birth.unit)?;
-        map.serialize_entry("contact", &birth.contact)?;
-        if let Some(identity) = &birth.identity {
-            map.serialize_entry("identity", identity)?;
-        }
-        return map.serialize_entry("data", &birth.data);
-    }
-    let own: BTreeMap<_, _> = birth.data.iter().filter(|(key, _)| key.starts_with("customer.")).collect();
-    map.serialize_entry("data", &own)
-}
-
-fn notice<M: SerializeMap>(map: &mut M, notice: &Notice) -> Result<(), M::Error> {
-    match notice {
-        Notice::Url(url) => {
-            map.serialize_entry("kind", "url")?;
-            map.serialize_entry("url", url)
-        }
-        Notice::Custom { name, data } => {
-            map.serialize_entry("kind", "custom")?;
-            map.serialize_entry("name", name)?;
-            map.serialize_entry("data", data)
-        }
-        Notice::File { file, name, bytes, mime } => {
-            map.serialize_entry("kind", "file")?;
-            map.serialize_entry("file", file)?;
-            map.serialize_entry("name", name)?;
-            map.serialize_entry("bytes", bytes)?;
-            map.serialize_entry("mime", mime)?;
-            // Such a file is had by `GET …/files/{seq}`; others lie where `file` says.
-            if let Some(id) = FileId::parse(file) {
-                map.serialize_entry("here", &true)?;
-                map.serialize_entry("scanned", &id.scanned)?;
-            }
-            Ok(())
-        }
-        Notice::Nick(nick) => {
-            map.serialize_entry("kind", "nick")?;
-            map.serialize_entry("nick", nick)
-        }
-        Notice::Read(seq) => {
-            // Not "seq": that is the event's own.
-            map.serialize_entry("kind", "read")?;
-            map.serialize_entry("read", &seq.0)
-        }
-    }
-}
-
-/// A party as a reader of one kind sees it.
-#[derive(Clone, Copy, Debug)]
+/// A participant in a session.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Party)]
 pub struct PartyJson<'a> {
-    /// The party.
-    pub party: &'a Party,
-    /// Whether the reader is staff or an integration.
-    pub staff: bool,
+    /// The party's number, which is never reused within the session.
+    party: u32,
+    role: RoleJson,
+    nick: &'a str,
+    /// Staff only: the agent's sign-in name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    agent: Option<&'a str>,
+    /// Staff only: who may see the party.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    audience: Option<AudienceJson>,
 }
 
-impl Serialize for PartyJson<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let party = self.party;
-        let mut map = serializer.serialize_map(None)?;
-        map.serialize_entry("party", &party.id.0)?;
-        map.serialize_entry("role", role(party.role))?;
-        map.serialize_entry("nick", &party.nick)?;
-        if self.staff {
-            if let Some(agent) = &party.agent {
-                map.serialize_entry("agent", &agent.0)?;
-            }
-            map.serialize_entry("audience", &AudienceJson(party.audience))?;
+impl<'a> PartyJson<'a> {
+    /// The party as staff and integrations see it if `staff` is set, and otherwise as customers do.
+    #[must_use]
+    pub fn new(party: &'a Party, staff: bool) -> Self {
+        Self {
+            party: party.id.0,
+            role: party.role.into(),
+            nick: &party.nick,
+            agent: party.agent.as_ref().filter(|_| staff).map(|agent| agent.0.as_str()),
+            audience: staff.then(|| party.audience.into()),
         }
-        map.end()
+    }
+}
+
+impl<'a> EventJson<'a> {
+    /// The event as staff and integrations see it if `staff` is set, and otherwise as customers do.
+    #[must_use]
+    pub fn new(event: &'a Event, staff: bool) -> Self {
+        let (by, by_staff, by_integration) = match &event.by {
+            Actor::Party(party) => (Some(party.0), None, None),
+            Actor::Staff(agent) if staff => (None, Some(agent.0.as_str()), None),
+            Actor::Integration(name) if staff => (None, None, Some(name.as_str())),
+            Actor::Staff(_) | Actor::Integration(_) | Actor::System => (None, None, None),
+        };
+        Self {
+            seq: event.seq.0,
+            at: Moment(event.at),
+            by,
+            by_staff,
+            by_integration,
+            audience: event.audience.into(),
+            id: event.id.as_ref().map(|id| id.0.as_str()),
+            masked: (event.masked > 0).then_some(event.masked),
+            kind: EventKindJson::new(&event.what, staff),
+        }
+    }
+}
+
+impl<'a> EventKindJson<'a> {
+    fn new(kind: &'a EventKind, staff: bool) -> Self {
+        match kind {
+            EventKind::Created(init) => Self::created(init, staff),
+            EventKind::Joined(party) => Self::Joined { party: PartyJson::new(party, staff) },
+            EventKind::Left { party, reason, then } => {
+                Self::Left { party: party.0, reason: (*reason).into(), then: (*then).into() }
+            }
+            EventKind::Away(party) => Self::Away { party: party.0 },
+            EventKind::Back(party) => Self::Back { party: party.0 },
+            EventKind::Message { text, rich } => Self::message(text, rich.as_deref()),
+            EventKind::Notice(notice) => Self::Notice(notice.into()),
+            EventKind::Data { set, removed } => Self::Data { set, removed },
+            EventKind::Step { step, state: StepState::Begun | StepState::Entered(_) } => {
+                Self::Flow { step, state: FlowStepState::Begun, result: None }
+            }
+            EventKind::Step { step, state: StepState::Done(result) } => {
+                Self::Flow { step, state: FlowStepState::Done, result: Some(result) }
+            }
+            EventKind::Queued { queue, priority, since } => {
+                Self::Queued { queue, priority: *priority, since: Moment(*since) }
+            }
+            EventKind::Offered { reservation, agent, queue, deadline } => {
+                let (reservation, deadline) = (reservation.to_string(), Moment(*deadline));
+                Self::Offered { reservation, agent: &agent.0, queue, deadline }
+            }
+            EventKind::OfferEnded { reservation, why } => {
+                Self::OfferEnded { reservation: reservation.to_string(), why: (*why).into() }
+            }
+            EventKind::Assigned { reservation, agent } => {
+                Self::Assigned { reservation: reservation.to_string(), agent: &agent.0 }
+            }
+            EventKind::Concluded { reservation, agent, why } => {
+                Self::Concluded { reservation: reservation.to_string(), agent: &agent.0, why: (*why).into() }
+            }
+            EventKind::Transferred(target) => match target {
+                Target::Agent(agent) => Self::Transferred { to: TransferTarget::Agent(&agent.0) },
+                Target::Queue(queue) => Self::Transferred { to: TransferTarget::Queue(queue) },
+            },
+            EventKind::Disposition { code } => Self::Disposition { code },
+            EventKind::Note { text } => Self::Note { text },
+            EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
+            EventKind::Closed { why } => Self::Closed { why: (*why).into() },
+            EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },
+            EventKind::FileGone { file, why } => Self::FileGone { of: file.0, why: (*why).into() },
+            EventKind::Settled { .. } => Self::Settled,
+            EventKind::Unknown(_) => Self::Later,
+        }
+    }
+
+    fn created(init: &'a SessionInit, staff: bool) -> Self {
+        let data = init.data.iter().filter(|(key, _)| staff || key.starts_with("customer."));
+        Self::Created {
+            service: &init.service,
+            unit: staff.then_some(init.unit.as_str()),
+            contact: staff.then_some(&init.contact),
+            identity: init.identity.as_deref().filter(|_| staff),
+            data: data.map(|(key, value)| (key.as_str(), value.as_str())).collect(),
+        }
+    }
+
+    fn message(text: &'a str, rich: Option<&'a Rich>) -> Self {
+        let (content, answer, attributes) = match rich {
+            None => (None, None, None),
+            Some(Rich::Content(content)) => (Some(content.into()), None, None),
+            Some(Rich::Answer(answer)) => (None, Some(answer.into()), None),
+            Some(Rich::Attributes(attributes)) => (None, None, Some(attributes)),
+        };
+        Self::Message { text, content, answer, attributes }
+    }
+}
+
+impl<'a> From<&'a Notice> for NoticeJson<'a> {
+    fn from(notice: &'a Notice) -> Self {
+        match notice {
+            Notice::Url(url) => Self::Url { url },
+            Notice::Custom { name, data } => Self::Custom { name, data },
+            Notice::File { file, name, bytes, mime } => {
+                let scanned = FileId::parse(file).map(|id| id.scanned);
+                Self::File { file, name, bytes: *bytes, mime, here: scanned.is_some(), scanned }
+            }
+            Notice::Nick(nick) => Self::Nick { nick },
+            Notice::Read(seq) => Self::Read { read: seq.0 },
+        }
     }
 }

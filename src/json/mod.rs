@@ -10,6 +10,7 @@ pub mod errors;
 pub mod event;
 pub mod frames;
 pub mod responses;
+pub mod schema;
 #[cfg(test)]
 mod tests;
 pub mod time;

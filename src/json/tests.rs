@@ -1,9 +1,9 @@
-//! The wire's shapes, as clients have them in front of them.
+//! Timestamps, what customers may see of an event, and parsing of client frames.
 
 use std::collections::BTreeMap;
 
 use super::event::EventJson;
-use super::frames::{Frame, Op, Word};
+use super::frames::{Frame, Op, Text};
 use super::time::{Moment, parse};
 use crate::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit};
 use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
@@ -21,11 +21,11 @@ fn event(by: Actor, audience: Audience, what: EventKind) -> Event {
 }
 
 fn json(event: &Event, staff: bool) -> serde_json::Value {
-    serde_json::to_value(EventJson { event, staff }).unwrap()
+    serde_json::to_value(EventJson::new(event, staff)).unwrap()
 }
 
 #[test]
-fn a_moment_is_what_jiff_says_too() {
+fn timestamps_are_formatted_like_jiff_and_parse_back() {
     for millis in
         [0, 1, 951_782_400_000, 951_868_799_999, 1_795_525_200_123, 4_102_444_800_000, 253_402_207_199_999]
     {
@@ -39,7 +39,7 @@ fn a_moment_is_what_jiff_says_too() {
 }
 
 #[test]
-fn a_message_looks_as_documented() {
+fn a_message_has_the_documented_fields() {
     let message = event(Actor::Party(PartyId(1)), Audience::All, EventKind::said("line\nسلام 👩‍👩‍👧 \"q\""));
     assert_eq!(
         json(&message, false),
@@ -50,7 +50,7 @@ fn a_message_looks_as_documented() {
 
 #[test]
 fn customers_see_no_sign_in_names_units_or_staff_data() {
-    let birth = SessionInit {
+    let init = SessionInit {
         service: "support".into(),
         unit: "north".into(),
         config: 1,
@@ -59,7 +59,7 @@ fn customers_see_no_sign_in_names_units_or_staff_data() {
         creator: Actor::Integration("crm".into()),
         data: BTreeMap::from([("customer.a".into(), "1".into()), ("staff.b".into(), "2".into())]),
     };
-    let created = event(Actor::Integration("crm".into()), Audience::All, EventKind::Created(birth));
+    let created = event(Actor::Integration("crm".into()), Audience::All, EventKind::Created(init));
     let seen = json(&created, false).to_string();
     for hidden in ["north", "phone", "subject", "crm", "staff.b"] {
         assert!(!seen.contains(hidden), "{hidden} in {seen}");
@@ -90,20 +90,20 @@ fn a_direct_message_names_its_party_and_a_read_mark_keeps_the_events_seq() {
 }
 
 #[test]
-fn frames_borrow_what_they_can_and_refuse_what_they_do_not_know() {
+fn frames_borrow_strings_and_reject_unknown_fields() {
     let mut frame: Frame<'_> =
         serde_json::from_str(r#"{"op":"send","id":"m1","text":"hi","after":4}"#).unwrap();
-    assert!(matches!(frame.text, Some(Word(std::borrow::Cow::Borrowed("hi")))));
+    assert!(matches!(frame.text, Some(Text(std::borrow::Cow::Borrowed("hi")))));
     assert_eq!(frame.op, Op::Send);
-    assert!(frame.act().unwrap().is_some());
+    assert!(frame.take_act().is_ok());
     assert!(serde_json::from_str::<Frame<'_>>(r#"{"op":"send","aftr":4}"#).is_err());
     assert!(serde_json::from_str::<Frame<'_>>(r#"{"op":"fly"}"#).is_err());
 }
 
 #[test]
-fn a_frame_without_its_field_is_refused_by_name() {
+fn a_missing_frame_field_is_named_in_the_error() {
     let mut frame: Frame<'_> = serde_json::from_str(r#"{"op":"send","id":"m1"}"#).unwrap();
-    assert_eq!(frame.act().unwrap_err().field.as_deref(), Some("text"));
+    assert_eq!(frame.take_act().unwrap_err().field.as_deref(), Some("text"));
     let mut frame: Frame<'_> = serde_json::from_str(r#"{"op":"notice","kind":"file","file":"f"}"#).unwrap();
-    assert_eq!(frame.act().unwrap_err().field.as_deref(), Some("name"));
+    assert_eq!(frame.take_act().unwrap_err().field.as_deref(), Some("name"));
 }

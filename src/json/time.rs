@@ -1,6 +1,7 @@
 //! Times on the wire: RFC 3339, UTC, milliseconds. Written by hand because each event and each answer has one.
 
 use serde::{Serialize, Serializer};
+use utoipa::ToSchema;
 
 use crate::types::Time;
 
@@ -8,8 +9,9 @@ const DAY: u64 = 86_400_000;
 /// 9999-12-31T23:59:59.999Z, the last moment that the form can hold.
 const LAST: u64 = 253_402_300_799_999;
 
-/// A moment as clients see it.
-#[derive(Clone, Copy, Debug)]
+/// A time in RFC 3339 format, in UTC with milliseconds.
+#[derive(Clone, Copy, Debug, ToSchema)]
+#[schema(as = Timestamp, value_type = String, format = DateTime)]
 pub struct Moment(pub Time);
 
 impl Moment {

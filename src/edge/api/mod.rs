@@ -8,10 +8,8 @@ mod services;
 pub mod sessions;
 mod socket;
 pub mod stream;
-pub mod writes;
 
-use utoipa_axum::routes;
-
+use super::http::layers::Surface;
 use super::resource::Routes;
 
 /// The routes of the public API.
@@ -21,10 +19,5 @@ pub fn routes() -> Routes {
         .merge(events::routes())
         .merge(socket::routes())
         .merge(files::routes())
-        .routes(routes!(writes::send))
-        .routes(routes!(writes::notice))
-        .routes(routes!(writes::typing))
-        .routes(routes!(writes::data))
-        .routes(routes!(writes::leave))
-        .routes(routes!(writes::close))
+        .merge(super::acts::routes(Surface::Public))
 }

@@ -13,14 +13,14 @@ use crate::edge::ApiState;
 use crate::edge::auth::access::expiry;
 use crate::edge::http::{Params, wants_stream};
 use crate::edge::live::follow::{Follower, News};
-use crate::edge::live::render::Typing;
 use crate::json::errors::{Code, Problem};
-use crate::json::event::{EventJson, kind};
-use crate::json::responses::{PageJson, Resume, phase_after};
+use crate::json::event::EventJson;
+use crate::json::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
+use crate::json::responses::{PageJson, phase_after};
 use crate::limits::{GOODBYE_WITHIN, PAGE_EVENTS, POLL_SECONDS};
 use crate::session::Phase;
 use crate::session::event::Event;
-use crate::shard::api::{EventPage, Principal, RequestError, Wait};
+use crate::shard::api::{EventPage, Principal, Wait};
 use crate::types::{Seq, SessionId, Time};
 
 /// Whose events of which session.
@@ -136,10 +136,10 @@ fn frames(from: Source, (until, staff): (Option<Time>, bool)) -> impl Stream<Ite
         let news = tokio::select! {
             biased;
             () = expiry(&shared, until) => {
-                return Some((vec![named("refused", &Problem::from(Code::TokenExpired))], None));
+                return Some((vec![refused(&Code::TokenExpired.into())], None));
             }
             () = shared.streams.requests.turn(&*shared.runtime, to_tell.unwrap_or(0)), if to_tell.is_some() => {
-                let resume = named("resume", &Resume { within_ms: GOODBYE_WITHIN });
+                let resume = sse_event(&StreamPayload::Resume(Resume { within_ms: GOODBYE_WITHIN }));
                 return Some((vec![resume], Some((shared, follower, None, cut))));
             }
             () = &mut cut => return Some((vec![ended(true)], None)),
@@ -151,30 +151,40 @@ fn frames(from: Source, (until, staff): (Option<Time>, bool)) -> impl Stream<Ite
                 go_on(events.iter().map(|event| frame(event, staff)).collect(), follower)
             }
             Ok(News::Typing { party, on, preview }) => {
-                let typing = Typing { party: party.0, on, preview: preview.as_deref() };
-                go_on(vec![named("typing", &typing)], follower)
+                let typing = TypingIndicator { party: party.0, on, preview: preview.as_deref() };
+                go_on(vec![sse_event(&StreamPayload::Typing(typing))], follower)
             }
             Ok(News::Ended { resume }) => Some((vec![ended(resume)], None)),
-            Err(error) => Some((vec![refused(error)], None)),
+            Err(error) => Some((vec![refused(&error.into())], None)),
         }
     })
     .flat_map(|burst: Vec<SseEvent>| stream::iter(burst.into_iter().map(Ok)))
 }
 
 fn frame(event: &Event, staff: bool) -> SseEvent {
-    named(kind(&event.what), &EventJson { event, staff }).id(event.seq.0.to_string())
+    sse_event(&StreamPayload::Event(EventJson::new(event, staff))).id(event.seq.0.to_string())
 }
 
-fn named(name: &str, data: &impl serde::Serialize) -> SseEvent {
-    // JSON has no raw line breaks, so the data is one line whatever the text holds.
-    SseEvent::default().event(name).data(serde_json::to_string(data).unwrap_or_default())
-}
-
-/// The end of a stream: to be gone on with, or over.
 fn ended(resume: bool) -> SseEvent {
-    named("ended", &serde_json::json!({"resume": resume}))
+    sse_event(&StreamPayload::Ended(StreamEnd { resume }))
 }
 
-fn refused(error: RequestError) -> SseEvent {
-    named("refused", &Problem::from(error))
+fn refused(problem: &Problem) -> SseEvent {
+    sse_event(&StreamPayload::Refused(problem.into()))
+}
+
+fn sse_event(payload: &StreamPayload<'_>) -> SseEvent {
+    // JSON has no raw line breaks, so the data is always one line.
+    let data = serde_json::to_string(payload).unwrap_or_default();
+    let name = match payload {
+        // Quotes in strings are escaped and the tag precedes all nested `type` fields, so this finds the tag.
+        StreamPayload::Event(_) => {
+            data.split_once(r#","type":""#).and_then(|(_, rest)| rest.split('"').next())
+        }
+        StreamPayload::Typing(_) => Some("typing"),
+        StreamPayload::Resume(_) => Some("resume"),
+        StreamPayload::Ended(_) => Some("ended"),
+        StreamPayload::Refused(_) => Some("refused"),
+    };
+    SseEvent::default().event(name.unwrap_or_default()).data(&data)
 }

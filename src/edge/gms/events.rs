@@ -160,27 +160,13 @@ impl Cast {
         }
     }
 
-    /// The event, if these clients have a word for it.
+    /// The event as a transcript entry, if GMS has a type for it.
     pub fn message(&self, event: &Event) -> Option<Message> {
-        let (by, kind, text) = match &event.what {
-            EventKind::Joined(party) => (Cow::Owned(Actor::Party(party.id)), "ParticipantJoined", None),
-            EventKind::Left { party, .. } => (Cow::Owned(Actor::Party(*party)), "ParticipantLeft", None),
-            EventKind::Message { text, .. } => (Cow::Borrowed(&event.by), "Message", Some(text.clone())),
-            EventKind::Notice(Notice::Url(url)) => (Cow::Borrowed(&event.by), "PushUrl", Some(url.clone())),
-            EventKind::Notice(Notice::Nick(_)) => (Cow::Borrowed(&event.by), "NicknameUpdated", None),
-            EventKind::Notice(Notice::Custom { data, .. }) => {
-                (Cow::Borrowed(&event.by), "CustomNotice", Some(data.clone()))
-            }
-            EventKind::Notice(Notice::File { .. }) => (Cow::Borrowed(&event.by), "FileUploaded", None),
-            EventKind::FileGone { .. } => (Cow::Borrowed(&event.by), "FileDeleted", None),
-            // The flow says in words what it means.
-            EventKind::IdleAlert { .. } => (Cow::Borrowed(&event.by), "IdleAlert", Some(String::new())),
-            EventKind::Closed { why: CloseWhy::Idle } => {
-                (Cow::Borrowed(&event.by), "IdleClose", Some(String::new()))
-            }
-            _ => return None,
-        };
-        let mut message = self.said((position::index(event.seq), event.at), &by, kind, text);
+        let (kind, party, text) = entry(&event.what)?;
+        let party = party.map(Actor::Party);
+        let by = party.as_ref().unwrap_or(&event.by);
+        let mut message =
+            self.said((position::index(event.seq), event.at), by, kind, text.map(str::to_owned));
         match &event.what {
             EventKind::Message { text, rich } => {
                 let (kind, sent) = attributes::sent(rich.as_deref());
@@ -238,6 +224,42 @@ impl Cast {
         ]);
         message
     }
+}
+
+/// The GMS type of an event, the party that it is about if that is not its author, and its text.
+#[deny(clippy::wildcard_enum_match_arm)]
+fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str>)> {
+    Some(match kind {
+        EventKind::Joined(party) => ("ParticipantJoined", Some(party.id), None),
+        EventKind::Left { party, .. } => ("ParticipantLeft", Some(*party), None),
+        EventKind::Message { text, .. } => ("Message", None, Some(text)),
+        EventKind::Notice(Notice::Url(url)) => ("PushUrl", None, Some(url)),
+        EventKind::Notice(Notice::Nick(_)) => ("NicknameUpdated", None, None),
+        EventKind::Notice(Notice::Custom { data, .. }) => ("CustomNotice", None, Some(data)),
+        EventKind::Notice(Notice::File { .. }) => ("FileUploaded", None, None),
+        EventKind::FileGone { .. } => ("FileDeleted", None, None),
+        // The flow sends the text as a separate message.
+        EventKind::IdleAlert { .. } => ("IdleAlert", None, Some("")),
+        EventKind::Closed { why: CloseWhy::Idle } => ("IdleClose", None, Some("")),
+        EventKind::Notice(Notice::Read(_))
+        | EventKind::Created(_)
+        | EventKind::Away(_)
+        | EventKind::Back(_)
+        | EventKind::Data { .. }
+        | EventKind::Step { .. }
+        | EventKind::Queued { .. }
+        | EventKind::Offered { .. }
+        | EventKind::OfferEnded { .. }
+        | EventKind::Assigned { .. }
+        | EventKind::Concluded { .. }
+        | EventKind::Transferred(_)
+        | EventKind::Disposition { .. }
+        | EventKind::Note { .. }
+        | EventKind::Closed { .. }
+        | EventKind::Stopped { .. }
+        | EventKind::Settled { .. }
+        | EventKind::Unknown(_) => return None,
+    })
 }
 
 /// The endings of names that pages let choose, for the types that are taken.

@@ -5,10 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::agent::event::{AgentEvent, AgentEventKind, Held, Stage};
+use crate::json::frames::{AgentState, Availability, OfferDetails, OfferOutcome};
 use crate::json::time::Moment;
 use crate::session::event::{Actor, EventKind};
 use crate::shard::api::{AgentSummary, EventPage, Summary};
-use crate::types::{AgentId, ReservationId, Role, Seq, SessionId, Time};
+use crate::types::{AgentId, ReservationId, Role, SessionId, Time};
 
 /// The agent's side of a staff socket.
 #[derive(Debug)]
@@ -32,7 +33,7 @@ pub enum Follows {
     /// Show an offer: its session must be looked up.
     Offer(ReservationId, SessionId),
     /// An offer is over.
-    OfferEnded(ReservationId, &'static str),
+    OfferEnded(ReservationId, OfferOutcome),
     /// The agent serves this session now.
     Watch(SessionId),
     /// This device was signed out.
@@ -68,7 +69,7 @@ impl AgentSide {
         let (told, stopped) = (std::mem::take(&mut self.told), std::mem::take(&mut self.stopped));
         for (reservation, held) in &told {
             if held.stage == Stage::Offered && !summary.held.contains_key(reservation) {
-                follows.push(Follows::OfferEnded(*reservation, "withdrawn"));
+                follows.push(Follows::OfferEnded(*reservation, OfferOutcome::Withdrawn));
             }
         }
         let is_news = |(reservation, held): &(&ReservationId, &Held)| {
@@ -109,11 +110,10 @@ impl AgentSide {
         self.view.as_ref()?.held.get(&reservation)
     }
 
-    /// `{"agent":{…}}`.
+    /// The agent's current state.
     #[must_use]
-    pub fn state_frame(&self) -> serde_json::Value {
-        let blank = AgentSummary::default();
-        serde_json::json!({ "agent": state(self.view.as_ref().unwrap_or(&blank)) })
+    pub fn state(&self) -> AgentState {
+        state(self.view.as_ref().unwrap_or(&AgentSummary::default()))
     }
 }
 
@@ -153,7 +153,7 @@ fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follo
             return stage(view, *reservation, Stage::Engaged)
                 .map(|session| {
                     vec![
-                        Follows::OfferEnded(*reservation, "accepted"),
+                        Follows::OfferEnded(*reservation, OfferOutcome::Accepted),
                         Follows::Watch(session),
                         Follows::State,
                     ]
@@ -175,28 +175,24 @@ fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> O
 fn released(view: &mut AgentSummary, reservation: ReservationId, event: &AgentEvent) -> Vec<Follows> {
     match view.held.remove(&reservation) {
         Some(held) if held.stage == Stage::Offered => {
-            let why = if event.at >= held.deadline { "timed_out" } else { "withdrawn" };
+            let why =
+                if event.at >= held.deadline { OfferOutcome::TimedOut } else { OfferOutcome::Withdrawn };
             vec![Follows::OfferEnded(reservation, why), Follows::State]
         }
         _ => vec![Follows::State],
     }
 }
 
-/// How an agent stands, as clients see it.
+/// An agent's state as clients see it.
 #[must_use]
-pub fn state(view: &AgentSummary) -> serde_json::Value {
-    let word = match (view.devices.is_empty(), view.ready) {
-        (true, _) => "signed_out",
-        (false, true) => "ready",
-        (false, false) => "not_ready",
+pub fn state(view: &AgentSummary) -> AgentState {
+    let state = match (view.devices.is_empty(), view.ready) {
+        (true, _) => Availability::SignedOut,
+        (false, true) => Availability::Ready,
+        (false, false) => Availability::NotReady,
     };
-    serde_json::json!({
-        "state": word,
-        "reason": view.reason,
-        "capacity": view.capacity,
-        "busy": view.held.len(),
-        "seq": view.seq.0,
-    })
+    let (reason, busy) = (view.reason.clone(), view.held.len());
+    AgentState { state, reason, capacity: view.capacity, busy, seq: view.seq.0 }
 }
 
 /// Characters of a customer's first words that an offer shows.
@@ -240,32 +236,24 @@ impl About {
     }
 }
 
-/// An offer as clients see it; without what it is about only what the agent's own journal knows.
+/// An offer as clients see it. Without `about`, it has only what the agent's own journal knows.
 #[must_use]
-pub fn offer(reservation: ReservationId, held: &Held, about: Option<&About>) -> serde_json::Value {
-    let summary = about.map(|about| &about.summary);
+pub fn offer(reservation: ReservationId, held: &Held, about: Option<&About>) -> OfferDetails {
+    let (summary, head) = about.map(|about| (&about.summary, &about.summary.head)).unzip();
     let customer =
         summary.and_then(|summary| summary.parties.iter().find(|party| party.role == Role::Customer));
-    let agents =
-        summary.map(|summary| summary.head.agents.iter().map(|agent| agent.0.as_str()).collect::<Vec<_>>());
-    serde_json::json!({
-        "reservation": reservation.to_string(),
-        "session": held.session.to_string(),
-        "queue": held.queue,
-        "service": summary.map(|summary| summary.head.service.as_str()),
-        "nick": customer.map(|party| party.nick.as_str()).or_else(|| about?.nick.as_deref()),
-        "afterwards": summary.is_some_and(|summary| summary.head.ended.is_some()),
-        "summary": summary.and_then(|summary| summary.data.get("system.summary")),
-        "deadline": Moment(held.deadline),
-        "since": about.and_then(|about| about.since).map(Moment),
-        "first": about.and_then(|about| about.first.as_deref()),
-        "agents": agents.unwrap_or_default(),
-        "contact": summary.map(|summary| &summary.head.contact),
-    })
-}
-
-/// Where an agent's feed is, for pollers.
-#[must_use]
-pub const fn seq(view: &AgentSummary) -> Seq {
-    view.seq
+    OfferDetails {
+        reservation: reservation.to_string(),
+        session: held.session.to_string(),
+        queue: held.queue.clone(),
+        deadline: Moment(held.deadline),
+        service: head.map(|head| head.service.clone()),
+        nick: customer.map(|party| party.nick.clone()).or_else(|| about?.nick.clone()),
+        afterwards: head.is_some_and(|head| head.ended.is_some()),
+        summary: summary.and_then(|summary| summary.data.get("system.summary").cloned()),
+        since: about.and_then(|about| about.since).map(Moment),
+        first: about.and_then(|about| about.first.clone()),
+        agents: head.iter().flat_map(|head| &head.agents).map(|agent| agent.0.clone()).collect(),
+        contact: head.map(|head| head.contact.clone()),
+    }
 }

@@ -11,7 +11,7 @@ use futures_util::StreamExt as _;
 use super::agent_side::AgentSide;
 use super::follows::{Follows, all_joined};
 use super::jobs::{self, Done, Jobs};
-use super::render::{Out, ResumeFrame};
+use super::render::Out;
 use super::socket::{self, End};
 use super::watches::Subscriptions;
 use crate::edge::ApiState;
@@ -19,7 +19,7 @@ use crate::edge::auth::access::{Grant, Lapse};
 use crate::edge::auth::callers::Renewal;
 use crate::edge::http::meter::{Sent, Socket as Counted};
 use crate::edge::staff::sign_in::issue_token;
-use crate::json::responses::Resume;
+use crate::json::frames::{CustomerServerFrame, RenewedToken, Resume, StaffServerFrame};
 use crate::limits::{
     CLOSE_WITHIN, FLUSH_EVERY, GOODBYE_WITHIN, HELD_FRAMES, IN_FLIGHT, MAILBOX_PLACES, PING_EVERY,
     SILENT_AFTER,
@@ -242,7 +242,7 @@ impl Connection {
     /// What was rendered before an end is still written: it is a prefix of the truth.
     async fn write(&mut self, socket: &mut WebSocket) -> Result<(), End> {
         let written = socket::write(socket, &mut self.out.frames, &self.shared).await;
-        self.out.rest();
+        self.out.shrink();
         written
     }
 
@@ -283,7 +283,7 @@ impl Connection {
     fn leave(&mut self, to: Leaving) -> Result<(), End> {
         self.leaving = to;
         if to == Leaving::Told {
-            self.out.push(&ResumeFrame { resume: Resume { within_ms: GOODBYE_WITHIN } });
+            self.out.push(CustomerServerFrame::Resume { resume: Resume { within_ms: GOODBYE_WITHIN } });
         }
         Ok(())
     }
@@ -334,8 +334,8 @@ impl Connection {
         }
         if let Ok(next) = issue_token(&self.shared, &at.side.agent, &at.side.device, renewal) {
             self.peer.expires = Some(renewal.expires(self.shared.runtime.now()));
-            let token = serde_json::json!({ "token": next.token, "expires_at": next.expires_at });
-            self.out.push(&serde_json::json!({ "token": token }));
+            let token = RenewedToken { token: next.token, expires_at: next.expires_at };
+            self.out.push_staff(&StaffServerFrame::Token { token });
         }
     }
 

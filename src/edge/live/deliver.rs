@@ -4,6 +4,9 @@ use std::time::Duration;
 
 use crate::json::errors::{Code, Problem};
 use crate::json::event::EventJson;
+use crate::json::frames::{
+    CustomerServerFrame, EndedOffer, EndedSession, OriginalText, Rejection, StaffServerFrame, TypingIndicator,
+};
 use crate::json::responses::{Shown, Written};
 use crate::json::time::Moment;
 use crate::session::event::{Event, EventKind};
@@ -14,9 +17,6 @@ use crate::types::{MessageId, ReservationId, Seq, SessionId};
 use super::agent_side::{About, Follows, offer};
 use super::connection::{Connection, Leaving};
 use super::jobs::{self, Done};
-use super::render::{
-    Ack, EventFrame, OriginalFrame, OriginalText, Refused, RefusedFrame, Typing, TypingFrame,
-};
 use super::socket::End;
 
 /// Attaches that may fail in a row before the client is told to come back.
@@ -29,16 +29,19 @@ impl Connection {
             Delivery::Event { session, event } => self.event(session, &event),
             Delivery::Typing { session, party, on, preview } => {
                 if self.watches.holds(session) {
-                    let typing = Typing { party: party.0, on, preview: preview.as_deref() };
-                    let frame = TypingFrame { typing, session: self.named(session).map(Shown) };
-                    self.out.push(&frame);
+                    let typing = TypingIndicator { party: party.0, on, preview: preview.as_deref() };
+                    self.out.push(CustomerServerFrame::Typing {
+                        typing,
+                        session: self.named(session).map(Shown),
+                    });
                 }
             }
             Delivery::Original { session, original } => {
                 if self.watches.holds(session) {
                     let (seq, until) = (original.seq.0, Moment(original.until));
                     let original = OriginalText { seq, until, text: &original.text };
-                    self.out.push(&OriginalFrame { original, session: self.named(session).map(Shown) });
+                    self.out
+                        .push_staff(&StaffServerFrame::Original { original, session: session.to_string() });
                 }
             }
             Delivery::Ended { session, resume } => return self.ended(session, resume),
@@ -66,7 +69,7 @@ impl Connection {
             Ok(receipt) => {
                 asked.sent.answered(200);
                 let ack = Written::new(&asked.id, self.named(asked.session), &receipt);
-                self.out.push(&Ack { ack });
+                self.out.push(CustomerServerFrame::Ack { ack });
                 if asked.watch {
                     self.watch(asked.session, Seq(0));
                 }
@@ -81,9 +84,9 @@ impl Connection {
 
     /// Tells the client that a request came to nothing.
     pub(super) fn refuse(&mut self, id: Option<&MessageId>, session: Option<SessionId>, problem: &Problem) {
-        let session = session.and_then(|session| self.named(session));
-        let refused = Refused { id: id.map(|id| id.0.as_str()), session, problem };
-        self.out.push(&RefusedFrame { refused });
+        let session = session.and_then(|session| self.named(session)).map(Shown);
+        let refused = Rejection { id: id.map(|id| id.0.as_str()), session, problem: problem.into() };
+        self.out.push(CustomerServerFrame::Refused { refused });
     }
 
     fn event(&mut self, session: SessionId, event: &Event) {
@@ -91,8 +94,8 @@ impl Connection {
             if let (EventKind::Stopped { .. }, Some(at)) = (&event.what, &mut self.peer.agent) {
                 at.side.stopped(session);
             }
-            let event = EventJson { event, staff: self.is_staff() };
-            self.out.push(&EventFrame { event, session: self.named(session).map(Shown) });
+            let event = EventJson::new(event, self.is_staff());
+            self.out.push(CustomerServerFrame::Event { event, session: self.named(session).map(Shown) });
         }
     }
 
@@ -135,7 +138,8 @@ impl Connection {
         if self.peer.only.is_some() {
             return Err(End::Over);
         }
-        self.out.push(&serde_json::json!({"ended": {"session": session.to_string()}}));
+        self.out
+            .push_staff(&StaffServerFrame::Ended { ended: EndedSession { session: session.to_string() } });
         Ok(())
     }
 
@@ -151,7 +155,7 @@ impl Connection {
             Done::Agent(result) => self.agent(result)?,
             Done::AgentAsked(id, Ok(receipt)) => {
                 let ack = Written::new(&id, None, &receipt);
-                self.out.push(&Ack { ack });
+                self.out.push(CustomerServerFrame::Ack { ack });
             }
             Done::AgentAsked(id, Err(error)) => self.refuse(Some(&id), None, &error.into()),
         }
@@ -257,14 +261,14 @@ impl Connection {
                     jobs::offer(&self.jobs, &self.shared, self.peer.who.clone(), session, reservation);
                 }
                 Follows::OfferEnded(reservation, why) => {
-                    let ended = serde_json::json!({"reservation": reservation.to_string(), "why": why});
-                    self.out.push(&serde_json::json!({"offer_ended": ended}));
+                    let offer_ended = EndedOffer { reservation: reservation.to_string(), why };
+                    self.out.push_staff(&StaffServerFrame::OfferEnded { offer_ended });
                 }
                 Follows::Watch(session) => self.watch(session, Seq(0)),
                 Follows::SignedOut => return Err(End::Token),
                 Follows::State => {
                     if let Some(at) = &self.peer.agent {
-                        self.out.push(&at.side.state_frame());
+                        self.out.push_staff(&StaffServerFrame::Agent { agent: at.side.state() });
                     }
                 }
             }
@@ -275,7 +279,7 @@ impl Connection {
     fn offer(&mut self, reservation: ReservationId, about: Option<&About>) {
         let held = self.peer.agent.as_ref().and_then(|at| at.side.held(reservation));
         if let Some(held) = held.filter(|held| held.stage == crate::agent::event::Stage::Offered) {
-            self.out.push(&serde_json::json!({"offer": offer(reservation, held, about)}));
+            self.out.push_staff(&StaffServerFrame::Offer { offer: offer(reservation, held, about) });
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::agent::event::Stage;
 use crate::center::StaffRole;
 use crate::edge::staff;
 use crate::json::errors::{Code, Problem};
-use crate::json::frames::Frame;
+use crate::json::frames::{FollowedSession, Frame, StaffServerFrame};
 use crate::runtime::watch;
 use crate::session::event::AfterLeave;
 use crate::session::input::{Act, ActRequest};
@@ -146,8 +146,8 @@ impl Connection {
             .is_some_and(|(shown, version)| Arc::ptr_eq(shown, &now.overview) && *version == center.version);
         if !is_same {
             board.shown = Some((Arc::clone(&now.overview), center.version));
-            let shown = staff::board::board(&center, &self.peer.who, &now, &at.router.queues());
-            self.out.push(&serde_json::json!({ "board": shown }));
+            let board = staff::board::board(&center, &self.peer.who, &now, &at.router.queues());
+            self.out.push_staff(&StaffServerFrame::Board { board });
         }
         jobs::board(&self.jobs, number, seen, false);
     }
@@ -230,11 +230,8 @@ impl Connection {
     }
 
     fn say_followed(&mut self, agent: &AgentId, session: SessionId, is_over: bool) {
-        let mut followed = serde_json::json!({ "agent": agent.0, "session": session.to_string() });
-        if is_over {
-            followed["over"] = true.into();
-        }
-        self.out.push(&serde_json::json!({ "followed": followed }));
+        let followed = FollowedSession { agent: &agent.0, session: session.to_string(), over: is_over };
+        self.out.push_staff(&StaffServerFrame::Followed { followed });
     }
 
     /// Ends the silent stay. Nobody waits for it: whoever is not seen any more leaves by themselves after a while.

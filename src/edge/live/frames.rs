@@ -1,13 +1,16 @@
-//! What a connection does with frames from its client: parses, calls the router, refuses what is not the protocol.
+//! Handles the frames that a client sends: parses them and calls the router.
 
 use axum::extract::ws::{Message, Utf8Bytes};
 
 use crate::agent::event::AgentAct;
+use crate::edge::acts::{ACTS, parse_frame};
+use crate::edge::http::body;
+use crate::edge::http::layers::Surface;
 use crate::edge::http::meter::Sent;
-use crate::edge::staff::lookup;
+use crate::edge::staff::{join_act, lookup, require_writer};
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
-use crate::json::frames::{Frame, Op};
+use crate::json::frames::{CustomerServerFrame, Frame, Op};
 use crate::limits::MALFORMED_FRAMES;
 use crate::session::input::{Act, ActRequest};
 use crate::text::normalize::line;
@@ -17,7 +20,7 @@ use super::connection::{Asked, Connection};
 use super::jobs;
 use super::socket::End;
 
-/// The tag of requests whose answer nobody waits for.
+/// The tag of requests whose response is discarded.
 const UNANSWERED: u64 = 0;
 
 impl Connection {
@@ -26,18 +29,19 @@ impl Connection {
             Some(Ok(Message::Text(text))) => self.text(text),
             Some(Ok(Message::Ping(_) | Message::Pong(_))) => Ok(()),
             Some(Ok(Message::Binary(_))) => Err(End::Protocol),
-            // Too large a message ends the stream with an error: the client learns that it broke the protocol.
+            // An oversized message ends the stream with an error.
             Some(Err(_)) => Err(End::Protocol),
             Some(Ok(Message::Close(_))) | None => Err(End::Gone),
         }
     }
 
-    /// Looks again at the frames that were held until their sessions had caught up.
+    /// Handles the held frames again.
     pub(super) fn release(&mut self) -> Result<(), End> {
         std::mem::take(&mut self.held).into_iter().try_for_each(|text| self.text(text))
     }
 
-    /// Keeps a frame until its session has caught up. After a takeover many do at once, in turns; who says something has theirs now.
+    /// Holds a frame until its session has caught up. After a takeover sessions catch up one after another,
+    /// and one with a waiting frame goes first.
     fn hold(&mut self, session: SessionId, text: Utf8Bytes) {
         if self.watches.hurries(session) {
             self.rested(session);
@@ -47,18 +51,18 @@ impl Connection {
     }
 
     fn text(&mut self, text: Utf8Bytes) -> Result<(), End> {
-        let mut frame: Frame<'_> = match crate::edge::http::body::parse(text.as_bytes()) {
-            Ok(frame) => frame,
+        let (mut frame, body_act) = match self.parse(&text) {
+            Ok(parsed) => parsed,
             Err(problem) => {
                 self.malformed += 1;
                 self.refuse(None, None, &problem);
                 return if self.malformed > MALFORMED_FRAMES { Err(End::Protocol) } else { Ok(()) };
             }
         };
-        // Whoever says something else begins no more of them, however many were announced.
+        // Any other frame ends the initial `watch` frames, however many were announced.
         self.began(if frame.op == Op::Watch { 1 } else { usize::MAX });
         if frame.op == Op::Ping {
-            self.out.push(&serde_json::json!({"pong": true}));
+            self.out.push(CustomerServerFrame::Pong { pong: true });
             return Ok(());
         }
         let id = match self.id(&frame) {
@@ -78,18 +82,28 @@ impl Connection {
             self.hold(session, text);
             return Ok(());
         }
-        let asked = session.and_then(|session| self.ask(&mut frame, &id, session));
-        if let Err(problem) = asked {
+        let result = session.and_then(|session| self.dispatch(&mut frame, body_act, &id, session));
+        if let Err(problem) = result {
             let session = self.session(&frame).ok().flatten();
             self.refuse(Some(&id), session, &problem);
         }
         Ok(())
     }
 
+    /// Parses a frame. One that does not fit `Frame` comes with the act that was parsed from its REST body.
+    fn parse<'a>(&self, text: &'a str) -> Result<(Frame<'a>, Option<Result<Act, Problem>>), Problem> {
+        body::parse(text.as_bytes()).map(|frame| (frame, None)).or_else(|problem: Problem| {
+            let surface = if self.is_staff() { Surface::Staff } else { Surface::Public };
+            // An error without a field, such as a duplicate key, is final.
+            let parsed = problem.field.as_ref().and_then(|_| parse_frame(ACTS, surface, text));
+            parsed.map(|(frame, act)| (frame, Some(act))).ok_or(problem)
+        })
+    }
+
     fn id(&self, frame: &Frame<'_>) -> Result<MessageId, Problem> {
         match frame.id.as_deref() {
             Some(id) => acts::message_id(id),
-            // Never stored, so it needs no id of its own.
+            // Typing is not stored, so it needs no unique id.
             None if frame.op == Op::Typing => Ok(MessageId("typing".into())),
             None => Ok(self.shared.draw_id()),
         }
@@ -107,9 +121,10 @@ impl Connection {
         }
     }
 
-    fn ask(
+    fn dispatch(
         &mut self,
         frame: &mut Frame<'_>,
+        body_act: Option<Result<Act, Problem>>,
         id: &MessageId,
         session: Option<SessionId>,
     ) -> Result<(), Problem> {
@@ -131,20 +146,16 @@ impl Connection {
             }
             Op::Join => {
                 let role = acts::required("as", frame.r#as.as_deref())?;
-                let act = crate::edge::staff::join_act(
-                    &self.peer.who,
-                    &self.shared,
-                    role,
-                    frame.audience.as_deref(),
-                )?;
+                let act = join_act(&self.peer.who, &self.shared, role, frame.audience.as_deref())?;
                 self.submit(session, id, None, act);
             }
             op => {
                 let after = frame.after.map(Seq);
-                let act = frame
-                    .act()?
-                    .ok_or_else(|| Problem::malformed("op", "`op` is not supported on this socket."))?;
-                // A customer learns of nobody's name.
+                if op == Op::Body && self.is_staff() {
+                    require_writer(&self.peer.who)?;
+                }
+                let act = body_act.unwrap_or_else(|| frame.take_act())?;
+                // The error for an unknown target suggests names, which a customer must not see.
                 let act = match self.is_staff() {
                     true => lookup::resolve_target(&self.shared.router.center(), &self.peer.who, act)?,
                     false => act,
@@ -157,10 +168,10 @@ impl Connection {
 
     fn submit_for(&mut self, op: Op, session: SessionId, id: (&MessageId, Option<Seq>), act: Act) {
         if op == Op::Typing {
-            // Never stored and never answered: nothing is kept for it.
-            let ask = ActRequest { by: self.peer.who.by.clone(), id: id.0.clone(), after: None, act };
+            // Typing is not acknowledged, so it is not tracked.
+            let request = ActRequest { by: self.peer.who.by.clone(), id: id.0.clone(), after: None, act };
             let reply = (self.mailbox.clone(), UNANSWERED);
-            self.shared.router.submit(self.peer.who.clone(), session, ask, reply);
+            self.shared.router.submit(self.peer.who.clone(), session, request, reply);
             return;
         }
         self.submit(session, id.0, id.1, act);
@@ -170,7 +181,7 @@ impl Connection {
         self.submit_as(session, (id, after), act, None);
     }
 
-    /// Asks for a change; `follows` names the agent for whose follower the server does it.
+    /// Submits an act. `follows` names the followed agent if the server acts on behalf of a follower.
     pub(super) fn submit_as(
         &mut self,
         session: SessionId,
@@ -183,8 +194,8 @@ impl Connection {
         let watch = matches!(act, Act::Accept { .. } | Act::Join { .. });
         let sent = Sent::begin(&self.shared.runtime);
         self.asked.push_back(Asked { tag, session, id: id.clone(), watch, follows, sent });
-        let ask = ActRequest { by: self.peer.who.by.clone(), id: id.clone(), after, act };
-        self.shared.router.submit(self.peer.who.clone(), session, ask, (self.mailbox.clone(), tag));
+        let request = ActRequest { by: self.peer.who.by.clone(), id: id.clone(), after, act };
+        self.shared.router.submit(self.peer.who.clone(), session, request, (self.mailbox.clone(), tag));
     }
 
     fn state(&mut self, frame: &Frame<'_>, id: &MessageId) -> Result<(), Problem> {

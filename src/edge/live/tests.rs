@@ -7,6 +7,7 @@ use super::agent_side::{AgentSide, Follows};
 use super::render::Out;
 use super::watches::Subscriptions;
 use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use crate::json::frames::{CustomerServerFrame, OfferOutcome, Resume};
 use crate::limits::WATCHES;
 use crate::shard::api::AgentSummary;
 use crate::types::{AgentId, ReservationId, Seq, SessionId, Time};
@@ -74,15 +75,15 @@ fn a_session_that_stopped_before_the_summary_came_is_not_begun_again() {
 fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
     let release = AgentEventKind::Released { reservation: RESERVATION, why: ReleaseWhy::Session };
     for (last, why) in [
-        (event(5, 50, AgentEventKind::Engaged { reservation: RESERVATION }), "accepted"),
-        (event(5, 100, release.clone()), "timed_out"),
-        (event(5, 99, release), "withdrawn"),
+        (event(5, 50, AgentEventKind::Engaged { reservation: RESERVATION }), OfferOutcome::Accepted),
+        (event(5, 100, release.clone()), OfferOutcome::TimedOut),
+        (event(5, 99, release), OfferOutcome::Withdrawn),
     ] {
         let mut side = side();
         side.arrived(summary(2, BTreeMap::new()));
         side.event(&reserved(3));
         side.event(&event(4, 1, AgentEventKind::Offered { reservation: RESERVATION }));
-        assert!(side.event(&last).contains(&Follows::OfferEnded(RESERVATION, why)), "{why}");
+        assert!(side.event(&last).contains(&Follows::OfferEnded(RESERVATION, why)), "{why:?}");
     }
 }
 
@@ -94,7 +95,7 @@ fn a_new_day_counts_from_one_again_with_what_is_held() {
     let opened = AgentEventKind::Opened { agent: AgentId("ann".into()), held: [(RESERVATION, held)].into() };
     side.event(&event(1, 1, opened));
     assert!(side.held(RESERVATION).is_some());
-    assert_eq!(side.state_frame()["agent"]["seq"], 1);
+    assert_eq!(side.state().seq, 1);
 }
 
 #[test]
@@ -127,11 +128,11 @@ fn a_watch_passes_each_seq_once_and_watches_are_bounded() {
 #[test]
 fn frames_share_one_buffer_and_give_it_back() {
     let mut out = Out::default();
-    out.push(&serde_json::json!({"a": 1}));
-    out.push(&serde_json::json!({"b": "é"}));
+    out.push(CustomerServerFrame::Pong { pong: true });
+    out.push(CustomerServerFrame::Resume { resume: Resume { within_ms: 1 } });
     let texts: Vec<_> = out.frames.drain(..).map(|frame| frame.into_text().unwrap().to_string()).collect();
-    assert_eq!(texts, [r#"{"a":1}"#, r#"{"b":"é"}"#]);
-    out.rest();
+    assert_eq!(texts, [r#"{"pong":true}"#, r#"{"resume":{"within_ms":1}}"#]);
+    out.shrink();
 }
 
 /// The parts of an idle socket that are ours; `cargo xtask bench sockets` measures the whole.

@@ -4,17 +4,13 @@
 mod agents;
 pub mod board;
 pub mod lookup;
-pub mod offers;
 pub mod records;
 mod responses;
 mod sessions;
 pub mod sign_in;
-pub mod work;
-pub mod writes;
-
-use utoipa_axum::routes;
 
 use super::ApiState;
+use super::http::layers::Surface;
 use super::resource::Routes;
 use crate::center::StaffRole;
 use crate::json::acts;
@@ -32,20 +28,7 @@ pub fn routes() -> Routes {
         .merge(sessions::routes())
         .merge(records::routes())
         .merge(responses::routes())
-        .routes(routes!(offers::accept))
-        .routes(routes!(offers::decline))
-        .routes(routes!(writes::send))
-        .routes(routes!(writes::notice))
-        .routes(routes!(writes::typing))
-        .routes(routes!(writes::data))
-        .routes(routes!(writes::leave))
-        .routes(routes!(writes::close))
-        .routes(routes!(writes::remove))
-        .routes(routes!(work::conclude))
-        .routes(routes!(work::transfer))
-        .routes(routes!(work::note))
-        .routes(routes!(work::disposition))
-        .routes(routes!(work::turn))
+        .merge(super::acts::routes(Surface::Staff))
 }
 
 /// Every write to a session requires the role agent or supervisor.

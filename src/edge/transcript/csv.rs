@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use crate::json::enums::record_state;
+use crate::json::enums::RecordStateJson;
 use crate::json::time::Moment;
 use crate::session::Head;
 use crate::types::SessionId;
@@ -47,7 +47,7 @@ fn cells(session: SessionId, head: &Head) -> [String; 12] {
     let agents: Vec<_> = head.agents.iter().map(|agent| agent.0.as_str()).collect();
     let cells = [
         session.to_string(),
-        record_state(head.state).to_owned(),
+        RecordStateJson::from(head.state).as_str().to_owned(),
         head.service.clone(),
         head.unit.clone(),
         Moment(head.started).to_string(),

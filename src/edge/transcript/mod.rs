@@ -18,7 +18,7 @@ use super::ApiState;
 use super::api::stream::Reader;
 use super::http::Params;
 use super::http::layers::StreamError;
-use crate::json::enums::phase;
+use crate::json::enums::SessionState;
 use crate::json::errors::Problem;
 use crate::json::event::EventJson;
 use crate::limits::PAGE_EVENTS;
@@ -108,7 +108,7 @@ impl Writer {
     #[must_use]
     pub fn new(format: Format, session: SessionId, staff: bool, first: &EventPage) -> Self {
         let form = match format {
-            Format::Json => Form::Json(session, phase(first.phase)),
+            Format::Json => Form::Json(session, SessionState::from(first.phase).as_str()),
             Format::Xml => Form::Xml(xml::Xml::new(session, first.events.first().map(|event| event.at))),
         };
         Self { form, staff, started: false }
@@ -123,7 +123,7 @@ impl Writer {
                     out.push(b',');
                 }
                 // A Vec takes everything, and an event always is JSON.
-                let _ = serde_json::to_writer(out, &EventJson { event, staff: self.staff });
+                let _ = serde_json::to_writer(out, &EventJson::new(event, self.staff));
             }
             Form::Xml(xml) => xml.event(out, event, self.staff),
         }

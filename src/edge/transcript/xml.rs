@@ -1,6 +1,8 @@
 //! The transcript XML of classic chat servers: `newParty`, `message`, `notice`, `partyLeft`. What it has no element for
 //! (flow, queue, assignments) is left out; JSON has everything. Characters that XML cannot hold become U+FFFD.
 
+#![deny(clippy::wildcard_enum_match_arm)]
+
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io;
@@ -83,7 +85,22 @@ impl Xml {
                 text_element(xml, "noticeText", &[("noticeType", "IDLE_CONTROL_ALERT")], "")
             }),
             EventKind::Left { party, reason, then } => party_left(xml, &common, *party, (*reason, *then)),
-            _ => Ok(()),
+            EventKind::Away(_)
+            | EventKind::Back(_)
+            | EventKind::Data { .. }
+            | EventKind::Step { .. }
+            | EventKind::Queued { .. }
+            | EventKind::Offered { .. }
+            | EventKind::OfferEnded { .. }
+            | EventKind::Assigned { .. }
+            | EventKind::Concluded { .. }
+            | EventKind::Transferred(_)
+            | EventKind::Disposition { .. }
+            | EventKind::Note { .. }
+            | EventKind::Closed { .. }
+            | EventKind::Stopped { .. }
+            | EventKind::Settled { .. }
+            | EventKind::Unknown(_) => Ok(()),
         }
     }
 }

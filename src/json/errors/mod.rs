@@ -6,7 +6,10 @@ mod problem;
 #[cfg(test)]
 mod tests;
 
-pub use problem::Problem;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+pub use problem::{Problem, ProblemJson};
 
 /// The definition of an error code.
 #[derive(Debug)]
@@ -26,9 +29,10 @@ pub struct ErrorSpec {
 macro_rules! errors {
     ($($name:ident $status:literal $code:tt $title:literal $advice:literal $detail:literal)+) => {
         /// Identifies an error. Later releases add codes; handle an unknown one by its `status`.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+        #[schema(as = ErrorCode)]
         pub enum Code {
-            $(#[doc = $title] $name,)+
+            $(#[doc = $title] #[serde(rename = $code)] $name,)+
         }
 
         const SPECS: &[ErrorSpec] =

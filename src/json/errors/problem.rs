@@ -3,7 +3,8 @@
 
 use std::borrow::Cow;
 
-use serde::ser::{Serialize, SerializeMap, Serializer};
+use serde::{Serialize, Serializer};
+use utoipa::ToSchema;
 
 use super::{Code, field_messages};
 use crate::agent::AgentRefusal;
@@ -67,38 +68,64 @@ impl Problem {
     pub fn retry_after(code: Code, retry_ms: u64) -> Self {
         Self { retry_ms: Some(u32::try_from(retry_ms).unwrap_or(u32::MAX)), ..code.into() }
     }
+}
 
-    /// Writes its fields into a map that is being serialized.
-    pub fn fields<M: SerializeMap>(&self, map: &mut M) -> Result<(), M::Error> {
-        let row = self.code.spec();
-        map.serialize_entry("type", &format_args!("/problems/{}", row.code))?;
-        map.serialize_entry("title", row.title)?;
-        map.serialize_entry("status", &row.status)?;
-        map.serialize_entry("code", row.code)?;
-        map.serialize_entry("detail", &self.detail)?;
-        map.serialize_entry("advice", row.advice)?;
-        if let Some(field) = &self.field {
-            map.serialize_entry("field", field)?;
+/// An error in the format of RFC 9457. Match on `code` and `field`; the texts can change between releases.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Problem)]
+pub struct ProblemJson<'a> {
+    /// `/problems/` followed by the code.
+    r#type: String,
+    title: &'a str,
+    status: u16,
+    code: Code,
+    /// A message that can be shown to the end user.
+    detail: &'a str,
+    /// What the client should do, for developers.
+    advice: &'a str,
+    /// The invalid field, parameter or header.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    field: Option<&'a str>,
+    /// The limit that was exceeded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    limit: Option<u64>,
+    /// Milliseconds to wait before a retry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    retry_ms: Option<u32>,
+    /// With `column`: the position of the error in a malformed body.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    line: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    column: Option<u32>,
+}
+
+impl<'a> From<&'a Problem> for ProblemJson<'a> {
+    fn from(problem: &'a Problem) -> Self {
+        let (spec, (line, column)) = (problem.code.spec(), problem.position.unzip());
+        Self {
+            r#type: format!("/problems/{}", spec.code),
+            title: spec.title,
+            status: spec.status,
+            code: problem.code,
+            detail: &problem.detail,
+            advice: spec.advice,
+            field: problem.field.as_deref(),
+            limit: problem.limit,
+            retry_ms: problem.retry_ms,
+            line,
+            column,
         }
-        if let Some(limit) = self.limit {
-            map.serialize_entry("limit", &limit)?;
-        }
-        if let Some(wait) = self.retry_ms {
-            map.serialize_entry("retry_ms", &wait)?;
-        }
-        if let Some((line, column)) = self.position {
-            map.serialize_entry("line", &line)?;
-            map.serialize_entry("column", &column)?;
-        }
-        Ok(())
     }
 }
 
 impl Serialize for Problem {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut map = serializer.serialize_map(None)?;
-        self.fields(&mut map)?;
-        map.end()
+        ProblemJson::from(self).serialize(serializer)
     }
 }
 

@@ -1,29 +1,23 @@
-//! A frame from a WebSocket client: one flat, borrowed shape for every `op`, because the hot path should neither buffer
-//! nor copy. Never interprets it.
+//! What a client sends over WebSocket.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
+use utoipa::ToSchema;
 
-use crate::json::content::{AnswerJson, ContentJson};
+use crate::json::acts::{ActBody as _, audience, required, reservation};
+use crate::json::bodies;
+use crate::json::content::{AnswerJson, ContentJson, rich};
+use crate::json::errors::Problem;
+use crate::session::input::Act;
 
-type Text<'a> = Option<Word<'a>>;
-
-/// A string that is borrowed from the frame unless it has escapes. (Serde borrows no `Cow` inside an `Option`.)
+/// A string that is borrowed from the frame unless it has escapes. Serde borrows no `Cow` inside an `Option`.
 #[derive(Debug, Deserialize)]
 #[serde(transparent)]
-pub struct Word<'a>(#[serde(borrow)] pub Cow<'a, str>);
+pub struct Text<'a>(#[serde(borrow)] pub Cow<'a, str>);
 
-impl Word<'_> {
-    /// Its own copy.
-    #[must_use]
-    pub fn into_owned(self) -> String {
-        self.0.into_owned()
-    }
-}
-
-impl std::ops::Deref for Word<'_> {
+impl std::ops::Deref for Text<'_> {
     type Target = str;
 
     fn deref(&self) -> &str {
@@ -31,87 +25,159 @@ impl std::ops::Deref for Word<'_> {
     }
 }
 
-/// What a frame asks for.
-#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Eq)]
-#[serde(rename_all = "snake_case")]
-pub enum Op {
-    /// A text.
-    Send,
-    /// A notice.
-    Notice,
-    /// Typing.
-    Typing,
-    /// Userdata.
-    Data,
-    /// End one's stay.
-    Leave,
-    /// End the chat.
-    Close,
-    /// Are you there?
-    Ping,
-    /// Staff: stream a session here.
-    Watch,
-    /// Staff: end that.
-    Unwatch,
-    /// Staff: take an offer.
-    Accept,
-    /// Staff: turn an offer down.
-    Decline,
-    /// Staff: finish one's work.
-    Conclude,
-    /// Staff: send on.
-    Transfer,
-    /// Staff: write a note.
-    Note,
-    /// Staff: file it.
-    Disposition,
-    /// Staff: enter a session.
-    Join,
-    /// Staff: ready or not.
-    State,
-    /// Staff: be told of the board, or of an agent's conversations.
-    Follow,
-    /// Staff: end that.
-    Unfollow,
+fn take(field: &mut Option<Text<'_>>) -> Option<String> {
+    field.take().map(|text| text.0.into_owned())
 }
 
-/// One frame.
-#[derive(Debug, Deserialize)]
+/// The operations that [`Frame`] parses.
+#[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Eq)]
+#[serde(rename_all = "snake_case")]
+pub enum Op {
+    Send,
+    Notice,
+    Typing,
+    Data,
+    Leave,
+    Close,
+    Ping,
+    Watch,
+    Unwatch,
+    Accept,
+    Decline,
+    Conclude,
+    Transfer,
+    Note,
+    Disposition,
+    Join,
+    State,
+    Follow,
+    Unfollow,
+    /// An act whose fields were parsed as its REST body.
+    #[default]
+    #[serde(skip)]
+    Body,
+}
+
+/// One flat, borrowed shape for every [`Op`], so that parsing a message neither buffers nor copies. Add no
+/// fields: a frame that does not fit is parsed as the REST body of its act.
+#[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Frame<'a> {
     pub op: Op,
     #[serde(borrow)]
-    pub id: Text<'a>,
-    pub session: Text<'a>,
-    pub text: Text<'a>,
+    pub id: Option<Text<'a>>,
+    pub session: Option<Text<'a>>,
+    pub text: Option<Text<'a>>,
     pub content: Option<Box<ContentJson>>,
     pub answer: Option<Box<AnswerJson>>,
     pub after: Option<u64>,
     pub to: Option<u32>,
-    pub audience: Text<'a>,
-    pub kind: Text<'a>,
-    pub url: Text<'a>,
-    pub name: Text<'a>,
-    pub data: Text<'a>,
-    pub file: Text<'a>,
+    pub audience: Option<Text<'a>>,
+    pub kind: Option<Text<'a>>,
+    pub url: Option<Text<'a>>,
+    pub name: Option<Text<'a>>,
+    pub data: Option<Text<'a>>,
+    pub file: Option<Text<'a>>,
     pub bytes: Option<u64>,
-    pub mime: Text<'a>,
-    pub nick: Text<'a>,
+    pub mime: Option<Text<'a>>,
+    pub nick: Option<Text<'a>>,
     pub seq: Option<u64>,
     pub on: Option<bool>,
-    pub preview: Text<'a>,
+    pub preview: Option<Text<'a>>,
     pub set: Option<BTreeMap<String, String>>,
     pub remove: Option<Vec<String>>,
-    pub then: Text<'a>,
+    pub then: Option<Text<'a>>,
     pub from: Option<u64>,
-    pub reservation: Text<'a>,
-    pub disposition: Text<'a>,
-    pub note: Text<'a>,
-    pub agent: Text<'a>,
-    pub queue: Text<'a>,
-    pub code: Text<'a>,
-    pub r#as: Text<'a>,
-    pub state: Text<'a>,
-    pub reason: Text<'a>,
-    pub what: Text<'a>,
+    pub reservation: Option<Text<'a>>,
+    pub disposition: Option<Text<'a>>,
+    pub note: Option<Text<'a>>,
+    pub agent: Option<Text<'a>>,
+    pub queue: Option<Text<'a>>,
+    pub code: Option<Text<'a>>,
+    pub r#as: Option<Text<'a>>,
+    pub state: Option<Text<'a>>,
+    pub reason: Option<Text<'a>>,
+    pub what: Option<Text<'a>>,
+}
+
+impl Frame<'_> {
+    /// Takes the act out of the frame. Fails for an operation that is not a plain act on a session.
+    pub fn take_act(&mut self) -> Result<Act, Problem> {
+        let (id, after) = (None, None);
+        match self.op {
+            // Unlike the REST body, the frame rejects a missing text with 422.
+            Op::Send => Ok(Act::Send {
+                audience: audience(self.to, self.audience.as_deref())?,
+                text: required("text", take(&mut self.text))?,
+                rich: rich(self.content.take().map(|it| *it), self.answer.take().map(|it| *it))?,
+            }),
+            Op::Notice => self.take_notice()?.into_write().act,
+            Op::Typing => Ok(Act::Typing { on: self.on.unwrap_or(true), preview: take(&mut self.preview) }),
+            Op::Data => {
+                let (set, remove) =
+                    (self.set.take().unwrap_or_default(), self.remove.take().unwrap_or_default());
+                bodies::Data { id, set, remove, after }.into_write().act
+            }
+            Op::Leave => bodies::Leave { id, then: take(&mut self.then) }.into_write().act,
+            Op::Close => bodies::Close { id }.into_write().act,
+            Op::Accept => Ok(Act::Accept { reservation: reservation(self.reservation.as_deref())? }),
+            Op::Decline => Ok(Act::Decline { reservation: reservation(self.reservation.as_deref())? }),
+            Op::Conclude => {
+                let (disposition, note) = (take(&mut self.disposition), take(&mut self.note));
+                bodies::Conclude { id, disposition, note }.into_write().act
+            }
+            Op::Transfer => {
+                let (agent, queue) = (take(&mut self.agent), take(&mut self.queue));
+                bodies::Transfer { id, agent, queue }.into_write().act
+            }
+            Op::Note => bodies::Note { id, text: required("text", take(&mut self.text))? }.into_write().act,
+            Op::Disposition => {
+                bodies::Disposition { id, code: required("code", take(&mut self.code))? }.into_write().act
+            }
+            Op::Ping
+            | Op::Watch
+            | Op::Unwatch
+            | Op::State
+            | Op::Join
+            | Op::Follow
+            | Op::Unfollow
+            | Op::Body => Err(Problem::malformed("op", "`op` is not supported on this socket.")),
+        }
+    }
+
+    fn take_notice(&mut self) -> Result<bodies::Notice, Problem> {
+        Ok(bodies::Notice {
+            id: None,
+            kind: required("kind", take(&mut self.kind))?,
+            after: None,
+            to: self.to,
+            audience: take(&mut self.audience),
+            url: take(&mut self.url),
+            name: take(&mut self.name),
+            data: take(&mut self.data),
+            file: take(&mut self.file),
+            bytes: self.bytes,
+            mime: take(&mut self.mime),
+            nick: take(&mut self.nick),
+            seq: self.seq,
+        })
+    }
+}
+
+/// Describes the staff operations that have no REST body, for OpenAPI. [`Frame`] parses them.
+#[derive(Deserialize, ToSchema)]
+#[serde(tag = "op", rename_all = "snake_case")]
+pub enum StaffOp {
+    /// Receive a session's events after the seq `from`.
+    Watch { session: String, from: Option<u64> },
+    /// Stop receiving a session's events.
+    Unwatch { session: String },
+    /// Accept an offer, and watch its session.
+    Accept { id: Option<String>, session: String, reservation: String },
+    /// Decline an offer.
+    Decline { id: Option<String>, session: String, reservation: String },
+    /// Receive the board (`what` is `board`), or silently join every session of an agent (`agent:NAME`).
+    Follow { id: Option<String>, what: String },
+    /// Stop following.
+    Unfollow { id: Option<String>, what: String },
 }

@@ -1,5 +1,7 @@
-//! WebSocket frames.
+//! WebSocket frames in both directions, and the payloads of the SSE stream.
 
 mod client;
+mod server;
 
-pub use client::{Frame, Op, Word};
+pub use client::{Frame, Op, StaffOp, Text};
+pub use server::*;

@@ -9,8 +9,9 @@ use serde::Serialize;
 use serde::ser::{SerializeSeq, Serializer};
 use utoipa::ToSchema;
 
-use super::enums;
+use super::enums::{self, RecordStateJson, SessionState};
 use super::event::{EventJson, PartyJson};
+use super::frames::Resume;
 use super::time::Moment;
 use crate::session::event::Event;
 use crate::session::{Head, Phase};
@@ -127,17 +128,10 @@ impl Serialize for EventsJson<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut list = serializer.serialize_seq(Some(self.events.len()))?;
         for event in self.events {
-            list.serialize_element(&EventJson { event, staff: self.staff })?;
+            list.serialize_element(&EventJson::new(event, self.staff))?;
         }
         list.end()
     }
-}
-
-/// The node is about to stop, and its clients go elsewhere.
-#[derive(Clone, Copy, Debug, Serialize)]
-pub struct Resume {
-    /// How long they are still served here, milliseconds.
-    pub within_ms: u64,
 }
 
 /// A page of events.
@@ -159,7 +153,7 @@ impl<'a> PageJson<'a> {
             events: EventsJson { events: &page.events, staff },
             next: page.next.0,
             more: page.more,
-            state: enums::phase(page.phase),
+            state: SessionState::from(page.phase).as_str(),
             resume,
         }
     }
@@ -171,7 +165,7 @@ pub fn summary(session: SessionId, summary: &Summary, staff: bool) -> serde_json
     let parties: Vec<_> = summary
         .parties
         .iter()
-        .map(|party| serde_json::to_value(PartyJson { party, staff }).unwrap_or_default())
+        .map(|party| serde_json::to_value(PartyJson::new(party, staff)).unwrap_or_default())
         .collect();
     let served = summary.parties.iter().any(|party| party.role == Role::Agent);
     let queue = match (summary.position, served) {
@@ -181,7 +175,7 @@ pub fn summary(session: SessionId, summary: &Summary, staff: bool) -> serde_json
     };
     let mut out = serde_json::json!({
         "session": session.to_string(),
-        "state": enums::phase(enums::session_state(summary.head.state)),
+        "state": SessionState::from(enums::session_state(summary.head.state)),
         "seq": summary.seq.0,
         "service": summary.head.service,
         "parties": parties,
@@ -236,7 +230,7 @@ impl<'a> HeadJson<'a> {
     pub fn new(session: SessionId, head: &'a Head) -> Self {
         Self {
             session: session.to_string(),
-            state: enums::record_state(head.state),
+            state: RecordStateJson::from(head.state).as_str(),
             service: &head.service,
             unit: &head.unit,
             contact: &head.contact,

@@ -1,7 +1,10 @@
 //! What people, their programs and operators send: bodies, frames of a WebSocket, configuration, histories of a load run.
 
 use holdfast::center::{Source, parse};
+use holdfast::edge::acts::{ACTS, parse_frame};
 use holdfast::edge::http::body;
+use holdfast::edge::http::layers::Surface;
+use holdfast::json::acts::ActBody as _;
 use holdfast::json::frames::Frame;
 use holdfast::json::{bodies, time};
 use holdfast::tools::history;
@@ -14,7 +17,9 @@ pub const READERS: [(&str, Reader); 4] = [
     ("socket-frames", |bytes| {
         if let Ok(mut frame) = body::parse::<Frame<'_>>(bytes) {
             // Refused or not: what counts is that somebody is told.
-            let _ = frame.act().is_ok();
+            let _ = frame.take_act().is_ok();
+        } else if let Ok(text) = std::str::from_utf8(bytes) {
+            let _ = parse_frame(ACTS, Surface::Staff, text).is_some();
         }
     }),
     ("configuration", |bytes| {
@@ -42,7 +47,7 @@ fn api_bodies(bytes: &[u8]) {
         (reads::<bodies::Note>(bytes), reads::<bodies::Disposition>(bytes), reads::<bodies::SignIn>(bytes));
     let _ = reads::<bodies::State>(bytes);
     if let Ok(notice) = body::parse::<bodies::Notice>(bytes) {
-        let _ = notice.act().is_ok();
+        let _ = notice.into_write().act.is_ok();
     }
     if let Ok(text) = std::str::from_utf8(bytes) {
         let _ = (SessionId::parse(text), ReservationId::parse(text), time::parse(text));

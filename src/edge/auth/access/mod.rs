@@ -140,7 +140,7 @@ pub async fn expiry(shared: &ApiState, expires: Option<Time>) {
 
 /// Independent of order, and the same on every node.
 fn fingerprint(roles: &[StaffRole], units: &[String]) -> u64 {
-    let mut roles: Vec<&str> = roles.iter().map(|role| enums::staff_role(*role)).collect();
+    let mut roles: Vec<&str> = roles.iter().map(|role| enums::StaffRoleJson::from(*role).as_str()).collect();
     let mut units: Vec<&str> = units.iter().map(String::as_str).collect();
     roles.sort_unstable();
     units.sort_unstable();

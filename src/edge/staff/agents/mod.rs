@@ -108,12 +108,12 @@ async fn snapshot(shared: &Arc<ApiState>, caller: &Staff, summary: &AgentSummary
             Stage::Engaged => sessions.push(held.session.to_string()),
             Stage::Offered => {
                 let about = jobs::about(Arc::clone(shared), caller.who.clone(), held.session).await;
-                offers.push(agent_side::offer(*reservation, held, about.as_ref()));
+                offers.push(serde_json::json!(agent_side::offer(*reservation, held, about.as_ref())));
             }
             Stage::Reserved => {}
         }
     }
-    let mut out = agent_side::state(summary);
+    let mut out = serde_json::json!(agent_side::state(summary));
     out["offers"] = offers.into();
     out["sessions"] = sessions.into();
     out

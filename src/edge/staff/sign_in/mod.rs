@@ -104,7 +104,7 @@ pub fn issue_token(
         agent: agent.0.clone(),
         nick: known.nick.clone(),
         device: device.to_owned(),
-        roles: known.roles.iter().map(|role| enums::staff_role(*role)).collect(),
+        roles: known.roles.iter().map(|role| enums::StaffRoleJson::from(*role).as_str()).collect(),
         expires_at: moment(expires),
     })
 }

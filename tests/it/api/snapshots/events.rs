@@ -82,7 +82,7 @@ fn every_event_matches_its_snapshot_for_both_readers() {
     let mut values = Vec::new();
     for (name, event) in golden().chain(built) {
         for (reader, staff) in [("customer", false), ("staff", true)] {
-            let json = serde_json::to_value(EventJson { event: &event, staff }).expect("JSON");
+            let json = serde_json::to_value(EventJson::new(&event, staff)).expect("JSON");
             values.push((format!("{reader}/{name}"), json));
         }
     }

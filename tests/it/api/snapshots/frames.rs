@@ -1,5 +1,8 @@
 //! The frames of both WebSockets and the payloads of the SSE stream, recorded from one conversation.
 
+use holdfast::json::frames::{RenewedToken, StaffServerFrame};
+use holdfast::json::time::Moment;
+use holdfast::types::Time;
 use rustix::process::Signal;
 use serde_json::{Value, json};
 
@@ -134,5 +137,8 @@ async fn every_server_frame_matches_its_snapshot() {
 
     let mut values = [customer.recorded, agent.recorded, supervisor.recorded].concat();
     values.extend(sse_payloads(&String::from_utf8_lossy(&body)));
+    // The server renews a token only after 45 minutes.
+    let token = RenewedToken { token: "TOKEN".into(), expires_at: Moment(Time(0)) };
+    values.push(("staff/token".into(), json!(StaffServerFrame::Token { token })));
     super::assert_snapshot("frames.txt", include_str!("frames.txt"), &values);
 }

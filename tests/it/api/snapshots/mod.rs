@@ -3,6 +3,7 @@
 
 mod events;
 mod frames;
+mod schemas;
 
 use serde_json::Value;
 

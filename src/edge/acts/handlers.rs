@@ -1,0 +1,188 @@
+//! The HTTP handlers that perform acts: one for the whole act table, and one for each act that does not fit it.
+
+use std::sync::Arc;
+
+use axum::extract::{FromRequestParts, Path, State};
+use axum::http::StatusCode;
+use axum::http::request::Parts;
+use axum::response::{IntoResponse, Response};
+
+use crate::edge::ApiState;
+use crate::edge::api::ops;
+use crate::edge::auth::{Customer, Party, Session, Staff};
+use crate::edge::http::{Body, Key};
+use crate::edge::resource::SharedState;
+use crate::edge::staff::lookup::resolve_target;
+use crate::edge::staff::require_writer;
+use crate::json::acts::{self, ActBody, Write};
+use crate::json::bodies;
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::Written;
+use crate::session::input::{Act, ActRequest};
+use crate::session::refusal::Refusal;
+use crate::shard::api::{Principal, RequestError};
+use crate::types::{MessageId, PartyId, Seq, SessionId};
+
+type Result<T = Response> = std::result::Result<T, Problem>;
+
+/// A caller who may write to the session in the path: staff or an integration if `STAFF`, else its customer.
+#[derive(Debug)]
+pub struct Author<const STAFF: bool> {
+    who: Principal,
+    session: SessionId,
+}
+
+impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, shared: &Arc<ApiState>) -> Result<Self> {
+        if !STAFF {
+            let customer = Customer::from_request_parts(parts, shared).await?;
+            return Ok(Self { who: customer.who(), session: customer.session });
+        }
+        let caller = Staff::from_request_parts(parts, shared).await?;
+        let Session(session) = Session::from_request_parts(parts, shared).await?;
+        require_writer(&caller.who)?;
+        Ok(Self { who: caller.who, session })
+    }
+}
+
+/// The attribute is the template for the OpenAPI entries of the act table.
+#[utoipa::path(post, path = "", params(("session" = String, Path)), security(("bearer" = [])),
+    responses((status = 200, body = Written), (status = 409, description = "message_id_reused"),
+        (status = 410, description = "session_closed or session_stopped"),
+        (status = 503, description = "unknown: retry the request")))]
+pub async fn perform<const STAFF: bool, B: ActBody>(
+    State(shared): SharedState,
+    author: Author<STAFF>,
+    key: Key,
+    Body(body): Body<B>,
+) -> Result {
+    let Write { id, after, act } = body.into_write();
+    let id = key.id(&shared, id.as_deref())?;
+    // The error for an unknown target suggests names, which a customer must not see.
+    let act = if STAFF { resolve_target(&shared.router.center(), &author.who, act?)? } else { act? };
+    ops::write(&shared, author.who, author.session, (id, after), act).await
+}
+
+/// Send a typing indicator
+#[utoipa::path(post, path = "/v1/sessions/{session}/typing", operation_id = "typing", tag = "writing",
+    request_body = bodies::Typing, params(("session" = String, Path)), security(("bearer" = [])),
+    responses((status = 204)))]
+pub async fn customer_typing(
+    State(shared): SharedState,
+    author: Author<false>,
+    body: Body<bodies::Typing>,
+) -> Result {
+    typing(&shared, author.who, author.session, body.0).await
+}
+
+/// Send a typing indicator
+#[utoipa::path(post, path = "/v1/sessions/{session}/typing", operation_id = "typing", tag = "writing",
+    request_body = bodies::Typing, params(("session" = String, Path)), security(("bearer" = [])),
+    responses((status = 204)))]
+pub async fn staff_typing(
+    State(shared): SharedState,
+    author: Author<true>,
+    body: Body<bodies::Typing>,
+) -> Result {
+    typing(&shared, author.who, author.session, body.0).await
+}
+
+async fn typing(shared: &ApiState, who: Principal, session: SessionId, body: bodies::Typing) -> Result {
+    let act = Act::Typing { on: body.on.unwrap_or(true), preview: body.preview };
+    let request = ActRequest { by: who.by.clone(), id: MessageId("typing".into()), after: None, act };
+    match shared.router.ask(who, session, request).await {
+        // An indicator over the rate limit is dropped silently.
+        Ok(_) | Err(RequestError::Refused(Refusal::TooFast { .. })) => {
+            Ok(StatusCode::NO_CONTENT.into_response())
+        }
+        Err(error) => Err(error.into()),
+    }
+}
+
+/// Remove another party
+#[utoipa::path(post, path = "/v1/sessions/{session}/parties/{party}/remove", tag = "writing",
+    request_body = bodies::Bare, params(("session" = String, Path), ("party" = u32, Path)),
+    security(("bearer" = [])), responses((status = 200, body = Written)))]
+pub async fn remove(
+    State(shared): SharedState,
+    author: Author<true>,
+    Party(party): Party,
+    key: Key,
+    Body(body): Body<bodies::Bare>,
+) -> Result {
+    let id = key.id(&shared, body.id.as_deref())?;
+    ops::write(&shared, author.who, author.session, (id, None), Act::Remove { party }).await
+}
+
+/// Accept an offer
+#[utoipa::path(post, path = "/v1/offers/{reservation}/accept", tag = "offers", security(("bearer" = [])),
+    request_body = bodies::Offer, params(("reservation" = String, Path)),
+    responses((status = 200, body = Written), (status = 410, description = "offer_over")))]
+pub async fn accept(
+    State(shared): SharedState,
+    caller: Staff,
+    Path(reservation): Path<String>,
+    key: Key,
+    Body(body): Body<bodies::Offer>,
+) -> Result {
+    let reservation = acts::reservation(Some(&reservation))?;
+    respond_to_offer(&shared, caller, key, body, Act::Accept { reservation }).await
+}
+
+/// Decline an offer
+#[utoipa::path(post, path = "/v1/offers/{reservation}/decline", tag = "offers", security(("bearer" = [])),
+    request_body = bodies::Offer, params(("reservation" = String, Path)),
+    responses((status = 200, body = Written), (status = 410, description = "offer_over")))]
+pub async fn decline(
+    State(shared): SharedState,
+    caller: Staff,
+    Path(reservation): Path<String>,
+    key: Key,
+    Body(body): Body<bodies::Offer>,
+) -> Result {
+    let reservation = acts::reservation(Some(&reservation))?;
+    respond_to_offer(&shared, caller, key, body, Act::Decline { reservation }).await
+}
+
+async fn respond_to_offer(
+    shared: &Arc<ApiState>,
+    caller: Staff,
+    key: Key,
+    body: bodies::Offer,
+    act: Act,
+) -> Result {
+    caller.agent()?;
+    let session = SessionId::parse(&body.session)
+        .ok_or_else(|| Problem { field: Some("session".into()), ..Code::NoSession.into() })?;
+    let id = key.id(shared, body.id.as_deref())?;
+    ops::write(shared, caller.who, session, (id, None), act).await
+}
+
+/// Send the deferred response to a bot turn that was accepted with `202`
+///
+/// The ID is the turn's `webhook-id`. A response to a finished turn is ignored and returns the same result.
+#[utoipa::path(post, path = "/v1/turns/{turn}", tag = "work", request_body = bodies::BotTurn,
+    params(("turn" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
+pub async fn turn(
+    State(shared): SharedState,
+    Path(turn): Path<String>,
+    caller: Staff,
+    key: Key,
+    Body(body): Body<bodies::BotTurn>,
+) -> Result {
+    require_writer(&caller.who)?;
+    let invalid = || Problem::malformed("turn", "`turn` must be the `webhook-id` of the original request.");
+    let (session, party, seq) = parse_turn(&turn).ok_or_else(invalid)?;
+    let id = key.id(&shared, None)?;
+    let (acts, done) = body.acts()?;
+    ops::write(&shared, caller.who, session, (id, None), Act::Turn { party, seq, acts, done }).await
+}
+
+/// Parses `SESSION.PARTY.SEQ`.
+fn parse_turn(turn: &str) -> Option<(SessionId, PartyId, Seq)> {
+    let (session, rest) = turn.split_once('.')?;
+    let (party, seq) = rest.split_once('.')?;
+    Some((SessionId::parse(session)?, PartyId(party.parse().ok()?), Seq(seq.parse().ok()?)))
+}

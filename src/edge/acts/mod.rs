@@ -1,0 +1,120 @@
+//! The acts that clients can request. A line of [`ACTS`] gives an act its REST route, its OpenAPI entry and
+//! its WebSocket operation.
+
+mod handlers;
+mod socket;
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+
+use axum::routing::{MethodRouter, post};
+use utoipa::Path as _;
+use utoipa::openapi::request_body::RequestBodyBuilder;
+use utoipa::openapi::{Content, HttpMethod, Paths, Ref, Required};
+use utoipa_axum::router::UtoipaMethodRouter;
+use utoipa_axum::routes;
+
+use super::ApiState;
+use super::http::body;
+use super::http::layers::Surface;
+use super::resource::Routes;
+use crate::json::acts::ActBody;
+use crate::json::bodies;
+use crate::json::errors::Problem;
+use crate::json::schema::{self, Schemas};
+use crate::session::input::Act;
+pub use socket::{describe_sockets, parse_frame};
+
+/// Each line has the operation ID, which is also the socket's `op`; the path below `/v1/sessions/{session}/`;
+/// and the summary, optionally followed by a blank line and a description.
+pub const ACTS: &[ActRoute] = &[
+    for_everyone::<bodies::Send>(
+        "send",
+        "messages",
+        "Send a message\n\nThe response is sent once the message is durable and published. If there is no \
+         response, retry with the same ID and the same `after`.",
+    ),
+    for_everyone::<bodies::Notice>("notice", "notices", "Send a notice"),
+    for_everyone::<bodies::Data>("data", "data", "Change userdata"),
+    for_everyone::<bodies::Leave>("leave", "leave", "Leave the session"),
+    for_everyone::<bodies::Close>("close", "close", "End the chat"),
+    for_staff::<bodies::Conclude>(
+        "conclude",
+        "conclude",
+        "Complete wrap-up\n\nCloses the chat if it is still open and no other agent is in it. Also works \
+         after the customer has left.",
+    ),
+    for_staff::<bodies::Transfer>("transfer", "transfer", "Transfer to an agent or a queue"),
+    for_staff::<bodies::Note>("note", "notes", "Write a note"),
+    for_staff::<bodies::Disposition>("disposition", "disposition", "Set the disposition"),
+];
+
+/// The routes of a listener that perform acts: those of the table, and those with other parameters.
+pub fn routes(surface: Surface) -> Routes {
+    let others = match surface {
+        Surface::Public => Routes::new().routes(routes!(handlers::customer_typing)),
+        Surface::Staff => Routes::new()
+            .routes(routes!(handlers::staff_typing))
+            .routes(routes!(handlers::remove))
+            .routes(routes!(handlers::accept))
+            .routes(routes!(handlers::decline))
+            .routes(routes!(handlers::turn)),
+    };
+    let acts = ACTS.iter().filter(|act| act.is_on(surface));
+    acts.fold(others, |router, act| router.routes(act.route(surface)))
+}
+
+/// A line of [`ACTS`], with the functions that depend on its body type.
+#[derive(Debug)]
+pub struct ActRoute {
+    /// The operation ID, and the socket's `op`.
+    pub op: &'static str,
+    path: &'static str,
+    doc: &'static str,
+    staff_only: bool,
+    handler: fn(Surface) -> MethodRouter<Arc<ApiState>>,
+    register: fn(&mut Schemas) -> String,
+    parse: fn(&[u8]) -> Result<Result<Act, Problem>, Problem>,
+}
+
+const fn for_everyone<B: ActBody>(op: &'static str, path: &'static str, doc: &'static str) -> ActRoute {
+    ActRoute { staff_only: false, ..for_staff::<B>(op, path, doc) }
+}
+
+const fn for_staff<B: ActBody>(op: &'static str, path: &'static str, doc: &'static str) -> ActRoute {
+    ActRoute {
+        op,
+        path,
+        doc,
+        staff_only: true,
+        handler: |surface| match surface {
+            Surface::Public => post(handlers::perform::<false, B>),
+            Surface::Staff => post(handlers::perform::<true, B>),
+        },
+        register: schema::register::<B>,
+        parse: |bytes| body::parse::<B>(bytes).map(|body| body.into_write().act),
+    }
+}
+
+impl ActRoute {
+    fn is_on(&self, surface: Surface) -> bool {
+        surface == Surface::Staff || !self.staff_only
+    }
+
+    fn route(&self, surface: Surface) -> UtoipaMethodRouter<Arc<ApiState>> {
+        let (mut schemas, mut paths) = (Schemas::new(), Paths::new());
+        let content = Content::new(Some(Ref::from_schema_name((self.register)(&mut schemas))));
+        let body =
+            RequestBodyBuilder::new().content("application/json", content).required(Some(Required::True));
+        let mut doc = self.doc.splitn(2, "\n\n").map(str::to_owned);
+        let mut operation = handlers::__path_perform::operation();
+        operation.operation_id = Some(self.op.to_owned());
+        operation.tags = Some(vec![if self.staff_only { "work" } else { "writing" }.to_owned()]);
+        (operation.summary, operation.description) = (doc.next(), doc.next());
+        operation.request_body = Some(body.build().into());
+        let path = format!("/v1/sessions/{{session}}/{}", self.path);
+        paths.add_path_operation(path, vec![HttpMethod::Post], operation);
+        (schemas.into_iter().collect(), paths, (self.handler)(surface))
+    }
+}

@@ -1,0 +1,144 @@
+//! The OpenAPI schemas describe the snapshots exactly, and every event and frame has a snapshot.
+
+use std::collections::BTreeSet;
+
+use holdfast::edge::acts::ACTS;
+use holdfast::edge::http::body;
+use holdfast::edge::http::layers::Surface;
+use holdfast::json::acts::ActBody as _;
+use holdfast::json::bodies;
+use holdfast::json::frames::Frame;
+use serde_json::{Value, json};
+
+/// The component schemas of a listener.
+struct Schemas(Value);
+
+fn items(value: &Value) -> impl Iterator<Item = &Value> {
+    value.as_array().into_iter().flatten()
+}
+
+fn target(reference: &Value) -> Option<&str> {
+    reference["$ref"].as_str()?.rsplit('/').next()
+}
+
+impl Schemas {
+    fn of(surface: Surface) -> Self {
+        let mut document: Value = serde_json::from_str(&holdfast::edge::openapi(surface)).expect("JSON");
+        Self(document["components"]["schemas"].take())
+    }
+
+    /// The names of a union's variants.
+    fn variants(&self, union: &str) -> BTreeSet<&str> {
+        items(&self.0[union]["oneOf"]).map(|variant| target(variant).expect("a named variant")).collect()
+    }
+
+    /// The values of the tag `field` in a union's variants.
+    fn tags(&self, union: &str, field: &str) -> BTreeSet<&str> {
+        let tag = |name: &str| self.0[name]["properties"][field]["enum"][0].as_str();
+        self.variants(union).into_iter().filter_map(tag).collect()
+    }
+
+    fn resolve<'a>(&'a self, schema: &'a Value) -> &'a Value {
+        target(schema).map_or(schema, |name| &self.0[name])
+    }
+
+    /// Validates `value`. Unlike JSON Schema, this also rejects a field that is not described.
+    fn allows(&self, schema: &Value, value: &Value) -> bool {
+        let schema = self.resolve(schema);
+        if schema["oneOf"].is_array() {
+            return items(&schema["oneOf"]).filter(|variant| self.allows(variant, value)).count() == 1;
+        }
+        let parts: Vec<_> = items(&schema["allOf"]).map(|part| self.resolve(part)).chain([schema]).collect();
+        let has_type = |name: &str| {
+            parts.iter().any(|part| part["type"] == name || items(&part["type"]).any(|kind| kind == name))
+        };
+        let allows_field = |(name, field): (&String, &Value)| {
+            let described = parts.iter().find_map(|part| part["properties"].get(name));
+            described.or(schema.get("additionalProperties")).is_some_and(|schema| self.allows(schema, field))
+        };
+        match value {
+            Value::Null => has_type("null"),
+            Value::Bool(_) => has_type("boolean"),
+            Value::Number(_) => has_type("integer"),
+            Value::String(_) => {
+                has_type("string") && schema["enum"].as_array().is_none_or(|all| all.contains(value))
+            }
+            Value::Array(all) => {
+                has_type("array") && all.iter().all(|item| self.allows(&schema["items"], item))
+            }
+            Value::Object(fields) => {
+                let mut required =
+                    parts.iter().flat_map(|part| items(&part["required"])).filter_map(Value::as_str);
+                has_type("object")
+                    && required.all(|name| fields.contains_key(name))
+                    && fields.iter().all(allows_field)
+            }
+        }
+    }
+
+    /// Asserts that each snapshot line with `prefix` is one variant of `union`; returns the other variants.
+    #[track_caller]
+    fn unused_variants(&self, union: &str, snapshot: &str, prefix: &str) -> BTreeSet<&str> {
+        let mut unused = self.variants(union);
+        for line in snapshot.lines().filter(|line| line.starts_with(prefix)) {
+            let value = serde_json::from_str(line.split_once(' ').expect("a name and JSON").1).expect("JSON");
+            assert!(self.allows(&self.0[union], &value), "{union} does not describe {line}");
+            unused.retain(|name| !self.allows(&self.0[*name], &value));
+        }
+        unused
+    }
+}
+
+#[test]
+fn every_event_kind_has_a_snapshot_that_its_schema_describes() {
+    for (surface, reader) in [(Surface::Public, "customer/"), (Surface::Staff, "staff/")] {
+        let schemas = Schemas::of(surface);
+        let unused = schemas.unused_variants("Event", include_str!("events.txt"), reader);
+        assert!(unused.is_empty(), "add {unused:?} to tests/golden/session_event_v1.hex and events.txt");
+    }
+}
+
+#[test]
+fn every_server_frame_has_a_snapshot_that_its_schema_describes() {
+    let (public, staff) = (Schemas::of(Surface::Public), Schemas::of(Surface::Staff));
+    let snapshot = include_str!("frames.txt");
+    public.unused_variants("CustomerServerFrame", snapshot, "customer/");
+    public.unused_variants("StreamPayload", snapshot, "sse/");
+    let unused = staff.unused_variants("StaffServerFrame", snapshot, "staff/");
+    assert!(unused.is_empty(), "record {unused:?} in tests/it/api/snapshots/frames.rs");
+}
+
+#[test]
+fn an_undescribed_or_missing_field_is_found() {
+    let schemas = Schemas::of(Surface::Public);
+    let allows = |frame: Value| schemas.allows(&schemas.0["CustomerServerFrame"], &frame);
+    assert!(allows(json!({"typing": {"party": 1, "on": true}})));
+    assert!(!allows(json!({"typing": {"party": 1}})));
+    assert!(!allows(json!({"typing": {"party": 1, "on": true, "more": 1}})));
+    assert!(!allows(json!({"typing": {"party": 1, "on": true, "preview": null}})));
+}
+
+#[test]
+fn every_socket_operation_has_a_schema() {
+    let detail = body::parse::<Frame<'_>>(br#"{"op":"-"}"#).expect_err("an unknown operation").detail;
+    let flat = detail.split_once("one of: ").expect("a list of operations").1.split(", ");
+    let parsed: BTreeSet<&str> = flat.chain(ACTS.iter().map(|act| act.op)).collect();
+    assert_eq!(Schemas::of(Surface::Staff).tags("StaffClientFrame", "op"), parsed);
+    let public = Schemas::of(Surface::Public);
+    let customer = public.tags("CustomerClientFrame", "op");
+    assert!(customer.contains("send") && !customer.contains("transfer"), "{customer:?}");
+}
+
+#[test]
+fn every_notice_kind_can_be_sent() {
+    let error = |kind: &str| {
+        let body: bodies::Notice = serde_json::from_value(json!({"kind": kind})).expect("a notice");
+        body.into_write().act.err().filter(|problem| problem.field.as_deref() == Some("kind"))
+    };
+    let (schemas, expected) = (Schemas::of(Surface::Staff), error("-").expect("an unknown kind").detail);
+    let kinds = schemas.tags("Event", "kind");
+    assert_eq!(expected.split_once("one of ").expect("a list").1.split(", ").collect::<BTreeSet<_>>(), kinds);
+    for kind in kinds {
+        assert_eq!(error(kind), None, "parse the kind `{kind}` in src/json/acts.rs");
+    }
+}
