@@ -1,5 +1,5 @@
-//! What other modules need to know about each kind of act and event. The matches are exhaustive, so a new kind
-//! does not compile until it has a row here.
+//! What other modules need to know about each kind of act and event. The matches are exhaustive, so a new
+//! kind does not compile until it has a row here.
 
 use crate::session::event::EventKind;
 use crate::session::input::Act;

@@ -5,7 +5,7 @@ use crate::session::event::{EventKind, UnknownEvent};
 use crate::session::{Decision, Draft, Hidden};
 
 /// The decision, with such an event behind what it says.
-pub(super) fn storable_rich(mut decision: Decision) -> Decision {
+pub(super) fn beside(mut decision: Decision) -> Decision {
     if let Some(said) = decision.drafts.first() {
         let what = EventKind::Unknown(UnknownEvent(Vec::new()));
         let later =

@@ -11,8 +11,8 @@ use crate::types::{Audience, PartyId, Time};
 /// Typing defers an idle deadline until this long after the last keystroke: `idle_close_after`, within these
 /// bounds in milliseconds.
 const TYPING_GRACE: (u64, u64) = (5_000, 60_000);
-/// It defers each deadline by at most this multiple of the whole idle time, and this many milliseconds, so that
-/// a client cannot hold a chat open without sending anything.
+/// It defers each deadline by at most this multiple of the whole idle time, and this many milliseconds, so
+/// that a client cannot hold a chat open without sending anything.
 const TYPING_DEFERRAL_MAX: (u64, u64) = (5, 600_000);
 
 /// What a deadline is for.

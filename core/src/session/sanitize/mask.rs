@@ -1,5 +1,4 @@
-//! Masks sensitive values in an act before any of it becomes an event. Every act passes through here, whoever
-//! sends it.
+//! Masks sensitive values in an act before any of it becomes an event. Every act passes through here.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

@@ -83,8 +83,8 @@ fn same_notice(a: &Notice, b: &Notice) -> bool {
     a == b || normalized(a) == normalized(b)
 }
 
-/// Whether `event` can be the first event of `act`. If something in the event was masked, the original text is
-/// unknown, so texts are not compared.
+/// Whether `event` can be the first event of `act`. If something in the event was masked, the original text
+/// is unknown, so texts are not compared.
 fn same_content(act: &Act, event: &Event) -> bool {
     use EventKind as Kind;
     let (kind, masked) = (&event.what, event.masked > 0);

@@ -36,7 +36,7 @@ use std::time::Duration;
 
 use futures_util::stream::{FuturesUnordered, StreamExt};
 
-use self::journal::{JournalState, Journals, OpenJournal, PendingInput};
+use self::journal::{JournalState, Journals, PendingInput};
 use self::publish::Replaced;
 use crate::center::Center;
 use crate::limits;
@@ -418,42 +418,6 @@ impl Worker {
             Poll::Ready(0) => Poll::Ready(Work::Closed),
             Poll::Ready(_) => Poll::Ready(Work::Msgs(msgs)),
             Poll::Pending => Poll::Pending,
-        }
-    }
-
-    fn set_sleep(&mut self) {
-        let first = self.timers.first().map(|(at, _)| *at);
-        let wakeup = self.next_wakeup.map(|at| at.moved(-self.clock_offset));
-        let Some(at) = first.into_iter().chain(wakeup).min() else {
-            self.sleep = None;
-            return;
-        };
-        if self.sleep.as_ref().is_some_and(|(until, _)| *until == at) {
-            return;
-        }
-        let wait = at.since(self.now()).max(1);
-        self.sleep = Some((at, self.shared.runtime.sleep(Duration::from_millis(wait))));
-    }
-
-    /// The worker's monotonic time, for durations.
-    fn now(&self) -> Time {
-        self.steady.now()
-    }
-
-    /// The time for opening hours and stored wake-ups.
-    fn wall_clock(&self) -> Time {
-        self.now().moved(self.clock_offset)
-    }
-
-    /// A journal's time. Adjusting the wall clock does not affect a journal that is open.
-    fn time_of(&self, journal: &OpenJournal) -> Time {
-        self.now().moved(journal.clock_offset)
-    }
-
-    fn detect_clock_change(&mut self) {
-        let offset = self.shared.runtime.now().ahead_of(self.now());
-        if offset.abs_diff(self.clock_offset) > limits::CLOCK_NEAR {
-            self.clock_offset = offset;
         }
     }
 

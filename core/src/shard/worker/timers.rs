@@ -1,5 +1,7 @@
-//! One timer for each open journal, set to the earliest time at which it has something to do. A deadline
-//! fires once, because its event removes it from the state.
+//! The worker's clocks, and one timer for each open journal, set to the earliest time at which it has
+//! something to do. A deadline fires once, because its event removes it from the state.
+
+use std::time::Duration;
 
 use super::Worker;
 use super::journal::{Journals, Machine, OpenJournal};
@@ -8,6 +10,42 @@ use crate::session::DecisionContext;
 use crate::types::Time;
 
 impl Worker {
+    pub(super) fn set_sleep(&mut self) {
+        let first = self.timers.first().map(|(at, _)| *at);
+        let wakeup = self.next_wakeup.map(|at| at.moved(-self.clock_offset));
+        let Some(at) = first.into_iter().chain(wakeup).min() else {
+            self.sleep = None;
+            return;
+        };
+        if self.sleep.as_ref().is_some_and(|(until, _)| *until == at) {
+            return;
+        }
+        let wait = at.since(self.now()).max(1);
+        self.sleep = Some((at, self.shared.runtime.sleep(Duration::from_millis(wait))));
+    }
+
+    /// The worker's monotonic time, for durations.
+    pub(super) fn now(&self) -> Time {
+        self.steady.now()
+    }
+
+    /// The time for opening hours and stored wake-ups.
+    pub(super) fn wall_clock(&self) -> Time {
+        self.now().moved(self.clock_offset)
+    }
+
+    /// A journal's time. Adjusting the wall clock does not affect a journal that is open.
+    pub(super) fn time_of(&self, journal: &OpenJournal) -> Time {
+        self.now().moved(journal.clock_offset)
+    }
+
+    pub(super) fn detect_clock_change(&mut self) {
+        let offset = self.shared.runtime.now().ahead_of(self.now());
+        if offset.abs_diff(self.clock_offset) > limits::CLOCK_NEAR {
+            self.clock_offset = offset;
+        }
+    }
+
     /// Wakes every journal that is due, open or dormant.
     pub(super) fn fire_timers(&mut self, journals: &mut Journals) {
         let now = self.now();

@@ -2,8 +2,9 @@
 //!
 //! ```text
 //! not loaded ─► Queued ─► Loading ─► Open: Active ─► GoingDormant ─► Unlisting ─► not loaded
-//!                                            ▲             │
-//!                                            └─ DormancyCanceled        any stage ─► Archiving ─► not loaded
+//!                                            ▲             ▼
+//!                                            └──── DormancyCanceled
+//!                                       any stage ─► Archiving ─► not loaded
 //! ```
 
 use std::collections::BTreeMap;

@@ -240,7 +240,7 @@ async fn read(rows: &dyn Rows, key: &Key, listed: Option<JournalId>) -> Result<O
             // Its list row was stored but its first event was not. Starting the day requires the previous
             // day's reservations.
             Opened::Journal(_, read, _) if reading::never_began(&read) => reading::day(rows, agent).await,
-            found => Ok(found),
+            found @ (Opened::Journal(..) | Opened::Record(..)) => Ok(found),
         },
         (Key::Agent(agent), None) => reading::day(rows, agent).await,
     }

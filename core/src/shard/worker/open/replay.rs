@@ -1,4 +1,4 @@
-//! Rebuilds a journal's state from its checkpoint and events. If that fails, only this journal is quarantined.
+//! Rebuilds a journal's state from its checkpoint and events. A failure quarantines only this journal.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
