@@ -65,7 +65,7 @@ async fn create(
         creator: by.clone(),
         data,
     };
-    let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.plain();
+    let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };
     let receipt = begin(&shared, &who, session, (id, legacy_id), act).await?;
     Ok(entered(&shared, session, &receipt))

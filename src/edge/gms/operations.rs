@@ -99,7 +99,7 @@ pub async fn begin(
     let (nick, birth) = birth((name, service), center.version, form);
     let by = birth.creator.clone();
     let id = key.create(&(&nick, &birth.contact, &birth.data));
-    let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None }.plain();
+    let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None }.normalized();
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };
     let receipt = begin_session(shared, &who, session, (id.clone(), id), act).await?;
     let chat = Chat::begun(shared, session, receipt.party.unwrap_or(PartyId(1)));

@@ -15,7 +15,7 @@ use crate::text::normalize::{line, lines};
 impl Act {
     /// The normalized act. One that is far too large is returned unread, to be rejected by its size.
     #[must_use]
-    pub fn plain(mut self) -> Self {
+    pub fn normalized(mut self) -> Self {
         if !self.is_far_too_large() {
             self.texts_mut(|_, text| normalize(text));
         }
@@ -25,7 +25,7 @@ impl Act {
 
 impl Notice {
     /// Normalizes the notice's texts.
-    pub fn plain(&mut self) {
+    pub fn normalize(&mut self) {
         self.texts_mut(normalize);
     }
 }

@@ -151,6 +151,6 @@ fn sizes_are_checked_before_masking() {
 #[test]
 fn a_huge_text_is_not_normalized_and_one_that_fits_afterwards_is() {
     let huge = Act::say("\r\n".repeat(limits::WIRE_BYTES), Audience::All);
-    assert!(huge.clone().plain() == huge);
-    assert_eq!(Act::say("\r\n".repeat(limits::TEXT_BYTES), Audience::All).plain().check_size(), Ok(()));
+    assert!(huge.clone().normalized() == huge);
+    assert_eq!(Act::say("\r\n".repeat(limits::TEXT_BYTES), Audience::All).normalized().check_size(), Ok(()));
 }

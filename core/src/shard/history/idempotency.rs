@@ -67,7 +67,7 @@ fn same_values(a: &BTreeMap<String, String>, b: &BTreeMap<String, String>) -> bo
 fn same_notice(a: &Notice, b: &Notice) -> bool {
     let normalized = |notice: &Notice| {
         let mut notice = notice.clone();
-        notice.plain();
+        notice.normalize();
         // Release 0.2.0 stored the data with normalized line breaks.
         if let Notice::Custom { data, .. } = &mut notice {
             *data = lines(data).into_owned();
@@ -191,7 +191,7 @@ mod tests {
     fn a_retry_matches_text_that_the_first_release_stored_unnormalized() {
         let stored = event(EventKind::said("Rue 12\r\nLyon"));
         for (text, same) in [("Rue 12\r\nLyon", true), ("Rue 12\nLyon", true), ("Rue 12 Lyon", false)] {
-            let send = request(Act::say(text, Audience::All).plain());
+            let send = request(Act::say(text, Audience::All).normalized());
             assert_eq!(answer(&send, &stored).is_ok(), same, "{text:?}");
         }
         let stored = event(EventKind::Disposition { code: "R\u{fc}ckruf".into() });

@@ -63,7 +63,7 @@ async fn create(
         creator: caller.who.by.clone(),
         data,
     };
-    let act = Act::Create { birth: Box::new(init), customer: None, text: None }.plain();
+    let act = Act::Create { birth: Box::new(init), customer: None, text: None }.normalized();
     let receipt = begin(&shared, &caller.who, session, (id, legacy_id), act).await?;
     let nick = body.invite.unwrap_or(true).then_some(nick);
     Ok(invited(&shared, session, nick, Some(&receipt)))

@@ -190,7 +190,7 @@ impl<'a> Play<'a> {
     fn ask(&mut self, by: Actor, act: Act) -> Result<(), String> {
         self.asked += 1;
         let id = MessageId(format!("scene-{}", self.asked));
-        self.input(&Input::Request(ActRequest { by, id, after: None, act: act.plain() }))
+        self.input(&Input::Request(ActRequest { by, id, after: None, act: act.normalized() }))
     }
 
     fn input(&mut self, input: &Input) -> Result<(), String> {

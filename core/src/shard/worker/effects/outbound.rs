@@ -124,7 +124,7 @@ impl Worker {
                 Act::Turn { party, seq, acts: Vec::new(), done: Some("failed".to_owned()) }
             }
         };
-        let act = act.plain();
+        let act = act.normalized();
         if let (Act::Turn { acts, done, .. }, Some(session)) = (&act, journal.session())
             && let Err(refusal) = session.check_turn(acts, done.as_deref())
         {

@@ -129,7 +129,7 @@ impl Worker {
         if request.after.is_some_and(|after| after > journal.window.last()) {
             return self.reject_caller_ahead(journal, CallerAhead::Request(reply));
         }
-        let request = ActRequest { act: request.act.plain(), ..request };
+        let request = ActRequest { act: request.act.normalized(), ..request };
         match known(journal, session, &request, request.after) {
             IdLookup::New => self.decide_new(journal, request, reply),
             IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
