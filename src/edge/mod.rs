@@ -43,7 +43,7 @@ pub use shared::{ApiState, Audit, AuditLine};
 
 /// The public listener: customers, and nothing else.
 pub fn public(shared: Arc<ApiState>) -> Router {
-    let routes = openapi::documented(api::routes(), Surface::Public);
+    let routes = openapi::documented(Surface::Public);
     let routes = match shared.file_relay.get() {
         Some(_) => {
             routes.route_layer(middleware::from_fn_with_state(Arc::clone(&shared), files::relay::intercept))
@@ -63,7 +63,7 @@ pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
 
 /// The staff listener: agents, supervisors, integrations. It needs the `StaffRouter` too.
 pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
-    let routes = openapi::documented(staff::routes(), Surface::Staff);
+    let routes = openapi::documented(Surface::Staff);
     let enforce = middleware::from_fn_with_state(Arc::clone(&shared), auth::access::guard::enforce);
     let routes = routes.route_layer(enforce);
     let routes = routes.merge(pages::routes(Surface::Staff)).fallback(no_route);
@@ -76,9 +76,5 @@ async fn no_route() -> Problem {
 
 /// The OpenAPI document that a listener serves at `/openapi.json`.
 pub fn openapi(surface: Surface) -> String {
-    let routes = match surface {
-        Surface::Public => api::routes(),
-        Surface::Staff => staff::routes(),
-    };
-    openapi::document(routes, surface)
+    openapi::api(surface).1.to_json().unwrap_or_default()
 }

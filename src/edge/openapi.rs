@@ -1,34 +1,41 @@
-//! The OpenAPI document of a listener, made from its routes. Never lists a route of another listener.
+//! The OpenAPI document of a listener, made from its routes.
 
 use std::sync::Arc;
 
-use axum::http::header;
+use axum::http::{StatusCode, header};
 use axum::routing::get;
 use axum::{Extension, Router, middleware};
-use utoipa::openapi::path::{Parameter, ParameterIn, PathItem};
+use utoipa::openapi::path::{Operation, Parameter, ParameterIn, PathItem};
 use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityScheme};
-use utoipa::openapi::{ComponentsBuilder, InfoBuilder, OpenApi, OpenApiBuilder, RefOr};
+use utoipa::openapi::{
+    ComponentsBuilder, Content, InfoBuilder, OpenApi, OpenApiBuilder, Ref, RefOr, Response,
+};
 use utoipa_axum::router::OpenApiRouter;
 
-use crate::edge::ApiState;
-use crate::edge::http::layers::Surface;
-use crate::edge::http::params::{Known, report_ignored};
+use super::http::layers::Surface;
+use super::http::params::{Known, report_ignored};
+use super::{ApiState, acts, api, staff};
 use crate::json::content;
 
-/// The document of these routes, as a client gets it.
-pub fn document(routes: OpenApiRouter<Arc<ApiState>>, surface: Surface) -> String {
-    split(routes, surface).1.to_json().unwrap_or_default()
-}
-
-fn split(routes: OpenApiRouter<Arc<ApiState>>, surface: Surface) -> (Router<Arc<ApiState>>, OpenApi) {
-    let (router, mut document) = OpenApiRouter::with_openapi(head(surface)).merge(routes).split_for_parts();
-    super::acts::describe_sockets(&mut document, surface);
+/// A listener's API routes and their document.
+pub(super) fn api(surface: Surface) -> (Router<Arc<ApiState>>, OpenApi) {
+    let (routes, about) = match surface {
+        Surface::Public => (api::routes(), "Endpoints for customers to start and use a chat session."),
+        Surface::Staff => (staff::routes(), "Endpoints for agents, supervisors and integrations."),
+    };
+    let description = format!(
+        "{about}\n\nEvery write has an idempotency id: if there is no response, retry with the same id and \
+         the write is applied once. Errors are application/problem+json. 503 `unknown` means that the \
+         outcome is unknown: retry."
+    );
+    let (router, mut document) = describe(routes, surface.name(), &description);
+    acts::describe_sockets(&mut document, surface);
     (router, document)
 }
 
-/// The routes with their document at `/openapi.json`, and the schema of structured messages.
-pub fn documented(routes: OpenApiRouter<Arc<ApiState>>, surface: Surface) -> Router<Arc<ApiState>> {
-    let (router, document) = split(routes, surface);
+/// A listener's API routes, plus their document at `/openapi.json` and the schema of structured messages.
+pub fn documented(surface: Surface) -> Router<Arc<ApiState>> {
+    let (router, document) = api(surface);
     let text: Arc<str> = document.to_json().unwrap_or_default().into();
     let schema: Arc<str> = content::schema().to_string().into();
     let json = |text: Arc<str>| {
@@ -36,13 +43,13 @@ pub fn documented(routes: OpenApiRouter<Arc<ApiState>>, surface: Surface) -> Rou
     };
     router
         .layer(middleware::from_fn(report_ignored))
-        .layer(Extension(Arc::new(known(&document))))
+        .layer(Extension(Arc::new(query_parameters(&document))))
         .route("/openapi.json", json(text))
         .route("/content.schema.json", json(schema))
 }
 
-/// The query parameters of every route, for those who misspell one.
-fn known(document: &OpenApi) -> Known {
+/// The query parameters of every `GET` route, for detecting misspelled ones.
+fn query_parameters(document: &OpenApi) -> Known {
     let query = |parameter: &RefOr<Parameter>| match parameter {
         RefOr::T(parameter) if parameter.parameter_in == ParameterIn::Query => Some(parameter.name.clone()),
         RefOr::T(_) | RefOr::Ref(_) => None,
@@ -54,27 +61,36 @@ fn known(document: &OpenApi) -> Known {
     Known(document.paths.paths.iter().map(|(path, item)| (path.clone(), of(item))).collect())
 }
 
-fn head(surface: Surface) -> OpenApi {
-    let (title, about) = match surface {
-        Surface::Public => {
-            ("Holdfast public API", "Endpoints for customers to start and use a chat session.")
-        }
-        Surface::Staff => ("Holdfast staff API", "Endpoints for agents, supervisors and integrations."),
-    };
-    let description = format!(
-        "{about}\n\nEvery write has an idempotency id: if there is no response, retry with the same id and \
-         the write is applied once. Errors are application/problem+json. 503 `unknown` means that the \
-         outcome is unknown: retry."
-    );
+/// Splits the routes of any API into a router and a document. The caller adds the schema `Problem`.
+pub fn describe<S>(routes: OpenApiRouter<S>, name: &str, description: &str) -> (Router<S>, OpenApi)
+where
+    S: Clone + Send + Sync + 'static,
+{
+    let info = InfoBuilder::new().title(format!("Holdfast {name} API")).version(env!("CARGO_PKG_VERSION"));
     let bearer = SecurityScheme::Http(Http::new(HttpAuthScheme::Bearer));
-    OpenApiBuilder::new()
-        .info(
-            InfoBuilder::new()
-                .title(title)
-                .version(env!("CARGO_PKG_VERSION"))
-                .description(Some(description))
-                .build(),
-        )
-        .components(Some(ComponentsBuilder::new().security_scheme("bearer", bearer).build()))
-        .build()
+    let head = OpenApiBuilder::new()
+        .info(info.description(Some(description)).build())
+        .components(Some(ComponentsBuilder::new().security_scheme("bearer", bearer).build()));
+    let (router, mut document) = OpenApiRouter::with_openapi(head.build()).merge(routes).split_for_parts();
+    for PathItem { get, put, post, delete, patch, .. } in document.paths.paths.values_mut() {
+        [get, put, post, delete, patch].into_iter().flatten().for_each(complete_responses);
+    }
+    (router, document)
+}
+
+/// Adds what routes need not repeat: errors are problems, and OpenAPI requires a description.
+fn complete_responses(operation: &mut Operation) {
+    let responses = &mut operation.responses.responses;
+    responses.insert("default".into(), RefOr::T(Response::new("Any other error; see `code`.")));
+    for (status, response) in responses {
+        let (RefOr::T(response), status) = (response, status.parse::<StatusCode>().ok()) else { continue };
+        if response.description.is_empty() {
+            response.description = status.and_then(|status| status.canonical_reason()).unwrap_or("").into();
+        }
+        // The response to an unsatisfiable range is empty.
+        if status.is_none_or(|status| status.as_u16() >= 400 && status != StatusCode::RANGE_NOT_SATISFIABLE) {
+            let problem = Content::new(Some(Ref::from_schema_name("Problem")));
+            response.content.insert("application/problem+json".into(), RefOr::T(problem));
+        }
+    }
 }

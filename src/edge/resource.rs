@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use axum::Extension;
 use axum::extract::State;
+use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 
 use super::ApiState;
@@ -21,6 +22,11 @@ pub type SharedState = State<Arc<ApiState>>;
 
 /// Extracts the router for agents, records and configuration. Only the staff listener has it.
 pub type StaffBackend = Extension<Arc<dyn StaffRouter>>;
+
+/// Raw bytes.
+#[derive(ToSchema)]
+#[schema(value_type = String, format = Binary)]
+pub struct Binary(pub Vec<u8>);
 
 /// Builds [`Routes`] from the names of handlers.
 macro_rules! handlers {

@@ -9,6 +9,8 @@ use crate::edge::http::Params;
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::edge::transcript;
 use crate::json::errors::Problem;
+use crate::json::frames::StreamPayload;
+use crate::json::responses::session::{PageJson, Transcript};
 
 pub(super) fn routes() -> Routes {
     handlers![events, transcript]
@@ -21,7 +23,7 @@ pub(super) fn routes() -> Routes {
 #[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("from" = Option<u64>, Query), ("wait" = Option<u64>, Query),
         ("limit" = Option<usize>, Query), ("Last-Event-ID" = Option<u64>, Header)),
-    responses((status = 200, body = Object, description = "events, next, more, state")))]
+    responses((status = 200, content((PageJson = "application/json"), (StreamPayload = "text/event-stream")))))]
 async fn events(
     shared: SharedState,
     caller: Customer,
@@ -38,7 +40,7 @@ async fn events(
 /// JSON by default. `Accept: application/xml` or `format=xml` returns the XML format of classic chat servers.
 #[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading", security(("bearer" = [])),
     params(("session" = String, Path), ("format" = Option<String>, Query)),
-    responses((status = 200, body = Object, description = "session, events")))]
+    responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
     shared: SharedState,
     caller: Customer,

@@ -12,7 +12,7 @@ use crate::edge::ApiState;
 use crate::edge::auth::{Customer, Event};
 use crate::edge::files::{self, FileLimits, Link, NewFile};
 use crate::edge::http::{Key, Params};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::edge::resource::{Binary, Routes, SharedState, handlers};
 use crate::json::acts;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::Written;
@@ -42,7 +42,7 @@ async fn limits(shared: SharedState, caller: Customer) -> Result<Json<FileLimits
 #[utoipa::path(post, path = "/v1/sessions/{session}/files", tag = "files", security(("bearer" = [])),
     params(("session" = String, Path), ("name" = String, Query), ("id" = Option<String>, Query),
         ("after" = Option<u64>, Query), ("to" = Option<u32>, Query), ("audience" = Option<String>, Query)),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    request_body(content = inline(Binary), content_type = "application/octet-stream"),
     responses((status = 200, body = Written), (status = 413, description = "file_too_large, too_many_files, files_full"),
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
         (status = 503, description = "unknown: retry the request")))]
@@ -87,8 +87,9 @@ async fn remove(
 /// other files are downloaded.
 #[utoipa::path(get, path = "/v1/files/{link}", tag = "files",
     params(("link" = String, Path), ("download" = Option<String>, Query), ("Range" = Option<String>, Header)),
-    responses((status = 200, content_type = "application/octet-stream", body = Vec<u8>), (status = 206), (status = 416),
-        (status = 410, description = "link_over, file_gone")))]
+    responses((status = 200, content((inline(Binary) = "application/octet-stream"), (inline(Binary) = "*/*"))),
+        (status = 206, content((inline(Binary) = "application/octet-stream"), (inline(Binary) = "*/*"))),
+        (status = 416), (status = 410, description = "link_over, file_gone")))]
 async fn download(
     shared: SharedState,
     Path(link): Path<String>,

@@ -6,6 +6,7 @@ use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
+use utoipa::openapi::{ObjectBuilder, Type};
 
 use super::sessions::no_service;
 use crate::center::{FIELD_KINDS, FormField};
@@ -24,16 +25,15 @@ pub(super) fn routes() -> Routes {
 struct ServiceJson<'a> {
     /// The service name, as used in `POST /v1/sessions`.
     service: &'a str,
-    /// Display title.
     title: &'a str,
     /// Fields of the pre-chat form.
     fields: Vec<FieldJson<'a>>,
     /// Whether it is within the opening hours.
     open: bool,
     /// When it opens next, while it is closed.
-    #[schema(value_type = Option<String>)]
+    #[schema(required)]
     opens_at: Option<Moment>,
-    /// The greeting message.
+    #[schema(required)]
     greeting: Option<String>,
     /// Whether a signed identity is required.
     identity: bool,
@@ -47,12 +47,15 @@ struct FieldJson<'a> {
     name: &'a str,
     /// The displayed title.
     label: &'a str,
-    /// `text`, `email`, `phone`, `choice` or `long`.
+    #[schema(schema_with = field_kinds)]
     kind: &'static str,
-    /// Whether the field is required.
     required: bool,
     /// Options of a `choice` field.
     choices: &'a [String],
+}
+
+fn field_kinds() -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::String).enum_values(Some(FIELD_KINDS.map(|(name, _)| name)))
 }
 
 /// Get a service's form, greeting and opening status

@@ -16,7 +16,9 @@ use crate::edge::http::{Address, Body, Key};
 use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::bodies;
 use crate::json::errors::{Code, Problem};
-use crate::json::responses::{self, Entered, moment};
+use crate::json::responses::session::SessionStatus;
+use crate::json::responses::{self, Entered};
+use crate::json::time::Moment;
 use crate::session::event::{Actor, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
@@ -131,7 +133,7 @@ fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt) -> Response
         party: party.0,
         token,
         seq: receipt.seq.0,
-        expires_at: moment(expires),
+        expires_at: Moment(expires),
         repeated: receipt.repeated,
         masked: receipt.masked,
     };
@@ -206,10 +208,10 @@ async fn has_nick(
 /// Get the session status
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions", params(("session" = String, Path)),
     security(("bearer" = [])),
-    responses((status = 200, body = Object, description = "session, state, seq, service, parties, queue")))]
+    responses((status = 200, body = SessionStatus)))]
 async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who(), caller.session).await?;
-    Ok(Json(responses::summary(caller.session, &summary, false)).into_response())
+    Ok(Json(SessionStatus::new(caller.session, &summary, false)).into_response())
 }
 
 /// Renew the customer token

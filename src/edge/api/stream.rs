@@ -1,4 +1,4 @@
-//! Events by long poll and by SSE, for customers and staff alike. Never verifies who asks.
+//! Events by page, long poll and server-sent events, for customers and staff. The caller checks access.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,10 +16,10 @@ use crate::edge::live::follow::{Follower, News};
 use crate::json::errors::{Code, Problem};
 use crate::json::event::EventJson;
 use crate::json::frames::{Resume, StreamEnd, StreamPayload, TypingIndicator};
-use crate::json::responses::{PageJson, phase_after};
+use crate::json::responses::session::PageJson;
 use crate::limits::{GOODBYE_WITHIN, PAGE_EVENTS, POLL_SECONDS};
 use crate::session::Phase;
-use crate::session::event::Event;
+use crate::session::event::{Event, EventKind};
 use crate::shard::api::{EventPage, Principal, Wait};
 use crate::types::{Seq, SessionId, Time};
 
@@ -104,7 +104,11 @@ async fn poll(
     page.more = events.len() > limit;
     events.truncate(limit);
     page.next = events.last().map_or(page.next, |event| event.seq);
-    page.phase = phase_after(page.phase, &events);
+    page.phase = events.iter().fold(page.phase, |phase, event| match event.what {
+        EventKind::Closed { .. } => phase.max(Phase::Offline),
+        EventKind::Stopped { .. } => Phase::Stopped,
+        _ => phase,
+    });
     page.events = events;
     Ok(page)
 }

@@ -35,10 +35,7 @@ use crate::types::{MessageId, Seq, SessionId};
 pub struct Link {
     /// A path on this listener, valid on every node.
     pub url: String,
-    /// When the link expires.
-    #[schema(value_type = String)]
     pub expires_at: Moment,
-    /// The file's name.
     pub name: String,
     /// Media type, detected from the content.
     pub mime: String,

@@ -16,21 +16,24 @@ const LISTING_BYTES_MAX: usize = 2 * 1024 * 1024;
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = StandardResponse)]
 pub struct Found {
-    /// Its name.
     pub name: String,
     /// The abbreviation that finds it first.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub shortcut: Option<String>,
     /// Its category, such as `orders/refunds`.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub category: Option<String>,
     /// The rendered text, in the customer's language.
     pub text: String,
     /// Structured content shown with the text.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub content: Option<ContentJson>,
     /// Name of the attached file, which `POST /v1/sessions/{session}/response-files` sends.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     pub file: Option<String>,
 }
 

@@ -9,9 +9,10 @@ use axum::response::{IntoResponse, Response};
 use crate::center::{Agent, Center, StaffRole};
 use crate::edge::auth::Staff;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::json::enums::SessionState;
 use crate::json::errors::Problem;
 use crate::json::responses::Shown;
-use crate::json::responses::board::{AgentRow, Board, More, OpenRow, QueueRow, WaitingRow};
+use crate::json::responses::board::{AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow};
 use crate::json::time::Moment;
 use crate::session::event::Actor;
 use crate::shard::api::Principal;
@@ -101,7 +102,7 @@ fn open_row(line: &SessionLine) -> OpenRow<'_> {
         agent: line.agent.as_ref().map(|agent| agent.0.as_str()),
         nick: line.nick.as_deref(),
         since: Moment(line.since),
-        state: if line.is_offline { "offline" } else { "online" },
+        state: if line.is_offline { SessionState::Offline } else { SessionState::Online },
     }
 }
 
@@ -162,7 +163,7 @@ impl<'a> View<'a> {
             self.center.agents.iter().filter(|(name, agent)| self.is_self(name) || is_supervised(agent));
         let mut rows: Vec<_> =
             seen.map(|(name, agent)| agent_row((name, agent), lines.get(name).copied(), all)).collect();
-        rows.sort_by_key(|row| row.state == "signed_out");
+        rows.sort_by_key(|row| row.state == AgentRowState::SignedOut);
         let omitted = rows.len().saturating_sub(AGENTS_MAX);
         rows.truncate(AGENTS_MAX);
         (rows, u32::try_from(omitted).unwrap_or(u32::MAX))
@@ -175,10 +176,10 @@ fn agent_row<'a>(
     all: &Overview,
 ) -> AgentRow<'a> {
     let state = match line {
-        Some(line) if line.is_here && line.is_ready => "ready",
-        Some(line) if line.is_here => "not_ready",
-        None if all.is_silent_about(name) => "unknown",
-        Some(_) | None => "signed_out",
+        Some(line) if line.is_here && line.is_ready => AgentRowState::Ready,
+        Some(line) if line.is_here => AgentRowState::NotReady,
+        None if all.is_silent_about(name) => AgentRowState::Unknown,
+        Some(_) | None => AgentRowState::SignedOut,
     };
     AgentRow {
         agent: &name.0,

@@ -4,6 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::Shown;
+use crate::json::enums::SessionState;
 use crate::json::time::Moment;
 use crate::types::SessionId;
 
@@ -11,7 +12,6 @@ use crate::types::SessionId;
 #[derive(Debug, Serialize, ToSchema)]
 pub struct Board<'a> {
     /// When the snapshot was taken.
-    #[schema(value_type = String)]
     pub at: Moment,
     pub queues: Vec<QueueRow<'a>>,
     pub waiting: Vec<WaitingRow<'a>>,
@@ -28,7 +28,7 @@ pub struct QueueRow<'a> {
     pub queue: &'a str,
     pub waiting: u32,
     /// When the longest-waiting conversation was queued.
-    #[schema(value_type = Option<String>)]
+    #[schema(required)]
     pub longest_since: Option<Moment>,
     /// Agents who are signed in for it.
     pub staffed: u32,
@@ -41,10 +41,11 @@ pub struct QueueRow<'a> {
 pub struct WaitingRow<'a> {
     #[schema(value_type = String)]
     pub session: Shown<SessionId>,
+    #[schema(required)]
     pub queue: Option<&'a str>,
     pub service: &'a str,
+    #[schema(required)]
     pub nick: Option<&'a str>,
-    #[schema(value_type = String)]
     pub since: Moment,
 }
 
@@ -53,14 +54,24 @@ pub struct WaitingRow<'a> {
 pub struct AgentRow<'a> {
     pub agent: &'a str,
     pub nick: &'a str,
-    /// `ready`, `not_ready`, `signed_out`, or `unknown` while the owning node does not respond.
-    pub state: &'static str,
+    pub state: AgentRowState,
+    #[schema(required)]
     pub reason: Option<&'a str>,
-    /// When the state began; absent after a change of owner until the state changes again.
-    #[schema(value_type = Option<String>)]
+    /// When the state began; null after a change of owner until the state changes again.
+    #[schema(required)]
     pub since: Option<Moment>,
     pub capacity: u32,
     pub busy: u32,
+}
+
+/// An agent's state; `unknown` while the owning node does not respond.
+#[derive(Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum AgentRowState {
+    Ready,
+    NotReady,
+    SignedOut,
+    Unknown,
 }
 
 /// A conversation that is not in a queue.
@@ -69,13 +80,15 @@ pub struct OpenRow<'a> {
     #[schema(value_type = String)]
     pub session: Shown<SessionId>,
     pub service: &'a str,
+    #[schema(required)]
     pub queue: Option<&'a str>,
+    #[schema(required)]
     pub agent: Option<&'a str>,
+    #[schema(required)]
     pub nick: Option<&'a str>,
-    #[schema(value_type = String)]
     pub since: Moment,
     /// `online`, or `offline` during wrap-up.
-    pub state: &'static str,
+    pub state: SessionState,
 }
 
 /// Number of omitted rows.

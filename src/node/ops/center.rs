@@ -1,5 +1,4 @@
-//! The contact center's configuration over HTTP: read a version, apply the next. For admins; each change writes an audit
-//! line. Never reads a file, and never checks the text itself: the door does.
+//! The contact center configuration over HTTP, for admins. Each change is audited.
 
 use axum::Json;
 use axum::body::Bytes;
@@ -7,29 +6,45 @@ use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
+use utoipa::ToSchema;
+use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;
 use super::admin::admin;
 use super::{Ops, Problem};
+use crate::edge::resource::{Binary, handlers};
 use crate::shard::api::{ApplyError, RequestError};
 use crate::text::encoding;
 
-/// For the audit line of whoever may not.
+/// The action in the audit line of a rejected caller.
 const REACH: &str = "reach the configuration";
 
-/// What an apply came to.
-#[derive(Debug, Serialize)]
-pub(super) struct Applied {
-    pub(super) version: u64,
+pub(super) fn routes() -> OpenApiRouter<Ops> {
+    handlers![get_config, get_config_version, apply_config]
 }
 
-/// The version in force.
-pub(super) async fn current(State(ops): State<Ops>, headers: HeaderMap) -> Result<Response, Problem> {
+/// The result of applying a document.
+#[derive(Serialize, ToSchema)]
+pub(super) struct Applied {
+    /// The active version.
+    pub(super) version: u64,
+    /// Effects that may be unintended.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) warnings: Vec<String>,
+}
+
+/// Get the active configuration, with its version in `ETag`
+#[utoipa::path(get, path = "/v1/config", tag = "config", security(("bearer" = [])),
+    responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
+async fn get_config(State(ops): State<Ops>, headers: HeaderMap) -> Result<Response, Problem> {
     read(&ops, &headers, None).await
 }
 
-/// One version.
-pub(super) async fn version(
+/// Get one version of the configuration
+#[utoipa::path(get, path = "/v1/config/{version}", tag = "config", security(("bearer" = [])),
+    params(("version" = u64, Path)),
+    responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
+async fn get_config_version(
     State(ops): State<Ops>,
     Path(version): Path<String>,
     headers: HeaderMap,
@@ -38,8 +53,11 @@ pub(super) async fn version(
     read(&ops, &headers, Some(number)).await
 }
 
-/// Takes a new version that was made from the one in `If-Match`.
-pub(super) async fn apply(
+/// Apply a configuration that is based on the version in `If-Match`
+#[utoipa::path(put, path = "/v1/config", tag = "config", security(("bearer" = [])),
+    request_body(content = inline(Binary), content_type = "application/toml"), params(("If-Match" = String, Header)),
+    responses((status = 200, body = Applied)))]
+async fn apply_config(
     State(ops): State<Ops>,
     headers: HeaderMap,
     body: Bytes,
@@ -50,7 +68,7 @@ pub(super) async fn apply(
     match inside.router.apply_center(base, body).await {
         Ok(version) => {
             audit(&person.name, "apply the configuration", &format!("version {version}"), "done");
-            Ok(Json(Applied { version }))
+            Ok(Json(Applied { version, warnings: Vec::new() }))
         }
         Err(error) => {
             audit(&person.name, "apply the configuration", &format!("on version {base}"), "refused");
@@ -62,12 +80,16 @@ pub(super) async fn apply(
 async fn read(ops: &Ops, headers: &HeaderMap, version: Option<u64>) -> Result<Response, Problem> {
     let (inside, _) = admin(ops, headers, REACH)?;
     let found = inside.router.center_text(version).await.map_err(closed)?;
-    let Some((number, text)) = found else { return Err(missing(&version.unwrap_or(0).to_string())) };
+    let (number, text) = found.ok_or_else(|| missing(&version.unwrap_or(0).to_string()))?;
+    Ok(toml_response(number, text))
+}
+
+pub(super) fn toml_response(version: u64, text: String) -> Response {
     let headers = [
         (header::CONTENT_TYPE, "application/toml; charset=utf-8".to_owned()),
-        (header::ETAG, format!("\"{number}\"")),
+        (header::ETAG, format!("\"{version}\"")),
     ];
-    Ok((headers, text).into_response())
+    (headers, text).into_response()
 }
 
 pub(super) fn missing(version: &str) -> Problem {

@@ -19,11 +19,14 @@ use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::http::StatusCode;
 use axum::middleware::{self, Next};
 use axum::response::Response;
-use axum::routing::{get, post};
+use axum::routing::get;
+use utoipa::PartialSchema as _;
+use utoipa::openapi::OpenApi;
 
 use super::config::Role;
 use super::lifecycle::Lifecycle;
 use super::listeners::REQUEST_ID;
+use crate::edge::openapi::describe;
 use crate::files::Files;
 use crate::limits;
 use crate::metrics;
@@ -135,14 +138,19 @@ impl Ops {
 }
 
 fn admin_routes() -> Router<Ops> {
-    Router::new()
-        .route("/v1/config", get(center::current).put(center::apply))
-        .route("/v1/config/{version}", get(center::version))
-        .route("/v1/responses", get(responses::current).put(responses::apply))
-        .route("/v1/responses/{version}", get(responses::version))
-        .route("/v1/response-files", post(responses::store_file))
-        .merge(drill::routes())
-        .merge(cluster::routes())
+    configuration_api().0.merge(drill::routes()).merge(cluster::routes())
+}
+
+fn configuration_api() -> (Router<Ops>, OpenApi) {
+    let about = "Endpoints of the ops listener for admins to read and change the configuration.";
+    describe(center::routes().merge(responses::routes()), "admin", about)
+}
+
+/// The OpenAPI document of the configuration routes.
+pub fn openapi() -> String {
+    let mut document = configuration_api().1;
+    document.components.get_or_insert_default().schemas.insert("Problem".into(), problem::Body::schema());
+    document.to_json().unwrap_or_default()
 }
 
 async fn metrics_page() -> ([(&'static str, &'static str); 1], Vec<u8>) {

@@ -3,13 +3,16 @@
 use axum::http::{HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde::Serialize;
+use utoipa::ToSchema;
 
 /// A refusal; boxed, because it is the rare half of many results.
 #[derive(Clone, Debug)]
 pub struct Problem(Box<Body>);
 
-#[derive(Clone, Debug, Serialize)]
-struct Body {
+/// An error. Branch on `code`.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+#[schema(as = Problem)]
+pub(super) struct Body {
     #[serde(rename = "type")]
     kind: String,
     title: &'static str,
@@ -19,6 +22,7 @@ struct Body {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     findings: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
     version: Option<u64>,
     #[serde(skip)]
     retry: Option<u32>,

@@ -1,43 +1,45 @@
-//! The standard responses over HTTP: read a version, apply the next. For admins, as the configuration is; each change writes an audit line.
+//! The standard responses over HTTP, for admins. Each change is audited.
 
 use axum::Json;
 use axum::body::{Body, Bytes};
 use axum::extract::{Path, State};
-use axum::http::{HeaderMap, StatusCode, header};
-use axum::response::{IntoResponse, Response};
-use serde::Serialize;
+use axum::http::{HeaderMap, StatusCode};
+use axum::response::Response;
+use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;
 use super::admin::admin;
-use super::center::{base, closed, missing, refused};
+use super::center::{Applied, base, closed, missing, refused, toml_response};
 use super::{Ops, Problem};
 use crate::edge::http::buffer;
+use crate::edge::resource::{Binary, handlers};
 use crate::edge::responses::{read_change, read_stored, removal_warning};
 use crate::json::errors::Code;
 use crate::limits;
 use crate::shard::api::{ApplyError, RequestError};
 use crate::text::encoding;
 
-/// For the audit line of whoever may not.
+/// The action in the audit line of a rejected caller.
 const REACH: &str = "reach the standard responses";
 
-/// The result of an apply.
-#[derive(Debug, Serialize)]
-pub(super) struct Applied {
-    version: u64,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    warnings: Vec<String>,
+pub(super) fn routes() -> OpenApiRouter<Ops> {
+    handlers![get_responses, get_responses_version, apply_responses, store_file]
 }
 
-/// The active version.
-pub(super) async fn current(State(ops): State<Ops>, headers: HeaderMap) -> Result<Response, Problem> {
+/// Get the active standard responses, with their version in `ETag`
+#[utoipa::path(get, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
+    responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
+async fn get_responses(State(ops): State<Ops>, headers: HeaderMap) -> Result<Response, Problem> {
     let (inside, _) = admin(&ops, &headers, REACH)?;
     let document = inside.router.responses();
-    Ok(answer(document.version, document.text.to_string()))
+    Ok(toml_response(document.version, document.text.to_string()))
 }
 
-/// One version.
-pub(super) async fn version(
+/// Get one version of the standard responses
+#[utoipa::path(get, path = "/v1/responses/{version}", tag = "responses", security(("bearer" = [])),
+    params(("version" = u64, Path)),
+    responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
+async fn get_responses_version(
     State(ops): State<Ops>,
     Path(version): Path<String>,
     headers: HeaderMap,
@@ -45,11 +47,14 @@ pub(super) async fn version(
     let (inside, _) = admin(&ops, &headers, REACH)?;
     let number = version.parse().map_err(|_| missing(&version))?;
     let text = inside.router.responses_text(number).await.map_err(closed)?;
-    text.map(|text| answer(number, text)).ok_or_else(|| missing(&version))
+    text.map(|text| toml_response(number, text)).ok_or_else(|| missing(&version))
 }
 
-/// Takes a new version that was made from the one in `If-Match`.
-pub(super) async fn apply(
+/// Apply standard responses that are based on the version in `If-Match`
+#[utoipa::path(put, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
+    request_body(content = inline(Binary), content_type = "application/toml"), params(("If-Match" = String, Header)),
+    responses((status = 200, body = Applied)))]
+async fn apply_responses(
     State(ops): State<Ops>,
     headers: HeaderMap,
     body: Bytes,
@@ -70,12 +75,11 @@ pub(super) async fn apply(
     Ok(Json(Applied { version, warnings: warning.into_iter().collect() }))
 }
 
-/// Stores a file that responses are about to name; answers its id.
-pub(super) async fn store_file(
-    State(ops): State<Ops>,
-    headers: HeaderMap,
-    body: Body,
-) -> Result<String, Problem> {
+/// Store a file for a standard response
+#[utoipa::path(post, path = "/v1/response-files", tag = "responses", security(("bearer" = [])),
+    request_body(content = inline(Binary), content_type = "application/octet-stream"),
+    responses((status = 200, body = String, description = "The file's id, for the document's inline table `files`")))]
+async fn store_file(State(ops): State<Ops>, headers: HeaderMap, body: Body) -> Result<String, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let off = || {
         Problem::new(
@@ -86,13 +90,13 @@ pub(super) async fn store_file(
     };
     let files = inside.files.as_ref().ok_or_else(off)?;
     let bytes =
-        buffer::read(body, limits::STORED_FILE_BYTES as usize).await.map_err(|why| unread(why.code))?;
+        buffer::read(body, limits::STORED_FILE_BYTES as usize).await.map_err(|why| body_error(why.code))?;
     let id = files.add_to_library(bytes).await.map_err(|_| closed(RequestError::Unknown))?.to_string();
     audit(&person.name, "store a file of the standard responses", &id, "done");
     Ok(id)
 }
 
-fn unread(code: Code) -> Problem {
+fn body_error(code: Code) -> Problem {
     match code {
         Code::TooLarge => Problem::new(
             StatusCode::PAYLOAD_TOO_LARGE,
@@ -108,12 +112,4 @@ fn unread(code: Code) -> Problem {
             "the file did not arrive completely; retry",
         ),
     }
-}
-
-fn answer(version: u64, text: String) -> Response {
-    let headers = [
-        (header::CONTENT_TYPE, "application/toml; charset=utf-8".to_owned()),
-        (header::ETAG, format!("\"{version}\"")),
-    ];
-    (headers, text).into_response()
 }

@@ -6,6 +6,7 @@ mod generated;
 mod links;
 mod markdown;
 mod openapi;
+mod openapi_rules;
 mod protocol;
 mod shell;
 mod style;

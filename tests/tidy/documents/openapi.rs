@@ -1,10 +1,11 @@
-//! What the API offers stands in `docs/openapi`, and nothing that the first release offered is gone or means something else.
+//! `docs/openapi` is up to date, and nothing that the first release offered is gone or has changed its meaning.
 //!
-//! `HOLDFAST_BLESS=1 cargo test --test tidy` writes down what was added. The documents of the first release, in
-//! `tests/golden`, are never changed: programs that were written against them go on working.
+//! `HOLDFAST_BLESS=1 cargo test --test tidy` updates the files. The first release's documents, in
+//! `tests/golden`, never change.
 
 use holdfast::edge::http::layers::Surface;
 use holdfast::edge::openapi;
+use holdfast::node::ops;
 use serde_json::Value;
 
 use super::generated::current;
@@ -42,6 +43,8 @@ impl Comparison<'_> {
                         Some(new) if key == "required" && asked => self.value(new, old, &at, asked),
                         Some(new) => self.value(old, new, &at, asked),
                         None if key == "required" && asked => {}
+                        // An object may be composed of others.
+                        None if key == "type" && old == "object" && news.contains_key("allOf") => {}
                         None => self.findings.push(format!("{at}: is gone")),
                     }
                 }
@@ -70,6 +73,8 @@ impl Comparison<'_> {
             }
             // What had to be sent may be left out.
             (Value::Bool(false), Value::Bool(true)) if asked && at.ends_with(" required") => {}
+            // A response may promise more: a field that was nullable need not be.
+            (Value::Array(olds), _) if !asked && at.ends_with(" type") && olds.contains(new) => {}
             _ if old == new => {}
             _ => self.findings.push(format!("{at}: {old} became {new}")),
         }
@@ -87,17 +92,26 @@ fn behind<'a>(document: &'a Value, value: &'a Value) -> &'a Value {
     name.map_or(value, |name| &document["components"]["schemas"][name])
 }
 
+/// The current documents, by name.
+pub(super) fn documents() -> [(&'static str, Value); 3] {
+    [("public", openapi(Surface::Public)), ("staff", openapi(Surface::Staff)), ("admin", ops::openapi())]
+        .map(|(name, text)| (name, serde_json::from_str(&text).expect("a document")))
+}
+
 #[test]
-fn the_api_is_written_down_and_keeps_what_it_offered() {
-    for (surface, name, released) in [
-        (Surface::Public, "public", include_str!("../../golden/openapi_public.json")),
-        (Surface::Staff, "staff", include_str!("../../golden/openapi_staff.json")),
-    ] {
-        let new: Value = serde_json::from_str(&openapi(surface)).expect("a document");
-        let old: Value = serde_json::from_str(released).expect("a document");
-        expect_none(&Comparison::of(&old, &new));
-        let page = serde_json::to_string_pretty(&new).expect("JSON");
+fn the_documents_are_up_to_date() {
+    for (name, document) in documents() {
+        let page = serde_json::to_string_pretty(&document).expect("JSON");
         current(&format!("docs/openapi/{name}.json"), &format!("{page}\n"));
+    }
+}
+
+#[test]
+fn the_api_keeps_what_the_first_release_offered() {
+    let released =
+        [include_str!("../../golden/openapi_public.json"), include_str!("../../golden/openapi_staff.json")];
+    for (old, (_, new)) in released.into_iter().zip(documents()) {
+        expect_none(&Comparison::of(&serde_json::from_str(old).expect("a document"), &new));
     }
 }
 
@@ -121,6 +135,8 @@ fn what_breaks_a_client_is_found() {
         (format!("{send}>operationId"), Some("other".into())),
         (format!("{schemas}>Create>properties>service"), None),
         (format!("{schemas}>Create>required"), Some(vec!["service", "nick"].into())),
+        (format!("{schemas}>Send>properties>id>type"), Some("string".into())),
+        (format!("{schemas}>Written>properties>party>type"), Some("string".into())),
         (format!("{schemas}>Entered>required"), Some(Value::Array(Vec::new()))),
     ] {
         assert!(after(&path, value) > 0, "{path}");
@@ -129,6 +145,7 @@ fn what_breaks_a_client_is_found() {
         ("paths>/v1/more".to_owned(), Some(old["paths"]["/v1/sessions"].clone())),
         (format!("{send}>summary"), Some("Other words".into())),
         (format!("{schemas}>Entered>properties>more"), Some(Value::Null)),
+        (format!("{schemas}>Written>properties>party>type"), Some("integer".into())),
         (format!("{schemas}>Create>required"), None),
     ] {
         assert_eq!(after(&path, value), 0, "{path}");

@@ -100,6 +100,10 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
     rules()?;
     part("the cluster", &mut cargo(&["test", "--workspace", "--test", "link", "--test", "contract"]))?;
     part("end-to-end tests", &mut cargo(&["test", "--workspace", "--test", "it"]))?;
+    if filter.is_empty() {
+        let mut openapi = Command::new(step::root().join("tests/openapi/run.sh"));
+        part("OpenAPI and Python client", openapi.arg(step::target().join("debug/holdfast")))?;
+    }
     let missing = browser_misses();
     if args.skip_browser || !args.filter.is_empty() {
         eprintln!("--- browser: skipped as requested");

@@ -8,6 +8,8 @@ use std::time::Duration;
 
 use axum::Json;
 use axum::response::{IntoResponse, Response};
+use serde::Serialize;
+use utoipa::ToSchema;
 
 use crate::agent::event::{AgentAct, Stage};
 use crate::edge::ApiState;
@@ -16,6 +18,7 @@ use crate::edge::http::{Body, Key, Params};
 use crate::edge::live::{agent_side, jobs};
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::errors::Problem;
+use crate::json::frames::{AgentState, OfferDetails};
 use crate::json::responses::Written;
 use crate::json::{acts, bodies};
 use crate::limits::{MAILBOX_PLACES, POLL_SECONDS};
@@ -27,9 +30,19 @@ pub(super) fn routes() -> Routes {
     handlers![show, state, events].merge(choices::routes()).merge(socket::routes())
 }
 
+/// An agent's state, offers and sessions.
+#[derive(Serialize, ToSchema)]
+struct AgentStatus {
+    #[serde(flatten)]
+    state: AgentState,
+    offers: Vec<OfferDetails>,
+    /// The sessions that the agent handles.
+    sessions: Vec<String>,
+}
+
 /// Get the agent's state, offers and sessions
 #[utoipa::path(get, path = "/v1/agents/me", tag = "agents", security(("bearer" = [])),
-    responses((status = 200, body = Object, description = "state, reason, capacity, busy, seq, offers, sessions")))]
+    responses((status = 200, body = AgentStatus)))]
 async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
     let (agent, _) = caller.agent()?;
     let summary = router.agent(agent.clone()).await?;
@@ -62,7 +75,7 @@ async fn state(
 /// connected during the wait.
 #[utoipa::path(get, path = "/v1/agents/me/events", tag = "agents", security(("bearer" = [])),
     params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query)),
-    responses((status = 200, body = Object, description = "state, reason, capacity, busy, seq, offers, sessions")))]
+    responses((status = 200, body = AgentStatus)))]
 async fn events(
     shared: SharedState,
     router: StaffBackend,
@@ -100,7 +113,7 @@ impl Drop for Attached {
     }
 }
 
-async fn snapshot(shared: &Arc<ApiState>, caller: &Staff, summary: &AgentSummary) -> serde_json::Value {
+async fn snapshot(shared: &Arc<ApiState>, caller: &Staff, summary: &AgentSummary) -> AgentStatus {
     let mut offers = Vec::new();
     let mut sessions = Vec::new();
     for (reservation, held) in &summary.held {
@@ -108,13 +121,10 @@ async fn snapshot(shared: &Arc<ApiState>, caller: &Staff, summary: &AgentSummary
             Stage::Engaged => sessions.push(held.session.to_string()),
             Stage::Offered => {
                 let about = jobs::about(Arc::clone(shared), caller.who.clone(), held.session).await;
-                offers.push(serde_json::json!(agent_side::offer(*reservation, held, about.as_ref())));
+                offers.push(agent_side::offer(*reservation, held, about.as_ref()));
             }
             Stage::Reserved => {}
         }
     }
-    let mut out = serde_json::json!(agent_side::state(summary));
-    out["offers"] = offers.into();
-    out["sessions"] = sessions.into();
-    out
+    AgentStatus { state: agent_side::state(summary), offers, sessions }
 }

@@ -10,6 +10,8 @@ use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, HeaderValue, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, StreamExt as _};
+use serde::Serialize;
+use utoipa::ToSchema;
 
 use self::related_sessions::{RelatedAccess, requested_access};
 use crate::center::{Center, StaffRole};
@@ -22,7 +24,7 @@ use crate::edge::http::params::{Given, choice};
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::transcript::{self as transcripts, csv};
 use crate::json::errors::{Code, Problem};
-use crate::json::responses::HeadJson;
+use crate::json::responses::session::{Record, Transcript};
 use crate::limits::PAGE_RECORDS;
 use crate::session::event::Actor;
 use crate::session::{Head, RecordState};
@@ -47,6 +49,15 @@ pub(super) fn routes() -> Routes {
     handlers![list, show, transcript]
 }
 
+/// A page of records.
+#[derive(Serialize, ToSchema)]
+struct RecordList<'a> {
+    records: Vec<Record<'a>>,
+    /// The `cursor` of the next page; null on the last one.
+    #[schema(required)]
+    cursor: Option<&'a str>,
+}
+
 /// List records, newest first
 ///
 /// A record must match all filters: `from` and `to` (start time; a date means the whole day), `agent`,
@@ -65,7 +76,8 @@ pub(super) fn routes() -> Routes {
         ("state" = Option<String>, Query), ("contact.KEY" = Option<String>, Query), ("through" = Option<String>, Query),
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query), ("format" = Option<String>, Query),
         ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
-    responses((status = 200, body = Object, description = "records, cursor")))]
+    responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),
+        headers(("x-next-cursor" = String, description = "The next cursor of a CSV page")))))]
 async fn list(
     shared: SharedState,
     router: StaffBackend,
@@ -179,8 +191,8 @@ impl List {
 }
 
 fn json_page(page: &RecordPage) -> Response {
-    let heads: Vec<_> = page.heads.iter().map(|(session, head)| HeadJson::new(*session, head)).collect();
-    Json(serde_json::json!({"records": heads, "cursor": page.cursor})).into_response()
+    let records = page.heads.iter().map(|(session, head)| Record::new(*session, head)).collect();
+    Json(RecordList { records, cursor: page.cursor.as_deref() }).into_response()
 }
 
 const CSV_HEADERS: [(header::HeaderName, &str); 2] = [
@@ -217,7 +229,7 @@ fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -
 /// Get a record's summary
 #[utoipa::path(get, path = "/v1/records/{session}", tag = "records", security(("bearer" = [])),
     params(("session" = String, Path), ("through" = Option<String>, Query)),
-    responses((status = 200, body = Object), (status = 404)))]
+    responses((status = 200, body = Record), (status = 404, description = "no_session")))]
 async fn show(
     shared: SharedState,
     caller: Staff,
@@ -225,13 +237,13 @@ async fn show(
     params: Params,
 ) -> Result<Response, Problem> {
     let (head, _) = authorize(&shared, &params, &caller, session).await?;
-    Ok(Json(HeadJson::new(session, &head)).into_response())
+    Ok(Json(Record::new(session, &head)).into_response())
 }
 
 /// Get a record's transcript as JSON or XML
 #[utoipa::path(get, path = "/v1/records/{session}/transcript", tag = "records", security(("bearer" = [])),
     params(("session" = String, Path), ("format" = Option<String>, Query), ("through" = Option<String>, Query)),
-    responses((status = 200, body = Object, description = "session, state, events")))]
+    responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
     shared: SharedState,
     caller: Staff,

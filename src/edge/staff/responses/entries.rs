@@ -37,6 +37,7 @@ struct ResponseEntry {
     /// Whether it has structured content.
     has_content: bool,
     /// The name of the file that is sent with it.
+    #[schema(required)]
     file: Option<String>,
     /// Whether the caller may change it.
     editable: bool,

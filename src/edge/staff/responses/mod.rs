@@ -18,7 +18,7 @@ use crate::edge::ApiState;
 use crate::edge::auth::{Session, Staff};
 use crate::edge::files::{self, NewFile};
 use crate::edge::http::{Key, Params};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
 use crate::edge::responses::{
     Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
 };
@@ -50,7 +50,6 @@ struct NewVersion {
     version: u64,
     /// Effects that may be unintended.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[schema(required = false)]
     warnings: Vec<String>,
 }
 
@@ -61,7 +60,8 @@ struct NewVersion {
 /// Admins get all of it. Supervisors get the shared responses and those of their units.
 #[utoipa::path(get, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
     params(("session" = Option<String>, Query), ("q" = Option<String>, Query), ("limit" = Option<usize>, Query)),
-    responses((status = 200, body = FoundResponses), (status = 403, description = "not_allowed")))]
+    responses((status = 200, content((FoundResponses = "application/json"), (inline(Binary) = "application/toml")),
+        headers(("ETag" = String))), (status = 403, description = "not_allowed")))]
 async fn list(
     shared: SharedState,
     router: StaffBackend,
@@ -106,7 +106,7 @@ async fn list(
 /// change everything. Supervisors may change responses that belong only to their units; responses of other
 /// units are kept. The version of the contact center configuration does not change.
 #[utoipa::path(put, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
-    request_body(content = String, content_type = "application/toml"), params(("If-Match" = String, Header)),
+    request_body(content = inline(Binary), content_type = "application/toml"), params(("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn change(

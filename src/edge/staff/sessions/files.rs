@@ -10,7 +10,7 @@ use crate::edge::api::files::{download_route, receive_upload};
 use crate::edge::auth::{Event, Session, Staff};
 use crate::edge::files::{self, FileLimits, Link};
 use crate::edge::http::{Key, Params};
-use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
 use crate::edge::staff::records::related_sessions::reader_of;
 use crate::edge::staff::require_writer;
 use crate::json::errors::Problem;
@@ -38,7 +38,7 @@ async fn limits(
 #[utoipa::path(post, path = "/v1/sessions/{session}/files", tag = "files", security(("bearer" = [])),
     params(("session" = String, Path), ("name" = String, Query), ("id" = Option<String>, Query),
         ("after" = Option<u64>, Query), ("to" = Option<u32>, Query), ("audience" = Option<String>, Query)),
-    request_body(content = Vec<u8>, content_type = "application/octet-stream"),
+    request_body(content = inline(Binary), content_type = "application/octet-stream"),
     responses((status = 200, body = Written), (status = 413, description = "file_too_large"),
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
         (status = 503, description = "unknown: retry the request")))]

@@ -19,7 +19,9 @@ use crate::edge::resource::{Routes, SharedState, handlers};
 use crate::json::bodies;
 use crate::json::enums::session_state;
 use crate::json::errors::{Code, Problem};
-use crate::json::responses::{self, Invited, Written, moment};
+use crate::json::responses::session::SessionStatus;
+use crate::json::responses::{self, Invited, Written};
+use crate::json::time::Moment;
 use crate::session::Phase;
 use crate::session::event::{Actor, SessionInit};
 use crate::session::input::Act;
@@ -77,12 +79,8 @@ fn invited(
 ) -> Response {
     let (repeated, masked) = receipt.map_or((false, 0), |receipt| (receipt.repeated, receipt.masked));
     let (invitation, expires) = nick.map(|nick| shared.invitation(session, nick)).unzip();
-    let expires_at = expires.map(moment);
-    (
-        StatusCode::CREATED,
-        Json(Invited { session: session.to_string(), invitation, expires_at, repeated, masked }),
-    )
-        .into_response()
+    let (session, expires_at) = (session.to_string(), expires.map(Moment));
+    (StatusCode::CREATED, Json(Invited { session, invitation, expires_at, repeated, masked })).into_response()
 }
 
 /// Invite a customer into a session
@@ -127,8 +125,8 @@ async fn join(
 /// Get a session's status
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions", security(("bearer" = [])),
     params(("session" = String, Path)),
-    responses((status = 200, body = Object, description = "session, state, seq, service, parties, queue, head")))]
+    responses((status = 200, body = SessionStatus)))]
 async fn show(shared: SharedState, caller: Staff, Session(session): Session) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who.clone(), session).await?;
-    Ok(Json(responses::summary(session, &summary, true)).into_response())
+    Ok(Json(SessionStatus::new(session, &summary, true)).into_response())
 }

@@ -29,8 +29,10 @@ pub(super) fn routes() -> Routes {
 #[derive(Serialize, ToSchema)]
 struct BoundIdentity {
     /// The provider's issuer URL.
+    #[schema(required)]
     issuer: Option<String>,
     /// The `sub` claim.
+    #[schema(required)]
     subject: Option<String>,
 }
 

@@ -20,9 +20,10 @@ use crate::edge::auth::callers::{Renewal, password_mark};
 use crate::edge::http::{Address, Body};
 use crate::edge::live::jobs;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::json::bodies;
 use crate::json::errors::{Code, Problem};
-use crate::json::responses::{SignedIn, moment};
-use crate::json::{bodies, enums};
+use crate::json::responses::SignedIn;
+use crate::json::time::Moment;
 use crate::limits::{DEVICE_BYTES, STAFF_TOKEN};
 use crate::shard::api::StaffRouter;
 use crate::text::normalize::{fold, line};
@@ -104,8 +105,8 @@ pub fn issue_token(
         agent: agent.0.clone(),
         nick: known.nick.clone(),
         device: device.to_owned(),
-        roles: known.roles.iter().map(|role| enums::StaffRoleJson::from(*role).as_str()).collect(),
-        expires_at: moment(expires),
+        roles: known.roles.iter().map(|role| (*role).into()).collect(),
+        expires_at: Moment(expires),
     })
 }
 

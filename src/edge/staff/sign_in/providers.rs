@@ -29,10 +29,16 @@ pub(super) fn routes() -> Routes {
 #[derive(Serialize, ToSchema)]
 #[schema(as = Ways)]
 struct SignInMethods<'a> {
-    /// Who may use a password: `all` or `admins`.
-    passwords: &'static str,
-    /// Identity providers.
+    passwords: PasswordUsers,
     providers: Vec<Provider<'a>>,
+}
+
+/// Who may use a password.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum PasswordUsers {
+    All,
+    Admins,
 }
 
 /// An identity provider.
@@ -41,15 +47,14 @@ struct SignInMethods<'a> {
 struct Provider<'a> {
     /// Its name, for `POST /v1/sign-in`.
     provider: &'a str,
-    /// Display title.
     title: &'a str,
     /// Its issuer URL, to compare with the `iss` parameter of the authorization response.
     issuer: &'a str,
     /// The authorization endpoint; null while the provider is unavailable.
+    #[schema(required)]
     authorize: Option<String>,
     /// `client_id`.
     client: &'a str,
-    /// `scope`.
     scope: &'a str,
 }
 
@@ -73,7 +78,8 @@ async fn methods(shared: SharedState) -> Response {
     }
     let providers = join_all(pending).await;
     let only_admins = center.sign_in.values().any(|provider| provider.passwords == Passwords::Admins);
-    Json(SignInMethods { passwords: if only_admins { "admins" } else { "all" }, providers }).into_response()
+    let passwords = if only_admins { PasswordUsers::Admins } else { PasswordUsers::All };
+    Json(SignInMethods { passwords, providers }).into_response()
 }
 
 /// Completes a single sign-on: the account, and the sign-in that its tokens belong to.

@@ -1,0 +1,157 @@
+//! Responses that describe a session: its status, events, transcript and record.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::json::enums::{RecordStateJson, SessionState, session_state};
+use crate::json::event::{EventJson, PartyJson};
+use crate::json::frames::Resume;
+use crate::json::time::Moment;
+use crate::session::Head;
+use crate::shard::api::{EventPage, Summary};
+use crate::types::{Role, SessionId};
+
+/// A page of events.
+#[derive(Serialize, ToSchema)]
+#[schema(as = EventPage)]
+pub struct PageJson<'a> {
+    events: Vec<EventJson<'a>>,
+    /// The `from` of the next request.
+    next: u64,
+    /// Whether more events are available now.
+    more: bool,
+    state: SessionState,
+    /// Present while the node is shutting down.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    resume: Option<Resume>,
+}
+
+impl<'a> PageJson<'a> {
+    /// The page as staff or as a customer sees it.
+    pub fn new(page: &'a EventPage, staff: bool, resume: Option<Resume>) -> Self {
+        let events = page.events.iter().map(|event| EventJson::new(event, staff)).collect();
+        Self { events, next: page.next.0, more: page.more, state: page.phase.into(), resume }
+    }
+}
+
+/// All events of a session that the caller may see.
+// Only a schema: `edge::transcript` streams the response page by page.
+#[derive(ToSchema)]
+pub struct Transcript<'a> {
+    pub session: String,
+    pub state: SessionState,
+    pub events: Vec<EventJson<'a>>,
+}
+
+/// The current status of a session.
+#[derive(Serialize, ToSchema)]
+pub struct SessionStatus<'a> {
+    session: String,
+    state: SessionState,
+    /// Seq of the last event.
+    seq: u64,
+    service: &'a str,
+    /// The parties that are present and visible to the caller.
+    parties: Vec<PartyJson<'a>>,
+    queue: QueueStatus,
+    /// Present while a flow waits for the customer's answer.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    asks: bool,
+    /// The session's record; for staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    head: Option<Record<'a>>,
+}
+
+/// Whether the customer is waiting for an agent.
+#[derive(Serialize, ToSchema)]
+struct QueueStatus {
+    state: QueueState,
+    /// The queue position, from 1, while waiting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    position: Option<u32>,
+}
+
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum QueueState {
+    Waiting,
+    Served,
+    None,
+}
+
+impl<'a> SessionStatus<'a> {
+    /// The status as staff or as a customer sees it.
+    pub fn new(session: SessionId, summary: &'a Summary, staff: bool) -> Self {
+        let state = match summary.position {
+            Some(_) => QueueState::Waiting,
+            None if summary.parties.iter().any(|party| party.role == Role::Agent) => QueueState::Served,
+            None => QueueState::None,
+        };
+        Self {
+            session: session.to_string(),
+            state: session_state(summary.head.state).into(),
+            seq: summary.seq.0,
+            service: &summary.head.service,
+            parties: summary.parties.iter().map(|party| PartyJson::new(party, staff)).collect(),
+            queue: QueueStatus { state, position: summary.position },
+            asks: summary.asks,
+            head: staff.then(|| Record::new(session, &summary.head)),
+        }
+    }
+}
+
+/// The summary of a conversation.
+#[derive(Serialize, ToSchema)]
+pub struct Record<'a> {
+    session: String,
+    state: RecordStateJson,
+    service: &'a str,
+    /// The business unit.
+    unit: &'a str,
+    /// The customer's contact attributes.
+    contact: &'a BTreeMap<String, String>,
+    /// The verified subject of a signed identity.
+    #[schema(required)]
+    identity: Option<&'a str>,
+    /// The agents who took part.
+    agents: Vec<&'a str>,
+    started: Moment,
+    /// When the chat closed.
+    #[schema(required)]
+    ended: Option<Moment>,
+    /// Time of the last event.
+    last_activity: Moment,
+    #[schema(required)]
+    disposition: Option<&'a str>,
+    /// Number of messages.
+    messages: u64,
+    /// The queue in which it waits, or last waited.
+    #[schema(required)]
+    queue: Option<&'a str>,
+}
+
+impl<'a> Record<'a> {
+    /// The record of a session.
+    pub fn new(session: SessionId, head: &'a Head) -> Self {
+        Self {
+            session: session.to_string(),
+            state: head.state.into(),
+            service: &head.service,
+            unit: &head.unit,
+            contact: &head.contact,
+            identity: head.identity.as_deref(),
+            agents: head.agents.iter().map(|agent| agent.0.as_str()).collect(),
+            started: Moment(head.started),
+            ended: head.ended.map(Moment),
+            last_activity: Moment(head.last_at),
+            disposition: head.disposition.as_deref(),
+            messages: head.messages,
+            queue: head.queue.as_deref(),
+        }
+    }
+}
