@@ -1,0 +1,162 @@
+"""A node for one test, and a validator for everything that the node sends."""
+
+import contextlib
+import json
+import os
+import re
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+
+import httpx
+from jsonschema import Draft202012Validator
+from jsonschema.exceptions import best_match
+from websockets.sync.client import connect
+
+ROOT = Path(__file__).resolve().parents[2]
+OPENAPI = ROOT / "docs/openapi"
+RELEASE = ROOT / "tests/released/format-2-fd73bb3"
+# The API key and the agents' password in that release's configuration.
+KEY = "hk_" + "0123456789abcdef" * 4
+PASSWORD = "holdfast-demo"
+TIMEOUT = 30
+
+
+def until(what, attempt):
+    """Returns the first truthy result of `attempt`."""
+    deadline = time.monotonic() + TIMEOUT
+    while not (result := attempt()):
+        assert time.monotonic() < deadline, f"timed out waiting for {what}"
+        time.sleep(0.02)
+    return result
+
+
+def closed(schema, is_value=True):
+    """A copy of the schema that also rejects undocumented fields, which the published one has to allow."""
+    schema = dict(schema)
+    if "properties" in schema:
+        schema["properties"] = {name: closed(field) for name, field in schema["properties"].items()}
+    for key in ("items", "additionalProperties"):
+        if isinstance(schema.get(key), dict):
+            schema[key] = closed(schema[key])
+    for key in schema.keys() & {"oneOf", "anyOf", "allOf"}:
+        schema[key] = [closed(member, is_value=False) for member in schema[key]]
+    return schema | {"unevaluatedProperties": False} if is_value else schema
+
+
+class Document:
+    """One OpenAPI document. Remembers the operations for which it has validated a successful response."""
+
+    def __init__(self, name):
+        self.path = OPENAPI / f"{name}.json"
+        self.json = json.loads(self.path.read_text())
+        schemas = self.json["components"]["schemas"]
+        self.components = {"schemas": {name: closed(schemas[name], is_value=False) for name in schemas}}
+        self.operations = {
+            (method.upper(), path): operation
+            for path, item in self.json["paths"].items()
+            for method, operation in item.items()
+        }
+        self.succeeded = set()
+
+    def validate(self, schema, value):
+        if isinstance(schema, str):
+            schema = {"$ref": f"#/components/schemas/{schema}"}
+        root = closed(schema) | {"components": self.components}
+        validator = Draft202012Validator(root, format_checker=Draft202012Validator.FORMAT_CHECKER)
+        error = best_match(validator.iter_errors(value))
+        assert error is None, f"{schema}: {error.json_path}: {error.message}\nin {json.dumps(value)}"
+
+    def route(self, method, path):
+        for route in self.operations:
+            if route[0] == method and re.fullmatch(re.sub(r"\{\w+\}", "[^/]+", route[1]), path):
+                return route
+        return None
+
+    def validate_response(self, response):
+        """Checks the status, the media type and a JSON body. Ignores paths that the document does not have."""
+        route = self.route(response.request.method, response.request.url.path)
+        if route is None:
+            return
+        responses, status = self.operations[route]["responses"], str(response.status_code)
+        assert status in responses or response.is_error, f"{route}: undocumented status {status}"
+        content = responses.get(status, responses["default"]).get("content", {})
+        media_type = response.headers.get("content-type", "").split(";")[0]
+        if not content:
+            assert not response.read(), f"{route}: undocumented body with status {status}"
+        elif "*/*" not in content:
+            assert media_type in content, f"{route}: undocumented media type {media_type!r} with {status}"
+            if media_type.endswith("json"):
+                self.validate(content[media_type]["schema"], json.loads(response.read()))
+        if response.is_success:
+            self.succeeded.add(route)
+
+
+class Listener:
+    """A listener of a running node. Every response and frame that passes through it is validated."""
+
+    def __init__(self, url, document):
+        self.url, self.document = url, document
+        self.httpx_args = {"event_hooks": {"response": [document.validate_response]}, "trust_env": False}
+        self.http = httpx.Client(base_url=url, timeout=TIMEOUT, **self.httpx_args)
+
+    def request(self, line, token=None, status=200, headers=None, **arguments):
+        """Sends `METHOD PATH`. A `status` of None accepts any."""
+        headers = (headers or {}) | ({"Authorization": f"Bearer {token}"} if token else {})
+        response = self.http.request(*line.split(" ", 1), headers=headers, **arguments)
+        assert status in (None, response.status_code), f"{line}: {response.status_code} {response.text}"
+        return response
+
+    @contextlib.contextmanager
+    def socket(self, path, token, peer):
+        """Opens a WebSocket. `peer` is `Customer` or `Staff`, as in the names of the frame schemas."""
+        url, headers = self.url.replace("http", "ws", 1) + path, {"Authorization": f"Bearer {token}"}
+        with connect(url, additional_headers=headers, proxy=None) as connection:
+            self.document.succeeded.add(self.document.route("GET", path))
+            yield Socket(connection, self.document, peer)
+
+
+class Socket:
+    def __init__(self, connection, document, peer):
+        self.connection, self.document, self.peer = connection, document, peer
+
+    def send(self, frame):
+        self.document.validate(f"{self.peer}ClientFrame", frame)
+        self.connection.send(json.dumps(frame))
+
+    def receive(self):
+        frame = json.loads(self.connection.recv(TIMEOUT))
+        self.document.validate(f"{self.peer}ServerFrame", frame)
+        return frame
+
+    def receive_until(self, key):
+        """Skips frames until one has this key, and returns its value."""
+        while key not in (frame := self.receive()):
+            pass
+        return frame[key]
+
+
+def documents():
+    """The documents by listener."""
+    return {"public": Document("public"), "staff": Document("staff"), "ops": Document("admin")}
+
+
+@contextlib.contextmanager
+def node(documents, more_configuration=""):
+    """Runs a node with the release's configuration, and yields its listeners by name."""
+    with tempfile.TemporaryDirectory() as directory:
+        Path(directory, "center.toml").write_text((RELEASE / "center.toml").read_text() + more_configuration)
+        command = [os.environ["HOLDFAST_BIN"], "serve", "--data", "data", "--center", "center.toml"]
+        for listener in ("--public", "--staff", "--ops", "--peer"):
+            command += [listener, "127.0.0.1:0"]
+        environment = {"HOLDFAST_LOG__LEVEL": "error"}
+        process = subprocess.Popen(command, cwd=directory, env=environment, stdout=subprocess.DEVNULL)
+        try:
+            addresses = Path(directory, "data/addresses.json")
+            until("the node", lambda: addresses.exists() or process.poll() is not None)
+            urls = json.loads(addresses.read_text())
+            yield {name: Listener(urls[name], document) for name, document in documents.items()}
+        finally:
+            process.kill()
+            process.wait()
