@@ -6,11 +6,11 @@
 //! | [`api`] | the public routes, and what staff routes share with them |
 //! | [`mod@staff`] | the staff routes |
 //! | [`acts`] | the routes and socket operations that change a session |
-//! | [`gms`] | the chat API of Genesys Mobile Services, for clients that exist |
+//! | [`gms`] | the chat API of Genesys Mobile Services, for existing clients |
 //! | [`live`] | WebSocket connections and followers |
 //! | [`transcript`] | transcripts as JSON and XML, records as CSV |
 //! | [`auth`] | tokens, keys, passwords, identities |
-//! | [`responses`] | standard responses: read, found, filled in |
+//! | [`responses`] | standard responses: parsing, search and rendering |
 //! | [`http`] | bodies, parameters, ids, layers |
 //! | [`resource`], [`mod@openapi`] | how routes are declared; the documents made from them |
 //! | [`pages`] | the built-in web pages |

@@ -23,16 +23,14 @@ use crate::session::event::{Event, EventKind};
 use crate::shard::api::{EventPage, Principal, Wait};
 use crate::types::{Seq, SessionId, Time};
 
-/// Whose events of which session.
+/// A caller who reads a session's events.
 #[derive(Clone, Debug)]
 pub struct Reader {
-    /// Who reads.
     pub who: Principal,
-    /// What.
     pub session: SessionId,
-    /// Until when the reader's token is good.
+    /// When the reader's token expires.
     pub until: Option<Time>,
-    /// Whether staff sees it.
+    /// Whether events include the fields for staff.
     pub staff: bool,
 }
 
@@ -45,11 +43,11 @@ pub async fn events(
 ) -> Result<Response, Problem> {
     if wants_stream(headers) {
         let from = last_event_id(headers)?.map_or_else(|| params.from(), Ok)?;
-        return Ok(sse(shared, reader, (from, patience(headers))));
+        return Ok(sse(shared, reader, from, max_duration(headers)));
     }
     let limit = params.number("limit")?.unwrap_or(PAGE_EVENTS).clamp(1, PAGE_EVENTS);
     let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
-    let page = poll(shared.clone(), &reader, (params.from()?, limit), wait).await?;
+    let page = poll(shared.clone(), &reader, params.from()?, limit, wait).await?;
     let resume = shared.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_WITHIN });
     Ok(Json(PageJson::new(&page, reader.staff, resume)).into_response())
 }
@@ -64,8 +62,8 @@ fn last_event_id(headers: &HeaderMap) -> Result<Option<Seq>, Problem> {
     })
 }
 
-/// How long a stream may last before its proxy cuts it in the middle of a word, where the proxy says so.
-fn patience(headers: &HeaderMap) -> Option<Duration> {
+/// How long a stream may last before its proxy would cut it, if the proxy announces its timeout.
+fn max_duration(headers: &HeaderMap) -> Option<Duration> {
     let expected = headers.get("x-envoy-expected-rq-timeout-ms")?.to_str().ok()?.parse().ok()?;
     Some(Duration::from_millis(expected).saturating_sub(Duration::from_secs(1)))
 }
@@ -73,17 +71,17 @@ fn patience(headers: &HeaderMap) -> Option<Duration> {
 async fn poll(
     shared: Arc<ApiState>,
     reader: &Reader,
-    range: (Seq, usize),
+    from: Seq,
+    limit: usize,
     wait: u64,
 ) -> Result<EventPage, Problem> {
-    let (from, limit) = range;
     let mut page = shared.router.page(reader.who.clone(), reader.session, from, limit).await?;
     if wait == 0 || !page.events.is_empty() || page.more || page.phase == Phase::Stopped {
         return Ok(page);
     }
     let runtime = Arc::clone(&shared.runtime);
-    // Who comes after that was told already and does not know the word: it would ask again at once.
-    let to_tell = !shared.streams.requests.is_draining();
+    // A client that polls a draining node has ignored `resume`, and would only poll again at once.
+    let ends_on_drain = !shared.streams.requests.is_draining();
     let mut follower = Follower::new(shared.clone(), reader.who.clone(), reader.session, page.next);
     let news = async {
         loop {
@@ -99,7 +97,7 @@ async fn poll(
         events = news => events?,
         () = expiry(&shared, reader.until) => return Err(Code::TokenExpired.into()),
         () = runtime.sleep(Duration::from_secs(wait)) => Vec::new(),
-        () = shared.streams.requests.turn(&*runtime, runtime.random()), if to_tell => Vec::new(),
+        () = shared.streams.requests.turn(&*runtime, runtime.random()), if ends_on_drain => Vec::new(),
     };
     page.more = events.len() > limit;
     events.truncate(limit);
@@ -113,12 +111,12 @@ async fn poll(
     Ok(page)
 }
 
-fn sse(shared: Arc<ApiState>, reader: Reader, (from, patience): (Seq, Option<Duration>)) -> Response {
+fn sse(shared: Arc<ApiState>, reader: Reader, from: Seq, max_duration: Option<Duration>) -> Response {
     let follower = Follower::new(Arc::clone(&shared), reader.who, reader.session, from);
-    let chance = Some(shared.runtime.random());
-    let cut =
-        patience.map_or_else(|| Box::pin(std::future::pending()) as _, |wait| shared.runtime.sleep(wait));
-    let events = frames((shared, follower, chance, cut), (reader.until, reader.staff));
+    let turn = Some(shared.runtime.random());
+    let deadline =
+        max_duration.map_or_else(|| Box::pin(std::future::pending()) as _, |wait| shared.runtime.sleep(wait));
+    let events = frames((shared, follower, turn, deadline), reader.until, reader.staff);
     let alive = KeepAlive::new().interval(Duration::from_secs(15)).text("alive");
     let mut response = Sse::new(events).keep_alive(alive).into_response();
     // Proxies that buffer would hold events back.
@@ -128,35 +126,34 @@ fn sse(shared: Arc<ApiState>, reader: Reader, (from, patience): (Seq, Option<Dur
 
 type Frame = Result<SseEvent, std::convert::Infallible>;
 
-/// Where a stream comes from; by what chance its turn comes when the node is about to stop, `None` once it was told; and what ends it
-/// before its proxy does.
+/// The state of a stream: its events, its random drain turn (`None` once `resume` is sent), and its deadline.
 type Source = (Arc<ApiState>, Follower, Option<u128>, Wait<()>);
 
-/// One step of the stream gives a burst of frames; the last step gives an `ended` or `refused` frame.
-fn frames(from: Source, (until, staff): (Option<Time>, bool)) -> impl Stream<Item = Frame> {
+/// Each step yields a burst of frames; the last one yields `ended` or `refused`.
+fn frames(source: Source, until: Option<Time>, staff: bool) -> impl Stream<Item = Frame> {
     use futures_util::StreamExt as _;
-    stream::unfold(Some(from), move |state| async move {
-        let (shared, mut follower, to_tell, mut cut) = state?;
+    stream::unfold(Some(source), move |state| async move {
+        let (shared, mut follower, turn, mut deadline) = state?;
         let news = tokio::select! {
             biased;
             () = expiry(&shared, until) => {
                 return Some((vec![refused(&Code::TokenExpired.into())], None));
             }
-            () = shared.streams.requests.turn(&*shared.runtime, to_tell.unwrap_or(0)), if to_tell.is_some() => {
+            () = shared.streams.requests.turn(&*shared.runtime, turn.unwrap_or(0)), if turn.is_some() => {
                 let resume = sse_event(&StreamPayload::Resume(Resume { within_ms: GOODBYE_WITHIN }));
-                return Some((vec![resume], Some((shared, follower, None, cut))));
+                return Some((vec![resume], Some((shared, follower, None, deadline))));
             }
-            () = &mut cut => return Some((vec![ended(true)], None)),
+            () = &mut deadline => return Some((vec![ended(true)], None)),
             news = follower.next() => news,
         };
-        let go_on = |burst, follower| Some((burst, Some((shared, follower, to_tell, cut))));
+        let proceed = |burst, follower| Some((burst, Some((shared, follower, turn, deadline))));
         match news {
             Ok(News::Events(events)) => {
-                go_on(events.iter().map(|event| frame(event, staff)).collect(), follower)
+                proceed(events.iter().map(|event| frame(event, staff)).collect(), follower)
             }
             Ok(News::Typing { party, on, preview }) => {
                 let typing = TypingIndicator { party: party.0, on, preview: preview.as_deref() };
-                go_on(vec![sse_event(&StreamPayload::Typing(typing))], follower)
+                proceed(vec![sse_event(&StreamPayload::Typing(typing))], follower)
             }
             Ok(News::Ended { resume }) => Some((vec![ended(resume)], None)),
             Err(error) => Some((vec![refused(&error.into())], None)),

@@ -20,7 +20,7 @@ use crate::json::bodies;
 use crate::json::enums::session_state;
 use crate::json::errors::{Code, Problem};
 use crate::json::responses::session::SessionStatus;
-use crate::json::responses::{self, Invited, Written};
+use crate::json::responses::{Invited, Written};
 use crate::json::time::Moment;
 use crate::session::Phase;
 use crate::session::event::{Actor, SessionInit};
