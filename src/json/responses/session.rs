@@ -63,7 +63,7 @@ pub struct SessionStatus<'a> {
     /// The session's record; for staff only.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    head: Option<Record<'a>>,
+    head: Option<RecordHead<'a>>,
 }
 
 /// Whether the customer is waiting for an agent.
@@ -100,14 +100,14 @@ impl<'a> SessionStatus<'a> {
             parties: summary.parties.iter().map(|party| PartyJson::new(party, staff)).collect(),
             queue: QueueStatus { state, position: summary.position },
             asks: summary.asks,
-            head: staff.then(|| Record::new(session, &summary.head)),
+            head: staff.then(|| RecordHead::new(session, &summary.head)),
         }
     }
 }
 
 /// The summary of a conversation.
 #[derive(Serialize, ToSchema)]
-pub struct Record<'a> {
+pub struct RecordHead<'a> {
     session: String,
     state: RecordStateJson,
     service: &'a str,
@@ -135,7 +135,7 @@ pub struct Record<'a> {
     queue: Option<&'a str>,
 }
 
-impl<'a> Record<'a> {
+impl<'a> RecordHead<'a> {
     /// The record of a session.
     pub fn new(session: SessionId, head: &'a Head) -> Self {
         Self {

@@ -24,7 +24,7 @@ use crate::edge::http::params::{Given, choice};
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::transcript::{self as transcripts, csv};
 use crate::json::errors::{Code, Problem};
-use crate::json::responses::session::{Record, Transcript};
+use crate::json::responses::session::{RecordHead, Transcript};
 use crate::limits::PAGE_RECORDS;
 use crate::session::event::Actor;
 use crate::session::{Head, RecordState};
@@ -52,7 +52,7 @@ pub(super) fn routes() -> Routes {
 /// A page of records.
 #[derive(Serialize, ToSchema)]
 struct RecordList<'a> {
-    records: Vec<Record<'a>>,
+    records: Vec<RecordHead<'a>>,
     /// The `cursor` of the next page; null on the last one.
     #[schema(required)]
     cursor: Option<&'a str>,
@@ -191,7 +191,7 @@ impl List {
 }
 
 fn json_page(page: &RecordPage) -> Response {
-    let records = page.heads.iter().map(|(session, head)| Record::new(*session, head)).collect();
+    let records = page.heads.iter().map(|(session, head)| RecordHead::new(*session, head)).collect();
     Json(RecordList { records, cursor: page.cursor.as_deref() }).into_response()
 }
 
@@ -229,7 +229,7 @@ fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -
 /// Get a record's summary
 #[utoipa::path(get, path = "/v1/records/{session}", tag = "records", security(("bearer" = [])),
     params(("session" = String, Path), ("through" = Option<String>, Query)),
-    responses((status = 200, body = Record), (status = 404, description = "no_session")))]
+    responses((status = 200, body = RecordHead), (status = 404, description = "no_session")))]
 async fn show(
     shared: SharedState,
     caller: Staff,
@@ -237,7 +237,7 @@ async fn show(
     params: Params,
 ) -> Result<Response, Problem> {
     let (head, _) = authorize(&shared, &params, &caller, session).await?;
-    Ok(Json(Record::new(session, &head)).into_response())
+    Ok(Json(RecordHead::new(session, &head)).into_response())
 }
 
 /// Get a record's transcript as JSON or XML
