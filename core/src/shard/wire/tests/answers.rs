@@ -241,6 +241,8 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("overview-bare", Response::Overview(Box::default())),
         ("summary-data", Response::Summary(Summary { data, ..a_summary() }.into())),
         ("page-voices", Response::Page(a_page_with_voices())),
+        ("receipt-masked", Response::Receipt(Receipt { masked: 2, ..a_receipt() })),
+        ("summary-asks", Response::Summary(Summary { asks: true, ..a_summary() }.into())),
     ];
     let named = |why: PeerError| {
         let name = match &why {

@@ -186,5 +186,11 @@ pub(super) fn asks() -> Vec<(String, ActRequest)> {
     let acts = vec![BotAct::Say("hi".into()), BotAct::Set(map("staff.a", "b"))];
     let turn = Act::Turn { party: PartyId(3), seq: Seq(11), acts, done: Some("agent".into()) };
     asks.push(("ask-turn".into(), an_ask(turn)));
+    let show = BotAct::Show("x".into(), Box::new(content::samples().remove(0).1));
+    let turn = Act::Turn { party: PartyId(3), seq: Seq(11), acts: vec![show], done: None };
+    asks.push(("ask-turn-show".into(), an_ask(turn)));
+    let (role, audience, holder) = (Role::Customer, Audience::All, Some(MessageId("join-1".into())));
+    let join = Act::Join { role, nick: "Kim".into(), agent: None, audience, holder };
+    asks.push(("ask-join-invited".into(), an_ask(join)));
     asks
 }

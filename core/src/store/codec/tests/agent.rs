@@ -212,6 +212,7 @@ fn golden_events_are_read_for_ever() {
     for ((name, row), (sample, event)) in rows.iter().zip(&samples) {
         assert_eq!(name, sample);
         assert_eq!(decode_agent_event(event.seq, row).as_ref(), Ok(event), "{name}");
+        assert_eq!(hex(&bytes(event)), hex(row), "{name}");
     }
 }
 
@@ -220,5 +221,6 @@ fn golden_checkpoint_is_read_for_ever() {
     let rows = golden("agent_state_v1.hex");
     let day = full_day();
     let (_, row) = rows.first().unwrap_or_else(|| panic!("full {}", hex(&state_bytes(&day))));
+    assert_eq!(hex(&state_bytes(&day)), hex(row));
     assert_eq!(decode_agent(row), Ok(day));
 }

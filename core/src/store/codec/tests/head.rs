@@ -51,6 +51,6 @@ fn golden_heads_are_read_for_ever() {
     for ((known, row), (name, head)) in rows.into_iter().zip(heads) {
         assert_eq!(known, name);
         assert_eq!(decode_head(head.id, &row).as_ref(), Ok(&head), "{name}");
-        assert_eq!(decode_head(head.id, &encode_head(&head)), Ok(head), "{name}");
+        assert_eq!(encode_head(&head), row, "{name}");
     }
 }

@@ -4,9 +4,10 @@ use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
 
+use crate::session::content::Question;
 use crate::session::event::*;
 use crate::session::tests::content;
-use crate::session::{Phase, Session};
+use crate::session::{BotAt, Ended, Entry, FlowAt, IdleTimes, Offer, OwnStep, Past, Phase, Session, Work};
 use crate::store::codec::fields::DecodeError;
 use crate::store::codec::session_event::{decode_event, encode_event};
 use crate::store::codec::session_state::{decode_session, encode_session};
@@ -427,6 +428,7 @@ fn golden_events_are_read_for_ever() {
     for ((name, row), (sample, event)) in rows.iter().zip(&samples) {
         assert_eq!(name, sample);
         assert_eq!(decode_event(event.seq, row).as_ref(), Ok(event), "{name}");
+        assert_eq!(hex(&bytes(event)), hex(row), "{name}");
     }
 }
 
@@ -441,24 +443,65 @@ fn a_checkpoint_knows_the_open_question() {
     }
 }
 
+#[track_caller]
+fn assert_checkpoint(row: &[u8], session: &Session) {
+    let mut out = Vec::new();
+    encode_session(session, &mut out);
+    assert_eq!(hex(&out), hex(row));
+    assert_eq!(decode_session(row).as_ref(), Ok(session));
+}
+
 #[test]
 fn golden_checkpoint_is_read_for_ever() {
     let rows = golden("session_state_v1.hex");
-    let session = full_session();
-    let mut out = Vec::new();
-    encode_session(&session, &mut out);
-    let lines = format!("{} full_with_sent {}", rows.len(), hex(&out));
-    let [(_, first), (_, with_ended), (_, with_sent)] = &rows[..] else {
-        panic!("not three rows but {lines}")
+    let [(_, first), (_, with_ended), (_, with_sent)] = &rows[..] else { panic!("expected three rows") };
+    let mut session = full_session();
+    assert_checkpoint(with_sent, &session);
+    // Older checkpoints lack the fields that were added since.
+    session.line.sent = false;
+    session.flow.iter_mut().for_each(|at| at.said_at = Time(0));
+    assert_checkpoint(with_ended, &session);
+    session.line.ended.clear();
+    assert_checkpoint(first, &session);
+}
+
+/// A state with every optional field that `full_session` leaves empty.
+fn session_with_optional_fields() -> Session {
+    let (mut session, agent) = (full_session(), AgentId("eve".into()));
+    let bot =
+        BotAt { name: "faq".into(), party: PartyId(5), turns: [Seq(8), Seq(9)].into(), since: Time(11) };
+    let own = OwnStep {
+        flow: "main".into(),
+        seq: Seq(7),
+        since: Time(10),
+        result: "ok".into(),
+        nick: "Kim".into(),
+        request: [("call".to_owned(), "crm".to_owned())].into(),
+        bot: Some(bot),
+        repeats: 2,
     };
-    assert_eq!(decode_session(with_sent).as_ref(), Ok(&session));
-    // At first it was not remembered who had been sent on, when the flow spoke last, and, before that, what ended.
-    let mut before = session;
-    before.line.sent = false;
-    before.flow.iter_mut().for_each(|at| at.said_at = Time(0));
-    assert_eq!(decode_session(with_ended).as_ref(), Ok(&before));
-    before.line.ended.clear();
-    assert_eq!(decode_session(first), Ok(before));
+    let own = Some(Box::new(own));
+    session.flow = Some(FlowAt { step: "ask".into(), begun: true, said: true, said_at: Time(12), own });
+    session.idle = IdleTimes { alert_after: Some(13), close_after: Some(14), alerted_twice: true };
+    session.idle_closes = Some(Time(15));
+    session.closed = Some(Ended { at: Time(16), why: CloseWhy::Idle });
+    session.stopped = Some((Time(17), Seq(18)));
+    let (choices, fields) = (vec![("y".into(), "Yes".into())], vec![("mail".into(), true)]);
+    session.question = Some(Box::new(Question { seq: Seq(19), choices, multiple: true, fields }));
+    session.present[0].away = Some(Time(20));
+    let (id, role, audience) = (PartyId(6), Role::Agent, Audience::Only(PartyId(4)));
+    session.past.push_back(Past { id, role, agent: Some(agent.clone()), audience, until: Some(Seq(21)) });
+    let (reservation, errand) = (ReservationId(22), ReservationCommand::Engage);
+    session.line.outbox.push(Entry { reservation, agent: agent.clone(), errand, seq: Seq(23) });
+    session.line.offer = Some(Offer { reservation, agent: agent.clone(), deadline: Time(24) });
+    session.line.work = Some(Work { reservation: ReservationId(25), agent: AgentId("sam".into()) });
+    (session.line.prefer, session.line.avoid) = (Some(agent), vec![AgentId("ann".into())]);
+    session
+}
+
+#[test]
+fn golden_checkpoint_with_optional_fields_is_read_for_ever() {
+    assert_checkpoint(&golden("session_optional_v1.hex")[0].1, &session_with_optional_fields());
 }
 
 #[test]
@@ -470,9 +513,5 @@ fn golden_checkpoint_with_files_is_read_for_ever() {
         let what = EventKind::Notice(Notice::File { file: id.clone(), name, bytes: 1_234_567, mime });
         session.apply(&Event { seq: Seq(seq), audience, ..sample(what) });
     }
-    let mut out = Vec::new();
-    encode_session(&session, &mut out);
-    let rows = golden("session_files_v1.hex");
-    let [(_, row)] = &rows[..] else { panic!("the line is now: with_files {}", hex(&out)) };
-    assert_eq!(decode_session(row).as_ref(), Ok(&session));
+    assert_checkpoint(&golden("session_files_v1.hex")[0].1, &session);
 }

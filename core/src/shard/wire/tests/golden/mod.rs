@@ -27,7 +27,17 @@ fn read_for_ever<T: Message>(file: &str, samples: &[(String, T)]) {
     assert_eq!(names.iter().collect::<BTreeSet<_>>().len(), names.len(), "each sample has its own name");
     for ((name, line), (_, value)) in lines.iter().zip(samples) {
         assert_eq!(T::look(&unhex(line)).as_ref(), Ok(value), "{file}: {name}");
+        assert_eq!(hex(&value.bytes()), hex(&with_zero_known(unhex(line))), "{file}: {name}");
     }
+}
+
+/// The oldest golden calls have 41 in the unused field `known`, where this release writes 0.
+fn with_zero_known(mut message: Vec<u8>) -> Vec<u8> {
+    if let Some(at) = message.windows(4).position(|bytes| bytes == [0xff, 5, 0x18, 41]) {
+        message.splice(at + 2..at + 4, [0]);
+        message[4] -= 1;
+    }
+    message
 }
 
 #[test]
