@@ -10,6 +10,7 @@
 //!
 //! | Module | Purpose |
 //! |---|---|
+//! | [`codec`] | The row format of stored data and peer messages, and its derive macros |
 //! | [`types`], [`text`], [`limits`], [`metrics`] | Shared types, limits and metrics |
 //! | [`masking`] | Finds sensitive values in text |
 //! | [`center`] | The contact center's configuration: units, services, queues, agents, hours |
@@ -48,5 +49,5 @@ pub mod outbound;
 pub mod tools;
 
 pub use holdfast_core::{
-    agent, center, flow, limits, masking, metrics, routing, runtime, session, shard, store, text, types,
+    agent, center, codec, flow, limits, masking, metrics, routing, runtime, session, shard, store, text, types,
 };

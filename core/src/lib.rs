@@ -8,6 +8,7 @@
 
 pub mod agent;
 pub mod center;
+pub mod codec;
 pub mod flow;
 pub mod limits;
 pub mod masking;

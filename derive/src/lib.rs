@@ -1,1 +1,15 @@
 //! Derive macros of `holdfast-core`. The generated code refers to that crate as `crate`.
+
+mod row;
+
+/// Encodes and decodes a type as numbered fields. The `codec` module documents the attributes.
+#[proc_macro_derive(Row, attributes(row, store, peer))]
+pub fn derive_row(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    row::derive(&syn::parse_macro_input!(input)).unwrap_or_else(syn::Error::into_compile_error).into()
+}
+
+/// Implements `Debug` without user text. The `codec` module documents the attribute.
+#[proc_macro_derive(Redacted, attributes(show))]
+pub fn derive_redacted(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    row::redacted::derive(&syn::parse_macro_input!(input)).unwrap_or_else(syn::Error::into_compile_error).into()
+}

@@ -3,7 +3,8 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 20] = [
+const MAP: [&str; 21] = [
+    "codec",
     "limits",
     "metrics",
     "types",
@@ -46,7 +47,7 @@ const SHARD: [&str; 13] = [
 /// Modules that may use less than what stands above them, by path.
 const NARROW: [(&str, &[&str]); 11] = [
     // Nouns have no behaviour of others in them.
-    ("src/types/", &[]),
+    ("src/types/", &["codec"]),
     ("src/text/", &[]),
     ("src/masking/", &[]),
     // A server far away is waited for, tried again and counted; the port itself knows no rule and no chat.
@@ -57,7 +58,7 @@ const NARROW: [(&str, &[&str]); 11] = [
     // Pure modules count nothing: what they decide is counted by whoever performs it.
     ("src/center/", &["types", "text", "limits", "masking"]),
     ("src/flow/", &["types", "limits", "center"]),
-    ("src/session/", &["types", "text", "limits", "masking", "center", "flow"]),
+    ("src/session/", &["codec", "types", "text", "limits", "masking", "center", "flow"]),
     // The proof that people run goes through the public API; clock and tasks it shares.
     ("src/tools/", &["limits", "types", "text", "masking", "runtime"]),
     ("src/metrics/", &[]),

@@ -29,7 +29,7 @@ const OWNED: [(&str, &[&str]); 8] = [
     ("axum::", &["src/edge/", "src/node/"]),
     ("hyper::", &["src/node/listeners/"]),
     ("redb::", &["src/store/rows/embedded/"]),
-    ("minicbor::", &["src/store/"]),
+    ("minicbor::", &["src/codec/", "src/store/"]),
     (
         "reqwest::",
         &["src/tools/", "src/node/", "src/outbound/", "src/edge/auth/oidc/", "src/edge/gms/upstream"],

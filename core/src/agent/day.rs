@@ -1,84 +1,108 @@
-//! The state of an agent's working day, and how an event changes it. `apply` is total over every event ever written and is
-//! all that a replay uses. Never decides whether something may happen.
+//! The state of an agent's working day, and its field numbers in a checkpoint (see [`crate::codec`]). A replay
+//! uses only `apply`, which accepts every event.
 
 use std::collections::{BTreeMap, VecDeque};
 
 use super::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use crate::codec::{Decoded, Fields, Row, Store, Writer};
 use crate::limits;
 use crate::types::{AgentId, ReservationId, Seq, Time};
 
-/// An agent's working day. Everything in it comes from events or a checkpoint; what may be forgotten is in `DevicePresence`.
+/// An agent's working day, derived from events. State that a takeover may lose is in `DevicePresence`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgentDay {
     pub(super) all: SavedAgentDay,
 }
 
-/// The same as plain data: what a checkpoint holds.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The content of a checkpoint.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct SavedAgentDay {
-    /// Who.
+    #[store(1)]
     pub agent: AgentId,
-    /// Which of their days, counted from 1.
+    /// The number of this working day, counted from 1.
+    #[store(2)]
     pub run: u32,
-    /// The last event applied.
+    /// The last applied event.
+    #[store(3)]
     pub seq: Seq,
-    /// When that happened.
+    #[store(4)]
     pub last_at: Time,
-    /// When the day began.
+    #[store(5)]
     pub opened_at: Time,
     /// Signed-in devices by name.
+    #[store(6)]
     pub devices: BTreeMap<String, Device>,
-    /// Whether offers may come.
+    /// Whether the agent accepts offers.
+    #[store(7)]
     pub ready: bool,
-    /// The agent's reason for being ready or not.
+    #[store(8)]
     pub reason: Option<String>,
-    /// How many interactions at once, by the latest sign-in.
+    /// Concurrent interactions, as of the latest sign-in.
+    #[store(9)]
     pub capacity: u32,
-    /// The queues served, by the latest sign-in.
+    /// The agent's queues, as of the latest sign-in.
+    #[store(10)]
     pub queues: Vec<String>,
-    /// Since when the agent has had nothing new to do; the longest idle is asked first.
+    /// The agent who has been idle longest gets the next offer.
+    #[store(11)]
     pub idle_since: Time,
-    /// Reservations that take capacity.
+    /// Reservations that use capacity.
+    #[store(12)]
     pub held: BTreeMap<ReservationId, Reservation>,
-    /// Reservations that took capacity lately, oldest first, at most `limits::AGENT_PAST_MAX`.
+    /// Recently ended reservations, oldest first, at most `limits::AGENT_PAST_MAX`.
+    #[store(13)]
     pub past: VecDeque<(ReservationId, Past)>,
-    /// Whoever was there has signed out, or was signed out: what they were busy with is handed on. Not so where a connection was lost.
+    /// The last device signed out, so assignments are transferred. A lost connection does not set this.
+    #[store(15)]
     pub left: bool,
-    /// The day is over, and these go on in the next.
+    /// Set when the day has ended: the reservations that carry over.
+    #[store(14, put = put_ended, get = get_ended)]
     pub ended: Option<BTreeMap<ReservationId, Held>>,
 }
 
-/// A signed-in device.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A signed-in device, with the capacity and queues of its sign-in.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Device {
-    /// Since when.
+    #[store(2)]
     pub since: Time,
-    /// What it signed in with.
+    #[store(3)]
     pub capacity: u32,
-    /// What it signed in with.
+    #[store(4)]
     pub queues: Vec<String>,
 }
 
-/// A reservation and the event that brought it where it is.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// An active reservation.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Reservation {
-    /// What is promised, and how far it got.
+    #[store(2, flatten)]
     pub held: Held,
-    /// The event that its present stage rests on.
+    /// The event that set its current stage.
+    #[store(6)]
     pub by: Seq,
 }
 
-/// A reservation that is over.
+/// An ended reservation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Past {
-    /// The session gave it back: for good.
+    /// The session released it permanently.
     Over,
-    /// The session denied it. If a copy of the question reached it later, it may still come to engage it.
+    /// The session denied it, but may still engage it after receiving a duplicate of the request.
     Denied(Held),
 }
 
+/// Wraps the map in a row, to distinguish an empty map from `None`.
+fn put_ended(ended: &Option<BTreeMap<ReservationId, Held>>, row: &mut Writer<'_, Store>, key: u64) {
+    if let Some(held) = ended {
+        row.nested(key, |row| row.put(1, held));
+    }
+}
+
+fn get_ended(row: &Fields<'_, Store>, key: u64) -> Decoded<Option<BTreeMap<ReservationId, Held>>> {
+    row.has(key).then(|| row.nested(key)?.get(1)).transpose()
+}
+
 impl AgentDay {
-    /// A day in which nothing has happened yet.
+    /// A day without events.
     #[must_use]
     pub const fn new(agent: AgentId, run: u32) -> Self {
         Self {
@@ -108,7 +132,7 @@ impl AgentDay {
         self.all.clone()
     }
 
-    /// The same without a copy.
+    /// The checkpoint of this state, by reference.
     #[must_use]
     pub const fn saved(&self) -> &SavedAgentDay {
         &self.all
@@ -126,25 +150,25 @@ impl AgentDay {
         self.all.seq
     }
 
-    /// When that happened.
+    /// The time of the last event.
     #[must_use]
     pub const fn last_at(&self) -> Time {
         self.all.last_at
     }
 
-    /// Whose day.
+    /// The agent.
     #[must_use]
     pub const fn agent(&self) -> &AgentId {
         &self.all.agent
     }
 
-    /// Which of their days, counted from 1.
+    /// The number of this working day, counted from 1.
     #[must_use]
     pub const fn run(&self) -> u32 {
         self.all.run
     }
 
-    /// Whether the day is over, and the reservations that go on in the next.
+    /// The reservations that carry over, if the day has ended.
     #[must_use]
     pub const fn ended(&self) -> Option<&BTreeMap<ReservationId, Held>> {
         self.all.ended.as_ref()
@@ -162,13 +186,13 @@ impl AgentDay {
         &self.all.devices
     }
 
-    /// Whether offers may come, and the agent's reason.
+    /// Whether the agent is ready, and the reason.
     #[must_use]
     pub fn state(&self) -> (bool, Option<&str>) {
         (self.all.ready, self.all.reason.as_deref())
     }
 
-    /// How many interactions at once.
+    /// The number of concurrent interactions.
     #[must_use]
     pub const fn capacity(&self) -> u32 {
         self.all.capacity
@@ -186,7 +210,7 @@ impl AgentDay {
         &self.all.held
     }
 
-    /// Capacity that is not promised to anybody; 0 while nobody is signed in.
+    /// Unreserved capacity; 0 while no device is signed in.
     #[must_use]
     pub fn free(&self) -> u32 {
         if self.all.devices.is_empty() || !self.is_open() {
@@ -196,7 +220,7 @@ impl AgentDay {
         self.all.capacity.saturating_sub(taken)
     }
 
-    /// Makes an event so. Never refuses and never panics, whatever it is given.
+    /// Applies an event. Never fails or panics.
     pub fn apply(&mut self, event: &AgentEvent) {
         let day = &mut self.all;
         day.seq = event.seq;
@@ -248,7 +272,7 @@ impl SavedAgentDay {
         self.left = false;
     }
 
-    /// Nobody is ready who is not there.
+    /// An agent without a signed-in device is not ready.
     fn sign_out(&mut self, device: &str, is_absent: bool) {
         self.devices.remove(device);
         if self.devices.is_empty() {
@@ -263,7 +287,7 @@ impl SavedAgentDay {
             found.held.stage = stage;
             found.by = self.seq;
         } else if let Some(at) = self.past.iter().position(|(past, _)| *past == id) {
-            // Denied once and engaged all the same: the session's later word wins.
+            // It was denied and then engaged; the session's later message wins.
             if let Some((_, Past::Denied(held))) = self.past.remove(at) {
                 self.held.insert(id, Reservation { held: Held { stage, ..held }, by: self.seq });
             }

@@ -1,189 +1,131 @@
-//! Everything that can have happened in an agent's working day, as one closed list, and everything that can be asked.
-//! Never decides whether it may happen.
+//! The events and inputs of an agent's working day, and their field numbers (see [`crate::codec`]). A stored
+//! field number has one meaning across all kinds.
 
 use std::collections::BTreeMap;
 
+use crate::codec::{Redacted, Row};
 use crate::session::event::{ReservationCommand, UnknownEvent};
 use crate::session::input::ReservationReply;
 use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
 
-/// One entry of an agent's journal. The journal runs from the first sign-in to the last sign-out, 24 h at most.
+/// One entry of an agent's journal, which lasts from the first sign-in to the last sign-out, 24 hours at most.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgentEvent {
-    /// Position, counted from 1 without a gap.
+    /// Position, counted from 1 without gaps.
     pub seq: Seq,
-    /// `max(owner's clock, last event's time)`.
+    /// The later of the owner's clock and the previous event's time.
     pub at: Time,
-    /// The id of the input that made it; on the input's first event only.
+    /// The id of the request that caused it; set only on the request's first event.
     pub id: Option<MessageId>,
-    /// What happened.
     pub what: AgentEventKind,
 }
 
-/// What happened.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The payload of an event. The reserved keys hold the other fields of [`AgentEvent`].
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[store(tag = 1, reserved(2, 3))]
 pub enum AgentEventKind {
-    /// Always event 1: the journal begins, with the reservations that the one before still held.
-    Opened {
-        /// Who.
-        agent: AgentId,
-        /// Held from the journal before.
-        held: BTreeMap<ReservationId, Held>,
-    },
-    /// A device signed in.
+    /// Always event 1, with the reservations that the previous journal still held.
+    #[store(1)]
+    Opened { #[store(10)] agent: AgentId, #[store(11)] #[show] held: BTreeMap<ReservationId, Held> },
+    /// A device signed in, with the agent's configured capacity and queues.
+    #[store(2)]
     SignedIn {
-        /// The device's own name.
-        device: String,
-        /// How many interactions at once, from the configuration.
-        capacity: u32,
-        /// The queues served, from the configuration.
-        queues: Vec<String>,
+        #[store(12)] #[show] device: String,
+        #[store(13)] capacity: u32,
+        #[store(14)] #[show] queues: Vec<String>,
     },
-    /// A device signed out or was not seen for too long.
-    SignedOut {
-        /// Which.
-        device: String,
-        /// Whether it simply vanished.
-        absent: bool,
-    },
-    /// Ready for offers, or not.
-    State {
-        /// Whether offers may come.
-        ready: bool,
-        /// The agent's reason, up to 64 characters.
-        reason: Option<String>,
-    },
-    /// Capacity is promised to a session.
+    /// A device signed out or, if `absent`, was not seen for too long.
+    #[store(3)]
+    SignedOut { #[store(12)] #[show] device: String, #[store(15)] absent: bool },
+    /// The agent became ready for offers or not ready, with a reason of up to 64 characters.
+    #[store(4)]
+    State { #[store(16)] ready: bool, #[store(17)] reason: Option<String> },
+    /// Capacity was reserved for a session until the offer's deadline.
+    #[store(5)]
     Reserved {
-        /// The promise.
-        reservation: ReservationId,
-        /// To whom.
-        session: SessionId,
-        /// From which queue.
-        queue: String,
-        /// When the offer lapses.
-        deadline: Time,
+        #[store(18)] reservation: ReservationId,
+        #[store(19)] session: SessionId,
+        #[store(20)] #[show] queue: String,
+        #[store(21)] deadline: Time,
     },
-    /// The session has offered it: the promise is answered.
-    Offered {
-        /// Which.
-        reservation: ReservationId,
-    },
+    /// The session confirmed the reservation and made the offer.
+    #[store(6)]
+    Offered { #[store(18)] reservation: ReservationId },
     /// The offer was accepted.
-    Engaged {
-        /// Which.
-        reservation: ReservationId,
-    },
-    /// The capacity is free again.
-    Released {
-        /// Which.
-        reservation: ReservationId,
-        /// Why.
-        why: ReleaseWhy,
-    },
-    /// The working day is over; the record is sealed and the next journal begins with `held`.
-    Ended {
-        /// Reservations that go on.
-        held: BTreeMap<ReservationId, Held>,
-    },
-    /// Something that only a later release understands. It changes nothing that this one knows.
+    #[store(7)]
+    Engaged { #[store(18)] reservation: ReservationId },
+    #[store(8)]
+    Released { #[store(18)] reservation: ReservationId, #[store(22)] why: ReleaseWhy },
+    /// The working day ended. The journal is archived, and the next one starts with `held`.
+    #[store(9)]
+    Ended { #[store(11)] #[show] held: BTreeMap<ReservationId, Held> },
+    /// An event of a newer release. It does not affect the state.
+    #[store(0, skip)]
     Unknown(UnknownEvent),
 }
 
-/// A reservation as the agent's journal holds it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A reservation in an agent's journal. Key 1 holds its id, and checkpoints add key 6.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Held {
-    /// For whom.
+    #[row(2)]
     pub session: SessionId,
-    /// From which queue.
+    #[row(3)]
     pub queue: String,
-    /// When the offer lapses.
+    /// When the offer expires.
+    #[row(4)]
     pub deadline: Time,
-    /// How far it got.
+    #[row(5)]
     pub stage: Stage,
 }
 
-/// How far a reservation got.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// The stage of a reservation.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
 pub enum Stage {
-    /// Stored here; the session has not answered yet.
-    Reserved,
-    /// The session has offered it.
-    Offered,
-    /// In use.
-    Engaged,
+    /// The session has not replied yet.
+    #[row(0)] Reserved,
+    #[row(1)] Offered,
+    /// The offer was accepted.
+    #[row(2)] Engaged,
 }
 
-/// Why capacity is free again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Why a reservation was released.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum ReleaseWhy {
-    /// The session said so.
-    Session,
+    /// The session released it.
+    #[store(0)] Session,
     /// The session denied it.
-    Denied,
+    #[store(1)] Denied,
 }
 
-/// Something that happens to an agent.
+/// An input of the agent's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AgentInput {
-    /// The agent, or an admin for them, asks for a change.
-    Request {
-        /// The caller's id for this input.
-        id: MessageId,
-        /// What for.
-        act: AgentAct,
-    },
-    /// The matchmaker proposes. Refused when not ready, at capacity, or by a newer reservation epoch.
-    Reserve {
-        /// Drawn by the matchmaker.
-        reservation: ReservationId,
-        /// For whom.
-        session: SessionId,
-        /// From which queue.
-        queue: String,
-        /// When the offer lapses.
-        deadline: Time,
-    },
-    /// A session's errand: engage or release.
-    Errand {
-        /// Which.
-        reservation: ReservationId,
-        /// What.
-        errand: ReservationCommand,
-    },
-    /// A session has answered what this journal asked.
-    Told {
-        /// Which.
-        reservation: ReservationId,
-        /// What it said.
-        answer: ReservationReply,
-    },
-    /// The wake-up that `next_wake` asked for, or an earlier one.
+    /// A request from the agent or an admin.
+    Request { id: MessageId, act: AgentAct },
+    /// The matchmaker's proposal. It is rejected if the agent is not ready or has no capacity.
+    Reserve { reservation: ReservationId, session: SessionId, queue: String, deadline: Time },
+    /// A session's command.
+    Errand { reservation: ReservationId, errand: ReservationCommand },
+    /// A session's reply.
+    Told { reservation: ReservationId, answer: ReservationReply },
+    /// The wake-up that `next_wake` requested, or an earlier one.
     Clock,
 }
 
-/// What is asked.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A requested change to an agent's state.
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
 pub enum AgentAct {
-    /// A device signs in.
-    SignIn {
-        /// The device's own name, up to 64 characters.
-        device: String,
-        /// From the configuration.
-        capacity: u32,
-        /// From the configuration.
-        queues: Vec<String>,
-    },
-    /// A device signs out.
-    SignOut {
-        /// Which.
-        device: String,
-    },
-    /// Ready for offers, or not.
-    State {
-        /// Whether offers may come.
-        ready: bool,
-        /// The agent's reason.
-        reason: Option<String>,
-    },
+    /// The device's name has up to 64 characters. Capacity and queues come from the configuration.
+    #[peer(1)]
+    SignIn { #[peer(2)] device: String, #[peer(3)] capacity: u32, #[peer(4)] #[show] queues: Vec<String> },
+    #[peer(2)]
+    SignOut { #[peer(2)] device: String },
+    /// Sets whether the agent is ready for offers.
+    #[peer(3)]
+    State { #[peer(5)] ready: bool, #[peer(6)] reason: Option<String> },
 }

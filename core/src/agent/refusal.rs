@@ -1,45 +1,47 @@
 //! Why an agent's journal rejects an act. `json/errors/problem.rs` maps each reason to an API error; the
 //! matchmaker reads those of `Reserve`.
 
-/// A domain refusal: nothing was stored, and the same input will be refused again unless the state changes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+use crate::codec::Row;
+use crate::codec::interned::get_field_name;
+
+/// A rejection. Nothing was stored, and a retry is rejected again unless the state changes.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, Row)]
+#[peer(tag = 1)]
 pub enum AgentRefusal {
-    /// The day has not begun: the caller writes `Opened` first.
+    /// The caller must write `Opened` first.
     #[error("the working day has not begun")]
+    #[peer(1)]
     NotOpen,
-    /// The day is over: the caller asks the next one.
+    /// The caller must use the next day's journal.
     #[error("the working day is over")]
+    #[peer(2)]
     Ended,
-    /// No device is signed in, or not this one.
     #[error("this agent or device is not signed in")]
+    #[peer(3)]
     NotSignedIn,
-    /// The agent takes no offers now, or none from this queue.
+    /// The agent accepts no offers, or none from this queue.
     #[error("the agent is not available")]
+    #[peer(4)]
     NotReady,
-    /// All capacity is promised.
     #[error("the agent has no free capacity")]
+    #[peer(5)]
     AtCapacity,
-    /// The offer's deadline has passed or is further away than any offer may last.
     #[error("the offer's deadline has passed or is too far away")]
+    #[peer(6)]
     BadDeadline,
-    /// This reservation is over.
     #[error("this reservation has ended")]
+    #[peer(7)]
     Over,
     /// This reservation id belongs to another session, or the session has another one here.
     #[error("the reservation conflicts with an existing one")]
+    #[peer(8)]
     Conflict,
-    /// As many devices as may be are signed in.
     #[error("too many devices are signed in; the limit is {limit}")]
-    TooManyDevices {
-        /// The limit.
-        limit: usize,
-    },
+    #[peer(9)]
+    TooManyDevices { #[peer(3)] limit: usize },
     /// A field is empty, too long, or has control characters.
     #[error("{field}: {wants}")]
-    Malformed {
-        /// Which, as on the wire.
-        field: &'static str,
-        /// What is wanted.
-        wants: &'static str,
-    },
+    #[peer(10)]
+    Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] wants: &'static str },
 }

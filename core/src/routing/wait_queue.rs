@@ -3,23 +3,29 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::codec::Row;
 use crate::limits;
 use crate::types::{AgentId, SessionId, Time};
 
-/// What a session seeks.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A session's request for an agent.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Seek {
-    /// From which queue.
+    #[peer(1)]
     pub queue: String,
-    /// Larger is served first.
+    /// Higher is served first.
+    #[peer(2)]
     pub priority: i32,
-    /// Since when the customer waits.
+    /// When the customer started waiting.
+    #[peer(3)]
     pub since: Time,
-    /// Asked first, for as long as an offer lasts.
+    /// Gets the first offer, and is waited for as long as an offer lasts.
+    #[peer(4)]
     pub prefer: Option<AgentId>,
-    /// Those who just declined or did not answer; asked again only when nobody else is free.
+    /// Agents who just declined or missed an offer; used only if nobody else is free.
+    #[peer(5)]
     pub avoid: Vec<AgentId>,
-    /// How long an offer lasts in this queue, milliseconds.
+    /// The queue's offer timeout, in milliseconds.
+    #[peer(6)]
     pub offer_timeout: u64,
 }
 

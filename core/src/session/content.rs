@@ -1,150 +1,175 @@
-//! What a message has beside its text: choices, cards, a form, times, a link, or the answer to such a question. One shape for all of them, so
-//! that storing, masking, pages and channels handle one thing. The text of the message always says the same, for whoever cannot show more.
+//! Structured messages: choices, cards, forms, times and links, and the answers to them. All share one shape,
+//! so that storage, masking and clients handle a single type. The message's text is the fallback for clients
+//! that cannot display them.
 
 use std::collections::BTreeMap;
 
+use crate::codec::{Decoded, Field, Fields, Redacted, Row, Writer};
 use crate::limits;
 use crate::session::Refusal;
 use crate::text::matching::{Match, match_choice};
 use crate::types::{Seq, Time};
 
-/// The level of what is stored that messages have it from; below it their text says the same.
+/// The storage level that structured messages require. Below it only their text is stored.
 pub const LEVEL: u32 = 2;
 
-/// What a message has beside its text.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The structured part of a message.
+#[derive(Clone, Redacted, PartialEq, Eq)]
 pub enum Rich {
-    /// Something to look at or to answer.
     Content(Content),
-    /// The answer to such a message.
     Answer(Answer),
-    /// What a client of another API has said of its message and wants back unread, by names that our adapter gives.
+    /// Opaque attributes that a client of another API attached and expects back, named by its adapter.
     Attributes(BTreeMap<String, String>),
 }
 
-/// Something to look at or to answer.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// Content to display or to answer.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct Content {
-    /// What it is.
+    #[row(1)]
     pub kind: Kind,
-    /// What stands on the button that opens or sends it.
+    /// The label of the button that opens or submits it.
+    #[row(2, put = put_non_empty)]
     pub button: Option<String>,
     /// Whether several items may be chosen.
+    #[row(3)]
     pub multiple: bool,
-    /// What it consists of.
+    #[row(4)]
     pub items: Vec<Item>,
 }
 
-/// Kinds of content.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The kinds of content.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum Kind {
-    /// A few answers to press.
-    QuickReplies,
-    /// Choices in a list, perhaps in sections.
-    List,
-    /// Cards with a picture and something to do.
-    Cards,
-    /// Fields to fill in.
-    Form,
-    /// Times to choose from.
-    Time,
-    /// A page.
-    Link,
-    /// A picture, a video or another file.
-    Media,
+    #[row(1)] QuickReplies,
+    /// Choices, optionally in sections.
+    #[row(2)] List,
+    /// Cards with an image and actions.
+    #[row(3)] Cards,
+    #[row(4)] Form,
+    /// Time slots to choose from.
+    #[row(5)] Time,
+    #[row(6)] Link,
+    /// An image, a video or another file.
+    #[row(7)] Media,
 }
 
-/// A choice, a card, a field, a time, a link.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// A choice, card, form field, time slot or link.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct Item {
-    /// What an answer names it by.
+    /// Identifies it in an answer.
+    #[row(1, default)]
     pub id: String,
-    /// What people read.
+    #[row(2, default)]
     pub title: String,
-    /// More about it.
+    #[row(3, put = put_non_empty)]
     pub text: Option<String>,
-    /// The address of a picture.
+    /// The URL of an image.
+    #[row(4, put = put_non_empty)]
     pub image: Option<String>,
-    /// The section of a list that it stands in.
+    /// Its section in a list.
+    #[row(5, put = put_non_empty)]
     pub section: Option<String>,
-    /// Where a link or a medium leads.
+    /// The target of a link or media item.
+    #[row(6, put = put_non_empty)]
     pub url: Option<String>,
-    /// The event of the file that is shown.
+    /// The event that shared the displayed file.
+    #[row(7)]
     pub file: Option<Seq>,
-    /// When a time begins.
+    /// The start of a time slot.
+    #[row(8)]
     pub at: Option<Time>,
-    /// How long it takes.
+    /// The length of a time slot.
+    #[row(9, get = get_if_known)]
     pub minutes: Option<u32>,
-    /// What a field asks for; any text when absent.
+    /// The type of a form field; text if absent or unknown.
+    #[row(10, get = get_if_known)]
     pub input: Option<FieldInput>,
-    /// Whether a field must be filled in.
+    #[row(11)]
     pub required: bool,
-    /// What a field lets choose from.
+    /// The options of a form field.
+    #[row(12)]
     pub choices: Vec<String>,
-    /// What can be done with a card.
+    /// The buttons of a card.
+    #[row(13)]
     pub actions: Vec<Action>,
 }
 
-/// Something to do with a card: an answer, or a page.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// A button of a card, which sends an answer or opens a page.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct Action {
-    /// What an answer names it by.
+    /// Identifies it in an answer.
+    #[row(1, default)]
     pub id: String,
-    /// What people read.
+    #[row(2)]
     pub title: String,
-    /// The page that it opens instead of being an answer.
+    /// The page that it opens instead of answering.
+    #[row(3, put = put_non_empty)]
     pub url: Option<String>,
 }
 
-/// What a field of a form asks for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The type of a form field.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum FieldInput {
-    /// Any text.
-    Text,
-    /// An e-mail address.
-    Email,
-    /// A telephone number.
-    Phone,
-    /// A number.
-    Number,
-    /// A day.
-    Date,
-    /// One of its choices.
-    Choice,
+    #[row(1)] Text,
+    #[row(2)] Email,
+    #[row(3)] Phone,
+    #[row(4)] Number,
+    #[row(5)] Date,
+    #[row(6)] Choice,
 }
 
 /// An answer to a message with content.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct Answer {
-    /// The question.
+    /// The event of the question.
+    #[row(1)]
     pub to: Seq,
-    /// The ids of what was chosen.
+    /// The ids of the chosen items.
+    #[row(2)]
     pub picked: Vec<String>,
-    /// The fields of a form by id, with what was written into them.
+    /// The id and value of each form field.
+    #[row(3)]
     pub values: Vec<(String, String)>,
 }
 
-/// The latest question of a conversation, as far as an answer must be understood: kept in its state, so that whoever owns it by then knows.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// The latest question of a conversation. It is part of the state, so that any owner can interpret an answer.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct Question {
-    /// Its event.
+    #[store(1)]
     pub seq: Seq,
-    /// Ids and titles of what can be chosen, in order; none for a form.
+    /// The id and title of each choice, in order; empty for a form.
+    #[store(2)]
     pub choices: Vec<(String, String)>,
     /// Whether several may be chosen.
+    #[store(3)]
     pub multiple: bool,
-    /// The fields of a form by id, and whether each must be filled in.
+    /// The id of each form field, and whether it is required.
+    #[store(4)]
     pub fields: Vec<(String, bool)>,
 }
 
+/// Omits an empty string, which is then read as `None`.
+fn put_non_empty<F>(text: &Option<String>, row: &mut Writer<'_, F>, key: u64) {
+    if let Some(text) = text.as_ref().filter(|text| !text.is_empty()) {
+        row.put(key, text);
+    }
+}
+
+/// Reads a number that this release cannot represent as `None`.
+fn get_if_known<F, T: Field<F>>(row: &Fields<'_, F>, key: u64) -> Decoded<Option<T>> {
+    Ok(row.get::<Option<u64>>(key)?.and_then(|_| row.get(key).ok()))
+}
+
 impl Rich {
-    /// The answer that it is.
+    /// The answer, if it is one.
     #[must_use]
     pub const fn answer(&self) -> Option<&Answer> {
         if let Self::Answer(answer) = self { Some(answer) } else { None }
     }
 
-    /// Calls `each` with everything that a person may have written.
+    /// Calls `each` with every text that a user may have written.
     pub fn texts(&mut self, mut each: impl FnMut(&mut String)) {
         match self {
             Self::Content(content) => content.texts(&mut each),
@@ -159,10 +184,10 @@ impl Rich {
         }
     }
 
-    /// Whether it may be said. Whether an answer fits its question, the [`Question`] knows.
+    /// Validates it. [`Question::check`] tests whether an answer fits its question.
     ///
     /// # Errors
-    /// The first thing that is wrong.
+    /// The first problem found.
     pub fn check(&self) -> Result<(), Refusal> {
         let field = if matches!(self, Self::Answer(_)) { "answer" } else { "content" };
         let (mut bytes, mut hidden) = (0, false);
@@ -190,7 +215,7 @@ impl Rich {
 }
 
 impl Content {
-    /// A few answers to press, by their ids and titles.
+    /// Quick replies from ids and titles.
     pub fn quick_replies(choices: impl IntoIterator<Item = (String, String)>) -> Self {
         let items = choices.into_iter().map(|(id, title)| Item { id, title, ..Item::default() }).collect();
         Self { kind: Kind::QuickReplies, button: None, multiple: false, items }
@@ -234,7 +259,7 @@ impl Content {
         Ok(())
     }
 
-    /// What an answer can be; none for what is only looked at.
+    /// The question that it asks; `None` if it cannot be answered.
     #[must_use]
     pub fn question(&self, seq: Seq) -> Option<Question> {
         let mut question = Question { seq, multiple: self.multiple, ..Question::default() };
@@ -305,10 +330,10 @@ const fn wrong(wants: &'static str) -> Refusal {
 }
 
 impl Question {
-    /// Whether the answer fits this question. One to anything else is kept as it was said.
+    /// Checks that an answer fits this question. An answer to another question is accepted as it is.
     ///
     /// # Errors
-    /// It names what does not fit.
+    /// The first mismatch found.
     pub fn check(&self, answer: &Answer) -> Result<(), Refusal> {
         if answer.to != self.seq {
             return Ok(());
@@ -330,7 +355,7 @@ impl Question {
         Err(Refusal::Malformed { field: "answer", wants })
     }
 
-    /// What is meant by somebody who writes instead of pressing: the words of a choice, or its number in the list.
+    /// Interprets typed text as a choice, by its title or its position in the list.
     #[must_use]
     pub fn understand(&self, text: &str) -> Option<Answer> {
         let titles: Vec<&str> = self.choices.iter().map(|(_, title)| title.as_str()).collect();

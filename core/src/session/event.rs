@@ -1,386 +1,357 @@
-//! Everything that can have happened in a conversation, as one closed list. An event, once written, is read by every
-//! later release: fields are added, never changed in meaning. Earlier releases pass over a kind that they do not know, so a new kind must
-//! not change what they act on; one that does is written only once the level of the map says that every node knows it. Never decides whether
-//! it may happen.
+//! The events of a conversation and their stored field numbers (see [`crate::codec`]).
+//!
+//! Every later release reads them, so fields are added but never changed. An older release ignores a kind that
+//! it does not know: a new kind that affects the conversation's behavior needs a `level`. A field number has
+//! one meaning across all kinds.
 
 use std::collections::BTreeMap;
 
+use crate::codec::{Redacted, Row};
 use crate::session::content::Rich;
 use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time};
 
 /// One entry of a session's journal.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Redacted, PartialEq, Eq)]
 pub struct Event {
-    /// Position, counted from 1 without a gap.
+    /// Position, counted from 1 without gaps.
     pub seq: Seq,
-    /// `max(owner's clock, last event's time)`.
+    /// The later of the owner's clock and the previous event's time.
     pub at: Time,
-    /// Who caused it.
     pub by: Actor,
-    /// Who may see it.
     pub audience: Audience,
-    /// The id of the input that made it; on the input's first event only.
+    /// The id of the request that caused it; set only on the request's first event.
     pub id: Option<MessageId>,
-    /// In how many places something was hidden that may not be stored.
+    /// The number of masked values.
     pub masked: u32,
-    /// What happened.
     pub what: EventKind,
 }
 
-/// Who caused an event or asks for something.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// The author of an event or a request.
+#[derive(Clone, Redacted, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Actor {
     /// A party of this session.
     Party(PartyId),
-    /// An agent or supervisor who acts without being in the session, such as one who concludes after the close.
+    /// An agent or supervisor who is not in the session, such as one who concludes it after the chat closed.
     Staff(AgentId),
-    /// A program with an API key, by the key's name.
-    Integration(String),
-    /// The session's own rules: timers, flow, routing.
+    /// A program, by the name of its API key.
+    Integration(#[show] String),
+    /// Timers, the flow and routing.
     System,
 }
 
-/// What happened.
-#[derive(Clone, PartialEq, Eq)]
+/// The payload of an event. The reserved keys hold the other fields of [`Event`].
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[store(tag = 1, reserved(2, 3, 4, 5, 6, 7, 8, 35))]
 pub enum EventKind {
     /// Always event 1.
-    Created(SessionInit),
-    /// A party entered.
-    Joined(Party),
-    /// A party's stay ended.
-    Left {
-        /// Whose.
-        party: PartyId,
-        /// Why.
-        reason: LeaveReason,
-        /// What the leaver asked to happen next.
-        then: AfterLeave,
-    },
+    #[store(1)]
+    Created(#[store(34)] SessionInit),
+    #[store(2)]
+    Joined(#[store(10)] Party),
+    #[store(3)]
+    Left { #[store(11)] party: PartyId, #[store(12)] reason: LeaveReason, #[store(13)] then: AfterLeave },
     /// A party was not seen for `absent_after`.
-    Away(PartyId),
-    /// An away party is seen again.
-    Back(PartyId),
-    /// A text.
-    Message {
-        /// 1 byte to 32 KiB of UTF-8.
-        text: String,
-        /// What it shows or answers beside that.
-        rich: Option<Box<Rich>>,
-    },
-    /// Something that is shown or acted on but is not a text.
-    Notice(Notice),
+    #[store(4)]
+    Away(#[store(11)] PartyId),
+    /// An away party returned.
+    #[store(5)]
+    Back(#[store(11)] PartyId),
+    /// A text of 1 byte to 32 KiB.
+    #[store(6)]
+    Message { #[store(14)] text: String, #[store(40, level = 2)] rich: Option<Box<Rich>> },
+    #[store(7)]
+    Notice(#[store(flatten)] Notice),
     /// Userdata changed.
-    Data {
-        /// Keys with their new values.
-        set: BTreeMap<String, String>,
-        /// Keys that are gone.
-        removed: Vec<String>,
-    },
-    /// The flow entered a step or left one.
-    Step {
-        /// The step's name in the service's flow.
-        step: String,
-        /// How it stands.
-        state: StepState,
-    },
-    /// The interaction waits in a queue.
+    #[store(8)]
+    Data { #[store(22)] set: BTreeMap<String, String>, #[store(23)] removed: Vec<String> },
+    /// The flow entered or left a step.
+    #[store(9)]
+    Step { #[store(24)] #[show] step: String, #[store(flatten)] state: StepState },
+    /// The conversation entered a queue.
+    #[store(10)]
     Queued {
-        /// Which.
-        queue: String,
-        /// Larger is served first.
-        priority: i32,
-        /// Since when it waits; kept over a re-offer, so that a decline costs no place in line.
-        since: Time,
+        #[store(26)] #[show] queue: String,
+        /// Higher is served first.
+        #[store(27)] priority: i32,
+        /// Kept across offers, so that a decline does not cost the queue position.
+        #[store(28)] since: Time,
     },
-    /// An agent was asked. The agent's journal holds the reservation.
+    /// The conversation was offered to an agent, whose journal holds the reservation.
+    #[store(11)]
     Offered {
-        /// The promise of capacity.
-        reservation: ReservationId,
-        /// Whom.
-        agent: AgentId,
-        /// From which queue.
-        queue: String,
-        /// When the offer expires.
-        deadline: Time,
+        #[store(29)] reservation: ReservationId,
+        #[store(30)] agent: AgentId,
+        #[store(26)] #[show] queue: String,
+        #[store(31)] deadline: Time,
     },
-    /// An offer ended without an assignment; the session is in its queue again unless it is closed.
-    OfferEnded {
-        /// Which.
-        reservation: ReservationId,
-        /// Why.
-        why: OfferEnd,
-    },
-    /// The agent accepted.
-    Assigned {
-        /// The promise that is now used.
-        reservation: ReservationId,
-        /// Who.
-        agent: AgentId,
-    },
-    /// The agent's work on the interaction is over.
+    /// An offer ended without an assignment. The conversation returns to its queue unless it is closed.
+    #[store(12)]
+    OfferEnded { #[store(29)] reservation: ReservationId, #[store(12)] why: OfferEnd },
+    /// The agent accepted the offer.
+    #[store(13)]
+    Assigned { #[store(29)] reservation: ReservationId, #[store(30)] agent: AgentId },
+    /// The agent's assignment ended, which frees the reservation.
+    #[store(14)]
     Concluded {
-        /// The promise that is now free.
-        reservation: ReservationId,
-        /// Who.
-        agent: AgentId,
-        /// Why.
-        why: ConcludeWhy,
+        #[store(29)] reservation: ReservationId,
+        #[store(30)] agent: AgentId,
+        #[store(12)] why: ConcludeWhy,
     },
-    /// Sent on to another agent or queue.
-    Transferred(Target),
-    /// How the interaction is filed.
-    Disposition {
-        /// A code of the service.
-        code: String,
-    },
-    /// Staff's own words about the interaction.
-    Note {
-        /// 1 byte to 32 KiB of UTF-8.
-        text: String,
-    },
-    /// Nobody said anything for `idle_alert_after`.
-    IdleAlert {
-        /// When the chat will be closed unless someone says something.
-        closes_at: Time,
-    },
-    /// The chat is over; the interaction goes on, `offline`.
-    Closed {
-        /// Why.
-        why: CloseWhy,
-    },
-    /// The interaction is over; the record is sealed.
-    Stopped {
-        /// Why.
-        why: StopWhy,
-    },
-    /// The bytes of a file are deleted. What was said of it stays.
-    FileGone {
-        /// The event that shared it.
-        file: Seq,
-        /// Who wanted it so.
-        why: GoneWhy,
-    },
-    /// Another journal has answered an outbox entry. Audience is always `Nobody`.
-    Settled {
-        /// The reservation the entry was about.
-        reservation: ReservationId,
-        /// Which entry.
-        errand: ReservationCommand,
-    },
-    /// Something that only a later release understands, which was here for a while. It changes nothing that this one knows.
+    #[store(15)]
+    Transferred(#[store(flatten)] Target),
+    /// One of the service's disposition codes was set.
+    #[store(16)]
+    Disposition { #[store(32)] code: String },
+    /// A staff note of 1 byte to 32 KiB.
+    #[store(17)]
+    Note { #[store(14)] text: String },
+    /// Nobody wrote for `idle_alert_after`. The chat closes at `closes_at` unless somebody does.
+    #[store(18)]
+    IdleAlert { #[store(31)] closes_at: Time },
+    /// The chat ended; the interaction continues offline.
+    #[store(19)]
+    Closed { #[store(12)] why: CloseWhy },
+    /// The interaction ended and is archived.
+    #[store(20)]
+    Stopped { #[store(12)] why: StopWhy },
+    /// An agent's journal acknowledged a command from the outbox. The audience is always `Nobody`.
+    #[store(21)]
+    Settled { #[store(29)] reservation: ReservationId, #[store(33)] errand: ReservationCommand },
+    /// The content of the file that event `file` shared was deleted. Its notice remains.
+    #[store(22, level = 2)]
+    FileGone { #[store(45)] file: Seq, #[store(12)] why: GoneWhy },
+    /// An event of a newer release. It does not affect the state.
+    #[store(0, skip)]
     Unknown(UnknownEvent),
 }
 
 impl EventKind {
-    /// A message that is nothing but its text.
+    /// A plain text message.
     #[must_use]
     pub fn said(text: impl Into<String>) -> Self {
         Self::Message { text: text.into(), rich: None }
     }
 }
 
-/// An event as a later release wrote it, kept to the byte.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The unmodified row of an event that a newer release wrote.
+#[derive(Clone, Redacted, PartialEq, Eq)]
 pub struct UnknownEvent(pub Vec<u8>);
 
-/// How a session came to be.
-#[derive(Clone, PartialEq, Eq)]
+/// The initial data of a session.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct SessionInit {
-    /// The named entry point.
+    #[row(1)]
+    #[show]
     pub service: String,
-    /// The part of the company it belongs to.
+    #[row(2)]
+    #[show]
     pub unit: String,
-    /// The configuration that was in force when it began.
+    /// The configuration version that was active at creation.
+    #[row(3)]
     pub config: u64,
-    /// Attributes of the person, kept on the record's head.
+    /// The customer's attributes, which the record's head keeps.
+    #[row(4)]
     pub contact: BTreeMap<String, String>,
     /// The verified subject of a signed identity.
+    #[row(5)]
     pub identity: Option<String>,
-    /// Who created it: `Party(1)` is a customer who joins with event 2.
+    /// `Party(1)` is a customer who joins with event 2.
+    #[store(6)]
+    #[peer(7)]
     pub creator: Actor,
-    /// Initial userdata.
+    /// Userdata.
+    #[store(9)]
+    #[peer(6)]
     pub data: BTreeMap<String, String>,
 }
 
-/// A participant for one stay.
-#[derive(Clone, PartialEq, Eq)]
+/// A participant, from joining until leaving.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct Party {
-    /// Counts up from 1, never used again.
+    #[row(1)]
     pub id: PartyId,
-    /// What it is.
+    #[row(2)]
     pub role: Role,
-    /// What others see, up to 128 characters.
+    /// The display name, up to 128 characters.
+    #[row(3)]
     pub nick: String,
-    /// Agents and supervisors only.
+    /// Set for agents and supervisors.
+    #[row(4)]
     pub agent: Option<AgentId>,
-    /// Who may see that it is here and what it does: `All`, `Staff` (coach) or `Supervisors` (silent).
+    /// Who may see the party and its actions: `All`, `Staff` (coaching) or `Supervisors` (silent monitoring).
+    #[row(5)]
     pub audience: Audience,
-    /// Of a customer who came by an invitation: the mark of whoever used it first, for nobody else has it then.
+    /// For an invited customer: identifies the first client to use the invitation. Only the owner needs it.
+    #[store(7)]
+    #[peer(skip)]
     pub holder: Option<MessageId>,
 }
 
-/// Why a party's stay ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Why a party left.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum LeaveReason {
-    /// By its own wish.
-    Own,
-    /// Not seen for `leave_after`.
-    Absent,
+    /// It asked to.
+    #[store(0)] Own,
+    /// It was not seen for `leave_after`.
+    #[store(1)] Absent,
     /// Another party removed it.
-    Removed,
+    #[store(2)] Removed,
     /// The chat closed.
-    Closed,
-    /// The session was idle for too long.
-    Idle,
-    /// Transferred away.
-    Transferred,
+    #[store(3)] Closed,
+    /// The chat was idle for too long.
+    #[store(4)] Idle,
+    #[store(5)] Transferred,
 }
 
-/// What a leaver asks to happen next.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What a leaving party wants to happen to the chat.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum AfterLeave {
-    /// The session goes on.
-    Keep,
-    /// Close it if no agent is in it.
-    CloseIfNoAgent,
-    /// Close it.
-    Close,
+    #[row(0)] Keep,
+    #[row(1)] CloseIfNoAgent,
+    #[row(2)] Close,
 }
 
-/// Something that is shown or acted on but is not a text.
-#[derive(Clone, PartialEq, Eq)]
+/// Something other than a text that clients display or act on.
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[store(tag = 15)]
+#[peer(tag = 1)]
 pub enum Notice {
     /// A page to open.
-    Url(String),
-    /// For programs: a name and data, 32 KiB together.
-    Custom {
-        /// Up to 128 characters.
-        name: String,
-        /// Any text.
-        data: String,
-    },
-    /// A file was shared.
+    #[row(1)]
+    Url(#[store(17)] #[peer(2)] String),
+    /// Data for programs: a name of up to 128 characters, and 32 KiB in total.
+    #[row(2)]
+    Custom { #[store(16)] #[peer(3)] name: String, #[store(17)] #[peer(2)] data: String },
+    /// A shared file; `file` is its id in the file store.
+    #[row(3)]
     File {
-        /// Its id in the file store.
-        file: String,
-        /// Its name.
-        name: String,
-        /// Its size in bytes.
-        bytes: u64,
-        /// Its media type.
-        mime: String,
+        #[store(18)] #[peer(4)] file: String,
+        #[store(16)] #[peer(3)] name: String,
+        #[store(19)] #[peer(5)] bytes: u64,
+        #[store(20)] #[peer(6)] mime: String,
     },
     /// The sender's new nickname.
-    Nick(String),
-    /// The sender has read everything up to here.
-    Read(Seq),
+    #[row(4)]
+    Nick(#[store(16)] #[peer(3)] String),
+    /// The sender has read everything up to this event.
+    #[row(5)]
+    Read(#[store(21)] #[peer(7)] Seq),
 }
 
-/// Why the bytes of a file are deleted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Who deleted a file.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum GoneWhy {
-    /// Whoever sent it took it back.
-    Sender,
-    /// Somebody who serves removed it.
-    Staff,
-    /// The service keeps files for so long and no longer.
-    Rule,
+    #[store(0)] Sender,
+    #[store(1)] Staff,
+    /// The service's retention period ended.
+    #[store(2)] Rule,
 }
 
-/// How a flow step stands.
-#[derive(Clone, PartialEq, Eq)]
+/// The state of a flow step.
+#[derive(Clone, Redacted, PartialEq, Eq)]
 pub enum StepState {
-    /// Entered.
+    /// A step of the default flow started.
     Begun,
-    /// Entered, in a flow of one's own. Written at level 2 only; earlier releases read `Begun`.
+    /// A step of a custom flow started. A level-1 release reads this as `Begun`.
     Entered(Box<Entered>),
-    /// Left, with a result in the step's own words.
+    /// The step ended with this result.
     Done(String),
 }
 
-/// What is fixed when a step of a flow of one's own begins.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// The values that are fixed when a step of a custom flow starts.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
 pub struct Entered {
-    /// Which flow.
+    #[store(50)]
+    #[show]
     pub flow: String,
-    /// Silence until the idle alert in this chat from here on, milliseconds.
+    /// Milliseconds of silence until the idle alert, for the rest of this chat.
+    #[store(51)]
     pub idle_alert_after: Option<u64>,
-    /// From the alert to the idle close in this chat from here on, milliseconds.
+    /// Milliseconds from the idle alert until the chat closes, for the rest of this chat.
+    #[store(52)]
     pub idle_close_after: Option<u64>,
-    /// Who is asked first.
+    /// The agent who gets the first offer.
+    #[store(53)]
     pub prefer: Option<AgentId>,
-    /// What is asked of a system outside, complete: a repeat is the same to the byte, whatever has changed since.
+    /// The complete outbound request, so that a retry is identical whatever has changed since.
+    #[store(54)]
     pub request: BTreeMap<String, String>,
-    /// The bot that talks while the step lasts; it joins with the next event.
+    /// The step's bot, which joins with the next event.
+    #[store(55)]
     pub bot: Option<String>,
 }
 
 /// Why an offer ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum OfferEnd {
-    /// The agent said no.
-    Declined,
-    /// The deadline passed.
-    TimedOut,
+    #[store(0)] Declined,
+    #[store(1)] TimedOut,
     /// The session no longer needs an agent.
-    Withdrawn,
-    /// The agent signed out or gave the reservation up.
-    AgentGone,
+    #[store(2)] Withdrawn,
+    /// The agent signed out or gave up the reservation.
+    #[store(3)] AgentGone,
 }
 
-/// Why an agent's work ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Why an agent's assignment ended.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum ConcludeWhy {
-    /// The agent said so.
-    Done,
-    /// Sent on.
-    Transferred,
+    /// The agent concluded it.
+    #[store(0)] Done,
+    #[store(1)] Transferred,
     /// The agent left the session or was removed.
-    Left,
-    /// `wrap_up_max` or `post_max` ran out.
-    TooLong,
+    #[store(2)] Left,
+    /// `wrap_up_max` or `post_max` expired.
+    #[store(3)] TooLong,
 }
 
-/// Where a transfer goes.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The destination of a transfer.
+#[derive(Clone, Redacted, PartialEq, Eq)]
 pub enum Target {
-    /// One agent; offered to them first, to their queue after the time-out.
+    /// This agent gets the first offer, and the agent's queue the next one.
     Agent(AgentId),
-    /// A queue.
-    Queue(String),
+    Queue(#[show] String),
 }
 
 /// Why the chat ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum CloseWhy {
-    /// A party or integration closed it.
-    Asked,
-    /// A leaver's after-action.
-    AfterLeave,
-    /// Nobody who keeps a session alive is left.
-    Empty,
-    /// Waited for an agent longer than `longest_wait`.
-    LongestWait,
-    /// Idle past the alert's countdown.
-    Idle,
-    /// The flow ended it: closed hours, nobody signed in, queue full.
-    Flow,
+    /// A party or an integration closed it.
+    #[store(0)] Asked,
+    /// A leaving party requested it.
+    #[store(1)] AfterLeave,
+    /// No party that keeps a session open remains.
+    #[store(2)] Empty,
+    /// No agent accepted within `longest_wait`.
+    #[store(3)] LongestWait,
+    /// Nobody wrote after the idle alert.
+    #[store(4)] Idle,
+    /// The flow closed it, for example outside the opening hours or because the queue is full.
+    #[store(5)] Flow,
 }
 
 /// Why the interaction ended.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum StopWhy {
-    /// Post-processing and wrap-up are done.
-    Done,
-    /// `post_max` ran out.
-    TooLong,
+    /// Post-processing and wrap-up finished.
+    #[store(0)] Done,
+    /// `post_max` expired.
+    #[store(1)] TooLong,
 }
 
-/// What a session asks of an agent's journal, repeated until answered.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// A session's command to an agent's journal, retried until it is acknowledged.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
 pub enum ReservationCommand {
-    /// The offer was accepted: the reservation is in use.
-    Engage,
-    /// The reservation is free again.
-    Release,
+    /// The offer was accepted, so the reservation is in use.
+    #[row(0)] Engage,
+    #[row(1)] Release,
 }

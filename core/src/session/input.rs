@@ -1,175 +1,137 @@
-//! Everything that can be asked of a session, as one closed list. Never says what comes of it.
+//! The inputs of a session, and their field numbers between nodes (see [`crate::codec`]). A field number has
+//! one meaning across all acts.
 
 use std::collections::BTreeMap;
 
+use crate::codec::{Redacted, Row};
 use crate::session::content::Rich;
 use crate::session::event::{Actor, AfterLeave, Event, Notice, ReservationCommand, SessionInit, Target};
 use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time};
 
-/// Something that happens to a session.
+/// An input of the session's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
-    /// Somebody asks for a change.
     Request(ActRequest),
-    /// An agent's journal speaks.
     Agent(FromAgent),
-    /// The wake-up that [`super::Session::next_wake`] asked for, or an earlier one.
+    /// The wake-up that [`super::Session::next_wake`] requested, or an earlier one.
     Clock,
 }
 
-/// A request for a change.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// An act with its sender and idempotency data.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct ActRequest {
-    /// Who asks; the edge has verified it.
+    /// The sender, as authenticated by the edge.
+    #[peer(1)]
     pub by: Actor,
-    /// The sender's id for this input. The same id with the same content gives the first result again.
+    /// Chosen by the sender. A retry with the same id and content returns the original result.
+    #[peer(5)]
     pub id: MessageId,
-    /// The last seq that the sender knew when it first sent this input (protocol rule 9).
+    /// The last event that the sender knew at the first attempt (protocol rule 9).
+    #[peer(6)]
     pub after: Option<Seq>,
-    /// What for.
+    #[peer(7, flatten)]
     pub act: Act,
 }
 
-/// What is asked.
-#[derive(Clone, PartialEq, Eq)]
+/// A requested change to a session.
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[peer(tag = 7)]
 pub enum Act {
-    /// Begin. Only ever the first input of a session.
+    /// Always the first input of a session.
+    #[peer(1)]
     Create {
-        /// What it is born with.
-        birth: Box<SessionInit>,
-        /// A customer who is there from the start: the nickname.
-        customer: Option<String>,
-        /// The customer's first words.
-        text: Option<String>,
+        #[peer(13)] birth: Box<SessionInit>,
+        /// The nickname of a customer who joins at once.
+        #[peer(14)] customer: Option<String>,
+        /// The customer's first message.
+        #[peer(10)] text: Option<String>,
     },
-    /// Enter.
+    #[peer(2)]
     Join {
-        /// As what.
-        role: Role,
-        /// Shown to others.
-        nick: String,
-        /// Agents and supervisors.
-        agent: Option<AgentId>,
+        #[peer(15)] role: Role,
+        #[peer(16)] nick: String,
+        /// Set for agents and supervisors.
+        #[peer(17)] agent: Option<AgentId>,
         /// Who may see the party.
-        audience: Audience,
-        /// A customer who comes by an invitation: the mark of whoever uses it. The id of the input is then that of the invitation, and
-        /// the mark is the id that the first release gave the same request.
-        holder: Option<MessageId>,
+        #[peer(11)] audience: Audience,
+        /// For an invited customer: identifies the client that uses the invitation. The request then has the
+        /// invitation's id, and this is the id that the first release gave the same request.
+        #[peer(27)] holder: Option<MessageId>,
     },
-    /// Say something.
-    Send {
-        /// The text.
-        text: String,
-        /// What it shows or answers beside that.
-        rich: Option<Box<Rich>>,
-        /// To whom.
-        audience: Audience,
-    },
-    /// Show or do something.
-    Notice {
-        /// What.
-        notice: Notice,
-        /// To whom.
-        audience: Audience,
-    },
-    /// Show that one is typing. Never stored.
-    Typing {
-        /// Began or ended.
-        on: bool,
-        /// The text so far; only staff ever see it.
-        preview: Option<String>,
-    },
-    /// Change userdata.
-    Data {
-        /// Keys with new values.
-        set: BTreeMap<String, String>,
-        /// Keys to remove.
-        remove: Vec<String>,
-    },
-    /// End one's stay.
-    Leave {
-        /// What should happen next.
-        then: AfterLeave,
-    },
-    /// End another party's stay.
-    Remove {
-        /// Whose.
-        party: PartyId,
-    },
-    /// End the chat.
+    /// Sends a message.
+    #[peer(3)]
+    Send { #[peer(10)] text: String, #[peer(28)] rich: Option<Box<Rich>>, #[peer(11)] audience: Audience },
+    #[peer(4)]
+    Notice { #[peer(18)] notice: Notice, #[peer(11)] audience: Audience },
+    /// A typing indicator, which is never stored. Only staff see the preview.
+    #[peer(5)]
+    Typing { #[peer(19)] on: bool, #[peer(10)] preview: Option<String> },
+    /// Changes userdata.
+    #[peer(6)]
+    Data { #[peer(20)] set: BTreeMap<String, String>, #[peer(21)] remove: Vec<String> },
+    #[peer(7)]
+    Leave { #[peer(22)] then: AfterLeave },
+    /// Removes another party.
+    #[peer(8)]
+    Remove { #[peer(23)] party: PartyId },
+    /// Ends the chat.
+    #[peer(9)]
     Close,
-    /// Take an offer.
-    Accept {
-        /// Which.
-        reservation: ReservationId,
-    },
-    /// Turn an offer down.
-    Decline {
-        /// Which.
-        reservation: ReservationId,
-    },
-    /// Finish one's work on the interaction; closes the chat if it is still open and no other agent is in it.
-    Conclude {
-        /// How it is filed.
-        disposition: Option<String>,
-        /// Words about it.
-        note: Option<String>,
-    },
-    /// Send the interaction on.
-    Transfer {
-        /// Where.
-        target: Target,
-    },
-    /// Write a note.
-    Note {
-        /// The words.
-        text: String,
-    },
-    /// File the interaction.
-    Disposition {
-        /// A code of the service.
-        code: String,
-    },
-    /// Have the bytes of a file deleted.
-    RemoveFile {
-        /// The event that shared it.
-        file: Seq,
-    },
-    /// What a system outside has answered to a step of the flow; too late it changes nothing.
+    /// Accepts an offer.
+    #[peer(10)]
+    Accept { #[peer(24)] reservation: ReservationId },
+    /// Declines an offer.
+    #[peer(11)]
+    Decline { #[peer(24)] reservation: ReservationId },
+    /// Ends the sender's assignment, and closes the chat if no other agent is in it.
+    #[peer(12)]
+    Conclude { #[peer(25)] disposition: Option<String>, #[peer(10)] note: Option<String> },
+    #[peer(13)]
+    Transfer { #[peer(26)] target: Target },
+    /// Adds a staff note.
+    #[peer(14)]
+    Note { #[peer(10)] text: String },
+    /// Sets one of the service's disposition codes.
+    #[peer(15)]
+    Disposition { #[peer(25)] code: String },
+    /// Deletes the content of the file that event `file` shared.
+    #[peer(20)]
+    RemoveFile { #[peer(32)] file: Seq },
+    /// An external system's response to a flow step. A late response has no effect.
+    #[peer(25)]
     Answer {
         /// The event that entered the step.
-        seq: Seq,
+        #[peer(50)] seq: Seq,
         /// `ok`, `refused` or `timeout`.
-        result: String,
-        /// Userdata from the answer.
-        keep: BTreeMap<String, String>,
+        #[peer(51)] result: String,
+        /// Userdata from the response.
+        #[peer(20)] keep: BTreeMap<String, String>,
     },
-    /// What a bot makes of its turn; too late it changes nothing.
+    /// A bot's response to event `seq`. A late response has no effect.
+    #[peer(26)]
     Turn {
-        /// The bot.
-        party: PartyId,
-        /// The event that it answers.
-        seq: Seq,
-        /// What it does, in order.
-        acts: Vec<BotAct>,
-        /// Its part is over, with this result.
-        done: Option<String>,
+        #[peer(23)] party: PartyId,
+        #[peer(50)] seq: Seq,
+        /// Ends the bot's step with this result.
+        #[peer(51)] done: Option<String>,
+        #[peer(52)] acts: Vec<BotAct>,
     },
 }
 
-/// One thing that a bot does in its turn.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// One action in a bot's turn.
+#[derive(Clone, Redacted, PartialEq, Eq)]
 pub enum BotAct {
-    /// Says something.
+    /// Sends a text.
     Say(String),
-    /// Shows choices, cards or a form, with a text that says the same.
+    /// Sends structured content with its fallback text.
     Show(String, Box<Rich>),
-    /// Notes userdata; an empty value removes the key.
+    /// Sets userdata; an empty value removes the key.
     Set(BTreeMap<String, String>),
 }
 
 impl Act {
-    /// Says nothing but a text.
+    /// A plain text message.
     #[must_use]
     pub fn say(text: impl Into<String>, audience: Audience) -> Self {
         Self::Send { text: text.into(), rich: None, audience }
@@ -177,7 +139,7 @@ impl Act {
 }
 
 impl ActRequest {
-    /// The ids under which this input may have been taken before.
+    /// The ids under which this request may already be stored.
     pub fn ids(&self) -> impl Iterator<Item = &MessageId> + Clone {
         let former = if let Act::Join { holder, .. } = &self.act { holder.as_ref() } else { None };
         std::iter::once(&self.id).chain(former)
@@ -190,60 +152,44 @@ impl ActRequest {
     }
 }
 
-/// What an agent's journal tells or asks a session.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A message from an agent's journal to a session.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
 pub enum FromAgent {
-    /// A reservation is stored: is the session still to be offered?
+    /// A reservation is stored; asks whether the session still needs an agent.
+    #[peer(1)]
     Reserved {
-        /// Which.
-        reservation: ReservationId,
-        /// Whose.
-        agent: AgentId,
-        /// From which queue.
-        queue: String,
-        /// When it lapses.
-        deadline: Time,
+        #[peer(2)] reservation: ReservationId,
+        #[peer(3)] agent: AgentId,
+        #[peer(4)] queue: String,
+        #[peer(5)] deadline: Time,
     },
-    /// The agent gave the reservation up or is gone.
-    GaveUp {
-        /// Which.
-        reservation: ReservationId,
-        /// Whose.
-        agent: AgentId,
-    },
-    /// Does the session still use this reservation? Asked before one past its deadline is freed, and never before that: a
-    /// session that does not use it then never will again.
-    Holds {
-        /// Which.
-        reservation: ReservationId,
-        /// Whose.
-        agent: AgentId,
-    },
-    /// The agent has signed out, or an admin has done it for them: somebody else must go on.
-    Left {
-        /// Which.
-        reservation: ReservationId,
-        /// Whose.
-        agent: AgentId,
-    },
-    /// An errand was done and the agent's journal has published it.
-    Done {
-        /// Which.
-        reservation: ReservationId,
-        /// What.
-        errand: ReservationCommand,
-    },
+    /// The agent gave up the reservation or is gone.
+    #[peer(2)]
+    GaveUp { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
+    /// Asks whether the session still uses the reservation. It is sent only after the deadline, when a session
+    /// that does not use it never will.
+    #[peer(3)]
+    Holds { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
+    /// The agent signed out or was signed out by an admin, so another agent must take over.
+    #[peer(5)]
+    Left { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
+    /// The agent's journal has executed and published a command.
+    #[peer(4)]
+    Done { #[peer(2)] reservation: ReservationId, #[peer(6)] errand: ReservationCommand },
 }
 
-/// What a session answers to an agent's journal; given only when what it rests on is published.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// A session's reply to an agent's journal, sent only after the events that it depends on are published.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum ReservationReply {
     /// The reservation is offered or in use.
-    Held,
-    /// The session does not want to be offered it.
-    Denied,
-    /// The answer to `Holds` and `Left`: it is neither offered nor in use, and never will be.
-    NotHeld,
-    /// Heard.
-    Noted,
+    #[peer(0)] Held,
+    /// The session does not want it.
+    #[peer(1)] Denied,
+    /// In reply to `Holds` and `Left`: it is neither offered nor in use, and never will be.
+    #[peer(2)] NotHeld,
+    /// The message was received.
+    #[peer(3)] Noted,
 }

@@ -25,7 +25,6 @@ mod decide;
 mod effects;
 pub mod event;
 pub mod input;
-mod printed;
 #[deny(clippy::wildcard_enum_match_arm)]
 mod properties;
 pub mod refusal;

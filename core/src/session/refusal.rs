@@ -1,88 +1,81 @@
 //! Why a session rejects an act. `json/errors/problem.rs` maps each reason to an API error.
 
 use crate::center::FileRefusal;
+use crate::codec::Row;
+use crate::codec::interned::get_field_name;
 use crate::types::Seq;
 
-/// A domain refusal: nothing was stored, and repeating the same input will be refused again unless the state changes.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+/// A rejection. Nothing was stored, and a retry is rejected again unless the state changes.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error, Row)]
+#[peer(tag = 1)]
 pub enum Refusal {
-    /// There is no such session.
     #[error("there is no such session")]
+    #[peer(1)]
     NoSession,
-    /// Create was asked under an id that already names a session with another content.
     #[error("this creation key already names another session")]
+    #[peer(2)]
     AlreadyCreated,
-    /// The caller is not, or no longer, a party of this session.
     #[error("the caller is not in this session")]
+    #[peer(3)]
     NotInSession,
-    /// The caller's role may not do this.
     #[error("this role may not do that")]
+    #[peer(4)]
     NotAllowed,
-    /// The chat is closed.
     #[error("the chat is closed")]
+    #[peer(5)]
     Closed,
-    /// The interaction is stopped.
     #[error("the interaction is over")]
+    #[peer(6)]
     Stopped,
-    /// The message id was used before with other content.
     #[error("this message id was used before with other content")]
+    #[peer(7)]
     IdReused,
-    /// A field is too large, too long or too many.
+    /// A size, length or count exceeds its limit. `field` is the name that the API uses.
     #[error("{field} is over its limit of {limit}")]
-    TooLarge {
-        /// Which, as on the wire.
-        field: &'static str,
-        /// The limit, in the field's unit.
-        limit: u64,
-    },
-    /// A field is empty, has control characters, or is not one of the allowed values.
+    #[peer(8)]
+    TooLarge { #[peer(2, get = get_field_name)] field: &'static str, #[peer(3)] limit: u64 },
+    /// A field is empty, has control characters, or is not an allowed value.
     #[error("{field}: {wants}")]
-    Malformed {
-        /// Which, as on the wire.
-        field: &'static str,
-        /// What is wanted.
-        wants: &'static str,
-    },
-    /// Userdata outside the name space that the caller may write.
+    #[peer(9)]
+    Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] wants: &'static str },
     #[error("this key belongs to a name space that the caller may not write")]
+    #[peer(10)]
     WrongNamespace,
-    /// There is no such party here now.
     #[error("there is no such party in this session")]
+    #[peer(11)]
     NoParty,
-    /// There is no such offer, or it ended.
     #[error("there is no such offer, or it has ended")]
+    #[peer(12)]
     NoOffer,
-    /// The caller has no assignment here.
     #[error("the caller has no assignment in this session")]
+    #[peer(13)]
     NotAssigned,
     /// The transfer's target is not configured.
     #[error("there is no such queue or agent")]
+    #[peer(14)]
     NoTarget,
-    /// The disposition is not one of the service's codes.
     #[error("the service has no such disposition")]
+    #[peer(15)]
     NoDisposition,
-    /// The sender is over its rate.
     #[error("too many events; wait {retry_ms} ms")]
-    TooFast {
-        /// When to try again.
-        retry_ms: u64,
-    },
+    #[peer(16)]
+    TooFast { #[peer(5)] retry_ms: u64 },
     /// The owner knows fewer events than the sender does.
     #[error("this owner knows only up to {known}")]
-    Stale {
-        /// The owner's last seq.
-        known: Seq,
-    },
-    /// The caller knows more events than there are, for certain: they were lost with what was stored after a backup.
+    #[peer(17)]
+    Stale { #[peer(6)] known: Seq },
+    /// The caller has seen events that were lost when a backup was restored.
     #[error("this session was restored to an earlier state: it ends before what the caller knows")]
+    #[peer(18)]
     Rewound,
-    /// A file that may not be sent here.
     #[error(transparent)]
-    File(#[from] FileRefusal),
-    /// There is no such file, or it is deleted.
+    #[peer(24)]
+    File(#[peer(flatten)] #[from] FileRefusal),
     #[error("there is no such file, or it is deleted")]
+    #[peer(25)]
     NoFile,
-    /// Somebody else has used the invitation.
     #[error("somebody else has used this invitation")]
+    #[peer(19)]
     InvitationUsed,
 }

@@ -1,8 +1,11 @@
 //! Types that all modules share: ids, time, audience and role. No I/O and no state machine logic.
 
+mod encoding;
 pub mod file;
 
 use std::fmt;
+
+use crate::codec::Row;
 
 /// Milliseconds since 1970-01-01T00:00:00Z, by the clock of the shard's owner at that time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -134,18 +137,19 @@ pub enum Audience {
     Nobody,
 }
 
-/// What a party is in the conversation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// A party's role in the conversation.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Row)]
 pub enum Role {
-    Customer,
-    Agent,
+    #[row(0)] Customer,
+    #[row(1)] Agent,
     /// Monitors, coaches or takes over.
-    Supervisor,
-    Bot,
-    /// The workflow of the service.
-    Flow,
-    /// Holdfast itself, or an integration that acts on the session.
-    System,
+    #[row(2)] Supervisor,
+    #[row(3)] Bot,
+    /// The service's flow.
+    #[row(4)] Flow,
+    /// Holdfast itself, or an integration.
+    #[row(5)] System,
 }
 
 /// What a journal belongs to. Its shard is a stable hash of kind and key, see [`crate::shard::api::place`].

@@ -2,6 +2,7 @@
 
 use crate::center::flow::templates::TemplateError;
 use crate::center::{Center, Queue, Service};
+use crate::codec::Redacted;
 use crate::masking::Masks;
 use crate::session::Hidden;
 use crate::session::event::{Actor, Event, EventKind};
@@ -86,7 +87,7 @@ impl Draft {
 }
 
 /// A typing indicator. It has no `seq` and is never stored.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, Redacted, PartialEq, Eq)]
 pub struct Ephemeral {
     pub party: PartyId,
     /// Who may see it, which need not include the sender.

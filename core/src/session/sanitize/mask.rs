@@ -4,13 +4,14 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use super::{Text, TextField};
+use crate::codec::Redacted;
 use crate::limits;
 use crate::masking::{Keys, Masked, Masks};
 use crate::session::Draft;
 use crate::session::input::ActRequest;
 
 /// What was masked in an event.
-#[derive(Clone, Default, PartialEq, Eq)]
+#[derive(Clone, Redacted, Default, PartialEq, Eq)]
 pub struct Hidden {
     /// The number of masked values.
     pub places: u32,

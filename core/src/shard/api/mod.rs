@@ -1,5 +1,5 @@
-//! What can be asked of whoever owns a journal, what comes back, and the ports behind which owners, other nodes and the agreement on the
-//! map stand. Never finds an owner: [`super::router`] does. Never knows a wire format.
+//! Requests to the owner of a journal and their results, with their field numbers between nodes (see
+//! [`crate::codec`]), and the traits for owners, other nodes and shard ownership. [`super::router`] finds the owner.
 
 pub mod access;
 pub mod messages;
@@ -19,6 +19,7 @@ use futures_util::future::join;
 
 use crate::agent::event::{AgentAct, AgentEvent};
 use crate::center::{Center, FilesSent, Person, StaffRole};
+use crate::codec::{Redacted, Row};
 use crate::runtime::{mpsc, watch};
 use crate::session::RecordState;
 use crate::session::event::{Actor, Event};
@@ -27,130 +28,109 @@ use crate::session::refusal::Refusal;
 use crate::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
 use request::{Request, Response};
 
-/// What a change came to. Given only when it is published (promise P1).
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The result of an act, returned only after it is published (promise P1).
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Receipt {
-    /// The input's first event; the current seq when it changed nothing.
+    /// The act's first event, or the latest event if it changed nothing.
+    #[peer(1)]
     pub seq: Seq,
-    /// That event's time.
+    /// The time of that event.
+    #[peer(2)]
     pub at: Time,
-    /// Whether the same input had been accepted before.
+    /// Whether the request was a duplicate.
+    #[peer(3)]
     pub repeated: bool,
-    /// The party that a join or create made.
+    /// The party that a join or create added.
+    #[peer(4)]
     pub party: Option<PartyId>,
-    /// In how many places the input was masked.
+    /// The number of masked values.
+    #[peer(5, default)]
     pub masked: u32,
 }
 
-/// Why the router has no result.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+/// Why a request failed.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error, Row)]
+#[peer(tag = 1)]
 pub enum RequestError {
-    /// The session's machine said no; nothing was stored.
+    /// The session rejected it; nothing was stored.
     #[error(transparent)]
-    Refused(#[from] Refusal),
-    /// The agent's machine said no; nothing was stored.
+    #[peer(1)]
+    Refused(#[peer(2)] #[from] Refusal),
+    /// The agent's journal rejected it; nothing was stored.
     #[error(transparent)]
-    AgentRefused(#[from] crate::agent::AgentRefusal),
-    /// No answer within the deadline: it may be stored now, later or never. Ask again under the same id.
+    #[peer(2)]
+    AgentRefused(#[peer(2)] #[from] crate::agent::AgentRefusal),
+    /// No response within the deadline: it may be stored now, later or never.
     #[error("outcome unknown; retry with the same id")]
+    #[peer(3)]
     Unknown,
-    /// Not accepted, because a bound is reached.
+    /// Not accepted, because a limit is reached.
     #[error("overloaded; retry in {retry_ms} ms")]
-    Busy {
-        /// When to try again.
-        retry_ms: u64,
-    },
+    #[peer(4)]
+    Busy { #[peer(3)] retry_ms: u64 },
     /// Not accepted, because the store is below its reserve of free space.
     #[error("the store is full")]
+    #[peer(5)]
     Full,
-    /// Too far behind to attach; page first.
     #[error("the reader is behind; page through the earlier events first")]
+    #[peer(6)]
     Behind,
-    /// The session's machine failed; its published events can still be read.
+    /// The session's state machine failed; its published events can still be read.
     #[error("this session is quarantined")]
+    #[peer(7)]
     Quarantined,
-    /// The node is starting or stopping.
     #[error("this node is starting or stopping")]
+    #[peer(8)]
     Closing,
 }
 
-/// Who reads, as the edge has verified it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The caller, as authenticated by the edge.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Principal {
-    /// The party, staff member or integration.
+    #[peer(1)]
     pub by: Actor,
-    /// Staff and integrations: what they may do. Empty for customers.
+    /// Empty for customers.
+    #[peer(5)]
     pub roles: Vec<StaffRole>,
-    /// Staff and integrations: the units they see. Ignored for customers.
+    /// The units that staff or an integration may see. Ignored for customers.
+    #[peer(6)]
     pub units: Vec<String>,
 }
 
-/// What comes out of the router to one connection, in order.
-#[derive(Clone, Debug)]
+/// What the router delivers to one connection, in order.
+#[derive(Clone, Redacted)]
 pub enum Delivery {
-    /// The result of [`SessionRouter::submit`], by the tag that was given there.
+    /// The result of the [`SessionRouter::submit`] call with this tag.
     Answer {
-        /// The connection's own number for the request.
         tag: u64,
-        /// What came of it.
+        #[show]
         result: Result<Receipt, RequestError>,
     },
     /// A published event that this connection may see.
-    Event {
-        /// Which session.
-        session: SessionId,
-        /// The event.
-        event: Arc<Event>,
-    },
-    /// Somebody types. Never stored.
-    Typing {
-        /// Which session.
-        session: SessionId,
-        /// Who.
-        party: PartyId,
-        /// Began or ended.
-        on: bool,
-        /// The text so far; absent unless the reader is staff.
-        preview: Option<Arc<str>>,
-    },
-    /// What a mask hid in a message, for staff who are in the conversation.
-    Original {
-        /// Which session.
-        session: SessionId,
-        /// The message.
-        original: Original,
-    },
-    /// This session's stream ended here.
-    Ended {
-        /// Which session.
-        session: SessionId,
-        /// Whether the client should come back and resume, or the session is over.
-        resume: bool,
-    },
-    /// A published event of an agent's own journal.
-    Agent(Arc<AgentEvent>),
-    /// The stream of an agent's journal ended here, for its owner has ended: attach again.
+    Event { session: SessionId, event: Arc<Event> },
+    /// A typing indicator, which is never stored. Only staff get the preview.
+    Typing { session: SessionId, party: PartyId, on: bool, preview: Option<Arc<str>> },
+    /// The unmasked text of a message, for staff in the conversation.
+    Original { session: SessionId, original: Original },
+    /// The session's stream ended. If `resume` is set the client should resume; otherwise the session is over.
+    Ended { session: SessionId, resume: bool },
+    /// A published event of the agent's own journal.
+    Agent(#[show] Arc<AgentEvent>),
+    /// The stream of the agent's journal ended because its owner stopped. The caller must attach again.
     AgentEnded,
 }
 
-/// The text of a message before something was hidden in it. Never stored.
-#[derive(Clone, PartialEq, Eq)]
+/// The text of a message before masking. Never stored.
+#[derive(Clone, Redacted, PartialEq, Eq)]
 pub struct Original {
-    /// Which event.
     pub seq: Seq,
-    /// When whoever shows it must forget it.
+    /// When the client must discard it.
     pub until: Time,
-    /// The text.
     pub text: Arc<str>,
 }
 
-impl std::fmt::Debug for Original {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "Original({:?}, {} bytes, until {:?})", self.seq, self.text.len(), self.until)
-    }
-}
-
-/// One connection's way in: cheap to clone, handed to the router with each request.
+/// The sending end of one connection's deliveries. Cheap to clone, and passed with each request.
 #[derive(Clone, Debug)]
 pub struct Mailbox {
     to: mpsc::Sender<Delivery>,
@@ -158,11 +138,11 @@ pub struct Mailbox {
     number: u64,
 }
 
-/// Numbers of mailboxes: never given twice in the life of a process.
+/// The next mailbox number; unique within the process.
 static NUMBERS: AtomicU64 = AtomicU64::new(1);
 
 impl Mailbox {
-    /// A mailbox for one connection and the end that the connection reads.
+    /// Creates a mailbox and the receiver that the connection reads.
     #[must_use]
     pub fn open(places: usize) -> (Self, mpsc::Receiver<Delivery>) {
         let (to, from) = mpsc::channel(places);
@@ -176,7 +156,7 @@ impl Mailbox {
         self.number
     }
 
-    /// Puts a delivery in; `false` means that the connection is gone or too slow, and gets nothing any more.
+    /// Queues a delivery. `false` means that the connection is closed or too slow, and gets no more.
     pub fn put(&self, delivery: Delivery) -> bool {
         if self.overflow.load(Ordering::Relaxed) {
             return false;
@@ -191,7 +171,7 @@ impl Mailbox {
         }
     }
 
-    /// Whether both are ways into the same connection.
+    /// Whether both belong to the same connection.
     #[must_use]
     pub fn is(&self, other: &Self) -> bool {
         self.to.same_channel(&other.to)
@@ -203,81 +183,83 @@ impl Mailbox {
         self.to.is_closed()
     }
 
-    /// Whether something did not fit: the connection must tell its client to resume.
+    /// Whether a delivery was dropped, so that the client must resume.
     #[must_use]
     pub fn overflowed(&self) -> bool {
         self.overflow.load(Ordering::Relaxed)
     }
 }
 
-/// Somebody whose words a reader is shown, or who is here.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A party that is present or wrote one of a page's events.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct Voice {
-    /// Who.
+    #[peer(1)]
     pub party: PartyId,
-    /// What they are.
+    #[peer(2)]
     pub role: Role,
-    /// How they are called now, or were last.
+    /// The current or last nickname.
+    #[peer(3)]
     pub nick: String,
-    /// Whether they are here.
+    #[peer(4)]
     pub is_here: bool,
-    /// Whether they type.
+    /// Whether it is typing.
+    #[peer(5)]
     pub types: bool,
 }
 
-/// A part of a session's events, as one reader sees it.
+/// A range of a session's events, as one reader sees it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventPage {
-    /// Events above the asked seq that the reader may see.
     pub events: Vec<Arc<Event>>,
-    /// Where to go on: everything at or below was looked at.
+    /// Where the next page starts: every event up to this one was considered.
     pub next: Seq,
-    /// Whether more is published above `next`.
+    /// Whether events after `next` are published.
     pub more: bool,
-    /// How the session stands.
     pub phase: crate::session::Phase,
-    /// Who is here and who wrote these events, as far as the reader may know them. A node of the first release names nobody. Who serves is
-    /// told the names of those who have left only where the page or the latest events say them.
+    /// The parties that the reader may know of; the first release sends none. Staff get the names of parties that
+    /// left only if the page or the latest events contain them.
     pub voices: Vec<Voice>,
 }
 
-/// How a session stands, for one reader.
-#[derive(Clone, Debug, PartialEq)]
+/// The state of a session, as one reader sees it.
+#[derive(Clone, Redacted, PartialEq)]
 pub struct Summary {
-    /// The projection that is also the record's head.
     pub head: crate::session::Head,
-    /// Parties that are present and that the reader may see.
+    /// The present parties that the reader may see.
     pub parties: Vec<crate::session::event::Party>,
-    /// Last published seq.
+    /// The last published event.
     pub seq: Seq,
-    /// Place in line from 1, while waiting in a queue.
+    /// The queue position, counted from 1, while it is waiting.
     pub position: Option<u32>,
-    /// Userdata as it stands, for staff; a node of the first release tells none.
+    /// Userdata, for staff. The first release sends none.
     pub data: BTreeMap<String, String>,
-    /// What its customers have sent in files.
+    /// The totals of the customers' files.
+    #[show]
     pub files: FilesSent,
     /// Whether the flow is waiting for the customer's answer. Earlier releases never set it.
     pub asks: bool,
 }
 
-/// How an agent stands.
-#[derive(Clone, Debug, Default, PartialEq)]
+/// The state of an agent.
+#[derive(Clone, Debug, Default, PartialEq, Row)]
 pub struct AgentSummary {
-    /// Last published seq of the current day, 0 when not signed in today.
+    /// The last published event of the current day; 0 before the first sign-in.
+    #[peer(1)]
     pub seq: Seq,
-    /// Devices signed in.
+    /// The signed-in devices.
+    #[peer(2)]
     pub devices: Vec<String>,
-    /// Whether offers may come.
+    #[peer(3)]
     pub ready: bool,
-    /// The reason given.
+    #[peer(4)]
     pub reason: Option<String>,
-    /// How many at once.
+    #[peer(5)]
     pub capacity: u32,
-    /// Reservations with their session, queue, deadline and whether they are in use.
+    #[peer(6)]
     pub held: BTreeMap<ReservationId, crate::agent::event::Held>,
 }
 
-/// What an asker wants of the list of records.
+/// The filters and paging of a record list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordQuery {
     /// Started at or after.
@@ -286,38 +268,35 @@ pub struct RecordQuery {
     pub to: Option<Time>,
     /// An agent who took part.
     pub agent: Option<AgentId>,
-    /// The service.
     pub service: Option<String>,
-    /// The queue in which it waited last.
+    /// The last queue.
     pub queue: Option<String>,
-    /// How it is filed.
     pub disposition: Option<String>,
-    /// The states that it may be in; any when there is none.
+    /// Empty matches any state.
     pub states: Vec<RecordState>,
-    /// Contact attributes, each with its value.
+    /// Contact attributes and their values.
     pub contact: Vec<(String, String)>,
-    /// At most this many, 1 to 500.
+    /// The page size, 1 to 500.
     pub limit: usize,
-    /// Where the page before ended.
+    /// The end of the previous page.
     pub cursor: Option<String>,
 }
 
 /// One page of records, newest first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RecordPage {
-    /// The heads.
     pub heads: Vec<(SessionId, crate::session::Head)>,
-    /// Where to go on.
+    /// The start of the next page.
     pub cursor: Option<String>,
 }
 
-/// What the router does for everybody, and all that it does for customers. A trait object so that a simulation and a remote
-/// owner can stand behind it too.
+/// The router's operations for all callers, including customers. A trait object, so that it can be local,
+/// remote or simulated.
 pub trait SessionRouter: Send + Sync + 'static {
-    /// The configuration in force now.
+    /// The active configuration.
     fn center(&self) -> Arc<Center>;
 
-    /// Ends when another version of it is in force than this one; never where nobody needs to know.
+    /// Completes when a version other than this one is active. By default it never completes.
     fn renewed(&self, _known: u64) -> Wait<()> {
         Box::pin(std::future::pending())
     }
@@ -327,10 +306,10 @@ pub trait SessionRouter: Send + Sync + 'static {
         None
     }
 
-    /// Asks the owner, and the next owner the same under the same ids, until there is an answer or the deadline.
+    /// Sends a request to the owner, and retries at the next owner until there is a response or the deadline.
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>>;
 
-    /// Asks for a change and waits for its publication.
+    /// Performs an act and waits until it is published.
     fn ask(
         &self,
         who: Principal,
@@ -341,13 +320,14 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
-    /// Asks for a change; the answer comes to the mailbox under `tag`, in the order of the requests per session.
+    /// Performs an act. The result arrives in the mailbox under the tag, in request order per session.
     fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, reply: (Mailbox, u64));
 
-    /// Streams published events above `from` to the mailbox until the connection is gone, beginning with those that are
-    /// already there. While attached the reader's party counts as connected.
-    /// Answers with the published seq; [`RequestError::Behind`] when more lies between than the owner keeps in memory:
-    /// fetch it with [`SessionRouter::page`] first, which the reader paces itself, then attach.
+    /// Streams the published events after `from` to the mailbox until the connection closes. While attached, the
+    /// reader's party counts as connected.
+    ///
+    /// Returns the last published event, or [`RequestError::Behind`] if the owner no longer has all of them in
+    /// memory. The reader then catches up with [`SessionRouter::page`] and attaches again.
     fn attach(
         &self,
         who: Principal,
@@ -356,13 +336,13 @@ pub trait SessionRouter: Send + Sync + 'static {
         to: Mailbox,
     ) -> Wait<Result<Seq, RequestError>>;
 
-    /// Ends what [`SessionRouter::attach`] began.
+    /// Reverses [`SessionRouter::attach`].
     fn detach(&self, session: SessionId, to: &Mailbox);
 
-    /// The stream has ended by itself: whatever was kept for it goes.
+    /// Frees the resources of a stream that ended without a detach.
     fn stream_ended(&self, _session: SessionId, _to: &Mailbox) {}
 
-    /// Events above `from`, at most `limit`, of a live session or a sealed record.
+    /// Up to `limit` events after `from`, of an open or archived session.
     fn page(
         &self,
         who: Principal,
@@ -374,7 +354,7 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { sent.await?.into_page() })
     }
 
-    /// How the session stands.
+    /// The state of a session.
     fn summary(&self, who: Principal, session: SessionId) -> Wait<Result<Summary, RequestError>> {
         let sent = self.send(Request::Summary { who, session });
         let position = self.send(Request::QueuePosition { session });
@@ -387,37 +367,37 @@ pub trait SessionRouter: Send + Sync + 'static {
     }
 }
 
-/// What the router does for those who serve, beside that. A process that serves customers alone has no such router.
+/// The router's additional operations for staff. An edge process has no such router.
 pub trait StaffRouter: SessionRouter + access::Accounts {
-    /// Asks an agent's journal for a change and waits for its publication.
+    /// Performs an agent's act and waits until it is published.
     fn ask_agent(&self, agent: AgentId, id: MessageId, act: AgentAct) -> Wait<Result<Receipt, RequestError>> {
         let sent = self.send(Request::ChangeAgent { agent, id, act });
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
-    /// Streams the published events of an agent's journal to the mailbox, beginning with the state as it is: the caller
-    /// asks [`StaffRouter::agent`] after attaching. While attached the device counts as connected.
+    /// Streams the new events of an agent's journal to the mailbox. The caller reads the current state with
+    /// [`StaffRouter::agent`] after attaching. While attached, the device counts as connected.
     fn attach_agent(&self, agent: AgentId, device: String, to: Mailbox) -> Wait<Result<(), RequestError>>;
 
-    /// Ends what [`StaffRouter::attach_agent`] began.
+    /// Reverses [`StaffRouter::attach_agent`].
     fn detach_agent(&self, agent: &AgentId, to: &Mailbox);
 
-    /// How an agent stands.
+    /// The state of an agent.
     fn agent(&self, agent: AgentId) -> Wait<Result<AgentSummary, RequestError>> {
         let sent = self.send(Request::AgentSummary { agent });
         Box::pin(async move { sent.await?.into_agent() })
     }
 
-    /// Lists records, open ones included, that the asker's units may see.
+    /// Lists the records of the caller's units, including open ones.
     fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>>;
 
     /// Checks and stores a new version of the configuration; `base` is the version it was made from.
     fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>>;
 
-    /// The text of one version of the configuration, the one in force for `None`.
+    /// The text of a configuration version; `None` selects the active one.
     fn center_text(&self, version: Option<u64>) -> Wait<Result<Option<(u64, String)>, RequestError>>;
 
-    /// The standard responses in force, as text: whoever asks reads it, and has read what it applies.
+    /// The active standard responses, as text. The caller parses them, and validates what it applies.
     fn responses(&self) -> Arc<Document>;
 
     /// Stores a new version of the standard responses; `base` is the version it was made from.
@@ -426,22 +406,22 @@ pub trait StaffRouter: SessionRouter + access::Accounts {
     /// The text of one version of the standard responses.
     fn responses_text(&self, version: u64) -> Wait<Result<Option<String>, RequestError>>;
 
-    /// Writes down who somebody is who signed in by an identity provider, so that they are an agent on every node.
+    /// Stores a single sign-on user, who becomes an agent on every node.
     fn put_person(&self, agent: AgentId, person: Person) -> Wait<Result<(), RequestError>>;
 
-    /// Whether an agent is known by an identity provider alone, and stands in no file.
+    /// Whether an agent exists only through single sign-on, and not in the configuration.
     fn is_person(&self, agent: &AgentId) -> bool;
 
-    /// Looks for a configuration that was applied, or people who signed in, on other nodes just now.
+    /// Loads configuration versions and single sign-on users that other nodes have just stored.
     fn look_for_center(&self) -> Wait<()>;
 
-    /// How many wait in each queue and whether somebody serves it, as the matchmaker saw it last.
+    /// The length and staffing of each queue, as last reported by the matchmaker.
     fn queues(&self) -> BTreeMap<String, crate::shard::api::queues::QueueNow>;
 
-    /// How conversations and agents of all nodes stand. It is looked for, once a second, while somebody follows.
+    /// The conversations and agents of all nodes, refreshed every second while there is a subscriber.
     fn overview(&self) -> watch::Receiver<crate::shard::api::overview::Seen>;
 
-    /// Whether this node is the one that does what only one has to: two at once do no harm.
+    /// Whether this node runs the cluster-wide housekeeping. Two at once are harmless.
     fn keeps_house(&self) -> bool {
         true
     }
@@ -455,26 +435,24 @@ pub trait StaffRouter: SessionRouter + access::Accounts {
 pub struct Document {
     /// Counts up from 1; 0 is the empty one.
     pub version: u64,
-    /// What it says.
     pub text: Arc<str>,
 }
 
-/// A future that the router hands out.
+/// A future that the router returns.
 pub type Wait<T> = crate::store::rows::Pending<T>;
 
-/// Why a configuration was not taken.
+/// Why a configuration was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ApplyError {
-    /// It does not parse or does not hold together; one line per finding.
+    /// It is invalid; one line per problem.
     #[error("{}", .0.join("\n"))]
     Invalid(Vec<String>),
-    /// Somebody applied another version in between.
+    /// Another version was applied in the meantime.
     #[error("version {current} is now active: fetch it, compare, and apply again")]
     Conflict {
-        /// The version in force.
         current: u64,
     },
-    /// The store gave no certain answer.
+    /// The store failed, or the outcome is unknown.
     #[error(transparent)]
     Request(#[from] RequestError),
 }

@@ -1,5 +1,5 @@
-//! Who waits, who works and what is open, for the pages of those who supervise. Each worker writes down how its journals stand, when that
-//! changes; a node asks the others for theirs while somebody looks. Soft state, bounded: nobody's work depends on it.
+//! The open conversations and signed-in agents, for the supervisor pages. Each worker records changes to its
+//! journals, and a node collects them from the others while a page is open. The data is bounded and not stored.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -8,111 +8,131 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 
 use crate::agent::AgentDay;
+use crate::codec::{Redacted, Row};
 use crate::runtime::watch;
 use crate::session::{Phase, Session};
 use crate::shard::api::place;
 use crate::store::journal::Epoch;
 use crate::types::{AgentId, Role, SessionId, Time};
 
-/// Conversations that wait, and as many others, that one node tells of each unit: those who wait longest.
+/// The maximum of waiting conversations, and of others, that one node reports per unit.
 pub const LINES_OF_UNIT: usize = 200;
 
 /// An open conversation.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
 pub struct SessionLine {
-    /// Which.
+    #[peer(1)]
     pub id: SessionId,
-    /// The part of the company that may see it.
+    #[peer(2)]
+    #[show]
     pub unit: String,
-    /// The entry point.
+    #[peer(3)]
+    #[show]
     pub service: String,
-    /// Where it waits, or last waited.
+    /// The current or last queue.
+    #[peer(4)]
+    #[show]
     pub queue: Option<String>,
-    /// Whose work it is.
+    /// The assigned agent.
+    #[peer(5)]
     pub agent: Option<AgentId>,
-    /// The customer's nickname, while they are there.
+    /// The customer's nickname, while the customer is present.
+    #[peer(6)]
     pub nick: Option<String>,
-    /// When it began.
+    /// When it was created.
+    #[peer(7)]
     pub since: Time,
-    /// Since when it waits for an agent, if it does.
+    /// Since when it has been waiting for an agent.
+    #[peer(8)]
     pub waits: Option<Time>,
-    /// Whether the chat is over and the work goes on.
+    /// Whether the chat has ended and wrap-up continues.
+    #[peer(9)]
     pub is_offline: bool,
 }
 
-/// An agent whose day is open.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// An agent whose working day is open.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct AgentLine {
-    /// Who.
+    #[peer(1)]
     pub agent: AgentId,
     /// Whether a device is signed in.
+    #[peer(2)]
     pub is_here: bool,
-    /// Whether offers may come.
+    #[peer(3)]
     pub is_ready: bool,
-    /// The reason given.
+    #[peer(4)]
     pub reason: Option<String>,
-    /// Since when that is so; unknown after the journal has changed its owner, until it changes again.
+    /// When the state last changed; unknown after a change of owner.
+    #[peer(5)]
     pub since: Option<Time>,
-    /// How many at once.
+    #[peer(6)]
     pub capacity: u32,
-    /// How many now.
+    /// The number of reservations.
+    #[peer(7)]
     pub busy: u32,
-    /// The queues served.
+    #[peer(8)]
     pub queues: Vec<String>,
 }
 
-/// How many wait in a queue, and since when the first of them does.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// The conversations that wait in a queue.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
 pub struct Waiting {
-    /// How many.
+    #[peer(2)]
     pub count: u32,
-    /// The longest wait began then.
+    /// The start of the longest wait.
+    #[peer(3)]
     pub since: Option<Time>,
 }
 
-/// How many conversations a unit has.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+/// The conversations of a unit.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
 pub struct Totals {
-    /// Waiting for an agent.
+    #[peer(2)]
     pub waiting: u32,
-    /// All others.
+    /// Those that are not waiting.
+    #[peer(3)]
     pub open: u32,
 }
 
-/// What one node knows, or all of them together.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// The overview of one node, or of all nodes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub struct Overview {
-    /// Conversations, those who wait longest first; of each unit so many.
+    /// Longest wait first, limited by [`LINES_OF_UNIT`].
+    #[peer(1)]
     pub sessions: Vec<SessionLine>,
-    /// Agents whose day is open.
+    #[peer(2)]
     pub agents: Vec<AgentLine>,
-    /// Queues in which somebody waits.
+    /// The queues that are not empty.
+    #[peer(3)]
     pub queues: BTreeMap<String, Waiting>,
-    /// How many conversations each unit has, those that are left out included.
+    /// Includes the conversations that `sessions` omits.
+    #[peer(4)]
     pub units: BTreeMap<String, Totals>,
-    /// Shards whose owner did not answer, sorted: it is of an earlier release, or on its way out.
+    /// The shards whose owner did not respond, sorted. It runs an older release or is stopping.
+    #[peer(skip)]
     pub silent: Vec<u16>,
-    /// How many shards there are, where some are missing.
+    /// The total number of shards, if some are silent.
+    #[peer(skip)]
     pub shards: u16,
 }
 
-/// What was found last, and when somebody last looked.
+/// The latest overview.
 #[derive(Clone, Debug, Default)]
 pub struct Seen {
-    /// When.
+    /// When it was collected.
     pub at: Time,
-    /// What; the same value for as long as nothing changes.
+    /// The same allocation for as long as nothing changes.
     pub overview: Arc<Overview>,
 }
 
-/// What the workers of this node have written down, and what all nodes together know while somebody looks.
+/// The records of this node's workers, and the combined overview while it has subscribers.
 pub struct Overviews {
     shards: Box<[Mutex<Part>]>,
     seen: watch::Sender<Seen>,
     wanted: Notify,
 }
 
-/// What the worker of one shard has written down.
+/// The records of one shard's worker.
 #[derive(Debug, Default)]
 struct Part {
     epoch: Option<Epoch>,
@@ -121,19 +141,19 @@ struct Part {
 }
 
 impl Overviews {
-    /// Of a node with so many shards, none of which is here yet.
+    /// For a node that owns none of the shards yet.
     #[must_use]
     pub fn new(shards: u16) -> Arc<Self> {
         let shards = (0..shards).map(|_| Mutex::default()).collect();
         Arc::new(Self { shards, seen: watch::channel(Seen::default()).0, wanted: Notify::new() })
     }
 
-    /// A shard is here from now on; what an earlier epoch knew is forgotten.
+    /// Starts recording a shard, and discards the records of an earlier epoch.
     pub fn enter(&self, shard: u16, epoch: Epoch) {
         *self.shards[usize::from(shard)].lock() = Part { epoch: Some(epoch), ..Part::default() };
     }
 
-    /// A shard is not here any more, unless a later epoch of it is.
+    /// Stops recording a shard, unless a later epoch has started.
     pub fn leave(&self, shard: u16, epoch: Epoch) {
         let mut part = self.shards[usize::from(shard)].lock();
         if part.epoch == Some(epoch) {
@@ -141,7 +161,7 @@ impl Overviews {
         }
     }
 
-    /// Writes down how a session stands.
+    /// Records the state of a session.
     pub fn session(&self, (shard, epoch): (u16, Epoch), session: &Session) {
         let mut part = self.shards[usize::from(shard)].lock();
         if part.epoch != Some(epoch) {
@@ -157,7 +177,7 @@ impl Overviews {
         }
     }
 
-    /// A session sleeps: nobody is there and nothing is due. Unless it is somebody's work, lists of records know enough of it.
+    /// Removes a dormant session unless it is assigned; record lists still show it.
     pub fn sleeps(&self, (shard, epoch): (u16, Epoch), session: SessionId) {
         let mut part = self.shards[usize::from(shard)].lock();
         let is_free = part.sessions.get(&session).is_some_and(|line| line.agent.is_none());
@@ -166,7 +186,7 @@ impl Overviews {
         }
     }
 
-    /// Writes down how an agent stands.
+    /// Records the state of an agent.
     pub fn agent(&self, (shard, epoch): (u16, Epoch), day: &AgentDay) {
         let mut part = self.shards[usize::from(shard)].lock();
         if part.epoch != Some(epoch) {
@@ -180,7 +200,7 @@ impl Overviews {
         part.agents.insert(day.agent().clone(), line);
     }
 
-    /// What the workers of this node have written down.
+    /// The overview of this node.
     #[must_use]
     pub fn here(&self) -> Overview {
         let mut all = Overview::default();
@@ -195,7 +215,7 @@ impl Overviews {
         all.in_order()
     }
 
-    /// Follows what all nodes together know. It is looked for while somebody does.
+    /// Subscribes to the overview of all nodes, which is collected only while there are subscribers.
     #[must_use]
     pub fn follow(&self) -> watch::Receiver<Seen> {
         let seen = self.seen.subscribe();
@@ -203,14 +223,14 @@ impl Overviews {
         seen
     }
 
-    /// Ends when somebody follows.
+    /// Completes when there is a subscriber.
     pub async fn wanted(&self) {
         while self.seen.receiver_count() == 0 {
             self.wanted.notified().await;
         }
     }
 
-    /// Tells those who follow what was found.
+    /// Publishes an overview to the subscribers.
     pub fn tell(&self, at: Time, found: Overview) {
         self.seen.send_modify(|seen| {
             seen.at = at;
@@ -222,7 +242,7 @@ impl Overviews {
 }
 
 impl Overview {
-    /// With what another node knows. A session that has just moved is told by both: it is shown once.
+    /// Merges another node's overview. Both may report a session that has just moved.
     #[must_use]
     pub fn with(mut self, other: Self) -> Self {
         self.sessions.extend(other.sessions);
@@ -240,7 +260,7 @@ impl Overview {
         self
     }
 
-    /// Those who wait longest first, each once, and of each unit no more than so many.
+    /// Sorts by longest wait, removes duplicates and applies the limit per unit.
     #[must_use]
     pub fn in_order(mut self) -> Self {
         self.sessions.sort_by_key(|line| (line.waits.is_none(), line.waits.unwrap_or(line.since), line.id));
@@ -257,7 +277,7 @@ impl Overview {
         self
     }
 
-    /// Whether whoever knows how this agent stands did not tell.
+    /// Whether the owner of this agent's journal did not respond.
     #[must_use]
     pub fn is_silent_about(&self, agent: &AgentId) -> bool {
         !self.silent.is_empty()
@@ -299,7 +319,7 @@ impl SessionLine {
         }
     }
 
-    /// Whether it says what the session says now; for each message that is said, so without a copy.
+    /// Whether it is up to date. Runs for every message, so it does not allocate.
     fn is_of(&self, session: &Session) -> bool {
         self.agent.as_ref() == session.assigned().map(|(agent, _)| agent)
             && self.queue.as_deref() == session.place()
@@ -323,7 +343,7 @@ impl AgentLine {
         let since = match (before, is_same) {
             (Some(before), Some(true)) => before.since,
             (Some(_), _) => Some(day.last_at()),
-            // Whoever has just signed in has no other state behind them.
+            // Without a previous record, the time is known only if the last event was the sign-in.
             (None, _) => {
                 day.signed_in().values().map(|device| device.since).min().filter(|at| *at == day.last_at())
             }

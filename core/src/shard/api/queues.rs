@@ -1,19 +1,22 @@
-//! What the matchmaker tells everybody: how many wait in a queue and whether somebody serves it. A hint, never a promise.
+//! The length and staffing of each queue, which the matchmaker publishes. The values may be stale.
 
 use std::collections::BTreeMap;
 
 use parking_lot::RwLock;
 
-/// One queue as the matchmaker saw it last.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+use crate::codec::Row;
+
+/// One queue, as last reported by the matchmaker.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
 pub struct QueueNow {
-    /// Sessions in line.
+    #[peer(2)]
     pub waiting: u32,
-    /// Whether somebody is signed in for it.
+    /// Whether an agent of this queue is signed in.
+    #[peer(3)]
     pub staffed: bool,
 }
 
-/// All queues as the matchmaker saw them last.
+/// All queues, as last reported by the matchmaker.
 #[derive(Debug, Default)]
 pub struct QueueStats {
     queues: RwLock<BTreeMap<String, QueueNow>>,
@@ -39,7 +42,7 @@ impl QueueStats {
         self.queues.read().clone()
     }
 
-    /// Replaces what is known.
+    /// Replaces all values.
     pub fn set(&self, queues: BTreeMap<String, QueueNow>) {
         let mut known = self.queues.write();
         if *known != queues {

@@ -1,5 +1,4 @@
-//! Everything that is asked of whoever owns a journal, and what comes back: one closed list from the edge to the worker, on this node
-//! and between nodes. Never says where the owner is, nor how either looks as bytes.
+//! The requests to the owner of a journal and their responses, on one node and between nodes.
 
 use std::collections::BTreeMap;
 
@@ -7,76 +6,64 @@ use super::overview::Overview;
 use super::queues::QueueNow;
 use super::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, place};
 use crate::agent::event::AgentAct;
+use crate::codec::{Peer, Row, Writer};
 use crate::session::input::ActRequest;
 use crate::store::journal::Epoch;
 use crate::types::{AgentId, MessageId, Seq, SessionId};
 
-/// What is asked.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A request to an owner.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(tag = 1, reserved(5))]
 pub enum Request {
-    /// A change of a session; answered when it is published.
+    /// An act; the response is sent when it is published.
+    #[peer(1)]
     Change {
-        /// As whom.
-        who: Principal,
-        /// Of which session.
-        session: SessionId,
-        /// What.
-        ask: ActRequest,
+        #[peer(2)] session: SessionId,
+        #[peer(3, put = put_caller)] who: Principal,
+        #[peer(4)] ask: ActRequest,
     },
-    /// Events of a live session or a sealed record.
+    /// Up to `limit` events after `from`, of an open or archived session.
+    #[peer(2)]
     Page {
-        /// As whom.
-        who: Principal,
-        /// Of which session.
-        session: SessionId,
-        /// Above this seq.
-        from: Seq,
-        /// At most this many.
-        limit: usize,
+        #[peer(2)] session: SessionId,
+        #[peer(3, put = put_caller)] who: Principal,
+        #[peer(6)] from: Seq,
+        #[peer(7)] limit: usize,
     },
-    /// How a session stands, without its place in line.
-    Summary {
-        /// As whom.
-        who: Principal,
-        /// Of which session.
-        session: SessionId,
-    },
-    /// A session's place in line, of the matchmaker.
-    QueuePosition {
-        /// Of which session.
-        session: SessionId,
-    },
-    /// A change of an agent's journal; answered when it is published.
-    ChangeAgent {
-        /// Of whom.
-        agent: AgentId,
-        /// The caller's id for it.
-        id: MessageId,
-        /// What.
-        act: AgentAct,
-    },
-    /// How an agent stands.
-    AgentSummary {
-        /// Of whom.
-        agent: AgentId,
-    },
-    /// How many wait in each queue, of the matchmaker.
+    /// The state of a session, without its queue position.
+    #[peer(3)]
+    Summary { #[peer(2)] session: SessionId, #[peer(3, put = put_caller)] who: Principal },
+    /// An agent's act; the response is sent when it is published.
+    #[peer(4)]
+    ChangeAgent { #[peer(8)] agent: AgentId, #[peer(9)] id: MessageId, #[peer(10)] act: AgentAct },
+    #[peer(5)]
+    AgentSummary { #[peer(8)] agent: AgentId },
+    /// Sent to the matchmaker.
+    #[peer(6)]
+    QueuePosition { #[peer(2)] session: SessionId },
+    /// Sent to the matchmaker.
+    #[peer(7)]
     QueueStats,
-    /// Answered when the next owner of a shard that was given away has read the journals of its active list.
-    Recovered {
-        /// Which shard.
-        shard: u16,
-        /// In which epoch it was given away.
-        epoch: Epoch,
-    },
-    /// Whether the store answers; asked by a node which it does not answer.
+    /// Waits until the next owner of a shard that was released in `epoch` has loaded its active journals.
+    #[peer(8)]
+    Recovered { #[peer(11)] shard: u16, #[peer(12)] epoch: Epoch },
+    /// Whether the store responds; sent by a node that cannot reach it.
+    #[peer(9)]
     StoreAnswers,
-    /// How the conversations and agents of one node stand, for those who supervise.
+    /// The conversations and agents of one node, for supervisors.
+    #[peer(10)]
     Overview,
 }
 
+/// Also writes the unused field `known`, without which the first release rejects the request.
+fn put_caller(who: &Principal, row: &mut Writer<'_, Peer>, key: u64) {
+    row.put(key, who);
+    row.u64(5, 0);
+}
+
 impl Request {
-    /// The shard whose owner knows the answer. What any node can say is asked as of the matchmaker.
+    /// The shard whose owner responds. A request that any node can serve goes to the matchmaker's shard.
     #[must_use]
     pub fn shard(&self, shards: u16) -> u16 {
         match self {
@@ -94,36 +81,41 @@ impl Request {
     }
 }
 
-/// What comes back.
-#[derive(Clone, Debug, PartialEq)]
+/// The response to a [`Request`]. `shard::wire::Answer` uses kind 7 for errors, and the reserved keys for
+/// errors, pages and summaries.
+#[derive(Clone, Debug, PartialEq, Row)]
+#[peer(tag = 1, reserved(3, 4, 5, 6, 7, 8, 9, 13, 15, 16, 19, 20, 24))]
 pub enum Response {
-    /// Of a change, of a session or an agent: it is published.
-    Receipt(Receipt),
-    /// Of a page.
+    #[peer(1)]
+    Receipt(#[peer(2)] Receipt),
+    #[peer(2, skip)]
     Page(EventPage),
-    /// Of a session's summary, without the place in line, which the matchmaker knows.
+    /// Without the queue position, which the matchmaker knows.
+    #[peer(3, skip)]
     Summary(Box<Summary>),
-    /// Of an agent's summary.
-    Agent(AgentSummary),
-    /// Of a place in line; `None` for a session that seeks nobody.
-    Position(Option<u32>),
-    /// Of all queues.
-    Queues(BTreeMap<String, QueueNow>),
-    /// Of a question that is answered so or not at all.
+    #[peer(4)]
+    Agent(#[peer(11)] AgentSummary),
+    /// `None` if the session is not waiting.
+    #[peer(5)]
+    Position(#[peer(10)] Option<u32>),
+    #[peer(6)]
+    Queues(#[peer(12)] BTreeMap<String, QueueNow>),
+    /// Success, for a request without a result.
+    #[peer(8)]
     Yes,
-    /// Of conversations and agents.
-    Overview(Box<Overview>),
+    #[peer(9)]
+    Overview(#[peer(14)] Box<Overview>),
 }
 
-/// A response of another kind than was asked for is the other node's mistake: what became of the request is then unknown, which is
-/// always safe to say.
+/// A response of the wrong kind is the other node's bug. The outcome is then reported as unknown, which is
+/// always safe.
 macro_rules! of_kind {
     ($($(#[$doc:meta])* $name:ident -> $type:ty: $pattern:pat => $value:expr;)*) => {
         impl Response {
             $($(#[$doc])*
             ///
             /// # Errors
-            /// It is of another kind.
+            /// The response is of another kind.
             pub fn $name(self) -> Result<$type, RequestError> {
                 match self {
                     $pattern => Ok($value),
@@ -139,11 +131,11 @@ of_kind! {
     into_receipt -> Receipt: Self::Receipt(receipt) => receipt;
     /// The page.
     into_page -> EventPage: Self::Page(page) => page;
-    /// How the session stands.
+    /// The state of the session.
     into_summary -> Summary: Self::Summary(summary) => *summary;
-    /// How the agent stands.
+    /// The state of the agent.
     into_agent -> AgentSummary: Self::Agent(summary) => summary;
-    /// The place in line.
+    /// The queue position.
     into_position -> Option<u32>: Self::Position(position) => position;
     /// All queues.
     into_queues -> BTreeMap<String, QueueNow>: Self::Queues(queues) => queues;

@@ -1,34 +1,56 @@
-//! What travels between the nodes of a cluster, as bytes: calls of the router to an owner and their answers, live streams, and
-//! the one-way notes of workers and matchmaker. Never sends, waits or decides.
+//! The messages between nodes: requests and their answers, streams, feeds to edges, and one-way notes. This
+//! module only encodes and decodes them; the types declare their own field numbers (see [`crate::codec`]).
 //!
-//! | file | what it says |
-//! |---|---|
-//! | `call`, `answer`, `why` | a question to the owner, what comes back, and why nothing does |
-//! | `open`, `down` | a connection's stream from an owner: how it begins, what goes up and what comes down |
-//! | `feed` | what a node tells an edge, unasked |
-//! | `note` | what journals and the matchmaker tell each other; whoever needs it says it again |
-//! | `parts` | the form of a message and the rows that several of them share |
+//! **Compatibility.** A release ignores fields and chunks that it does not know, and returns a typed error for
+//! an unknown kind. A number never changes its meaning, so adjacent releases can run side by side.
 //!
-//! **Between releases.** A message is a version byte and chunks (`parts::frame`); its head is a CBOR map with integer keys. A
-//! release passes over fields and chunks that it does not know, and answers a kind that it does not know with a typed error.
-//! A number keeps its meaning for ever, so two neighbouring releases serve side by side during a rolling upgrade.
-//!
-//! **Bounds.** Reading makes nothing larger than what the bytes hold: no length is believed before the bytes are there.
+//! **Bounds.** Decoding never allocates for a declared length before the bytes are present.
 
 mod answer;
-mod call;
-mod down;
+mod center;
 mod error;
 mod feed;
+mod frame;
 mod note;
-mod open;
-mod parts;
+mod stream;
 #[cfg(test)]
 mod tests;
+mod values;
 
 pub use answer::Answer;
-pub use down::Down;
+pub use center::{PublicCenter, PublicService};
 pub use error::PeerError;
-pub use feed::{Feed, OwnerTable, PublicCenter, PublicService};
+pub use feed::{Feed, OwnerTable};
 pub use note::PeerNote;
-pub use open::{Open, Up};
+pub use stream::{Down, Open, Up};
+
+use bytes::Bytes;
+
+use crate::codec::{Decoded, Peer};
+use crate::shard::api::request::Request;
+
+type Fields<'b> = crate::codec::Fields<'b, Peer>;
+type Writer<'a> = crate::codec::Writer<'a, Peer>;
+
+/// The key of a message's kind.
+const KIND: u64 = 1;
+
+/// Implements `encode` and `decode` for messages that have only a head.
+macro_rules! head_only {
+    ($($message:ty),+) => {$(
+        impl $message {
+            /// Encodes the message.
+            #[must_use]
+            pub fn encode(&self) -> Bytes {
+                frame::message(|head| head.flatten(self)).into()
+            }
+
+            /// Decodes a message.
+            pub fn decode(bytes: &[u8]) -> Decoded<Self> {
+                frame::Chunks::open(bytes)?.0.flatten()
+            }
+        }
+    )+};
+}
+
+head_only!(Request, Open, Up, PeerNote);

@@ -1,69 +1,59 @@
-//! Revocations and identity bindings as stored bytes. Field numbers never change their meaning.
+//! The stored form of revocations, identity bindings and single sign-on users.
 
-use super::fields::{DecodeError, Fields, Writer};
+use super::{encode, parse};
+use crate::center::Person;
 use crate::center::sign_in::{Binding, Revocation};
-use crate::types::{AgentId, Time};
-
-const VERSION: u8 = 1;
-
-const REVOCATIONS: u64 = 1;
-const AGENT: u64 = 1;
-const DEVICE: u64 = 2;
-const CUTOFF: u64 = 3;
-
-const ISSUER: u64 = 1;
-const SUBJECT: u64 = 2;
+use crate::codec::Decoded;
+use crate::types::AgentId;
 
 /// Encodes a list of revocations.
 #[must_use]
 pub fn encode_revocations(all: &[Revocation]) -> Vec<u8> {
-    let mut out = Vec::new();
-    Writer::row(VERSION, &mut out, |row| {
-        row.rows(REVOCATIONS, all.iter(), |row, one| {
-            row.str(AGENT, &one.agent.0);
-            if let Some(device) = &one.device {
-                row.str(DEVICE, device);
-            }
-            row.u64(CUTOFF, one.cutoff.0);
+    encode(|row| {
+        row.rows(1, all.iter(), |row, one| {
+            row.put(1, &one.agent);
+            row.put(2, &one.device);
+            row.put(3, &one.cutoff);
         });
-    });
-    out
+    })
 }
 
 /// Decodes a list of revocations.
-///
-/// # Errors
-/// The bytes are damaged or from a later release.
-pub fn decode_revocations(bytes: &[u8]) -> Result<Vec<Revocation>, DecodeError> {
-    let one = |row: &Fields<'_>| {
-        Ok(Revocation {
-            agent: AgentId(row.str(AGENT)?),
-            device: row.opt_str(DEVICE)?,
-            cutoff: Time(row.u64(CUTOFF)?),
-        })
-    };
-    Fields::read(VERSION, bytes)?.rows(REVOCATIONS)?.iter().map(one).collect()
+pub fn decode_revocations(bytes: &[u8]) -> Decoded<Vec<Revocation>> {
+    parse(bytes)?.rows(1, |row| Ok(Revocation { agent: row.get(1)?, device: row.get(2)?, cutoff: row.get(3)? }))
 }
 
 /// Encodes a binding; a removed one is a row without fields.
 #[must_use]
 pub fn encode_binding(binding: Option<&Binding>) -> Vec<u8> {
-    let mut out = Vec::new();
-    Writer::row(VERSION, &mut out, |row| {
+    encode(|row| {
         if let Some(binding) = binding {
-            row.str(ISSUER, &binding.issuer);
-            row.str(SUBJECT, &binding.subject);
+            row.put(1, &binding.issuer);
+            row.put(2, &binding.subject);
         }
-    });
-    out
+    })
 }
 
 /// Decodes a binding.
-///
-/// # Errors
-/// The bytes are damaged or from a later release.
-pub fn decode_binding(bytes: &[u8]) -> Result<Option<Binding>, DecodeError> {
-    let row = Fields::read(VERSION, bytes)?;
-    let Some(issuer) = row.opt_str(ISSUER)? else { return Ok(None) };
-    Ok(Some(Binding { issuer, subject: row.str(SUBJECT)? }))
+pub fn decode_binding(bytes: &[u8]) -> Decoded<Option<Binding>> {
+    let row = parse(bytes)?;
+    let Some(issuer) = row.get(1)? else { return Ok(None) };
+    Ok(Some(Binding { issuer, subject: row.get(2)? }))
+}
+
+/// Encodes a single sign-on user.
+#[must_use]
+pub fn encode_person(agent: &AgentId, person: &Person) -> Vec<u8> {
+    encode(|row| {
+        row.put(1, agent);
+        row.put(2, &person.nick);
+        row.put(3, &person.way);
+        row.put(4, &person.groups);
+    })
+}
+
+/// Decodes a single sign-on user.
+pub fn decode_person(bytes: &[u8]) -> Decoded<(AgentId, Person)> {
+    let row = parse(bytes)?;
+    Ok((row.get(1)?, Person { nick: row.get(2)?, way: row.get(3)?, groups: row.get(4)? }))
 }

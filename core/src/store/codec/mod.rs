@@ -1,23 +1,36 @@
-//! Stored bytes: CBOR maps with integer keys and a version byte in front, read by every later release.
+//! Encodes and decodes stored values: a version byte and one row of [`crate::codec`]. The types declare their
+//! own field numbers; this module has the envelopes and the encodings that cannot be derived.
 
 pub mod access;
-pub mod agent_event;
-pub mod agent_state;
+mod agent;
 pub mod cluster;
-pub mod content;
-pub mod fields;
-pub mod head;
-pub mod person;
-pub mod session_event;
-pub mod session_state;
-mod session_words;
+mod content;
+mod session;
 #[cfg(test)]
 mod tests;
 
-pub use agent_event::{decode_agent_event, encode_agent_event};
-pub use agent_state::{decode_agent, encode_agent};
-pub use fields::DecodeError;
-pub use head::{decode_head, encode_head};
-pub use person::{decode_person, encode_person};
-pub use session_event::{decode_event, encode_event};
-pub use session_state::{decode_session, encode_session};
+pub use access::{decode_person, encode_person};
+pub use agent::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
+pub use session::{decode_event, decode_head, decode_session, encode_event, encode_head, encode_session};
+
+use crate::codec::{Decoded, Store};
+
+type Fields<'b> = crate::codec::Fields<'b, Store>;
+type Writer<'a> = crate::codec::Writer<'a, Store>;
+
+const VERSION: u8 = 1;
+
+/// The key of an event's kind.
+const KIND: u64 = 1;
+/// The kind of `Unknown` events. No release stores it, so the feature `next` can use it.
+const UNKNOWN: u64 = 0;
+
+fn encode(fill: impl FnOnce(&mut Writer<'_>)) -> Vec<u8> {
+    let mut out = Vec::with_capacity(256);
+    Writer::row(VERSION, &mut out, fill);
+    out
+}
+
+fn parse(bytes: &[u8]) -> Decoded<Fields<'_>> {
+    Fields::read(VERSION, bytes)
+}

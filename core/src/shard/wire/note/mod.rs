@@ -1,153 +1,146 @@
-//! What journals and the matchmaker tell each other, one way: none is answered by the one who carries it, any may be lost,
-//! late or doubled, and whoever needs it says it again. A note that has an answer gets it as a note of its own.
+//! One-way messages between journals and the matchmaker. A note may be lost, delayed or duplicated, so its
+//! sender repeats it for as long as it matters. A reply is a separate note.
 
-mod into;
-mod matchmaker;
+mod convert;
 
 use bytes::Bytes;
 
-use super::parts::agent::{get_from_agent, put_from_agent};
-use super::parts::codes::{errand_code, errand_of, told_code, told_of};
-use super::parts::frame::{Chunks, message};
-use super::parts::who::{get_agent, get_reservation, get_session, put_session};
+use super::frame::{Chunks, message};
+use super::{Fields, KIND, Writer};
+use crate::agent::AgentRefusal;
+use crate::codec::{Decoded, Keys, Kinds, Peer, Row};
+use crate::routing::Seek;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
-use crate::store::codec::fields::{DecodeError, Fields, Writer};
 use crate::types::{AgentId, ReservationId, SessionId, Time};
 
-pub use matchmaker::MatchmakerNote;
-
-const KIND: u64 = 1;
-const SESSION: u64 = 2;
-const AGENT: u64 = 3;
-const RESERVATION: u64 = 4;
-const SAID: u64 = 5;
-const ERRAND: u64 = 6;
-const QUEUE: u64 = 7;
-const DEADLINE: u64 = 8;
-const TOLD: u64 = 9;
-const SEEK: u64 = 10;
-const QUEUES: u64 = 11;
-const FREE: u64 = 12;
-const IDLE_SINCE: u64 = 13;
-const REFUSAL: u64 = 14;
+/// The key of the sender's time.
 const SENT: u64 = 15;
 
-/// A note and whom it is for.
+/// A note and its recipient. The three variants share one range of kinds; kind 1 is `Session`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeerNote {
-    /// For a session: an agent's journal speaks.
+    /// From an agent's journal to a session.
     Session(SessionId, AgentId, FromAgent),
-    /// For an agent's journal.
     Agent(AgentId, AgentNote),
-    /// For the matchmaker.
     Matchmaker(MatchmakerNote),
 }
 
-/// For an agent's journal.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// A note to an agent's journal. Key 3 holds the agent.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(tag = 1, reserved(3, 15))]
 pub enum AgentNote {
-    /// A session's errand.
+    /// A session's command.
+    #[peer(2)]
     Errand {
-        /// Whose.
-        session: SessionId,
-        /// About which reservation.
-        reservation: ReservationId,
-        /// What.
-        errand: ReservationCommand,
+        #[peer(2)] session: SessionId,
+        #[peer(4)] reservation: ReservationId,
+        #[peer(6)] errand: ReservationCommand,
     },
-    /// The matchmaker proposes.
+    /// The matchmaker's proposal.
+    #[peer(3)]
     Reserve {
-        /// Drawn by the matchmaker.
-        reservation: ReservationId,
-        /// For whom.
-        session: SessionId,
-        /// From which queue.
-        queue: String,
-        /// When the offer lapses.
-        deadline: Time,
+        #[peer(4)] reservation: ReservationId,
+        #[peer(2)] session: SessionId,
+        #[peer(7)] queue: String,
+        #[peer(8)] deadline: Time,
     },
-    /// A session's answer.
-    Told {
-        /// About which reservation.
-        reservation: ReservationId,
-        /// What it said.
-        answer: ReservationReply,
+    /// A session's reply.
+    #[peer(4)]
+    Told { #[peer(4)] reservation: ReservationId, #[peer(9)] answer: ReservationReply },
+}
+
+/// A note to the matchmaker.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(tag = 1, reserved(15))]
+pub enum MatchmakerNote {
+    /// A session needs an agent.
+    #[peer(5)]
+    Seek(#[peer(2)] SessionId, #[peer(10)] Seek),
+    /// A session no longer needs an agent.
+    #[peer(6)]
+    Unseek(#[peer(2)] SessionId),
+    /// An agent is signed in, with `free` unreserved capacity.
+    #[peer(7)]
+    Announce {
+        #[peer(3)] agent: AgentId,
+        #[peer(11)] queues: Vec<String>,
+        #[peer(12)] free: u32,
+        #[peer(13)] idle_since: Time,
     },
+    /// An agent is no longer signed in.
+    #[peer(8)]
+    Gone(#[peer(3)] AgentId),
+    /// An agent's journal accepted or rejected a proposal.
+    #[peer(9)]
+    Answered(#[peer(4)] ReservationId, #[peer(14, put = put_error, get = get_error)] Result<(), AgentRefusal>),
+}
+
+fn put_error(result: &Result<(), AgentRefusal>, row: &mut Writer<'_>, key: u64) {
+    row.put(key, &result.err());
+}
+
+fn get_error(row: &Fields<'_>, key: u64) -> Decoded<Result<(), AgentRefusal>> {
+    Ok(row.get::<Option<AgentRefusal>>(key)?.map_or(Ok(()), Err))
+}
+
+impl Row<Peer> for PeerNote {
+    const KEYS: Keys = Keys::of(&[2, 3, 5]).union(AgentNote::KEYS).union(MatchmakerNote::KEYS);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        match self {
+            Self::Session(session, agent, note) => {
+                row.u64(KIND, 1);
+                row.put(2, session);
+                row.put(3, agent);
+                row.put(5, note);
+            }
+            Self::Agent(agent, note) => {
+                row.put(3, agent);
+                row.flatten(note);
+            }
+            Self::Matchmaker(note) => row.flatten(note),
+        }
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        Ok(match row.get(KIND)? {
+            1 => Self::Session(row.get(2)?, row.get(3)?, row.get(5)?),
+            kind if AgentNote::has_kind(kind) => Self::Agent(row.get(3)?, row.flatten()?),
+            _ => Self::Matchmaker(row.flatten()?),
+        })
+    }
 }
 
 impl PeerNote {
-    /// One of a kind that no release has.
+    /// A note of a kind that no release has.
     #[cfg(feature = "next")]
     #[must_use]
     pub fn of_later() -> Bytes {
         message(|head| head.u64(KIND, u64::MAX)).into()
     }
 
-    /// The bytes that travel.
-    #[must_use]
-    pub fn encode(&self) -> Bytes {
-        message(|head| self.put(head)).into()
-    }
-
-    /// The same with the time of day of whoever sends them: two nodes need not agree on it.
+    /// Encodes the note with the sender's time, because the nodes' clocks may differ.
     #[must_use]
     pub fn encode_at(&self, now: Time) -> Bytes {
         let fill = |head: &mut Writer<'_>| {
-            self.put(head);
-            head.u64(SENT, now.0);
+            head.flatten(self);
+            head.put(SENT, &now);
         };
         message(fill).into()
     }
 
-    fn put(&self, head: &mut Writer<'_>) {
-        match self {
-            Self::Session(session, agent, said) => {
-                head.u64(KIND, 1);
-                put_session(head, SESSION, *session);
-                head.str(AGENT, &agent.0);
-                head.nested(SAID, |row| put_from_agent(row, said));
-            }
-            Self::Agent(agent, note) => {
-                head.str(AGENT, &agent.0);
-                note.put(head);
-            }
-            Self::Matchmaker(note) => note.put(head),
-        }
-    }
-
-    /// Reads what [`Self::encode`] wrote.
-    ///
-    /// # Errors
-    /// Bytes of a later release, or damaged ones.
-    pub fn decode(bytes: &[u8]) -> Result<Self, DecodeError> {
-        Self::get(&Chunks::open(bytes)?.0)
-    }
-
-    /// The same with the times in it by the clock of whoever reads it, who says what that is.
-    ///
-    /// # Errors
-    /// Bytes of a later release, or damaged ones.
-    pub fn decode_at(bytes: &[u8], now: Time) -> Result<Self, DecodeError> {
+    /// Decodes a note, and converts its times to the receiver's clock.
+    pub fn decode_at(bytes: &[u8], now: Time) -> Decoded<Self> {
         let (head, _) = Chunks::open(bytes)?;
-        let apart = head.opt_u64(SENT)?.map_or(0, |sent| now.ahead_of(Time(sent)));
-        // Whole seconds: what is said again must be the same, however long it was on its way.
-        Ok(Self::get(&head)?.moved(apart / 1_000 * 1_000))
+        let offset = head.get::<Option<Time>>(SENT)?.map_or(0, |sent| now.ahead_of(sent));
+        // Whole seconds, so that a repeated note is equal to the first despite a different latency.
+        Ok(head.flatten::<Self>()?.shifted(offset / 1_000 * 1_000))
     }
 
-    fn get(head: &Fields<'_>) -> Result<Self, DecodeError> {
-        match head.u64(KIND)? {
-            1 => {
-                let (session, said) = (get_session(head, SESSION)?, get_from_agent(&head.nested(SAID)?)?);
-                Ok(Self::Session(session, get_agent(head, AGENT)?, said))
-            }
-            kind @ 2..=4 => Ok(Self::Agent(get_agent(head, AGENT)?, AgentNote::get(kind, head)?)),
-            kind => MatchmakerNote::get(kind, head).map(Self::Matchmaker),
-        }
-    }
-
-    /// All times in it later by so much.
-    fn moved(mut self, millis: i64) -> Self {
+    fn shifted(mut self, millis: i64) -> Self {
         let time = match &mut self {
             Self::Session(_, _, FromAgent::Reserved { deadline, .. }) => deadline,
             Self::Agent(_, AgentNote::Reserve { deadline, .. }) => deadline,
@@ -157,46 +150,5 @@ impl PeerNote {
         };
         *time = time.moved(millis);
         self
-    }
-}
-
-impl AgentNote {
-    fn put(&self, head: &mut Writer<'_>) {
-        match self {
-            Self::Errand { session, reservation, errand } => {
-                head.u64(KIND, 2);
-                put_session(head, SESSION, *session);
-                head.u128(RESERVATION, reservation.0);
-                head.u64(ERRAND, errand_code(*errand));
-            }
-            Self::Reserve { reservation, session, queue, deadline } => {
-                head.u64(KIND, 3);
-                head.u128(RESERVATION, reservation.0);
-                put_session(head, SESSION, *session);
-                head.str(QUEUE, queue);
-                head.u64(DEADLINE, deadline.0);
-            }
-            Self::Told { reservation, answer } => {
-                head.u64(KIND, 4);
-                head.u128(RESERVATION, reservation.0);
-                head.u64(TOLD, told_code(*answer));
-            }
-        }
-    }
-
-    fn get(kind: u64, head: &Fields<'_>) -> Result<Self, DecodeError> {
-        let reservation = get_reservation(head, RESERVATION)?;
-        Ok(match kind {
-            2 => {
-                let errand = head.code(ERRAND, errand_of)?;
-                Self::Errand { session: get_session(head, SESSION)?, reservation, errand }
-            }
-            3 => {
-                let (queue, deadline) = (head.str(QUEUE)?, Time(head.u64(DEADLINE)?));
-                Self::Reserve { reservation, session: get_session(head, SESSION)?, queue, deadline }
-            }
-            4 => Self::Told { reservation, answer: head.code(TOLD, told_of)? },
-            value => return Err(DecodeError::Unknown { field: KIND, value }),
-        })
     }
 }

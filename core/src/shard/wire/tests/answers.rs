@@ -1,4 +1,4 @@
-//! Answers, at random and one of each.
+//! Generators and samples of answers.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,9 +10,11 @@ use proptest::sample::select;
 
 use super::leaves::*;
 use super::refusals::*;
-use super::{comes_back, covers, kinds};
+use super::{round_trips, covers, kinds};
 use crate::agent::event::{Held, Stage};
 use crate::center::FilesSent;
+use crate::codec::Peer;
+use crate::codec::tests::assert_covers;
 use crate::session::event::Party;
 use crate::session::{Head, Phase, RecordState};
 use crate::shard::api::overview::{AgentLine, Overview, SessionLine, Totals, Waiting};
@@ -246,10 +248,8 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
     ];
     let named = |why: PeerError| {
         let name = match &why {
-            PeerError::Refused(RequestError::Refused(refusal)) => format!("-{}", refusal_kind(refusal)),
-            PeerError::Refused(RequestError::AgentRefused(refusal)) => {
-                format!("-{}", agent_refusal_kind(refusal))
-            }
+            PeerError::Refused(RequestError::Refused(refusal)) => kebab_name(refusal),
+            PeerError::Refused(RequestError::AgentRefused(refusal)) => kebab_name(refusal),
             PeerError::Refused(_) | PeerError::NotOwner { .. } | PeerError::Stale { .. } => String::new(),
         };
         (format!("why-{}{name}", why_kind(&why)), Answer(Err(why)))
@@ -259,14 +259,14 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
 }
 
 #[test]
-fn there_is_a_sample_of_each() {
+fn every_variant_has_a_sample() {
     covers(KINDS, samples().iter().map(|(_, answer)| kind(answer)));
     covers(WHYS, whys().iter().map(why_kind));
-    covers(REFUSALS, refusals().iter().map(refusal_kind));
-    covers(AGENT_REFUSALS, agent_refusals().iter().map(agent_refusal_kind));
+    assert_covers::<Peer, _>(&refusals());
+    assert_covers::<Peer, _>(&agent_refusals());
 }
 
-/// The other node did something, but not what it says: only "unknown" is true.
+/// The other node may have executed the request.
 #[test]
 fn a_response_of_another_kind_leaves_the_outcome_unknown() {
     assert_eq!(Response::Receipt(a_receipt()).into_receipt(), Ok(a_receipt()));
@@ -279,7 +279,7 @@ fn a_response_of_another_kind_leaves_the_outcome_unknown() {
 
 proptest! {
     #[test]
-    fn an_answer_comes_back(answer in answer()) {
-        comes_back(&answer)?;
+    fn an_answer_round_trips(answer in answer()) {
+        round_trips(&answer)?;
     }
 }

@@ -1,4 +1,4 @@
-//! Asks with every act, at random and as samples.
+//! Generators and samples of act requests.
 
 use proptest::collection::{btree_map, vec};
 use proptest::option;
@@ -11,34 +11,6 @@ use crate::session::event::{Actor, AfterLeave, Notice, Target};
 use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::tests::content;
 use crate::types::*;
-
-kinds!(act_kind, ACTS, Act, {
-    Act::Create { .. } => "create",
-    Act::Join { .. } => "join",
-    Act::Send { .. } => "send",
-    Act::Notice { notice: Notice::Url(_), .. } => "notice-url",
-    Act::Notice { notice: Notice::Custom { .. }, .. } => "notice-custom",
-    Act::Notice { notice: Notice::File { .. }, .. } => "notice-file",
-    Act::Notice { notice: Notice::Nick(_), .. } => "notice-nick",
-    Act::Notice { notice: Notice::Read(_), .. } => "notice-read",
-    Act::Typing { .. } => "typing",
-    Act::Data { .. } => "data",
-    Act::Leave { then: AfterLeave::Keep } => "leave-keep",
-    Act::Leave { then: AfterLeave::CloseIfNoAgent } => "leave-close-if-no-agent",
-    Act::Leave { then: AfterLeave::Close } => "leave-close",
-    Act::Remove { .. } => "remove",
-    Act::Close => "close",
-    Act::Accept { .. } => "accept",
-    Act::Decline { .. } => "decline",
-    Act::Conclude { .. } => "conclude",
-    Act::Transfer { target: Target::Agent(_) } => "transfer-agent",
-    Act::Transfer { target: Target::Queue(_) } => "transfer-queue",
-    Act::Note { .. } => "note",
-    Act::Disposition { .. } => "disposition",
-    Act::Answer { .. } => "answer",
-    Act::Turn { .. } => "turn",
-    Act::RemoveFile { .. } => "remove-file",
-});
 
 kinds!(by_kind, BYS, Actor, {
     Actor::Party(_) => "party",
@@ -114,47 +86,47 @@ fn bot_act() -> impl Strategy<Value = BotAct> {
 }
 
 pub(super) fn ask() -> impl Strategy<Value = ActRequest> {
-    // Boxed: the value trees of all acts in one another are too large for a test's stack.
+    // Boxed, because the nested value trees would overflow the test's stack.
     let act = prop_oneof![talk().boxed(), work().boxed()];
     (by(), id(), option::of(seq()), act)
         .prop_map(|(by, id, after, act)| ActRequest { by, id, after, act })
         .boxed()
 }
 
-/// One of each act.
-fn acts() -> Vec<Act> {
+/// One of each act and notice. Add new ones here.
+fn acts() -> Vec<(&'static str, Act)> {
     let notice = |notice| Act::Notice { notice, audience: Audience::Supervisors };
     let (file, name, mime) = ("f1".into(), "a.pdf".into(), "application/pdf".into());
     vec![
-        Act::Create { birth: a_birth().into(), customer: Some("Ann".into()), text: Some("hello".into()) },
-        Act::Join {
+("create", Act::Create { birth: a_birth().into(), customer: Some("Ann".into()), text: Some("hello".into()) }),
+("join", Act::Join {
             role: Role::Supervisor,
             nick: "Sam".into(),
             agent: Some(AgentId("sam".into())),
             audience: Audience::Staff,
             holder: None,
-        },
-        Act::say("Zo\u{eb}: \u{5E9}\u{5DC}", Audience::Only(PartyId(4))),
-        notice(Notice::Url("https://example.org/a".into())),
-        notice(Notice::Custom { name: "cart".into(), data: "{}".into() }),
-        notice(Notice::File { file, name, bytes: 1_234_567, mime }),
-        notice(Notice::Nick("Annie".into())),
-        notice(Notice::Read(Seq(12))),
-        Act::Typing { on: true, preview: Some("he".into()) },
-        Act::Data { set: [("vip".to_owned(), "yes".to_owned())].into(), remove: vec!["topic".into()] },
-        Act::Leave { then: AfterLeave::Keep },
-        Act::Leave { then: AfterLeave::CloseIfNoAgent },
-        Act::Leave { then: AfterLeave::Close },
-        Act::Remove { party: PartyId(2) },
-        Act::Close,
-        Act::Accept { reservation: RESERVATION },
-        Act::Decline { reservation: RESERVATION },
-        Act::Conclude { disposition: Some("solved".into()), note: Some("called".into()) },
-        Act::Transfer { target: Target::Agent(ann()) },
-        Act::Transfer { target: Target::Queue("billing".into()) },
-        Act::Note { text: "called back".into() },
-        Act::Disposition { code: "solved".into() },
-        Act::RemoveFile { file: Seq(12) },
+        }),
+("send", Act::say("Zo\u{eb}: \u{5E9}\u{5DC}", Audience::Only(PartyId(4)))),
+("notice-url", notice(Notice::Url("https://example.org/a".into()))),
+("notice-custom", notice(Notice::Custom { name: "cart".into(), data: "{}".into() })),
+("notice-file", notice(Notice::File { file, name, bytes: 1_234_567, mime })),
+("notice-nick", notice(Notice::Nick("Annie".into()))),
+("notice-read", notice(Notice::Read(Seq(12)))),
+("typing", Act::Typing { on: true, preview: Some("he".into()) }),
+("data", Act::Data { set: [("vip".to_owned(), "yes".to_owned())].into(), remove: vec!["topic".into()] }),
+("leave-keep", Act::Leave { then: AfterLeave::Keep }),
+("leave-close-if-no-agent", Act::Leave { then: AfterLeave::CloseIfNoAgent }),
+("leave-close", Act::Leave { then: AfterLeave::Close }),
+("remove", Act::Remove { party: PartyId(2) }),
+("close", Act::Close),
+("accept", Act::Accept { reservation: RESERVATION }),
+("decline", Act::Decline { reservation: RESERVATION }),
+("conclude", Act::Conclude { disposition: Some("solved".into()), note: Some("called".into()) }),
+("transfer-agent", Act::Transfer { target: Target::Agent(ann()) }),
+("transfer-queue", Act::Transfer { target: Target::Queue("billing".into()) }),
+("note", Act::Note { text: "called back".into() }),
+("disposition", Act::Disposition { code: "solved".into() }),
+("remove-file", Act::RemoveFile { file: Seq(12) }),
     ]
 }
 
@@ -162,10 +134,9 @@ pub(super) fn an_ask(act: Act) -> ActRequest {
     ActRequest { by: Actor::Party(PartyId(1)), id: MessageId("m-1".into()), after: Some(Seq(8)), act }
 }
 
-/// One of each act, and one by each kind of asker.
+/// Every act, every kind of actor, and the optional fields.
 pub(super) fn asks() -> Vec<(String, ActRequest)> {
-    let named = |ask: ActRequest| (format!("ask-{}", act_kind(&ask.act)), ask);
-    let mut asks: Vec<_> = acts().into_iter().map(an_ask).map(named).collect();
+    let mut asks: Vec<_> = acts().into_iter().map(|(name, act)| (format!("ask-{name}"), an_ask(act))).collect();
     let others = [Actor::Staff(ann()), Actor::Integration("crm".into()), Actor::System];
     asks.extend(others.map(|by| {
         let name = format!("ask-by-{}", by_kind(&by));

@@ -1,39 +1,37 @@
-//! Damage, later releases and lies about lengths: an error or another message, never a panic and never more memory than the
-//! bytes could fill.
+//! Damaged messages, messages of newer releases and false lengths give an error or another message. They never
+//! cause a panic, or an allocation larger than the input.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
 
 use super::{Message, answers, calls, down, feeds, notes, streams};
+use crate::codec::DecodeError;
 use crate::shard::api::request::Request;
-use crate::shard::wire::parts::frame::{chunk, message};
-use crate::shard::wire::{Answer, Down, Feed, Open, PeerNote, Up};
-use crate::store::codec::DecodeError;
-use crate::store::codec::fields::Writer;
+use crate::shard::wire::frame::{chunk, message};
+use crate::shard::wire::{Answer, Down, Feed, Open, PeerNote, Up, Writer};
 
-/// What was made of some bytes says no more than they do: written again it is hardly longer, in the few bytes by which a
-/// shorter form of a number or a map may be replaced by the usual one.
+/// A decoded message is hardly larger than its input; only the encodings of numbers and maps may grow.
 #[track_caller]
-fn holds_no_more<T: Message>(bytes: &[u8]) {
-    if let Ok(value) = T::look(bytes) {
+fn assert_bounded<T: Message>(bytes: &[u8]) {
+    if let Ok(value) = T::read_all(bytes) {
         let again = value.bytes().len();
         assert!(again <= 2 * bytes.len() + 32, "{again} bytes from {}: {value:?}", bytes.len());
     }
 }
 
-/// Every beginning and every change of one byte.
+/// Tries every prefix and every change of one byte.
 #[track_caller]
 fn survives<T: Message>(samples: Vec<(String, T)>) {
     for (name, value) in samples {
         let bytes = value.bytes();
         for end in 0..bytes.len() {
-            assert!(T::look(&bytes[..end]).is_err(), "{name}: {end} of {} bytes are no message", bytes.len());
+            assert!(T::read_all(&bytes[..end]).is_err(), "{name}: {end} of {} bytes are no message", bytes.len());
         }
         let mut damaged = bytes.to_vec();
         for at in 0..damaged.len() {
             for byte in (0..=u8::MAX).filter(|byte| *byte != bytes[at]) {
                 damaged[at] = byte;
-                holds_no_more::<T>(&damaged);
+                assert_bounded::<T>(&damaged);
             }
             damaged[at] = bytes[at];
         }
@@ -66,7 +64,7 @@ fn a_damaged_message_down_is_an_error_or_another() {
 }
 
 #[test]
-fn damage_of_what_an_edge_is_told_is_an_error_or_another() {
+fn a_damaged_feed_is_an_error_or_another() {
     survives(feeds::samples());
 }
 
@@ -75,8 +73,8 @@ fn a_damaged_note_is_an_error_or_another() {
     survives(notes::samples());
 }
 
-/// A later release adds a field to the head and a body behind the others.
-fn with_news(bytes: &[u8]) -> Vec<u8> {
+/// Adds a field to the head and a body after the others, as a newer release might.
+fn with_additions(bytes: &[u8]) -> Vec<u8> {
     let (start, length) = (5, u32::from_be_bytes(bytes[1..5].try_into().unwrap()) as usize);
     let (head, bodies) = bytes[start..].split_at(length);
     assert_eq!(head.last(), Some(&0xff), "the head is a map that ends with a break");
@@ -92,25 +90,25 @@ fn with_news(bytes: &[u8]) -> Vec<u8> {
 }
 
 #[track_caller]
-fn passes_over_news<T: Message>(samples: Vec<(String, T)>) {
+fn ignores_additions<T: Message>(samples: Vec<(String, T)>) {
     for (name, value) in samples {
-        assert_eq!(T::look(&with_news(&value.bytes())), Ok(value), "{name}");
+        assert_eq!(T::read_all(&with_additions(&value.bytes())), Ok(value), "{name}");
     }
 }
 
 #[test]
-fn what_a_later_release_adds_is_passed_over() {
-    passes_over_news(calls::samples());
-    passes_over_news(answers::samples());
-    passes_over_news(streams::opens());
-    passes_over_news(streams::ups());
-    passes_over_news(down::samples());
-    passes_over_news(notes::samples());
-    passes_over_news(feeds::samples());
+fn unknown_fields_and_bodies_are_ignored() {
+    ignores_additions(calls::samples());
+    ignores_additions(answers::samples());
+    ignores_additions(streams::opens());
+    ignores_additions(streams::ups());
+    ignores_additions(down::samples());
+    ignores_additions(notes::samples());
+    ignores_additions(feeds::samples());
 }
 
 #[track_caller]
-fn says_why<T: Message>() {
+fn names_the_cause<T: Message>() {
     assert_eq!(T::read(&[]), Err(DecodeError::Empty));
     assert_eq!(T::read(&[9, 0, 0, 0, 0]), Err(DecodeError::Version(9)));
     assert_eq!(T::read(&[1, 0, 0]), Err(DecodeError::Row));
@@ -121,22 +119,22 @@ fn says_why<T: Message>() {
 }
 
 #[test]
-fn what_cannot_be_read_says_why() {
-    says_why::<Request>();
-    says_why::<Answer>();
-    says_why::<Open>();
-    says_why::<Up>();
-    says_why::<Down>();
-    says_why::<PeerNote>();
-    says_why::<Feed>();
+fn errors_name_their_cause() {
+    names_the_cause::<Request>();
+    names_the_cause::<Answer>();
+    names_the_cause::<Open>();
+    names_the_cause::<Up>();
+    names_the_cause::<Down>();
+    names_the_cause::<PeerNote>();
+    names_the_cause::<Feed>();
 }
 
-/// Nobody's rights come from silence: a reader without a name, and words without an audience, are errors.
+/// A missing actor or audience is an error, because a default could grant rights.
 #[test]
-fn who_and_for_whom_are_never_guessed() {
+fn actor_and_audience_have_no_default() {
     let nameless = message(|head| {
         head.u64(1, 3);
-        head.u128(2, 7);
+        head.put(2, &7_u128);
         head.nested(3, |_| {});
         head.u64(5, 0);
     });
@@ -155,9 +153,9 @@ fn who_and_for_whom_are_never_guessed() {
     assert_eq!(Up::decode(&to_whom), Err(DecodeError::Missing(11)));
 }
 
-/// Heads that promise as much as a number can say, with nothing behind it.
+/// Heads that declare the largest possible lengths, without the content.
 #[test]
-fn a_promised_length_makes_no_room() {
+fn a_declared_length_allocates_nothing() {
     // An answer with a list of queues, and a note with names of queues, of 2^62 entries; a text of as many bytes.
     let endless = |before: &[u8], kind: u8| {
         let mut out = vec![1];
@@ -186,19 +184,19 @@ fn a_promised_length_makes_no_room() {
 
 #[track_caller]
 fn reads_all(bytes: &[u8]) {
-    holds_no_more::<Request>(bytes);
-    holds_no_more::<Answer>(bytes);
-    holds_no_more::<Open>(bytes);
-    holds_no_more::<Up>(bytes);
-    holds_no_more::<Down>(bytes);
-    holds_no_more::<PeerNote>(bytes);
-    holds_no_more::<Feed>(bytes);
+    assert_bounded::<Request>(bytes);
+    assert_bounded::<Answer>(bytes);
+    assert_bounded::<Open>(bytes);
+    assert_bounded::<Up>(bytes);
+    assert_bounded::<Down>(bytes);
+    assert_bounded::<PeerNote>(bytes);
+    assert_bounded::<Feed>(bytes);
 }
 
 proptest! {
-    /// Noise alone, and noise behind the beginning of a message and of its head.
+    /// Random bytes, alone and after a valid start of a message.
     #[test]
-    fn chance_never_panics(noise in vec(any::<u8>(), 0..200), kind in 1..10_u8) {
+    fn random_bytes_never_panic(noise in vec(any::<u8>(), 0..200), kind in 1..10_u8) {
         reads_all(&noise);
         let mut out = vec![1];
         chunk(&mut out, |out| {

@@ -1,32 +1,20 @@
-//! Calls, at random and one of each.
+//! Generators and samples of requests.
 
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 
-use super::asks::{ACTS, BYS, act_kind, ask, asks, by_kind};
+use super::asks::{BYS, ask, asks, by_kind};
 use super::leaves::*;
-use super::{comes_back, covers, kinds};
+use super::{round_trips, covers};
 use crate::agent::event::AgentAct;
+use crate::codec::Peer;
+use crate::codec::tests::assert_covers;
+use crate::session::event::Notice;
+use crate::session::input::Act;
 use crate::shard::api::request::Request;
-
 use crate::store::journal::Epoch;
 use crate::types::{MessageId, Seq};
-
-kinds!(kind, KINDS, Request, {
-    Request::Change { .. } => "ask",
-    Request::Page { .. } => "page",
-    Request::Summary { .. } => "summary",
-    Request::ChangeAgent { act: AgentAct::SignIn { .. }, .. } => "agent-sign-in",
-    Request::ChangeAgent { act: AgentAct::SignOut { .. }, .. } => "agent-sign-out",
-    Request::ChangeAgent { act: AgentAct::State { .. }, .. } => "agent-state",
-    Request::AgentSummary { .. } => "agent",
-    Request::QueuePosition { .. } => "position",
-    Request::QueueStats => "queues",
-    Request::Recovered { .. } => "recovered",
-    Request::StoreAnswers => "store",
-    Request::Overview => "overview",
-});
 
 fn call() -> impl Strategy<Value = Request> {
     let act =
@@ -53,38 +41,58 @@ fn call() -> impl Strategy<Value = Request> {
     ]
 }
 
-/// One of each kind, and one ask of each act.
+fn agent_acts() -> Vec<(&'static str, AgentAct)> {
+    let device = || "desk Zo\u{eb}".to_owned();
+    vec![
+        ("agent-sign-in", AgentAct::SignIn { device: device(), capacity: 3, queues: vec!["support".into()] }),
+        ("agent-sign-out", AgentAct::SignOut { device: device() }),
+        ("agent-state", AgentAct::State { ready: true, reason: Some("back".into()) }),
+    ]
+}
+
+/// One of each request and of each act.
 pub(super) fn samples() -> Vec<(String, Request)> {
     let asked = |ask| Request::Change { who: a_customer(), session: SESSION, ask };
     let agent = |act| Request::ChangeAgent { agent: ann(), id: MessageId("s-1".into()), act };
-    let device = || "desk Zo\u{eb}".to_owned();
     let calls = [
-        Request::Page { who: a_customer(), session: SESSION, from: Seq(7), limit: 500 },
-        Request::Summary { who: a_supervisor(), session: SESSION },
-        agent(AgentAct::SignIn { device: device(), capacity: 3, queues: vec!["support".into()] }),
-        agent(AgentAct::SignOut { device: device() }),
-        agent(AgentAct::State { ready: true, reason: Some("back".into()) }),
-        Request::AgentSummary { agent: ann() },
-        Request::QueuePosition { session: SESSION },
-        Request::QueueStats,
-        Request::Recovered { shard: 171, epoch: Epoch(806) },
-        Request::StoreAnswers,
-        Request::Overview,
+        ("page", Request::Page { who: a_customer(), session: SESSION, from: Seq(7), limit: 500 }),
+        ("summary", Request::Summary { who: a_supervisor(), session: SESSION }),
+        ("agent", Request::AgentSummary { agent: ann() }),
+        ("position", Request::QueuePosition { session: SESSION }),
+        ("queues", Request::QueueStats),
+        ("recovered", Request::Recovered { shard: 171, epoch: Epoch(806) }),
+        ("store", Request::StoreAnswers),
+        ("overview", Request::Overview),
     ];
+    let calls = calls.into_iter().chain(agent_acts().into_iter().map(|(name, act)| (name, agent(act))));
     let asks = asks().into_iter().map(|(name, ask)| (name, asked(ask)));
-    asks.chain(calls.map(|call| (kind(&call).to_owned(), call))).collect()
+    asks.chain(calls.map(|(name, call)| (name.to_owned(), call))).collect()
 }
 
 #[test]
-fn there_is_a_sample_of_each() {
-    covers(KINDS, samples().iter().map(|(_, call)| kind(call)));
-    covers(ACTS, asks().iter().map(|(_, ask)| act_kind(&ask.act)));
+fn every_variant_has_a_sample() {
+    let requests = asks();
+    let acts = || requests.iter().map(|(_, ask)| &ask.act);
+    let notices = acts().filter_map(|act| if let Act::Notice { notice, .. } = act { Some(notice) } else { None });
+    assert_covers::<Peer, Act>(acts());
+    assert_covers::<Peer, Notice>(notices);
+    assert_covers::<Peer, AgentAct>(agent_acts().iter().map(|(_, act)| act));
+    assert_covers::<Peer, Request>(samples().iter().map(|(_, call)| call));
     covers(BYS, asks().iter().map(|(_, ask)| by_kind(&ask.by)));
+}
+
+#[test]
+fn debug_output_contains_no_user_text() {
+    let printed = format!("{:?}", samples().into_iter().map(|(_, call)| call).collect::<Vec<_>>());
+    let texts = "Ann|Sam|Kim|hello|Zo\u{eb}|example.org|a@b.c|sub-1|bill\"|cart|a.pdf|\"he\"|vip|called|gold|Yes|back";
+    for text in texts.split('|') {
+        assert!(!printed.contains(text), "`{text}` is printed");
+    }
 }
 
 proptest! {
     #[test]
-    fn a_call_comes_back(call in call()) {
-        comes_back(&call)?;
+    fn a_request_round_trips(call in call()) {
+        round_trips(&call)?;
     }
 }

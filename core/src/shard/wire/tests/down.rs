@@ -1,4 +1,4 @@
-//! What comes down on streams, at random and one of each, and its way from and to deliveries.
+//! Generators and samples of messages from an owner, and their conversion to and from deliveries.
 
 use std::sync::Arc;
 
@@ -7,7 +7,7 @@ use proptest::prelude::*;
 
 use super::leaves::*;
 use super::refusals::why;
-use super::{comes_back, covers, kinds};
+use super::{round_trips, covers, kinds};
 use crate::shard::api::{Delivery, Original, RequestError};
 use crate::shard::wire::{Down, PeerError};
 use crate::store::journal::Epoch;
@@ -100,19 +100,19 @@ fn deliveries() -> Vec<Delivery> {
 }
 
 #[test]
-fn there_is_a_sample_of_each() {
+fn every_variant_has_a_sample() {
     covers(KINDS, samples().iter().map(|(_, down)| kind(down)));
     covers(DELIVERIES, deliveries().iter().map(delivery_kind));
 }
 
 #[test]
-fn a_delivery_comes_back() {
+fn a_delivery_round_trips() {
     for delivery in deliveries() {
-        // A delivery has no equality: all that is in it is in how it prints.
-        let before = format!("{delivery:?}");
-        let down = Down::decode(&Down::from(delivery).encode()).unwrap();
-        let after = down.into_delivery(SESSION).unwrap().expect("a delivery");
-        assert_eq!(format!("{after:?}"), before);
+        // `Delivery` has no `PartialEq`, and its `Debug` output omits text, so compare the encodings too.
+        let (printed, encoded) = (format!("{delivery:?}"), Down::from(delivery).encode());
+        let after = Down::decode(&encoded).unwrap().into_delivery(SESSION).unwrap().expect("a delivery");
+        assert_eq!(format!("{after:?}"), printed);
+        assert_eq!(Down::from(after).encode(), encoded);
     }
 }
 
@@ -132,12 +132,12 @@ fn a_damaged_event_is_an_error_and_no_delivery() {
 
 proptest! {
     #[test]
-    fn what_comes_down_comes_back(down in down()) {
-        comes_back(&down)?;
+    fn a_message_down_round_trips(down in down()) {
+        round_trips(&down)?;
     }
 
     #[test]
-    fn an_event_comes_back(event in event()) {
+    fn an_event_round_trips(event in event()) {
         let delivery = Down::event(&event).into_delivery(SESSION).unwrap();
         let Some(Delivery::Event { event: after, .. }) = delivery else { panic!("an event") };
         prop_assert_eq!(&*after, &event);

@@ -1,4 +1,4 @@
-//! What a node tells an edge, at random and one of each.
+//! Generators and samples of feeds.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use proptest::option;
 use proptest::prelude::*;
 
 use super::leaves::*;
-use super::{comes_back, covers, kinds};
+use super::{round_trips, covers, kinds};
 use crate::center::{FieldKind, FormField, Gms, Hours, Label, Repeats, Upstream};
 use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService};
 
@@ -104,18 +104,18 @@ pub(super) fn samples() -> Vec<(String, Feed)> {
 }
 
 #[test]
-fn there_is_a_sample_of_each() {
+fn every_variant_has_a_sample() {
     covers(KINDS, samples().iter().map(|(_, feed)| kind(feed)));
 }
 
 #[test]
-fn debug_of_what_is_told_tells_no_key() {
+fn debug_output_contains_no_key() {
     assert_eq!(format!("{:?}", samples()[2].1), "Key");
 }
 
 proptest! {
     #[test]
-    fn what_an_edge_is_told_comes_back(feed in feed()) {
-        comes_back(&feed)?;
+    fn a_feed_round_trips(feed in feed()) {
+        round_trips(&feed)?;
     }
 }

@@ -1,4 +1,4 @@
-//! Values that many messages have, at random and as samples.
+//! Generators and samples of values that several messages share.
 
 use proptest::collection::{btree_map, vec};
 use proptest::option;
@@ -113,7 +113,7 @@ pub(super) fn held() -> impl Strategy<Value = Held> {
     })
 }
 
-/// Some events: that all kinds come back is shown where their codec is.
+/// A few kinds of event; the tests of `store::codec` cover all of them.
 pub(super) fn event() -> impl Strategy<Value = Event> {
     let what = prop_oneof![
         birth().prop_map(EventKind::Created).boxed(),

@@ -1,5 +1,4 @@
-//! Every message comes back as it was, damage never panics, and this release's bytes are read for ever: `golden` keeps one
-//! of each variant.
+//! Every message round-trips, damaged messages never cause a panic, and `golden` pins one of each variant.
 
 mod answers;
 mod asks;
@@ -19,17 +18,17 @@ use std::fmt::Debug;
 use bytes::Bytes;
 use proptest::test_runner::TestCaseError;
 
+use crate::codec::DecodeError;
 use crate::shard::api::request::Request;
 use crate::shard::wire::{Answer, Down, Feed, Open, PeerNote, Up};
-use crate::store::codec::DecodeError;
 
-/// What all kinds of messages have in common.
+/// The interface of all message types.
 trait Message: Sized + PartialEq + Debug {
     fn bytes(&self) -> Bytes;
     fn read(bytes: &[u8]) -> Result<Self, DecodeError>;
 
-    /// All that is read of it: for an event that comes down, the event too.
-    fn look(bytes: &[u8]) -> Result<Self, DecodeError> {
+    /// Also decodes the event that a [`Down`] contains.
+    fn read_all(bytes: &[u8]) -> Result<Self, DecodeError> {
         Self::read(bytes)
     }
 }
@@ -56,15 +55,15 @@ impl Message for Down {
         Self::decode(bytes)
     }
 
-    fn look(bytes: &[u8]) -> Result<Self, DecodeError> {
+    fn read_all(bytes: &[u8]) -> Result<Self, DecodeError> {
         let down = Self::decode(bytes)?;
         down.clone().into_delivery(leaves::SESSION)?;
         Ok(down)
     }
 }
 
-/// The name of each variant, from one table: a new variant does not compile until it is named here, and its name fails
-/// [`covers`] until there is a sample of it.
+/// Names each case of a type. A new case does not compile until it is named here, and then fails
+/// [`covers`] until it has a sample.
 macro_rules! kinds {
     ($name:ident, $all:ident, $of:ty, { $($pattern:pat => $kind:literal),+ $(,)? }) => {
         pub(super) fn $name(value: &$of) -> &'static str {
@@ -75,7 +74,7 @@ macro_rules! kinds {
 }
 use kinds;
 
-/// Whether there is a sample of each kind.
+/// Asserts that there is a sample of each case.
 #[track_caller]
 fn covers<'a>(all: &[&'static str], samples: impl IntoIterator<Item = &'a str>) {
     let seen: BTreeSet<&str> = samples.into_iter().collect();
@@ -83,8 +82,8 @@ fn covers<'a>(all: &[&'static str], samples: impl IntoIterator<Item = &'a str>) 
     assert!(missing.is_empty(), "no sample of {missing:?}");
 }
 
-fn comes_back<T: Message>(value: &T) -> Result<(), TestCaseError> {
-    let after = T::look(&value.bytes());
+fn round_trips<T: Message>(value: &T) -> Result<(), TestCaseError> {
+    let after = T::read_all(&value.bytes());
     proptest::prop_assert_eq!(after.as_ref(), Ok(value));
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! Notes, at random and one of each, and their way from and to the messages of workers and matchmaker.
+//! Generators and samples of notes, and their conversion to and from worker messages.
 
 use proptest::collection::vec;
 use proptest::option;
@@ -7,7 +7,7 @@ use proptest::sample::select;
 
 use super::leaves::*;
 use super::refusals::{agent_refusal, known};
-use super::{comes_back, covers, kinds};
+use super::{round_trips, covers, kinds};
 use crate::agent::AgentRefusal;
 use crate::agent::event::AgentInput;
 use crate::routing::Seek;
@@ -161,7 +161,7 @@ pub(super) fn samples() -> Vec<(String, PeerNote)> {
 }
 
 #[test]
-fn there_is_a_sample_of_each() {
+fn every_variant_has_a_sample() {
     covers(KINDS, samples().iter().map(|(_, note)| kind(note)));
 }
 
@@ -183,9 +183,9 @@ fn a_note_becomes_a_message_and_the_same_note_again() {
     }
 }
 
-/// What somebody waits for must not leave as a note: its reply would be dropped unseen.
+/// A message with a reply channel must not become a note, which would drop the channel.
 #[test]
-fn what_is_not_a_note_is_given_back() {
+fn a_message_that_is_not_a_note_is_returned() {
     let (reply, _end) = oneshot::channel();
     assert!(matches!(
         PeerNote::for_matchmaker(ToMatchmaker::Position(SESSION, reply)),
@@ -206,14 +206,14 @@ fn what_is_not_a_note_is_given_back() {
 
 proptest! {
     #[test]
-    fn a_note_comes_back(note in note()) {
-        comes_back(&note)?;
+    fn a_note_round_trips(note in note()) {
+        round_trips(&note)?;
     }
 }
 
-/// A node whose clock is an hour ahead says when it spoke, and its deadlines are understood.
+/// The sender's clock is an hour ahead.
 #[test]
-fn times_are_read_by_the_clock_of_whoever_said_them() {
+fn times_are_converted_to_the_receivers_clock() {
     const HOUR: u64 = 3_600_000;
     let (sent, read) = (Time(10 * HOUR), Time(9 * HOUR + 30));
     let (reservation, agent) = (RESERVATION, ann());

@@ -1,4 +1,4 @@
-//! All that can be said no with, at random and as samples; the texts of refusals are kept once and up to a bound.
+//! Generators and samples of rejections and errors.
 
 use std::sync::LazyLock;
 
@@ -8,17 +8,17 @@ use proptest::sample::select;
 use super::kinds;
 use crate::agent::AgentRefusal;
 use crate::center::FileRefusal;
+use crate::codec::interned::intern;
 use crate::session::Refusal;
 use crate::shard::api::RequestError;
 use crate::shard::wire::PeerError;
-use crate::shard::wire::parts::interned::{KEPT_BYTES, KEPT_TEXTS, Kept, keep};
 use crate::store::journal::Epoch;
 use crate::types::Seq;
 
-/// Kept before any test damages them: each damaged one is a text of its own, and their number is bounded.
+/// Interned before the damage tests fill the interner up to its limit.
 static TEXTS: LazyLock<Vec<&'static str>> = LazyLock::new(|| {
     ["text", "nick", "data key", "wants 1 or more characters and no control characters", ""]
-        .map(|text| keep(text, "lost"))
+        .map(|text| intern(text, "lost"))
         .to_vec()
 });
 
@@ -26,47 +26,12 @@ pub(super) fn known() -> &'static [&'static str] {
     &TEXTS
 }
 
-kinds!(refusal_kind, REFUSALS, Refusal, {
-    Refusal::NoSession => "no-session",
-    Refusal::AlreadyCreated => "already-created",
-    Refusal::NotInSession => "not-in-session",
-    Refusal::NotAllowed => "not-allowed",
-    Refusal::Closed => "closed",
-    Refusal::Stopped => "stopped",
-    Refusal::IdReused => "id-reused",
-    Refusal::TooLarge { .. } => "too-large",
-    Refusal::Malformed { .. } => "malformed",
-    Refusal::WrongNamespace => "wrong-namespace",
-    Refusal::NoParty => "no-party",
-    Refusal::NoOffer => "no-offer",
-    Refusal::NotAssigned => "not-assigned",
-    Refusal::NoTarget => "no-target",
-    Refusal::NoDisposition => "no-disposition",
-    Refusal::TooFast { .. } => "too-fast",
-    Refusal::Stale { .. } => "stale",
-    Refusal::Rewound => "rewound",
-    Refusal::InvitationUsed => "invitation-used",
-    Refusal::File(FileRefusal::Off) => "file-off",
-    Refusal::File(FileRefusal::TooMany { .. }) => "file-too-many",
-    Refusal::File(FileRefusal::TooLarge { .. }) => "file-too-large",
-    Refusal::File(FileRefusal::Together { .. }) => "file-together",
-    Refusal::File(FileRefusal::Type) => "file-type",
-    Refusal::File(FileRefusal::NoAgent) => "file-no-agent",
-    Refusal::NoFile => "no-file",
-});
-
-kinds!(agent_refusal_kind, AGENT_REFUSALS, AgentRefusal, {
-    AgentRefusal::NotOpen => "not-open",
-    AgentRefusal::Ended => "ended",
-    AgentRefusal::NotSignedIn => "not-signed-in",
-    AgentRefusal::NotReady => "not-ready",
-    AgentRefusal::AtCapacity => "at-capacity",
-    AgentRefusal::BadDeadline => "bad-deadline",
-    AgentRefusal::Over => "over",
-    AgentRefusal::Conflict => "conflict",
-    AgentRefusal::TooManyDevices { .. } => "too-many-devices",
-    AgentRefusal::Malformed { .. } => "malformed",
-});
+/// The name of a rejection's variant as a suffix, such as `-file-too-many`.
+pub(super) fn kebab_name(refusal: &impl std::fmt::Debug) -> String {
+    let printed = format!("{refusal:?}");
+    let letters = printed.chars().take_while(|c| *c != ' ').filter(char::is_ascii_alphabetic);
+    letters.map(|c| if c.is_uppercase() { format!("-{}", c.to_lowercase()) } else { c.to_string() }).collect()
+}
 
 kinds!(why_kind, WHYS, PeerError, {
     PeerError::Refused(RequestError::Refused(_)) => "refused",
@@ -180,7 +145,7 @@ pub(super) fn why() -> impl Strategy<Value = PeerError> {
 }
 
 #[test]
-fn what_only_nodes_say_is_said_to_clients_safely() {
+fn peer_errors_convert_to_safe_client_errors() {
     let error = RequestError::from(PeerError::NotOwner { epoch: Epoch(1) });
     assert_eq!(error, RequestError::Unknown, "it may be stored all the same");
     assert_eq!(
@@ -188,17 +153,4 @@ fn what_only_nodes_say_is_said_to_clients_safely() {
         RequestError::Refused(Refusal::Stale { known: Seq(4) })
     );
     assert_eq!(RequestError::from(PeerError::Refused(RequestError::Full)), RequestError::Full);
-}
-
-#[test]
-fn a_text_is_kept_once_and_their_number_is_bounded() {
-    let kept = Kept::new();
-    let first = kept.keep("nick").unwrap();
-    assert!(std::ptr::eq(first, kept.keep("nick").unwrap()));
-    assert_eq!(kept.keep(&"x".repeat(KEPT_BYTES + 1)), None);
-    for at in 1..KEPT_TEXTS {
-        assert!(kept.keep(&format!("field {at}")).is_some());
-    }
-    assert_eq!(kept.keep("one too many"), None);
-    assert!(std::ptr::eq(first, kept.keep("nick").unwrap()), "what is kept is found past the bound");
 }

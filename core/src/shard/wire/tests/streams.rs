@@ -1,10 +1,10 @@
-//! How streams are opened and what goes up on them, at random and one of each.
+//! Generators and samples of stream openings and of messages to an owner.
 
 use proptest::prelude::*;
 
 use super::asks::{ask, asks};
 use super::leaves::*;
-use super::{comes_back, covers, kinds};
+use super::{round_trips, covers, kinds};
 use crate::shard::wire::{Open, Up};
 use crate::types::Seq;
 
@@ -51,19 +51,19 @@ pub(super) fn ups() -> Vec<(String, Up)> {
 }
 
 #[test]
-fn there_is_a_sample_of_each() {
+fn every_variant_has_a_sample() {
     covers(OPENS, opens().iter().map(|(_, open)| open_kind(open)));
     covers(UPS, ups().iter().map(|(_, up)| up_kind(up)));
 }
 
 proptest! {
     #[test]
-    fn an_opening_comes_back(open in open()) {
-        comes_back(&open)?;
+    fn an_opening_round_trips(open in open()) {
+        round_trips(&open)?;
     }
 
     #[test]
-    fn what_goes_up_comes_back(up in up()) {
-        comes_back(&up)?;
+    fn a_message_up_round_trips(up in up()) {
+        round_trips(&up)?;
     }
 }

@@ -1,4 +1,4 @@
-//! What was written is read, by this release and from the golden rows of every release; nothing else ever panics.
+//! Agent events and checkpoints: round trips, damaged rows and golden lines.
 
 use proptest::collection::{btree_map, vec};
 use proptest::option;
@@ -6,13 +6,13 @@ use proptest::prelude::*;
 
 use crate::agent::AgentDay;
 use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use crate::codec::tests::assert_covers;
+use crate::codec::{DecodeError, Store};
 use crate::session::event::UnknownEvent;
-use crate::store::codec::agent_event::{decode_agent_event, encode_agent_event};
-use crate::store::codec::agent_state::{decode_agent, encode_agent};
-use crate::store::codec::fields::DecodeError;
+use crate::store::codec::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
 use crate::types::*;
 
-use super::{golden, hex};
+use super::assert_golden;
 
 fn bytes(event: &AgentEvent) -> Vec<u8> {
     let mut out = Vec::new();
@@ -26,7 +26,7 @@ fn state_bytes(day: &AgentDay) -> Vec<u8> {
     out
 }
 
-/// Few ids, so that events meet each other.
+/// Few ids, so that events refer to the same reservation.
 fn reservation() -> impl Strategy<Value = ReservationId> {
     prop_oneof![(0..4_u128), any::<u128>()].prop_map(ReservationId)
 }
@@ -64,7 +64,7 @@ fn what() -> impl Strategy<Value = AgentEventKind> {
     ]
 }
 
-/// Any event, in any order: what `apply` and the codec must take.
+/// An arbitrary event.
 fn event() -> impl Strategy<Value = AgentEvent> {
     let id = option::of("[!-~]{1,64}".prop_map(MessageId));
     (any::<u64>(), any::<u64>(), id, what()).prop_map(|(seq, at, id, what)| AgentEvent {
@@ -77,13 +77,13 @@ fn event() -> impl Strategy<Value = AgentEvent> {
 
 proptest! {
     #[test]
-    fn an_event_comes_back(event in event()) {
+    fn an_event_round_trips(event in event()) {
         prop_assert_eq!(decode_agent_event(event.seq, &bytes(&event)), Ok(event));
     }
 
-    /// `apply` takes every event in every order, and whatever state that gives comes back from its bytes.
+    /// `apply` accepts events in any order, and every resulting state round-trips.
     #[test]
-    fn a_state_comes_back(run in any::<u32>(), events in vec(event(), 0..30)) {
+    fn a_state_round_trips(run in any::<u32>(), events in vec(event(), 0..30)) {
         let mut day = AgentDay::new(AgentId("ann".into()), run);
         for event in &events {
             day.apply(event);
@@ -92,7 +92,7 @@ proptest! {
     }
 
     #[test]
-    fn chance_never_panics(mut noise in vec(any::<u8>(), 0..200), version in any::<bool>()) {
+    fn random_bytes_never_panic(mut noise in vec(any::<u8>(), 0..200), version in any::<bool>()) {
         if let (true, Some(first)) = (version, noise.first_mut()) {
             *first = 1;
         }
@@ -111,7 +111,7 @@ proptest! {
 }
 
 #[test]
-fn fields_of_a_later_release_are_passed_over() {
+fn unknown_fields_are_ignored() {
     let event = sample(AgentEventKind::Offered { reservation: ReservationId(7) });
     let mut out = bytes(&event);
     assert_eq!(out.pop(), Some(0xff));
@@ -120,7 +120,7 @@ fn fields_of_a_later_release_are_passed_over() {
 }
 
 #[test]
-fn what_cannot_be_read_says_why() {
+fn errors_name_their_cause() {
     assert_eq!(decode_agent_event(Seq(1), &[]), Err(DecodeError::Empty));
     assert_eq!(decode_agent_event(Seq(1), &[9, 0xbf, 0xff]), Err(DecodeError::Version(9)));
     assert_eq!(decode_agent_event(Seq(1), &[1, 0xbf, 0xff]), Err(DecodeError::Missing(2)));
@@ -129,7 +129,7 @@ fn what_cannot_be_read_says_why() {
 }
 
 #[test]
-fn what_a_later_release_wrote_is_passed_over_and_kept() {
+fn unknown_kinds_are_kept_as_raw_bytes() {
     let row = [1, 0xbf, 0x01, 0x18, 77, 0x02, 0x05, 0x18, 99, 0x01, 0xff];
     let event = decode_agent_event(Seq(1), &row).unwrap();
     assert_eq!((event.at, &event.what), (Time(5), &AgentEventKind::Unknown(UnknownEvent(row.to_vec()))));
@@ -140,7 +140,7 @@ fn sample(what: AgentEventKind) -> AgentEvent {
     AgentEvent { seq: Seq(3), at: Time(1_700_000_000_123), id: Some(MessageId("m-1".into())), what }
 }
 
-/// One of each kind. Lines are added when kinds are; none is ever changed.
+/// At least one of each kind. Samples are added but never changed.
 fn samples() -> Vec<(&'static str, AgentEvent)> {
     let reservation = ReservationId(0xfeed_beef);
     let one =
@@ -203,24 +203,13 @@ fn full_day() -> AgentDay {
 }
 
 #[test]
-fn golden_events_are_read_for_ever() {
-    let rows = golden("agent_event_v1.hex");
-    let samples = samples();
-    let written: String =
-        samples.iter().map(|(name, event)| format!("{name} {}\n", hex(&bytes(event)))).collect();
-    assert_eq!(rows.len(), samples.len(), "add the lines of the new kinds; all lines are now:\n{written}");
-    for ((name, row), (sample, event)) in rows.iter().zip(&samples) {
-        assert_eq!(name, sample);
-        assert_eq!(decode_agent_event(event.seq, row).as_ref(), Ok(event), "{name}");
-        assert_eq!(hex(&bytes(event)), hex(row), "{name}");
-    }
+fn every_kind_of_event_matches_its_golden_line() {
+    let (samples, unknown) = (samples(), AgentEventKind::Unknown(UnknownEvent(Vec::new())));
+    assert_covers::<Store, _>(samples.iter().map(|(_, event)| &event.what).chain([&unknown]));
+    assert_golden("agent_event_v1.hex", &samples, bytes, |row| decode_agent_event(Seq(3), row));
 }
 
 #[test]
-fn golden_checkpoint_is_read_for_ever() {
-    let rows = golden("agent_state_v1.hex");
-    let day = full_day();
-    let (_, row) = rows.first().unwrap_or_else(|| panic!("full {}", hex(&state_bytes(&day))));
-    assert_eq!(hex(&state_bytes(&day)), hex(row));
-    assert_eq!(decode_agent(row), Ok(day));
+fn the_checkpoint_matches_its_golden_line() {
+    assert_golden("agent_state_v1.hex", &[("full", full_day())], state_bytes, decode_agent);
 }

@@ -1,10 +1,10 @@
-//! Record heads as the first release wrote them: every later release reads them, for ever.
+//! Golden record heads.
 
 use std::collections::BTreeMap;
 
-use super::golden;
+use super::assert_golden;
 use crate::session::{Head, RecordState};
-use crate::store::codec::head::{decode_head, encode_head};
+use crate::store::codec::{decode_head, encode_head};
 use crate::types::{AgentId, Seq, SessionId, Time};
 
 fn full() -> Head {
@@ -43,14 +43,8 @@ fn small() -> Head {
 }
 
 #[test]
-fn golden_heads_are_read_for_ever() {
-    let rows = golden("record_head_v1.hex");
+fn heads_match_their_golden_lines() {
     let queued = Head { queue: Some("support".into()), ..small() };
     let heads = [("full", full()), ("small", small()), ("queued", queued)];
-    assert_eq!(rows.len(), heads.len());
-    for ((known, row), (name, head)) in rows.into_iter().zip(heads) {
-        assert_eq!(known, name);
-        assert_eq!(decode_head(head.id, &row).as_ref(), Ok(&head), "{name}");
-        assert_eq!(encode_head(&head), row, "{name}");
-    }
+    assert_golden("record_head_v1.hex", &heads, encode_head, |row| decode_head(full().id, row));
 }

@@ -1,5 +1,5 @@
-//! Between notes and the messages of workers and matchmaker. What is not a note is given back: changes that somebody waits
-//! for, questions and attachments travel as calls and streams.
+//! Converts between notes and the messages of workers and the matchmaker. A message that needs a reply is
+//! not a note, and is returned to the caller.
 
 use super::{AgentNote, MatchmakerNote, PeerNote};
 use crate::agent::event::AgentInput;
@@ -7,10 +7,10 @@ use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::types::{AgentId, SessionId};
 
 impl PeerNote {
-    /// The note that is for a session.
+    /// The note for a session.
     ///
     /// # Errors
-    /// Gives back what is not a note.
+    /// Returns the message if it is not a note.
     #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
     pub fn for_session(session: SessionId, what: ToSession) -> Result<Self, ToSession> {
         match what {
@@ -19,10 +19,10 @@ impl PeerNote {
         }
     }
 
-    /// The note that is for an agent's journal.
+    /// The note for an agent's journal.
     ///
     /// # Errors
-    /// Gives back what is not a note.
+    /// Returns the message if it is not a note.
     pub fn for_agent(agent: AgentId, what: ToAgent) -> Result<Self, ToAgent> {
         let note = match what {
             ToAgent::Errand(session, AgentInput::Errand { reservation, errand }) => {
@@ -34,7 +34,7 @@ impl PeerNote {
                 AgentNote::Reserve { reservation, session, queue, deadline }
             }
             ToAgent::Told(reservation, answer) => AgentNote::Told { reservation, answer },
-            // An errand or a proposal that holds another input was never made by a worker or the matchmaker.
+            // Workers and the matchmaker never send a command or a proposal with another input.
             ToAgent::Errand(..)
             | ToAgent::Reserve(..)
             | ToAgent::Act(..)
@@ -45,10 +45,10 @@ impl PeerNote {
         Ok(Self::Agent(agent, note))
     }
 
-    /// The note that is for the matchmaker.
+    /// The note for the matchmaker.
     ///
     /// # Errors
-    /// Gives back what is not a note.
+    /// Returns the message if it is not a note.
     pub fn for_matchmaker(what: ToMatchmaker) -> Result<Self, ToMatchmaker> {
         Ok(Self::Matchmaker(match what {
             ToMatchmaker::Seek(session, seek) => MatchmakerNote::Seek(session, seek),

@@ -1,0 +1,67 @@
+//! The flow's part of a session's state.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use crate::codec::{Redacted, Row};
+use crate::types::{PartyId, Seq, Time};
+
+/// The current step of the flow.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct FlowAt {
+    #[store(1)]
+    pub(crate) step: String,
+    #[store(2)]
+    pub(crate) begun: bool,
+    /// Whether the flow has sent a message in this step.
+    #[store(3)]
+    pub(crate) said: bool,
+    /// The time of its last message in any step.
+    #[store(4, default)]
+    pub(crate) said_at: Time,
+    /// Set in a custom flow.
+    #[store(skip)]
+    pub(crate) own: Option<Box<OwnStep>>,
+}
+
+/// The state of a custom flow's step.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub(crate) struct OwnStep {
+    #[store(1)]
+    #[show]
+    pub(crate) flow: String,
+    /// The event that entered it.
+    #[store(2)]
+    pub(crate) seq: Seq,
+    #[store(3)]
+    pub(crate) since: Time,
+    /// Its result; until it ends, that of the last step that had one.
+    #[store(4, default)]
+    pub(crate) result: String,
+    /// The customer's nickname when it started.
+    #[store(5)]
+    pub(crate) nick: String,
+    /// Its outbound request.
+    #[store(6)]
+    pub(crate) request: BTreeMap<String, String>,
+    #[store(7, flatten)]
+    #[show]
+    pub(crate) bot: Option<BotAt>,
+    /// The number of further messages that the flow has sent in this step, excluding idle alerts.
+    #[store(11, default)]
+    pub(crate) repeats: u32,
+}
+
+/// The bot of the current step.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct BotAt {
+    #[store(7)]
+    pub(crate) name: String,
+    #[store(8)]
+    pub(crate) party: PartyId,
+    /// The events that it has not answered, oldest first. The first is its current turn.
+    #[store(9)]
+    pub(crate) turns: VecDeque<Seq>,
+    /// When that turn started.
+    #[store(10)]
+    pub(crate) since: Time,
+}

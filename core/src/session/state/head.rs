@@ -1,0 +1,98 @@
+//! The head of a session's record, which is derived from its state.
+
+use std::collections::BTreeMap;
+
+use super::{Phase, Session};
+use crate::codec::{Redacted, Row};
+use crate::types::{AgentId, Seq, SessionId, Time};
+
+/// The state of a record.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
+pub enum RecordState {
+    /// No agent has been assigned yet.
+    #[store(0)] New,
+    /// An agent has been assigned.
+    #[store(1)] Open,
+    /// The chat has ended.
+    #[store(2)] Offline,
+    /// The interaction has ended.
+    #[store(3)] Closed,
+}
+
+/// The summary of a conversation that record lists and searches read.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Head {
+    /// Stored in the row's key.
+    #[store(skip = SessionId([0; 16]))]
+    pub id: SessionId,
+    /// The last event that it reflects.
+    #[store(0)]
+    pub seq: Seq,
+    #[store(1)]
+    pub state: RecordState,
+    #[store(2)]
+    #[show]
+    pub service: String,
+    #[store(3)]
+    #[show]
+    pub unit: String,
+    /// The configuration version that was active at creation.
+    #[store(4)]
+    pub config: u64,
+    /// The customer's attributes.
+    #[store(5)]
+    pub contact: BTreeMap<String, String>,
+    /// The verified subject of a signed identity.
+    #[store(6)]
+    pub identity: Option<String>,
+    /// The first 64 assigned agents, in order.
+    #[store(7)]
+    pub agents: Vec<AgentId>,
+    #[store(8)]
+    pub started: Time,
+    /// When the chat closed.
+    #[store(9)]
+    pub ended: Option<Time>,
+    /// The time of the latest event.
+    #[store(10)]
+    pub last_at: Time,
+    #[store(11)]
+    pub disposition: Option<String>,
+    #[store(12)]
+    pub messages: u64,
+    /// The current or last queue. The first release did not store it.
+    #[store(13)]
+    #[show]
+    pub queue: Option<String>,
+}
+
+impl Session {
+    /// The record's head.
+    #[must_use]
+    pub fn head(&self) -> Head {
+        let birth = self.birth.as_deref();
+        Head {
+            id: self.id,
+            seq: self.seq,
+            state: match self.phase {
+                Phase::Stopped => RecordState::Closed,
+                Phase::Offline => RecordState::Offline,
+                Phase::Online if !self.tally.agents.is_empty() => RecordState::Open,
+                Phase::Online | Phase::Unborn => RecordState::New,
+            },
+            service: self.service().to_owned(),
+            unit: self.unit().to_owned(),
+            config: self.config(),
+            contact: birth.map(|birth| birth.contact.clone()).unwrap_or_default(),
+            identity: birth.and_then(|birth| birth.identity.clone()),
+            agents: self.tally.agents.clone(),
+            started: self.born_at,
+            ended: self.closed.map(|closed| closed.at),
+            last_at: self.last_at,
+            disposition: self.tally.disposition.clone(),
+            messages: self.tally.messages,
+            queue: self.place().map(str::to_owned),
+        }
+    }
+}

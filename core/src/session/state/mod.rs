@@ -1,0 +1,364 @@
+//! The state of a session, and its field numbers in a checkpoint (see [`crate::codec`]). It is derived from
+//! events only, and holds no transcript.
+
+mod flow;
+mod head;
+mod routing;
+
+pub(crate) use flow::{BotAt, FlowAt, OwnStep};
+pub use head::{Head, RecordState};
+pub(crate) use routing::{Entry, Offer, QueueEntry, RoutingState, Work};
+
+use std::collections::{BTreeMap, VecDeque};
+
+use crate::center::FilesSent;
+use crate::codec::{Redacted, Row};
+use crate::session::content::Question;
+use crate::session::event::{Actor, AfterLeave, CloseWhy, Party, SessionInit};
+use crate::types::{AgentId, Audience, PartyId, ReservationId, Role, Seq, SessionId, Time};
+
+/// The phase of an interaction.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
+pub enum Phase {
+    /// It has no event yet.
+    #[row(0)] Unborn,
+    /// The chat is open.
+    #[row(1)] Online,
+    /// The chat has ended; wrap-up and post-processing continue.
+    #[row(2)] Offline,
+    /// The interaction has ended.
+    #[row(3)] Stopped,
+}
+
+/// The state of one session. `encode_session` writes the idle times and the custom step to the reserved keys.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[store(reserved(30, 31, 32, 33))]
+pub struct Session {
+    #[store(1)]
+    pub(crate) id: SessionId,
+    #[store(2)]
+    pub(crate) seq: Seq,
+    #[store(3)]
+    pub(crate) last_at: Time,
+    #[store(4)]
+    pub(crate) phase: Phase,
+    /// The initial data, without the userdata, which is in `data`.
+    #[store(5)]
+    pub(crate) birth: Option<Box<SessionInit>>,
+    #[store(6)]
+    pub(crate) born_at: Time,
+    #[store(7)]
+    pub(crate) next_party: u32,
+    #[store(8)]
+    #[show]
+    pub(crate) present: Vec<Present>,
+    /// The parties that left most recently, which determines who may still read.
+    #[store(9)]
+    #[show]
+    pub(crate) past: VecDeque<Past>,
+    #[store(10)]
+    pub(crate) customer_seen: bool,
+    #[store(11)]
+    pub(crate) data: BTreeMap<String, String>,
+    #[store(12)]
+    #[show]
+    pub(crate) line: RoutingState,
+    #[store(13)]
+    #[show]
+    pub(crate) flow: Option<FlowAt>,
+    /// What the last party to leave requested; valid only while that is the latest event.
+    #[store(14)]
+    pub(crate) after_leave: AfterLeave,
+    /// The time of the last message or change of parties.
+    #[store(15)]
+    pub(crate) last_talk: Time,
+    /// The time of an announced idle close.
+    #[store(16)]
+    pub(crate) idle_closes: Option<Time>,
+    #[store(17, flatten)]
+    #[show]
+    pub(crate) closed: Option<Ended>,
+    #[store(19)]
+    pub(crate) stopped: Option<(Time, Seq)>,
+    /// The latest question with choices or fields that the customer was shown.
+    #[store(26)]
+    pub(crate) question: Option<Box<Question>>,
+    #[store(21, flatten)]
+    pub(crate) tally: Tally,
+    /// The most recent uploaded files that are not deleted.
+    #[store(28)]
+    #[show]
+    pub(crate) files: VecDeque<SharedFile>,
+    /// The idle times that the flow set for this chat.
+    #[store(skip)]
+    #[show]
+    pub(crate) idle: IdleTimes,
+}
+
+/// The idle times of one chat, in milliseconds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct IdleTimes {
+    pub(crate) alert_after: Option<u64>,
+    pub(crate) close_after: Option<u64>,
+    /// Whether the current silence has had its second alert.
+    pub(crate) alerted_twice: bool,
+}
+
+/// A party that is in the session.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct Present {
+    #[store(1)]
+    pub(crate) party: Party,
+    #[store(2)]
+    pub(crate) since: Time,
+    #[store(3)]
+    pub(crate) away: Option<Time>,
+    /// The last event that it has read.
+    #[store(4)]
+    pub(crate) read: Seq,
+}
+
+/// A party that has left.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct Past {
+    #[store(1)]
+    pub(crate) id: PartyId,
+    #[store(2)]
+    pub(crate) role: Role,
+    #[store(3)]
+    pub(crate) agent: Option<AgentId>,
+    #[store(4)]
+    pub(crate) audience: Audience,
+    /// The last event that a customer who left may read; `None` if the customer stayed until the chat closed.
+    #[store(6)]
+    pub(crate) until: Option<Seq>,
+}
+
+/// When and why the chat closed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub(crate) struct Ended {
+    #[store(17)]
+    pub(crate) at: Time,
+    #[store(18)]
+    pub(crate) why: CloseWhy,
+}
+
+/// Totals for the record's head.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub(crate) struct Tally {
+    #[store(21)]
+    pub(crate) agents: Vec<AgentId>,
+    #[store(22)]
+    pub(crate) disposition: Option<String>,
+    #[store(23)]
+    pub(crate) messages: u64,
+}
+
+/// An uploaded file.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct SharedFile {
+    /// The event that shared it.
+    #[store(1)]
+    pub(crate) seq: Seq,
+    #[store(2)]
+    pub(crate) by: Actor,
+    #[store(5)]
+    pub(crate) audience: Audience,
+    #[store(7)]
+    pub(crate) bytes: u64,
+    /// Whether a customer sent it, so that it counts against the limits.
+    #[store(8)]
+    pub(crate) is_customers: bool,
+}
+
+impl Session {
+    /// A session without events.
+    #[must_use]
+    pub fn new(id: SessionId) -> Self {
+        Self {
+            id,
+            seq: Seq(0),
+            last_at: Time(0),
+            phase: Phase::Unborn,
+            birth: None,
+            born_at: Time(0),
+            next_party: 1,
+            present: Vec::new(),
+            past: VecDeque::new(),
+            customer_seen: false,
+            data: BTreeMap::new(),
+            line: RoutingState::default(),
+            flow: None,
+            after_leave: AfterLeave::Keep,
+            last_talk: Time(0),
+            idle_closes: None,
+            closed: None,
+            stopped: None,
+            question: None,
+            tally: Tally::default(),
+            files: VecDeque::new(),
+            idle: IdleTimes::default(),
+        }
+    }
+
+    /// The session's id.
+    #[must_use]
+    pub const fn id(&self) -> SessionId {
+        self.id
+    }
+
+    /// The latest event.
+    #[must_use]
+    pub const fn seq(&self) -> Seq {
+        self.seq
+    }
+
+    /// The time of the latest event.
+    #[must_use]
+    pub const fn last_at(&self) -> Time {
+        self.last_at
+    }
+
+    /// The current phase.
+    #[must_use]
+    pub const fn phase(&self) -> Phase {
+        self.phase
+    }
+
+    /// The configuration version that was active at creation; 0 before it.
+    #[must_use]
+    pub fn config(&self) -> u64 {
+        self.birth.as_ref().map_or(0, |birth| birth.config)
+    }
+
+    /// The service; empty before creation.
+    #[must_use]
+    pub fn service(&self) -> &str {
+        self.birth.as_ref().map_or("", |birth| &birth.service)
+    }
+
+    /// The unit; empty before creation.
+    #[must_use]
+    pub fn unit(&self) -> &str {
+        self.birth.as_ref().map_or("", |birth| &birth.unit)
+    }
+
+    /// The queue that it is waiting in.
+    #[must_use]
+    pub fn queue(&self) -> Option<&str> {
+        self.line.place.as_ref().filter(|_| self.line.waiting).map(|place| place.queue.as_str())
+    }
+
+    /// The current or last queue.
+    #[must_use]
+    pub fn place(&self) -> Option<&str> {
+        self.line.place.as_ref().map(|place| place.queue.as_str())
+    }
+
+    /// When it was created.
+    #[must_use]
+    pub const fn born_at(&self) -> Time {
+        self.born_at
+    }
+
+    /// The queue that it is waiting in, and since when.
+    #[must_use]
+    pub fn waits_since(&self) -> Option<(&str, Time)> {
+        self.queue().map(|queue| (queue, self.line.wait_from))
+    }
+
+    /// The assigned agent and the reservation.
+    #[must_use]
+    pub fn assigned(&self) -> Option<(&AgentId, ReservationId)> {
+        self.line.work.as_ref().map(|work| (&work.agent, work.reservation))
+    }
+
+    /// The agent, reservation and deadline of the open offer.
+    #[must_use]
+    pub fn offered(&self) -> Option<(&AgentId, ReservationId, Time)> {
+        self.line.offer.as_ref().map(|offer| (&offer.agent, offer.reservation, offer.deadline))
+    }
+
+    /// The current userdata.
+    #[must_use]
+    pub const fn data(&self) -> &BTreeMap<String, String> {
+        &self.data
+    }
+
+    /// Whether only the idle timer is running. The next message resets it, so the clock may be corrected then.
+    #[must_use]
+    pub fn is_at_ease(&self) -> bool {
+        let times = self.line.waiting || self.line.offer.is_some() || self.idle_closes.is_some();
+        let all_here = self.present.iter().all(|here| here.away.is_none());
+        let flows = self.flow.as_ref().is_some_and(|at| at.own.is_some());
+        self.phase == Phase::Online && !self.awaits_customer() && !times && !flows && all_here
+    }
+
+    /// The present parties, and whether each is away.
+    pub fn parties(&self) -> impl Iterator<Item = (&Party, bool)> {
+        self.present.iter().map(|here| (&here.party, here.away.is_some()))
+    }
+
+    /// The present party of an agent or supervisor.
+    #[must_use]
+    pub fn party_of(&self, agent: &AgentId) -> Option<PartyId> {
+        self.present.iter().find(|here| here.party.agent.as_ref() == Some(agent)).map(|here| here.party.id)
+    }
+
+    /// The latest question with choices or fields that the customer was shown.
+    #[must_use]
+    pub fn question(&self) -> Option<&Question> {
+        self.question.as_deref()
+    }
+
+    /// The totals of the customers' files that are not deleted.
+    #[must_use]
+    pub fn files_sent(&self) -> FilesSent {
+        self.files.iter().filter(|file| file.is_customers).fold(FilesSent::default(), |sent, file| {
+            FilesSent { count: sent.count + 1, bytes: sent.bytes.saturating_add(file.bytes) }
+        })
+    }
+
+    pub(crate) fn find(&self, party: PartyId) -> Option<&Present> {
+        self.present.iter().find(|here| here.party.id == party)
+    }
+
+    pub(crate) fn has_customer(&self) -> bool {
+        self.present.iter().any(|here| here.party.role == Role::Customer)
+    }
+
+    /// Whether a serving party other than `but` is present.
+    pub(crate) fn served_but(&self, but: Option<PartyId>) -> bool {
+        self.present.iter().any(|here| Some(here.party.id) != but && here.serves())
+    }
+
+    /// Whether the customer has yet to join a session that somebody else created.
+    pub(crate) const fn awaits_customer(&self) -> bool {
+        matches!(self.phase, Phase::Online) && !self.customer_seen
+    }
+
+    /// Whether no party that keeps a session open is present.
+    pub(crate) fn empty(&self) -> bool {
+        let is_served = self.present.iter().any(|here| here.serves() && !here.is_bot_agent());
+        !self.awaits_customer() && !self.has_customer() && !is_served
+    }
+}
+
+impl Present {
+    /// Whether this is an agent or supervisor who is visible to the customer.
+    pub(crate) fn serves(&self) -> bool {
+        (matches!(self.party.role, Role::Agent | Role::Supervisor) || self.is_bot_agent())
+            && self.party.audience == Audience::All
+    }
+
+    /// Whether this is a bot that signed in as an agent.
+    pub(crate) const fn is_bot_agent(&self) -> bool {
+        matches!(self.party.role, Role::Bot) && self.party.agent.is_some()
+    }
+
+    /// Whether this is a person, who can be absent.
+    pub(crate) const fn is_person(&self) -> bool {
+        matches!(self.party.role, Role::Customer | Role::Agent | Role::Supervisor)
+    }
+}

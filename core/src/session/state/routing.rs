@@ -1,0 +1,84 @@
+//! The routing part of a session's state. The queue entry, offer and assignment share the keys of one row.
+
+use std::collections::VecDeque;
+
+use crate::codec::Row;
+use crate::session::event::ReservationCommand;
+use crate::types::{AgentId, ReservationId, Seq, Time};
+
+/// The queue, offer and assignment of a session.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub(crate) struct RoutingState {
+    /// Kept after the wait, so that a conversation does not lose its queue position.
+    #[store(1, flatten)]
+    pub(crate) place: Option<QueueEntry>,
+    #[store(4)]
+    pub(crate) waiting: bool,
+    /// Since when it has had no agent; `longest_wait` counts from here.
+    #[store(5)]
+    pub(crate) wait_from: Time,
+    /// The event that last changed the request for an agent.
+    #[store(6)]
+    pub(crate) changed: Seq,
+    #[store(7)]
+    pub(crate) prefer: Option<AgentId>,
+    /// Agents who declined or missed an offer during this wait.
+    #[store(8)]
+    pub(crate) avoid: Vec<AgentId>,
+    #[store(10, flatten)]
+    pub(crate) offer: Option<Offer>,
+    #[store(13, flatten)]
+    pub(crate) work: Option<Work>,
+    #[store(14)]
+    pub(crate) outbox: Vec<Entry>,
+    /// The reservations that ended most recently, oldest first. They are never offered again.
+    #[store(15)]
+    pub(crate) ended: VecDeque<ReservationId>,
+    /// Whether it was transferred, which overrides the service's queue.
+    #[store(16)]
+    pub(crate) sent: bool,
+}
+
+/// A position in a queue.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct QueueEntry {
+    #[store(1)]
+    pub(crate) queue: String,
+    #[store(2)]
+    pub(crate) priority: i32,
+    #[store(3)]
+    pub(crate) since: Time,
+}
+
+/// An open offer.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct Offer {
+    #[store(9)]
+    pub(crate) reservation: ReservationId,
+    #[store(10)]
+    pub(crate) agent: AgentId,
+    #[store(11)]
+    pub(crate) deadline: Time,
+}
+
+/// An accepted offer.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct Work {
+    #[store(12)]
+    pub(crate) reservation: ReservationId,
+    #[store(13)]
+    pub(crate) agent: AgentId,
+}
+
+/// A command that an agent's journal has not acknowledged; at most one per reservation.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub(crate) struct Entry {
+    #[store(1)]
+    pub(crate) reservation: ReservationId,
+    #[store(2)]
+    pub(crate) agent: AgentId,
+    #[store(3)]
+    pub(crate) errand: ReservationCommand,
+    #[store(4)]
+    pub(crate) seq: Seq,
+}

@@ -1,0 +1,103 @@
+//! A node's answer to a request. Pages and summaries are encoded by hand, because they have bodies.
+
+use bytes::Bytes;
+
+use super::frame::{Chunks, chunk, get_event, message, put_event};
+use super::{Fields, KIND, PeerError};
+use crate::center::FilesSent;
+use crate::codec::Decoded;
+use crate::shard::api::request::Response;
+use crate::shard::api::{EventPage, Summary};
+use crate::store::codec::{decode_event, decode_head, encode_event, encode_head};
+
+/// The kinds that [`Response`] does not read.
+const PAGE: u64 = 2;
+const SUMMARY: u64 = 3;
+const ERROR: u64 = 7;
+
+/// A response, or the reason why there is none.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Answer(pub Result<Response, PeerError>);
+
+impl Answer {
+    /// Encodes the message.
+    #[must_use]
+    pub fn encode(&self) -> Bytes {
+        let out = match &self.0 {
+            Ok(Response::Page(page)) => encode_page(page),
+            Ok(Response::Summary(summary)) => encode_summary(summary),
+            Ok(response) => message(|head| head.flatten(response)),
+            Err(error) => message(|head| {
+                head.u64(KIND, ERROR);
+                head.put(13, error);
+            }),
+        };
+        out.into()
+    }
+
+    /// Decodes a message.
+    pub fn decode(bytes: &[u8]) -> Decoded<Self> {
+        let (head, bodies) = Chunks::open(bytes)?;
+        Ok(Self(match head.get(KIND)? {
+            PAGE => Ok(Response::Page(decode_page(&head, bodies)?)),
+            SUMMARY => Ok(Response::Summary(Box::new(decode_summary(&head, bodies)?))),
+            ERROR => Err(head.get(13)?),
+            _ => Ok(head.flatten()?),
+        }))
+    }
+}
+
+/// Each event is a body.
+fn encode_page(page: &EventPage) -> Vec<u8> {
+    let mut out = message(|head| {
+        head.u64(KIND, PAGE);
+        head.put(3, &page.next);
+        head.put(4, &page.more);
+        head.put(5, &page.phase);
+        head.put(6, &page.events.len());
+        head.put(16, &page.voices);
+    });
+    for event in &page.events {
+        chunk(&mut out, |out| put_event(out, event.seq, &**event, encode_event));
+    }
+    out
+}
+
+fn decode_page(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<EventPage> {
+    let mut events = Vec::new();
+    for _ in 0..head.get::<u64>(6)? {
+        events.push(get_event(bodies.take()?, decode_event)?.into());
+    }
+    Ok(EventPage { events, next: head.get(3)?, more: head.get(4)?, phase: head.get(5)?, voices: head.get(16)? })
+}
+
+/// The record's head is the only body.
+fn encode_summary(summary: &Summary) -> Vec<u8> {
+    let mut out = message(|head| {
+        head.u64(KIND, SUMMARY);
+        head.put(7, &summary.head.id);
+        head.put(8, &summary.parties);
+        head.put(9, &summary.seq);
+        head.put(10, &summary.position);
+        head.put(15, &summary.data);
+        if summary.files.count > 0 {
+            head.put(19, &summary.files.count);
+            head.put(20, &summary.files.bytes);
+        }
+        head.put(24, &summary.asks);
+    });
+    chunk(&mut out, |out| out.extend(encode_head(&summary.head)));
+    out
+}
+
+fn decode_summary(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<Summary> {
+    Ok(Summary {
+        head: decode_head(head.get(7)?, bodies.take()?)?,
+        parties: head.get(8)?,
+        seq: head.get(9)?,
+        position: head.get(10)?,
+        data: head.get(15)?,
+        files: FilesSent { count: head.get_or_default(19)?, bytes: head.get_or_default(20)? },
+        asks: head.get(24)?,
+    })
+}

@@ -1,0 +1,138 @@
+//! The public part of the configuration, as an edge receives it. The configuration's own types are encoded by
+//! hand, so that they carry no field numbers.
+
+use super::{Fields, Writer};
+use crate::center::{FIELD_KINDS, FieldKind, FormField, Gms, Hours, Label, Repeats, Secret, Upstream};
+use crate::codec::{Decoded, Keys, Peer, Row, nested};
+
+/// The part of the configuration that the public API needs.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct PublicCenter {
+    #[peer(5)]
+    pub version: u64,
+    #[peer(6)]
+    pub services: Vec<PublicService>,
+    #[peer(10)]
+    pub gms: Option<Gms>,
+}
+
+/// The part of a service that the public API needs. The first release sends only its name and access rules.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PublicService {
+    pub name: String,
+    /// Whether anonymous customers may create sessions.
+    pub anonymous: bool,
+    /// Verifies signed identities.
+    pub identity_key: Option<Secret>,
+    pub title: Option<String>,
+    pub greeting: Option<Label>,
+    /// `None` if it is always open.
+    pub hours: Option<Hours>,
+    /// The form that customers fill in before a conversation.
+    pub fields: Vec<FormField>,
+    /// The Genesys Mobile Services server that runs beside this one.
+    pub gms: Option<Upstream>,
+}
+
+nested!(Peer: Gms, Hours, Upstream);
+
+/// Older releases read only the default greeting (6), so translations have their own key (16).
+impl Row<Peer> for PublicService {
+    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16]);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        row.put(1, &self.name);
+        row.put(3, &self.anonymous);
+        self.identity_key.iter().for_each(|secret| row.str(4, secret));
+        row.put(5, &self.title);
+        self.greeting.iter().for_each(|label| row.str(6, label.text([])));
+        row.put(7, &self.hours);
+        row.put(8, &self.fields);
+        row.put(9, &self.gms);
+        if let Some(label) = self.greeting.as_ref().filter(|label| label.0.keys().any(|key| !key.is_empty())) {
+            row.put(16, &label.0);
+        }
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        let translated = Some(Label(row.get(16)?)).filter(|label| !label.0.is_empty());
+        Ok(Self {
+            name: row.get(1)?,
+            anonymous: row.get(3)?,
+            identity_key: row.get::<Option<String>>(4)?.map(Into::into),
+            title: row.get(5)?,
+            greeting: translated.or(row.get::<Option<String>>(6)?.as_deref().map(Label::from)),
+            hours: row.get(7)?,
+            fields: row.get(8)?,
+            gms: row.get(9)?,
+        })
+    }
+}
+
+impl Row<Peer> for Upstream {
+    const KEYS: Keys = Keys::range(1, 2);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        row.put(1, &self.url);
+        row.put(2, &self.share);
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        Ok(Self { url: row.get(1)?, share: row.get(2)? })
+    }
+}
+
+impl Row<Peer> for Gms {
+    const KEYS: Keys = Keys::range(1, 4);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        row.put(1, &self.prefix);
+        row.put(2, &self.services);
+        row.put(3, &self.later);
+        row.put(4, &(self.repeats == Repeats::Trust));
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        let repeats = if row.get(4)? { Repeats::Trust } else { Repeats::Guess };
+        Ok(Self { prefix: row.get(1)?, services: row.get(2)?, later: row.get(3)?, repeats })
+    }
+}
+
+impl Row<Peer> for Hours {
+    const KEYS: Keys = Keys::range(1, 3);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        row.put(1, &self.zone);
+        row.rows(2, self.open.iter(), |row, (day, from, to)| {
+            row.put(1, day);
+            row.put(2, from);
+            row.put(3, to);
+        });
+        row.put(3, &self.closed);
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        let open = row.rows(2, |row| Ok((row.get(1)?, row.get(2)?, row.get(3)?)))?;
+        Ok(Self { zone: row.get(1)?, open, closed: row.get(3)? })
+    }
+}
+
+/// The kind is sent by name, and an unknown one is read as text.
+impl Row<Peer> for FormField {
+    const KEYS: Keys = Keys::range(1, 5);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        row.put(1, &self.name);
+        row.put(2, &self.label.0);
+        row.put(3, &FIELD_KINDS.iter().find(|(_, kind)| *kind == self.kind).map(|(name, _)| *name));
+        row.put(4, &self.required);
+        row.put(5, &self.choices);
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        let name: String = row.get_or_default(3)?;
+        let kind = FIELD_KINDS.iter().find(|(known, _)| *known == name).map_or(FieldKind::Text, |(_, kind)| *kind);
+        let (label, required, choices) = (Label(row.get(2)?), row.get(4)?, row.get(5)?);
+        Ok(Self { name: row.get(1)?, label, kind, required, choices })
+    }
+}

@@ -1,0 +1,173 @@
+//! The messages of a connection's stream: how it opens, what goes up to the owner, and what comes down. Only
+//! the opening names the session.
+
+use std::sync::Arc;
+
+use bytes::Bytes;
+
+use super::frame::{Chunks, chunk, get_event, message, put_event};
+use super::{Fields, KIND, PeerError, Writer};
+use crate::agent::event::AgentEvent;
+use crate::codec::{Decoded, Keys, Peer, Redacted, Row};
+use crate::session::event::Event;
+use crate::session::input::ActRequest;
+use crate::shard::api::{Delivery, Original, Principal, Receipt, RequestError};
+use crate::store::codec::{decode_agent_event, decode_event, encode_agent_event, encode_event};
+use crate::types::{AgentId, PartyId, Seq, SessionId};
+
+/// The kinds of [`Down`] whose content is a body.
+const EVENT: u64 = 3;
+const AGENT_EVENT: u64 = 6;
+
+/// The first message of a stream.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
+pub enum Open {
+    #[peer(1)]
+    Session { #[peer(2)] session: SessionId, #[peer(3)] who: Principal },
+    /// A stream of an agent's journal. The device counts as connected while it is open.
+    #[peer(2)]
+    Agent { #[peer(5)] agent: AgentId, #[peer(6)] device: String },
+}
+
+/// A message to the owner.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
+pub enum Up {
+    /// [`crate::shard::api::SessionRouter::submit`], as the principal that opened the stream.
+    #[peer(1)]
+    Submit { #[peer(7)] tag: u64, #[peer(8)] ask: ActRequest },
+    /// [`crate::shard::api::SessionRouter::detach`].
+    #[peer(2)]
+    Detach,
+    /// [`crate::shard::api::SessionRouter::attach`]. An agent's stream always starts at the current state.
+    #[peer(3)]
+    Attach { #[peer(4)] from: Seq },
+}
+
+/// A message from the owner: a [`Delivery`], or the status of the stream.
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
+pub enum Down {
+    /// The attach succeeded, and this is the last published event; 0 on an agent's stream.
+    #[peer(1)]
+    Attached(#[peer(2)] Seq),
+    #[peer(2)]
+    Answer { #[peer(3)] tag: u64, #[peer(flatten)] #[show] result: Result<Receipt, PeerError> },
+    /// An event that [`Down::event`] encoded, so that all streams share its bytes.
+    #[peer(3, skip)]
+    Event(Bytes),
+    #[peer(4)]
+    Typing { #[peer(6)] party: PartyId, #[peer(7)] on: bool, #[peer(8)] preview: Option<Arc<str>> },
+    #[peer(5)]
+    Ended { #[peer(9)] resume: bool },
+    #[peer(6, skip)]
+    Agent(#[show] AgentEvent),
+    /// The attach was rejected.
+    #[peer(7)]
+    Refused(#[peer(5)] #[show] PeerError),
+    /// This node is the owner and accepts [`Up`] messages.
+    #[peer(8)]
+    Opened,
+    #[peer(9)]
+    AgentEnded,
+    #[peer(10)]
+    Original(#[peer(flatten)] Original),
+}
+
+impl Down {
+    /// Encodes an event once for all streams.
+    #[must_use]
+    pub fn event(event: &Event) -> Self {
+        let mut body = Vec::new();
+        put_event(&mut body, event.seq, event, encode_event);
+        Self::Event(body.into())
+    }
+
+    /// Encodes the message.
+    #[must_use]
+    pub fn encode(&self) -> Bytes {
+        let mut out = message(|head| head.flatten(self));
+        if let Self::Event(body) = self {
+            chunk(&mut out, |out| out.extend_from_slice(body));
+        } else if let Self::Agent(event) = self {
+            chunk(&mut out, |out| put_event(out, event.seq, event, encode_agent_event));
+        }
+        out.into()
+    }
+
+    /// Decodes a message. A session's event is decoded only by [`Self::into_delivery`].
+    pub fn decode(bytes: &[u8]) -> Decoded<Self> {
+        let (head, mut bodies) = Chunks::open(bytes)?;
+        match head.get(KIND)? {
+            EVENT => Ok(Self::Event(Bytes::copy_from_slice(bodies.take()?))),
+            AGENT_EVENT => get_event(bodies.take()?, decode_agent_event).map(Self::Agent),
+            _ => head.flatten(),
+        }
+    }
+
+    /// The delivery to a connection on `session`; `None` for the status of the stream.
+    pub fn into_delivery(self, session: SessionId) -> Decoded<Option<Delivery>> {
+        Ok(Some(match self {
+            Self::Answer { tag, result } => {
+                Delivery::Answer { tag, result: result.map_err(RequestError::from) }
+            }
+            Self::Event(body) => Delivery::Event { session, event: Arc::new(get_event(&body, decode_event)?) },
+            Self::Typing { party, on, preview } => Delivery::Typing { session, party, on, preview },
+            Self::Original(original) => Delivery::Original { session, original },
+            Self::Ended { resume } => Delivery::Ended { session, resume },
+            Self::Agent(event) => Delivery::Agent(Arc::new(event)),
+            Self::AgentEnded => Delivery::AgentEnded,
+            Self::Attached(_) | Self::Refused(_) | Self::Opened => return Ok(None),
+        }))
+    }
+}
+
+impl From<Delivery> for Down {
+    fn from(delivery: Delivery) -> Self {
+        match delivery {
+            Delivery::Answer { tag, result } => {
+                Self::Answer { tag, result: result.map_err(PeerError::Refused) }
+            }
+            Delivery::Event { event, .. } => Self::event(&event),
+            Delivery::Typing { party, on, preview, .. } => Self::Typing { party, on, preview },
+            Delivery::Original { original, .. } => Self::Original(original),
+            Delivery::Ended { resume, .. } => Self::Ended { resume },
+            Delivery::Agent(event) => Self::Agent(Arc::unwrap_or_clone(event)),
+            Delivery::AgentEnded => Self::AgentEnded,
+        }
+    }
+}
+
+impl Row<Peer> for Result<Receipt, PeerError> {
+    const KEYS: Keys = Keys::of(&[4, 5]);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        match self {
+            Ok(receipt) => row.put(4, receipt),
+            Err(error) => row.put(5, error),
+        }
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        if row.has(5) { row.get(5).map(Err) } else { row.get(4).map(Ok) }
+    }
+}
+
+/// Hand-written, because the fields are not in key order.
+impl Row<Peer> for Original {
+    const KEYS: Keys = Keys::of(&[2, 8, 10]);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        row.put(2, &self.seq);
+        row.put(10, &self.until);
+        row.put(8, &self.text);
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        Ok(Self { seq: row.get(2)?, until: row.get(10)?, text: row.get(8)? })
+    }
+}

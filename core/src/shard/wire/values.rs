@@ -1,0 +1,129 @@
+//! Hand-written peer encodings of shared values. A missing or unknown actor, audience or role is an error: a
+//! default could grant more rights than the sender had.
+
+use super::{Fields, Writer};
+use crate::center::StaffRole;
+use crate::codec::{DecodeError, Decoded, Field, Keys, Peer, Row, nested, newtypes};
+use crate::session::content::Rich;
+use crate::session::event::{Actor, Target};
+use crate::session::input::BotAct;
+use crate::store::journal::Epoch;
+use crate::types::Audience;
+
+newtypes!(Epoch);
+nested!(Peer: Target);
+
+/// One key each for a party, a staff member, an integration and the system.
+impl Field<Peer> for Actor {
+    const WIDTH: u64 = 4;
+
+    fn put(&self, row: &mut Writer<'_>, key: u64) {
+        match self {
+            Self::Party(party) => row.put(key, party),
+            Self::Staff(agent) => row.put(key + 1, agent),
+            Self::Integration(name) => row.put(key + 2, name),
+            Self::System => row.put(key + 3, &true),
+        }
+    }
+
+    fn get(row: &Fields<'_>, key: u64) -> Decoded<Self> {
+        match (0..3).find(|offset| row.has(key + offset)) {
+            Some(0) => row.get(key).map(Self::Party),
+            Some(1) => row.get(key + 1).map(Self::Staff),
+            Some(_) => row.get(key + 2).map(Self::Integration),
+            None => row.get::<bool>(key + 3)?.then_some(Self::System).ok_or(DecodeError::Missing(key)),
+        }
+    }
+}
+
+/// A code, and the party of a direct message.
+impl Field<Peer> for Audience {
+    const WIDTH: u64 = 2;
+
+    fn put(&self, row: &mut Writer<'_>, key: u64) {
+        let code = match self {
+            Self::All => 0,
+            Self::Staff => 1,
+            Self::Supervisors => 2,
+            Self::Only(party) => {
+                row.put(key + 1, party);
+                3
+            }
+            Self::Nobody => 4,
+        };
+        row.u64(key, code);
+    }
+
+    fn get(row: &Fields<'_>, key: u64) -> Decoded<Self> {
+        match row.get(key)? {
+            0 => Ok(Self::All),
+            1 => Ok(Self::Staff),
+            2 => Ok(Self::Supervisors),
+            3 => row.get(key + 1).map(Self::Only),
+            4 => Ok(Self::Nobody),
+            value => Err(DecodeError::Unknown { field: key, value }),
+        }
+    }
+}
+
+/// An element of a list of roles.
+impl Row<Peer> for StaffRole {
+    const KEYS: Keys = Keys::of(&[1]);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        let code = match self {
+            Self::Agent => 0,
+            Self::Supervisor => 1,
+            Self::Admin => 2,
+        };
+        row.u64(1, code);
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        match row.get(1)? {
+            0 => Ok(Self::Agent),
+            1 => Ok(Self::Supervisor),
+            2 => Ok(Self::Admin),
+            value => Err(DecodeError::Unknown { field: 1, value }),
+        }
+    }
+}
+
+impl Row<Peer> for Target {
+    const KEYS: Keys = Keys::of(&[1, 2]);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        match self {
+            Self::Agent(agent) => row.put(1, agent),
+            Self::Queue(queue) => row.put(2, queue),
+        }
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        if row.has(2) { row.get(2).map(Self::Queue) } else { row.get(1).map(Self::Agent) }
+    }
+}
+
+/// Uses the field numbers of an act. The variant follows from the keys that are present.
+impl Row<Peer> for BotAct {
+    const KEYS: Keys = Keys::of(&[10, 20, 28, 29, 30]);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        match self {
+            Self::Say(text) => row.put(10, text),
+            Self::Show(text, rich) => {
+                row.put(10, text);
+                row.put(28, rich);
+            }
+            Self::Set(set) => row.put(20, set),
+        }
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        Ok(match (row.get(10)?, row.get::<Option<Box<Rich>>>(28)?) {
+            (Some(text), None) => Self::Say(text),
+            (Some(text), Some(rich)) => Self::Show(text, rich),
+            (None, _) => Self::Set(row.get(20)?),
+        })
+    }
+}

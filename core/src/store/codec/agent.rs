@@ -1,0 +1,60 @@
+//! The stored form of an agent's events and checkpoint.
+
+use super::{Fields, KIND, UNKNOWN, VERSION, Writer, parse};
+use crate::agent::event::{AgentEvent, AgentEventKind, Held};
+use crate::agent::{AgentDay, Past};
+use crate::codec::{Decoded, Keys, Kinds, Row, Store};
+use crate::session::event::UnknownEvent;
+use crate::types::{ReservationId, Seq};
+
+/// Appends an event to `out`. Its `seq` is stored in the row's key.
+pub fn encode_agent_event(event: &AgentEvent, out: &mut Vec<u8>) {
+    if let AgentEventKind::Unknown(UnknownEvent(row)) = &event.what {
+        return out.extend_from_slice(row);
+    }
+    Writer::row(VERSION, out, |row| {
+        row.u64(KIND, event.what.kind());
+        row.put(2, &event.at);
+        row.put(3, &event.id);
+        event.what.write_fields(row);
+    });
+}
+
+/// Decodes the event that is stored at `seq`. An unknown kind is kept as raw bytes.
+///
+/// # Errors
+/// The row is damaged, or a known kind has an unknown code, whose meaning must not be guessed.
+pub fn decode_agent_event(seq: Seq, bytes: &[u8]) -> Decoded<AgentEvent> {
+    let row = parse(bytes)?;
+    let (at, id, kind) = (row.get(2)?, row.get(3)?, row.get(KIND)?);
+    let is_known = kind != UNKNOWN && AgentEventKind::has_kind(kind);
+    let what = if is_known { row.flatten()? } else { AgentEventKind::Unknown(UnknownEvent(bytes.to_vec())) };
+    Ok(AgentEvent { seq, at, id, what })
+}
+
+/// Appends a checkpoint to `out`.
+pub fn encode_agent(day: &AgentDay, out: &mut Vec<u8>) {
+    Writer::row(VERSION, out, |row| row.flatten(day.saved()));
+}
+
+/// Decodes a checkpoint.
+pub fn decode_agent(bytes: &[u8]) -> Decoded<AgentDay> {
+    parse(bytes)?.flatten().map(AgentDay::open)
+}
+
+/// A denied reservation is written in full, with a flag; any other only by its id.
+impl Row<Store> for (ReservationId, Past) {
+    const KEYS: Keys = Keys::of(&[1, 6]).union(<Held as Row<Store>>::KEYS);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        row.put(1, &self.0);
+        if let Past::Denied(held) = &self.1 {
+            row.flatten(held);
+            row.put(6, &true);
+        }
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        Ok((row.get(1)?, if row.get(6)? { Past::Denied(row.flatten()?) } else { Past::Over }))
+    }
+}

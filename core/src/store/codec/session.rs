@@ -1,0 +1,178 @@
+//! The stored form of a session's events, checkpoint and record head.
+
+use super::{Fields, KIND, UNKNOWN, VERSION, Writer, encode, parse};
+use crate::codec::{DecodeError, Decoded, Field, Keys, Kinds, Row, Store};
+use crate::session::event::{Actor, Entered, Event, EventKind, Notice, StepState, Target, UnknownEvent};
+use crate::session::{Head, IdleTimes, Session};
+use crate::types::{Audience, Seq, SessionId};
+
+/// The kind of [`EventKind::Notice`], and the key of the notice's own kind.
+const NOTICE: u64 = 7;
+const NOTICE_KIND: u64 = 15;
+
+/// Appends an event to `out`. Its `seq` is stored in the row's key.
+pub fn encode_event(event: &Event, out: &mut Vec<u8>) {
+    if let EventKind::Unknown(UnknownEvent(row)) = &event.what
+        && !row.is_empty()
+    {
+        return out.extend_from_slice(row);
+    }
+    Writer::row(VERSION, out, |row| {
+        row.u64(KIND, event.what.kind());
+        row.put(2, &event.at);
+        row.put(3, &event.by);
+        row.put(6, &event.audience);
+        row.put(8, &event.id);
+        row.put(35, &(event.masked > 0).then_some(event.masked));
+        event.what.write_fields(row);
+    });
+}
+
+/// Decodes the event that is stored at `seq`. An unknown kind of event or notice is kept as raw bytes.
+///
+/// # Errors
+/// The row is damaged, or a known kind has an unknown code, whose meaning must not be guessed.
+pub fn decode_event(seq: Seq, bytes: &[u8]) -> Decoded<Event> {
+    let row = parse(bytes)?;
+    Ok(Event {
+        seq,
+        at: row.get(2)?,
+        by: row.get(3)?,
+        audience: row.get(6)?,
+        id: row.get(8)?,
+        masked: row.get_or_default(35)?,
+        what: if is_known(&row)? { row.flatten()? } else { EventKind::Unknown(UnknownEvent(bytes.to_vec())) },
+    })
+}
+
+fn is_known(row: &Fields<'_>) -> Decoded<bool> {
+    Ok(match row.get(KIND)? {
+        UNKNOWN => false,
+        NOTICE => <Notice as Kinds<Store>>::has_kind(row.get(NOTICE_KIND)?),
+        kind => EventKind::has_kind(kind),
+    })
+}
+
+/// Appends a checkpoint to `out`.
+pub fn encode_session(session: &Session, out: &mut Vec<u8>) {
+    Writer::row(VERSION, out, |row| {
+        row.flatten(session);
+        row.put(30, &session.idle.alert_after);
+        row.put(31, &session.idle.close_after);
+        if let Some(flow) = &session.flow {
+            row.put(32, &flow.own);
+        }
+        row.put(33, &session.idle.alerted_twice);
+    });
+}
+
+/// Decodes a checkpoint.
+pub fn decode_session(bytes: &[u8]) -> Decoded<Session> {
+    let row = parse(bytes)?;
+    let mut session: Session = row.flatten()?;
+    session.idle = IdleTimes { alert_after: row.get(30)?, close_after: row.get(31)?, alerted_twice: row.get(33)? };
+    if let Some(flow) = &mut session.flow {
+        flow.own = row.get(32)?;
+    }
+    Ok(session)
+}
+
+/// Encodes a record head. The session's id is stored in the row's key.
+#[must_use]
+pub fn encode_head(head: &Head) -> Vec<u8> {
+    encode(|row| row.flatten(head))
+}
+
+/// Decodes the record head of session `id`.
+pub fn decode_head(id: SessionId, bytes: &[u8]) -> Decoded<Head> {
+    Ok(Head { id, ..parse(bytes)?.flatten()? })
+}
+
+/// One key each for a party, a staff member and an integration; none for the system.
+impl Field<Store> for Actor {
+    const WIDTH: u64 = 3;
+
+    fn put(&self, row: &mut Writer<'_>, key: u64) {
+        match self {
+            Self::Party(party) => row.put(key, party),
+            Self::Staff(agent) => row.put(key + 1, agent),
+            Self::Integration(name) => row.put(key + 2, name),
+            Self::System => {}
+        }
+    }
+
+    fn get(row: &Fields<'_>, key: u64) -> Decoded<Self> {
+        match (0..3).find(|offset| row.has(key + offset)) {
+            Some(0) => row.get(key).map(Self::Party),
+            Some(1) => row.get(key + 1).map(Self::Staff),
+            Some(_) => row.get(key + 2).map(Self::Integration),
+            None => Ok(Self::System),
+        }
+    }
+}
+
+/// A code, omitted for `All`, and the party of a direct message. An unknown code is an error, never `All`.
+impl Field<Store> for Audience {
+    const WIDTH: u64 = 2;
+
+    fn put(&self, row: &mut Writer<'_>, key: u64) {
+        match self {
+            Self::All => {}
+            Self::Staff => row.u64(key, 1),
+            Self::Supervisors => row.u64(key, 2),
+            Self::Only(party) => row.put(key, &(3_u64, *party)),
+            Self::Nobody => row.u64(key, 4),
+        }
+    }
+
+    fn get(row: &Fields<'_>, key: u64) -> Decoded<Self> {
+        match row.get(key)? {
+            None => Ok(Self::All),
+            Some(1) => Ok(Self::Staff),
+            Some(2) => Ok(Self::Supervisors),
+            Some(3) => row.get(key + 1).map(Self::Only),
+            Some(4) => Ok(Self::Nobody),
+            Some(value) => Err(DecodeError::Unknown { field: key, value }),
+        }
+    }
+}
+
+/// The variant follows from the keys that are present: a result, a flow, or neither.
+impl Row<Store> for StepState {
+    const KEYS: Keys = Keys::of(&[25]).disjoint_union(Entered::KEYS, "key 25 holds a step's result");
+
+    fn write(&self, row: &mut Writer<'_>) {
+        match self {
+            Self::Begun => {}
+            Self::Entered(entered) => entered.write(row),
+            Self::Done(result) => row.put(25, result),
+        }
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        Ok(match (row.get(25)?, row.get::<Option<String>>(50)?) {
+            (Some(result), _) => Self::Done(result),
+            (None, Some(_)) => Self::Entered(Box::new(row.flatten()?)),
+            (None, None) => Self::Begun,
+        })
+    }
+
+    fn level(&self) -> u32 {
+        if let Self::Entered(entered) = self { Row::level(&**entered) } else { 0 }
+    }
+}
+
+impl Row<Store> for Target {
+    const KEYS: Keys = Keys::of(&[26, 30]);
+
+    fn write(&self, row: &mut Writer<'_>) {
+        match self {
+            Self::Agent(agent) => row.put(30, agent),
+            Self::Queue(queue) => row.put(26, queue),
+        }
+    }
+
+    fn read(row: &Fields<'_>) -> Decoded<Self> {
+        if row.has(30) { row.get(30).map(Self::Agent) } else { row.get(26).map(Self::Queue) }
+    }
+}

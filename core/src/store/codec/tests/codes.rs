@@ -1,0 +1,33 @@
+//! The numbers of enums without fields, most of which no golden line contains. Entries are only added.
+
+use crate::agent::event::{ReleaseWhy, Stage};
+use crate::codec::{Kinds, Store};
+use crate::session::content::{FieldInput, Kind};
+use crate::session::event::*;
+use crate::session::{Phase, RecordState};
+use crate::types::Role;
+
+#[track_caller]
+fn assert_codes<T: Kinds<Store>>(expected: &str) {
+    let codes: Vec<_> = T::KINDS.iter().map(|(code, name)| format!("{name}={code}")).collect();
+    assert_eq!(codes.join(" "), expected);
+}
+
+#[test]
+fn codes_keep_their_numbers() {
+    assert_codes::<Role>("Customer=0 Agent=1 Supervisor=2 Bot=3 Flow=4 System=5");
+    assert_codes::<LeaveReason>("Own=0 Absent=1 Removed=2 Closed=3 Idle=4 Transferred=5");
+    assert_codes::<AfterLeave>("Keep=0 CloseIfNoAgent=1 Close=2");
+    assert_codes::<OfferEnd>("Declined=0 TimedOut=1 Withdrawn=2 AgentGone=3");
+    assert_codes::<ConcludeWhy>("Done=0 Transferred=1 Left=2 TooLong=3");
+    assert_codes::<CloseWhy>("Asked=0 AfterLeave=1 Empty=2 LongestWait=3 Idle=4 Flow=5");
+    assert_codes::<StopWhy>("Done=0 TooLong=1");
+    assert_codes::<GoneWhy>("Sender=0 Staff=1 Rule=2");
+    assert_codes::<ReservationCommand>("Engage=0 Release=1");
+    assert_codes::<Phase>("Unborn=0 Online=1 Offline=2 Stopped=3");
+    assert_codes::<RecordState>("New=0 Open=1 Offline=2 Closed=3");
+    assert_codes::<Kind>("QuickReplies=1 List=2 Cards=3 Form=4 Time=5 Link=6 Media=7");
+    assert_codes::<FieldInput>("Text=1 Email=2 Phone=3 Number=4 Date=5 Choice=6");
+    assert_codes::<Stage>("Reserved=0 Offered=1 Engaged=2");
+    assert_codes::<ReleaseWhy>("Session=0 Denied=1");
+}

@@ -1,0 +1,256 @@
+//! Samples of session events and checkpoints, and their golden lines.
+
+use super::assert_golden;
+use super::session::{bytes, state_bytes};
+use crate::codec::tests::assert_covers;
+use crate::codec::{Kinds, Row, Store};
+use crate::session::content::Question;
+use crate::session::event::*;
+use crate::session::tests::content;
+use crate::session::{BotAt, Ended, Entry, FlowAt, IdleTimes, Offer, OwnStep, Past, Phase, Session, Work};
+use crate::store::codec::{decode_event, decode_session};
+use crate::types::file::FileId;
+use crate::types::*;
+
+pub(super) fn sample(what: EventKind) -> Event {
+    Event {
+        seq: Seq(3),
+        at: Time(1_700_000_000_123),
+        by: Actor::Party(PartyId(2)),
+        audience: Audience::Staff,
+        id: Some(MessageId("m-1".into())),
+        masked: 0,
+        what,
+    }
+}
+
+/// The events of the golden checkpoint, in order.
+fn samples() -> Vec<(&'static str, Event)> {
+    let map = |key: &str, value: &str| [(key.to_owned(), value.to_owned())].into();
+    let (reservation, agent) = (ReservationId(0xfeed_beef), AgentId("eve".into()));
+    let birth = SessionInit {
+        service: "chat".into(),
+        unit: "main".into(),
+        config: 7,
+        contact: map("email", "ann@example.org"),
+        identity: Some("sub-1".into()),
+        creator: Actor::Integration("crm".into()),
+        data: map("customer.topic", "billing"),
+    };
+    let party = Party {
+        id: PartyId(4),
+        role: Role::Supervisor,
+        nick: "Sam".into(),
+        agent: Some(AgentId("sam".into())),
+        audience: Audience::Supervisors,
+        holder: None,
+    };
+    let file = Notice::File {
+        file: "f1".into(),
+        name: "a.pdf".into(),
+        bytes: 1_234_567,
+        mime: "application/pdf".into(),
+    };
+    let custom = Notice::Custom { name: "cart".into(), data: "{\"total\":3}".into() };
+    let left =
+        EventKind::Left { party: PartyId(1), reason: LeaveReason::Absent, then: AfterLeave::CloseIfNoAgent };
+    let offered =
+        EventKind::Offered { reservation, agent: agent.clone(), queue: "support".into(), deadline: Time(99) };
+    let queued = EventKind::Queued { queue: "support".into(), priority: -3, since: Time(42) };
+    let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::TooLong };
+    let whats = vec![
+        ("created", EventKind::Created(birth)),
+        ("joined", EventKind::Joined(party)),
+        ("left", left),
+        ("away", EventKind::Away(PartyId(1))),
+        ("back", EventKind::Back(PartyId(1))),
+        ("message", EventKind::said("Zoë: \u{1F469}\u{200D}\u{1F680}\nשלום")),
+        ("notice-url", EventKind::Notice(Notice::Url("https://example.org/a".into()))),
+        ("notice-custom", EventKind::Notice(custom)),
+        ("notice-file", EventKind::Notice(file)),
+        ("notice-nick", EventKind::Notice(Notice::Nick("Annie".into()))),
+        ("notice-read", EventKind::Notice(Notice::Read(Seq(12)))),
+        ("data", EventKind::Data { set: map("staff.vip", "yes"), removed: vec!["customer.topic".into()] }),
+        ("step-begun", EventKind::Step { step: "queue".into(), state: StepState::Begun }),
+        ("step-done", EventKind::Step { step: "queue".into(), state: StepState::Done("served".into()) }),
+        ("queued", queued),
+        ("offered", offered),
+        ("offer-ended", EventKind::OfferEnded { reservation, why: OfferEnd::TimedOut }),
+        ("assigned", EventKind::Assigned { reservation, agent: agent.clone() }),
+        ("concluded", concluded),
+        ("transferred-agent", EventKind::Transferred(Target::Agent(agent))),
+        ("transferred-queue", EventKind::Transferred(Target::Queue("billing".into()))),
+        ("disposition", EventKind::Disposition { code: "solved".into() }),
+        ("note", EventKind::Note { text: "called back".into() }),
+        ("idle-alert", EventKind::IdleAlert { closes_at: Time(77) }),
+        ("closed", EventKind::Closed { why: CloseWhy::LongestWait }),
+        ("stopped", EventKind::Stopped { why: StopWhy::TooLong }),
+        ("settled", EventKind::Settled { reservation, errand: ReservationCommand::Release }),
+    ];
+    let mut events: Vec<_> = whats.into_iter().map(|(name, what)| (name, sample(what))).collect();
+    let message = || EventKind::said("x");
+    let bare = Event { by: Actor::System, audience: Audience::All, id: None, ..sample(message()) };
+    events.push(("by-system-for-all", bare));
+    events.push(("by-staff", Event { by: Actor::Staff(AgentId("eve".into())), ..sample(message()) }));
+    events.push(("by-integration", Event { by: Actor::Integration("crm".into()), ..sample(message()) }));
+    events.push(("for-one", Event { audience: Audience::Only(PartyId(9)), ..sample(message()) }));
+    events.push(("for-nobody", Event { audience: Audience::Nobody, ..sample(message()) }));
+    events
+}
+
+/// An invited customer, who has a holder.
+fn invited() -> (&'static str, Event) {
+    let holder = Some(MessageId("join-1".into()));
+    let (id, role, audience) = (PartyId(1), Role::Customer, Audience::All);
+    let party = Party { id, role, nick: "Kim".into(), agent: None, audience, holder };
+    ("joined-by-invitation", sample(EventKind::Joined(party)))
+}
+
+/// Structured messages.
+fn rich() -> Vec<(String, Event)> {
+    let say = |rich| sample(EventKind::Message { text: "in words".into(), rich: Some(Box::new(rich)) });
+    content::samples().into_iter().map(|(name, rich)| (format!("message-{name}"), say(rich))).collect()
+}
+
+/// A step of a custom flow.
+fn entered() -> (&'static str, Event) {
+    let entered = Entered {
+        flow: "main".into(),
+        idle_alert_after: Some(60_000),
+        idle_close_after: Some(30_000),
+        prefer: Some(AgentId("eve".into())),
+        request: [("call".to_owned(), "crm".to_owned())].into(),
+        bot: Some("faq".into()),
+    };
+    let state = StepState::Entered(Box::new(entered));
+    ("step-entered", sample(EventKind::Step { step: "queue".into(), state }))
+}
+
+/// A message with two masked values.
+fn masked() -> (&'static str, Event) {
+    ("masked", Event { masked: 2, ..sample(EventKind::said("x")) })
+}
+
+/// A deleted file.
+fn gone() -> (&'static str, Event) {
+    ("file-gone", sample(EventKind::FileGone { file: Seq(4), why: GoneWhy::Staff }))
+}
+
+fn full_session() -> Session {
+    let mut session = Session::new(SessionId([7; 16]));
+    for (at, (_, event)) in samples().into_iter().enumerate() {
+        let over = matches!(event.what, EventKind::Stopped { .. } | EventKind::Closed { .. });
+        if !over {
+            session.apply(&Event { seq: Seq(at as u64 + 1), ..event });
+        }
+    }
+    assert_eq!(session.phase(), Phase::Online);
+    session
+}
+
+/// Every sample. Add new ones here: `samples` also builds the golden checkpoint, and must not change.
+fn all_samples() -> Vec<(String, Event)> {
+    let plain = samples().into_iter().chain([invited(), gone(), entered(), masked()]);
+    plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
+}
+
+#[test]
+fn every_kind_of_event_and_notice_matches_its_golden_line() {
+    let (samples, unknown) = (all_samples(), EventKind::Unknown(UnknownEvent(Vec::new())));
+    let kinds = || samples.iter().map(|(_, event)| &event.what);
+    assert_covers::<Store, _>(kinds().chain([&unknown]));
+    let notices = kinds().filter_map(|kind| if let EventKind::Notice(notice) = kind { Some(notice) } else { None });
+    assert_covers::<Store, Notice>(notices);
+    assert_golden("session_event_v1.hex", &samples, bytes, |row| decode_event(Seq(3), row));
+}
+
+/// Kinds up to 22 are released, and a released level never grows.
+#[test]
+fn released_events_keep_their_levels_and_new_kinds_require_level_3() {
+    for (name, event) in all_samples() {
+        let is_level_2 = name == "file-gone" || name.starts_with("message-");
+        assert_eq!(event.what.level() == 2, is_level_2, "{name}");
+        assert!(event.what.kind() <= 22 || event.what.level() >= 3, "`{name}` needs `level = 3`");
+    }
+}
+
+#[test]
+fn a_checkpoint_keeps_the_open_question() {
+    for (name, event) in rich() {
+        let mut session = full_session();
+        session.apply(&Event { seq: Seq(99), audience: Audience::All, ..event });
+        assert_eq!(decode_session(&state_bytes(&session)), Ok(session), "{name}");
+    }
+}
+
+/// A state with every optional field that `full_session` leaves empty.
+fn session_with_optional_fields() -> Session {
+    let (mut session, agent) = (full_session(), AgentId("eve".into()));
+    let bot =
+        BotAt { name: "faq".into(), party: PartyId(5), turns: [Seq(8), Seq(9)].into(), since: Time(11) };
+    let own = OwnStep {
+        flow: "main".into(),
+        seq: Seq(7),
+        since: Time(10),
+        result: "ok".into(),
+        nick: "Kim".into(),
+        request: [("call".to_owned(), "crm".to_owned())].into(),
+        bot: Some(bot),
+        repeats: 2,
+    };
+    let own = Some(Box::new(own));
+    session.flow = Some(FlowAt { step: "ask".into(), begun: true, said: true, said_at: Time(12), own });
+    session.idle = IdleTimes { alert_after: Some(13), close_after: Some(14), alerted_twice: true };
+    session.idle_closes = Some(Time(15));
+    session.closed = Some(Ended { at: Time(16), why: CloseWhy::Idle });
+    session.stopped = Some((Time(17), Seq(18)));
+    let (choices, fields) = (vec![("y".into(), "Yes".into())], vec![("mail".into(), true)]);
+    session.question = Some(Box::new(Question { seq: Seq(19), choices, multiple: true, fields }));
+    session.present[0].away = Some(Time(20));
+    let (id, role, audience) = (PartyId(6), Role::Agent, Audience::Only(PartyId(4)));
+    session.past.push_back(Past { id, role, agent: Some(agent.clone()), audience, until: Some(Seq(21)) });
+    let (reservation, errand) = (ReservationId(22), ReservationCommand::Engage);
+    session.line.outbox.push(Entry { reservation, agent: agent.clone(), errand, seq: Seq(23) });
+    session.line.offer = Some(Offer { reservation, agent: agent.clone(), deadline: Time(24) });
+    session.line.work = Some(Work { reservation: ReservationId(25), agent: AgentId("sam".into()) });
+    (session.line.prefer, session.line.avoid) = (Some(agent), vec![AgentId("ann".into())]);
+    session
+}
+
+fn session_with_files() -> Session {
+    let id = FileId { key: 9, sha256: [3; 32], scanned: true }.to_string();
+    let mut session = full_session();
+    for (seq, audience) in [(101, Audience::All), (102, Audience::Only(PartyId(9)))] {
+        let (name, mime) = ("a.pdf".into(), "application/pdf".into());
+        let what = EventKind::Notice(Notice::File { file: id.clone(), name, bytes: 1_234_567, mime });
+        session.apply(&Event { seq: Seq(seq), audience, ..sample(what) });
+    }
+    session
+}
+
+#[test]
+fn checkpoints_match_their_golden_lines() {
+    // Older checkpoints lack the fields that were added since.
+    let mut older = full_session();
+    older.line.sent = false;
+    older.flow.iter_mut().for_each(|at| at.said_at = Time(0));
+    let mut oldest = older.clone();
+    oldest.line.ended.clear();
+    for (file, samples) in [
+        ("session_state_v1.hex", vec![("full", oldest), ("full_with_ended", older), ("full_with_sent", full_session())]),
+        ("session_files_v1.hex", vec![("with_files", session_with_files())]),
+        ("session_optional_v1.hex", vec![("with_optional_fields", session_with_optional_fields())]),
+    ] {
+        assert_golden(file, &samples, state_bytes, decode_session);
+    }
+}
+
+#[test]
+fn debug_output_contains_no_user_text() {
+    let states = [full_session(), session_with_files(), session_with_optional_fields()];
+    let printed = format!("{:?} {states:?} {:?}", all_samples(), full_session().head());
+    let texts = "Zoë|Sam|Kim|Annie|example.org|sub-1|customer.topic|total|a.pdf|called back|in words|Yes|order";
+    for text in texts.split('|') {
+        assert!(!printed.contains(text), "`{text}` is printed");
+    }
+}

@@ -1,0 +1,51 @@
+//! The encoding of identifiers and times, which is the same in both formats.
+
+use std::collections::VecDeque;
+
+use super::{AgentId, Audience, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
+use crate::codec::{Decoded, Field, Fields, Peer, Store, Writer, newtypes, not_redacted};
+
+not_redacted!(AgentId, Audience, MessageId, PartyId, ReservationId, Seq, SessionId, Time);
+newtypes!(AgentId, MessageId, PartyId, ReservationId, Seq, Time);
+
+impl<F> Field<F> for SessionId {
+    fn put(&self, row: &mut Writer<'_, F>, key: u64) {
+        row.put(key, &u128::from_be_bytes(self.0));
+    }
+
+    fn get(row: &Fields<'_, F>, key: u64) -> Decoded<Self> {
+        Ok(Self(row.get::<u128>(key)?.to_be_bytes()))
+    }
+}
+
+/// A list of strings.
+macro_rules! agent_lists {
+    ($($format:ty),+) => {$(
+        impl Field<$format> for Vec<AgentId> {
+            fn put(&self, row: &mut Writer<'_, $format>, key: u64) {
+                row.strings(key, self.iter().map(|agent| agent.0.as_str()));
+            }
+            fn get(row: &Fields<'_, $format>, key: u64) -> Decoded<Self> {
+                Ok(row.strings(key)?.into_iter().map(AgentId).collect())
+            }
+        }
+    )+};
+}
+
+agent_lists!(Store, Peer);
+
+/// A list of rows, each with the value as field 1.
+macro_rules! lists_of_values {
+    ($($value:ty),+) => {$(
+        impl Field<Store> for VecDeque<$value> {
+            fn put(&self, row: &mut Writer<'_, Store>, key: u64) {
+                row.rows(key, self.iter(), |row, value| row.put(1, value));
+            }
+            fn get(row: &Fields<'_, Store>, key: u64) -> Decoded<Self> {
+                row.rows(key, |row| row.get(1))
+            }
+        }
+    )+};
+}
+
+lists_of_values!(ReservationId, Seq);

@@ -1,0 +1,211 @@
+//! Generates the implementations of `Row`, `Field` and `Kinds` for one format.
+
+use proc_macro2::TokenStream;
+use quote::quote;
+
+use super::model::{Field, Format, Model, Shape};
+
+/// The trait implementations for one model.
+pub fn impls(model: &Model) -> TokenStream {
+    let format = match model.format {
+        Format::Store => quote!(crate::codec::Store),
+        Format::Peer => quote!(crate::codec::Peer),
+    };
+    let generator = Generator { model, format };
+    let kinds = model.is_enum.then(|| generator.kinds());
+    let main = if model.is_code() { generator.code() } else { generator.row() };
+    quote!(#kinds #main)
+}
+
+struct Generator<'a> {
+    model: &'a Model,
+    /// The path of the format's marker type.
+    format: TokenStream,
+}
+
+/// The fields that are written and read.
+fn encoded(shape: &Shape) -> impl Iterator<Item = &Field> {
+    shape.fields.iter().filter(|field| field.options.skip.is_none())
+}
+
+/// Whether the field is written and read without its type's `Field` implementation.
+const fn is_hand_written(field: &Field) -> bool {
+    field.options.put.is_some() && field.options.get.is_some()
+}
+
+impl Generator<'_> {
+    fn code(&self) -> TokenStream {
+        let (ident, format) = (&self.model.ident, &self.format);
+        let (read, level) = (self.read_variant(&quote!(key)), self.level());
+        quote! {
+            impl crate::codec::Field<#format> for #ident {
+                fn put(&self, row: &mut crate::codec::Writer<'_, #format>, key: u64) {
+                    row.u64(key, crate::codec::Kinds::<#format>::kind(self));
+                }
+                fn get(row: &crate::codec::Fields<'_, #format>, key: u64) -> crate::codec::Decoded<Self> {
+                    #read
+                }
+                #level
+            }
+        }
+    }
+
+    fn row(&self) -> TokenStream {
+        let (ident, format) = (&self.model.ident, &self.format);
+        let (write, read) = if let Some(tag) = self.model.options.tag {
+            let write = quote! {
+                row.u64(#tag, crate::codec::Kinds::<#format>::kind(self));
+                crate::codec::Kinds::<#format>::write_fields(self, row);
+            };
+            (write, self.read_variant(&quote!(#tag)))
+        } else {
+            let values = self.model.shapes.iter().map(Self::read);
+            (self.write_fields(), quote!(#(#values)*))
+        };
+        let (keys, level) = (self.keys(), self.level());
+        quote! {
+            impl crate::codec::Row<#format> for #ident {
+                const KEYS: crate::codec::Keys = #keys;
+                fn write(&self, row: &mut crate::codec::Writer<'_, #format>) {
+                    #write
+                }
+                fn read(row: &crate::codec::Fields<'_, #format>) -> crate::codec::Decoded<Self> {
+                    #read
+                }
+                #level
+            }
+            // Evaluates the constant, so that overlapping keys fail `cargo check`.
+            const _: crate::codec::Keys = <#ident as crate::codec::Row<#format>>::KEYS;
+            crate::codec::nested!(#format: #ident);
+        }
+    }
+
+    fn kinds(&self) -> TokenStream {
+        let (ident, format, shapes) = (&self.model.ident, &self.format, &self.model.shapes);
+        let numbers: Vec<_> = shapes.iter().map(|shape| shape.options.number).collect();
+        let names = shapes.iter().map(|shape| shape.ident.to_string());
+        let paths = shapes.iter().map(|shape| &shape.path);
+        let write_fields = self.write_fields();
+        quote! {
+            impl crate::codec::Kinds<#format> for #ident {
+                const KINDS: &'static [(u64, &'static str)] = &[#((#numbers, #names)),*];
+                fn kind(&self) -> u64 {
+                    match self { #(#paths { .. } => #numbers,)* }
+                }
+                fn write_fields(&self, row: &mut crate::codec::Writer<'_, #format>) {
+                    #write_fields
+                }
+            }
+        }
+    }
+
+    /// A `match self` with every encoded field bound.
+    fn for_each_shape(&self, body: impl Fn(&Shape) -> TokenStream) -> TokenStream {
+        let arms = self.model.shapes.iter().map(|shape| {
+            let (path, body) = (&shape.path, body(shape));
+            let bindings = encoded(shape).map(|Field { member, binding, .. }| quote!(#member: #binding));
+            quote!(#path { #(#bindings,)* .. } => { #body })
+        });
+        quote!(match self { #(#arms)* })
+    }
+
+    fn write_fields(&self) -> TokenStream {
+        self.for_each_shape(|shape| encoded(shape).map(Self::write_field).collect())
+    }
+
+    fn write_field(field: &Field) -> TokenStream {
+        let Field { binding, options, .. } = field;
+        let key = options.number;
+        match &options.put {
+            Some(put) => quote!(#put(#binding, row, #key);),
+            None if options.flatten && field.optional().is_some() => {
+                quote!(if let Some(value) = #binding { row.flatten(value); })
+            }
+            None if options.flatten => quote!(row.flatten(#binding);),
+            None if options.default || options.level.is_some() => {
+                quote!(if !crate::codec::is_default(#binding) { row.put(#key, #binding); })
+            }
+            None => quote!(row.put(#key, #binding);),
+        }
+    }
+
+    fn read_variant(&self, tag: &TokenStream) -> TokenStream {
+        let arms = self.model.shapes.iter().filter(|shape| shape.options.skip.is_none()).map(|shape| {
+            let (number, value) = (shape.options.number, Self::read(shape));
+            quote!(#number => #value,)
+        });
+        quote! {
+            match row.get::<u64>(#tag)? {
+                #(#arms)*
+                value => Err(crate::codec::DecodeError::Unknown { field: #tag, value }),
+            }
+        }
+    }
+
+    fn read(shape: &Shape) -> TokenStream {
+        let fields = shape.fields.iter().map(|field| {
+            let Field { member, options, .. } = field;
+            let key = options.number;
+            let value = match (&options.skip, &options.get) {
+                (Some(value), _) => quote!(#value),
+                (None, Some(get)) => quote!(#get(row, #key)?),
+                (None, None) if options.flatten && field.optional().is_some() => {
+                    quote!(if row.has(#key) { Some(row.flatten()?) } else { None })
+                }
+                (None, None) if options.flatten => quote!(row.flatten()?),
+                (None, None) if options.default || options.level.is_some() => quote!(row.get_or_default(#key)?),
+                (None, None) => quote!(row.get(#key)?),
+            };
+            quote!(#member: #value)
+        });
+        let path = &shape.path;
+        quote!(Ok(#path { #(#fields),* }))
+    }
+
+    fn level(&self) -> TokenStream {
+        let format = &self.format;
+        let of_field = |field: &Field| {
+            let binding = &field.binding;
+            let of_value = quote!(crate::codec::Field::<#format>::level(#binding));
+            match field.options.level {
+                Some(level) => quote!(if crate::codec::is_default(#binding) { 0 } else { #of_value.max(#level) }),
+                None if field.options.flatten && field.optional().is_some() => {
+                    quote!(#binding.as_ref().map_or(0, crate::codec::Row::<#format>::level))
+                }
+                None if field.options.flatten => quote!(crate::codec::Row::<#format>::level(#binding)),
+                None if is_hand_written(field) => quote!(0),
+                None => of_value,
+            }
+        };
+        let body = self.for_each_shape(|shape| {
+            let (level, fields) = (shape.options.level.unwrap_or(0), encoded(shape).map(of_field));
+            quote!(#level #(.max(#fields))*)
+        });
+        quote!(fn level(&self) -> u32 { #body })
+    }
+
+    /// A constant expression that panics if two fields of one struct or variant share a key.
+    fn keys(&self) -> TokenStream {
+        let format = &self.format;
+        let fixed = self.model.options.reserved.iter().chain(&self.model.options.tag);
+        let fixed = quote!(crate::codec::Keys::of(&[#(#fixed),*]));
+        let shapes = self.model.shapes.iter().map(|shape| {
+            let fields = encoded(shape).map(|field| {
+                let Field { member, ty, options, .. } = field;
+                let key = options.number;
+                let keys = if options.flatten {
+                    let ty = field.optional().unwrap_or_else(|| quote!(#ty));
+                    quote!(<#ty as crate::codec::Row<#format>>::KEYS)
+                } else if is_hand_written(field) {
+                    quote!(crate::codec::Keys::range(#key, 1))
+                } else {
+                    quote!(crate::codec::Keys::range(#key, <#ty as crate::codec::Field<#format>>::WIDTH))
+                };
+                let message = format!("`{}.{}` overlaps another field number", shape.ident, quote!(#member));
+                quote!(.disjoint_union(#keys, #message))
+            });
+            quote!(.union(#fixed #(#fields)*))
+        });
+        quote!(#fixed #(#shapes)*)
+    }
+}
