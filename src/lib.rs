@@ -49,5 +49,6 @@ pub mod outbound;
 pub mod tools;
 
 pub use holdfast_core::{
-    agent, center, codec, flow, limits, masking, metrics, routing, runtime, session, shard, store, text, types,
+    agent, center, codec, flow, limits, masking, metrics, routing, runtime, session, shard, store, text,
+    types,
 };

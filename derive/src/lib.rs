@@ -11,5 +11,7 @@ pub fn derive_row(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
 /// Implements `Debug` without user text. The `codec` module documents the attribute.
 #[proc_macro_derive(Redacted, attributes(show))]
 pub fn derive_redacted(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
-    row::redacted::derive(&syn::parse_macro_input!(input)).unwrap_or_else(syn::Error::into_compile_error).into()
+    row::redacted::derive(&syn::parse_macro_input!(input))
+        .unwrap_or_else(syn::Error::into_compile_error)
+        .into()
 }

@@ -44,4 +44,8 @@ pub enum AgentRefusal {
     #[error("{field}: {wants}")]
     #[peer(10)]
     Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] wants: &'static str },
+    /// The act would store an event that some node's release cannot read.
+    #[error("this requires storage level {required}")]
+    #[peer(11)]
+    LevelTooLow { #[peer(8)] required: u32 },
 }

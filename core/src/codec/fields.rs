@@ -100,7 +100,12 @@ impl<'a, F> Writer<'a, F> {
     }
 
     /// Writes a list of rows, unless it is empty.
-    pub fn rows<T>(&mut self, key: u64, items: impl ExactSizeIterator<Item = T>, fill: impl Fn(&mut Self, T)) {
+    pub fn rows<T>(
+        &mut self,
+        key: u64,
+        items: impl ExactSizeIterator<Item = T>,
+        fill: impl Fn(&mut Self, T),
+    ) {
         self.array(key, items, |row, item| row.map(|row| fill(row, item)));
     }
 

@@ -12,7 +12,8 @@ pub fn hex(bytes: &[u8]) -> String {
 
 /// Reads a golden file, relative to the repository. Each line is a name, a space and hexadecimal bytes.
 pub fn golden(file: &str) -> BTreeMap<String, Vec<u8>> {
-    let text = std::fs::read_to_string(format!("{}/../{file}", env!("CARGO_MANIFEST_DIR"))).unwrap_or_default();
+    let text =
+        std::fs::read_to_string(format!("{}/../{file}", env!("CARGO_MANIFEST_DIR"))).unwrap_or_default();
     let unhex = |hex: &str| -> Vec<u8> {
         (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()).collect()
     };
@@ -47,8 +48,13 @@ pub fn assert_golden<T: PartialEq + Debug>(
 #[track_caller]
 pub fn assert_covers<'a, F, T: Kinds<F> + 'a>(samples: impl IntoIterator<Item = &'a T>) {
     let seen: Vec<u64> = samples.into_iter().map(T::kind).collect();
-    let missing: Vec<_> = T::KINDS.iter().filter(|(kind, _)| !seen.contains(kind)).map(|(_, name)| name).collect();
-    assert!(missing.is_empty(), "add a sample and a golden line for {missing:?} of {}", std::any::type_name::<T>());
+    let missing: Vec<_> =
+        T::KINDS.iter().filter(|(kind, _)| !seen.contains(kind)).map(|(_, name)| name).collect();
+    assert!(
+        missing.is_empty(),
+        "add a sample and a golden line for {missing:?} of {}",
+        std::any::type_name::<T>()
+    );
 }
 
 #[rustfmt::skip]

@@ -78,4 +78,8 @@ pub enum Refusal {
     #[error("somebody else has used this invitation")]
     #[peer(19)]
     InvitationUsed,
+    /// The act would store an event that some node's release cannot read.
+    #[error("this requires storage level {required}")]
+    #[peer(26)]
+    LevelTooLow { #[peer(8)] required: u32 },
 }

@@ -153,7 +153,9 @@ impl Generator<'_> {
                     quote!(if row.has(#key) { Some(row.flatten()?) } else { None })
                 }
                 (None, None) if options.flatten => quote!(row.flatten()?),
-                (None, None) if options.default || options.level.is_some() => quote!(row.get_or_default(#key)?),
+                (None, None) if options.default || options.level.is_some() => {
+                    quote!(row.get_or_default(#key)?)
+                }
                 (None, None) => quote!(row.get(#key)?),
             };
             quote!(#member: #value)
@@ -168,7 +170,9 @@ impl Generator<'_> {
             let binding = &field.binding;
             let of_value = quote!(crate::codec::Field::<#format>::level(#binding));
             match field.options.level {
-                Some(level) => quote!(if crate::codec::is_default(#binding) { 0 } else { #of_value.max(#level) }),
+                Some(level) => {
+                    quote!(if crate::codec::is_default(#binding) { 0 } else { #of_value.max(#level) })
+                }
                 None if field.options.flatten && field.optional().is_some() => {
                     quote!(#binding.as_ref().map_or(0, crate::codec::Row::<#format>::level))
                 }

@@ -176,7 +176,8 @@ impl Model {
             return Ok(None);
         }
         let is_enum = matches!(input.data, Data::Enum(_));
-        let options = Options::parse(&input.attrs, format, if is_enum { ENUM_OPTIONS } else { STRUCT_OPTIONS })?;
+        let options =
+            Options::parse(&input.attrs, format, if is_enum { ENUM_OPTIONS } else { STRUCT_OPTIONS })?;
         let mut model = Self { ident: input.ident.clone(), format, is_enum, options, shapes: Vec::new() };
         match &input.data {
             Data::Struct(data) => {
@@ -201,7 +202,10 @@ impl Model {
         let options = Options::parse(&variant.attrs, self.format, VARIANT_OPTIONS)?;
         let Some(number) = options.number else { return Err(self.format.missing_number(&ident)) };
         if let Some(other) = self.shapes.iter().find(|other| other.options.number == Some(number)) {
-            return Err(Error::new_spanned(ident, format!("kind {number} is already used by `{}`", other.ident)));
+            return Err(Error::new_spanned(
+                ident,
+                format!("kind {number} is already used by `{}`", other.ident),
+            ));
         }
         if self.is_code() && !variant.fields.is_empty() {
             let message = format!("an enum with fields needs `#[{}(tag = 1)]`", self.format.attribute());
@@ -217,9 +221,10 @@ impl Model {
         let parse = |(field, member)| {
             let parsed = Field::parse(field, member, self.format, !self.is_enum)?;
             match parsed.options.number {
-                Some(number) if !used.insert(number) => {
-                    Err(Error::new_spanned(field, format!("field number {number} is already used or reserved")))
-                }
+                Some(number) if !used.insert(number) => Err(Error::new_spanned(
+                    field,
+                    format!("field number {number} is already used or reserved"),
+                )),
                 Some(_) | None => Ok(parsed),
             }
         };

@@ -42,7 +42,10 @@ fn a_variant_or_field_without_a_number_is_rejected() {
 
 #[test]
 fn invalid_options_are_rejected() {
-    assert_rejected("enum E { #[store(1)] A(#[store(2)] u64) }", "an enum with fields needs `#[store(tag = 1)]`");
+    assert_rejected(
+        "enum E { #[store(1)] A(#[store(2)] u64) }",
+        "an enum with fields needs `#[store(tag = 1)]`",
+    );
     assert_rejected("enum E { #[store(1, levle = 3)] A }", "expected one of: number, level, skip");
     assert_rejected("enum E { #[store(1, 2)] A }", "invalid use of `number`");
     assert_rejected("enum E { #[peer(1, level = 3)] A }", "`level` applies only to stored data");

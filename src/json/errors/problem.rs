@@ -156,6 +156,7 @@ impl From<AgentRefusal> for Problem {
             AgentRefusal::Malformed { field, wants } => {
                 return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
             }
+            AgentRefusal::LevelTooLow { .. } => return Code::LevelTooLow.into(),
             AgentRefusal::TooManyDevices { .. } => Code::TooMany,
             AgentRefusal::NotOpen | AgentRefusal::Ended | AgentRefusal::NotSignedIn => Code::NotSignedIn,
             AgentRefusal::NotReady
@@ -209,6 +210,7 @@ impl From<Refusal> for Problem {
             Refusal::NoTarget => Code::NoTarget,
             Refusal::NoDisposition => Code::NoDisposition,
             Refusal::Stale { .. } => Code::Behind,
+            Refusal::LevelTooLow { .. } => Code::LevelTooLow,
             Refusal::Rewound => Code::Rewound,
             Refusal::InvitationUsed => Code::InvitationUsed,
         };

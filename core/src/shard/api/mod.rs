@@ -449,9 +449,7 @@ pub enum ApplyError {
     Invalid(Vec<String>),
     /// Another version was applied in the meantime.
     #[error("version {current} is now active: fetch it, compare, and apply again")]
-    Conflict {
-        current: u64,
-    },
+    Conflict { current: u64 },
     /// The store failed, or the outcome is unknown.
     #[error(transparent)]
     Request(#[from] RequestError),

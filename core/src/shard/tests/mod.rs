@@ -2,6 +2,7 @@
 //! test moves. Each life of a node is one runtime; when it is dropped, nothing of that life goes on.
 
 mod late;
+mod level;
 pub(in crate::shard) mod life;
 mod list;
 mod many;

@@ -68,7 +68,13 @@ fn decode_page(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<EventPage> 
     for _ in 0..head.get::<u64>(6)? {
         events.push(get_event(bodies.take()?, decode_event)?.into());
     }
-    Ok(EventPage { events, next: head.get(3)?, more: head.get(4)?, phase: head.get(5)?, voices: head.get(16)? })
+    Ok(EventPage {
+        events,
+        next: head.get(3)?,
+        more: head.get(4)?,
+        phase: head.get(5)?,
+        voices: head.get(16)?,
+    })
 }
 
 /// The record's head is the only body.

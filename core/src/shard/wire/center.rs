@@ -49,7 +49,8 @@ impl Row<Peer> for PublicService {
         row.put(7, &self.hours);
         row.put(8, &self.fields);
         row.put(9, &self.gms);
-        if let Some(label) = self.greeting.as_ref().filter(|label| label.0.keys().any(|key| !key.is_empty())) {
+        if let Some(label) = self.greeting.as_ref().filter(|label| label.0.keys().any(|key| !key.is_empty()))
+        {
             row.put(16, &label.0);
         }
     }
@@ -131,7 +132,8 @@ impl Row<Peer> for FormField {
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
         let name: String = row.get_or_default(3)?;
-        let kind = FIELD_KINDS.iter().find(|(known, _)| *known == name).map_or(FieldKind::Text, |(_, kind)| *kind);
+        let kind =
+            FIELD_KINDS.iter().find(|(known, _)| *known == name).map_or(FieldKind::Text, |(_, kind)| *kind);
         let (label, required, choices) = (Label(row.get(2)?), row.get(4)?, row.get(5)?);
         Ok(Self { name: row.get(1)?, label, kind, required, choices })
     }

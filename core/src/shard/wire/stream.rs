@@ -115,7 +115,9 @@ impl Down {
             Self::Answer { tag, result } => {
                 Delivery::Answer { tag, result: result.map_err(RequestError::from) }
             }
-            Self::Event(body) => Delivery::Event { session, event: Arc::new(get_event(&body, decode_event)?) },
+            Self::Event(body) => {
+                Delivery::Event { session, event: Arc::new(get_event(&body, decode_event)?) }
+            }
             Self::Typing { party, on, preview } => Delivery::Typing { session, party, on, preview },
             Self::Original(original) => Delivery::Original { session, original },
             Self::Ended { resume } => Delivery::Ended { session, resume },

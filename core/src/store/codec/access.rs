@@ -20,7 +20,8 @@ pub fn encode_revocations(all: &[Revocation]) -> Vec<u8> {
 
 /// Decodes a list of revocations.
 pub fn decode_revocations(bytes: &[u8]) -> Decoded<Vec<Revocation>> {
-    parse(bytes)?.rows(1, |row| Ok(Revocation { agent: row.get(1)?, device: row.get(2)?, cutoff: row.get(3)? }))
+    parse(bytes)?
+        .rows(1, |row| Ok(Revocation { agent: row.get(1)?, device: row.get(2)?, cutoff: row.get(3)? }))
 }
 
 /// Encodes a binding; a removed one is a row without fields.

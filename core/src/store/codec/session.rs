@@ -70,7 +70,8 @@ pub fn encode_session(session: &Session, out: &mut Vec<u8>) {
 pub fn decode_session(bytes: &[u8]) -> Decoded<Session> {
     let row = parse(bytes)?;
     let mut session: Session = row.flatten()?;
-    session.idle = IdleTimes { alert_after: row.get(30)?, close_after: row.get(31)?, alerted_twice: row.get(33)? };
+    session.idle =
+        IdleTimes { alert_after: row.get(30)?, close_after: row.get(31)?, alerted_twice: row.get(33)? };
     if let Some(flow) = &mut session.flow {
         flow.own = row.get(32)?;
     }

@@ -10,7 +10,7 @@ use proptest::sample::select;
 
 use super::leaves::*;
 use super::refusals::*;
-use super::{round_trips, covers, kinds};
+use super::{covers, kinds, round_trips};
 use crate::agent::event::{Held, Stage};
 use crate::center::FilesSent;
 use crate::codec::Peer;

@@ -98,35 +98,44 @@ fn acts() -> Vec<(&'static str, Act)> {
     let notice = |notice| Act::Notice { notice, audience: Audience::Supervisors };
     let (file, name, mime) = ("f1".into(), "a.pdf".into(), "application/pdf".into());
     vec![
-("create", Act::Create { birth: a_birth().into(), customer: Some("Ann".into()), text: Some("hello".into()) }),
-("join", Act::Join {
-            role: Role::Supervisor,
-            nick: "Sam".into(),
-            agent: Some(AgentId("sam".into())),
-            audience: Audience::Staff,
-            holder: None,
-        }),
-("send", Act::say("Zo\u{eb}: \u{5E9}\u{5DC}", Audience::Only(PartyId(4)))),
-("notice-url", notice(Notice::Url("https://example.org/a".into()))),
-("notice-custom", notice(Notice::Custom { name: "cart".into(), data: "{}".into() })),
-("notice-file", notice(Notice::File { file, name, bytes: 1_234_567, mime })),
-("notice-nick", notice(Notice::Nick("Annie".into()))),
-("notice-read", notice(Notice::Read(Seq(12)))),
-("typing", Act::Typing { on: true, preview: Some("he".into()) }),
-("data", Act::Data { set: [("vip".to_owned(), "yes".to_owned())].into(), remove: vec!["topic".into()] }),
-("leave-keep", Act::Leave { then: AfterLeave::Keep }),
-("leave-close-if-no-agent", Act::Leave { then: AfterLeave::CloseIfNoAgent }),
-("leave-close", Act::Leave { then: AfterLeave::Close }),
-("remove", Act::Remove { party: PartyId(2) }),
-("close", Act::Close),
-("accept", Act::Accept { reservation: RESERVATION }),
-("decline", Act::Decline { reservation: RESERVATION }),
-("conclude", Act::Conclude { disposition: Some("solved".into()), note: Some("called".into()) }),
-("transfer-agent", Act::Transfer { target: Target::Agent(ann()) }),
-("transfer-queue", Act::Transfer { target: Target::Queue("billing".into()) }),
-("note", Act::Note { text: "called back".into() }),
-("disposition", Act::Disposition { code: "solved".into() }),
-("remove-file", Act::RemoveFile { file: Seq(12) }),
+        (
+            "create",
+            Act::Create { birth: a_birth().into(), customer: Some("Ann".into()), text: Some("hello".into()) },
+        ),
+        (
+            "join",
+            Act::Join {
+                role: Role::Supervisor,
+                nick: "Sam".into(),
+                agent: Some(AgentId("sam".into())),
+                audience: Audience::Staff,
+                holder: None,
+            },
+        ),
+        ("send", Act::say("Zo\u{eb}: \u{5E9}\u{5DC}", Audience::Only(PartyId(4)))),
+        ("notice-url", notice(Notice::Url("https://example.org/a".into()))),
+        ("notice-custom", notice(Notice::Custom { name: "cart".into(), data: "{}".into() })),
+        ("notice-file", notice(Notice::File { file, name, bytes: 1_234_567, mime })),
+        ("notice-nick", notice(Notice::Nick("Annie".into()))),
+        ("notice-read", notice(Notice::Read(Seq(12)))),
+        ("typing", Act::Typing { on: true, preview: Some("he".into()) }),
+        (
+            "data",
+            Act::Data { set: [("vip".to_owned(), "yes".to_owned())].into(), remove: vec!["topic".into()] },
+        ),
+        ("leave-keep", Act::Leave { then: AfterLeave::Keep }),
+        ("leave-close-if-no-agent", Act::Leave { then: AfterLeave::CloseIfNoAgent }),
+        ("leave-close", Act::Leave { then: AfterLeave::Close }),
+        ("remove", Act::Remove { party: PartyId(2) }),
+        ("close", Act::Close),
+        ("accept", Act::Accept { reservation: RESERVATION }),
+        ("decline", Act::Decline { reservation: RESERVATION }),
+        ("conclude", Act::Conclude { disposition: Some("solved".into()), note: Some("called".into()) }),
+        ("transfer-agent", Act::Transfer { target: Target::Agent(ann()) }),
+        ("transfer-queue", Act::Transfer { target: Target::Queue("billing".into()) }),
+        ("note", Act::Note { text: "called back".into() }),
+        ("disposition", Act::Disposition { code: "solved".into() }),
+        ("remove-file", Act::RemoveFile { file: Seq(12) }),
     ]
 }
 
@@ -136,7 +145,8 @@ pub(super) fn an_ask(act: Act) -> ActRequest {
 
 /// Every act, every kind of actor, and the optional fields.
 pub(super) fn asks() -> Vec<(String, ActRequest)> {
-    let mut asks: Vec<_> = acts().into_iter().map(|(name, act)| (format!("ask-{name}"), an_ask(act))).collect();
+    let mut asks: Vec<_> =
+        acts().into_iter().map(|(name, act)| (format!("ask-{name}"), an_ask(act))).collect();
     let others = [Actor::Staff(ann()), Actor::Integration("crm".into()), Actor::System];
     asks.extend(others.map(|by| {
         let name = format!("ask-by-{}", by_kind(&by));

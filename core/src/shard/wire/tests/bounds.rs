@@ -25,7 +25,11 @@ fn survives<T: Message>(samples: Vec<(String, T)>) {
     for (name, value) in samples {
         let bytes = value.bytes();
         for end in 0..bytes.len() {
-            assert!(T::read_all(&bytes[..end]).is_err(), "{name}: {end} of {} bytes are no message", bytes.len());
+            assert!(
+                T::read_all(&bytes[..end]).is_err(),
+                "{name}: {end} of {} bytes are no message",
+                bytes.len()
+            );
         }
         let mut damaged = bytes.to_vec();
         for at in 0..damaged.len() {

@@ -6,7 +6,7 @@ use proptest::prelude::*;
 
 use super::asks::{BYS, ask, asks, by_kind};
 use super::leaves::*;
-use super::{round_trips, covers};
+use super::{covers, round_trips};
 use crate::agent::event::AgentAct;
 use crate::codec::Peer;
 use crate::codec::tests::assert_covers;
@@ -73,7 +73,8 @@ pub(super) fn samples() -> Vec<(String, Request)> {
 fn every_variant_has_a_sample() {
     let requests = asks();
     let acts = || requests.iter().map(|(_, ask)| &ask.act);
-    let notices = acts().filter_map(|act| if let Act::Notice { notice, .. } = act { Some(notice) } else { None });
+    let notices =
+        acts().filter_map(|act| if let Act::Notice { notice, .. } = act { Some(notice) } else { None });
     assert_covers::<Peer, Act>(acts());
     assert_covers::<Peer, Notice>(notices);
     assert_covers::<Peer, AgentAct>(agent_acts().iter().map(|(_, act)| act));

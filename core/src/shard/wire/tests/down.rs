@@ -7,7 +7,7 @@ use proptest::prelude::*;
 
 use super::leaves::*;
 use super::refusals::why;
-use super::{round_trips, covers, kinds};
+use super::{covers, kinds, round_trips};
 use crate::shard::api::{Delivery, Original, RequestError};
 use crate::shard::wire::{Down, PeerError};
 use crate::store::journal::Epoch;

@@ -7,7 +7,7 @@ use proptest::option;
 use proptest::prelude::*;
 
 use super::leaves::*;
-use super::{round_trips, covers, kinds};
+use super::{covers, kinds, round_trips};
 use crate::center::{FieldKind, FormField, Gms, Hours, Label, Repeats, Upstream};
 use crate::shard::wire::{Feed, OwnerTable, PublicCenter, PublicService};
 

@@ -7,7 +7,7 @@ use proptest::sample::select;
 
 use super::leaves::*;
 use super::refusals::{agent_refusal, known};
-use super::{round_trips, covers, kinds};
+use super::{covers, kinds, round_trips};
 use crate::agent::AgentRefusal;
 use crate::agent::event::AgentInput;
 use crate::routing::Seek;

@@ -76,6 +76,7 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::File(FileRefusal::Type),
         Refusal::File(FileRefusal::NoAgent),
         Refusal::NoFile,
+        Refusal::LevelTooLow { required: 3 },
     ]
 }
 
@@ -93,6 +94,7 @@ pub(super) fn agent_refusals() -> Vec<AgentRefusal> {
         AgentRefusal::Conflict,
         AgentRefusal::TooManyDevices { limit: 8 },
         AgentRefusal::Malformed { field, wants },
+        AgentRefusal::LevelTooLow { required: 3 },
     ]
 }
 

@@ -4,7 +4,7 @@ use proptest::prelude::*;
 
 use super::asks::{ask, asks};
 use super::leaves::*;
-use super::{round_trips, covers, kinds};
+use super::{covers, kinds, round_trips};
 use crate::shard::wire::{Open, Up};
 use crate::types::Seq;
 

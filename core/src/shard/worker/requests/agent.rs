@@ -74,6 +74,9 @@ impl Worker {
             return Err(AgentRefusal::Ended);
         };
         let decision = decision?;
+        let events = decision.drafts.iter().map(|draft| &draft.what);
+        self.check_level(journal, events, matches!(input, AgentInput::Request { .. }))
+            .map_err(|required| AgentRefusal::LevelTooLow { required })?;
         self.append_agent(journal, decision.drafts, now);
         Ok(decision.receipt)
     }

@@ -2,6 +2,7 @@
 //! appended. No result is sent before it is published.
 
 mod agent;
+mod level;
 pub(super) mod senders;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -295,13 +296,16 @@ impl Worker {
         };
         let rules = self.rules(&place, journal.clock_offset);
         let decided = catch_unwind(AssertUnwindSafe(|| session.decide(presence, input, &rules, now)));
-        match decided {
-            Ok(result) => Ok(result.inspect(|decision| report_template_failures(session, decision))?),
-            Err(_) => {
-                self.quarantine(journal, &"the state machine panicked on an input");
-                Err(RequestError::Quarantined)
-            }
-        }
+        let Ok(decision) = decided else {
+            self.quarantine(journal, &"the state machine panicked on an input");
+            return Err(RequestError::Quarantined);
+        };
+        let decision = decision?;
+        report_template_failures(session, &decision);
+        let events = decision.drafts.iter().map(|draft| &draft.what);
+        self.check_level(journal, events, matches!(input, Input::Request(_)))
+            .map_err(|required| Refusal::LevelTooLow { required })?;
+        Ok(decision)
     }
 
     /// Sends typing indicators immediately, because they are never stored.

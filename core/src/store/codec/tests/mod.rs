@@ -2,8 +2,8 @@
 //! are written identically.
 
 mod agent;
-mod head;
 mod codes;
+mod head;
 mod samples;
 mod session;
 

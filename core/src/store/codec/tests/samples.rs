@@ -159,7 +159,8 @@ fn every_kind_of_event_and_notice_matches_its_golden_line() {
     let (samples, unknown) = (all_samples(), EventKind::Unknown(UnknownEvent(Vec::new())));
     let kinds = || samples.iter().map(|(_, event)| &event.what);
     assert_covers::<Store, _>(kinds().chain([&unknown]));
-    let notices = kinds().filter_map(|kind| if let EventKind::Notice(notice) = kind { Some(notice) } else { None });
+    let notices =
+        kinds().filter_map(|kind| if let EventKind::Notice(notice) = kind { Some(notice) } else { None });
     assert_covers::<Store, Notice>(notices);
     assert_golden("session_event_v1.hex", &samples, bytes, |row| decode_event(Seq(3), row));
 }
@@ -237,7 +238,10 @@ fn checkpoints_match_their_golden_lines() {
     let mut oldest = older.clone();
     oldest.line.ended.clear();
     for (file, samples) in [
-        ("session_state_v1.hex", vec![("full", oldest), ("full_with_ended", older), ("full_with_sent", full_session())]),
+        (
+            "session_state_v1.hex",
+            vec![("full", oldest), ("full_with_ended", older), ("full_with_sent", full_session())],
+        ),
         ("session_files_v1.hex", vec![("with_files", session_with_files())]),
         ("session_optional_v1.hex", vec![("with_optional_fields", session_with_optional_fields())]),
     ] {
@@ -249,7 +253,8 @@ fn checkpoints_match_their_golden_lines() {
 fn debug_output_contains_no_user_text() {
     let states = [full_session(), session_with_files(), session_with_optional_fields()];
     let printed = format!("{:?} {states:?} {:?}", all_samples(), full_session().head());
-    let texts = "Zoë|Sam|Kim|Annie|example.org|sub-1|customer.topic|total|a.pdf|called back|in words|Yes|order";
+    let texts =
+        "Zoë|Sam|Kim|Annie|example.org|sub-1|customer.topic|total|a.pdf|called back|in words|Yes|order";
     for text in texts.split('|') {
         assert!(!printed.contains(text), "`{text}` is printed");
     }

@@ -6,7 +6,13 @@ use super::{Message, answers, calls, down, feeds, notes, streams};
 #[track_caller]
 fn assert_golden<T: Message>(file: &str, samples: &[(String, T)]) {
     let file = format!("core/src/shard/wire/tests/golden/{file}");
-    crate::codec::tests::assert_golden(&file, samples, |value| value.bytes().into(), T::read_all, with_zero_known);
+    crate::codec::tests::assert_golden(
+        &file,
+        samples,
+        |value| value.bytes().into(),
+        T::read_all,
+        with_zero_known,
+    );
 }
 
 /// The oldest golden calls have 41 in the unused field `known`, where this release writes 0.
