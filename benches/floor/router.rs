@@ -55,7 +55,7 @@ impl Floor {
             _ => String::new(),
         };
         let (seq, at) = (Seq(known.last), self.runtime.now());
-        let what = EventKind::said(text);
+        let what = EventKind::message(text);
         let event = Event { seq, at, by: ask.by, audience: Audience::All, id: Some(ask.id), masked: 0, what };
         (event, known.followers.clone())
     }

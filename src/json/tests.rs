@@ -40,7 +40,7 @@ fn timestamps_are_formatted_like_jiff_and_parse_back() {
 
 #[test]
 fn a_message_has_the_documented_fields() {
-    let message = event(Actor::Party(PartyId(1)), Audience::All, EventKind::said("line\nسلام 👩‍👩‍👧 \"q\""));
+    let message = event(Actor::Party(PartyId(1)), Audience::All, EventKind::message("line\nسلام 👩‍👩‍👧 \"q\""));
     assert_eq!(
         json(&message, false),
         serde_json::json!({"seq": 3, "at": "2026-11-24T13:00:00.123Z", "by": 1, "audience": "all",

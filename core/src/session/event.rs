@@ -129,7 +129,7 @@ pub enum EventKind {
 impl EventKind {
     /// A plain text message.
     #[must_use]
-    pub fn said(text: impl Into<String>) -> Self {
+    pub fn message(text: impl Into<String>) -> Self {
         Self::Message { text: text.into(), rich: None }
     }
 }

@@ -42,8 +42,8 @@ pub use effects::{Effect, OutboundId, PendingEffect, outbound};
 pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
 pub(crate) use state::{
-    BotAt, Ended, Entry, FlowAt, IdleTimes, Offer, OwnStep, Past, Present, QueueEntry, RoutingState,
-    SharedFile, Tally, Work,
+    BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
+    Work,
 };
 pub use state::{Head, Phase, RecordState, Session};
 pub use view::{Level, Reader};

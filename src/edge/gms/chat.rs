@@ -13,7 +13,7 @@ use crate::limits::PAGE_EVENTS;
 use crate::session::Phase;
 use crate::session::event::Actor;
 use crate::session::refusal::Refusal;
-use crate::shard::api::{EventPage, Principal, RequestError, Voice, place};
+use crate::shard::api::{EventPage, PartyInfo, Principal, RequestError, place};
 use crate::types::{PartyId, Seq, SessionId};
 
 /// Life of a key, milliseconds (30 days): some clients keep the first one for as long as they talk.
@@ -130,7 +130,7 @@ impl Chat {
             let parties = shared.router.summary(self.who(), self.session).await?.parties;
             page.voices = parties
                 .into_iter()
-                .map(|party| Voice {
+                .map(|party| PartyInfo {
                     party: party.id,
                     role: party.role,
                     nick: party.nick,

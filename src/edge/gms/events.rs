@@ -11,7 +11,7 @@ use super::{attributes, position};
 use crate::edge::files::FileLimits;
 use crate::session::content::{Content, Item, Kind, Rich};
 use crate::session::event::{Actor, CloseWhy, Event, EventKind, Notice};
-use crate::shard::api::{EventPage, Voice};
+use crate::shard::api::{EventPage, PartyInfo};
 use crate::types::{PartyId, Role, Seq, Time};
 
 /// The name of a custom notice that came by this API; its data is JSON with `message` and `eventAttributes`.
@@ -78,7 +78,7 @@ struct From {
 
 /// Who speaks, as far as this client may know them.
 #[derive(Clone, Debug, Default)]
-pub struct Cast(pub Vec<Voice>);
+pub struct Cast(pub Vec<PartyInfo>);
 
 impl Cast {
     /// Whether a party has left.
@@ -87,7 +87,7 @@ impl Cast {
     }
 
     /// Somebody who types, but the one who reads.
-    pub fn types(&self, reader: PartyId) -> Option<&Voice> {
+    pub fn types(&self, reader: PartyId) -> Option<&PartyInfo> {
         self.0.iter().find(|voice| voice.types && voice.party != reader)
     }
 
@@ -97,7 +97,7 @@ impl Cast {
             (EventKind::Joined(party), _) => {
                 let (party, role, nick) = (party.id, party.role, party.nick.clone());
                 self.0.retain(|voice| voice.party != party);
-                self.0.push(Voice { party, role, nick, is_here: true, types: false });
+                self.0.push(PartyInfo { party, role, nick, is_here: true, types: false });
             }
             (EventKind::Left { party, .. }, _) => self.change(*party, |voice| {
                 voice.is_here = false;
@@ -116,7 +116,7 @@ impl Cast {
         self.change(party, |voice| voice.types = on);
     }
 
-    fn change(&mut self, party: PartyId, change: impl FnOnce(&mut Voice)) {
+    fn change(&mut self, party: PartyId, change: impl FnOnce(&mut PartyInfo)) {
         if let Some(voice) = self.0.iter_mut().find(|voice| voice.party == party) {
             change(voice);
         }
@@ -195,7 +195,8 @@ impl Cast {
 
     /// Somebody began to type, or stopped. Who stopped is not remembered: whoever serves is the likeliest.
     pub fn typing(&self, reader: PartyId, (index, began): (u64, bool), at: Time) -> Message {
-        let serves = |voice: &&Voice| voice.is_here && matches!(voice.role, Role::Agent | Role::Supervisor);
+        let serves =
+            |voice: &&PartyInfo| voice.is_here && matches!(voice.role, Role::Agent | Role::Supervisor);
         let who = self.types(reader).or_else(|| self.0.iter().rev().find(serves)).map(|voice| voice.party);
         let kind = if began { "TypingStarted" } else { "TypingStopped" };
         self.said((index, at), &Actor::Party(who.unwrap_or(PartyId(0))), kind, None)

@@ -16,8 +16,8 @@ use crate::json::responses::board::{AgentRow, AgentRowState, Board, More, OpenRo
 use crate::json::time::Moment;
 use crate::session::event::Actor;
 use crate::shard::api::Principal;
-use crate::shard::api::overview::{AgentLine, Overview, Seen, SessionLine};
-use crate::shard::api::queues::QueueNow;
+use crate::shard::api::overview::{AgentOverview, Overview, Seen, SessionOverview};
+use crate::shard::api::queues::QueueStatus;
 use crate::types::AgentId;
 
 /// Maximum number of agents on a board. Those who are signed in come first.
@@ -57,7 +57,7 @@ pub fn board<'a>(
     center: &'a Center,
     who: &'a Principal,
     seen: &'a Seen,
-    queues: &BTreeMap<String, QueueNow>,
+    queues: &BTreeMap<String, QueueStatus>,
 ) -> Board<'a> {
     let (all, view) = (&*seen.overview, View { center, who });
     let (waiting, open): (Vec<_>, Vec<_>) =
@@ -84,7 +84,7 @@ pub fn board<'a>(
     }
 }
 
-fn waiting_row(line: &SessionLine) -> WaitingRow<'_> {
+fn waiting_row(line: &SessionOverview) -> WaitingRow<'_> {
     WaitingRow {
         session: Shown(line.id),
         queue: line.queue.as_deref(),
@@ -94,7 +94,7 @@ fn waiting_row(line: &SessionLine) -> WaitingRow<'_> {
     }
 }
 
-fn open_row(line: &SessionLine) -> OpenRow<'_> {
+fn open_row(line: &SessionOverview) -> OpenRow<'_> {
     OpenRow {
         session: Shown(line.id),
         service: &line.service,
@@ -121,13 +121,13 @@ impl<'a> View<'a> {
         matches!(&self.who.by, Actor::Staff(own) if own == agent)
     }
 
-    fn sees(&self, line: &SessionLine) -> bool {
+    fn sees(&self, line: &SessionOverview) -> bool {
         let is_own = line.agent.as_ref().is_some_and(|agent| self.is_self(agent));
         self.who.units.contains(&line.unit) && (self.supervises() || is_own)
     }
 
     /// The queues that an agent serves; for other callers, all queues of their units.
-    fn queues(&self, all: &'a Overview, queues: &BTreeMap<String, QueueNow>) -> Vec<QueueRow<'a>> {
+    fn queues(&self, all: &'a Overview, queues: &BTreeMap<String, QueueStatus>) -> Vec<QueueRow<'a>> {
         let own = match &self.who.by {
             Actor::Staff(agent) if !self.supervises() => self.center.agents.get(agent),
             _ => None,
@@ -155,7 +155,7 @@ impl<'a> View<'a> {
 
     /// The visible agents, and how many of them were omitted.
     fn agents(&self, all: &'a Overview) -> (Vec<AgentRow<'a>>, u32) {
-        let lines: BTreeMap<&AgentId, &AgentLine> =
+        let lines: BTreeMap<&AgentId, &AgentOverview> =
             all.agents.iter().map(|line| (&line.agent, line)).collect();
         let is_supervised =
             |agent: &Agent| self.supervises() && agent.units.iter().any(|unit| self.who.units.contains(unit));
@@ -172,7 +172,7 @@ impl<'a> View<'a> {
 
 fn agent_row<'a>(
     (name, agent): (&'a AgentId, &'a Agent),
-    line: Option<&'a AgentLine>,
+    line: Option<&'a AgentOverview>,
     all: &Overview,
 ) -> AgentRow<'a> {
     let state = match line {

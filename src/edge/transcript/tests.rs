@@ -65,7 +65,8 @@ fn texts(xml: &str, name: &str) -> Vec<String> {
 fn every_script_survives_the_xml_byte_for_byte() {
     let large = "ÿ€𐍈\r\n".repeat(32 * 1024 / 11);
     let all: Vec<&str> = TEXTS.into_iter().chain([large.as_str()]).collect();
-    let events: Vec<_> = (1..).zip(&all).map(|(seq, text)| event(seq, 1, EventKind::said(*text))).collect();
+    let events: Vec<_> =
+        (1..).zip(&all).map(|(seq, text)| event(seq, 1, EventKind::message(*text))).collect();
     assert_eq!(texts(&write(Format::Xml, false, &events), "msgText"), all);
     let json: serde_json::Value = serde_json::from_str(&write(Format::Json, false, &events)).unwrap();
     let back: Vec<_> =
@@ -115,7 +116,7 @@ fn a_customers_xml_has_no_sign_in_names() {
 
 #[test]
 fn what_xml_cannot_hold_is_replaced() {
-    let xml = write(Format::Xml, false, &[event(1, 1, EventKind::said("a\u{ffff}b"))]);
+    let xml = write(Format::Xml, false, &[event(1, 1, EventKind::message("a\u{ffff}b"))]);
     assert_eq!(texts(&xml, "msgText"), ["a\u{fffd}b"]);
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use crate::session::event::{Actor, Event, StepState};
 use crate::session::outbound::BOT_TURNS;
-use crate::session::{BotAt, FlowAt, OwnStep, Phase, Present, Session};
+use crate::session::{BotState, CustomStep, FlowState, Phase, Present, Session};
 use crate::types::{Audience, PartyId, Seq, Time};
 
 impl Session {
@@ -21,13 +21,13 @@ impl Session {
                     self.line.prefer.clone_from(&entered.prefer);
                 }
                 let (flow, seq, request) = (entered.flow.clone(), event.seq, entered.request.clone());
-                let bot = entered.bot.clone().map(|name| BotAt {
+                let bot = entered.bot.clone().map(|name| BotState {
                     name,
                     party: PartyId(self.next_party),
                     turns: VecDeque::from([Seq(event.seq.0.saturating_add(1))]),
                     since: event.at,
                 });
-                Some(Box::new(OwnStep {
+                Some(Box::new(CustomStep {
                     flow,
                     seq,
                     since: event.at,
@@ -46,15 +46,15 @@ impl Session {
                 // Leaving the step also leaves its queue.
                 self.line.waiting = false;
                 self.line.changed = event.seq;
-                Box::new(OwnStep { result: result.clone(), bot: None, request: BTreeMap::new(), ..*own })
+                Box::new(CustomStep { result: result.clone(), bot: None, request: BTreeMap::new(), ..*own })
             }),
         };
         let begun = !matches!(state, StepState::Done(_));
-        self.flow = Some(FlowAt { step: step.to_owned(), begun, said: false, said_at, own });
+        self.flow = Some(FlowState { step: step.to_owned(), begun, said: false, said_at, own });
     }
 
     /// The current step's bot.
-    pub(super) fn bot(&mut self) -> Option<&mut BotAt> {
+    pub(super) fn bot(&mut self) -> Option<&mut BotState> {
         self.flow.as_mut()?.own.as_mut()?.bot.as_mut()
     }
 

@@ -214,7 +214,7 @@ impl DecisionBuilder<'_> {
     /// have a name.
     pub(super) fn say(&mut self, text: &str) {
         if !text.trim().is_empty() {
-            self.by_flow(Audience::All, EventKind::said(text));
+            self.by_flow(Audience::All, EventKind::message(text));
         }
     }
 

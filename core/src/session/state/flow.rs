@@ -7,7 +7,7 @@ use crate::types::{PartyId, Seq, Time};
 
 /// The current step of the flow.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub(crate) struct FlowAt {
+pub(crate) struct FlowState {
     #[store(1)]
     pub(crate) step: String,
     #[store(2)]
@@ -20,12 +20,12 @@ pub(crate) struct FlowAt {
     pub(crate) said_at: Time,
     /// Set in a custom flow.
     #[store(skip)]
-    pub(crate) own: Option<Box<OwnStep>>,
+    pub(crate) own: Option<Box<CustomStep>>,
 }
 
 /// The state of a custom flow's step.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
-pub(crate) struct OwnStep {
+pub(crate) struct CustomStep {
     #[store(1)]
     #[show]
     pub(crate) flow: String,
@@ -45,7 +45,7 @@ pub(crate) struct OwnStep {
     pub(crate) request: BTreeMap<String, String>,
     #[store(7, flatten)]
     #[show]
-    pub(crate) bot: Option<BotAt>,
+    pub(crate) bot: Option<BotState>,
     /// The number of further messages that the flow has sent in this step, excluding idle alerts.
     #[store(11, default)]
     pub(crate) repeats: u32,
@@ -53,7 +53,7 @@ pub(crate) struct OwnStep {
 
 /// The bot of the current step.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub(crate) struct BotAt {
+pub(crate) struct BotState {
     #[store(7)]
     pub(crate) name: String,
     #[store(8)]

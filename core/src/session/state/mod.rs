@@ -5,7 +5,7 @@ mod flow;
 mod head;
 mod routing;
 
-pub(crate) use flow::{BotAt, FlowAt, OwnStep};
+pub(crate) use flow::{BotState, CustomStep, FlowState};
 pub use head::{Head, RecordState};
 pub(crate) use routing::{Entry, Offer, QueueEntry, RoutingState, Work};
 
@@ -66,7 +66,7 @@ pub struct Session {
     pub(crate) line: RoutingState,
     #[store(13)]
     #[show]
-    pub(crate) flow: Option<FlowAt>,
+    pub(crate) flow: Option<FlowState>,
     /// What the last party to leave requested; valid only while that is the latest event.
     #[store(14)]
     pub(crate) after_leave: AfterLeave,

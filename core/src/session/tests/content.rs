@@ -132,7 +132,7 @@ fn a_form_is_filled_in_as_it_asks() {
 fn below_its_level_the_text_alone_is_kept() {
     let mut play = Play::at(Start::Served);
     asks(&mut play, "eve", samples().remove(0).1);
-    assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::said("in words")));
+    assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::message("in words")));
     assert_eq!(play.session.question(), None);
 }
 

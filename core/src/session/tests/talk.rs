@@ -73,7 +73,7 @@ fn text_is_kept_byte_for_byte() {
     let text = "Zoë \u{202B}שלום\u{202C} \u{1F469}\u{200D}\u{1F680}\r\n\tनमस्ते \u{FEFF}e\u{301}";
     let mut play = Play::at(Start::Served);
     play.ask(play.by("customer"), Act::say(text, Audience::All));
-    assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::said(text)));
+    assert_eq!(play.events.last().map(|event| &event.what), Some(&EventKind::message(text)));
 }
 
 fn said(play: &Play, presence: &mut Presence, at: u64) -> Result<usize, Refusal> {

@@ -192,7 +192,7 @@ impl Mailbox {
 
 /// A party that is present or wrote one of a page's events.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
-pub struct Voice {
+pub struct PartyInfo {
     #[peer(1)]
     pub party: PartyId,
     #[peer(2)]
@@ -218,7 +218,7 @@ pub struct EventPage {
     pub phase: crate::session::Phase,
     /// The parties that the reader may know of; the first release sends none. Staff get the names of parties that
     /// left only if the page or the latest events contain them.
-    pub voices: Vec<Voice>,
+    pub voices: Vec<PartyInfo>,
 }
 
 /// The state of a session, as one reader sees it.
@@ -416,7 +416,7 @@ pub trait StaffRouter: SessionRouter + access::Accounts {
     fn look_for_center(&self) -> Wait<()>;
 
     /// The length and staffing of each queue, as last reported by the matchmaker.
-    fn queues(&self) -> BTreeMap<String, crate::shard::api::queues::QueueNow>;
+    fn queues(&self) -> BTreeMap<String, crate::shard::api::queues::QueueStatus>;
 
     /// The conversations and agents of all nodes, refreshed every second while there is a subscriber.
     fn overview(&self) -> watch::Receiver<crate::shard::api::overview::Seen>;

@@ -20,7 +20,7 @@ pub const LINES_OF_UNIT: usize = 200;
 
 /// An open conversation.
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
-pub struct SessionLine {
+pub struct SessionOverview {
     #[peer(1)]
     pub id: SessionId,
     #[peer(2)]
@@ -52,7 +52,7 @@ pub struct SessionLine {
 
 /// An agent whose working day is open.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct AgentLine {
+pub struct AgentOverview {
     #[peer(1)]
     pub agent: AgentId,
     /// Whether a device is signed in.
@@ -99,9 +99,9 @@ pub struct Totals {
 pub struct Overview {
     /// Longest wait first, limited by [`LINES_OF_UNIT`].
     #[peer(1)]
-    pub sessions: Vec<SessionLine>,
+    pub sessions: Vec<SessionOverview>,
     #[peer(2)]
-    pub agents: Vec<AgentLine>,
+    pub agents: Vec<AgentOverview>,
     /// The queues that are not empty.
     #[peer(3)]
     pub queues: BTreeMap<String, Waiting>,
@@ -136,8 +136,8 @@ pub struct Overviews {
 #[derive(Debug, Default)]
 struct Part {
     epoch: Option<Epoch>,
-    sessions: HashMap<SessionId, SessionLine>,
-    agents: HashMap<AgentId, AgentLine>,
+    sessions: HashMap<SessionId, SessionOverview>,
+    agents: HashMap<AgentId, AgentOverview>,
 }
 
 impl Overviews {
@@ -173,7 +173,7 @@ impl Overviews {
         }
         let is_same = part.sessions.get(&session.id()).is_some_and(|line| line.is_of(session));
         if !is_same {
-            part.sessions.insert(session.id(), SessionLine::of(session));
+            part.sessions.insert(session.id(), SessionOverview::of(session));
         }
     }
 
@@ -196,7 +196,7 @@ impl Overviews {
             part.agents.remove(day.agent());
             return;
         }
-        let line = AgentLine::of(day, part.agents.get(day.agent()));
+        let line = AgentOverview::of(day, part.agents.get(day.agent()));
         part.agents.insert(day.agent().clone(), line);
     }
 
@@ -284,7 +284,7 @@ impl Overview {
             && self.silent.binary_search(&place::shard_of_agent(agent, self.shards)).is_ok()
     }
 
-    fn count(&mut self, line: &SessionLine) {
+    fn count(&mut self, line: &SessionOverview) {
         let totals = self.units.entry(line.unit.clone()).or_default();
         if line.waits.is_none() {
             totals.open += 1;
@@ -304,7 +304,7 @@ impl Waiting {
     }
 }
 
-impl SessionLine {
+impl SessionOverview {
     fn of(session: &Session) -> Self {
         Self {
             id: session.id(),
@@ -333,7 +333,7 @@ fn customer(session: &Session) -> Option<&str> {
     session.parties().find(|(party, _)| party.role == Role::Customer).map(|(party, _)| party.nick.as_str())
 }
 
-impl AgentLine {
+impl AgentOverview {
     fn of(day: &AgentDay, before: Option<&Self>) -> Self {
         let (is_ready, reason) = day.state();
         let is_here = !day.signed_in().is_empty();

@@ -8,7 +8,7 @@ use crate::codec::Row;
 
 /// One queue, as last reported by the matchmaker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
-pub struct QueueNow {
+pub struct QueueStatus {
     #[peer(2)]
     pub waiting: u32,
     /// Whether an agent of this queue is signed in.
@@ -19,7 +19,7 @@ pub struct QueueNow {
 /// All queues, as last reported by the matchmaker.
 #[derive(Debug, Default)]
 pub struct QueueStats {
-    queues: RwLock<BTreeMap<String, QueueNow>>,
+    queues: RwLock<BTreeMap<String, QueueStatus>>,
 }
 
 impl crate::session::Queues for QueueStats {
@@ -32,18 +32,18 @@ impl crate::session::Queues for QueueStats {
 impl QueueStats {
     /// One queue.
     #[must_use]
-    pub fn queue(&self, name: &str) -> QueueNow {
+    pub fn queue(&self, name: &str) -> QueueStatus {
         self.queues.read().get(name).copied().unwrap_or_default()
     }
 
     /// All queues.
     #[must_use]
-    pub fn all(&self) -> BTreeMap<String, QueueNow> {
+    pub fn all(&self) -> BTreeMap<String, QueueStatus> {
         self.queues.read().clone()
     }
 
     /// Replaces all values.
-    pub fn set(&self, queues: BTreeMap<String, QueueNow>) {
+    pub fn set(&self, queues: BTreeMap<String, QueueStatus>) {
         let mut known = self.queues.write();
         if *known != queues {
             *known = queues;

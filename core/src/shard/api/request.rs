@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::overview::Overview;
-use super::queues::QueueNow;
+use super::queues::QueueStatus;
 use super::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, place};
 use crate::agent::event::AgentAct;
 use crate::codec::{Peer, Row, Writer};
@@ -99,7 +99,7 @@ pub enum Response {
     #[peer(5)]
     Position(#[peer(10)] Option<u32>),
     #[peer(6)]
-    Queues(#[peer(12)] BTreeMap<String, QueueNow>),
+    Queues(#[peer(12)] BTreeMap<String, QueueStatus>),
     /// Success, for a request without a result.
     #[peer(8)]
     Yes,
@@ -138,7 +138,7 @@ of_kind! {
     /// The queue position.
     into_position -> Option<u32>: Self::Position(position) => position;
     /// All queues.
-    into_queues -> BTreeMap<String, QueueNow>: Self::Queues(queues) => queues;
+    into_queues -> BTreeMap<String, QueueStatus>: Self::Queues(queues) => queues;
     /// Conversations and agents.
     into_overview -> Overview: Self::Overview(overview) => *overview;
 }

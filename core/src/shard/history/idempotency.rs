@@ -189,7 +189,7 @@ mod tests {
 
     #[test]
     fn a_retry_matches_text_that_the_first_release_stored_unnormalized() {
-        let stored = event(EventKind::said("Rue 12\r\nLyon"));
+        let stored = event(EventKind::message("Rue 12\r\nLyon"));
         for (text, same) in [("Rue 12\r\nLyon", true), ("Rue 12\nLyon", true), ("Rue 12 Lyon", false)] {
             let send = request(Act::say(text, Audience::All).normalized());
             assert_eq!(answer(&send, &stored).is_ok(), same, "{text:?}");
@@ -200,7 +200,7 @@ mod tests {
 
     #[test]
     fn a_retry_matches_its_masked_event() {
-        let stored = |masked| Event { masked, ..event(EventKind::said("************1111")) };
+        let stored = |masked| Event { masked, ..event(EventKind::message("************1111")) };
         let send = request(Act::say("4111111111111111", Audience::All));
         assert!(answer(&send, &stored(1)).is_ok());
         assert_eq!(answer(&send, &stored(0)), Err(Refusal::IdReused), "the asterisks were typed, not masked");

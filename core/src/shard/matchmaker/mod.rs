@@ -12,7 +12,7 @@ use crate::limits;
 use crate::routing::{Matchmaker, Proposal};
 use crate::runtime::{Runtime, Steady, mpsc};
 use crate::shard::api::messages::{ToAgent, ToMatchmaker};
-use crate::shard::api::queues::{QueueNow, QueueStats};
+use crate::shard::api::queues::{QueueStats, QueueStatus};
 use crate::shard::config::centers::Centers;
 use crate::shard::services::local::LocalShards;
 use crate::types::{ReservationId, Time};
@@ -119,7 +119,7 @@ impl MatchmakerTask {
 
     fn tell(&self) {
         let center = self.centers.current();
-        let now = |name: &String| QueueNow {
+        let now = |name: &String| QueueStatus {
             waiting: self.matchmaker.waiting(name),
             staffed: self.matchmaker.staffed(name),
         };

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::center::Person;
 use crate::runtime::watch;
 use crate::shard::api::overview::Seen;
-use crate::shard::api::queues::QueueNow;
+use crate::shard::api::queues::QueueStatus;
 use crate::shard::api::{
     ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
     StaffRouter, Wait,
@@ -76,7 +76,7 @@ impl<R: NodeRouter> StaffRouter for R {
         self.services().look_for_center()
     }
 
-    fn queues(&self) -> BTreeMap<String, QueueNow> {
+    fn queues(&self) -> BTreeMap<String, QueueStatus> {
         self.services().queue_stats.all()
     }
 

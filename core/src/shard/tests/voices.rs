@@ -4,7 +4,7 @@ use super::life::{Clock, Node, accepted, customer, live, session, staff};
 use crate::limits;
 use crate::session::event::{AfterLeave, EventKind};
 use crate::session::input::Act;
-use crate::shard::api::{EventPage, Voice};
+use crate::shard::api::{EventPage, PartyInfo};
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::types::{Role, Seq, SessionId};
 
@@ -12,7 +12,7 @@ async fn page(node: &Node, id: SessionId, from: u64) -> EventPage {
     node.router.page(customer(), id, Seq(from), 500).await.unwrap()
 }
 
-fn named<'a>(page: &'a EventPage, nick: &str) -> Option<&'a Voice> {
+fn named<'a>(page: &'a EventPage, nick: &str) -> Option<&'a PartyInfo> {
     page.voices.iter().find(|voice| voice.nick == nick)
 }
 

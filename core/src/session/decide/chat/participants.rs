@@ -56,7 +56,7 @@ impl DecisionBuilder<'_> {
             speaker = Actor::Party(self.add_party(by, party));
         }
         if let Some(text) = text {
-            self.push(speaker, Audience::All, EventKind::said(text));
+            self.push(speaker, Audience::All, EventKind::message(text));
         }
     }
 

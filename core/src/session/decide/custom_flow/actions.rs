@@ -87,7 +87,7 @@ impl<'a> DecisionBuilder<'a> {
         let text = self.message(&say.text);
         let audience = if say.to_staff { Audience::Staff } else { Audience::All };
         if !text.trim().is_empty() && validate::text("text", &text).is_ok() {
-            self.by_flow(audience, EventKind::said(text));
+            self.by_flow(audience, EventKind::message(text));
         }
         let url = say.url.as_ref().map(|url| Notice::Url(self.url(url)));
         if let Some(notice) = url.filter(|notice| validate::notice(notice).is_ok()) {

@@ -119,7 +119,7 @@ impl DecisionBuilder<'_> {
         self.push(by.clone(), Audience::All, EventKind::Notice(Notice::Read(seq)));
         for act in acts {
             match act {
-                BotAct::Say(text) => self.push(by.clone(), Audience::All, EventKind::said(text)),
+                BotAct::Say(text) => self.push(by.clone(), Audience::All, EventKind::message(text)),
                 BotAct::Show(text, rich) => {
                     let what = EventKind::Message { text: text.clone(), rich: Some(rich.clone()) };
                     self.push(by.clone(), Audience::All, what);

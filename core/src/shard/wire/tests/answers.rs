@@ -17,10 +17,10 @@ use crate::codec::Peer;
 use crate::codec::tests::assert_covers;
 use crate::session::event::Party;
 use crate::session::{Head, Phase, RecordState};
-use crate::shard::api::overview::{AgentLine, Overview, SessionLine, Totals, Waiting};
-use crate::shard::api::queues::QueueNow;
+use crate::shard::api::overview::{AgentOverview, Overview, SessionOverview, Totals, Waiting};
+use crate::shard::api::queues::QueueStatus;
 use crate::shard::api::request::Response;
-use crate::shard::api::{AgentSummary, EventPage, Receipt, RequestError, Summary, Voice};
+use crate::shard::api::{AgentSummary, EventPage, PartyInfo, Receipt, RequestError, Summary};
 use crate::shard::wire::{Answer, PeerError};
 use crate::types::*;
 
@@ -40,7 +40,7 @@ fn page() -> impl Strategy<Value = EventPage> {
     let phase = select(vec![Phase::Unborn, Phase::Online, Phase::Offline, Phase::Stopped]);
     let voice =
         (any::<u32>(), text(), any::<bool>(), any::<bool>()).prop_map(|(party, nick, is_here, types)| {
-            Voice { party: PartyId(party), role: Role::Bot, nick, is_here, types }
+            PartyInfo { party: PartyId(party), role: Role::Bot, nick, is_here, types }
         });
     (vec(event().prop_map(Arc::new), 0..5), seq(), any::<bool>(), phase, vec(voice, 0..4))
         .prop_map(|(events, next, more, phase, voices)| EventPage { events, next, more, phase, voices })
@@ -87,8 +87,8 @@ fn agent_summary() -> impl Strategy<Value = AgentSummary> {
     )
 }
 
-fn queues() -> impl Strategy<Value = BTreeMap<String, QueueNow>> {
-    let queue = (any::<u32>(), any::<bool>()).prop_map(|(waiting, staffed)| QueueNow { waiting, staffed });
+fn queues() -> impl Strategy<Value = BTreeMap<String, QueueStatus>> {
+    let queue = (any::<u32>(), any::<bool>()).prop_map(|(waiting, staffed)| QueueStatus { waiting, staffed });
     btree_map(text(), queue, 0..4)
 }
 
@@ -104,7 +104,13 @@ fn answer() -> impl Strategy<Value = Answer> {
         Just(Answer(Ok(Response::Yes))),
         (session(), text(), time(), option::of(time())).prop_map(|(id, unit, since, waits)| {
             let mut overview = an_overview();
-            overview.sessions.push(SessionLine { id, unit, since, waits, ..overview.sessions[0].clone() });
+            overview.sessions.push(SessionOverview {
+                id,
+                unit,
+                since,
+                waits,
+                ..overview.sessions[0].clone()
+            });
             Answer(Ok(Response::Overview(overview.into())))
         }),
     ]
@@ -137,8 +143,10 @@ fn a_page() -> EventPage {
 }
 
 fn a_page_with_voices() -> EventPage {
-    let ann = Voice { party: PartyId(4), role: Role::Agent, nick: "Ann".into(), is_here: true, types: true };
-    let gone = Voice { party: PartyId(3), nick: "Bo".into(), is_here: false, types: false, ..ann.clone() };
+    let ann =
+        PartyInfo { party: PartyId(4), role: Role::Agent, nick: "Ann".into(), is_here: true, types: true };
+    let gone =
+        PartyInfo { party: PartyId(3), nick: "Bo".into(), is_here: false, types: false, ..ann.clone() };
     EventPage { events: Vec::new(), voices: vec![ann, gone], ..a_page() }
 }
 
@@ -179,15 +187,15 @@ fn an_agent_summary() -> AgentSummary {
     }
 }
 
-fn a_board() -> BTreeMap<String, QueueNow> {
+fn a_board() -> BTreeMap<String, QueueStatus> {
     BTreeMap::from([
-        ("shop".into(), QueueNow { waiting: 3, staffed: true }),
-        ("support".into(), QueueNow::default()),
+        ("shop".into(), QueueStatus { waiting: 3, staffed: true }),
+        ("support".into(), QueueStatus::default()),
     ])
 }
 
 fn an_overview() -> Overview {
-    let waits = SessionLine {
+    let waits = SessionOverview {
         id: SESSION,
         unit: "main".into(),
         service: "chat".into(),
@@ -198,8 +206,9 @@ fn an_overview() -> Overview {
         waits: Some(Time(1_010)),
         is_offline: false,
     };
-    let open = SessionLine { agent: Some(ann()), nick: None, waits: None, is_offline: true, ..waits.clone() };
-    let works = AgentLine {
+    let open =
+        SessionOverview { agent: Some(ann()), nick: None, waits: None, is_offline: true, ..waits.clone() };
+    let works = AgentOverview {
         agent: ann(),
         is_here: true,
         is_ready: true,

@@ -118,7 +118,7 @@ pub(super) fn event() -> impl Strategy<Value = Event> {
     let what = prop_oneof![
         birth().prop_map(EventKind::Created).boxed(),
         party().prop_map(EventKind::Joined).boxed(),
-        text().prop_map(EventKind::said),
+        text().prop_map(EventKind::message),
         agent().prop_map(|agent| EventKind::Transferred(Target::Agent(agent))),
         reservation().prop_map(|reservation| EventKind::OfferEnded { reservation, why: OfferEnd::Withdrawn }),
     ];
@@ -176,7 +176,7 @@ pub(super) fn an_event() -> Event {
         audience: Audience::Staff,
         id: Some(MessageId("m-1".into())),
         masked: 0,
-        what: EventKind::said("Zo\u{eb}"),
+        what: EventKind::message("Zo\u{eb}"),
     }
 }
 

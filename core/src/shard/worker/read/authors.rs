@@ -7,7 +7,7 @@ use std::sync::Arc;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Notice, Party};
 use crate::session::{Ephemeral, Level, Reader};
-use crate::shard::api::{EventPage, Voice};
+use crate::shard::api::{EventPage, PartyInfo};
 use crate::shard::history::reading;
 use crate::shard::worker::journal::{Item, Machine, OpenJournal};
 use crate::store::journal::epoch_start::Chain;
@@ -22,7 +22,7 @@ pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, 
         presence.types(party, now).is_some_and(|audience| reader.may_hear(&shown(audience)))
     };
     let here = session.parties().map(|(party, _)| party).filter(|party| reader.admits(party.audience));
-    page.voices = here.map(|party| Voice { types: types(party.id), ..voice(party, true) }).collect();
+    page.voices = here.map(|party| PartyInfo { types: types(party.id), ..voice(party, true) }).collect();
     let published = journal.readable();
     let recent = journal.recent.iter().take_while(|recent| recent.seq <= published);
     add_names(
@@ -31,8 +31,8 @@ pub(super) fn add(page: &mut EventPage, journal: &OpenJournal, reader: &Reader, 
     );
 }
 
-fn voice(party: &Party, is_here: bool) -> Voice {
-    Voice { party: party.id, role: party.role, nick: party.nick.clone(), is_here, types: false }
+fn voice(party: &Party, is_here: bool) -> PartyInfo {
+    PartyInfo { party: party.id, role: party.role, nick: party.nick.clone(), is_here, types: false }
 }
 
 /// The parties that wrote or left in a page's events and have no name yet.

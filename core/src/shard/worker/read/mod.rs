@@ -22,7 +22,7 @@ use crate::session::event::{Actor, Event, EventKind};
 use crate::session::{Level, Phase, Reader, Refusal, Session};
 use crate::shard::api::messages::{Query, ToSession};
 use crate::shard::api::{
-    AgentSummary, Delivery, EventPage, Mailbox, Principal, RequestError, Summary, Voice,
+    AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary,
 };
 use crate::shard::history::{idempotency, reading};
 use crate::store::rows::ReadError;
@@ -411,7 +411,7 @@ impl Published {
         reader: &Reader,
         (from, limit): (Seq, usize),
         phase: Phase,
-        voices: Vec<Voice>,
+        voices: Vec<PartyInfo>,
     ) -> Result<EventPage, ReadError> {
         let events = self.events(from, limit).await?;
         let mut page = EventPage { voices, ..visible_page(events, reader, (from, self.last), phase) };

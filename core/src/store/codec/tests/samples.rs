@@ -7,7 +7,9 @@ use crate::codec::{Kinds, Row, Store};
 use crate::session::content::Question;
 use crate::session::event::*;
 use crate::session::tests::content;
-use crate::session::{BotAt, Ended, Entry, FlowAt, IdleTimes, Offer, OwnStep, Past, Phase, Session, Work};
+use crate::session::{
+    BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Phase, Session, Work,
+};
 use crate::store::codec::{decode_event, decode_session};
 use crate::types::file::FileId;
 use crate::types::*;
@@ -64,7 +66,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("left", left),
         ("away", EventKind::Away(PartyId(1))),
         ("back", EventKind::Back(PartyId(1))),
-        ("message", EventKind::said("Zoë: \u{1F469}\u{200D}\u{1F680}\nשלום")),
+        ("message", EventKind::message("Zoë: \u{1F469}\u{200D}\u{1F680}\nשלום")),
         ("notice-url", EventKind::Notice(Notice::Url("https://example.org/a".into()))),
         ("notice-custom", EventKind::Notice(custom)),
         ("notice-file", EventKind::Notice(file)),
@@ -88,7 +90,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("settled", EventKind::Settled { reservation, errand: ReservationCommand::Release }),
     ];
     let mut events: Vec<_> = whats.into_iter().map(|(name, what)| (name, sample(what))).collect();
-    let message = || EventKind::said("x");
+    let message = || EventKind::message("x");
     let bare = Event { by: Actor::System, audience: Audience::All, id: None, ..sample(message()) };
     events.push(("by-system-for-all", bare));
     events.push(("by-staff", Event { by: Actor::Staff(AgentId("eve".into())), ..sample(message()) }));
@@ -128,7 +130,7 @@ fn entered() -> (&'static str, Event) {
 
 /// A message with two masked values.
 fn masked() -> (&'static str, Event) {
-    ("masked", Event { masked: 2, ..sample(EventKind::said("x")) })
+    ("masked", Event { masked: 2, ..sample(EventKind::message("x")) })
 }
 
 /// A deleted file.
@@ -188,8 +190,8 @@ fn a_checkpoint_keeps_the_open_question() {
 fn session_with_optional_fields() -> Session {
     let (mut session, agent) = (full_session(), AgentId("eve".into()));
     let bot =
-        BotAt { name: "faq".into(), party: PartyId(5), turns: [Seq(8), Seq(9)].into(), since: Time(11) };
-    let own = OwnStep {
+        BotState { name: "faq".into(), party: PartyId(5), turns: [Seq(8), Seq(9)].into(), since: Time(11) };
+    let own = CustomStep {
         flow: "main".into(),
         seq: Seq(7),
         since: Time(10),
@@ -200,7 +202,7 @@ fn session_with_optional_fields() -> Session {
         repeats: 2,
     };
     let own = Some(Box::new(own));
-    session.flow = Some(FlowAt { step: "ask".into(), begun: true, said: true, said_at: Time(12), own });
+    session.flow = Some(FlowState { step: "ask".into(), begun: true, said: true, said_at: Time(12), own });
     session.idle = IdleTimes { alert_after: Some(13), close_after: Some(14), alerted_twice: true };
     session.idle_closes = Some(Time(15));
     session.closed = Some(Ended { at: Time(16), why: CloseWhy::Idle });

@@ -122,7 +122,7 @@ fn talk() -> impl Strategy<Value = EventKind> {
         (party_id(), left, then).prop_map(|(party, reason, then)| EventKind::Left { party, reason, then }),
         party_id().prop_map(EventKind::Away),
         party_id().prop_map(EventKind::Back),
-        text().prop_map(EventKind::said),
+        text().prop_map(EventKind::message),
         notice().prop_map(EventKind::Notice),
         (btree_map(text(), text(), 0..4), vec(text(), 0..3))
             .prop_map(|(set, removed)| EventKind::Data { set, removed }),
@@ -241,7 +241,7 @@ proptest! {
 
 #[test]
 fn unknown_fields_are_ignored() {
-    let event = sample(EventKind::said("hi"));
+    let event = sample(EventKind::message("hi"));
     let mut out = bytes(&event);
     // Inserts a nested field 99, as a newer release might write it, before the end of the map.
     assert_eq!(out.pop(), Some(0xff));
