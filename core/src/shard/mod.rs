@@ -23,7 +23,7 @@ pub mod api;
 mod config;
 pub mod fence;
 pub mod generation;
-mod history;
+pub(crate) mod history;
 pub mod matchmaker;
 pub mod membership;
 pub mod router;

@@ -166,6 +166,20 @@ fn a_bot_that_signed_in_keeps_no_chat_alive_and_wraps_nothing_up() {
 }
 
 #[test]
+fn a_bot_can_retry_a_conclusion_whose_summary_was_masked() {
+    let mut play = with_bot_agent();
+    play.masks = crate::masking::Masks::new(crate::masking::DEFAULT, |_| None);
+    let first = play.events.len();
+    play.script("0:02 eve concludes done Pays with 4111111111111111");
+    let id = play.events[first].id.clone().unwrap();
+    let note = Some("Pays with 4111111111111111".into());
+    let act = Act::Conclude { disposition: Some("done".into()), note };
+    let retry = crate::session::input::ActRequest { by: play.by("eve"), id, after: None, act };
+    let receipt = crate::shard::history::idempotency::answer(&retry, &play.events[first]).unwrap();
+    assert_eq!((receipt.repeated, receipt.masked), (true, 1));
+}
+
+#[test]
 fn a_bot_that_signed_in_and_died_keeps_nobody_waiting() {
     let mut play = with_bot_agent();
     play.take_over();

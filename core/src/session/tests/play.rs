@@ -238,6 +238,7 @@ impl Play {
         for draft in decision.drafts {
             let event = draft.at(self.session.seq().next(), self.now.max(self.session.last_at()));
             self.session.apply(&event);
+            super::expect_retry_is_recognized(input, &event);
             self.notice(&event);
             self.events.push(event);
         }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use crate::session::event::{Actor, Event, EventKind, Notice, SessionInit};
+use crate::session::event::{Actor, Event, EventKind, Notice, OfferEnd, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::Receipt;
@@ -126,14 +126,18 @@ fn same_content(act: &Act, event: &Event) -> bool {
             matches!(kind, Kind::Disposition { code: stored } if masked || fold(code) == fold(stored))
         }
         // The first event of these two acts varies, and later events carry the rest of their content.
+        // What is masked in a bot's summary is counted in its `Concluded`.
         Act::Conclude { .. } => {
-            matches!(kind, Kind::Disposition { .. } | Kind::Note { .. })
-                || !masked && matches!(kind, Kind::Concluded { .. } | Kind::Closed { .. } | Kind::Left { .. })
+            matches!(kind, Kind::Disposition { .. } | Kind::Note { .. } | Kind::Concluded { .. })
+                || !masked && matches!(kind, Kind::Closed { .. } | Kind::Left { .. })
         }
         Act::Transfer { target } => {
             !masked
                 && (matches!(kind, Kind::Transferred(stored) if target == stored)
-                    || matches!(kind, Kind::Concluded { .. }))
+                    || matches!(
+                        kind,
+                        Kind::Concluded { .. } | Kind::OfferEnded { why: OfferEnd::Withdrawn, .. }
+                    ))
         }
         Act::Accept { reservation: id } => {
             !masked && matches!(kind, Kind::Assigned { reservation, .. } if reservation == id)
