@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import type { FieldShown } from "../api/index.ts";
 import { check } from "./Form.tsx";
-import type { Field } from "./service.ts";
 
-const field = (name: string, more: Partial<Field> = {}): Field => ({
+const field = (name: string, more: Partial<FieldShown> = {}): FieldShown => ({
   name,
   label: name,
   kind: "text",

@@ -2,13 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import type { TargetedSubmitEvent } from "preact";
+import type { FieldShown as Asked, ServiceShown } from "../api/index.ts";
 import { draft } from "../conversation/index.ts";
 import { t } from "../i18n/index.ts";
 import { Store } from "../transport/index.ts";
 import { Button, Field } from "../ui/index.tsx";
 import type { Chat } from "./chat.ts";
 import { known } from "./host.ts";
-import type { Field as Asked, Service } from "./service.ts";
 
 const store = new Store("localStorage", "holdfast.");
 const CONTACT = ["name", "email", "phone"];
@@ -39,7 +39,7 @@ export function check(fields: readonly Asked[], values: Record<string, string>):
 
 interface FormProps {
   chat: Chat;
-  service: Service | null;
+  service: ServiceShown | null;
   hidden: boolean;
 }
 

@@ -2,6 +2,7 @@
 
 import type { Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import type { ServiceShown } from "../api/index.ts";
 import { withoutMarkup } from "../conversation/index.ts";
 import { day, daysBetween, t, time } from "../i18n/index.ts";
 import { displayTitle } from "../i18n/names.ts";
@@ -12,9 +13,8 @@ import type { Chat } from "./chat.ts";
 import { Form } from "./Form.tsx";
 import { Header } from "./Header.tsx";
 import { isShown, tellSite } from "./host.ts";
-import type { Service } from "./service.ts";
 
-export function Page({ chat, service: { value: service } }: { chat: Chat; service: Signal<Service | null> }) {
+export function Page({ chat, service: { value: service } }: { chat: Chat; service: Signal<ServiceShown | null> }) {
   const title = asked.title || displayTitle(asked.service, service?.title);
   const isForm = chat.view.value !== "talk";
   const unread = chat.unread.value;
@@ -55,7 +55,7 @@ function Peek({ name, text, onClose }: { name: string; text: string; onClose: ()
   );
 }
 
-function Greeting({ service }: { service: Service | null }) {
+function Greeting({ service }: { service: ServiceShown | null }) {
   const isClosed = service?.open === false;
   return (
     <div class="hello">

@@ -4,22 +4,14 @@
  */
 
 import { batch, computed, effect, signal } from "@preact/signals";
-import { ConversationModel, draft, messageText } from "../conversation/index.ts";
+import type { Event } from "../api/index.ts";
+import { ConversationModel, draft, messageText, resetsIdle } from "../conversation/index.ts";
 import { errorText, language, t } from "../i18n/index.ts";
-import {
-  type ConnectionState,
-  CustomerConnection,
-  call,
-  clock,
-  type Event,
-  Problem,
-  Store,
-  withRetry,
-} from "../transport/index.ts";
+import { type ConnectionState, CustomerConnection, call, clock, Problem, Store, withRetry } from "../transport/index.ts";
 import { asked } from "./asked.ts";
 import { data, isShown, known } from "./host.ts";
 import { ring } from "./sound.ts";
-import { type Created, isCreated, request, type Visit, Visits } from "./visit.ts";
+import { type Created, enter, isCreated, type Visit, Visits } from "./visit.ts";
 import { Idle, Place } from "./waiting.ts";
 
 const PEOPLE = ["customer", "agent", "supervisor", "bot"];
@@ -116,10 +108,8 @@ export class Chat {
     this.view.value = "starting";
     this.trouble.value = "";
     this.line.value = "connecting";
-    const { path, body } = request(visit, asked.service);
-    const headers = { "Idempotency-Key": visit.key };
     try {
-      const ask = () => call<Created>("POST", path, { body, headers });
+      const ask = () => enter(visit, asked.service);
       const made = await withRetry(ask, () => (this.line.value = "reconnecting"));
       if (this.visit !== visit) return;
       const { key, nick } = visit;
@@ -189,8 +179,8 @@ export class Chat {
   /** A long conversation outlives its token. */
   private async renew(visit: Created): Promise<void> {
     if (!visit.expires_at || Date.parse(visit.expires_at) - Date.now() > RENEW * 86_400_000) return;
-    const path = `v1/sessions/${visit.session}/token`;
-    const made = await call<Partial<Created>>("POST", path, { token: visit.token, body: {} }).catch(() => ({}));
+    const { session, token } = visit;
+    const made = await call("POST /v1/sessions/{session}/token", { token, path: { session }, body: {} }).catch(() => ({}));
     // In place, so that file requests of this page use the new token too.
     this.visits.keep(Object.assign(visit, made));
   }
@@ -266,7 +256,7 @@ const isLooking = (): boolean =>
 /** The flow's own reminder is a message too, and calms nobody; neither does a new name or having read something. */
 function calms(event: Event, model: ConversationModel): boolean {
   if (event.type === "message") return PEOPLE.includes(model.party(event.by)?.role ?? "");
-  if (event.type === "notice") return !["nick", "read"].includes(event.kind);
+  if (event.type === "notice") return resetsIdle(event);
   return event.type === "closed";
 }
 

@@ -1,8 +1,8 @@
 /** The conversation as a text to keep. */
 
+import type { Event } from "../api/index.ts";
 import { type ConversationModel, describeForCustomer } from "../conversation/index.ts";
 import { day, fullTime, t, time } from "../i18n/index.ts";
-import type { Event } from "../transport/index.ts";
 
 /** Directions and names are marked for the screen; a text file is read in other programs. */
 const plain = (text: string): string => text.replace(/[\u2066-\u2069]/g, "");

@@ -2,6 +2,7 @@
 
 import { effect, signal } from "@preact/signals";
 import { render } from "preact";
+import type { ServiceShown } from "../api/index.ts";
 import { CUSTOMER_LANGUAGES, setLanguage } from "../i18n/index.ts";
 import { wait } from "../transport/index.ts";
 import { accentTokens } from "../ui/color.ts";
@@ -9,7 +10,7 @@ import { asked, isFramed } from "./asked.ts";
 import { Chat } from "./chat.ts";
 import { tellSite } from "./host.ts";
 import { Page } from "./Page.tsx";
-import { describe, type Service } from "./service.ts";
+import { describe } from "./service.ts";
 
 import "../ui/index.tsx";
 import "./chat.css";
@@ -29,7 +30,7 @@ paint();
 
 const page = document.getElementById("page");
 const chat = new Chat();
-const service = signal<Service | null>(null);
+const service = signal<ServiceShown | null>(null);
 // The page is there at once, with a name and a question, which can always be asked for. It is shown a moment later, with its language and
 // the service's own form if they come soon.
 const spoken = setLanguage([asked.language, ...navigator.languages].filter(Boolean), CUSTOMER_LANGUAGES);

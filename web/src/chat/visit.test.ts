@@ -1,21 +1,19 @@
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { Store } from "../transport/index.ts";
-import { request, Visits } from "./visit.ts";
+import { enter, Visits } from "./visit.ts";
 
 const store = new Store("localStorage", "test.");
 beforeEach(() => localStorage.clear());
 
-test("a creation is asked for in the same words each time, without what is empty", () => {
-  const visit = { key: "k", nick: "Cora", text: "", contact: { email: "c@example.com" } };
-  expect(request(visit, "help")).toEqual({
-    path: "v1/sessions",
-    body: { service: "help", nick: "Cora", contact: { email: "c@example.com" } },
-  });
-});
-
-test("an invitation joins its own session", () => {
-  const { path, body } = request({ key: "k", nick: "Cora", text: "Hi", invitation: "i", invited: "s" }, "help");
-  expect([path, body]).toEqual(["v1/sessions/s/join", { invitation: "i", nick: "Cora" }]);
+test.each([
+  [{ text: "", contact: { email: "c@example.com" } }, "/sessions", { service: "help", contact: { email: "c@example.com" } }],
+  [{ text: "Hi", invitation: "i", invited: "s" }, "/sessions/s/join", { invitation: "i" }],
+])("a visit creates or joins a session, with its key and without empty fields: %#", async (fields, path, body) => {
+  const fetch = vi.spyOn(globalThis, "fetch").mockResolvedValue(new Response("{}"));
+  await enter({ key: "k", nick: "Cora", ...fields }, "help");
+  const [url, init] = fetch.mock.lastCall ?? [];
+  expect([String(url).split("/v1")[1], JSON.parse(String(init?.body))]).toEqual([path, { ...body, nick: "Cora" }]);
+  expect(init?.headers).toMatchObject({ "Idempotency-Key": "k" });
 });
 
 test("one tab never forgets or overwrites what another has begun", () => {

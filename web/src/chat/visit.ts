@@ -3,7 +3,8 @@
  * share it, so that they show the same conversation.
  */
 
-import { type Store, uid } from "../transport/index.ts";
+import type { Entered } from "../api/index.ts";
+import { call, type Store, uid } from "../transport/index.ts";
 
 export interface Visit {
   /** The creation key. It is stored before it is used, so that a repeat after a reload finds the same session. */
@@ -26,15 +27,15 @@ export type Created = Visit & { session: string; party: number; token: string };
 
 export const isCreated = (visit: Visit | null): visit is Created => !!visit?.session;
 
-/** What is created once must be asked for in the same words each time. */
-export function request(visit: Visit, service: string): { path: string; body: Record<string, unknown> } {
-  const { nick, text, contact, data, identity, invitation, invited } = visit;
-  if (invitation) return { path: `v1/sessions/${invited}/join`, body: filled({ invitation, nick }) };
-  return { path: "v1/sessions", body: filled({ service, nick, text, contact, data, identity }) };
+/** Creates or joins the session. Every retry sends the same key and body, without empty fields. */
+export function enter(visit: Visit, service: string): Promise<Entered> {
+  const { key, contact, data, invitation, invited = "" } = visit;
+  const [nick, text, identity] = [visit.nick, visit.text, visit.identity].map((value) => value || undefined);
+  const header = { "Idempotency-Key": key };
+  return invitation
+    ? call("POST /v1/sessions/{session}/join", { path: { session: invited }, header, body: { invitation, nick } })
+    : call("POST /v1/sessions", { header, body: { service, nick, text, contact, data, identity } });
 }
-
-const filled = (fields: Record<string, unknown>): Record<string, unknown> =>
-  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined && value !== ""));
 
 /** The visit of a service, or of one invitation, in the storage that all tabs share. */
 export class Visits {

@@ -4,11 +4,6 @@ import { signal } from "@preact/signals";
 import { call, clock } from "../transport/index.ts";
 import type { Created } from "./visit.ts";
 
-interface Look {
-  state: string;
-  queue?: { state: string; position?: number };
-}
-
 type Timer = ReturnType<typeof setTimeout>;
 
 /** Our place in line, and 0 while it is not known or an agent is just being asked; null while we do not wait. */
@@ -22,7 +17,8 @@ export class Place {
     const { turn } = this;
     clearTimeout(this.timer);
     this.number.value ??= 0;
-    const look = await call<Look>("GET", `v1/sessions/${visit.session}`, { token: visit.token }).catch(() => null);
+    const { session, token } = visit;
+    const look = await call("GET /v1/sessions/{session}", { token, path: { session } }).catch(() => null);
     if (turn !== this.turn) return;
     if (look) this.number.value = (look.queue?.state !== "none" && look.queue?.position) || 0;
     if (look && look.state !== "online") return this.over();

@@ -1,9 +1,14 @@
 /** Classifies events for all pages. */
 
-import type { Event } from "../transport/index.ts";
+import type { Event, EventOf, NoticeKind } from "../api/index.ts";
 
 /** The text of a message or the name of a shared file; null for other events. */
 export function messageText(event: Event): string | null {
   if (event.type === "message") return event.text;
-  return event.type === "notice" && event.kind === "file" ? (event.name ?? "") : null;
+  return event.type === "notice" && event.kind === "file" ? event.name : null;
 }
+
+const RESETS_IDLE: Record<NoticeKind, boolean> = { url: true, custom: true, file: true, nick: false, read: false };
+
+/** Whether a notice dismisses the idle countdown. An unknown kind does. */
+export const resetsIdle = ({ kind }: EventOf<"notice">): boolean => RESETS_IDLE[kind] ?? true;

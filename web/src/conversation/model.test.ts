@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { type Event, Store } from "../transport/index.ts";
+import type { Event } from "../api/index.ts";
+import { Store } from "../transport/index.ts";
 import { ConversationModel } from "./model.ts";
 
 beforeEach(() => vi.useFakeTimers());

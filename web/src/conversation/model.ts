@@ -4,19 +4,8 @@
  */
 
 import { batch, signal } from "@preact/signals";
-import {
-  type Answer,
-  dispatch,
-  type Event,
-  type Frame,
-  type Original,
-  type OutboxEntry,
-  type Party,
-  type Store,
-  Thread,
-  type Typing,
-  type Write,
-} from "../transport/index.ts";
+import type { Answer, Event, Frame, OriginalText, Party, SendOp, TypingIndicator, Write } from "../api/index.ts";
+import { dispatch, type OutboxEntry, type Store, Thread } from "../transport/index.ts";
 import { messageText } from "./events.ts";
 import { Files } from "./files/files.ts";
 
@@ -60,7 +49,7 @@ export class ConversationModel {
   /** Answers to structured messages, by the `seq` of the question. */
   readonly answers = signal<ReadonlyMap<number, Answer>>(new Map());
   /** The unmasked text of messages, by `seq`, while staff may see it. */
-  readonly originals = signal<ReadonlyMap<number, Original>>(new Map());
+  readonly originals = signal<ReadonlyMap<number, OriginalText>>(new Map());
   /** The last event that another party has read. */
   readonly read = signal(0);
   readonly files: Files | null;
@@ -105,7 +94,7 @@ export class ConversationModel {
     return true;
   }
 
-  send(text: string, more: Partial<Write> = {}): string {
+  send(text: string, more: Pick<SendOp, "audience" | "content" | "answer"> = {}): string {
     return this.thread.post({ op: "send", text, ...more });
   }
 
@@ -123,7 +112,7 @@ export class ConversationModel {
     return party === undefined ? undefined : this.partyMap.get(party);
   }
 
-  setTyping({ party, on, preview = "" }: Typing): void {
+  setTyping({ party, on, preview = "" }: TypingIndicator): void {
     clearTimeout(this.typingTimers.get(party));
     this.typingTimers.delete(party);
     const typists = new Map(this.typists.value);
@@ -138,7 +127,7 @@ export class ConversationModel {
     if (typists.size || this.typists.value.size) this.typists.value = typists;
   }
 
-  private showOriginal(original: Original): void {
+  private showOriginal(original: OriginalText): void {
     const { seq, until } = original;
     const duration = Math.min(Date.parse(until) - Date.now(), ORIGINAL_MAX_MS);
     if (!(duration > 0)) return;

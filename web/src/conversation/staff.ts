@@ -1,9 +1,9 @@
 /** Event texts and labels for staff. Kept out of index.ts, so that the customer's bundle omits them. */
 
+import type { Event } from "../api/index.ts";
 import { isolate, time } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
-import type { Event } from "../transport/index.ts";
-import { type DescribeEvent, describeForCustomer, nameOf } from "./timeline/describe.ts";
+import { type DescribeEvent, describeForCustomer, nameOf, type StaffEvent } from "./timeline/describe.ts";
 
 export const describeForStaff: DescribeEvent = (event, model) => {
   switch (event.type) {
@@ -16,7 +16,7 @@ export const describeForStaff: DescribeEvent = (event, model) => {
     case "concluded":
       return tStaff("event.concluded", { agent: event.agent });
     case "transferred":
-      return tStaff("event.transferred", { to: event.to?.agent ?? event.to?.queue ?? "" });
+      return tStaff("event.transferred", { to: "agent" in event.to ? event.to.agent : event.to.queue });
     case "disposition":
       return tStaff("event.disposition", { code: event.code });
     case "data":
@@ -26,6 +26,7 @@ export const describeForStaff: DescribeEvent = (event, model) => {
     case "stopped":
       return tStaff("event.stopped");
     default:
+      event.type satisfies Exclude<Event["type"], StaffEvent>;
       return describeForCustomer(event, model);
   }
 };

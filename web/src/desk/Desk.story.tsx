@@ -1,6 +1,7 @@
+import type { Event } from "../api/index.ts";
 import { ConversationModel, type ModelOptions } from "../conversation/model.ts";
 import { GREETING, type Loose } from "../stories/sample.ts";
-import { clock, type Event, Store } from "../transport/index.ts";
+import { clock, Store } from "../transport/index.ts";
 import { KeyList } from "./commands/KeyList.tsx";
 import { Line } from "./list/Line.tsx";
 import { Offer } from "./list/Offer.tsx";
@@ -52,6 +53,9 @@ const offer = {
   nick: "Amira",
   first: "Sent the kettle back ten days ago and has no money yet. Wants to talk to a person.",
   agents: ["ben"],
+  afterwards: false,
+  summary: null,
+  contact: null,
   since: new Date(clock.now() - 84_000).toISOString(),
   deadline: new Date(clock.now() + 20_000).toISOString(),
   heard: clock.now() - 10_000,

@@ -21,7 +21,7 @@ import "./desk.css";
 
 export function Page() {
   const agent = me.value?.agent;
-  const desk = useMemo(() => (me.value ? new Desk(me.value, () => me.peek()?.token ?? "") : null), [agent]);
+  const desk = useMemo(() => (me.value ? new Desk(me.value) : null), [agent]);
   useEffect(() => {
     if (!desk) return;
     desk.start();

@@ -8,4 +8,4 @@ export type DeskTexts = Texts<typeof en>;
 export const tDesk = createTranslator(en, { de: () => import("./i18n/de.ts") });
 
 /** The customer's name, or a placeholder. */
-export const customerName = (nick = ""): string => nick || tDesk("customer.unknown");
+export const customerName = (nick?: string | null): string => nick || tDesk("customer.unknown");

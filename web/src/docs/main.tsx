@@ -4,7 +4,7 @@
  */
 
 import { render } from "preact";
-import { call } from "../transport/http.ts";
+import { request } from "../transport/http.ts";
 import { type Api, byTag, type Operation, type Schema, schemaName, typeOf } from "./openapi.ts";
 
 import "../ui/tokens.css";
@@ -113,5 +113,5 @@ function Page({ api }: { api: Api }) {
 }
 
 const page = document.getElementById("page");
-const api = await call<Api>("GET", "openapi.json");
+const api = (await request("GET /openapi.json")) as Api;
 if (page) render(<Page api={api} />, page);

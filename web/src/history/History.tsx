@@ -27,7 +27,7 @@ function Page({ who }: { who: Me }) {
       new StaffSocket(who, {
         store: new Store("sessionStorage", "holdfast.history."),
         onFrame: () => {},
-        onConnect: () => void learnChoices(me.peek()?.token ?? ""),
+        onConnect: () => void learnChoices(),
       }),
     [],
   );

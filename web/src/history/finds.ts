@@ -1,16 +1,16 @@
 /** The records that match, page by page. A new question forgets the answers to the old one. */
 
 import { signal } from "@preact/signals";
+import type { ProblemDetails, RecordHead } from "../api/index.ts";
 import type { Asked } from "../staff/address.ts";
-import { me, signedOut } from "../staff/index.ts";
-import type { Head } from "../staff/record.ts";
-import { call, Problem, type ProblemDetails, withRetry } from "../transport/index.ts";
+import { callStaff, signedOut } from "../staff/index.ts";
+import { Problem, withRetry } from "../transport/index.ts";
 import { query } from "./search.ts";
 
 const PAGE = 50;
 
 export class Finds {
-  readonly heads = signal<readonly Head[]>([]);
+  readonly heads = signal<readonly RecordHead[]>([]);
   readonly state = signal<"asks" | "more" | "all" | "refused">("asks");
   readonly refusal = signal<ProblemDetails | null>(null);
   /** The server does not answer yet. */
@@ -37,10 +37,10 @@ export class Finds {
     this.turn += 1;
     const { turn, cursor } = this;
     this.state.value = "asks";
-    const path = `v1/records?${new URLSearchParams([...new URLSearchParams(this.asked), ["limit", String(PAGE)], ...(cursor ? [["cursor", cursor]] : [])])}`;
+    const filters = Object.fromEntries(new URLSearchParams(this.asked));
     try {
       const page = await withRetry(
-        () => call<{ records: Head[]; cursor: string | null }>("GET", path, { token: me.peek()?.token ?? "" }),
+        () => callStaff("GET /v1/records", { query: { ...filters, limit: PAGE, cursor: cursor ?? undefined } }),
         () => {
           if (turn === this.turn) this.isSlow.value = true;
           else throw new Problem(499);

@@ -3,9 +3,10 @@
  * from the first events of each listed conversation. This works for records of every release.
  */
 
+import type { Event } from "../api/index.ts";
 import { messageText } from "../conversation/index.ts";
-import { me } from "../staff/index.ts";
-import { call, type Event, withRetry } from "../transport/index.ts";
+import { callStaff } from "../staff/index.ts";
+import { withRetry } from "../transport/index.ts";
 
 export interface Opening {
   nick: string;
@@ -29,8 +30,8 @@ export function openingOf(events: readonly Event[]): Opening {
 async function read(session: string, isWanted: () => boolean): Promise<Opening> {
   const events: Event[] = [];
   for (let page = 0, from = 0; page < PAGES && isWanted(); page += 1) {
-    const path = `v1/sessions/${session}/events?from=${from}&limit=${EVENTS}&wait=0`;
-    const got = await call<{ events: Event[]; next: number; more: boolean }>("GET", path, { token: me.peek()?.token ?? "" });
+    const query = { from, limit: EVENTS, wait: 0 };
+    const got = await callStaff("GET /v1/sessions/{session}/events", { path: { session }, query });
     events.push(...got.events);
     if (!got.more || openingOf(events).text) break;
     from = got.next;

@@ -1,9 +1,9 @@
 /** Files to keep: every record that matches, whatever number of pages that is, and single transcripts. */
 
 import { signal } from "@preact/signals";
+import type { RecordHead } from "../api/index.ts";
 import type { Asked } from "../staff/address.ts";
 import { me } from "../staff/index.ts";
-import type { Head } from "../staff/record.ts";
 import { base, Problem, wait } from "../transport/index.ts";
 import { query } from "./search.ts";
 
@@ -67,7 +67,7 @@ export async function saveList(asked: Asked, kind: "csv" | "json"): Promise<bool
         rows = rowsOf(table) - 1;
         cursor = answer.headers.get("x-next-cursor");
       } else {
-        const page = (await answer.json()) as { records: Head[]; cursor: string | null };
+        const page = (await answer.json()) as { records: RecordHead[]; cursor: string | null };
         parts.push(...page.records.map((head) => JSON.stringify(head)));
         rows = page.records.length;
         cursor = page.cursor;

@@ -1,12 +1,12 @@
 /** Texts for the codes of docs/reference/errors.md. They never expose field names or parser rules. */
 
-import type { ProblemDetails } from "../transport/http.ts";
+import type { ErrorCode, ProblemDetails } from "../api/index.ts";
 import { t } from "./customer.ts";
 import { size } from "./size.ts";
 
 type Key = Parameters<typeof t>[0];
 
-const KEYS: Record<string, Key> = {
+const KEYS: Partial<Record<ErrorCode, Key>> = {
   too_large: "refused.tooLong",
   malformed_field: "refused.text",
   session_closed: "refused.ended",
@@ -33,5 +33,5 @@ const KEYS: Record<string, Key> = {
   no_file_store: "refused.files",
 };
 
-export const errorText = ({ code = "", limit = 0 }: ProblemDetails): string =>
-  t(KEYS[code] ?? "refused.other", { size: size(limit) });
+export const errorText = ({ code, limit = 0 }: ProblemDetails): string =>
+  t((code && KEYS[code]) || "refused.other", { size: size(limit) });

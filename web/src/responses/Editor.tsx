@@ -1,6 +1,7 @@
 /** One response as a form: saved, discarded or deleted. Whatever is refused, what was typed stays. */
 
 import { type Signal, useSignal } from "@preact/signals";
+import type { Wording } from "../api/index.ts";
 import { quoteNames } from "../i18n/names.ts";
 import { staffErrorText } from "../i18n/staff/errors.ts";
 import { choices } from "../staff/choices.ts";
@@ -9,7 +10,7 @@ import { Problem } from "../transport/index.ts";
 import { Button, ClipIcon, CloseIcon, Field, ListIcon } from "../ui/index.tsx";
 import { Fields } from "./Fields.tsx";
 import { tResponses as t } from "./i18n.ts";
-import { type Draft, type Library, NEW, type Wording } from "./library.ts";
+import { type Draft, type Library, NEW } from "./library.ts";
 
 /** Why something was not done; of a mistake in a template only the server knows more. */
 export function reason(problem: unknown): string {
@@ -43,7 +44,7 @@ interface EditorProps {
 /** Saves a draft, or without `to` deletes its response. Answers why not; nothing when it is done. */
 async function store({ library, name, open, saved }: EditorProps, draft: Draft, to: Wording | null): Promise<string> {
   if (to && Object.keys(to.text).length === 0) return t("text.needed");
-  if (to?.units.length === 0 && !isAdmin.value) return t("units.needed");
+  if (to && !to.units?.length && !isAdmin.value) return t("units.needed");
   const called = name === NEW ? draft.name.trim() : name;
   if (await library.change(called, draft.from, to)) {
     library.keep(name, null);

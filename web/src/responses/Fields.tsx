@@ -1,22 +1,14 @@
 /** The fields of a response: its texts by language, shortcut, category and units. They keep nothing. */
 
-import { language } from "../i18n/index.ts";
+import type { Wording } from "../api/index.ts";
+import { languageName } from "../i18n/index.ts";
 import { choices } from "../staff/choices.ts";
 import { isAdmin } from "../staff/me.ts";
 import { Field } from "../ui/index.tsx";
 import { tResponses as t } from "./i18n.ts";
-import type { Wording } from "./library.ts";
 
 /** Those in which the widget speaks; a file may name any other. */
 const LANGUAGES = ["ar", "de", "en", "es", "fr", "it", "ja", "nl", "pl", "pt", "tr", "zh"];
-
-function languageName(code: string): string {
-  try {
-    return new Intl.DisplayNames(language.value, { type: "language" }).of(code) ?? code;
-  } catch {
-    return code;
-  }
-}
 
 interface FieldsProps {
   wording: Wording;
@@ -71,7 +63,7 @@ export function Fields({ wording, onChange }: FieldsProps) {
   );
 }
 
-function Units({ wording: { units }, onChange }: FieldsProps) {
+function Units({ wording: { units = [] }, onChange }: FieldsProps) {
   const titles = new Map(choices.value?.units.map(({ unit, title }) => [unit, title]));
   const toggle = (unit: string) =>
     onChange({ units: units.includes(unit) ? units.filter((one) => one !== unit) : [...units, unit] });

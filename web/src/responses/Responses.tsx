@@ -2,6 +2,7 @@
 
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
+import type { ResponseEntry } from "../api/index.ts";
 import { fold } from "../i18n/fold.ts";
 import { learnChoices } from "../staff/choices.ts";
 import { Frame, type Me, me, SignIn, StaffSocket } from "../staff/index.ts";
@@ -9,7 +10,7 @@ import { Store } from "../transport/index.ts";
 import { Button, PlusIcon } from "../ui/index.tsx";
 import { Editor, reason } from "./Editor.tsx";
 import { tResponses as t } from "./i18n.ts";
-import { type Entry, Library, NEW } from "./library.ts";
+import { Library, NEW } from "./library.ts";
 
 import "./responses.css";
 
@@ -24,7 +25,7 @@ function Page({ who }: { who: Me }) {
   const saved = useSignal<string | null>(null);
   const trouble = useSignal("");
   const load = async () => {
-    await learnChoices(me.peek()?.token ?? "");
+    await learnChoices();
     trouble.value = await library.load().then(() => "", reason);
   };
   const socket = useMemo(
@@ -65,9 +66,9 @@ function Page({ who }: { who: Me }) {
   );
 }
 
-const words = ({ name, wording }: Entry) =>
+const words = ({ name, wording }: ResponseEntry) =>
   fold([name, `/${wording.shortcut ?? ""}`, wording.category, ...Object.values(wording.text)].join(" "));
-const byCategory = (one: Entry, other: Entry) =>
+const byCategory = (one: ResponseEntry, other: ResponseEntry) =>
   (one.wording.category ?? "").localeCompare(other.wording.category ?? "") || one.name.localeCompare(other.name);
 
 function List({ library, open }: { library: Library; open: Signal<string | null> }) {

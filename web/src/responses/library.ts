@@ -1,25 +1,9 @@
 /** The standard responses as the server has them, and what was typed and is not saved. Never writes over a change that its reader has not seen. */
 
 import { signal } from "@preact/signals";
-import { me } from "../staff/index.ts";
-import { backoff, wait } from "../transport/base.ts";
-import { call, Problem, Store } from "../transport/index.ts";
-
-export interface Wording {
-  shortcut: string | null;
-  category: string | null;
-  units: string[];
-  /** By language; under "" for all. */
-  text: Record<string, string>;
-}
-
-export interface Entry {
-  name: string;
-  wording: Wording;
-  has_content: boolean;
-  file: string | null;
-  editable: boolean;
-}
+import type { ResponseEntries, ResponseEntry, Wording } from "../api/index.ts";
+import { callStaff } from "../staff/index.ts";
+import { backoff, Problem, Store, wait } from "../transport/index.ts";
 
 export interface Draft {
   name: string;
@@ -28,23 +12,16 @@ export interface Draft {
   from: Wording | null;
 }
 
-interface Entries {
-  version: number;
-  responses: Entry[];
-}
-
 /** What stands for the name of a response that is not saved yet. */
 export const NEW = "";
-const ROUTE = "v1/responses/entries";
 /** How often a change is sent while others are faster, or no answer comes. */
 const TRIES = 6;
 
 const spelled = (one: Wording | null) =>
   JSON.stringify(one && [one.shortcut, one.category, one.units, Object.entries(one.text).sort()]);
-const token = () => me.peek()?.token ?? "";
 
 export class Library {
-  readonly entries = signal<Entries | null>(null);
+  readonly entries = signal<ResponseEntries | null>(null);
   /** By name. They outlive a reload. */
   readonly drafts = signal(new Map<string, Draft>());
   readonly #store: Store;
@@ -54,7 +31,7 @@ export class Library {
     this.drafts.value = new Map(this.#store.get<[string, Draft][]>("drafts"));
   }
 
-  entry(name: string): Entry | undefined {
+  entry(name: string): ResponseEntry | undefined {
     return this.entries.value?.responses.find((one) => one.name === name);
   }
 
@@ -67,7 +44,7 @@ export class Library {
   }
 
   async load(): Promise<void> {
-    const read = await call<Entries>("GET", ROUTE, { token: token() });
+    const read = await callStaff("GET /v1/responses/entries", {});
     // Another node may be a moment behind.
     if (read.version >= (this.entries.value?.version ?? 0)) this.entries.value = read;
   }
@@ -92,12 +69,10 @@ export class Library {
 
   async #write(name: string, wording: Wording | null): Promise<void> {
     const { version: base, responses } = this.entries.value ?? { version: 0, responses: [] };
-    const request = { token: token(), headers: { "If-Match": String(base) }, body: wording ?? undefined };
-    const { version } = await call<{ version: number }>(
-      wording ? "PUT" : "DELETE",
-      `${ROUTE}?${new URLSearchParams({ name })}`,
-      request,
-    );
+    const options = { query: { name }, header: { "If-Match": String(base) } };
+    const { version } = await (wording
+      ? callStaff("PUT /v1/responses/entries", { ...options, body: wording })
+      : callStaff("DELETE /v1/responses/entries", options));
     const written = wording ? [{ name, has_content: false, file: null, editable: true, ...this.entry(name), wording }] : [];
     this.entries.value = { version, responses: [...responses.filter((one) => one.name !== name), ...written] };
   }

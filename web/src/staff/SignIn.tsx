@@ -2,13 +2,13 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import type { Ways } from "../api/index.ts";
 import { staffErrorText } from "../i18n/staff/errors.ts";
 import { tStaff } from "../i18n/staff.ts";
-import { withRetry } from "../transport/http.ts";
-import { Problem } from "../transport/index.ts";
+import { Problem, withRetry } from "../transport/index.ts";
 import { Button, Field, LogoIcon } from "../ui/index.tsx";
 import { browserStore, SIGN_OUT_UNCONFIRMED, signedOutBy, signIn } from "./me.ts";
-import { begin, type Failure, fetchMethods, finish, isReturning, type Methods, takeFailure } from "./sso/flow.ts";
+import { begin, type Failure, fetchMethods, finish, isReturning, takeFailure } from "./sso/flow.ts";
 import { tSso } from "./sso/i18n.ts";
 
 import "./frame.css";
@@ -43,7 +43,7 @@ function Step() {
 
 function Choice() {
   // The last known methods are shown at once, so that the page does not jump when the response arrives.
-  const methods = useSignal(browserStore.get<Methods>("methods"));
+  const methods = useSignal(browserStore.get<Ways>("methods"));
   const trouble = useSignal<Trouble | null>(null);
   useEffect(() => {
     trouble.value = describe(takeFailure());

@@ -1,25 +1,18 @@
 /** What there is to choose from: queues, colleagues, results. Older servers do not say it; then people write names by hand. */
 
 import { signal } from "@preact/signals";
+import type { Choices } from "../api/index.ts";
 import { displayTitle } from "../i18n/names.ts";
-import { call, Problem } from "../transport/index.ts";
-
-export interface Choices {
-  version: number;
-  units: { unit: string; title?: string }[];
-  queues: { queue: string; title?: string; unit: string }[];
-  agents: { agent: string; nick?: string; units: string[]; queues: string[] }[];
-  services: { service: string; title?: string; unit: string; queue: string; dispositions: string[] }[];
-  reasons: string[];
-}
+import { Problem } from "../transport/index.ts";
+import { callStaff } from "./me.ts";
 
 /** Null: not known yet, or an older server. */
 export const choices = signal<Choices | null>(null);
 
 /** Asks for them anew. Returns whether this server says them at all. */
-export async function learnChoices(token: string): Promise<boolean> {
+export async function learnChoices(): Promise<boolean> {
   try {
-    choices.value = await call<Choices>("GET", "v1/choices", { token });
+    choices.value = await callStaff("GET /v1/choices", {});
   } catch (problem) {
     // Without an answer the last ones hold.
     if (problem instanceof Problem && problem.status === 404) choices.value = null;

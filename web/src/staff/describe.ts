@@ -1,10 +1,10 @@
 /** Event texts for staff, with the display names of agents, queues and dispositions. */
 
+import type { Event } from "../api/index.ts";
 import type { ConversationModel, DescribeEvent } from "../conversation/index.ts";
 import { describeForStaff } from "../conversation/staff.ts";
 import { isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
-import type { Event } from "../transport/index.ts";
 import { agentName, queueTitle, resultName } from "./choices.ts";
 
 function withNames(event: Event): Event {
@@ -16,8 +16,8 @@ function withNames(event: Event): Event {
     case "concluded":
       return { ...event, agent: agentName(event.agent) };
     case "transferred": {
-      const { agent, queue } = event.to;
-      return { ...event, to: agent ? { agent: agentName(agent) } : { queue: queueTitle(queue ?? "") } };
+      const { to } = event;
+      return { ...event, to: "agent" in to ? { agent: agentName(to.agent) } : { queue: queueTitle(to.queue) } };
     }
     case "disposition":
       return { ...event, code: resultName(event.code) };

@@ -1,7 +1,7 @@
 /** What all staff pages share: signing in, the one socket, the frame with the rail and the status bar, the time. */
 
 export { AsOf, Frame, pageAddress, type StaffPage, way } from "./Frame.tsx";
-export { isSupervisor, type Me, me, signedOut, signOut, staffStore } from "./me.ts";
+export { callStaff, isSupervisor, type Me, me, retryStaff, signedOut, signOut, staffStore } from "./me.ts";
 export { SignIn } from "./SignIn.tsx";
 export { StaffSocket } from "./socket.ts";
 export { asOf, isCurrent, now, secondsSince } from "./time.ts";

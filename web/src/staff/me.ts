@@ -1,16 +1,11 @@
 /** Who is signed in on this page. The sign-in lives as long as the tab; only the name of the device outlives it. */
 
 import { computed, signal } from "@preact/signals";
-import { backoff, wait } from "../transport/base.ts";
-import { call, Problem, Store, uid } from "../transport/index.ts";
+import type { Call, ErrorCode, SignedIn } from "../api/index.ts";
+import { backoff, Problem, type RequestOptions, request, Store, uid, wait, withRetry } from "../transport/index.ts";
 
-export interface Me {
-  token: string;
-  agent: string;
-  nick?: string;
-  roles?: string[];
-  expires_at?: string;
-}
+/** A page of an earlier release stored only the token and the name. */
+export type Me = Pick<SignedIn, "token" | "agent"> & Partial<SignedIn>;
 
 export const staffStore = new Store("sessionStorage", "holdfast.desk.");
 export const browserStore = new Store("localStorage", "holdfast.");
@@ -21,7 +16,14 @@ export const me = signal<Me | null>(staffStore.get<Me>("me"));
 export const isSupervisor = computed(() => me.value?.roles?.includes("supervisor") ?? me.value !== null);
 export const isAdmin = computed(() => me.value?.roles?.includes("admin") ?? false);
 /** Why somebody has to sign in again: the code of a refusal. */
-export const signedOutBy = signal<string | null>(null);
+export const signedOutBy = signal<ErrorCode | typeof SIGN_OUT_UNCONFIRMED>();
+
+const send = (route: string, options: RequestOptions) => request(route, { token: me.peek()?.token, ...options });
+
+/** Calls a route of the staff listener as the signed-in user. */
+export const callStaff = send as Call<"staff">;
+/** Like `callStaff`, but retries until success or a permanent error. A write needs an `id`. */
+export const retryStaff = ((route: string, options: RequestOptions) => withRetry(() => send(route, options))) as Call<"staff">;
 
 export function device(): string {
   const name = browserStore.get<string>("device") ?? `desk-${uid().slice(0, 8)}`;
@@ -30,7 +32,7 @@ export function device(): string {
 }
 
 export async function signIn(agent: string, password: string): Promise<void> {
-  remember(await call<Me>("POST", "v1/sign-in", { body: { agent, password, device: device() } }));
+  remember(await callStaff("POST /v1/sign-in", { body: { agent, password, device: device() } }));
 }
 
 /** Stores a sign-in for the next page that this tab loads. */
@@ -42,12 +44,12 @@ export function persist({ token, agent, nick, roles, expires_at }: Me): Me {
 
 export function remember(next: Me): void {
   const kept = persist(next);
-  signedOutBy.value = null;
+  signedOutBy.value = undefined;
   me.value = kept;
 }
 
 /** The token is good no more. Conversations and drafts stay for the next sign-in. */
-export function signedOut(why: string | null): void {
+export function signedOut(why?: ErrorCode): void {
   staffStore.remove("me");
   signedOutBy.value = why;
   me.value = null;
@@ -59,13 +61,13 @@ const SIGN_OUT_ATTEMPTS = 6;
 
 export async function signOut(): Promise<void> {
   const { value } = me;
-  signedOut(null);
+  signedOut();
   browserStore.set("signedOut", true);
   if (!value) return;
   // A retry after the next sign-in would revoke that one too.
   for (let attempt = 0; attempt < SIGN_OUT_ATTEMPTS && !me.peek(); attempt += 1) {
     try {
-      await call("POST", "v1/sign-out", { token: value.token, body: {} });
+      await callStaff("POST /v1/sign-out", { token: value.token, body: {} });
       return;
     } catch (problem) {
       if (problem instanceof Problem && problem.status === 401) return;

@@ -4,13 +4,10 @@
  */
 
 import { signal } from "@preact/signals";
+import type { ErrorCode, Frame, StaffClientFrame } from "../api/index.ts";
 import { ConversationModel, type ModelOptions } from "../conversation/model.ts";
-import { type ConnectionState, call, type Frame, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
-import { type Me, me, remember, signedOut } from "./me.ts";
-
-interface StaffFrame extends Frame {
-  token?: { token: string; expires_at: string };
-}
+import { type ConnectionState, Problem, ReconnectingSocket, type Store, wait } from "../transport/index.ts";
+import { callStaff, type Me, me, remember, signedOut } from "./me.ts";
 
 export interface StaffSocketOptions {
   /** Holds the outboxes of the conversations. */
@@ -74,7 +71,7 @@ export class StaffSocket {
     return this.socket.lastReceivedAt;
   }
 
-  send(frame: { op: string; [field: string]: unknown }): boolean {
+  send(frame: StaffClientFrame): boolean {
     return this.socket.send(frame);
   }
 
@@ -153,7 +150,7 @@ export class StaffSocket {
     this.options.onConnect?.();
   }
 
-  private receive(frame: StaffFrame): void {
+  private receive(frame: Frame): void {
     if (frame.token && me.value) {
       remember({ ...me.value, ...frame.token });
       this.scheduleRenewal();
@@ -170,7 +167,7 @@ export class StaffSocket {
     this.state.value = "reconnecting";
     if (attempt % 3 !== 0) return true;
     try {
-      await call("GET", "v1/agents/me", { token: me.value?.token ?? "" });
+      await callStaff("GET /v1/agents/me", {});
     } catch (problem) {
       if (!(problem instanceof Problem) || problem.status !== 401) return true;
       this.end(problem.code);
@@ -179,7 +176,7 @@ export class StaffSocket {
     return true;
   }
 
-  private end(why: string): void {
+  private end(why?: ErrorCode): void {
     this.stop();
     signedOut(why);
   }
@@ -198,7 +195,7 @@ export class StaffSocket {
     const { value } = me;
     if (!value) return;
     try {
-      remember({ ...value, ...(await call<Me>("POST", "v1/agents/me/token", { token: value.token, body: {} })) });
+      remember({ ...value, ...(await callStaff("POST /v1/agents/me/token", { body: {} })) });
     } catch (problem) {
       if (!(problem instanceof Problem) || !problem.retryable) return;
       await wait(RENEW_MS.retry);

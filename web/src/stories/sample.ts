@@ -1,7 +1,8 @@
 /** Conversations for stories and tests: a `ConversationModel` that is fed events directly. */
 
+import type { Event } from "../api/index.ts";
 import { ConversationModel } from "../conversation/index.ts";
-import { type Event, Store } from "../transport/index.ts";
+import { Store } from "../transport/index.ts";
 
 export type Loose = { type: Event["type"]; [field: string]: unknown };
 

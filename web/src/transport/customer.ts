@@ -3,20 +3,21 @@
  * Ordering and retries are left to the `Thread`.
  */
 
+import type { CustomerClientFrame, Frame, Operation, Route, TypingIndicator, Written } from "../api/index.ts";
 import { backoff, wait } from "./base.ts";
-import type { Ack, Event, Frame, Typing, Write } from "./frames.ts";
-import { call, Problem } from "./http.ts";
+import { call, Problem, request } from "./http.ts";
 import { ReconnectingSocket } from "./socket.ts";
 import { dispatch, type Thread } from "./thread.ts";
 
-const ROUTES: Record<string, string> = {
-  send: "messages",
-  notice: "notices",
-  typing: "typing",
-  data: "data",
-  leave: "leave",
-  close: "close",
-};
+/** The route of each operation, for long polling. */
+const ROUTES: Record<string, Route<"public">> = {
+  send: "POST /v1/sessions/{session}/messages",
+  notice: "POST /v1/sessions/{session}/notices",
+  typing: "POST /v1/sessions/{session}/typing",
+  data: "POST /v1/sessions/{session}/data",
+  leave: "POST /v1/sessions/{session}/leave",
+  close: "POST /v1/sessions/{session}/close",
+} satisfies Record<Exclude<CustomerClientFrame["op"], "ping">, Route<"public">>;
 
 export type ConnectionState = "connecting" | "connected" | "reconnecting" | "ended";
 
@@ -24,22 +25,15 @@ export interface CustomerConnectionOptions {
   session: string;
   token: string;
   thread: Thread;
-  onTyping: (typing: Typing) => void;
+  onTyping: (typing: TypingIndicator) => void;
   onState: (state: ConnectionState) => void;
   /** The session has ended, or the token is no longer valid for it. */
   onEnd: (why: "over" | "token") => void;
 }
 
-interface EventPage {
-  events: Event[];
-  next: number;
-  state: string;
-}
-
 /** Connects `thread` to its session and keeps it connected until `stop` or the end of the session. */
 export class CustomerConnection {
   private readonly options: CustomerConnectionOptions;
-  private readonly path: string;
   private readonly socket: ReconnectingSocket;
   private polling = false;
   private stopped = false;
@@ -47,9 +41,8 @@ export class CustomerConnection {
   constructor(options: CustomerConnectionOptions) {
     const { thread, onState, onEnd } = options;
     this.options = options;
-    this.path = `v1/sessions/${options.session}`;
     this.socket = new ReconnectingSocket({
-      path: () => `${this.path}/ws?from=${thread.resume()}`,
+      path: () => `v1/sessions/${options.session}/ws?from=${thread.resume()}`,
       token: options.token,
       onFrame: (frame) => this.receive(frame),
       onConnect: () => {
@@ -90,7 +83,7 @@ export class CustomerConnection {
   }
 
   /** Sends a write of the thread, or a typing notification, which is never retried. */
-  transmit(frame: Write | { op: "typing"; on: boolean; preview?: string }): void {
+  transmit(frame: Operation): void {
     if (this.polling) void this.post(frame);
     else this.socket.send(frame);
   }
@@ -124,15 +117,15 @@ export class CustomerConnection {
     return true;
   }
 
-  private async fetch(seconds: number): Promise<EventPage> {
-    const { thread, token } = this.options;
-    const path = `${this.path}/events?from=${thread.seq}&wait=${seconds}&limit=500`;
-    const page = await call<EventPage>("GET", path, { token, timeoutMs: (seconds + 10) * 1000 }).catch((problem) => {
+  private async fetch(seconds: number): Promise<void> {
+    const { session, thread, token } = this.options;
+    const query = { from: thread.seq, wait: seconds, limit: 500 };
+    const options = { token, path: { session }, query, timeoutMs: (seconds + 10) * 1000 };
+    const page = await call("GET /v1/sessions/{session}/events", options).catch((problem) => {
       if (problem.code === "rewound") thread.rewind();
       throw problem;
     });
     for (const event of page.events) thread.accept(event);
-    return page;
   }
 
   /** Polls until a WebSocket opens. The socket keeps retrying in the background. */
@@ -155,12 +148,11 @@ export class CustomerConnection {
     }
   }
 
-  private async post(frame: { op: string; id?: string; [field: string]: unknown }): Promise<void> {
-    const { thread, token } = this.options;
-    const { op, id, ...rest } = frame;
-    const body = op === "typing" ? rest : { id, ...rest };
+  private async post({ op, ...body }: Operation & { id?: string }): Promise<void> {
+    const { session, thread, token } = this.options;
+    const { id } = body;
     try {
-      const ack = await call<Ack | null>("POST", `${this.path}/${ROUTES[op]}`, { token, body });
+      const ack = (await request(ROUTES[op] ?? "", { token, path: { session }, body })) as Written | null;
       if (id) thread.acknowledge({ ...ack, id });
     } catch (problem) {
       if (!id || !(problem instanceof Problem)) return;

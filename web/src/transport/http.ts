@@ -1,18 +1,8 @@
 /** HTTP requests to the API, and their errors. */
 
+import type { Call, ErrorCode, ProblemDetails } from "../api/index.ts";
 import { backoff, base, wait } from "./base.ts";
 import { clock } from "./clock.ts";
-
-/** The fields of a refusal that pages use; all of them are in docs/reference/errors.md. */
-export interface ProblemDetails {
-  code?: string;
-  status?: number;
-  title?: string;
-  detail?: string;
-  field?: string;
-  limit?: number;
-  retry_ms?: number;
-}
 
 /** Whether the outcome is unknown or the request was throttled, so that the same write may be retried. */
 export const isRetryable = (status: number): boolean => status === 0 || status === 429 || status >= 500;
@@ -20,7 +10,7 @@ export const isRetryable = (status: number): boolean => status === 0 || status =
 /** An error response, or the lack of a response (`status` 0). */
 export class Problem extends Error {
   readonly status: number;
-  readonly code: string;
+  readonly code: ErrorCode | undefined;
   readonly details: ProblemDetails;
   readonly retryAfterMs: number;
 
@@ -29,7 +19,7 @@ export class Problem extends Error {
     super(message || (status ? `the server returned HTTP ${status}` : "the server cannot be reached"));
     this.status = status;
     this.details = refusal ?? {};
-    this.code = refusal?.code ?? "";
+    this.code = refusal?.code;
     this.retryAfterMs = Number(retryAfter) > 0 ? Number(retryAfter) * 1000 : 0;
   }
 
@@ -38,25 +28,40 @@ export class Problem extends Error {
   }
 }
 
+type Values = Record<string, string | number | boolean | null | undefined>;
+
 export interface RequestOptions {
   token?: string;
+  /** Fills the `{placeholders}` of the route. */
+  path?: Values;
+  /** Absent and empty values are omitted. */
+  query?: Values;
+  header?: Record<string, string>;
   body?: unknown;
-  headers?: Record<string, string>;
   timeoutMs?: number;
 }
 
-/** Sends one request, and throws a `Problem` unless it succeeds. */
-export async function call<T>(method: string, path: string, request: RequestOptions = {}): Promise<T> {
-  const { token, body, headers = {}, timeoutMs = 10_000 } = request;
+/** Spaces become `%20`, because the server reads a plus as a plus in most parameters. */
+function urlOf(template: string, { path = {}, query = {} }: RequestOptions): URL {
+  const url = new URL(`.${template.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(path[name] ?? ""))}`, base);
+  const given = Object.entries(query).filter(([, value]) => (value ?? "") !== "");
+  url.search = given.map((pair) => pair.map((part) => encodeURIComponent(part ?? "")).join("=")).join("&");
+  return url;
+}
+
+/** Sends one request, and throws a `Problem` unless it succeeds. Prefer the typed `call` and `callStaff`. */
+export async function request(route: string, options: RequestOptions = {}): Promise<unknown> {
+  const { token, body, header, timeoutMs = 10_000 } = options;
+  const [method, template = ""] = route.split(" ");
   let response: Response;
   let text: string;
   try {
-    response = await fetch(new URL(path, base), {
+    response = await fetch(urlOf(template, options), {
       method,
       headers: {
         ...(body === undefined ? {} : { "Content-Type": "application/json" }),
         ...(token ? { Authorization: `Bearer ${token}` } : {}),
-        ...headers,
+        ...header,
       },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       signal: AbortSignal.timeout(timeoutMs),
@@ -67,9 +72,12 @@ export async function call<T>(method: string, path: string, request: RequestOpti
   }
   clock.sync(response.headers.get("Date"));
   const data = parse(text);
-  if (response.ok) return data as T;
+  if (response.ok) return data;
   throw new Problem(response.status, data as ProblemDetails | null, response.headers.get("Retry-After"));
 }
+
+/** Calls a route of the public listener. */
+export const call = request as Call<"public">;
 
 /** A proxy's error page is not JSON. */
 function parse(text: string): unknown {
@@ -81,10 +89,10 @@ function parse(text: string): unknown {
 }
 
 /** Retries until success or a permanent error. The request must be idempotent. */
-export async function withRetry<T>(request: () => Promise<T>, onRetry: (problem: Problem) => void = () => {}): Promise<T> {
+export async function withRetry<T>(send: () => Promise<T>, onRetry: (problem: Problem) => void = () => {}): Promise<T> {
   for (let attempt = 0; ; attempt += 1) {
     try {
-      return await request();
+      return await send();
     } catch (problem) {
       if (!(problem instanceof Problem) || !problem.retryable) throw problem;
       onRetry(problem);

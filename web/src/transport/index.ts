@@ -3,8 +3,7 @@
 export { backoff, base, uid, wait } from "./base.ts";
 export { clock } from "./clock.ts";
 export { type ConnectionState, CustomerConnection } from "./customer.ts";
-export type * from "./frames.ts";
-export { call, isRetryable, Problem, type ProblemDetails, withRetry } from "./http.ts";
+export { call, isRetryable, Problem, type RequestOptions, request, withRetry } from "./http.ts";
 export { ReconnectingSocket } from "./socket.ts";
 export { Store } from "./store.ts";
 export { dispatch, type OutboxEntry, Thread } from "./thread.ts";

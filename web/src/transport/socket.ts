@@ -1,7 +1,7 @@
 /** A reconnecting WebSocket, with short connect timeouts, jitter, and pings to detect a dead connection. */
 
+import type { ClientFrame, Frame } from "../api/index.ts";
 import { backoff, base } from "./base.ts";
-import type { Frame } from "./frames.ts";
 
 /** The silence after which a ping is sent, by page visibility. */
 const PING_AFTER_MS = { visible: 1500, hidden: 25_000 };
@@ -74,7 +74,7 @@ export class ReconnectingSocket {
     return this.socket?.readyState === WebSocket.OPEN && this.opened;
   }
 
-  send(frame: { op: string; [field: string]: unknown }): boolean {
+  send(frame: ClientFrame): boolean {
     if (frame.op !== "ping") this.lastActiveAt = Date.now();
     if (!this.open) {
       if (this.retryTimer) this.connect();

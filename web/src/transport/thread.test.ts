@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import { dispatch, type Event, Store, Thread, type Write } from "./index.ts";
+import type { Event, Write } from "../api/index.ts";
+import { dispatch, Store, Thread } from "./index.ts";
 
 const store = new Store("localStorage", "test.");
 let sent: Write[] = [];

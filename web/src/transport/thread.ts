@@ -3,8 +3,8 @@
  * no connection; a `CustomerConnection` or `StaffSocket` carries its frames.
  */
 
+import type { Event, Frame, Operation, Rejection, Write, Written } from "../api/index.ts";
 import { uid } from "./base.ts";
-import type { Ack, Event, Frame, Rejection, Write } from "./frames.ts";
 import { isRetryable } from "./http.ts";
 import type { Store } from "./store.ts";
 
@@ -23,7 +23,7 @@ export interface OutboxEntry {
   /** It was sent at least once, so only the server knows whether it arrived. */
   tried?: true;
   seq?: number;
-  refusal?: Rejection;
+  refusal?: Partial<Rejection>;
 }
 
 export interface ThreadOptions {
@@ -111,7 +111,7 @@ export class Thread {
   }
 
   /** Queues a write, persists it across reloads and sends it in turn. Returns its id. */
-  post(frame: Omit<Write, "id"> & { op: string; id?: string }): string {
+  post(frame: Operation & { id?: string }): string {
     const full: Write = { ...frame, id: frame.id ?? uid() };
     if (frame.op === "send" || frame.op === "notice") full.after = this.knownSeq;
     const entry: OutboxEntry = { n: nextStamp(), at: new Date().toISOString(), frame: full, state: "sending" };
@@ -146,7 +146,7 @@ export class Thread {
   }
 
   /** The write is stored. Its event may arrive before or after the acknowledgement. */
-  acknowledge({ id, seq }: Ack): void {
+  acknowledge({ id, seq }: Pick<Written, "id"> & Partial<Written>): void {
     this.clearInFlight(id);
     const entry = this.outbox.find((e) => e.frame.id === id);
     if (entry) {
@@ -161,7 +161,7 @@ export class Thread {
   }
 
   /** The write failed. If the outcome is unknown, the same write is retried after a delay. */
-  reject(rejection: Rejection): void {
+  reject(rejection: Partial<Rejection>): void {
     if (rejection.code === "rewound") return this.rewind();
     const { id = "", status = 0, code, retry_ms: delay = 0 } = rejection;
     this.clearInFlight(id);

@@ -1,5 +1,5 @@
+import type { Board } from "../api/index.ts";
 import { choices } from "../staff/choices.ts";
-import type { Board } from "./board/board.ts";
 import { SupervisorState } from "./state.ts";
 import { Whole } from "./Watch.tsx";
 
@@ -58,7 +58,8 @@ const board: Board = {
     since: ago(900 - at * 100),
     state: at === 4 ? ("offline" as const) : ("online" as const),
   })),
-  more: { waiting: 0, open: 0 },
+  more: { waiting: 0, agents: 0, open: 0 },
+  partial: false,
 };
 
 choices.value = { version: 1, units: [], queues: [], agents: [], services: [], reasons: [] };

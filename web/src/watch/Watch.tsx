@@ -2,6 +2,7 @@
 
 import { useSignal, useSignalEffect } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
+import type { Board } from "../api/index.ts";
 import { duration } from "../i18n/index.ts";
 import { ask, asked } from "../staff/address.ts";
 import { choices } from "../staff/choices.ts";
@@ -9,7 +10,6 @@ import { Frame, isSupervisor, type Me, me, now, pageAddress, SignIn, way } from 
 import { Button, CloseIcon, GaugeIcon } from "../ui/index.tsx";
 import { Dialogs } from "./Asks.tsx";
 import { Agents } from "./board/Agents.tsx";
-import type { Board } from "./board/board.ts";
 import { LIMITS, limit, setLimit } from "./board/limit.ts";
 import { People } from "./board/People.tsx";
 import { Queues } from "./board/Queues.tsx";

@@ -1,22 +1,17 @@
 /** The state of the supervisor's page: the board, monitored conversations and followed agents. */
 
 import { computed, effect, signal } from "@preact/signals";
+import type { Board, Frame, Rejection } from "../api/index.ts";
 import { isolate } from "../i18n/index.ts";
 import { staffErrorText } from "../i18n/staff/errors.ts";
 import { choices, learnChoices } from "../staff/choices.ts";
-import { type Me, me, now, StaffSocket } from "../staff/index.ts";
-import { call, type Frame, Problem, type Rejection, Store, uid, withRetry } from "../transport/index.ts";
-import type { Board } from "./board/board.ts";
+import { type Me, now, retryStaff, StaffSocket } from "../staff/index.ts";
+import { Problem, Store, uid } from "../transport/index.ts";
 import { Trends } from "./board/trend.ts";
 import { tWatch } from "./i18n.ts";
 import { MonitoredChat } from "./monitored/chat.ts";
 import type { Mode } from "./monitored/summary.ts";
 import { Take } from "./take.ts";
-
-interface WatchFrame extends Frame {
-  board?: Board;
-  followed?: { agent: string; session: string; over?: boolean };
-}
 
 /** The result of the supervisor's last action. */
 export interface Feedback {
@@ -108,8 +103,10 @@ export class SupervisorState {
   leave(chat: MonitoredChat): void {
     const { ownParty, agent } = chat.summary.value;
     this.drop(chat.session);
+    if (!ownParty || agent === this.me) return;
     // biome-ignore lint/suspicious/noThenProperty: the field name of the API.
-    if (ownParty && agent !== this.me) void this.act("leave", chat.session, { then: "keep" }).catch(() => null);
+    const body = { id: uid(), then: "keep" } as const;
+    retryStaff("POST /v1/sessions/{session}/leave", { path: { session: chat.session }, body }).catch(() => null);
   }
 
   /** Monitors all current and future conversations of an agent. */
@@ -138,25 +135,19 @@ export class SupervisorState {
   /** Transfers a conversation to a queue or an agent, with an optional note. */
   async transfer(session: string, to: { agent: string } | { queue: string }, name: string, note = ""): Promise<void> {
     await this.report(tWatch("done.handed", { name: isolate(name) }), async () => {
-      if (note) await this.act("notes", session, { text: note });
-      await this.act("transfer", session, to);
+      const path = { session };
+      if (note) await retryStaff("POST /v1/sessions/{session}/notes", { path, body: { id: uid(), text: note } });
+      await retryStaff("POST /v1/sessions/{session}/transfer", { path, body: { id: uid(), ...to } });
     });
   }
 
   async close(session: string): Promise<void> {
-    await this.report(tWatch("done.closed"), () => this.act("close", session));
-  }
-
-  /** Performs one act, retrying it under the same id. */
-  async act(what: string, session: string, body: object = {}): Promise<void> {
-    const id = uid();
-    await withRetry(() =>
-      call("POST", `v1/sessions/${session}/${what}`, { token: me.value?.token ?? "", body: { id, ...body } }),
-    );
+    const options = { path: { session }, body: { id: uid() } };
+    await this.report(tWatch("done.closed"), () => retryStaff("POST /v1/sessions/{session}/close", options));
   }
 
   /** Runs an action and shows its result. */
-  async report(done: string, work: () => Promise<void>): Promise<void> {
+  async report(done: string, work: () => Promise<unknown>): Promise<void> {
     try {
       await work();
       this.feedback.value = { text: done, isError: false };
@@ -167,14 +158,14 @@ export class SupervisorState {
   }
 
   private onConnect(): void {
-    void learnChoices(me.value?.token ?? "");
+    void learnChoices();
     this.boardRequestId = uid();
     this.socket.send({ op: "follow", id: this.boardRequestId, what: "board" });
     this.followRequests.clear();
     for (const agent of this.followed.value) this.requestFollow(agent);
   }
 
-  private receive(frame: WatchFrame): void {
+  private receive(frame: Frame): void {
     const { board, followed, refused } = frame;
     if (board) {
       this.board.value = board;
@@ -202,7 +193,7 @@ export class SupervisorState {
   /** An unknown queue was created after the page loaded its choices. */
   private refreshChoices({ queues }: Board): void {
     const names = new Set(choices.value?.queues.map(({ queue }) => queue));
-    if (choices.value && queues.some(({ queue }) => !names.has(queue))) void learnChoices(me.value?.token ?? "");
+    if (choices.value && queues.some(({ queue }) => !names.has(queue))) void learnChoices();
   }
 
   /** The agent no longer has the conversation. A closed one stays visible until it is dismissed. */

@@ -4,18 +4,14 @@
  */
 
 import { signal } from "@preact/signals";
-import { me } from "../staff/index.ts";
-import { type AgentState, call, type Frame, type Offer, uid, withRetry } from "../transport/index.ts";
+import type { AgentState, Frame, OfferDetails } from "../api/index.ts";
+import { retryStaff } from "../staff/index.ts";
+import { uid } from "../transport/index.ts";
 import { tWatch } from "./i18n.ts";
 import type { SupervisorState } from "./state.ts";
 
 /** Milliseconds after which an offer that did not come will not come. */
 const PATIENCE = 30_000;
-
-const post = (path: string, body: object) => {
-  const full = { id: uid(), ...body };
-  return withRetry(() => call("POST", path, { token: me.value?.token ?? "", body: full }));
-};
 
 export class Take {
   /** How the supervisor stands as an agent; null before the server has said it. */
@@ -23,8 +19,8 @@ export class Take {
   /** Sent here, and not offered yet. */
   readonly wanted = signal<ReadonlySet<string>>(new Set());
   private readonly supervisor: SupervisorState;
-  /** The state to go back to. */
-  private before: Pick<AgentState, "state" | "reason"> | null = null;
+  /** Set while the supervisor is ready only for a takeover, with the reason to restore afterwards. */
+  private before: { reason?: string } | null = null;
 
   constructor(supervisor: SupervisorState) {
     this.supervisor = supervisor;
@@ -40,7 +36,8 @@ export class Take {
     this.want(session, true);
     await this.supervisor.report(tWatch("take.comes"), async () => {
       try {
-        await this.supervisor.act("transfer", session, { agent: me.value?.agent ?? "" });
+        const body = { id: uid(), agent: this.supervisor.me };
+        await retryStaff("POST /v1/sessions/{session}/transfer", { path: { session }, body });
         await this.ready();
       } catch (problem) {
         this.want(session, false);
@@ -55,15 +52,13 @@ export class Take {
     if (offer) void this.answer(offer);
   }
 
-  private async answer({ reservation, session }: Offer): Promise<void> {
+  private async answer({ reservation, session }: OfferDetails): Promise<void> {
     const isWanted = this.wanted.value.has(session);
     // Others come only because of the moment in which the supervisor is ready; the next agent gets them at once.
     if (!isWanted && !this.before) return;
-    if (!isWanted) return void post(`v1/offers/${reservation}/decline`, { session }).catch(() => null);
-    await this.supervisor.report(
-      tWatch("take.done"),
-      async () => void (await post(`v1/offers/${reservation}/accept`, { session })),
-    );
+    const options = { path: { reservation }, body: { id: uid(), session } };
+    if (!isWanted) return void retryStaff("POST /v1/offers/{reservation}/decline", options).catch(() => null);
+    await this.supervisor.report(tWatch("take.done"), () => retryStaff("POST /v1/offers/{reservation}/accept", options));
     this.supervisor.monitor(session);
     this.want(session, false);
   }
@@ -85,13 +80,14 @@ export class Take {
   private async ready(): Promise<void> {
     const { value: own } = this.own;
     if (!own || own.state === "ready" || this.before) return;
-    this.before = { state: own.state, ...(own.reason ? { reason: own.reason } : {}) };
-    await post("v1/agents/me/state", { state: "ready" });
+    this.before = own.reason ? { reason: own.reason } : {};
+    await retryStaff("POST /v1/agents/me/state", { body: { id: uid(), state: "ready" } });
   }
 
   private async back(): Promise<void> {
     const { before } = this;
     this.before = null;
-    if (before) await post("v1/agents/me/state", { ...before, state: "not_ready" }).catch(() => null);
+    if (!before) return;
+    await retryStaff("POST /v1/agents/me/state", { body: { id: uid(), ...before, state: "not_ready" } }).catch(() => null);
   }
 }

@@ -17,7 +17,7 @@ export function Cards({ content, given, pick, pictures }: PartProps) {
               <Linked text={text} />
             </span>
           )}
-          {actions.map(({ id = "", title, url }) =>
+          {actions.map(({ id = "", title = "", url }) =>
             url ? (
               <PageLink key={title} url={url} title={title} />
             ) : pick ? (

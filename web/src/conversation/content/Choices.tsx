@@ -1,8 +1,8 @@
 /** Quick replies and lists. A single choice is sent on click, a multiple choice with a button. */
 
 import type { TargetedSubmitEvent } from "preact";
+import type { ContentItem } from "../../api/index.ts";
 import { t } from "../../i18n/index.ts";
-import type { ContentItem } from "../../transport/index.ts";
 import { Button, CheckIcon, RightIcon } from "../../ui/index.tsx";
 import { grouped } from "./answers.ts";
 import type { PartProps } from "./RichContent.tsx";

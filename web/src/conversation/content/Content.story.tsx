@@ -1,5 +1,6 @@
+import type { Content } from "../../api/index.ts";
 import { type Loose, sampleModel } from "../../stories/sample.ts";
-import { type Content, Store } from "../../transport/index.ts";
+import { Store } from "../../transport/index.ts";
 import { Composer, draft, Pending, Timeline } from "../index.ts";
 
 import "../../chat/chat.css";

@@ -1,7 +1,7 @@
 /** Structured content, which only the customer can answer. An unknown type shows just the message text. */
 
 import type { ComponentType } from "preact";
-import type { Answer, Content, ContentType, EventOf } from "../../transport/index.ts";
+import type { Answer, Content, ContentType, EventOf } from "../../api/index.ts";
 import type { ConversationModel } from "../model.ts";
 import { answerText } from "./answers.ts";
 import { Cards } from "./Cards.tsx";

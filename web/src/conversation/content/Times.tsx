@@ -1,7 +1,7 @@
 /** Time slots by day, in the user's time zone. */
 
+import type { ContentItem } from "../../api/index.ts";
 import { day, fullTime, time } from "../../i18n/index.ts";
-import type { ContentItem } from "../../transport/index.ts";
 import { grouped } from "./answers.ts";
 import { Choice, keepFocus } from "./Choices.tsx";
 import type { PartProps } from "./RichContent.tsx";

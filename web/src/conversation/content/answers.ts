@@ -1,6 +1,6 @@
 /** Text forms of structured messages and their answers. Pure. */
 
-import type { Answer, Content, ContentItem } from "../../transport/index.ts";
+import type { Answer, Content, ContentItem } from "../../api/index.ts";
 
 /** The selectable items: choices, time slots, or card actions without a URL. */
 export function choices({ type, items }: Content): { id: string; title: string }[] {

@@ -2,8 +2,8 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import type { FileNoticeEvent } from "../../api/index.ts";
 import { fullTime, isolate, size, t, time } from "../../i18n/index.ts";
-import type { EventOf } from "../../transport/index.ts";
 import { Avatar, Button, CloseIcon, DownloadIcon, EyeOffIcon, FileIcon } from "../../ui/index.tsx";
 import type { ConversationModel } from "../model.ts";
 import { Author } from "../timeline/Author.tsx";
@@ -12,7 +12,7 @@ import { Author } from "../timeline/Author.tsx";
 const INLINE_TYPES = ["image/png", "image/jpeg", "image/gif", "image/webp"];
 
 interface SharedFileProps {
-  event: EventOf<"notice">;
+  event: FileNoticeEvent;
   model: ConversationModel;
   /** Whether it has been deleted. */
   isGone: boolean;
@@ -25,7 +25,7 @@ interface SharedFileProps {
 }
 
 export function SharedFile({ event, model, isGone, whisper, author, isStaff }: SharedFileProps) {
-  const { name = "", bytes = 0, mime = "", seq, by, at } = event;
+  const { name, bytes, mime, seq, by, at } = event;
   const isMine = model.isMine(by);
   const failed = useSignal(false);
   const open = () =>

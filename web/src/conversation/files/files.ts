@@ -4,13 +4,8 @@
  */
 
 import { signal } from "@preact/signals";
-import { backoff, base, call, isRetryable, type ProblemDetails, uid, wait } from "../../transport/index.ts";
-
-export interface FileLimits {
-  allowed: boolean;
-  largest: number;
-  types: string[];
-}
+import type { Call, FileLimits, Link, ProblemDetails } from "../../api/index.ts";
+import { backoff, base, isRetryable, request, uid, wait } from "../../transport/index.ts";
 
 export interface Upload {
   id: string;
@@ -23,15 +18,13 @@ export interface Upload {
   error?: ProblemDetails;
 }
 
-export interface FileLink {
-  url: string;
-  expires_at: string;
-}
-
 /** Automatic retries while the server responds with an error. */
 const MAX_RETRIES = 4;
 /** The server accepts a link for five minutes. */
 const LINK_REUSE_MS = 240_000;
+
+/** Both listeners have the file routes; only staff may pass `through`. */
+const call = request as Call<"staff">;
 
 export class Files {
   readonly uploads = signal<readonly Upload[]>([]);
@@ -41,21 +34,22 @@ export class Files {
    * The current conversation that gives read access to these files; empty if the reader has direct access.
    */
   readonly through: string;
-  private readonly path: string;
+  private readonly session: string;
   private readonly token: () => string;
-  private readonly links = new Map<number, { link: Promise<FileLink>; until: number }>();
+  private readonly links = new Map<number, { link: Promise<Link>; until: number }>();
   private current: { id: string; request: XMLHttpRequest } | null = null;
   private isBusy = false;
 
   constructor(session: string, token: () => string, through = "") {
     this.through = through;
-    this.path = `v1/sessions/${session}/files`;
+    this.session = session;
     this.token = token;
   }
 
   async loadLimits(): Promise<void> {
     if (this.limits.value) return;
-    this.limits.value = await call<FileLimits>("GET", this.path, { token: this.token() }).catch(() => null);
+    const options = { token: this.token(), path: { session: this.session } };
+    this.limits.value = await call("GET /v1/sessions/{session}/files", options).catch(() => null);
   }
 
   add(files: Iterable<File>, audience = "all"): void {
@@ -66,7 +60,7 @@ export class Files {
       audience,
       sent: 0,
       // Rejected locally, so that the user need not wait for the upload to fail.
-      ...(file.size > largest ? { error: { code: "file_too_large", status: 413, limit: largest } } : {}),
+      ...(file.size > largest ? { error: { code: "file_too_large" as const, status: 413, limit: largest } } : {}),
     }));
     this.uploads.value = [...this.uploads.value, ...more];
     void this.run();
@@ -90,13 +84,12 @@ export class Files {
   }
 
   /** A short-lived download link, cached for all components that show the file. */
-  link(seq: number, isFresh = false): Promise<FileLink> {
+  link(seq: number, isFresh = false): Promise<Link> {
     const cached = this.links.get(seq);
     // The wall clock, because timers stop while the device sleeps.
     if (cached && !isFresh && Date.now() < cached.until) return cached.link;
-    const pending = call<FileLink>("GET", `${this.path}/${seq}${this.through && `?through=${this.through}`}`, {
-      token: this.token(),
-    }).then((link) => ({
+    const options = { token: this.token(), path: { session: this.session, seq }, query: { through: this.through } };
+    const pending = call("GET /v1/sessions/{session}/files/{seq}", options).then((link) => ({
       ...link,
       url: new URL(link.url.slice(1), base).href,
     }));
@@ -106,7 +99,7 @@ export class Files {
   }
 
   remove(seq: number): Promise<unknown> {
-    return call("DELETE", `${this.path}/${seq}`, { token: this.token() });
+    return call("DELETE /v1/sessions/{session}/files/{seq}", { token: this.token(), path: { session: this.session, seq } });
   }
 
   private update(id: string, change: (upload: Upload) => Upload): void {
@@ -141,7 +134,7 @@ export class Files {
       const request = new XMLHttpRequest();
       const name = encodeURIComponent(file.name || "file");
       const to = response ? `response-files?response=${encodeURIComponent(response)}` : `files?audience=${audience}&name=${name}`;
-      request.open("POST", new URL(`${to}&id=${id}`, new URL(this.path, base)));
+      request.open("POST", new URL(`v1/sessions/${this.session}/${to}&id=${id}`, base));
       request.setRequestHeader("Authorization", `Bearer ${this.token()}`);
       request.setRequestHeader("Content-Type", "application/octet-stream");
       request.upload.onprogress = ({ loaded }) => this.update(id, (upload) => ({ ...upload, sent: loaded }));

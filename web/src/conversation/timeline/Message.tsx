@@ -1,7 +1,7 @@
 /** One message. Bots and staff may use Markdown; a customer's text is shown as typed, with links. */
 
+import type { EventOf, UrlNoticeEvent } from "../../api/index.ts";
 import { fullTime, t, time } from "../../i18n/index.ts";
-import type { EventOf } from "../../transport/index.ts";
 import { Avatar, BotIcon, CheckIcon, ChecksIcon, EyeOffIcon } from "../../ui/index.tsx";
 import { introText } from "../content/answers.ts";
 import { type Reply, RichContent } from "../content/RichContent.tsx";
@@ -107,8 +107,8 @@ function Whisper({ event, to, ...shown }: Parameters<typeof Body>[0] & { to: str
 }
 
 /** Anything but http and https stays plain text. */
-export function SharedLink({ event, model }: { event: EventOf<"notice">; model: ConversationModel }) {
-  const url = event.url ?? "";
+export function SharedLink({ event, model }: { event: UrlNoticeEvent; model: ConversationModel }) {
+  const { url } = event;
   return (
     <p class="event" data-seq={event.seq}>
       {t("talk.shared", { name: model.isMine(event.by) ? t("talk.you") : nameOf(model.parties.value.get(event.by ?? 0)) })}{" "}

@@ -6,8 +6,8 @@
 import { computed, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import type { Event } from "../../api/index.ts";
 import { t } from "../../i18n/index.ts";
-import type { Event } from "../../transport/index.ts";
 import type { Reply } from "../content/RichContent.tsx";
 import { SharedFile } from "../files/SharedFile.tsx";
 import type { ConversationModel } from "../model.ts";

@@ -1,12 +1,16 @@
 /** The timeline's one-line texts for events other than messages. */
 
+import type { CloseReason, Event, IgnoredEvent, Party } from "../../api/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
-import type { Event, Party } from "../../transport/index.ts";
 import type { ConversationModel } from "../model.ts";
 
 export type DescribeEvent = (event: Event, model: ConversationModel) => string | null;
 
-const CLOSE_TEXTS: Record<string, Parameters<typeof t>[0]> = {
+/** Events that only staff see a line for. `describeForStaff` must have a case for each. */
+export type StaffEvent = RoutingEvent | "disposition" | "data" | "idle_alert" | "stopped";
+type RoutingEvent = "queued" | "offered" | "assigned" | "concluded" | "transferred";
+
+const CLOSE_TEXTS: Partial<Record<CloseReason, Parameters<typeof t>[0]>> = {
   empty: "talk.endedEmpty",
   longest_wait: "talk.endedWait",
   idle: "talk.endedIdle",
@@ -34,10 +38,14 @@ export const describeForCustomer: DescribeEvent = (event, model) => {
     case "closed":
       return t(CLOSE_TEXTS[event.why] ?? "talk.ended");
     case "notice":
-      if (event.kind === "nick") return t("talk.renamed", { name: isolate(event.nick ?? "") });
-      if (event.kind === "file") return t("talk.file", { name: nameOf(model.party(event.by)), file: isolate(event.name ?? "") });
+      if (event.kind === "nick") return t("talk.renamed", { name: isolate(event.nick) });
+      if (event.kind === "file") return t("talk.file", { name: nameOf(model.party(event.by)), file: isolate(event.name) });
+      // A link has its own row in rows.ts, like a stored file. The others are not shown.
+      event.kind satisfies "url" | "custom" | "read";
       return null;
     default:
+      // These have their own rows, or no line for customers.
+      event.type satisfies IgnoredEvent | StaffEvent | "created" | "message" | "note" | "flow" | "file_gone";
       return null;
   }
 };

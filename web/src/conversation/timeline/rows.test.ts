@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Event } from "../../transport/index.ts";
+import type { Event } from "../../api/index.ts";
 import { isSend } from "../composer/keys.ts";
 import { rows } from "./rows.ts";
 

@@ -1,7 +1,7 @@
 /** Turns events into timeline rows: day separators, runs of messages by one author, and event lines. Pure. */
 
+import type { Event, EventOf, FileNoticeEvent, UrlNoticeEvent } from "../../api/index.ts";
 import { daysBetween } from "../../i18n/time.ts";
-import type { Event, EventOf } from "../../transport/index.ts";
 import type { ConversationModel } from "../model.ts";
 import type { DescribeEvent } from "./describe.ts";
 
@@ -9,8 +9,8 @@ export type Row =
   | { kind: "day"; key: string; at: string }
   | { kind: "new"; key: string }
   | { kind: "line"; key: string; event: Event; text: string }
-  | { kind: "link"; key: string; event: EventOf<"notice"> }
-  | { kind: "file"; key: string; event: EventOf<"notice">; isGone: boolean }
+  | { kind: "link"; key: string; event: UrlNoticeEvent }
+  | { kind: "file"; key: string; event: FileNoticeEvent; isGone: boolean }
   | { kind: "message"; key: string; event: EventOf<"message"> | EventOf<"note">; mine: boolean; last: boolean };
 
 export interface RowsOptions {
@@ -43,7 +43,8 @@ function rowOf(event: Event, model: RowsOptions["model"], describe: RowsOptions[
     return { kind: "message", key: key(event), event, mine: model.isMine(event.by), last: true };
   }
   if (event.type === "notice" && event.kind === "url") return { kind: "link", key: key(event), event };
-  if (event.type === "notice" && event.here) return { kind: "file", key: key(event), event, isGone: gone.has(event.seq) };
+  if (event.type === "notice" && event.kind === "file" && event.here)
+    return { kind: "file", key: key(event), event, isGone: gone.has(event.seq) };
   const text = describe(event);
   return text === null ? null : { kind: "line", key: key(event), event, text };
 }

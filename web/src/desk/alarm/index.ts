@@ -1,8 +1,9 @@
 /** Rings when somebody is offered, and says when somebody has written, wherever the agent looks. It never takes the focus. */
 
 import { computed, effect, signal } from "@preact/signals";
+import type { OfferDetails } from "../../api/index.ts";
 import { isolate } from "../../i18n/index.ts";
-import { type Offer, Store } from "../../transport/index.ts";
+import { Store } from "../../transport/index.ts";
 import { customerName, tDesk } from "../i18n.ts";
 import type { Desk } from "../state/desk.ts";
 import { isFocused } from "../state/focus.ts";
@@ -39,7 +40,7 @@ export function beginAlarm(desk: Desk): () => void {
   const awake = new AbortController();
   for (const press of ["pointerdown", "keydown"]) window.addEventListener(press, wakeBell, { signal: awake.signal });
 
-  const announce = (offer: Offer): (() => void) => {
+  const announce = (offer: OfferDetails): (() => void) => {
     const seconds = (Date.parse(offer.deadline) - desk.time()) / 1000;
     const quiet = tabs.isFirst ? ring(seconds, LOUDNESS[loudness.peek()]) : () => {};
     const note = tabs.isFirst && !tabs.isLookedAt ? notify(offer) : null;
@@ -89,7 +90,7 @@ export function beginAlarm(desk: Desk): () => void {
 }
 
 /** It says who and from where, and nothing of what they wrote: it may be shown on a locked screen. */
-function notify({ nick, queue, service, reservation }: Offer): Notification | null {
+function notify({ nick, queue, service, reservation }: OfferDetails): Notification | null {
   if (typeof Notification === "undefined" || Notification.permission !== "granted") return null;
   const title = tDesk("notify.offer", { name: isolate(customerName(nick)) });
   try {

@@ -1,10 +1,11 @@
 /** The list above the composer, and beside it how the customer will see the chosen one. */
 
 import { useEffect, useRef } from "preact/hooks";
+import type { StandardResponse } from "../../api/index.ts";
 import { ContentView, introText, Text } from "../../conversation/index.ts";
 import { tDesk } from "../i18n.ts";
 import { FileName } from "./Attached.tsx";
-import type { Finder, StandardResponse } from "./finder.ts";
+import type { Finder } from "./finder.ts";
 
 import "./responses.css";
 

@@ -1,7 +1,7 @@
 /** What goes along with a message: choices that the agent writes, one a line, or what a standard response shows. Pure. */
 
+import type { Content } from "../../api/index.ts";
 import { introText, numbered } from "../../conversation/index.ts";
-import type { Content } from "../../transport/index.ts";
 
 /** As many short choices are pressed; more, or longer ones, are a list. */
 const FEW = { choices: 5, letters: 24 };

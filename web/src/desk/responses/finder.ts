@@ -1,18 +1,8 @@
 /** Standard responses: found while one types after a slash, filled in by the server for this conversation. */
 
 import { signal } from "@preact/signals";
-import { me } from "../../staff/index.ts";
-import { type Content, call } from "../../transport/index.ts";
-
-export interface StandardResponse {
-  name: string;
-  shortcut?: string;
-  category?: string;
-  text: string;
-  content?: Content;
-  /** The name of the file that goes with it. */
-  file?: string;
-}
+import type { StandardResponse } from "../../api/index.ts";
+import { callStaff } from "../../staff/index.ts";
 
 /** What stands after the slash at the beginning of the last line; null when nothing is looked for. */
 export const typedIn = (text: string): string | null => text.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null;
@@ -53,8 +43,7 @@ export class Finder {
   }
 
   private async ask(typed: string): Promise<void> {
-    const path = `v1/responses?session=${this.session}&q=${encodeURIComponent(typed)}`;
-    const asked = call<{ responses: StandardResponse[] }>("GET", path, { token: me.peek()?.token ?? "" });
+    const asked = callStaff("GET /v1/responses", { query: { session: this.session, q: typed } });
     const { responses } = await asked.catch(() => ({ responses: [] }));
     if (typed === this.typed) this.found.value = responses;
   }

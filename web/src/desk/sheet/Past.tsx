@@ -2,20 +2,21 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import type { RecordHead } from "../../api/index.ts";
 import { type ConversationModel, Timeline } from "../../conversation/index.ts";
 import { whisperLabel } from "../../conversation/staff.ts";
 import { day } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { serviceTitle } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
-import { type Head, readRecord } from "../../staff/record.ts";
+import { readRecord } from "../../staff/record.ts";
 import { Problem } from "../../transport/index.ts";
 import { Button } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
 import { describeOnDesk } from "./describe.ts";
 
-export function Past({ one, past }: { one: Conversation; past: Head }) {
+export function Past({ one, past }: { one: Conversation; past: RecordHead }) {
   const model = useSignal<ConversationModel | null>(null);
   const trouble = useSignal("");
   useEffect(() => {

@@ -1,9 +1,9 @@
 /** Earlier conversations of the same person. One opens in place of the timeline, so that the answer can be written beside it. */
 
 import { useSignal, useSignalEffect } from "@preact/signals";
+import type { RecordHead } from "../../api/index.ts";
 import { day } from "../../i18n/index.ts";
 import { choices, resultName, serviceTitle } from "../../staff/choices.ts";
-import type { Head } from "../../staff/record.ts";
 import { Button, WebIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
@@ -12,7 +12,7 @@ import { findPast } from "../state/past.ts";
 const SHOWN = 5;
 
 export function Earlier({ one }: { one: Conversation }) {
-  const found = useSignal<readonly Head[]>([]);
+  const found = useSignal<readonly RecordHead[]>([]);
   const isWhole = useSignal(false);
   const { session } = one;
   useSignalEffect(() => {

@@ -1,10 +1,10 @@
 /** What colleagues have written down about this conversation; it stays with its record. */
 
 import { useSignal } from "@preact/signals";
+import type { EventOf } from "../../api/index.ts";
 import { Text } from "../../conversation/index.ts";
 import { time } from "../../i18n/index.ts";
 import { agentName } from "../../staff/choices.ts";
-import type { EventOf } from "../../transport/index.ts";
 import { Button, PlusIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { OfferDetails } from "../../api/index.ts";
 import { Desk } from "./desk.ts";
 
 /** A connection whose other end is the test. */
@@ -33,11 +34,11 @@ afterEach(() => {
 });
 
 test("an offer that is taken three seconds after signing in stays on the desk until its first event has come", () => {
-  const desk = new Desk({ token: "t", agent: "ann" } as ConstructorParameters<typeof Desk>[0], () => "t");
+  const desk = new Desk({ token: "t", agent: "ann" });
   desk.start();
   const socket = Socket.last;
   socket.onopen?.();
-  desk.accept({ reservation: "r", session: "s", queue: "q", deadline: new Date().toISOString() });
+  desk.accept({ reservation: "r", session: "s", queue: "q", deadline: new Date().toISOString() } as OfferDetails);
   socket.says({ ack: { id: "accept-r", session: "s", seq: 3 } });
   vi.advanceTimersByTime(3100);
   socket.says({ event: { seq: 1, at: new Date().toISOString(), type: "message", by: 1, text: "Hello" }, session: "s" });

@@ -3,11 +3,7 @@
 import { learnChoices } from "../../staff/choices.ts";
 import type { StaffSocket } from "../../staff/index.ts";
 
-export interface Board {
-  queues: { queue: string; waiting: number; longest_since?: string | null; ready: number }[];
-}
-
 /** Begins anew with each connection: it may lead to another server. */
-export async function followBoard(socket: StaffSocket, token: string): Promise<void> {
-  if (await learnChoices(token)) socket.send({ op: "follow", what: "board" });
+export async function followBoard(socket: StaffSocket): Promise<void> {
+  if (await learnChoices()) socket.send({ op: "follow", what: "board" });
 }

@@ -1,9 +1,9 @@
 /** One conversation of the desk: its model, the facts derived from its events, and its drafts. */
 
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
+import type { RecordHead } from "../../api/index.ts";
 import { type ConversationModel, draft, messageText } from "../../conversation/index.ts";
 import type { StaffSocket } from "../../staff/index.ts";
-import type { Head } from "../../staff/record.ts";
 import type { OutboxEntry, Store } from "../../transport/index.ts";
 import { type Facts, follow, NOTHING } from "./facts.ts";
 
@@ -20,7 +20,7 @@ export class Conversation {
   /** The first event that was new when the conversation was opened. */
   readonly fresh = signal<number | undefined>(undefined);
   /** An earlier conversation of the same person, which is read in place of this one. */
-  readonly past = signal<Head | null>(null);
+  readonly past = signal<RecordHead | null>(null);
   private readonly store: Store;
   private readonly seen = signal(0);
   private next: Facts = NOTHING;

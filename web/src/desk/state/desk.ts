@@ -1,10 +1,11 @@
 /** The desk of one agent: conversations, offers, the own state, and everything that can be done with them. It draws nothing. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
+import type { AgentState, Board, Frame, OfferDetails } from "../../api/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { type Me, StaffSocket } from "../../staff/index.ts";
-import { type AgentState, call, clock, type Frame, type Offer, Problem, Store, uid, withRetry } from "../../transport/index.ts";
-import { type Board, followBoard } from "./board.ts";
+import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
+import { clock, Problem, Store, uid } from "../../transport/index.ts";
+import { followBoard } from "./board.ts";
 import { Conversation } from "./conversation.ts";
 import { isFocused } from "./focus.ts";
 import { Offers } from "./offers.ts";
@@ -37,14 +38,12 @@ export class Desk {
   readonly order: ReadonlySignal<Order>;
   readonly offered = new Offers();
   readonly offers = this.offered.all;
-  private readonly token: () => string;
   private since = Date.now();
   private reading: ReturnType<typeof setTimeout> | undefined;
   private readonly ends: (() => void)[] = [];
 
-  constructor(me: Me, token: () => string) {
+  constructor(me: Me) {
     this.agent = me.agent;
-    this.token = token;
     this.store = new Store("localStorage", `holdfast.desk.${me.agent}.`);
     this.tab = new Store("sessionStorage", `holdfast.desk.${me.agent}.`);
     this.chosen.value = this.tab.get<string>("chosen");
@@ -108,7 +107,7 @@ export class Desk {
     return nth ? rows[step - 1] : rows[here < 0 ? 0 : (here + step + rows.length) % rows.length];
   }
 
-  accept({ reservation, session }: Offer): void {
+  accept({ reservation, session }: OfferDetails): void {
     this.offered.end(reservation);
     const { model } = this.open(session, true);
     this.choose(session);
@@ -116,7 +115,7 @@ export class Desk {
     model.thread.post({ op: "accept", reservation, id: `accept-${reservation}` });
   }
 
-  decline({ reservation, session }: Offer): void {
+  decline({ reservation, session }: OfferDetails): void {
     if (this.socket.send({ op: "decline", session, reservation, id: `decline-${reservation}` })) this.offered.end(reservation);
   }
 
@@ -124,7 +123,7 @@ export class Desk {
     const body = { id: uid(), state, ...(reason ? { reason } : {}) };
     this.wanted.value = state;
     try {
-      await withRetry(() => call("POST", "v1/agents/me/state", { token: this.token(), body }));
+      await retryStaff("POST /v1/agents/me/state", { body });
     } catch (problem) {
       if (problem instanceof Problem) this.trouble.value = staffErrorText(problem.details);
     } finally {
@@ -179,7 +178,7 @@ export class Desk {
   private onConnect(): void {
     this.since = Date.now();
     this.offered.proveAgain();
-    void followBoard(this.socket, this.token());
+    void followBoard(this.socket);
     const before = new Set(this.conversations.value.keys());
     setTimeout(() => this.settle(before), SETTLE);
   }
@@ -193,7 +192,7 @@ export class Desk {
     if (!this.current.value) this.choose(this.near(0) ?? null, false);
   }
 
-  private receive(frame: Frame & { board?: Board }): void {
+  private receive(frame: Frame): void {
     if (frame.offer) this.offered.add(frame.offer);
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);
     else if (frame.agent) this.own.value = frame.agent;

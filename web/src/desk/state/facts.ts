@@ -1,6 +1,7 @@
 /** What the desk has to know of a conversation, gathered event by event: who it is, who waits for whom, what is left to do. Pure. */
 
-import type { Event, EventOf, Party } from "../../transport/index.ts";
+import type { Event, EventOf, IgnoredEvent, Party } from "../../api/index.ts";
+import { resetsIdle } from "../../conversation/events.ts";
 
 /** `taking`: an accepted offer awaits the server's confirmation. `wrap-up`: closed, but not yet concluded. */
 export type Phase = "taking" | "open" | "wrap-up" | "done";
@@ -85,14 +86,6 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
       return { ...facts, notes: [...facts.notes, event] };
     case "idle_alert":
       return { ...facts, closesAt: event.closes_at };
-    default:
-      return worked(facts, event, agent);
-  }
-}
-
-/** Where our own work on it stands. */
-function worked(facts: Facts, event: Event, agent: string): Facts {
-  switch (event.type) {
     case "queued":
       return { ...facts, queue: event.queue };
     case "assigned":
@@ -106,6 +99,7 @@ function worked(facts: Facts, event: Event, agent: string): Facts {
     case "stopped":
       return done(facts, event.at);
     default:
+      event.type satisfies IgnoredEvent | "flow" | "offered" | "transferred" | "file_gone";
       return facts;
   }
 }
@@ -137,10 +131,11 @@ function said(facts: Facts, { by = 0, text, at, audience }: EventOf<"message">):
 }
 
 function noticed(facts: Facts, event: EventOf<"notice">): Facts {
-  const { by = 0, kind, nick, read = 0 } = event;
-  if (kind === "read") return by === facts.me && by ? { ...facts, read: Math.max(facts.read, read) } : facts;
-  if (kind === "file") return said(facts, { ...event, type: "message", text: event.name ?? "" });
-  if (kind !== "nick" || !nick) return { ...facts, closesAt: null };
+  const { by = 0 } = event;
+  if (event.kind === "read") return by === facts.me && by ? { ...facts, read: Math.max(facts.read, event.read) } : facts;
+  if (event.kind === "file") return said(facts, { ...event, type: "message", text: event.name });
+  if (event.kind !== "nick") return resetsIdle(event) ? { ...facts, closesAt: null } : facts;
+  const { nick } = event;
   const here = changed(facts.here, by, { nick });
   return { ...facts, here, nick: by === facts.customer ? nick : facts.nick };
 }

@@ -1,12 +1,13 @@
 /** Who is offered to this agent just now. An offer goes when the server says so, or a moment after its time. */
 
 import { signal } from "@preact/signals";
-import { clock, type Offer } from "../../transport/index.ts";
+import type { OfferDetails } from "../../api/index.ts";
+import { clock } from "../../transport/index.ts";
 
 /** Milliseconds that the server may be late with the end of an offer, and with showing again what still stands after a loss. */
 const LATE = 2000;
 
-export interface Offered extends Offer {
+export interface Offered extends OfferDetails {
   /** When this page heard of it, by the server's clock. */
   heard: number;
 }
@@ -16,7 +17,7 @@ export class Offers {
   readonly all = signal<readonly Offered[]>([]);
   private told = new Set<string>();
 
-  add(offer: Offer): void {
+  add(offer: OfferDetails): void {
     this.told.add(offer.reservation);
     const known = this.all.value.find(({ reservation }) => reservation === offer.reservation);
     const next = [...this.without(offer.reservation), { ...offer, heard: known?.heard ?? clock.now() }];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Event } from "../../transport/index.ts";
+import type { Event } from "../../api/index.ts";
 import { commandOf, pressed } from "../commands/keys.ts";
 import { type Facts, follow, NOTHING } from "./facts.ts";
 import { arrange, hold } from "./order.ts";

@@ -2,20 +2,20 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import type { RecordHead } from "../../api/index.ts";
 import { day, daysBetween, fullTime, time } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
-import type { Head } from "../../staff/record.ts";
 import { tHistory } from "../i18n.ts";
 import { loadOpening, type Opening } from "../opening.ts";
 
 /** The customer's name, or the best other detail that identifies them. */
-export const nameOf = ({ contact, identity }: Pick<Head, "contact" | "identity">, nick = ""): string =>
+export const nameOf = ({ contact, identity }: Pick<RecordHead, "contact" | "identity">, nick = ""): string =>
   contact["name"] || nick || contact["email"] || contact["phone"] || identity || Object.values(contact)[0] || "";
 
 const STATES = ["new", "open", "offline"];
 
-export function Hit({ head }: { head: Head }) {
+export function Hit({ head }: { head: RecordHead }) {
   const { session, service, queue, agents, disposition, started, messages, state } = head;
   const opening = useSignal<Opening | null>(null);
   useEffect(() => {

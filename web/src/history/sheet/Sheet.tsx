@@ -2,16 +2,17 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import type { RecordHead } from "../../api/index.ts";
 import { type ConversationModel, Timeline } from "../../conversation/index.ts";
 import { whisperLabel } from "../../conversation/staff.ts";
 import { clockTime, day, duration, isolate, time } from "../../i18n/index.ts";
 import { ask } from "../../staff/address.ts";
 import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
 import { authorOf, describeWithNames } from "../../staff/describe.ts";
-import { me } from "../../staff/index.ts";
+import { callStaff } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
-import { type Head, readRecord } from "../../staff/record.ts";
-import { call, Problem } from "../../transport/index.ts";
+import { readRecord } from "../../staff/record.ts";
+import { Problem } from "../../transport/index.ts";
 import { Button, DownloadIcon, RightIcon } from "../../ui/index.tsx";
 import { nameOf } from "../finder/Hit.tsx";
 import { tHistory } from "../i18n.ts";
@@ -19,7 +20,7 @@ import { saveTranscript } from "../save.ts";
 import { sum } from "./sum.ts";
 
 interface Read {
-  head: Head;
+  head: RecordHead;
   model: ConversationModel;
   at: number;
 }
@@ -32,9 +33,8 @@ export function Sheet({ session }: { session: string }) {
     let isWanted = session !== "";
     trouble.value = null;
     if (read.peek()?.head.session !== session) read.value = null;
-    const token = me.peek()?.token ?? "";
     if (isWanted) {
-      Promise.all([call<Head>("GET", `v1/records/${session}`, { token }), readRecord(session)]).then(
+      Promise.all([callStaff("GET /v1/records/{session}", { path: { session } }), readRecord(session)]).then(
         ([head, model]) => {
           if (isWanted) read.value = { head, model, at: Date.now() };
         },
@@ -106,7 +106,7 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
   );
 }
 
-export function Figures({ head, all }: { head: Head; all: ReturnType<typeof sum> }) {
+export function Figures({ head, all }: { head: RecordHead; all: ReturnType<typeof sum> }) {
   const names = (list: string[]) => list.map((agent) => isolate(agentName(agent))).join(", ");
   const by = all.coaches.length
     ? tHistory("sum.coached", { agents: names(all.agents), coaches: names(all.coaches) })

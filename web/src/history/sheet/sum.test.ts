@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Event } from "../../transport/index.ts";
+import type { Event } from "../../api/index.ts";
 import { sum } from "./sum.ts";
 
 const at = (second: number) => new Date(Date.UTC(2026, 11, 24, 12, 0, second)).toISOString();

@@ -1,6 +1,6 @@
 /** What a whole conversation comes to: how long somebody waited and talked, who served and who coached. Pure. */
 
-import type { Event } from "../../transport/index.ts";
+import type { Event } from "../../api/index.ts";
 
 export interface Sum {
   nick: string;

@@ -24,6 +24,7 @@ const de: StaffTexts = {
   "role.supervisor": "Supervisor",
   "role.bot": "Bot",
   "role.flow": "Automatische Nachricht",
+  "role.system": "System",
   "role.integration": "Integration",
 
   "page.all": "Seiten",

@@ -22,6 +22,7 @@ const en = {
   "role.supervisor": "Supervisor",
   "role.bot": "Bot",
   "role.flow": "Automated message",
+  "role.system": "System",
   "role.integration": "Integration",
 
   "page.all": "Pages",

@@ -1,10 +1,10 @@
 /** Texts for errors that only staff get. Other errors use the customer's texts. */
 
-import type { ProblemDetails } from "../../transport/http.ts";
+import type { ErrorCode, ProblemDetails } from "../../api/index.ts";
 import { errorText } from "../errors.ts";
 import { tStaff } from "../staff.ts";
 
-const KEYS: Record<string, Parameters<typeof tStaff>[0]> = {
+const KEYS: Partial<Record<ErrorCode, Parameters<typeof tStaff>[0]>> = {
   offer_over: "refused.offerOver",
   not_assigned: "refused.notAssigned",
   not_in_session: "refused.notAssigned",
@@ -20,7 +20,7 @@ const KEYS: Record<string, Parameters<typeof tStaff>[0]> = {
   not_allowed: "refused.notAllowed",
 };
 
-export function staffErrorText(refusal: ProblemDetails): string {
-  const key = KEYS[refusal.code ?? ""];
-  return key ? tStaff(key) : errorText(refusal);
+export function staffErrorText(problem: ProblemDetails): string {
+  const key = problem.code && KEYS[problem.code];
+  return key ? tStaff(key) : errorText(problem);
 }

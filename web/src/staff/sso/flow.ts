@@ -1,25 +1,8 @@
 /** Single sign-on in the browser: the authorization code flow with PKCE. The tab keeps the pending sign-in, no node does. */
 
 import { quoteNames } from "../../i18n/names.ts";
-import { base, call, Problem, uid } from "../../transport/index.ts";
-import { browserStore, device, type Me, persist, staffStore } from "../me.ts";
-
-/** One entry of `GET /v1/sign-in`. */
-export interface Provider {
-  provider: string;
-  title: string;
-  /** Absent on nodes of release 0.2.0. */
-  issuer?: string;
-  /** Null while the provider is unavailable. */
-  authorize?: string | null;
-  client: string;
-  scope: string;
-}
-
-export interface Methods {
-  passwords: "all" | "admins";
-  providers: Provider[];
-}
+import { base, Problem, uid } from "../../transport/index.ts";
+import { browserStore, callStaff, device, persist, staffStore } from "../me.ts";
 
 /** Why a sign-in failed; `detail` is text from the server or the provider. */
 export interface Failure {
@@ -29,6 +12,7 @@ export interface Failure {
 
 interface Pending {
   provider: string;
+  /** Nodes of release 0.2.0 do not report it. */
   issuer: string | undefined;
   state: string;
   verifier: string;
@@ -41,7 +25,7 @@ interface Pending {
 const DEADLINE = 45_000;
 const DETAIL_LENGTH = 1_000;
 
-export const fetchMethods = () => call<Methods>("GET", "v1/sign-in", { timeoutMs: DEADLINE });
+export const fetchMethods = () => callStaff("GET /v1/sign-in", { timeoutMs: DEADLINE });
 
 async function challenge(verifier: string): Promise<string> {
   const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier)));
@@ -115,7 +99,7 @@ async function exchange(query: URLSearchParams, pending: Pending | null): Promis
   }
   try {
     const body = { provider, code, verifier, nonce, redirect: base.href, device: device() };
-    persist(await call<Me>("POST", "v1/sign-in", { body, timeoutMs: DEADLINE }));
+    persist(await callStaff("POST /v1/sign-in", { body, timeoutMs: DEADLINE }));
     browserStore.remove("signedOut");
     return null;
   } catch (problem) {

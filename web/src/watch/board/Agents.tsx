@@ -1,12 +1,13 @@
 /** Agents by what they can take. One press follows all conversations of one, also those that come. */
 
+import type { AgentRow } from "../../api/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { ask } from "../../staff/address.ts";
 import { secondsSince } from "../../staff/index.ts";
 import { EyeIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
 import type { SupervisorState } from "../state.ts";
-import { type AgentRow, type Group, groups } from "./board.ts";
+import { type Group, groups } from "./board.ts";
 
 export function Agents({ agents, supervisor }: { agents: readonly AgentRow[]; supervisor: SupervisorState }) {
   const here = agents.filter(({ state }) => state === "ready" || state === "not_ready").length;

@@ -1,6 +1,7 @@
 /** Who waits and who is served, as the filters say. What can be done appears in the row that has the pointer or the focus. */
 
 import { useSignal } from "@preact/signals";
+import type { Board } from "../../api/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { agentName, choices, queueTitle, serviceTitle } from "../../staff/choices.ts";
@@ -8,7 +9,7 @@ import { now } from "../../staff/index.ts";
 import { Button, SearchIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
 import type { SupervisorState } from "../state.ts";
-import { type Board, choose, type Person, people } from "./board.ts";
+import { choose, type Person, people } from "./board.ts";
 import { limit, waitOf } from "./limit.ts";
 import { useStill } from "./still.ts";
 

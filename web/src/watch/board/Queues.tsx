@@ -1,11 +1,12 @@
 /** The queues, the worst first. The name of one lists its conversations. */
 
+import type { QueueRow } from "../../api/index.ts";
 import { duration } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
 import { tWatch } from "../i18n.ts";
-import { type QueueRow, worstFirst } from "./board.ts";
+import { worstFirst } from "./board.ts";
 import { waitOf } from "./limit.ts";
 import { useStill } from "./still.ts";
 import { minutes, type Trend } from "./trend.ts";

@@ -1,10 +1,10 @@
 /** The four figures that say how the hour goes; the same on the page and on the wall. */
 
+import type { Board } from "../../api/index.ts";
 import { duration } from "../../i18n/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
 import { tWatch } from "../i18n.ts";
-import type { Board } from "./board.ts";
 import { type Heat, limit, waitOf } from "./limit.ts";
 import { minutes, type Trend } from "./trend.ts";
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { type Board, choose, groups, people, type QueueRow, worstFirst } from "./board.ts";
+import type { Board, QueueRow } from "../../api/index.ts";
+import { choose, groups, people, worstFirst } from "./board.ts";
 import { heat } from "./limit.ts";
 import { hold } from "./still.ts";
 import { grow, minutes } from "./trend.ts";
@@ -38,7 +39,8 @@ const board: Board = {
     { ...row("3", "Huda"), agent: "ann", state: "online" },
     { ...row("4", "Emil"), agent: "ben", state: "offline" },
   ],
-  more: { waiting: 0, open: 0 },
+  more: { waiting: 0, agents: 0, open: 0 },
+  partial: false,
 };
 
 test("the queue whose people wait longest stands first, then the one that nobody could serve", () => {

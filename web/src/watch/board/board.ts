@@ -1,50 +1,11 @@
 /** The board as the server tells it, and what a supervisor wants to know of it: who waits longest, where nobody is, who has room. Pure. */
 
+import type { AgentRow, Board, OpenRow, QueueRow } from "../../api/index.ts";
 import { fold } from "../../i18n/fold.ts";
 
-export interface QueueRow {
-  queue: string;
-  waiting: number;
-  longest_since: string | null;
-  /** Signed in, and who of them could be offered something. */
-  staffed: number;
-  ready: number;
-}
-
-export interface AgentRow {
-  agent: string;
-  nick: string;
-  state: "ready" | "not_ready" | "signed_out" | "unknown";
-  reason: string | null;
-  since: string | null;
-  capacity: number;
-  busy: number;
-}
-
-interface SessionRow {
-  session: string;
-  service: string;
-  queue: string | null;
-  nick: string | null;
-  since: string;
-}
-
-export interface Board {
-  at: string;
-  queues: QueueRow[];
-  waiting: SessionRow[];
-  agents: AgentRow[];
-  open: (SessionRow & { agent: string | null; state: "online" | "offline" })[];
-  /** Rows that were left out. */
-  more: { waiting: number; agents?: number; open: number };
-  /** A node did not tell what it knows. */
-  partial?: boolean;
-}
-
 /** A conversation in the list: in line, with an agent, or over for the customer while the agent finishes. */
-export interface Person extends SessionRow {
+export interface Person extends Omit<OpenRow, "state"> {
   state: "waiting" | "open" | "after";
-  agent: string | null;
 }
 
 /** What the list is asked for; an empty text asks for nothing. */

@@ -1,8 +1,8 @@
 /** How many waited in each queue, minute by minute, for as long as this page has seen it: one hour at most. */
 
 import { signal } from "@preact/signals";
+import type { QueueRow } from "../../api/index.ts";
 import type { Store } from "../../transport/index.ts";
-import type { QueueRow } from "./board.ts";
 
 /** Minutes that are kept. */
 export const SPAN = 60;

@@ -1,7 +1,7 @@
 /** The board of one part of the company. */
 
+import type { Board } from "../../api/index.ts";
 import { choices } from "../../staff/choices.ts";
-import type { Board } from "./board.ts";
 
 /** What belongs to one part of the company. */
 export function inUnit(board: Board, unit: string): Board {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Event } from "../../transport/index.ts";
+import type { Event } from "../../api/index.ts";
 import { EMPTY_SUMMARY, type Summary, summarize } from "./summary.ts";
 
 const at = (minute: number) => `2026-12-24T12:0${minute}:00Z`;

@@ -1,6 +1,6 @@
 /** Derives the state of a monitored conversation from its events. Pure. */
 
-import type { Event } from "../../transport/index.ts";
+import type { Event, IgnoredEvent } from "../../api/index.ts";
 
 /** How the supervisor takes part: not at all, silently, as a coach hidden from the customer, or openly. */
 export type Mode = "none" | "unseen" | "coach" | "open";
@@ -35,6 +35,10 @@ export const EMPTY_SUMMARY: Summary = {
   isOver: false,
 };
 
+/** Events that do not affect the summary. */
+type Unrelated =
+  "away" | "back" | "data" | "flow" | "offered" | "transferred" | "disposition" | "note" | "idle_alert" | "file_gone";
+
 const MODES: Record<string, Mode> = { all: "open", staff: "coach", supervisors: "unseen" };
 
 /** Applies one event. `me` is the supervisor's sign-in name. */
@@ -65,6 +69,7 @@ export function summarize(summary: Summary, event: Event, me: string): Summary {
     case "stopped":
       return { ...summary, isClosed: true, isOver: true, mode: "none", waitingSince: "" };
     default:
+      event.type satisfies IgnoredEvent | Unrelated;
       return summary;
   }
 }

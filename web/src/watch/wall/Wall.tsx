@@ -5,13 +5,14 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
+import type { Board, QueueRow } from "../../api/index.ts";
 import { duration } from "../../i18n/index.ts";
 import { asked } from "../../staff/address.ts";
 import { choices, learnChoices, queueTitle } from "../../staff/choices.ts";
 import { AsOf, isCurrent, type Me, me, SignIn, StaffSocket } from "../../staff/index.ts";
 import { keepTime } from "../../staff/time.ts";
-import { type Frame, Store, uid } from "../../transport/index.ts";
-import { type Board, type QueueRow, worstFirst } from "../board/board.ts";
+import { Store, uid } from "../../transport/index.ts";
+import { worstFirst } from "../board/board.ts";
 import { waitOf } from "../board/limit.ts";
 import { Tiles } from "../board/Tiles.tsx";
 import { inUnit } from "../board/unit.ts";
@@ -33,11 +34,11 @@ function Screen({ who }: { who: Me }) {
   const socket = useMemo(() => {
     const made: StaffSocket = new StaffSocket(who, {
       store: new Store("sessionStorage", "holdfast.wall."),
-      onFrame: (frame: Frame & { board?: Board }) => {
+      onFrame: (frame) => {
         if (frame.board) board.value = frame.board;
       },
       onConnect: () => {
-        void learnChoices(me.peek()?.token ?? "");
+        void learnChoices();
         made.send({ op: "follow", id: uid(), what: "board" });
       },
     });

@@ -1,7 +1,6 @@
 /** A page that is open for weeks loads itself anew each night, when a server answers. */
 
-import { me } from "../../staff/index.ts";
-import { call } from "../../transport/index.ts";
+import { callStaff } from "../../staff/index.ts";
 
 /** The hour, by the clock of the room. */
 const HOUR = 4;
@@ -15,7 +14,7 @@ export function nightly(): () => void {
   const timer = setInterval(async () => {
     if (!isDue(began, new Date())) return;
     // Without a server there would be nothing to load, and the screen would stay empty.
-    const isThere = await call("GET", "v1/agents/me", { token: me.peek()?.token ?? "" }).then(
+    const isThere = await callStaff("GET /v1/agents/me", {}).then(
       () => true,
       () => false,
     );

@@ -1,0 +1,22 @@
+/**
+ * The server's types. Every schema of docs/openapi is exported under its own name; `npm run types` generates
+ * them. A server of a later release may send kinds and codes that they lack, so code must tolerate those.
+ */
+
+import type * as Api from "../../target/api.ts";
+
+export type * from "../../target/api.ts";
+export type * from "./frames.ts";
+export type { Call, Route } from "./routes.ts";
+
+export type EventOf<Type extends Api.Event["type"]> = Extract<Api.Event, { type: Type }>;
+export type NoticeKind = EventOf<"notice">["kind"];
+
+/**
+ * Events that no page acts on. The switches over events name every type, so a new one fails to compile until
+ * it is listed either here or in each of them.
+ */
+export type IgnoredEvent = "offer_ended" | "settled" | "later";
+
+/** Every field is optional, because a proxy's error response has none of them. */
+export type ProblemDetails = Partial<Api.Problem>;
