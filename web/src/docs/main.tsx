@@ -45,15 +45,21 @@ function Fields({ schema, schemas }: { schema: Schema; schemas: Record<string, S
   const shape = schemas[schemaName(schema)] ?? schema;
   const rows = Object.entries(shape.properties ?? {}).map(([name, field]) => [
     name,
-    typeOf(field),
+    typeOf(field, schemas),
     shape.required?.includes(name) ? "yes" : "no",
     field.description ?? "",
   ]);
-  return rows.length ? <Table heads={["Field", "Type", "Required", "Description"]} rows={rows} /> : <p>{typeOf(schema)}</p>;
+  return rows.length ? (
+    <Table heads={["Field", "Type", "Required", "Description"]} rows={rows} />
+  ) : (
+    <p>
+      <Prose text={typeOf(schema, schemas)} />
+    </p>
+  );
 }
 
 function Card({ name, operation, schemas }: { name: string; operation: Operation; schemas: Record<string, Schema> }) {
-  const params = (operation.parameters ?? []).map((p) => [p.name, p.in, typeOf(p.schema), p.description ?? ""]);
+  const params = (operation.parameters ?? []).map((p) => [p.name, p.in, typeOf(p.schema, schemas), p.description ?? ""]);
   const body = operation.requestBody?.content?.["application/json"]?.schema;
   return (
     <details>

@@ -4,6 +4,7 @@ export interface Schema {
   $ref?: string;
   type?: string | string[];
   oneOf?: Schema[];
+  enum?: string[];
   items?: Schema;
   properties?: Record<string, Schema>;
   required?: string[];
@@ -28,12 +29,14 @@ export interface Api {
 
 export const schemaName = (schema?: Schema): string => schema?.$ref?.split("/").pop() ?? "";
 
-/** A type in words: "list of Event", "string or number". */
-export function typeOf(schema?: Schema): string {
+/** A type in words, such as "list of Event". A named string type is shown as its values, or as "string". */
+export function typeOf(schema: Schema | undefined, schemas: Record<string, Schema>): string {
   if (!schema) return "";
-  if (schema.$ref) return schemaName(schema);
-  if (schema.oneOf) return schema.oneOf.map(typeOf).join(" or ");
-  if (schema.type === "array") return `list of ${typeOf(schema.items)}`;
+  const named = schemas[schemaName(schema)];
+  if (schema.$ref) return named?.type === "string" ? typeOf(named, schemas) : schemaName(schema);
+  if (schema.enum) return schema.enum.map((value) => `\`${value}\``).join(" or ");
+  if (schema.oneOf) return schema.oneOf.flatMap((one) => (one.type === "null" ? [] : typeOf(one, schemas))).join(" or ");
+  if (schema.type === "array") return `list of ${typeOf(schema.items, schemas)}`;
   return (
     [schema.type]
       .flat()
