@@ -254,10 +254,10 @@ e = { __e: function(e, t, n, r) {
 }, b.prototype.render = y, n = [], i = 0, a = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, o = Symbol(), s = /(PointerCapture)$|Capture$/i, c = 0, l = {};
-// src/link/base.ts
+// src/transport/base.ts
 var z = import.meta.url, B = new URL("..", z), V = {
 	skew: 0,
-	note(e) {
+	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
 		Number.isNaN(t) || (V.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
@@ -300,20 +300,28 @@ function W(e, t, n) {
 		writable: !0
 	}) : e[t] = n, e;
 }
-// src/link/call.ts
+// src/transport/http.ts
 var G = (e) => e === 0 || e === 429 || e >= 500, K = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), W(this, "status", void 0), W(this, "code", void 0), W(this, "refusal", void 0), W(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), W(this, "status", void 0), W(this, "code", void 0), W(this, "details", void 0), W(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
-	get again() {
+	get retryable() {
 		return G(this.status);
 	}
-}, q = (e) => e?.$ref?.split("/").pop() ?? "";
-function J(e) {
-	return e ? e.$ref ? q(e) : e.oneOf ? e.oneOf.map(J).join(" or ") : e.type === "array" ? `list of ${J(e.items)}` : [e.type].flat().filter((e) => e && e !== "null").join(" or ") || "any" : "";
+};
+function ee(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, B);
+	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-function ee(e) {
+// src/docs/openapi.ts
+var q = (e) => e?.$ref?.split("/").pop() ?? "";
+function J(e, t) {
+	if (!e) return "";
+	let n = t[q(e)];
+	return e.$ref ? n?.type === "string" ? J(n, t) : q(e) : e.enum ? e.enum.map((e) => `\`${e}\``).join(" or ") : e.oneOf ? e.oneOf.flatMap((e) => e.type === "null" ? [] : J(e, t)).join(" or ") : e.type === "array" ? `list of ${J(e.items, t)}` : [e.type].flat().filter((e) => e && e !== "null").join(" or ") || "any";
+}
+function te(e) {
 	let t = new Map();
 	for (let [n, r] of Object.entries(e.paths)) for (let [e, i] of Object.entries(r)) {
 		let r = i.tags?.[0] ?? "other";
@@ -325,7 +333,7 @@ function ee(e) {
 	return t;
 }
 // node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
-var te = Symbol.for("pv"), ne = 0;
+var ne = Symbol.for("pv"), re = 0;
 function Y(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -340,8 +348,8 @@ function Y(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: te,
-		__v: --ne,
+		constructor: ne,
+		__v: --re,
 		__i: -1,
 		__u: 0
 	};
@@ -353,11 +361,11 @@ function Z({ heads: e, rows: t }) {
 	return Y("table", { children: [Y("thead", { children: Y("tr", { children: e.map((e) => Y("th", { children: e }, e)) }) }), Y("tbody", { children: t.map((e) => Y("tr", { children: e.map((e, t) => Y("td", { children: Y(X, { text: e }) }, t)) }, e[0])) })] });
 }
 function Q({ schema: e, schemas: t }) {
-	let n = t[q(e)] ?? e, r = Object.entries(n.properties ?? {}).map(([e, t]) => [
+	let n = t[q(e)] ?? e, r = Object.entries(n.properties ?? {}).map(([e, r]) => [
 		e,
-		J(t),
+		J(r, t),
 		n.required?.includes(e) ? "yes" : "no",
-		t.description ?? ""
+		r.description ?? ""
 	]);
 	return r.length ? Y(Z, {
 		heads: [
@@ -367,13 +375,13 @@ function Q({ schema: e, schemas: t }) {
 			"Description"
 		],
 		rows: r
-	}) : Y("p", { children: J(e) });
+	}) : Y("p", { children: Y(X, { text: J(e, t) }) });
 }
-function re({ name: e, operation: t, schemas: n }) {
+function ie({ name: e, operation: t, schemas: n }) {
 	let r = (t.parameters ?? []).map((e) => [
 		e.name,
 		e.in,
-		J(e.schema),
+		J(e.schema, n),
 		e.description ?? ""
 	]), i = t.requestBody?.content?.["application/json"]?.schema;
 	return Y("details", { children: [
@@ -417,33 +425,33 @@ function re({ name: e, operation: t, schemas: n }) {
 		})
 	] });
 }
-var $ = document.getElementById("page"), ie = await async function(e, t, n = {}) {
-	let { token: r, body: i, headers: a = {}, limit: o = 1e4 } = n, s, c;
+var $ = document.getElementById("page"), ae = await async function(e, t = {}) {
+	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		s = await fetch(new URL(t, B), {
-			method: e,
+		c = await fetch(ee(s, t), {
+			method: o,
 			headers: {
-				...i === void 0 ? {} : { "Content-Type": "application/json" },
-				...r ? { Authorization: `Bearer ${r}` } : {},
-				...a
+				...r === void 0 ? {} : { "Content-Type": "application/json" },
+				...n ? { Authorization: `Bearer ${n}` } : {},
+				...i
 			},
-			...i === void 0 ? {} : { body: JSON.stringify(i) },
-			signal: AbortSignal.timeout(o)
-		}), c = await s.text();
+			...r === void 0 ? {} : { body: JSON.stringify(r) },
+			signal: AbortSignal.timeout(a)
+		}), l = await c.text();
 	} catch {
 		throw new K(0);
 	}
-	V.note(s.headers.get("Date"));
-	let l = function(e) {
+	V.sync(c.headers.get("Date"));
+	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
 		} catch {
 			return null;
 		}
-	}(c);
-	if (s.ok) return l;
-	throw new K(s.status, l, s.headers.get("Retry-After"));
-}("GET", "openapi.json");
+	}(l);
+	if (c.ok) return u;
+	throw new K(c.status, u, c.headers.get("Retry-After"));
+}("GET /openapi.json");
 $ && function(t, n) {
 	var r, i, a, o;
 	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = v(y, { children: [t] }), a = [], o = [], j(n, n.__k, i || d, d, n.namespaceURI, i ? null : n.firstChild ? h.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), P(a, n.__k, o), n.__k.props.children = null;
@@ -459,9 +467,9 @@ $ && function(t, n) {
 			class: "about",
 			children: Y(X, { text: e.info.description })
 		}),
-		[...ee(e)].map(([e, n]) => Y("section", { children: [Y("h2", { children: e }), n.map((e) => Y(re, {
+		[...te(e)].map(([e, n]) => Y("section", { children: [Y("h2", { children: e }), n.map((e) => Y(ie, {
 			...e,
 			schemas: t
 		}, e.name))] }, e))
 	] });
-}, { api: ie }), $);
+}, { api: ae }), $);

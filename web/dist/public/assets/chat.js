@@ -32,33 +32,33 @@ function x(e) {
 function S(e, t) {
 	this.props = e, this.context = t, this.__g = 0;
 }
-function ee(e, t) {
+function C(e, t) {
 	if (t != null) {
 		for (var n; t < e.__k.length; t++) if ((n = e.__k[t]) && n.__e) return n.__e;
 		if (typeof e.type != "function" || e.props.__P) return null;
 	}
-	return e.__ && ee(e.__, e.__i + 1);
+	return e.__ && C(e.__, e.__i + 1);
 }
-function C(t) {
-	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(w);
+function w(t) {
+	(8 & t.__g || (t.__g |= 8, r.push(t), a++)) && i == e.debounceRendering || ((i = e.debounceRendering) || queueMicrotask)(T);
 }
-function w() {
+function T() {
 	try {
-		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), O(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || ee(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, se(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
+		for (var t, n, s, c, l, u, f, p = 1; r.length;) if (e.__k && e.__k(), r.length > p && r.sort(o), t = r.shift(), p = r.length, t && 8 & t.__g && (l = t.__P) && (c = (n = t.__v).__e, u = [], f = [], (s = _({ constructor: d }, n)).__v = n.__v + 1, e.vnode && e.vnode(s), k(l, s, n, t.__n, l.namespaceURI, 32 & n.__u ? [c] : null, u, c || C(n), 32 & n.__u, f), s.__v = n.__v, s.__.__k[s.__i] = s, oe(u, s, f), n.__ = n.__e = null, s.__e != c)) for (; (s = s.__) && s.__c && !s.props.__P;) s.__e = null, s.__k.some(function(e) {
 			return e && (s.__e = e.__e);
 		});
 	} finally {
-		(a = r.length) && (i || queueMicrotask)(w);
+		(a = r.length) && (i || queueMicrotask)(T);
 	}
 }
-function te(e, t, n, r, i, a, o, s, c, l, u) {
+function ee(e, t, n, r, i, a, o, s, c, l, u) {
 	var d, m, g, _, v, y, b, x = r.__k || p;
-	for (h(t) || (t = [t]), c = T(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = O(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && k(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = E(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
+	for (h(t) || (t = [t]), c = E(n, t, x, c, y = t.length), d = 0; d < y; d++) (g = n.__k[d]) != null && (m = ~g.__i && x[g.__i] || f, g.__i = d, b = k(e, g, m, i, a, o, s, c, l, u), _ = g.__e, (m.ref != g.ref || 8 & m.__u) && (m.ref && A(m.ref, null, g, m), g.ref && u.push(g.ref, g.__c || _, g)), v ||= _, !(4 & g.__u) || g.__v && c && c == m.__e && typeof g.type == "function" ? typeof g.type == "function" && b !== void 0 ? c = b : _ && (c = _.nextSibling) : c = D(g, c, e, !m.__v), m.__ && (m.__ = m.__e = null), g.__u &= -21);
 	return n.__e = v, c;
 }
-function T(e, t, n, r, i) {
+function E(e, t, n, r, i) {
 	var a, o, s, c, l, u, f, p, m, g = n.length, _ = g, v = 0, y = 0, S = e.__k = Array(i);
-	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = D(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
+	for (a = 0; a < i; a++) (o = t[a]) != null && typeof o != "boolean" && typeof o != "function" ? (typeof o != "object" || o.constructor === String ? o = S[a] = b(null, o) : h(o) ? o = S[a] = b(x, { children: o }) : o.constructor === d && o.__b ? o = S[a] = b(o.type, o.props, o.key, o.ref, o.__v) : S[a] = o, c = a + v, o.__ = e, o.__b = e.__b + 1, s = null, ~(l = o.__i = O(o, n, c, _)) && (_--, (s = n[l]) && (s.__u |= 2)), s && s.__v ? (o.__u |= 16, l == c - 1 ? v-- : l == c + 1 ? v++ : l != c && (l > c ? v-- : v++, y = 1)) : (~l || (i > g ? v-- : i < g && v++), typeof o.type != "function" && (o.__u |= 4))) : S[a] = null;
 	if (y) {
 		for (u = [], f = [], a = 0; a < i; a++) if ((o = S[a]) && 16 & o.__u) {
 			for (v = 0, p = u.length; v < p;) u[m = v + p >> 1] < o.__i ? v = m + 1 : p = m;
@@ -66,21 +66,21 @@ function T(e, t, n, r, i) {
 		}
 		for (v = u.length; a--;) f[a] && (f[a] == v ? v-- : S[a].__u |= 4);
 	}
-	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = ee(s)), le(s, s));
+	if (_) for (a = 0; a < g; a++) !(s = n[a]) || 2 & s.__u || (s.__e == r && (r = C(s)), ce(s, s));
 	return r;
 }
-function E(e, t, n, r) {
+function D(e, t, n, r) {
 	var i, a, o, s, c;
 	if (typeof e.type == "function") {
 		if (e.props.__P) return t;
-		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = E(o, t, n, !1));
+		if (i = e.__k) for (a = 0; a < i.length; a++) (o = i[a]) && (o.__ = e, t = D(o, t, n, !1));
 		return t;
 	}
-	for (t && !t.parentNode && (t = ee(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
+	for (t && !t.parentNode && (t = C(e)) && !t.parentNode && (t = null), s = e.__e, c = t; c && c.nodeType == 8;) c = c.nextSibling;
 	for (s != c && (!r && n.moveBefore && s.parentNode ? n.moveBefore(s, t) : n.insertBefore(s, t || null)), t = s; (t &&= t.nextSibling) && t.nodeType == 8 && !t.data.startsWith("$s"););
 	return t;
 }
-function D(e, t, n, r) {
+function O(e, t, n, r) {
 	var i, a = e.key, o = e.type, s = t[n], c = s && !(2 & s.__u);
 	if (s === null && a == null || c && a == s.key && o == s.type) return n;
 	if (r > +!!c) {
@@ -89,18 +89,18 @@ function D(e, t, n, r) {
 	}
 	return -1;
 }
-function ne(e, t, n) {
+function te(e, t, n) {
 	n ??= "", t[0] == "-" ? e.setProperty(t, n) : e[t] = n;
 }
-function re(e, t, n, r, i) {
+function ne(e, t, n, r, i) {
 	var a, o;
 	if (t == "style") {
 		if (typeof n == "string") e.style.cssText = n;
 		else {
-			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || ne(e.style, t);
-			if (n) for (t in n) r && n[t] === r[t] || ne(e.style, t, n[t]);
+			if (typeof r == "string" && (e.style.cssText = r = ""), r) for (t in r) n && t in n || te(e.style, t);
+			if (n) for (t in n) r && n[t] === r[t] || te(e.style, t, n[t]);
 		}
-	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = ie(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
+	} else if (t[0] == "o" && t[1] == "n") typeof n != "function" && (n = null), (e.__e ||= {})[t] = n, n && typeof r == "function" || (o = u[t] || (u[t] = re(t)), (e.__a ||= {})[t] = l, a = t != (t = t.replace(c, "$1")), (t = t.slice(2))[0] < "a" && (t = t.toLowerCase()), n ? e.addEventListener(t, o, a) : e.removeEventListener(t, o, a));
 	else {
 		if (i == "http://www.w3.org/2000/svg") t = t.replace(/xlink(H|:h)/, "h").replace(/sName$/, "s");
 		else if (t != "width" && t != "height" && t != "href" && t != "list" && t != "form" && t != "tabIndex" && t != "download" && t != "rowSpan" && t != "colSpan" && t != "role" && t != "popover" && t in e) try {
@@ -111,7 +111,7 @@ function re(e, t, n, r, i) {
 		n == null || !1 === n && t[4] != "-" ? e.removeAttribute(t) : e.setAttribute(t, t == "popover" && n == 1 ? "" : n);
 	}
 }
-function ie(t) {
+function re(t) {
 	return function(n) {
 		var r = this.__e;
 		if (r) {
@@ -121,60 +121,60 @@ function ie(t) {
 		}
 	};
 }
-function O(t, n, r, i, a, o, s, c, l, u) {
-	var f, m, h, g, y, b, C, w, T, E, D, ne, re, ie, O, se, k, A, j = n.type;
+function k(t, n, r, i, a, o, s, c, l, u) {
+	var f, m, h, g, y, b, w, T, E, D, O, te, ne, re, k, oe, A, j, M = n.type;
 	if (n.constructor !== d) return null;
-	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ae(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
-	e: if (typeof j == "function") {
+	128 & r.__u && (l = 32 & r.__u, f = r.__c.__z) && (n.__u |= l, m = o = [], f.nodeType == 8 ? c = ie(f, o) : o.push(f), c = o[0] || c), (f = e.__b) && f(n);
+	e: if (typeof M == "function") {
 		h = s.length;
 		try {
-			if (w = n.props, T = (f = j.prototype) && f.render, E = (f = j.contextType) && i[f.__c], D = f ? E ? E.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (T ? n.__c = g = new j(w, D) : (n.__c = g = new S(w, D), g.constructor = j, g.render = ue), E && E.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), T && (g.__s || (g.__s = g.state), j.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, j.getDerivedStateFromProps(w, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
-				if (w !== y && T && !j.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(w, D), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(w, g.__s, D)) {
-					n.__v != r.__v && (g.props = w, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
+			if (T = n.props, E = (f = M.prototype) && f.render, D = (f = M.contextType) && i[f.__c], O = f ? D ? D.props.value : f.__ : i, (g = r.__c) ? (n.__c = g, 2 & g.__g && (g.__g |= 1)) : (E ? n.__c = g = new M(T, O) : (n.__c = g = new S(T, O), g.constructor = M, g.render = le), D && D.sub(g), g.state || (g.state = {}), g.__n = i, g.__g |= 8, g.__h = [], g.__k = []), E && (g.__s || (g.__s = g.state), M.getDerivedStateFromProps && (g.__s == g.state && (g.__s = _({}, g.__s)), _(g.__s, M.getDerivedStateFromProps(T, g.__s)))), y = g.props, b = g.state, g.__v = n, r.__c) {
+				if (T !== y && E && !M.getDerivedStateFromProps && g.componentWillReceiveProps && g.componentWillReceiveProps(T, O), n.__v == r.__v && !(8 & g.__g) || !(4 & g.__g) && g.shouldComponentUpdate && !1 === g.shouldComponentUpdate(T, g.__s, O)) {
+					n.__v != r.__v && (g.props = T, g.state = g.__s, g.__g &= -9), n.__e = r.__e, n.__k = r.__k, n.__k.some(function(e) {
 						e && (e.__ = n);
-					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = ee(r);
+					}), p.push.apply(g.__h, g.__k), g.__k = [], g.__h.length && s.push(g), c = C(r);
 					break e;
 				}
-				g.componentWillUpdate && g.componentWillUpdate(w, g.__s, D), T && g.componentDidUpdate && g.__h.push(function() {
-					g.componentDidUpdate(y, b, C);
+				g.componentWillUpdate && g.componentWillUpdate(T, g.__s, O), E && g.componentDidUpdate && g.__h.push(function() {
+					g.componentDidUpdate(y, b, w);
 				});
-			} else T && !j.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), T && g.componentDidMount && g.__h.push(g.componentDidMount);
-			g.context = D, g.props = w, g.__P = t, g.__g &= -5, ne = e.__r, re = T ? 1 : 25;
+			} else E && !M.getDerivedStateFromProps && g.componentWillMount && g.componentWillMount(), E && g.componentDidMount && g.__h.push(g.componentDidMount);
+			g.context = O, g.props = T, g.__P = t, g.__g &= -5, te = e.__r, ne = E ? 1 : 25;
 			do
-				g.__g &= -9, ne && ne(n), f = g.render(g.props, g.state = g.__s, g.context);
-			while (8 & g.__g && --re);
-			T && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), T && r.__c && g.getSnapshotBeforeUpdate && (C = g.getSnapshotBeforeUpdate(y, b)), ie = f && f.type === x && f.key == null ? f.props.children : f, w.__P && (f = c, a = (t = w.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
-				e && le(e, e);
-			}), r.__k = null), c = r.__k && ee(r, 0)), c = te(t, ie, n, r, i, a, o, s, c, l, u), w.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
+				g.__g &= -9, te && te(n), f = g.render(g.props, g.state = g.__s, g.context);
+			while (8 & g.__g && --ne);
+			E && (p.push.apply(g.__h, g.__k), g.__k = []), g.state = g.__s, g.getChildContext && (i = _({}, i, g.getChildContext())), E && r.__c && g.getSnapshotBeforeUpdate && (w = g.getSnapshotBeforeUpdate(y, b)), re = f && f.type === x && f.key == null ? f.props.children : f, T.__P && (f = c, a = (t = T.__P).namespaceURI, l = o = null, r.props && r.props.__P != t && (r.__k.some(function(e) {
+				e && ce(e, e);
+			}), r.__k = null), c = r.__k && C(r, 0)), c = ee(t, re, n, r, i, a, o, s, c, l, u), T.__P && (n.__e = null, c = f), n.__u &= -161, m && m.some(v), g.__h.length && s.push(g), 1 & g.__g && (g.__g &= -4);
 		} catch (t) {
 			if (s.length = h, n.__v = null, l || o) {
 				if (t && t.then) {
 					if (n.__u |= 128 | l, o) {
-						for (~(k = o.indexOf(c || void 0)) || (k = o.length); (A = o[k - 1]) && A.nodeType == 8;) k--;
-						for (; k < o.length; k++) if (A = o[k]) {
-							if (o[k] = null, O) {
-								if (A == se) break;
+						for (~(A = o.indexOf(c || void 0)) || (A = o.length); (j = o[A - 1]) && j.nodeType == 8;) A--;
+						for (; A < o.length; A++) if (j = o[A]) {
+							if (o[A] = null, k) {
+								if (j == oe) break;
 							} else {
-								if (A.nodeType != 8) break;
-								A.data.startsWith("$s") && (se = ae(O = A));
+								if (j.nodeType != 8) break;
+								j.data.startsWith("$s") && (oe = ie(k = j));
 							}
 						}
 					}
-					if (!O) {
+					if (!k) {
 						for (; c && c.nodeType == 8 && c.nextSibling;) c = c.nextSibling;
-						O = c;
+						k = c;
 					}
-					(f = ae(O = n.__c.__z || (n.__c.__z = O))) ? (n.__e = O, c = f) : n.__e = c, c &&= c.nextSibling;
+					(f = ie(k = n.__c.__z || (n.__c.__z = k))) ? (n.__e = k, c = f) : n.__e = c, c &&= c.nextSibling;
 				} else o && o.some(v);
 			} else n.__e = r.__e;
 			n.__k ||= r.__k || [], n.__k.some(function(e) {
 				e && (e.__ = n);
-			}), t && t.then || oe(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
+			}), t && t.then || ae(n), (f = r.__c) && f.__v != n && ((n.__c = f).__v = n), e.__e(t, n, r);
 		}
-	} else c = n.__e = ce(r.__e, n, r, i, a, o, s, l, u, t);
+	} else c = n.__e = se(r.__e, n, r, i, a, o, s, l, u, t);
 	return (f = e.diffed) && f(n), c;
 }
-function ae(e, t) {
+function ie(e, t) {
 	if (e && e.nodeType == 8 && e.data.startsWith("$s")) for (var n = 1; e = e.nextSibling;) {
 		if (e.nodeType == 8) {
 			if (e.data.startsWith("$s")) n++;
@@ -183,11 +183,11 @@ function ae(e, t) {
 		t && t.push(e);
 	}
 }
-function oe(e) {
-	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(oe));
+function ae(e) {
+	e && (e.__c && (e.__c.__g |= 4), e.__k && e.__k.some(ae));
 }
-function se(t, n, r) {
-	for (var i = 0; i < r.length;) k(r[i++], r[i++], r[i++]);
+function oe(t, n, r) {
+	for (var i = 0; i < r.length;) A(r[i++], r[i++], r[i++]);
 	e.__c && e.__c(n, t), t.some(function(n) {
 		try {
 			t = n.__h, n.__h = [], t.some(function(e) {
@@ -198,36 +198,36 @@ function se(t, n, r) {
 		}
 	});
 }
-function ce(t, n, r, i, a, o, s, c, l, u) {
-	var d, p, h, _, y, b, x, S, C = r.props || f, w = n.props, T = n.type;
-	if (T == "svg" ? a = "http://www.w3.org/2000/svg" : T == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
-		for (d = 0; d < o.length; d++) if ((y = o[d]) && (T ? y.localName == T : y.nodeType == 3)) {
+function se(t, n, r, i, a, o, s, c, l, u) {
+	var d, p, h, _, y, b, x, S, w = r.props || f, T = n.props, E = n.type;
+	if (E == "svg" ? a = "http://www.w3.org/2000/svg" : E == "math" ? a = "http://www.w3.org/1998/Math/MathML" : a ||= "http://www.w3.org/1999/xhtml", o) {
+		for (d = 0; d < o.length; d++) if ((y = o[d]) && (E ? y.localName == E : y.nodeType == 3)) {
 			t = y, o[d] = null;
 			break;
 		}
 	}
 	if (!t) {
-		if (S = u.ownerDocument || document, !T) return S.createTextNode(w);
-		t = S.createElementNS(a, T, w.is ? w : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
+		if (S = u.ownerDocument || document, !E) return S.createTextNode(T);
+		t = S.createElementNS(a, E, T.is ? T : u), c &&= (e.__m && e.__m(n, o), !1), o = null;
 	}
-	if (T) {
-		if (u = T == "template" && t.content || t, o = T == "textarea" && w.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (C = {}, d = 0; d < t.attributes.length; d++) C[(y = t.attributes[d]).name] = y.value;
-		for (d in C) y = C[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in w || d == "value" && "defaultValue" in w || d == "checked" && "defaultChecked" in w || re(t, d, null, y, a);
-		for (d in w) y = w[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || C[d] === y || re(t, d, y, C[d], a);
-		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (T == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(T)) && (a = "http://www.w3.org/1999/xhtml"), te(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && ee(r, 0), c, l), o && o.some(v)), c && T != "textarea" || (d = "value", T == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (T != "progress" || b) || re(t, d, b, C[d], a), d = "checked", x != null && x != t[d] && re(t, d, x, C[d], a));
-	} else C === w || c && t.data == w || (t.data = w);
+	if (E) {
+		if (u = E == "template" && t.content || t, o = E == "textarea" && T.defaultValue != null ? null : o && g.call(u.childNodes), !c && o) for (w = {}, d = 0; d < t.attributes.length; d++) w[(y = t.attributes[d]).name] = y.value;
+		for (d in w) y = w[d], d == "dangerouslySetInnerHTML" ? h = y : d == "children" || d in T || d == "value" && "defaultValue" in T || d == "checked" && "defaultChecked" in T || ne(t, d, null, y, a);
+		for (d in T) y = T[d], d == "children" ? _ = y : d == "dangerouslySetInnerHTML" ? p = y : d == "value" ? b = y : d == "checked" ? x = y : c && typeof y != "function" || w[d] === y || ne(t, d, y, w[d], a);
+		p ? (c || h && (p.__html == h.__html || p.__html == t.innerHTML) || (t.innerHTML = p.__html), n.__k = []) : (h && (t.textContent = ""), (E == "foreignObject" || a == "http://www.w3.org/1998/Math/MathML" && m.test(E)) && (a = "http://www.w3.org/1999/xhtml"), ee(u, _, n, r, i, a, o, s, o ? o[0] : r.__k && C(r, 0), c, l), o && o.some(v)), c && E != "textarea" || (d = "value", E == "progress" && b == null ? t.removeAttribute(d) : b == null || b === t[d] && (E != "progress" || b) || ne(t, d, b, w[d], a), d = "checked", x != null && x != t[d] && ne(t, d, x, w[d], a));
+	} else w === T || c && t.data == T || (t.data = T);
 	return t;
 }
-function k(t, n, r, i) {
+function A(t, n, r, i) {
 	try {
 		typeof t == "function" ? n ? n.__x = t(n) || 1 : (i &&= i.__c || i.__e) && (n = i.__x) && (i.__x = null, typeof n == "function" ? n() : t(null)) : t.current = n;
 	} catch (t) {
 		e.__e(t, r);
 	}
 }
-function le(t, n, r) {
+function ce(t, n, r) {
 	var i, a, o, s;
-	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || k(i, null, n, t), i = t.__c) {
+	if (e.unmount && e.unmount(t), !(i = t.ref) || i.current && i.current != t.__e || A(i, null, n, t), i = t.__c) {
 		if (i.componentWillUnmount) try {
 			i.componentWillUnmount();
 		} catch (t) {
@@ -235,10 +235,10 @@ function le(t, n, r) {
 		}
 		i.__P = i.__n = null;
 	}
-	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && le(i[s], n, typeof t.type != "function" || r && !t.props.__P);
-	r || ((i = t.__c) && (i = i.__z) && (a = ae(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
+	if (i = t.__k) for (s = 0; s < i.length; s++) i[s] && ce(i[s], n, typeof t.type != "function" || r && !t.props.__P);
+	r || ((i = t.__c) && (i = i.__z) && (a = ie(i, o = [])) && (i == t.__e && o.some(v), v(a), v(i)), v(t.__e)), t.__e = t.__c = t.__ = null;
 }
-function ue(e, t, n) {
+function le(e, t, n) {
 	return this.constructor(e, n);
 }
 e = { __e: function(e, t, n, r) {
@@ -255,98 +255,98 @@ e = { __e: function(e, t, n, r) {
 	return e != null && e.constructor === d;
 }, S.prototype.setState = function(e, t) {
 	var n = this.__s;
-	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), C(this)));
+	n && n != this.state || (n = this.__s = _({}, this.state)), typeof e == "function" && (e = e(_({}, n), this.props)), e && (_(n, e), this.__v && (t && this.__k.push(t), w(this)));
 }, S.prototype.forceUpdate = function(e) {
-	this.__v && (this.__g |= 4, e && this.__h.push(e), C(this));
+	this.__v && (this.__g |= 4, e && this.__h.push(e), w(this));
 }, S.prototype.render = x, r = [], a = 0, o = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
 // node_modules/preact/hooks/dist/hooks.mjs
-var A, j, de, fe = Object.is, pe = 0, me = [], he = [], M = e, ge = M.__r, _e = M.diffed, et = M.__c, tt = M.unmount;
-function nt(e) {
-	var t = A++;
-	M.__h && M.__h(j, t, pe || e), pe = 0;
-	var n = j.__H || (j.__H = {
+var j, M, ue, de = Object.is, fe = 0, pe = [], me = [], N = e, he = N.__r, ge = N.diffed, _e = N.__c, et = N.unmount;
+function tt(e) {
+	var t = j++;
+	N.__h && N.__h(M, t, fe || e), fe = 0;
+	var n = M.__H || (M.__H = {
 		__: [],
 		__h: []
 	});
 	return n.__[t] || (n.__[t] = {});
 }
-function N(e, t) {
-	var n = nt(3);
-	!M.__s && pt(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, j.__H.__h.push(n));
+function P(e, t) {
+	var n = tt(3);
+	!N.__s && ft(n.__H, t) && (n.__P = !0, n.__ = e, n.u = t, M.__H.__h.push(n));
 }
-function rt(e, t) {
-	var n = nt(4);
-	!M.__s && pt(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, j.__h.push(n));
+function nt(e, t) {
+	var n = tt(4);
+	!N.__s && ft(n.__H, t) && (n.__P = !1, n.__ = e, n.u = t, M.__h.push(n));
 }
-function P(e) {
-	return pe = 5, it(function() {
+function F(e) {
+	return fe = 5, rt(function() {
 		return { current: e };
 	}, []);
 }
-function it(e, t) {
-	var n = nt(7);
-	return pt(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
+function rt(e, t) {
+	var n = tt(7);
+	return ft(n.__H, t) && (n.__ = e(), n.__H = t), n.__;
 }
-function at() {
-	for (var e = nt(11), t = j.__v; !e.__;) {
+function it() {
+	for (var e = tt(11), t = M.__v; !e.__;) {
 		var n = t.__c || t, r = n.__m || !t.__ && (n.__m = ["P0", 0]);
 		r && (e.__ = r[0] + "-" + r[1]++), t = t.__;
 	}
 	return e.__;
 }
-function ot(e) {
+function at(e) {
 	for (var t, n = [], r = function() {
 		try {
-			dt(t);
+			ut(t);
 		} catch (r) {
-			e ? M.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
+			e ? N.__e(r, { __: (t = t.__P) && t.__v }) : (t.__c = function() {
 				throw r;
 			}, n.push(t));
 		}
-	}; t = he.shift();) r();
-	he = n;
+	}; t = me.shift();) r();
+	me = n;
 }
-function st() {
+function ot() {
 	var e;
 	do
-		for (ot(1); e = me.shift();) {
+		for (at(1); e = pe.shift();) {
 			var t = e.__H;
 			if (e.__P && t) try {
-				t.__h.some(dt), t.__h.some(ft), t.__h = [];
+				t.__h.some(ut), t.__h.some(dt), t.__h = [];
 			} catch (n) {
-				t.__h = [], M.__e(n, e.__v);
+				t.__h = [], N.__e(n, e.__v);
 			}
 		}
-	while (he.length);
+	while (me.length);
 }
-M.__k = ot, M.__r = function(e) {
-	ge && ge(e);
+N.__k = at, N.__r = function(e) {
+	he && he(e);
 	var t = e.__c, n = t.__H;
-	n && (j == t ? t.__h = [] : (n.__h.some(dt), n.__h.some(ft)), n.__h = [], n.__.some(function(e) {
+	n && (M == t ? t.__h = [] : (n.__h.some(ut), n.__h.some(dt)), n.__h = [], n.__.some(function(e) {
 		e.__N && (e.__ = e.__N), e.u = e.__N = void 0;
-	})), j = t, A = 0;
-}, M.diffed = function(e) {
-	_e && _e(e);
+	})), M = t, j = 0;
+}, N.diffed = function(e) {
+	ge && ge(e);
 	var t = e.__c;
-	t && t.__H && (t.__H.__h.length && ut(me.push(t)), t.__H.__.some(function(e) {
+	t && t.__H && (t.__H.__h.length && lt(pe.push(t)), t.__H.__.some(function(e) {
 		e.u && (e.__H = e.u);
-	})), j = null;
-}, M.__c = function(e, t) {
+	})), M = null;
+}, N.__c = function(e, t) {
 	t.some(function(e) {
 		try {
-			e.__h.some(dt), e.__h = e.__h.filter(function(e) {
-				return !e.__ || ft(e);
+			e.__h.some(ut), e.__h = e.__h.filter(function(e) {
+				return !e.__ || dt(e);
 			});
 		} catch (t) {
 			e.__h = [function() {
 				throw t;
 			}];
 		}
-	}), et && et(e, t);
-}, M.unmount = function(e) {
-	tt && tt(e);
+	}), _e && _e(e, t);
+}, N.unmount = function(e) {
+	et && et(e);
 	var t, n, r = e.__c;
 	r && r.__H && (r.__H.__.some(function(r) {
 		try {
@@ -355,52 +355,52 @@ M.__k = ot, M.__r = function(e) {
 					for (n = e.__; n && (!n.__c || !n.__c.__P);) n = n.__;
 					n &&= n.__c;
 				}
-				r.__P = n, ut(he.push(r));
-			} else dt(r);
+				r.__P = n, lt(me.push(r));
+			} else ut(r);
 		} catch (e) {
 			t = e;
 		}
-	}), r.__H = void 0, t && M.__e(t, r.__v));
+	}), r.__H = void 0, t && N.__e(t, r.__v));
 };
-var ct = typeof requestAnimationFrame == "function";
-function lt(e) {
+var st = typeof requestAnimationFrame == "function";
+function ct(e) {
 	var t = function() {
-		clearTimeout(n), ct && cancelAnimationFrame(r), setTimeout(e);
-	}, n = setTimeout(t, 35), r = ct && requestAnimationFrame(t);
+		clearTimeout(n), st && cancelAnimationFrame(r), setTimeout(e);
+	}, n = setTimeout(t, 35), r = st && requestAnimationFrame(t);
+}
+function lt(e) {
+	e != 1 && ue == N.requestAnimationFrame || ((ue = N.requestAnimationFrame) || ct)(ot);
 }
 function ut(e) {
-	e != 1 && de == M.requestAnimationFrame || ((de = M.requestAnimationFrame) || lt)(st);
-}
-function dt(e) {
 	var t = e.__c;
 	typeof t == "function" && (e.__c = void 0, t());
 }
-function ft(e) {
+function dt(e) {
 	e.__c = e.__();
 }
-function pt(e, t) {
+function ft(e, t) {
 	return !e || e.length != t.length || t.some(function(t, n) {
-		return !fe(t, e[n]);
+		return !de(t, e[n]);
 	});
 }
 // node_modules/@preact/signals-core/dist/signals-core.module.js
-var mt = Symbol.for("preact-signals");
-function ht() {
-	if (I > 1) I--;
+var pt = Symbol.for("preact-signals");
+function mt() {
+	if (L > 1) L--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = on;
-			for (on = void 0; e !== void 0;) {
+			var e = an;
+			for (an = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
-		})(); tn !== void 0;) {
-			var n = tn;
-			for (tn = void 0, nn++; n !== void 0;) {
+		})(); en !== void 0;) {
+			var n = en;
+			for (en = void 0, tn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && ln(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && cn(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -408,118 +408,118 @@ function ht() {
 				n = r;
 			}
 		}
-		if (nn = 0, I--, t) throw e;
+		if (tn = 0, L--, t) throw e;
 	}
 }
-function gt(e) {
-	if (I > 0) return e();
-	an = ++rn, I++;
+function ht(e) {
+	if (L > 0) return e();
+	rn = ++nn, L++;
 	try {
 		return e();
 	} finally {
-		ht();
+		mt();
 	}
 }
-var _t, F = void 0;
-function en(e) {
-	var t = F, n = _t;
-	_t = F = void 0;
+var gt, I = void 0;
+function _t(e) {
+	var t = I, n = gt;
+	gt = I = void 0;
 	try {
 		return e();
 	} finally {
-		F = t, _t = n;
+		I = t, gt = n;
 	}
 }
-var tn = void 0, I = 0, nn = 0, rn = 0, an = 0, on = void 0, sn = 0;
-function cn(e) {
-	if (F !== void 0) {
+var en = void 0, L = 0, tn = 0, nn = 0, rn = 0, an = void 0, on = 0;
+function sn(e) {
+	if (I !== void 0) {
 		var t = e.n;
-		if (t === void 0 || t.t !== F) return t = {
+		if (t === void 0 || t.t !== I) return t = {
 			i: 0,
 			S: e,
-			p: F.s,
+			p: I.s,
 			n: void 0,
-			t: F,
+			t: I,
 			e: void 0,
 			x: void 0,
 			r: t
-		}, F.s !== void 0 && (F.s.n = t), F.s = t, e.n = t, 32 & F.f && e.S(t), t;
-		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = F.s, t.n = void 0, F.s.n = t, F.s = t), t;
+		}, I.s !== void 0 && (I.s.n = t), I.s = t, e.n = t, 32 & I.f && e.S(t), t;
+		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = I.s, t.n = void 0, I.s.n = t, I.s = t), t;
 	}
 }
-function L(e, t) {
+function R(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-L.prototype.brand = mt, L.prototype.h = function() {
+R.prototype.brand = pt, R.prototype.h = function() {
 	return !0;
-}, L.prototype.S = function(e) {
+}, R.prototype.S = function(e) {
 	var t = this, n = this.t;
-	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? en(function() {
+	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? _t(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, L.prototype.U = function(e) {
+}, R.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
-		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && en(function() {
+		n !== void 0 && (n.x = r, e.e = void 0), r !== void 0 && (r.e = n, e.x = void 0), e === this.t && (this.t = r, r === void 0 && _t(function() {
 			var e;
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, L.prototype.subscribe = function(e) {
+}, R.prototype.subscribe = function(e) {
 	var t = this;
-	return B(function() {
+	return V(function() {
 		var n = t.value;
-		en(function() {
+		_t(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, L.prototype.valueOf = function() {
+}, R.prototype.valueOf = function() {
 	return this.value;
-}, L.prototype.toString = function() {
+}, R.prototype.toString = function() {
 	return this.value + "";
-}, L.prototype.toJSON = function() {
+}, R.prototype.toJSON = function() {
 	return this.value;
-}, L.prototype.peek = function() {
+}, R.prototype.peek = function() {
 	var e = this;
-	return en(function() {
+	return _t(function() {
 		return e.value;
 	});
-}, Object.defineProperty(L.prototype, "value", {
+}, Object.defineProperty(R.prototype, "value", {
 	get: function() {
-		var e = cn(this);
+		var e = sn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (nn > 100) throw Error("Cycle detected");
+			if (tn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				I !== 0 && nn === 0 && e.l !== an && (e.l = an, on = {
+				L !== 0 && tn === 0 && e.l !== rn && (e.l = rn, an = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: on
+					o: an
 				});
 			}
-			this.v = e, this.i++, sn++, I++;
+			this.v = e, this.i++, on++, L++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
-				ht();
+				mt();
 			}
 		}
 	}
 });
-function R(e, t) {
-	return new L(e, t);
+function z(e, t) {
+	return new R(e, t);
 }
-function ln(e) {
+function cn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function un(e) {
+function ln(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -528,86 +528,86 @@ function un(e) {
 		}
 	}
 }
-function dn(e) {
+function un(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function z(e, t) {
-	L.call(this, void 0, t), this.x = e, this.s = void 0, this.g = sn - 1, this.f = 4;
+function B(e, t) {
+	R.call(this, void 0, t), this.x = e, this.s = void 0, this.g = on - 1, this.f = 4;
 }
-z.prototype = new L(), z.prototype.h = function() {
+B.prototype = new R(), B.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === sn)) return !0;
-	if (this.g = sn, this.f |= 1, this.i > 0 && !ln(this)) return this.f &= -2, !0;
-	var e = F;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === on)) return !0;
+	if (this.g = on, this.f |= 1, this.i > 0 && !cn(this)) return this.f &= -2, !0;
+	var e = I;
 	try {
-		un(this), F = this;
+		ln(this), I = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return F = e, dn(this), this.f &= -2, !0;
-}, z.prototype.S = function(e) {
+	return I = e, un(this), this.f &= -2, !0;
+}, B.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	L.prototype.S.call(this, e);
-}, z.prototype.U = function(e) {
-	if (this.t !== void 0 && (L.prototype.U.call(this, e), this.t === void 0)) {
+	R.prototype.S.call(this, e);
+}, B.prototype.U = function(e) {
+	if (this.t !== void 0 && (R.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, z.prototype.N = function() {
+}, B.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(z.prototype, "value", { get: function() {
+}, Object.defineProperty(B.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = cn(this);
+	var e = sn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function fn(e, t) {
-	return new z(e, t);
+function dn(e, t) {
+	return new B(e, t);
 }
-function pn(e) {
+function fn(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		I++;
-		var n = F;
-		F = void 0;
+		L++;
+		var n = I;
+		I = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, mn(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, pn(e), t;
 		} finally {
-			F = n, ht();
+			I = n, mt();
 		}
 	}
 }
-function mn(e) {
+function pn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, pn(e);
+	e.s = void 0, fn(e);
 }
-function hn(e) {
-	if (F !== this) throw Error("Out-of-order effect");
-	dn(this), F = e, this.f &= -2;
+function mn(e) {
+	if (I !== this) throw Error("Out-of-order effect");
+	un(this), I = e, this.f &= -2;
 	try {
-		8 & this.f && mn(this);
+		8 & this.f && pn(this);
 	} finally {
-		ht();
+		mt();
 	}
 }
-function gn(e, t) {
-	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, _t && _t.push(this);
+function hn(e, t) {
+	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, gt && gt.push(this);
 }
-gn.prototype.c = function() {
+hn.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -616,20 +616,20 @@ gn.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, gn.prototype.S = function() {
+}, hn.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, pn(this), un(this), I++;
-	var e = F;
-	return F = this, hn.bind(this, e);
-}, gn.prototype.N = function() {
-	2 & this.f || (this.f |= 2, this.u = tn, tn = this);
-}, gn.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || mn(this);
-}, gn.prototype.dispose = function() {
+	this.f |= 1, this.f &= -9, fn(this), ln(this), L++;
+	var e = I;
+	return I = this, mn.bind(this, e);
+}, hn.prototype.N = function() {
+	2 & this.f || (this.f |= 2, this.u = en, en = this);
+}, hn.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || pn(this);
+}, hn.prototype.dispose = function() {
 	this.d();
 };
-function B(e, t) {
-	var n = new gn(e, t);
+function V(e, t) {
+	var n = new hn(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -639,35 +639,35 @@ function B(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var _n, er, tr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, nr = [];
-B(function() {
-	_n = this.N;
+var gn, _n, er = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, tr = [];
+V(function() {
+	gn = this.N;
 })();
-function V(t, n) {
+function H(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function rr(e) {
-	if (er) {
-		var t = er;
-		er = void 0, t();
+function nr(e) {
+	if (_n) {
+		var t = _n;
+		_n = void 0, t();
 	}
-	er = e && e.S();
+	_n = e && e.S();
 }
-function ir(e) {
-	var t = this, r = e.data, i = H(r);
+function rr(e) {
+	var t = this, r = e.data, i = U(r);
 	i.name = "ReactiveDom", i.value = r;
-	var a = it(function() {
+	var a = rt(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = fn(function() {
+		var a = dn(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = fn(function() {
+		}), o = dn(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = B(function() {
-			if (this.N = cr, o.value) {
+		}), s = V(function() {
+			if (this.N = sr, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -678,14 +678,14 @@ function ir(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-ir.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
+rr.displayName = "ReactiveTextNode", Object.defineProperties(R.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: ir
+		value: rr
 	},
 	props: {
 		configurable: !0,
@@ -700,35 +700,35 @@ ir.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), V("__b", function(e, t) {
-	if (rr(), typeof t.type == "string") {
+}), H("__b", function(e, t) {
+	if (nr(), typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof L && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof R && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), V("__r", function(e, t) {
+}), H("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		rr();
+		nr();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return B(function() {
+			return V(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				tr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				er && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), rr(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), nr(n);
 	}
-}), V("__e", function(e, t, n, r) {
-	rr(), e(t, n, r);
-}), V("diffed", function(e, t) {
-	rr();
+}), H("__e", function(e, t, n, r) {
+	nr(), e(t, n, r);
+}), H("diffed", function(e, t) {
+	nr();
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -738,25 +738,25 @@ ir.displayName = "ReactiveTextNode", Object.defineProperties(L.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = ar(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = ir(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function ar(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = R(n);
+function ir(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = z(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: B(function() {
-			this.N = cr;
+		d: V(function() {
+			this.N = sr;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-V("unmount", function(e, t) {
+H("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -786,9 +786,9 @@ V("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), V("__k", function(e) {
-	return en(e);
-}), V("__h", function(e, t, n, r) {
+}), H("__k", function(e) {
+	return _t(e);
+}), H("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -802,502 +802,26 @@ V("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function H(e, t) {
-	return it(function() {
-		return R(e, t);
+function U(e, t) {
+	return rt(function() {
+		return z(e, t);
 	}, []);
 }
-var or = function(e) {
+var ar = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
+function or() {
+	ht(function() {
+		for (var e; e = tr.shift();) gn.call(e);
+	});
+}
 function sr() {
-	gt(function() {
-		for (var e; e = nr.shift();) _n.call(e);
-	});
+	tr.push(this) === 1 && (e.requestAnimationFrame || ar)(or);
 }
-function cr() {
-	nr.push(this) === 1 && (e.requestAnimationFrame || or)(sr);
-}
-// src/link/base.ts
-var lr = import.meta.url, ur = new URL("..", lr);
-function dr() {
-	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
-}
-var fr = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), pr = (e) => new Promise((t) => setTimeout(t, e)), mr = {
-	skew: 0,
-	note(e) {
-		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (mr.skew = Math.abs(t) > 2e3 ? t : 0);
-	},
-	now() {
-		return Date.now() + mr.skew;
-	},
-	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - mr.now()) / 1e3));
-	}
-};
-// \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function hr(e) {
-	"@babel/helpers - typeof";
-	return hr = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
-		return typeof e;
-	} : function(e) {
-		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, hr(e);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function gr(e, t) {
-	if (hr(e) != "object" || !e) return e;
-	var n;
-	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
-		var r = n.call(e, t || "default");
-		if (hr(r) != "object") return r;
-		throw TypeError("@@toPrimitive must return a primitive value.");
-	}
-	return (t === "string" ? String : Number)(e);
-}
-// \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function U(e, t, n) {
-	return (t = function(e) {
-		var t = gr(e, "string");
-		return hr(t) == "symbol" ? t : t + "";
-	}(t)) in e ? Object.defineProperty(e, t, {
-		value: n,
-		enumerable: !0,
-		configurable: !0,
-		writable: !0
-	}) : e[t] = n, e;
-}
-// src/link/call.ts
-var _r = (e) => e === 0 || e === 429 || e >= 500, W = class extends Error {
-	constructor(e, t, n) {
-		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), U(this, "status", void 0), U(this, "code", void 0), U(this, "refusal", void 0), U(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
-	}
-	get again() {
-		return _r(this.status);
-	}
-};
-async function G(e, t, n = {}) {
-	let { token: r, body: i, headers: a = {}, limit: o = 1e4 } = n, s, c;
-	try {
-		s = await fetch(new URL(t, ur), {
-			method: e,
-			headers: {
-				...i === void 0 ? {} : { "Content-Type": "application/json" },
-				...r ? { Authorization: `Bearer ${r}` } : {},
-				...a
-			},
-			...i === void 0 ? {} : { body: JSON.stringify(i) },
-			signal: AbortSignal.timeout(o)
-		}), c = await s.text();
-	} catch {
-		throw new W(0);
-	}
-	mr.note(s.headers.get("Date"));
-	let l = function(e) {
-		try {
-			return e ? JSON.parse(e) : null;
-		} catch {
-			return null;
-		}
-	}(c);
-	if (s.ok) return l;
-	throw new W(s.status, l, s.headers.get("Retry-After"));
-}
-async function ei(e, t = () => {}) {
-	for (let n = 0;; n += 1) try {
-		return await e();
-	} catch (e) {
-		if (!(e instanceof W) || !e.again) throw e;
-		t(e), await pr(Math.max(e.retry, fr(n)));
-	}
-}
-// src/link/thread.ts
-var ti = 3e3, ni = (e) => `${e.seq} ${e.at} ${e.type}`, ri = 0;
-function ii() {
-	return ri = Math.max(ri + 1, Date.now() * 1e3);
-}
-var ai = class {
-	constructor(e) {
-		U(this, "seq", 0), U(this, "outbox", void 0), U(this, "live", !1), U(this, "options", void 0), U(this, "known", void 0), U(this, "flying", null), U(this, "marks", new Map()), U(this, "unproved", !1), U(this, "doubts", !1), U(this, "proof", void 0), U(this, "slow", void 0), this.options = e;
-		let { name: t, store: n } = e;
-		this.known = n.get(`${t}.seq`) ?? 0;
-		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
-		this.outbox = r.filter((e) => e !== null).sort((e, t) => e.n - t.n);
-	}
-	resume() {
-		let { seq: e, doubts: t } = this;
-		return this.doubts = !1, this.unproved = e > 0 && !t, t ? e : Math.max(0, e - 1);
-	}
-	belongs(e) {
-		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === ni(e));
-	}
-	accept(e) {
-		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.marks.set(e.seq, ni(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
-		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
-		this.options.onEvent(e), t && this.settle(t);
-	}
-	post(e) {
-		let t = {
-			...e,
-			id: e.id ?? dr()
-		};
-		(e.op === "send" || e.op === "notice") && (t.after = this.known);
-		let n = {
-			n: ii(),
-			at: new Date().toISOString(),
-			frame: t,
-			state: "sending"
-		};
-		return this.outbox.push(n), this.keep(n), this.changed(), this.live || this.options.onSlow?.(), t.id;
-	}
-	up() {
-		this.live = !0, clearTimeout(this.proof), this.proof = setTimeout(() => {
-			this.unproved && (this.doubts = !0, this.options.onDoubt());
-		}, ti), this.pump();
-	}
-	get busy() {
-		return this.live && this.flying !== null;
-	}
-	down() {
-		this.live = !1, this.flying = null, clearInterval(this.slow);
-	}
-	answered({ id: e, seq: t }) {
-		this.landed(e);
-		let n = this.outbox.find((t) => t.frame.id === e);
-		n && (n.state = "sent", t !== void 0 && (n.seq = t), this.drop(n), n.frame.op !== "send" || t && t <= this.seq) && this.settle(n), this.changed();
-	}
-	refused(e) {
-		if (e.code === "rewound") return this.rewind();
-		let { id: t = "", status: n = 0, code: r, retry_ms: i = 0 } = e;
-		this.landed(t);
-		let a = this.outbox.find((e) => e.frame.id === t);
-		if (!a || a.state === "sent") return this.changed();
-		_r(n) || r === "unknown" ? setTimeout(() => this.pump(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.keep(a) : this.drop(a), this.changed());
-	}
-	rewind() {
-		this.down(), this.seq = 0, this.known = 0, this.unproved = !1, this.marks.clear(), this.options.store.remove(`${this.options.name}.seq`);
-		for (let e of this.outbox.filter((e) => e.state !== "refused")) e.state = "sending", e.frame.after && (e.frame.after = 0), this.keep(e);
-		this.options.onRewind();
-	}
-	settle(e) {
-		this.landed(e.frame.id), this.drop(e), this.outbox = this.outbox.filter((t) => t.n !== e.n), this.changed();
-	}
-	erase() {
-		let { name: e, store: t } = this.options;
-		this.down(), clearTimeout(this.proof);
-		for (let n of t.keys(`${e}.`)) t.remove(n);
-	}
-	pump() {
-		if (!this.live || this.flying) return;
-		let e = this.outbox.find((e) => e.state === "sending");
-		e && (this.flying = e.frame.id, e.tried || (e.tried = !0, this.keep(e)), clearInterval(this.slow), this.slow = setInterval(() => this.options.onSlow?.(), 3e3), this.options.transmit(e.frame));
-	}
-	landed(e) {
-		this.flying === e && (this.flying = null, clearInterval(this.slow));
-	}
-	keep(e) {
-		this.options.store.set(`${this.options.name}.out.${e.n}`, e);
-	}
-	drop(e) {
-		this.options.store.remove(`${this.options.name}.out.${e.n}`);
-	}
-	changed() {
-		this.options.onOutbox(this.outbox), this.pump();
-	}
-};
-function oi(e, t) {
-	if (t.event && !e.belongs(t.event)) e.rewind();
-	else if (t.event) e.accept(t.event);
-	else if (t.ack) e.answered(t.ack);
-	else if (t.refused) e.refused(t.refused);
-	else return !1;
-	return !0;
-}
-// src/link/wire.ts
-var si = {
-	visible: 1500,
-	hidden: 25e3
-}, ci = {
-	first: 2e3,
-	longest: 16e3
-}, li = {
-	after: 15e3,
-	longest: 3e3
-}, ui = class {
-	constructor(e) {
-		U(this, "heard", 0), U(this, "options", void 0), U(this, "socket", null), U(this, "greeted", !1), U(this, "ended", !1), U(this, "attempt", 0), U(this, "said", Date.now()), U(this, "asked", 0), U(this, "answer", ci.first), U(this, "beat", void 0), U(this, "limit", void 0), U(this, "again", null), U(this, "wake", () => {
-			document.visibilityState === "visible" && this.check();
-		}), this.options = e;
-	}
-	start() {
-		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.beat = setInterval(() => {
-			this.open && !this.asked && Date.now() - this.heard > si[document.visibilityState] && this.check();
-		}, 500), this.connect();
-	}
-	stop() {
-		window.removeEventListener("online", this.wake), document.removeEventListener("visibilitychange", this.wake), clearInterval(this.beat), this.again && clearTimeout(this.again), this.ended = !0, this.forget();
-	}
-	get open() {
-		return this.socket?.readyState === WebSocket.OPEN && this.greeted;
-	}
-	send(e) {
-		return e.op !== "ping" && (this.said = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), !0) : (this.again && this.connect(), !1);
-	}
-	check() {
-		if (this.again) return this.connect();
-		if (!this.open) return;
-		let e = Date.now(), t = this.socket;
-		this.asked = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(ci.longest, this.answer * 2), this.drop());
-		}, this.answer);
-	}
-	renew() {
-		this.socket && this.drop();
-	}
-	connect() {
-		this.again && clearTimeout(this.again), this.again = null;
-		let e = new URL(this.options.path(), ur);
-		e.protocol = e.protocol.replace("http", "ws");
-		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
-		this.socket = n, this.greeted = !1;
-		let r = Math.min(8e3, 1e3 * 2 ** Math.max(0, this.attempt - 1));
-		this.limit = setTimeout(() => void this.drop(), r), n.onopen = () => this.up(), n.onmessage = ({ data: e }) => this.hear(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
-	}
-	hear(e, t) {
-		this.heard = Date.now(), this.asked && this.heard - this.asked < ci.first && (this.answer = ci.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
-	}
-	move(e, t) {
-		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.move(e, t), 20) : (this.forget(), this.options.onDown(), this.connect()));
-	}
-	up() {
-		clearTimeout(this.limit), this.attempt = 0, this.heard = Date.now(), this.greeted = !0, this.options.onUp();
-	}
-	forget() {
-		clearTimeout(this.limit);
-		let e = this.socket;
-		this.socket = null, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
-	}
-	isBusy() {
-		return this.options.busy?.() ?? !1;
-	}
-	leisure() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > li.after ? Math.random() * li.longest : 0;
-	}
-	async drop(e) {
-		let t = this.greeted;
-		if (this.forget(), this.greeted = !1, t && this.options.onDown(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.ended || this.socket || this.again || (this.again = setTimeout(() => this.connect(), fr(this.attempt) + this.leisure()));
-	}
-}, di = {
-	send: "messages",
-	notice: "notices",
-	typing: "typing",
-	data: "data",
-	leave: "leave",
-	close: "close"
-}, fi = class {
-	constructor(e) {
-		U(this, "options", void 0), U(this, "path", void 0), U(this, "wire", void 0), U(this, "polling", !1), U(this, "ended", !1);
-		let { thread: t, onState: n, onEnd: r } = e;
-		this.options = e, this.path = `v1/sessions/${e.session}`, this.wire = new ui({
-			path: () => `${this.path}/ws?from=${t.resume()}`,
-			token: e.token,
-			onFrame: (e) => this.frame(e),
-			onUp: () => {
-				this.polling = !1, n("connected"), t.up();
-			},
-			onDown: () => {
-				t.down(), n("reconnecting");
-			},
-			onEnd: (e) => r(e === 4001 ? "token" : "over"),
-			onLost: (e) => this.lost(e),
-			busy: () => t.busy
-		});
-	}
-	start() {
-		this.options.onState("connecting"), this.wire.start();
-	}
-	stop() {
-		this.ended = !0, this.polling = !1, this.wire.stop(), this.options.thread.down();
-	}
-	renew() {
-		this.polling ? this.options.thread.up() : this.wire.renew();
-	}
-	check() {
-		this.wire.check();
-	}
-	carry(e) {
-		this.polling ? this.post(e) : this.wire.send(e);
-	}
-	frame(e) {
-		e.typing ? this.options.onTyping(e.typing) : oi(this.options.thread, e);
-	}
-	async lost(e) {
-		if (this.polling) return pr(3e4).then(() => !0);
-		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
-		try {
-			await this.fetch(0);
-		} catch (e) {
-			return !this.refusedForGood(e);
-		}
-		return this.poll(), !0;
-	}
-	refusedForGood(e) {
-		return !(e instanceof W) || ![
-			401,
-			403,
-			404,
-			410
-		].includes(e.status) ? !1 : (this.stop(), this.options.onEnd(e.status === 410 ? "over" : "token"), !0);
-	}
-	async fetch(e) {
-		let { thread: t, token: n } = this.options, r = await G("GET", `${this.path}/events?from=${t.seq}&wait=${e}&limit=500`, {
-			token: n,
-			limit: (e + 10) * 1e3
-		}).catch((e) => {
-			throw e.code === "rewound" && t.rewind(), e;
-		});
-		for (let e of r.events) t.accept(e);
-		return r;
-	}
-	async poll() {
-		let { thread: e, onState: t } = this.options;
-		this.polling = !0, t("connected"), e.up();
-		for (let e = 0; this.polling && !this.ended;) {
-			try {
-				await this.fetch(20), e = 0;
-			} catch (n) {
-				if (this.refusedForGood(n)) return;
-				e += 1, t("reconnecting"), await pr(fr(e));
-			}
-			e === 0 && this.polling && t("connected");
-		}
-	}
-	async post(e) {
-		let { thread: t, token: n } = this.options, { op: r, id: i, ...a } = e, o = r === "typing" ? a : {
-			id: i,
-			...a
-		};
-		try {
-			let e = await G("POST", `${this.path}/${di[r]}`, {
-				token: n,
-				body: o
-			});
-			i && t.answered({
-				...e,
-				id: i
-			});
-		} catch (e) {
-			if (!i || !(e instanceof W)) return;
-			let { status: n, code: r, message: a, retry: o } = e;
-			t.refused({
-				...e.refusal,
-				id: i,
-				status: n,
-				code: r,
-				detail: a,
-				retry_ms: o
-			});
-		}
-	}
-};
-// src/link/store.ts
-function pi() {
-	let e = new Map();
-	return {
-		getItem: (t) => e.get(t) ?? null,
-		setItem: (t, n) => void e.set(t, n),
-		removeItem: (t) => void e.delete(t),
-		key: (t) => [...e.keys()][t] ?? null,
-		get length() {
-			return e.size;
-		}
-	};
-}
-var mi = class {
-	constructor(e, t) {
-		U(this, "prefix", void 0), U(this, "area", void 0), this.prefix = t;
-		let n;
-		try {
-			(n = window[e]).getItem("probe");
-		} catch {
-			n = pi();
-		}
-		this.area = n;
-	}
-	get(e) {
-		try {
-			return JSON.parse(this.area.getItem(this.prefix + e) ?? "null");
-		} catch {
-			return null;
-		}
-	}
-	set(e, t) {
-		try {
-			this.area.setItem(this.prefix + e, JSON.stringify(t));
-		} catch {}
-	}
-	remove(e) {
-		this.area.removeItem(this.prefix + e);
-	}
-	keys(e) {
-		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
-	}
-}, hi = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
-function gi(e) {
-	let [t, n, r] = e.map((e) => {
-		let t = e / 255;
-		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
-	});
-	return .2126 * t + .7152 * n + .0722 * r;
-}
-function _i(e, t) {
-	let [n, r] = [gi(e), gi(t)].sort((e, t) => t - e);
-	return (n + .05) / (r + .05);
-}
-var ea = [
-	255,
-	255,
-	255
-], ta = [
-	0,
-	0,
-	0
-], na = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
-function ra(e, t) {
-	let n = gi(t) > .4 ? ta : ea;
-	for (let r = 0; r < 1; r += .04) {
-		let i = na(e, n, r);
-		if (_i(i, t) >= 4.6) return i;
-	}
-	return n;
-}
-function ia(e, t) {
-	let n = function(e) {
-		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
-		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
-	}(e);
-	if (!n) return null;
-	let r = t ? [
-		31,
-		41,
-		44
-	] : ea, i = ra(n, r), a = ra(n, ea), o = _i(i, ea) >= 4.5 ? ea : ta;
-	return {
-		"--accent": hi(i),
-		"--on-accent": hi(o),
-		"--call": hi(a),
-		"--on-call": hi(ea),
-		"--mine": hi(na(n, r, .84))
-	};
-}
-// src/words/customer/en.ts
-var aa = {
+// src/i18n/customer/en.ts
+var cr = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
 	"talk.you": "You",
@@ -1383,16 +907,16 @@ var aa = {
 	"refused.fileEarly": "You can send files once an agent has joined.",
 	"refused.files": "File uploads are not available in this chat.",
 	"refused.other": "Something went wrong. Please try again."
-}, K = R("en"), oa = [
+}, W = z("en"), lr = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], sa = [], ca = (e) => `⁨${e}⁩`;
-function la(e, t, { count: n = 0 }) {
+], ur = [], G = (e) => `⁨${e}⁩`;
+function dr(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function ua(e, t) {
+function fr(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
@@ -1400,14 +924,14 @@ function ua(e, t) {
 	return "en";
 }
 // \0vite/preload-helper.js
-var da = (function() {
+var pr = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), fa = function(e, t) {
+})(), mr = function(e, t) {
 	return new URL(e, t).href;
-}, pa = {}, ma = {}, ha = function(e) {
+}, hr = {}, gr = {}, _r = function(e) {
 	return e.pathname.endsWith(".css");
-}, ga = function(e, t, n) {
+}, ei = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1420,7 +944,7 @@ var da = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, q = function(e, t, n) {
+}, K = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1434,9 +958,9 @@ var da = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = fa(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = ha(i);
-			return ga(pa, i.href, () => {
+			t = mr(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = _r(i);
+			return ei(hr, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1448,12 +972,12 @@ var da = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? ma[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? gr[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : da, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete ma[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : pr, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete gr[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (ma[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (gr[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1468,24 +992,24 @@ var da = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, _a = {
-	ar: () => q(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => q(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => q(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => q(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => q(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => q(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => q(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => q(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => q(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => q(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => q(() => import("./customer-zh.js"), [], import.meta.url)
-}, eo = ["en", ...Object.keys(_a)], J = function(e, t = {}) {
-	let n = R({
+}, ti = {
+	ar: () => K(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => K(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => K(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => K(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => K(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => K(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => K(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => K(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => K(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => K(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => K(() => import("./customer-zh.js"), [], import.meta.url)
+}, ni = ["en", ...Object.keys(ti)], q = function(e, t = {}) {
+	let n = z({
 		code: "en",
 		texts: e
 	});
-	return sa.push(async (r) => {
+	return ur.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -1501,25 +1025,25 @@ var da = (function() {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? la(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? dr(o, i, r) : String(o), r, i);
 	};
-}(aa, _a), to = [
+}(cr, ti), ri = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function no(e) {
+function ii(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: to[t] ?? "byte",
+		unit: ri[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(K.value, r).format(n);
+	return new Intl.NumberFormat(W.value, r).format(n);
 }
-// src/words/refused.ts
-var ro = {
+// src/i18n/errors.ts
+var ai = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1544,52 +1068,536 @@ var ro = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, io = ({ code: e = "", limit: t = 0 }) => J(ro[e] ?? "refused.other", { size: no(t) }), ao = new Map();
-function oo(e, t) {
-	let n = `${K.value} ${e}`, r = ao.get(n);
+}, oi = ({ code: e, limit: t = 0 }) => q(e && ai[e] || "refused.other", { size: ii(t) }), si = new Map();
+function ci(e, t) {
+	let n = `${W.value} ${e}`, r = si.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(K.value, t);
-	return ao.set(n, i), i;
+	let i = new Intl.DateTimeFormat(W.value, t);
+	return si.set(n, i), i;
 }
-var Y = (e) => oo("time", {
+var J = (e) => ci("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), so = (e) => oo("full", {
+}).format(new Date(e)), li = (e) => ci("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function co(e, t) {
+function ui(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function lo(e, t = Date.now()) {
-	let n = co(e, t);
+function di(e, t = Date.now()) {
+	let n = ui(e, t);
 	if (n === 0 || n === 1) {
-		let e = new Intl.RelativeTimeFormat(K.value, { numeric: "auto" }).format(-n, "day");
-		return e.charAt(0).toLocaleUpperCase(K.value) + e.slice(1);
+		let e = new Intl.RelativeTimeFormat(W.value, { numeric: "auto" }).format(-n, "day");
+		return e.charAt(0).toLocaleUpperCase(W.value) + e.slice(1);
 	}
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return oo(r ? "day" : "year", r ? i : {
+	return ci(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
+// src/transport/base.ts
+var fi = import.meta.url, pi = new URL("..", fi);
+function mi() {
+	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
+}
+var hi = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), gi = (e) => new Promise((t) => setTimeout(t, e)), _i = {
+	skew: 0,
+	sync(e) {
+		let t = Date.parse(e ?? "") + 500 - Date.now();
+		Number.isNaN(t) || (_i.skew = Math.abs(t) > 2e3 ? t : 0);
+	},
+	now() {
+		return Date.now() + _i.skew;
+	},
+	secondsUntil(e) {
+		return Math.max(0, Math.ceil((Date.parse(e) - _i.now()) / 1e3));
+	}
+};
+// \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
+function ea(e) {
+	"@babel/helpers - typeof";
+	return ea = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+		return typeof e;
+	} : function(e) {
+		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
+	}, ea(e);
+}
+// \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
+function ta(e, t) {
+	if (ea(e) != "object" || !e) return e;
+	var n;
+	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
+		var r = n.call(e, t || "default");
+		if (ea(r) != "object") return r;
+		throw TypeError("@@toPrimitive must return a primitive value.");
+	}
+	return (t === "string" ? String : Number)(e);
+}
+// \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
+function Y(e, t, n) {
+	return (t = function(e) {
+		var t = ta(e, "string");
+		return ea(t) == "symbol" ? t : t + "";
+	}(t)) in e ? Object.defineProperty(e, t, {
+		value: n,
+		enumerable: !0,
+		configurable: !0,
+		writable: !0
+	}) : e[t] = n, e;
+}
+// src/transport/http.ts
+var na = (e) => e === 0 || e === 429 || e >= 500, ra = class extends Error {
+	constructor(e, t, n) {
+		let r = t?.detail || t?.title;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), Y(this, "status", void 0), Y(this, "code", void 0), Y(this, "details", void 0), Y(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+	}
+	get retryable() {
+		return na(this.status);
+	}
+};
+function ia(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, pi);
+	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
+}
+async function aa(e, t = {}) {
+	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
+	try {
+		c = await fetch(ia(s, t), {
+			method: o,
+			headers: {
+				...r === void 0 ? {} : { "Content-Type": "application/json" },
+				...n ? { Authorization: `Bearer ${n}` } : {},
+				...i
+			},
+			...r === void 0 ? {} : { body: JSON.stringify(r) },
+			signal: AbortSignal.timeout(a)
+		}), l = await c.text();
+	} catch {
+		throw new ra(0);
+	}
+	_i.sync(c.headers.get("Date"));
+	let u = function(e) {
+		try {
+			return e ? JSON.parse(e) : null;
+		} catch {
+			return null;
+		}
+	}(l);
+	if (c.ok) return u;
+	throw new ra(c.status, u, c.headers.get("Retry-After"));
+}
+var oa = aa;
+async function sa(e, t = () => {}) {
+	for (let n = 0;; n += 1) try {
+		return await e();
+	} catch (e) {
+		if (!(e instanceof ra) || !e.retryable) throw e;
+		t(e), await gi(Math.max(e.retryAfterMs, hi(n)));
+	}
+}
+// src/transport/socket.ts
+var ca = {
+	visible: 1500,
+	hidden: 25e3
+}, la = {
+	first: 2e3,
+	longest: 16e3
+}, ua = {
+	after: 15e3,
+	longest: 3e3
+}, da = class {
+	constructor(e) {
+		Y(this, "lastReceivedAt", 0), Y(this, "options", void 0), Y(this, "socket", null), Y(this, "opened", !1), Y(this, "stopped", !1), Y(this, "attempt", 0), Y(this, "lastActiveAt", Date.now()), Y(this, "pingSentAt", 0), Y(this, "pongTimeout", la.first), Y(this, "pingTimer", void 0), Y(this, "connectTimer", void 0), Y(this, "retryTimer", null), Y(this, "wake", () => {
+			document.visibilityState === "visible" && this.probe();
+		}), this.options = e;
+	}
+	start() {
+		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
+			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ca[document.visibilityState] && this.probe();
+		}, 500), this.connect();
+	}
+	stop() {
+		window.removeEventListener("online", this.wake), document.removeEventListener("visibilitychange", this.wake), clearInterval(this.pingTimer), this.retryTimer && clearTimeout(this.retryTimer), this.stopped = !0, this.closeSocket();
+	}
+	get open() {
+		return this.socket?.readyState === WebSocket.OPEN && this.opened;
+	}
+	send(e) {
+		return e.op !== "ping" && (this.lastActiveAt = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), !0) : (this.retryTimer && this.connect(), !1);
+	}
+	probe() {
+		if (this.retryTimer) return this.connect();
+		if (!this.open) return;
+		let e = Date.now(), t = this.socket;
+		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
+			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(la.longest, this.pongTimeout * 2), this.drop());
+		}, this.pongTimeout);
+	}
+	reconnect() {
+		this.socket && this.drop();
+	}
+	connect() {
+		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
+		let e = new URL(this.options.path(), pi);
+		e.protocol = e.protocol.replace("http", "ws");
+		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
+		this.socket = n, this.opened = !1;
+		let r = Math.min(8e3, 1e3 * 2 ** Math.max(0, this.attempt - 1));
+		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
+	}
+	receive(e, t) {
+		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < la.first && (this.pongTimeout = la.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+	}
+	migrate(e, t) {
+		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
+	}
+	onOpen() {
+		clearTimeout(this.connectTimer), this.attempt = 0, this.lastReceivedAt = Date.now(), this.opened = !0, this.options.onConnect();
+	}
+	closeSocket() {
+		clearTimeout(this.connectTimer);
+		let e = this.socket;
+		this.socket = null, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
+	}
+	isBusy() {
+		return this.options.busy?.() ?? !1;
+	}
+	idleDelay() {
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > ua.after ? Math.random() * ua.longest : 0;
+	}
+	async drop(e) {
+		let t = this.opened;
+		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), hi(this.attempt) + this.idleDelay()));
+	}
+}, fa = 3e3, pa = (e) => `${e.seq} ${e.at} ${e.type}`, ma = 0;
+function ha() {
+	return ma = Math.max(ma + 1, Date.now() * 1e3);
+}
+var ga = class {
+	constructor(e) {
+		Y(this, "seq", 0), Y(this, "outbox", void 0), Y(this, "live", !1), Y(this, "options", void 0), Y(this, "knownSeq", void 0), Y(this, "inFlight", null), Y(this, "fingerprints", new Map()), Y(this, "unverified", !1), Y(this, "verifyFailed", !1), Y(this, "verifyTimer", void 0), Y(this, "slowTimer", void 0), this.options = e;
+		let { name: t, store: n } = e;
+		this.knownSeq = n.get(`${t}.seq`) ?? 0;
+		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
+		this.outbox = r.filter((e) => e !== null).sort((e, t) => e.n - t.n);
+	}
+	resume() {
+		let { seq: e, verifyFailed: t } = this;
+		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
+	}
+	matchesHistory(e) {
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === pa(e));
+	}
+	accept(e) {
+		if (e.seq <= this.seq) return;
+		this.seq = e.seq, this.fingerprints.set(e.seq, pa(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
+		this.options.onEvent(e), t && this.remove(t);
+	}
+	post(e) {
+		let t = {
+			...e,
+			id: e.id ?? mi()
+		};
+		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
+		let n = {
+			n: ha(),
+			at: new Date().toISOString(),
+			frame: t,
+			state: "sending"
+		};
+		return this.outbox.push(n), this.persist(n), this.changed(), this.live || this.options.onSlow?.(), t.id;
+	}
+	connected() {
+		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
+			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
+		}, fa), this.sendNext();
+	}
+	get busy() {
+		return this.live && this.inFlight !== null;
+	}
+	disconnected() {
+		this.live = !1, this.inFlight = null, clearInterval(this.slowTimer);
+	}
+	acknowledge({ id: e, seq: t }) {
+		this.clearInFlight(e);
+		let n = this.outbox.find((t) => t.frame.id === e);
+		n && (n.state = "sent", t !== void 0 && (n.seq = t), this.unpersist(n), n.frame.op !== "send" || t && t <= this.seq) && this.remove(n), this.changed();
+	}
+	reject(e) {
+		if (e.code === "rewound") return this.rewind();
+		let { id: t = "", status: n = 0, code: r, retry_ms: i = 0 } = e;
+		this.clearInFlight(t);
+		let a = this.outbox.find((e) => e.frame.id === t);
+		if (!a || a.state === "sent") return this.changed();
+		na(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+	}
+	rewind() {
+		this.disconnected(), this.seq = 0, this.knownSeq = 0, this.unverified = !1, this.fingerprints.clear(), this.options.store.remove(`${this.options.name}.seq`);
+		for (let e of this.outbox.filter((e) => e.state !== "refused")) e.state = "sending", e.frame.after && (e.frame.after = 0), this.persist(e);
+		this.options.onRewind();
+	}
+	remove(e) {
+		this.clearInFlight(e.frame.id), this.unpersist(e), this.outbox = this.outbox.filter((t) => t.n !== e.n), this.changed();
+	}
+	dispose() {
+		let { name: e, store: t } = this.options;
+		this.disconnected(), clearTimeout(this.verifyTimer);
+		for (let n of t.keys(`${e}.`)) t.remove(n);
+	}
+	sendNext() {
+		if (!this.live || this.inFlight) return;
+		let e = this.outbox.find((e) => e.state === "sending");
+		e && (this.inFlight = e.frame.id, e.tried || (e.tried = !0, this.persist(e)), clearInterval(this.slowTimer), this.slowTimer = setInterval(() => this.options.onSlow?.(), 3e3), this.options.transmit(e.frame));
+	}
+	clearInFlight(e) {
+		this.inFlight === e && (this.inFlight = null, clearInterval(this.slowTimer));
+	}
+	persist(e) {
+		this.options.store.set(`${this.options.name}.out.${e.n}`, e);
+	}
+	unpersist(e) {
+		this.options.store.remove(`${this.options.name}.out.${e.n}`);
+	}
+	changed() {
+		this.options.onOutbox(this.outbox), this.sendNext();
+	}
+};
+function _a(e, t) {
+	if (t.event && !e.matchesHistory(t.event)) e.rewind();
+	else if (t.event) e.accept(t.event);
+	else if (t.ack) e.acknowledge(t.ack);
+	else if (t.refused) e.reject(t.refused);
+	else return !1;
+	return !0;
+}
+// src/transport/customer.ts
+var eo = {
+	send: "POST /v1/sessions/{session}/messages",
+	notice: "POST /v1/sessions/{session}/notices",
+	typing: "POST /v1/sessions/{session}/typing",
+	data: "POST /v1/sessions/{session}/data",
+	leave: "POST /v1/sessions/{session}/leave",
+	close: "POST /v1/sessions/{session}/close"
+}, to = class {
+	constructor(e) {
+		Y(this, "options", void 0), Y(this, "socket", void 0), Y(this, "polling", !1), Y(this, "stopped", !1);
+		let { thread: t, onState: n, onEnd: r } = e;
+		this.options = e, this.socket = new da({
+			path: () => `v1/sessions/${e.session}/ws?from=${t.resume()}`,
+			token: e.token,
+			onFrame: (e) => this.receive(e),
+			onConnect: () => {
+				this.polling = !1, n("connected"), t.connected();
+			},
+			onDisconnect: () => {
+				t.disconnected(), n("reconnecting");
+			},
+			onEnd: (e) => r(e === 4001 ? "token" : "over"),
+			onLost: (e) => this.onLost(e),
+			busy: () => t.busy
+		});
+	}
+	start() {
+		this.options.onState("connecting"), this.socket.start();
+	}
+	stop() {
+		this.stopped = !0, this.polling = !1, this.socket.stop(), this.options.thread.disconnected();
+	}
+	reconnect() {
+		this.polling ? this.options.thread.connected() : this.socket.reconnect();
+	}
+	probe() {
+		this.socket.probe();
+	}
+	transmit(e) {
+		this.polling ? this.post(e) : this.socket.send(e);
+	}
+	receive(e) {
+		e.typing ? this.options.onTyping(e.typing) : _a(this.options.thread, e);
+	}
+	async onLost(e) {
+		if (this.polling) return gi(3e4).then(() => !0);
+		if (this.options.onState("reconnecting"), e < 3 || e % 3 != 0) return !0;
+		try {
+			await this.fetch(0);
+		} catch (e) {
+			return !this.stopIfFatal(e);
+		}
+		return this.poll(), !0;
+	}
+	stopIfFatal(e) {
+		return !(e instanceof ra) || ![
+			401,
+			403,
+			404,
+			410
+		].includes(e.status) ? !1 : (this.stop(), this.options.onEnd(e.status === 410 ? "over" : "token"), !0);
+	}
+	async fetch(e) {
+		let { session: t, thread: n, token: r } = this.options, i = {
+			from: n.seq,
+			wait: e,
+			limit: 500
+		}, a = await oa("GET /v1/sessions/{session}/events", {
+			token: r,
+			path: { session: t },
+			query: i,
+			timeoutMs: (e + 10) * 1e3
+		}).catch((e) => {
+			throw e.code === "rewound" && n.rewind(), e;
+		});
+		for (let e of a.events) n.accept(e);
+	}
+	async poll() {
+		let { thread: e, onState: t } = this.options;
+		this.polling = !0, t("connected"), e.connected();
+		for (let e = 0; this.polling && !this.stopped;) {
+			try {
+				await this.fetch(20), e = 0;
+			} catch (n) {
+				if (this.stopIfFatal(n)) return;
+				e += 1, t("reconnecting"), await gi(hi(e));
+			}
+			e === 0 && this.polling && t("connected");
+		}
+	}
+	async post({ op: e, ...t }) {
+		let { session: n, thread: r, token: i } = this.options, { id: a } = t;
+		try {
+			let o = await aa(eo[e] ?? "", {
+				token: i,
+				path: { session: n },
+				body: t
+			});
+			a && r.acknowledge({
+				...o,
+				id: a
+			});
+		} catch (e) {
+			if (!a || !(e instanceof ra)) return;
+			let { status: t, code: n, message: i, retryAfterMs: o } = e;
+			r.reject({
+				...e.details,
+				id: a,
+				status: t,
+				code: n,
+				detail: i,
+				retry_ms: o
+			});
+		}
+	}
+};
+// src/transport/store.ts
+function no() {
+	let e = new Map();
+	return {
+		getItem: (t) => e.get(t) ?? null,
+		setItem: (t, n) => void e.set(t, n),
+		removeItem: (t) => void e.delete(t),
+		key: (t) => [...e.keys()][t] ?? null,
+		get length() {
+			return e.size;
+		}
+	};
+}
+var ro = class {
+	constructor(e, t) {
+		Y(this, "prefix", void 0), Y(this, "area", void 0), this.prefix = t;
+		let n;
+		try {
+			(n = window[e]).getItem("probe");
+		} catch {
+			n = no();
+		}
+		this.area = n;
+	}
+	get(e) {
+		try {
+			return JSON.parse(this.area.getItem(this.prefix + e) ?? "null");
+		} catch {
+			return null;
+		}
+	}
+	set(e, t) {
+		try {
+			this.area.setItem(this.prefix + e, JSON.stringify(t));
+		} catch {}
+	}
+	remove(e) {
+		this.area.removeItem(this.prefix + e);
+	}
+	keys(e) {
+		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
+	}
+}, io = (e) => `#${e.map((e) => Math.round(e).toString(16).padStart(2, "0")).join("")}`;
+function ao(e) {
+	let [t, n, r] = e.map((e) => {
+		let t = e / 255;
+		return t <= .04045 ? t / 12.92 : ((t + .055) / 1.055) ** 2.4;
+	});
+	return .2126 * t + .7152 * n + .0722 * r;
+}
+function oo(e, t) {
+	let [n, r] = [ao(e), ao(t)].sort((e, t) => t - e);
+	return (n + .05) / (r + .05);
+}
+var so = [
+	255,
+	255,
+	255
+], co = [
+	0,
+	0,
+	0
+], lo = (e, t, n) => e.map((e, r) => e + ((t[r] ?? 0) - e) * n);
+function uo(e, t) {
+	let n = ao(t) > .4 ? co : so;
+	for (let r = 0; r < 1; r += .04) {
+		let i = lo(e, n, r);
+		if (oo(i, t) >= 4.6) return i;
+	}
+	return n;
+}
+function fo(e, t) {
+	let n = function(e) {
+		let t = /^#?([0-9a-f]{3}|[0-9a-f]{6})$/i.exec(e.trim())?.[1], n = t?.match(t.length === 3 ? /./g : /../g);
+		return n ? n.map((e) => Number.parseInt(e.repeat(3 - e.length), 16)) : null;
+	}(e);
+	if (!n) return null;
+	let r = t ? [
+		31,
+		41,
+		44
+	] : so, i = uo(n, r), a = uo(n, so), o = oo(i, so) >= 4.5 ? so : co;
+	return {
+		"--accent": io(i),
+		"--on-accent": io(o),
+		"--call": io(a),
+		"--on-call": io(so),
+		"--mine": io(lo(n, r, .84))
+	};
+}
 // src/chat/asked.ts
-var uo = new URLSearchParams(location.search), fo = new URLSearchParams(location.hash.slice(1)), po = fo.get("invitation"), mo = fo.get("session"), X = {
-	service: uo.get("service") || "support",
-	title: uo.get("title") ?? "",
-	language: uo.get("language") ?? "",
-	accent: uo.get("accent") ?? "",
-	theme: uo.get("theme") ?? "",
-	invited: po && mo ? {
-		invitation: po,
-		session: mo
+var po = new URLSearchParams(location.search), mo = new URLSearchParams(location.hash.slice(1)), ho = mo.get("invitation"), go = mo.get("session"), X = {
+	service: po.get("service") || "support",
+	title: po.get("title") ?? "",
+	language: po.get("language") ?? "",
+	accent: po.get("accent") ?? "",
+	theme: po.get("theme") ?? "",
+	invited: ho && go ? {
+		invitation: ho,
+		session: go
 	} : null
-}, ho = window.parent !== window, go = Symbol.for("pv"), _o = 0;
+}, _o = window.parent !== window, es = Symbol.for("pv"), ts = 0;
 function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
@@ -1604,39 +1612,39 @@ function Z(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: go,
-		__v: --_o,
+		constructor: es,
+		__v: --ts,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
-// src/look/icons.tsx
-var Q = (e) => ({ size: t, turn: n, class: r }) => Z("svg", {
+// src/ui/icons.tsx
+var Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), es = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ts = Q(() => Z("path", {
+}), ns = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), rs = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), ns = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), rs = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), is = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), as = Q(() => Z(x, { children: [Z("circle", {
+})), is = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), as = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), os = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ss = Q(() => Z(x, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), os = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ss = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), cs = Q(() => Z(x, { children: [Z("circle", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), cs = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ls = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), us = Q(() => Z(x, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ls = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), us = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), ds = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), fs = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ps = Q(() => Z(x, { children: [Z("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), ds = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), fs = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), ps = Q(() => Z("path", { d: "M4 2.8h8A2.2 2.2 0 0 1 14.2 5v4.3a2.2 2.2 0 0 1-2.2 2.2H8.2L4.8 14v-2.5H4a2.2 2.2 0 0 1-2.2-2.2V5A2.2 2.2 0 0 1 4 2.8z" })), ms = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), hs = Q(() => Z(x, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), ms = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), hs = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
-// src/look/index.tsx
-function $({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, ...s }) {
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), gs = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), _s = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+// src/ui/index.tsx
+function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
 		e && "main",
 		t && "bare",
@@ -1655,8 +1663,8 @@ function $({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, 
 		children: [r && Z(r, {}), a]
 	});
 }
-function gs({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
-	let l = at(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+function ec({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = it(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
@@ -1705,7 +1713,7 @@ function gs({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: 
 		]
 	});
 }
-function _s({ name: e, ours: t, icon: n, class: r }) {
+function tc({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
 	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
@@ -1713,30 +1721,30 @@ function _s({ name: e, ours: t, icon: n, class: r }) {
 		children: n ? Z(n, {}) : i
 	});
 }
-// src/talk/composer/typing.ts
-var ec = 1e3, tc = 5e3, nc = class {
+// src/conversation/composer/typing.ts
+var nc = 1e3, rc = 5e3, ic = class {
 	constructor(e) {
-		U(this, "tell", void 0), U(this, "last", -1e3), U(this, "isOn", !1), U(this, "off", void 0), U(this, "later", void 0), this.tell = e;
+		Y(this, "notify", void 0), Y(this, "sentAt", -1e3), Y(this, "isOn", !1), Y(this, "idleTimer", void 0), Y(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), tc), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + ec - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), rc), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + nc - performance.now()));
 	}
 	stop() {
-		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
 	}
-	say(e) {
-		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
+	send(e) {
+		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, rc = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function ic(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = P(null), l = P(r);
+}, ac = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function oc(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = F(null), l = F(r);
 	l.current = r;
-	let u = it(() => new nc((e, t) => l.current?.(e, t)), []), d = t.value;
-	rt(() => {
+	let u = rt(() => new ic((e, t) => l.current?.(e, t)), []), d = t.value;
+	nt(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), rc || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), N(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+		e && (e.value !== d && (e.value = d), ac || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), P(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
@@ -1755,8 +1763,8 @@ function ic(e) {
 				name: e.name ?? "text",
 				rows: 1,
 				dir: "auto",
-				"aria-label": e.label ?? J("write.label"),
-				placeholder: e.hint ?? J("write.hint"),
+				"aria-label": e.label ?? q("write.label"),
+				placeholder: e.hint ?? q("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -1772,43 +1780,43 @@ function ic(e) {
 			}),
 			o ?? Z($, {
 				type: "submit",
-				main: !0,
-				only: J("write.send"),
-				icon: fs,
+				primary: !0,
+				iconLabel: q("write.send"),
+				icon: ms,
 				class: "send"
 			})
 		]
 	});
 }
-// src/talk/composer/draft.ts
-var ac = new Map(), oc = new mi("sessionStorage", "holdfast.tab.");
-function sc(e, t) {
-	let n = e.prefix + t, r = ac.get(n);
+// src/conversation/composer/draft.ts
+var sc = new Map(), cc = new ro("sessionStorage", "holdfast.tab.");
+function lc(e, t) {
+	let n = e.prefix + t, r = sc.get(n);
 	if (r) return r;
-	let i = R(oc.get(n) ?? e.get(t) ?? "");
-	return B(() => {
-		oc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), ac.set(n, i), i;
+	let i = z(cc.get(n) ?? e.get(t) ?? "");
+	return V(() => {
+		cc.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), sc.set(n, i), i;
 }
-// src/talk/content/answers.ts
-function cc({ type: e, items: t }) {
+// src/conversation/content/answers.ts
+function uc({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function lc(e, { picked: t = [], values: n = {} }) {
-	let r = cc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function dc(e, { picked: t = [], values: n = {} }) {
+	let r = uc(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-function uc(e, { items: t }) {
+function fc(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function dc(e, t) {
+function pc(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -1816,14 +1824,14 @@ function dc(e, t) {
 	}
 	return n;
 }
-// src/talk/text/links.ts
-var fc = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, pc = String.raw`\p{sc=Latin}\d`, mc = `[${pc}-]{1,63}`, hc = String.raw`[${pc}][${pc}._%+'-]{0,63}@(?:${mc}\.){1,8}\p{sc=Latin}{2,24}`, gc = RegExp(`(${fc})|${hc}`, "giu"), _c = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, el = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${_c}`, "iu"), tl = 200, nl = {
+// src/conversation/text/links.ts
+var mc = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, hc = String.raw`\p{sc=Latin}\d`, gc = `[${hc}-]{1,63}`, _c = String.raw`[${hc}][${hc}._%+'-]{0,63}@(?:${gc}\.){1,8}\p{sc=Latin}{2,24}`, el = RegExp(`(${mc})|${_c}`, "giu"), tl = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, nl = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${tl}`, "iu"), rl = 200, il = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function rl(e) {
-	let t = el.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function al(e) {
+	let t = nl.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -1831,12 +1839,12 @@ function rl(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : nl[r] && i.pop()?.bracket !== nl[r] && (n = t);
+		}) : il[r] && i.pop()?.bracket !== il[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function il(e) {
+function ol(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -1848,41 +1856,41 @@ function il(e) {
 		return null;
 	}
 }
-var al = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, ol = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, sl = (e) => new URL(il(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function cl(e, t) {
+var sl = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, cl = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, ll = (e) => new URL(ol(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function ul(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(hc, "gu"))?.some((e) => e !== o)) return !0;
-	let s = sl(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && ll(a).some((e) => typeof e != "string" && sl(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(al) ?? []).some((e) => !ol.test(e) && !`.${s}`.endsWith(`.${sl(`https://${e}`)}`));
+	if (i && a.match(new RegExp(_c, "gu"))?.some((e) => e !== o)) return !0;
+	let s = ll(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && dl(a).some((e) => typeof e != "string" && ll(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(sl) ?? []).some((e) => !cl.test(e) && !`.${s}`.endsWith(`.${ll(`https://${e}`)}`));
 }
-function ll(e) {
+function dl(e) {
 	let t = [], n = 0;
-	gc.lastIndex = 0;
-	for (let r = 0; r < tl; r += 1) {
-		let r = gc.exec(e);
+	el.lastIndex = 0;
+	for (let r = 0; r < rl; r += 1) {
+		let r = el.exec(e);
 		if (!r) break;
-		let i = r[1] ? rl(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : il(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? al(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : ol(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, gc.lastIndex = n);
+		}), n = r.index + i.length, el.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
-// src/talk/text/Text.tsx
-var ul = R(null), dl = 8, fl;
-async function pl() {
-	for (let e = 0; e < dl && !ul.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, ur).href;
+// src/conversation/text/Text.tsx
+var fl = z(null), pl = 8, ml;
+async function hl() {
+	for (let e = 0; e < pl && !fl.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, pi).href;
 		try {
-			ul.value = await import(t);
+			fl.value = await import(t);
 		} catch {
-			await pr(fr(e));
+			await gi(hi(e));
 		}
 	}
-	fl = void 0;
+	ml = void 0;
 }
-function ml({ href: e, dir: t, children: n }) {
+function gl({ href: e, dir: t, children: n }) {
 	return Z("a", {
 		href: e,
 		title: e,
@@ -1892,52 +1900,52 @@ function ml({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function hl({ text: e }) {
-	return Z(x, { children: it(() => ll(e), [e]).map((e, t) => typeof e == "string" ? e : Z(ml, {
+function _l({ text: e }) {
+	return Z(x, { children: rt(() => dl(e), [e]).map((e, t) => typeof e == "string" ? e : Z(gl, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function gl(e, t = !1) {
-	if (typeof e == "string") return t ? e : Z(hl, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? il(e.href ?? "") : null;
+function eu(e, t = !1) {
+	if (typeof e == "string") return t ? e : Z(_l, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? ol(e.href ?? "") : null;
 	if (n === "hr") return Z("hr", {});
-	if (a && cl(eu(e), a)) {
-		let t = Z(ml, {
+	if (a && ul(nu(e), a)) {
+		let t = Z(gl, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			eu(e),
+			nu(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => gl(e, t || a !== null));
-	return a ? Z(ml, {
+	let o = r.map((e) => eu(e, t || a !== null));
+	return a ? Z(gl, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === eu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === nu(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function _l({ text: e, markdown: t }) {
-	let n = t ? ul.value?.parse : void 0;
+function tu({ text: e, markdown: t }) {
+	let n = t ? fl.value?.parse : void 0;
 	return Z("div", {
 		class: "text",
 		dir: "auto",
-		children: it(() => n?.(e)?.map((e) => gl(e)) ?? Z(hl, { text: e }), [e, n])
+		children: rt(() => n?.(e)?.map((e) => eu(e)) ?? Z(_l, { text: e }), [e, n])
 	});
 }
-var eu = (e) => typeof e == "string" ? e : e.children.map(eu).join("") + ([
+var nu = (e) => typeof e == "string" ? e : e.children.map(nu).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), tu = (e) => ul.value?.parse(e)?.map(eu).join("").trim() ?? e;
-// src/talk/content/Choices.tsx
-function nu({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = dc(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
+].includes(e.tag) ? " " : ""), ru = (e) => fl.value?.parse(e)?.map(nu).join("").trim() ?? e;
+// src/conversation/content/Choices.tsx
+function iu({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = pc(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
@@ -1953,7 +1961,7 @@ function nu({ content: e, given: t, pick: n }) {
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && au(() => n({ picked: t }))(e);
+			t.length && su(() => n({ picked: t }))(e);
 		},
 		children: [c((e) => Z("label", {
 			class: "reply",
@@ -1961,26 +1969,26 @@ function nu({ content: e, given: t, pick: n }) {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), Z(ru, { item: e })]
+			}), Z(au, { item: e })]
 		}, e.id)), Z($, {
 			type: "submit",
-			main: !0,
-			children: o || J("write.send")
+			primary: !0,
+			children: o || q("write.send")
 		})]
 	}) : Z("div", {
 		class: "rich",
 		children: c((e) => Z("button", {
 			type: "button",
 			class: "reply",
-			onClick: au(() => n({ picked: [e.id ?? ""] })),
-			children: [Z(ru, { item: e }), Z(os, { turn: !0 })]
+			onClick: su(() => n({ picked: [e.id ?? ""] })),
+			children: [Z(au, { item: e }), Z(cs, { mirror: !0 })]
 		}, e.id))
-	}) : Z(x, { children: c((e) => Z(iu, {
+	}) : Z(x, { children: c((e) => Z(ou, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var ru = ({ item: { title: e, text: t } }) => Z("span", {
+var au = ({ item: { title: e, text: t } }) => Z("span", {
 	class: "grow",
 	dir: "auto",
 	children: [Z("b", { children: e }), t && Z("span", {
@@ -1988,54 +1996,54 @@ var ru = ({ item: { title: e, text: t } }) => Z("span", {
 		children: t
 	})]
 });
-function iu({ item: e, isPicked: t }) {
+function ou({ item: e, isPicked: t }) {
 	return Z("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && Z(ns, { size: "small" }), e.title]
+		children: [t && Z(is, { size: "small" }), e.title]
 	});
 }
-var au = (e) => ({ currentTarget: t }) => {
+var su = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
-// src/talk/content/Links.tsx
-function ou({ content: e, pictures: t }) {
+// src/conversation/content/Links.tsx
+function cu({ content: e, pictures: t }) {
 	return Z("div", {
 		class: "rich",
 		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Z("div", {
 			class: "slide",
 			children: [
-				t && Z(uu, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Z(lu, {
+				t && Z(fu, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Z(du, {
 					url: a,
-					title: n || cu(a)
-				}) : Z(su, {
+					title: n || uu(a)
+				}) : Z(lu, {
 					title: n,
 					file: o
 				}),
 				r && Z("span", {
 					class: "soft",
 					dir: "auto",
-					children: Z(hl, { text: r })
+					children: Z(_l, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var su = ({ title: e, file: t }) => Z("span", {
+var lu = ({ title: e, file: t }) => Z("span", {
 	class: "row",
 	"data-file": t,
-	children: [Z(ms, {}), Z("b", {
+	children: [Z(gs, {}), Z("b", {
 		dir: "auto",
 		children: e
 	})]
-}), cu = (e) => {
-	let t = il(e);
+}), uu = (e) => {
+	let t = ol(e);
 	return t ? new URL(t).host : e;
 };
-function lu({ url: e, title: t }) {
+function du({ url: e, title: t }) {
 	return /^https:\/\//i.test(e) ? Z("a", {
 		class: "reply",
 		href: e,
@@ -2043,20 +2051,20 @@ function lu({ url: e, title: t }) {
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			Z(cs, { size: "small" }),
+			Z(us, { size: "small" }),
 			Z("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			Z(os, { turn: !0 })
+			Z(cs, { mirror: !0 })
 		]
 	}) : Z("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function uu({ url: e }) {
+function fu({ url: e }) {
 	return !e || !/^https:\/\//i.test(e) ? null : Z("img", {
 		src: e,
 		alt: "",
@@ -2067,21 +2075,21 @@ function uu({ url: e }) {
 		}
 	});
 }
-// src/talk/content/Fields.tsx
-var du = {
+// src/conversation/content/Fields.tsx
+var pu = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, fu = {
+}, mu = {
 	email: "email",
 	phone: "tel"
-}, pu = ({ at: e = "", minutes: t }) => t ? `${Y(e)} – ${Y(Date.parse(e) + t * 6e4)}` : Y(e), mu = {
-	quick_replies: nu,
-	list: nu,
+}, hu = ({ at: e = "", minutes: t }) => t ? `${J(e)} – ${J(Date.parse(e) + t * 6e4)}` : J(e), gu = {
+	quick_replies: iu,
+	list: iu,
 	time: function({ content: e, given: t, pick: n }) {
 		return Z("div", {
 			class: "rich",
-			children: dc(e.items, ({ at: e = "" }) => lo(e)).map(([e, r]) => Z("div", {
+			children: pc(e.items, ({ at: e = "" }) => di(e)).map(([e, r]) => Z("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
@@ -2091,25 +2099,25 @@ var du = {
 				}), r.map((e) => n ? Z("button", {
 					type: "button",
 					class: "reply",
-					title: so(e.at ?? ""),
-					onClick: au(() => n({ picked: [e.id ?? ""] })),
-					children: pu(e)
-				}, e.id) : Z(iu, {
-					item: { title: pu(e) },
+					title: li(e.at ?? ""),
+					onClick: su(() => n({ picked: [e.id ?? ""] })),
+					children: hu(e)
+				}, e.id) : Z(ou, {
+					item: { title: hu(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
 		});
 	},
 	cards: 
-	// src/talk/content/Cards.tsx
+	// src/conversation/content/Cards.tsx
 	function({ content: e, given: t, pick: n, pictures: r }) {
 		return Z("ul", {
 			class: "deck",
 			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Z("li", {
 				class: "slide",
 				children: [
-					r && Z(uu, { url: a }),
+					r && Z(fu, { url: a }),
 					Z("b", {
 						dir: "auto",
 						children: e
@@ -2117,17 +2125,17 @@ var du = {
 					i && Z("span", {
 						class: "soft",
 						dir: "auto",
-						children: Z(hl, { text: i })
+						children: Z(_l, { text: i })
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? Z(lu, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? Z(du, {
 						url: i,
 						title: r
 					}, r) : n ? Z("button", {
 						type: "button",
 						class: "reply",
-						onClick: au(() => n({ picked: [e] })),
+						onClick: su(() => n({ picked: [e] })),
 						children: r
-					}, e) : Z(iu, {
+					}, e) : Z(ou, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -2142,25 +2150,25 @@ var du = {
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && au(() => n({ values: r }))(e);
+				Object.keys(r).length && su(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(gs, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(ec, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : J("form.optional")),
+				hint: n ?? (i ? void 0 : q("form.optional")),
 				required: i,
-				type: du[r] ?? "text",
+				type: pu[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: fu[r] ?? "on",
+				autocomplete: mu[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				none: J("form.choose")
+				emptyLabel: q("form.choose")
 			}, e)), Z($, {
 				type: "submit",
-				main: !0,
-				children: i || J("write.send")
+				primary: !0,
+				children: i || q("write.send")
 			})]
 		}) : Z("dl", {
 			class: "filled",
@@ -2173,11 +2181,11 @@ var du = {
 			})] }, e))
 		});
 	},
-	link: ou,
-	media: ou
+	link: cu,
+	media: cu
 };
-function hu({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = mu[e.type];
+function _u({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = gu[e.type];
 	return i ? Z(i, {
 		content: e,
 		given: t,
@@ -2185,35 +2193,46 @@ function hu({ content: e, given: t, pick: n, pictures: r = !1 }) {
 		pictures: r
 	}) : null;
 }
-function gu({ event: e, talk: t, customer: n }) {
+function ed({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Z(hu, {
+	if (!n) return Z(_u, {
 		content: r,
 		given: o
 	});
-	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSpokenSince(i);
+	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSentSince(i);
 	return s && ![
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : Z(hu, {
+	].includes(r.type) ? null : Z(_u, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(lc(r, e), {
+		pick: s ? void 0 : (e) => n(dc(r, e), {
 			to: i,
 			...e
 		}),
 		pictures: !0
 	});
 }
-// src/talk/files/Attach.tsx
-function _u({ talk: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = P(null), a = !!r?.limits.value?.allowed, o = P(t);
-	return o.current = t, N(() => void r?.ask(), [r]), N(() => {
+// src/conversation/events.ts
+function td(e) {
+	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
+}
+var nd = {
+	url: !0,
+	custom: !0,
+	file: !0,
+	nick: !1,
+	read: !1
+}, rd = ({ kind: e }) => nd[e] ?? !0;
+// src/conversation/files/Attach.tsx
+function id({ model: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = F(null), a = !!r?.limits.value?.allowed, o = F(t);
+	return o.current = t, P(() => void r?.loadLimits(), [r]), P(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return td(e, (e) => r.add(e, o.current));
+		if (r && e && a) return od(e, (e) => r.add(e, o.current));
 	}, [r, a]), !r || !a ? null : Z(x, { children: [Z("input", {
 		ref: i,
 		type: "file",
@@ -2225,18 +2244,18 @@ function _u({ talk: e, audience: t = "all", low: n = !1 }) {
 		}
 	}), Z($, {
 		bare: !0,
-		low: n,
+		small: n,
 		class: "attach",
-		only: J("file.send"),
-		icon: ss,
+		iconLabel: q("file.send"),
+		icon: ls,
 		onClick: () => i.current?.click()
 	})] });
 }
-var ed = (e) => [...e?.files ?? []];
-function td(e, t) {
+var ad = (e) => [...e?.files ?? []];
+function od(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ed(e.clipboardData);
+		let n = ad(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -2244,39 +2263,39 @@ function td(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ed(e.dataTransfer);
+		let n = ad(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
-// src/talk/files/Sendings.tsx
-var nd = [
+// src/conversation/files/Uploads.tsx
+var sd = [
 	410,
 	413,
 	415,
 	422
 ];
-function rd({ talk: e }) {
+function cd({ model: e }) {
 	let { files: t } = e;
-	return t?.sending.value.length ? Z("div", {
+	return t?.uploads.value.length ? Z("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": J("file.pending"),
-		children: t.sending.value.map((t) => Z(id, {
-			one: t,
-			talk: e
+		"aria-label": q("file.pending"),
+		children: t.uploads.value.map((t) => Z(ld, {
+			upload: t,
+			model: e
 		}, t.id))
 	}) : null;
 }
-function id({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
-	let o = ca(t.name), s = () => a.files?.drop(e);
+function ld({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = G(t.name), s = () => a.files?.cancel(e);
 	return Z("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
 		children: [Z("div", {
 			class: "what file",
 			children: [
-				Z(ms, { size: "large" }),
+				Z(gs, { size: "large" }),
 				Z("span", {
 					class: "cut grow",
 					dir: "auto",
@@ -2284,54 +2303,274 @@ function id({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a
 				}),
 				!i && Z($, {
 					bare: !0,
-					low: !0,
+					small: !0,
 					class: "drop",
-					only: J("file.cancel", { file: o }),
-					icon: us,
+					iconLabel: q("file.cancel", { file: o }),
+					icon: fs,
 					onClick: s
 				}),
 				!i && Z("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": J("file.progress", { file: o })
+					"aria-label": q("file.progress", { file: o })
 				})
 			]
 		}), i ? Z("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				Z("p", { children: io(i) }),
-				!nd.includes(i.status ?? 0) && Z($, {
-					onClick: () => a.files?.again(e),
-					children: J("file.again")
+				Z("p", { children: oi(i) }),
+				!sd.includes(i.status ?? 0) && Z($, {
+					onClick: () => a.files?.retry(e),
+					children: q("file.again")
 				}),
 				Z($, {
 					bare: !0,
 					onClick: s,
-					children: J("talk.throwAway")
+					children: q("talk.throwAway")
 				})
 			]
 		}) : Z("span", {
 			class: "at",
-			children: t.size > 0 && J("file.sent", {
-				sent: no(n),
-				all: no(t.size)
+			children: t.size > 0 && q("file.sent", {
+				sent: ii(n),
+				all: ii(t.size)
 			})
 		})]
 	});
 }
-// src/talk/files/said.ts
-function ad(e) {
-	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name ?? "" : null;
+// src/conversation/files/files.ts
+var ud = 4, dd = 24e4, fd = aa, pd = class {
+	constructor(e, t, n = "") {
+		Y(this, "uploads", z([])), Y(this, "limits", z(null)), Y(this, "through", void 0), Y(this, "session", void 0), Y(this, "token", void 0), Y(this, "links", new Map()), Y(this, "current", null), Y(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+	}
+	async loadLimits() {
+		if (this.limits.value) return;
+		let e = {
+			token: this.token(),
+			path: { session: this.session }
+		};
+		this.limits.value = await fd("GET /v1/sessions/{session}/files", e).catch(() => null);
+	}
+	add(e, t = "all") {
+		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
+			id: mi(),
+			file: e,
+			audience: t,
+			sent: 0,
+			...e.size > n ? { error: {
+				code: "file_too_large",
+				status: 413,
+				limit: n
+			} } : {}
+		}));
+		this.uploads.value = [...this.uploads.value, ...r], this.run();
+	}
+	addFromResponse(e, t) {
+		this.uploads.value = [...this.uploads.value, {
+			id: mi(),
+			file: new File([], t),
+			audience: "all",
+			response: e,
+			sent: 0
+		}], this.run();
+	}
+	cancel(e) {
+		this.current?.id === e && this.current.request.abort(), this.uploads.value = this.uploads.value.filter((t) => t.id !== e);
+	}
+	retry(e) {
+		this.update(e, ({ error: e, ...t }) => ({
+			...t,
+			id: mi(),
+			sent: 0
+		})), this.run();
+	}
+	link(e, t = !1) {
+		let n = this.links.get(e);
+		if (n && !t && Date.now() < n.until) return n.link;
+		let r = fd("GET /v1/sessions/{session}/files/{seq}", {
+			token: this.token(),
+			path: {
+				session: this.session,
+				seq: e
+			},
+			query: { through: this.through }
+		}).then((e) => ({
+			...e,
+			url: new URL(e.url.slice(1), pi).href
+		}));
+		return r.catch(() => this.links.delete(e)), this.links.set(e, {
+			link: r,
+			until: Date.now() + dd
+		}), r;
+	}
+	remove(e) {
+		return fd("DELETE /v1/sessions/{session}/files/{seq}", {
+			token: this.token(),
+			path: {
+				session: this.session,
+				seq: e
+			}
+		});
+	}
+	update(e, t) {
+		this.uploads.value = this.uploads.value.map((n) => n.id === e ? t(n) : n);
+	}
+	async run() {
+		if (!this.isBusy) {
+			this.isBusy = !0;
+			for (let e = 0;;) {
+				let t = this.uploads.value.find((e) => !e.error);
+				if (!t) break;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= ud && !!n?.status;
+				n && na(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+					...e,
+					sent: 0
+				})), await gi(Math.max(n.retry_ms ?? 0, hi(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+					...e,
+					error: n
+				})) : this.cancel(t.id));
+			}
+			this.isBusy = !1;
+		}
+	}
+	post({ id: e, file: t, audience: n, response: r }) {
+		return new Promise((i) => {
+			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, pi)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+				...e,
+				sent: t
+			})), a.onloadend = () => {
+				this.current = null;
+				let { status: e, responseText: t } = a;
+				i(e >= 200 && e < 300 ? null : {
+					...md(t),
+					status: e
+				});
+			}, this.current = {
+				id: e,
+				request: a
+			}, a.send(t);
+		});
+	}
+};
+function md(e) {
+	try {
+		return JSON.parse(e);
+	} catch {
+		return {};
+	}
 }
-// src/talk/Pending.tsx
-function od({ talk: e, onTakeBack: t, explain: n = io, nameOfWrite: r = () => "", acts: i, id: a }) {
+// src/conversation/model.ts
+var hd = 30, gd = 8e3, _d = 9e5, ef = class {
+	constructor(e) {
+		Y(this, "session", void 0), Y(this, "thread", void 0), Y(this, "events", z([])), Y(this, "parties", z(new Map())), Y(this, "outbox", z([])), Y(this, "typists", z(new Map())), Y(this, "answers", z(new Map())), Y(this, "originals", z(new Map())), Y(this, "read", z(0)), Y(this, "files", void 0), Y(this, "options", void 0), Y(this, "mine", new Set()), Y(this, "eventList", []), Y(this, "partyMap", new Map()), Y(this, "answerMap", new Map()), Y(this, "readUpTo", 0), Y(this, "flushedAt", -30), Y(this, "flushTimer", void 0), Y(this, "typingTimers", new Map()), Y(this, "originalTimers", new Map()), Y(this, "markedRead", 0);
+		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
+		this.options = e, this.session = t, this.files = e.token ? new pd(t, e.token, e.through) : null, this.thread = new ga({
+			name: `session.${t}`,
+			store: n,
+			transmit: r,
+			onEvent: (e) => this.apply(e),
+			onOutbox: () => this.scheduleFlush(),
+			onRewind: () => {
+				this.clear(), i();
+			},
+			onUnverified: i,
+			...a ? { onSlow: a } : {}
+		}), this.outbox.value = [...this.thread.outbox];
+	}
+	receive(e) {
+		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || _a(this.thread, e);
+	}
+	send(e, t = {}) {
+		return this.thread.post({
+			op: "send",
+			text: e,
+			...t
+		});
+	}
+	isMine(e) {
+		return e !== void 0 && this.mine.has(e);
+	}
+	hasSentSince(e) {
+		return (this.events.value.findLast((e) => e.type === "message" && this.isMine(e.by))?.seq ?? 0) > e;
+	}
+	party(e) {
+		return e === void 0 ? void 0 : this.partyMap.get(e);
+	}
+	setTyping({ party: e, on: t, preview: n = "" }) {
+		clearTimeout(this.typingTimers.get(e)), this.typingTimers.delete(e);
+		let r = new Map(this.typists.value);
+		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
+			party: e,
+			on: !1
+		}), gd))), (r.size || this.typists.value.size) && (this.typists.value = r);
+	}
+	showOriginal(e) {
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), _d);
+		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
+			let e = new Map(this.originals.value);
+			e.delete(t), this.originals.value = e;
+		}, r)));
+	}
+	markRead() {
+		let e = this.eventList.findLast((e) => td(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
+			op: "notice",
+			kind: "read",
+			seq: e.seq
+		}));
+	}
+	withdraw(e) {
+		return this.thread.remove(e), e.frame.text ?? "";
+	}
+	resend(e) {
+		let { id: t, after: n, ...r } = e.frame;
+		this.thread.remove(e), this.thread.post(r);
+	}
+	dispose() {
+		clearTimeout(this.flushTimer);
+		for (let e of [...this.typingTimers.values(), ...this.originalTimers.values()]) clearTimeout(e);
+		this.thread.dispose();
+	}
+	apply(e) {
+		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), td(e) !== null && e.by !== void 0 && this.setTyping({
+			party: e.by,
+			on: !1
+		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
+	}
+	addParty(e) {
+		this.partyMap = new Map(this.partyMap).set(e.party, e), this.options.isMe(e) && this.mine.add(e.party);
+	}
+	applyNotice(e) {
+		let t = this.party(e.by);
+		e.kind === "nick" && t && e.nick && (this.partyMap = new Map(this.partyMap).set(t.party, {
+			...t,
+			nick: e.nick
+		})), e.kind === "read" && e.read && (this.isMine(e.by) ? this.markedRead = Math.max(this.markedRead, e.read) : this.readUpTo = Math.max(this.readUpTo, e.read));
+	}
+	clear() {
+		this.eventList = [], this.partyMap = new Map(), this.mine.clear(), this.answerMap = new Map(), this.readUpTo = 0, this.markedRead = 0, this.flush();
+	}
+	scheduleFlush() {
+		if (this.flushTimer !== void 0) return;
+		let e = performance.now() - this.flushedAt;
+		e >= hd ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), hd - e);
+	}
+	flush() {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), ht(() => {
+			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
+		});
+	}
+};
+// src/conversation/Pending.tsx
+function tf({ model: e, onEdit: t, explain: n = oi, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
 	return Z("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": J("talk.pending"),
+		"aria-label": q("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
 			return Z("div", {
@@ -2344,17 +2583,17 @@ function od({ talk: e, onTakeBack: t, explain: n = io, nameOfWrite: r = () => ""
 						children: Z("p", {
 							class: "text",
 							dir: "auto",
-							children: Z(hl, { text: a.frame.content ? uc(o, a.frame.content) : o })
+							children: Z(_l, { text: a.frame.content ? fc(o, a.frame.content) : o })
 						})
 					}),
-					s ? Z(sd, {
+					s ? Z(nf, {
 						entry: a,
-						why: n(a.refusal ?? {}),
-						talk: e,
-						onTakeBack: t
+						reason: n(a.refusal ?? {}),
+						model: e,
+						onEdit: t
 					}) : Z("span", {
 						class: "at state",
-						children: [Z(as, { size: "small" }), J("talk.sending")]
+						children: [Z(ss, { size: "small" }), q("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -2362,7 +2601,7 @@ function od({ talk: e, onTakeBack: t, explain: n = io, nameOfWrite: r = () => ""
 		})
 	});
 }
-function sd({ entry: e, why: t, talk: n, onTakeBack: r }) {
+function nf({ entry: e, reason: t, model: n, onEdit: r }) {
 	return Z("div", {
 		class: "why",
 		role: "alert",
@@ -2370,685 +2609,61 @@ function sd({ entry: e, why: t, talk: n, onTakeBack: r }) {
 			Z("p", { children: t }),
 			e.frame.text !== void 0 && Z($, {
 				class: "take-back",
-				onClick: () => r(n.takeBack(e), e),
-				children: J("talk.takeBack")
+				onClick: () => r(n.withdraw(e), e),
+				children: q("talk.takeBack")
 			}),
 			Z($, {
 				bare: !0,
 				class: "throw-away",
-				onClick: () => n.takeBack(e),
-				children: J("talk.throwAway")
+				onClick: () => n.withdraw(e),
+				children: q("talk.throwAway")
 			})
 		]
 	});
 }
-// src/talk/files/files.ts
-var cd = 4, ld = 24e4, ud = class {
-	constructor(e, t, n = "") {
-		U(this, "sending", R([])), U(this, "limits", R(null)), U(this, "through", void 0), U(this, "path", void 0), U(this, "token", void 0), U(this, "links", new Map()), U(this, "now", null), U(this, "isBusy", !1), this.through = n, this.path = `v1/sessions/${e}/files`, this.token = t;
-	}
-	async ask() {
-		this.limits.value || (this.limits.value = await G("GET", this.path, { token: this.token() }).catch(() => null));
-	}
-	add(e, t = "all") {
-		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: dr(),
-			file: e,
-			audience: t,
-			sent: 0,
-			...e.size > n ? { refusal: {
-				code: "file_too_large",
-				status: 413,
-				limit: n
-			} } : {}
-		}));
-		this.sending.value = [...this.sending.value, ...r], this.run();
-	}
-	addOfResponse(e, t) {
-		this.sending.value = [...this.sending.value, {
-			id: dr(),
-			file: new File([], t),
-			audience: "all",
-			response: e,
-			sent: 0
-		}], this.run();
-	}
-	drop(e) {
-		this.now?.id === e && this.now.request.abort(), this.sending.value = this.sending.value.filter((t) => t.id !== e);
-	}
-	again(e) {
-		this.change(e, ({ refusal: e, ...t }) => ({
-			...t,
-			id: dr(),
-			sent: 0
-		})), this.run();
-	}
-	link(e, t = !1) {
-		let n = this.links.get(e);
-		if (n && !t && Date.now() < n.until) return n.link;
-		let r = G("GET", `${this.path}/${e}${this.through && `?through=${this.through}`}`, { token: this.token() }).then((e) => ({
-			...e,
-			url: new URL(e.url.slice(1), ur).href
-		}));
-		return r.catch(() => this.links.delete(e)), this.links.set(e, {
-			link: r,
-			until: Date.now() + ld
-		}), r;
-	}
-	remove(e) {
-		return G("DELETE", `${this.path}/${e}`, { token: this.token() });
-	}
-	change(e, t) {
-		this.sending.value = this.sending.value.map((n) => n.id === e ? t(n) : n);
-	}
-	async run() {
-		if (!this.isBusy) {
-			this.isBusy = !0;
-			for (let e = 0;;) {
-				let t = this.sending.value.find((e) => !e.refusal);
-				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= cd && !!n?.status;
-				n && _r(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
-					...e,
-					sent: 0
-				})), await pr(Math.max(n.retry_ms ?? 0, fr(e))), e += 1) : (e = 0, n ? this.change(t.id, (e) => ({
-					...e,
-					refusal: n
-				})) : this.drop(t.id));
-			}
-			this.isBusy = !1;
-		}
-	}
-	post({ id: e, file: t, audience: n, response: r }) {
-		return new Promise((i) => {
-			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`${s}&id=${e}`, new URL(this.path, ur))), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
-				...e,
-				sent: t
-			})), a.onloadend = () => {
-				this.now = null;
-				let { status: e, responseText: t } = a;
-				i(e >= 200 && e < 300 ? null : {
-					...dd(t),
-					status: e
-				});
-			}, this.now = {
-				id: e,
-				request: a
-			}, a.send(t);
-		});
-	}
-};
-function dd(e) {
-	try {
-		return JSON.parse(e);
-	} catch {
-		return {};
-	}
-}
-// src/talk/talk.ts
-var fd = 30, pd = 8e3, md = 9e5, hd = class {
-	constructor(e) {
-		U(this, "session", void 0), U(this, "thread", void 0), U(this, "events", R([])), U(this, "parties", R(new Map())), U(this, "outbox", R([])), U(this, "writing", R(new Map())), U(this, "answers", R(new Map())), U(this, "originals", R(new Map())), U(this, "read", R(0)), U(this, "files", void 0), U(this, "options", void 0), U(this, "mine", new Set()), U(this, "list", []), U(this, "people", new Map()), U(this, "given", new Map()), U(this, "readUpTo", 0), U(this, "drawn", -30), U(this, "later", void 0), U(this, "typingOff", new Map()), U(this, "originalsOff", new Map()), U(this, "marked", 0);
-		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new ud(t, e.token, e.through) : null, this.thread = new ai({
-			name: `session.${t}`,
-			store: n,
-			transmit: r,
-			onEvent: (e) => this.happened(e),
-			onOutbox: () => this.changed(),
-			onRewind: () => {
-				this.clear(), i();
-			},
-			onDoubt: i,
-			...a ? { onSlow: a } : {}
-		}), this.outbox.value = [...this.thread.outbox];
-	}
-	hear(e) {
-		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || oi(this.thread, e);
-	}
-	say(e, t = {}) {
-		return this.thread.post({
-			op: "send",
-			text: e,
-			...t
-		});
-	}
-	isMine(e) {
-		return e !== void 0 && this.mine.has(e);
-	}
-	hasSpokenSince(e) {
-		return (this.events.value.findLast((e) => e.type === "message" && this.isMine(e.by))?.seq ?? 0) > e;
-	}
-	party(e) {
-		return e === void 0 ? void 0 : this.people.get(e);
-	}
-	typing({ party: e, on: t, preview: n = "" }) {
-		clearTimeout(this.typingOff.get(e)), this.typingOff.delete(e);
-		let r = new Map(this.writing.value);
-		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingOff.set(e, setTimeout(() => this.typing({
-			party: e,
-			on: !1
-		}), pd))), (r.size || this.writing.value.size) && (this.writing.value = r);
-	}
-	original(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), md);
-		r > 0 && (clearTimeout(this.originalsOff.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalsOff.set(t, setTimeout(() => {
-			let e = new Map(this.originals.value);
-			e.delete(t), this.originals.value = e;
-		}, r)));
-	}
-	markRead() {
-		let e = this.list.findLast((e) => ad(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
-		!e || e.seq <= this.marked || !this.thread.live || (this.marked = e.seq, this.thread.post({
-			op: "notice",
-			kind: "read",
-			seq: e.seq
-		}));
-	}
-	takeBack(e) {
-		return this.thread.settle(e), e.frame.text ?? "";
-	}
-	sayAgain(e) {
-		let { id: t, after: n, ...r } = e.frame;
-		this.thread.settle(e), this.thread.post(r);
-	}
-	erase() {
-		clearTimeout(this.later);
-		for (let e of [...this.typingOff.values(), ...this.originalsOff.values()]) clearTimeout(e);
-		this.thread.erase();
-	}
-	happened(e) {
-		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), ad(e) !== null && e.by !== void 0 && this.typing({
-			party: e.by,
-			on: !1
-		}), e.type === "message" && e.answer && (this.given = new Map(this.given).set(e.answer.to, e.answer)), this.list.push(e), this.options.onEvent?.(e), this.changed();
-	}
-	joined(e) {
-		this.people = new Map(this.people).set(e.party, e), this.options.isMe(e) && this.mine.add(e.party);
-	}
-	noticed(e) {
-		let t = this.party(e.by);
-		e.kind === "nick" && t && e.nick && (this.people = new Map(this.people).set(t.party, {
-			...t,
-			nick: e.nick
-		})), e.kind === "read" && e.read && (this.isMine(e.by) ? this.marked = Math.max(this.marked, e.read) : this.readUpTo = Math.max(this.readUpTo, e.read));
-	}
-	clear() {
-		this.list = [], this.people = new Map(), this.mine.clear(), this.given = new Map(), this.readUpTo = 0, this.marked = 0, this.show();
-	}
-	changed() {
-		if (this.later !== void 0) return;
-		let e = performance.now() - this.drawn;
-		e >= fd ? this.show() : this.later = setTimeout(() => this.show(), fd - e);
-	}
-	show() {
-		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), gt(() => {
-			this.parties.value = this.people, this.read.value = this.readUpTo, this.answers.value = this.given, (this.events.value.length !== this.list.length || this.list.length === 0) && (this.events.value = [...this.list]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
-		});
-	}
-}, gd = {
+// src/conversation/timeline/describe.ts
+var rf = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function _d(e) {
-	return ca(e?.nick || J("talk.someone"));
+function af(e) {
+	return G(e?.nick || q("talk.someone"));
 }
-var ef = (e, t) => {
+var of = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : J(e, { name: _d(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : q(e, { name: af(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return J(gd[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? J("talk.renamed", { name: ca(e.nick ?? "") }) : e.kind === "file" ? J("talk.file", {
-			name: _d(t.party(e.by)),
-			file: ca(e.name ?? "")
-		}) : null;
-		default: return null;
+		case "closed": return q(rf[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? q("talk.renamed", { name: G(e.nick) }) : e.kind === "file" ? q("talk.file", {
+			name: af(t.party(e.by)),
+			file: G(e.name)
+		}) : (e.kind, null);
+		default: return e.type, null;
 	}
 };
-// src/talk/timeline/Author.tsx
-function tf({ label: e, by: t, talk: n }) {
-	return e ? Z("p", {
-		class: "author",
-		children: e
-	}) : Z("span", {
-		class: "unseen",
-		children: [n.isMine(t) ? J("talk.you") : _d(n.parties.value.get(t ?? 0)), ": "]
-	});
-}
-// src/talk/files/SharedFile.tsx
-var nf = [
-	"image/png",
-	"image/jpeg",
-	"image/gif",
-	"image/webp"
-];
-function rf({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
-	let { name: o = "", bytes: s = 0, mime: c = "", seq: l, by: u, at: d } = e, f = t.isMine(u), p = H(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
-		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = nf.includes(c) && !!t.files && !p.value;
-	return Z("div", {
-		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
-		"data-seq": l,
-		"data-id": e.id,
-		children: [
-			r && Z(rs, {}),
-			!r && !f && Z(_s, {
-				name: t.party(u)?.nick ?? "",
-				ours: !0
-			}),
-			Z("div", {
-				class: `what ${h && !n ? "picture" : "file"}`,
-				children: [
-					r ? Z("b", { children: r }) : Z(tf, {
-						label: i,
-						by: u,
-						talk: t
-					}),
-					n ? Z("p", {
-						class: "soft",
-						children: J("file.gone", { file: ca(o) })
-					}) : h ? Z(af, {
-						seq: l,
-						name: o,
-						talk: t,
-						onTrouble: () => p.value = !0
-					}) : Z("button", {
-						type: "button",
-						class: "open",
-						onClick: m,
-						disabled: !t.files,
-						children: [
-							Z(ms, { size: "large" }),
-							Z("span", {
-								class: "cut",
-								dir: "auto",
-								children: o
-							}),
-							Z("span", {
-								class: "soft",
-								children: no(s)
-							}),
-							t.files && Z(ls, {}),
-							t.files && Z("span", {
-								class: "unseen",
-								children: J("file.save")
-							})
-						]
-					}),
-					p.value && !n && Z("p", {
-						class: "trouble",
-						children: J("file.trouble")
-					})
-				]
-			}),
-			Z("span", {
-				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && Z(of, {
-					seq: l,
-					name: o,
-					talk: t
-				}), Z("time", {
-					dateTime: d,
-					title: so(d),
-					children: Y(d)
-				})]
-			})
-		]
-	});
-}
-function af({ seq: e, name: t, talk: n, onTrouble: r }) {
-	let i = H(""), a = H(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	N(() => void o(!1), [e]);
-	let s = (t) => {
-		if (t.button > 1) return;
-		t.preventDefault();
-		let i = window.open("about:blank");
-		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
-			i?.close(), r();
-		});
-	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
-	return Z("a", {
-		href: i.value || void 0,
-		target: "_blank",
-		rel: "noopener noreferrer",
-		onClick: s,
-		onAuxClick: s,
-		onPointerEnter: c,
-		onFocus: c,
-		"aria-label": J("file.open", { file: ca(t) }),
-		children: Z("img", {
-			src: i.value || void 0,
-			alt: t,
-			onLoad: () => a.value = 0,
-			onError: () => {
-				i.value && (a.value += 1, a.value > 1 ? r() : o(!0));
-			}
-		})
-	});
-}
-function of({ seq: e, name: t, talk: n }) {
-	let r = H(!1), i = () => {
-		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
-	};
-	return r.value ? Z($, {
-		low: !0,
-		class: "remove",
-		onClick: i,
-		onBlur: () => r.value = !1,
-		children: J("file.sure")
-	}) : Z($, {
-		bare: !0,
-		low: !0,
-		class: "remove",
-		only: J("file.remove", { file: ca(t) }),
-		icon: us,
-		onClick: i
-	});
-}
-// src/talk/timeline/Day.tsx
-var sf = R(Date.now());
-setInterval(() => {
-	new Date().getDate() !== new Date(sf.value).getDate() && (sf.value = Date.now());
-}, 3e4);
-function cf({ at: e }) {
-	return Z("p", {
-		class: "day",
-		children: lo(e, sf.value)
-	});
-}
-// src/talk/timeline/Message.tsx
-function lf({ event: e, talk: t, original: n, shown: r = e.text }) {
-	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Z(x, { children: [Z(_l, {
-		text: i ? i.text : r,
-		markdown: o
-	}), i && Z("p", {
-		class: "original",
-		children: n(i.until)
-	})] });
-}
-var uf = ({ at: e }) => Z("time", {
-	dateTime: e,
-	title: so(e),
-	children: Y(e)
-});
-function df({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
-	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Z(pf, {
-		event: o,
-		to: r,
-		talk: t,
-		original: a
-	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(gu, {
-		event: o,
-		talk: t,
-		customer: n
-	}), f = !l || l.role === "bot" || l.role === "flow";
-	return Z("div", {
-		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
-		"data-seq": o.seq,
-		"data-id": o.id,
-		children: [
-			!s && (c ? Z(_s, {
-				name: l?.nick ?? "",
-				ours: !f,
-				...f ? { icon: ps } : {}
-			}) : Z("span", { class: "face none" })),
-			Z("div", {
-				class: "what",
-				children: [
-					Z(tf, {
-						label: i,
-						by: o.by,
-						talk: t
-					}),
-					Z(lf, {
-						event: o,
-						talk: t,
-						original: a,
-						shown: u ? uc(o.text, u) : o.text
-					}),
-					!n && d
-				]
-			}),
-			n && d,
-			Z("span", {
-				class: "at",
-				children: [s && Z(ff, {
-					seq: o.seq,
-					talk: t
-				}), Z(uf, { at: o.at })]
-			})
-		]
-	});
-}
-function ff({ seq: e, talk: t }) {
-	let n = t.read.value >= e;
-	return Z(x, { children: [Z(n ? is : ns, { size: "small" }), Z("span", {
-		class: "mark",
-		children: J(n ? "talk.read" : "talk.sent")
-	})] });
-}
-function pf({ event: e, to: t, ...n }) {
-	return Z("div", {
-		class: `message whisper ${e.type}`,
-		"data-seq": e.seq,
-		"data-id": e.id,
-		children: [
-			Z(rs, {}),
-			Z("div", {
-				class: "what",
-				children: [Z("b", { children: t }), Z(lf, {
-					event: e,
-					...n
-				})]
-			}),
-			Z("span", {
-				class: "at",
-				children: Z(uf, { at: e.at })
-			})
-		]
-	});
-}
-function mf({ event: e, talk: t }) {
-	let n = e.url ?? "";
-	return Z("p", {
-		class: "event",
-		"data-seq": e.seq,
-		children: [
-			J("talk.shared", { name: t.isMine(e.by) ? J("talk.you") : _d(t.parties.value.get(e.by ?? 0)) }),
-			" ",
-			/^https?:\/\//i.test(n) ? Z("a", {
-				href: n,
-				target: "_blank",
-				rel: "noopener noreferrer nofollow",
-				dir: "auto",
-				children: n
-			}) : Z("span", {
-				dir: "auto",
-				children: n
-			})
-		]
-	});
-}
-// src/talk/timeline/rows.ts
-var hf = (e) => `e${e.seq}`;
-function gf(e, { talk: t, tell: n, unread: r }) {
-	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
-	for (let s of e) {
-		let e = _f(s, t, n, a);
-		e && (o && co(o.at, s.at) === 0 || i.push({
-			kind: "day",
-			key: `d${s.seq}`,
-			at: s.at
-		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
-			kind: "new",
-			key: "new"
-		}), ep(i.at(-1), e), i.push(e), o = s);
-	}
-	return i;
-}
-function _f(e, t, n, r) {
-	if (e.type === "message" || e.type === "note") return {
-		kind: "message",
-		key: hf(e),
-		event: e,
-		mine: t.isMine(e.by),
-		last: !0
-	};
-	if (e.type === "notice" && e.kind === "url") return {
-		kind: "link",
-		key: hf(e),
-		event: e
-	};
-	if (e.type === "notice" && e.here) return {
-		kind: "file",
-		key: hf(e),
-		event: e,
-		isGone: r.has(e.seq)
-	};
-	let i = n(e);
-	return i === null ? null : {
-		kind: "line",
-		key: hf(e),
-		event: e,
-		text: i
-	};
-}
-function ep(e, t) {
-	if (e?.kind !== "message" || t.kind !== "message") return;
-	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
-	n && r && (e.last = !1);
-}
-// src/talk/timeline/Timeline.tsx
-var tp = 120, np = 80;
-function rp({ talk: e, tell: t = ef, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = P(null), u = P(!0), d = P(0), f = P(0), p = H(tp), m = it(() => fn(() => (e.parties.value, gf(e.events.value, {
-		talk: e,
-		tell: (n) => t(n, e),
-		unread: o
-	}))), [
-		e,
-		t,
-		o
-	]), h = m.value.slice(-p.value), g = h.length < m.value.length, _ = () => {
-		let { current: e } = l;
-		e && u.current && (e.scrollTop = e.scrollHeight);
-	}, v = () => {
-		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += tp);
-	};
-	return rt(() => {
-		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), rt(_), rt(() => void (ul.peek() ? Promise.resolve() : fl ??= pl()), []), N(() => {
-		let { current: e } = l;
-		if (!e) return;
-		let t = new ResizeObserver(_);
-		t.observe(e);
-		for (let n of e.children) t.observe(n);
-		return () => t.disconnect();
-	}, []), Z("section", {
-		class: "roll",
-		ref: l,
-		onScroll: () => {
-			let { current: e } = l;
-			if (!e) return;
-			let t = e.scrollTop < d.current;
-			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < np;
-			u.current = n || u.current && !t, e.scrollTop < np ? v() : u.current && p.value > tp && (p.value = tp);
-		},
-		tabIndex: 0,
-		role: "group",
-		"aria-label": J("talk.messages"),
-		children: Z("div", {
-			class: r ? "flow authored" : "flow",
-			children: [
-				g && Z("button", {
-					type: "button",
-					class: "button bare earlier",
-					onClick: v,
-					children: J("talk.earlier")
-				}),
-				Z("div", {
-					class: "log",
-					id: s,
-					role: "log",
-					"aria-label": J("talk.messages"),
-					"aria-relevant": "additions",
-					children: h.map((t) => Z(ip, {
-						row: t,
-						talk: e,
-						whisper: n,
-						author: r,
-						original: i,
-						customer: a
-					}, t.key))
-				}),
-				c
-			]
-		})
-	});
-}
-function ip({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
-	switch (e.kind) {
-		case "day": return Z(cf, { at: e.at });
-		case "new": return Z("p", {
-			class: "fresh",
-			children: J("talk.new")
-		});
-		case "line": return Z("p", {
-			class: `event ${e.event.type}`,
-			"data-seq": e.event.seq,
-			children: e.text
-		});
-		case "link": return Z(mf, {
-			event: e.event,
-			talk: t
-		});
-		case "file": return Z(rf, {
-			event: e.event,
-			isGone: e.isGone,
-			talk: t,
-			isStaff: !!n,
-			author: r?.(e.event, t),
-			whisper: n?.(e, t) ?? null
-		});
-		case "message": return Z(df, {
-			row: e,
-			talk: t,
-			customer: a,
-			whisper: n?.(e, t) ?? null,
-			author: r?.(e.event, t),
-			original: i
-		});
-	}
-}
-// src/talk/Writing.tsx
-function ap({ talk: e }) {
+// src/conversation/TypingIndicator.tsx
+function sf({ model: e }) {
 	return Z("div", {
 		class: "writing",
-		children: [...e.writing.value].map(([t, n]) => {
+		children: [...e.typists.value].map(([t, n]) => {
 			let r = e.parties.value.get(t);
 			return Z("div", {
 				class: "message theirs last",
-				children: [Z(_s, {
+				children: [Z(tc, {
 					name: r?.nick ?? "",
-					ours: r?.role !== "customer"
+					highlighted: r?.role !== "customer"
 				}), Z("div", {
 					class: "what",
 					children: [Z("span", {
 						class: "unseen",
-						children: J("talk.typing", { name: _d(r) })
+						children: q("talk.typing", { name: af(r) })
 					}), n ? Z("span", {
 						class: "preview",
 						dir: "auto",
@@ -3067,69 +2682,494 @@ function ap({ talk: e }) {
 		})
 	});
 }
+// src/conversation/timeline/Author.tsx
+function cf({ label: e, by: t, model: n }) {
+	return e ? Z("p", {
+		class: "author",
+		children: e
+	}) : Z("span", {
+		class: "unseen",
+		children: [n.isMine(t) ? q("talk.you") : af(n.parties.value.get(t ?? 0)), ": "]
+	});
+}
+// src/conversation/files/SharedFile.tsx
+var lf = [
+	"image/png",
+	"image/jpeg",
+	"image/gif",
+	"image/webp"
+];
+function uf({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = U(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
+		p.value = !1, location.assign(`${e}?download=1`);
+	}, () => p.value = !0), h = lf.includes(c) && !!t.files && !p.value;
+	return Z("div", {
+		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
+		"data-seq": l,
+		"data-id": e.id,
+		children: [
+			r && Z(as, {}),
+			!r && !f && Z(tc, {
+				name: t.party(u)?.nick ?? "",
+				highlighted: !0
+			}),
+			Z("div", {
+				class: `what ${h && !n ? "picture" : "file"}`,
+				children: [
+					r ? Z("b", { children: r }) : Z(cf, {
+						label: i,
+						by: u,
+						model: t
+					}),
+					n ? Z("p", {
+						class: "soft",
+						children: q("file.gone", { file: G(o) })
+					}) : h ? Z(df, {
+						seq: l,
+						name: o,
+						model: t,
+						onError: () => p.value = !0
+					}) : Z("button", {
+						type: "button",
+						class: "open",
+						onClick: m,
+						disabled: !t.files,
+						children: [
+							Z(gs, { size: "large" }),
+							Z("span", {
+								class: "cut",
+								dir: "auto",
+								children: o
+							}),
+							Z("span", {
+								class: "soft",
+								children: ii(s)
+							}),
+							t.files && Z(ds, {}),
+							t.files && Z("span", {
+								class: "unseen",
+								children: q("file.save")
+							})
+						]
+					}),
+					p.value && !n && Z("p", {
+						class: "trouble",
+						children: q("file.trouble")
+					})
+				]
+			}),
+			Z("span", {
+				class: "at",
+				children: [!n && t.files?.through === "" && (f || a) && Z(ff, {
+					seq: l,
+					name: o,
+					model: t
+				}), Z("time", {
+					dateTime: d,
+					title: li(d),
+					children: J(d)
+				})]
+			})
+		]
+	});
+}
+function df({ seq: e, name: t, model: n, onError: r }) {
+	let i = U(""), a = U(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	P(() => void o(!1), [e]);
+	let s = (t) => {
+		if (t.button > 1) return;
+		t.preventDefault();
+		let i = window.open("about:blank");
+		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
+			i?.close(), r();
+		});
+	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
+	return Z("a", {
+		href: i.value || void 0,
+		target: "_blank",
+		rel: "noopener noreferrer",
+		onClick: s,
+		onAuxClick: s,
+		onPointerEnter: c,
+		onFocus: c,
+		"aria-label": q("file.open", { file: G(t) }),
+		children: Z("img", {
+			src: i.value || void 0,
+			alt: t,
+			onLoad: () => a.value = 0,
+			onError: () => {
+				i.value && (a.value += 1, a.value > 1 ? r() : o(!0));
+			}
+		})
+	});
+}
+function ff({ seq: e, name: t, model: n }) {
+	let r = U(!1), i = () => {
+		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
+	};
+	return r.value ? Z($, {
+		small: !0,
+		class: "remove",
+		onClick: i,
+		onBlur: () => r.value = !1,
+		children: q("file.sure")
+	}) : Z($, {
+		bare: !0,
+		small: !0,
+		class: "remove",
+		iconLabel: q("file.remove", { file: G(t) }),
+		icon: fs,
+		onClick: i
+	});
+}
+// src/conversation/timeline/Day.tsx
+var pf = z(Date.now());
+setInterval(() => {
+	new Date().getDate() !== new Date(pf.value).getDate() && (pf.value = Date.now());
+}, 3e4);
+function mf({ at: e }) {
+	return Z("p", {
+		class: "day",
+		children: di(e, pf.value)
+	});
+}
+// src/conversation/timeline/Message.tsx
+function hf({ event: e, model: t, original: n, shown: r = e.text }) {
+	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
+	return Z(x, { children: [Z(tu, {
+		text: i ? i.text : r,
+		markdown: o
+	}), i && Z("p", {
+		class: "original",
+		children: n(i.until)
+	})] });
+}
+var gf = ({ at: e }) => Z("time", {
+	dateTime: e,
+	title: li(e),
+	children: J(e)
+});
+function _f({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+	let { event: o, mine: s, last: c } = e;
+	if (r !== null) return Z(tp, {
+		event: o,
+		to: r,
+		model: t,
+		original: a
+	});
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(ed, {
+		event: o,
+		model: t,
+		customer: n
+	}), f = !l || l.role === "bot" || l.role === "flow";
+	return Z("div", {
+		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
+		"data-seq": o.seq,
+		"data-id": o.id,
+		children: [
+			!s && (c ? Z(tc, {
+				name: l?.nick ?? "",
+				highlighted: !f,
+				...f ? { icon: hs } : {}
+			}) : Z("span", { class: "face none" })),
+			Z("div", {
+				class: "what",
+				children: [
+					Z(cf, {
+						label: i,
+						by: o.by,
+						model: t
+					}),
+					Z(hf, {
+						event: o,
+						model: t,
+						original: a,
+						shown: u ? fc(o.text, u) : o.text
+					}),
+					!n && d
+				]
+			}),
+			n && d,
+			Z("span", {
+				class: "at",
+				children: [s && Z(ep, {
+					seq: o.seq,
+					model: t
+				}), Z(gf, { at: o.at })]
+			})
+		]
+	});
+}
+function ep({ seq: e, model: t }) {
+	let n = t.read.value >= e;
+	return Z(x, { children: [Z(n ? os : is, { size: "small" }), Z("span", {
+		class: "mark",
+		children: q(n ? "talk.read" : "talk.sent")
+	})] });
+}
+function tp({ event: e, to: t, ...n }) {
+	return Z("div", {
+		class: `message whisper ${e.type}`,
+		"data-seq": e.seq,
+		"data-id": e.id,
+		children: [
+			Z(as, {}),
+			Z("div", {
+				class: "what",
+				children: [Z("b", { children: t }), Z(hf, {
+					event: e,
+					...n
+				})]
+			}),
+			Z("span", {
+				class: "at",
+				children: Z(gf, { at: e.at })
+			})
+		]
+	});
+}
+function np({ event: e, model: t }) {
+	let { url: n } = e;
+	return Z("p", {
+		class: "event",
+		"data-seq": e.seq,
+		children: [
+			q("talk.shared", { name: t.isMine(e.by) ? q("talk.you") : af(t.parties.value.get(e.by ?? 0)) }),
+			" ",
+			/^https?:\/\//i.test(n) ? Z("a", {
+				href: n,
+				target: "_blank",
+				rel: "noopener noreferrer nofollow",
+				dir: "auto",
+				children: n
+			}) : Z("span", {
+				dir: "auto",
+				children: n
+			})
+		]
+	});
+}
+// src/conversation/timeline/rows.ts
+var rp = (e) => `e${e.seq}`;
+function ip(e, { model: t, describe: n, unread: r }) {
+	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
+	for (let s of e) {
+		let e = ap(s, t, n, a);
+		e && (o && ui(o.at, s.at) === 0 || i.push({
+			kind: "day",
+			key: `d${s.seq}`,
+			at: s.at
+		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
+			kind: "new",
+			key: "new"
+		}), op(i.at(-1), e), i.push(e), o = s);
+	}
+	return i;
+}
+function ap(e, t, n, r) {
+	if (e.type === "message" || e.type === "note") return {
+		kind: "message",
+		key: rp(e),
+		event: e,
+		mine: t.isMine(e.by),
+		last: !0
+	};
+	if (e.type === "notice" && e.kind === "url") return {
+		kind: "link",
+		key: rp(e),
+		event: e
+	};
+	if (e.type === "notice" && e.kind === "file" && e.here) return {
+		kind: "file",
+		key: rp(e),
+		event: e,
+		isGone: r.has(e.seq)
+	};
+	let i = n(e);
+	return i === null ? null : {
+		kind: "line",
+		key: rp(e),
+		event: e,
+		text: i
+	};
+}
+function op(e, t) {
+	if (e?.kind !== "message" || t.kind !== "message") return;
+	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
+	n && r && (e.last = !1);
+}
+// src/conversation/timeline/Timeline.tsx
+var sp = 120, cp = 80;
+function lp({ model: e, describe: t = of, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = F(null), u = F(!0), d = F(0), f = F(0), p = U(sp), m = rt(() => dn(() => (e.parties.value, ip(e.events.value, {
+		model: e,
+		describe: (n) => t(n, e),
+		unread: o
+	}))), [
+		e,
+		t,
+		o
+	]), h = m.value.slice(-p.value), g = h.length < m.value.length, _ = () => {
+		let { current: e } = l;
+		e && u.current && (e.scrollTop = e.scrollHeight);
+	}, v = () => {
+		let { current: e } = l;
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += sp);
+	};
+	return nt(() => {
+		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
+	}, [p.value]), nt(_), nt(() => void (fl.peek() ? Promise.resolve() : ml ??= hl()), []), P(() => {
+		let { current: e } = l;
+		if (!e) return;
+		let t = new ResizeObserver(_);
+		t.observe(e);
+		for (let n of e.children) t.observe(n);
+		return () => t.disconnect();
+	}, []), Z("section", {
+		class: "roll",
+		ref: l,
+		onScroll: () => {
+			let { current: e } = l;
+			if (!e) return;
+			let t = e.scrollTop < d.current;
+			d.current = e.scrollTop;
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < cp;
+			u.current = n || u.current && !t, e.scrollTop < cp ? v() : u.current && p.value > sp && (p.value = sp);
+		},
+		tabIndex: 0,
+		role: "group",
+		"aria-label": q("talk.messages"),
+		children: Z("div", {
+			class: r ? "flow authored" : "flow",
+			children: [
+				g && Z("button", {
+					type: "button",
+					class: "button bare earlier",
+					onClick: v,
+					children: q("talk.earlier")
+				}),
+				Z("div", {
+					class: "log",
+					id: s,
+					role: "log",
+					"aria-label": q("talk.messages"),
+					"aria-relevant": "additions",
+					children: h.map((t) => Z(up, {
+						row: t,
+						model: e,
+						whisper: n,
+						author: r,
+						original: i,
+						customer: a
+					}, t.key))
+				}),
+				c
+			]
+		})
+	});
+}
+function up({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+	switch (e.kind) {
+		case "day": return Z(mf, { at: e.at });
+		case "new": return Z("p", {
+			class: "fresh",
+			children: q("talk.new")
+		});
+		case "line": return Z("p", {
+			class: `event ${e.event.type}`,
+			"data-seq": e.event.seq,
+			children: e.text
+		});
+		case "link": return Z(np, {
+			event: e.event,
+			model: t
+		});
+		case "file": return Z(uf, {
+			event: e.event,
+			isGone: e.isGone,
+			model: t,
+			isStaff: !!n,
+			author: r?.(e.event, t),
+			whisper: n?.(e, t) ?? null
+		});
+		case "message": return Z(_f, {
+			row: e,
+			model: t,
+			customer: a,
+			whisper: n?.(e, t) ?? null,
+			author: r?.(e.event, t),
+			original: i
+		});
+	}
+}
 // src/chat/host.ts
-var op = R(!ho), sp = R({}), cp = R({});
-function lp(e, t = {}) {
-	ho && window.parent.postMessage({
+var dp = z(!_o), fp = z({}), pp = z({});
+function mp(e, t = {}) {
+	_o && window.parent.postMessage({
 		holdfast: e,
 		service: X.service,
 		...t
 	}, "*");
 }
 window.addEventListener("message", ({ source: e, data: t }) => {
-	e === window.parent && ho && (t?.holdfast === "shown" && (op.value = t.on), t?.holdfast === "identify" && (sp.value = {
-		...sp.value,
-		...up(t.known)
-	}), t?.holdfast === "set" && (cp.value = {
-		...cp.value,
-		...up(t.data)
+	e === window.parent && _o && (t?.holdfast === "shown" && (dp.value = t.on), t?.holdfast === "identify" && (fp.value = {
+		...fp.value,
+		...hp(t.known)
+	}), t?.holdfast === "set" && (pp.value = {
+		...pp.value,
+		...hp(t.data)
 	}));
 });
-var up = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), dp = new mi("localStorage", "holdfast."), fp = R(dp.get("sound") ?? !0);
-B(() => dp.set("sound", fp.value));
-var pp = null;
-function mp() {
-	if (fp.value && navigator.userActivation?.hasBeenActive !== !1) try {
-		pp ??= new AudioContext();
-		for (let [e, t] of [[0, 660], [.12, 880]]) hp(pp, pp.currentTime + e, t);
+var hp = (e) => Object.fromEntries(Object.entries(e ?? {}).flatMap(([e, t]) => t == null ? [] : [[e, String(t)]])), gp = new ro("localStorage", "holdfast."), _p = z(gp.get("sound") ?? !0);
+V(() => gp.set("sound", _p.value));
+var em = null;
+function tm() {
+	if (_p.value && navigator.userActivation?.hasBeenActive !== !1) try {
+		em ??= new AudioContext();
+		for (let [e, t] of [[0, 660], [.12, 880]]) nm(em, em.currentTime + e, t);
 	} catch {}
 }
-function hp(e, t, n) {
+function nm(e, t, n) {
 	let r = e.createOscillator(), i = e.createGain();
 	r.frequency.value = n, i.gain.setValueAtTime(1e-4, t), i.gain.exponentialRampToValueAtTime(.12, t + .02), i.gain.exponentialRampToValueAtTime(1e-4, t + .3), r.connect(i).connect(e.destination), r.start(t), r.stop(t + .32);
 }
 // src/chat/visit.ts
-var gp = (e) => !!e?.session;
-function _p(e, t) {
-	let { nick: n, text: r, contact: i, data: a, identity: o, invitation: s, invited: c } = e;
-	return s ? {
-		path: `v1/sessions/${c}/join`,
-		body: em({
-			invitation: s,
-			nick: n
-		})
-	} : {
-		path: "v1/sessions",
-		body: em({
+var rm = (e) => !!e?.session;
+function im(e, t) {
+	let { key: n, contact: r, data: i, invitation: a, invited: o = "" } = e, [s, c, l] = [
+		e.nick,
+		e.text,
+		e.identity
+	].map((e) => e || void 0), u = { "Idempotency-Key": n };
+	return a ? oa("POST /v1/sessions/{session}/join", {
+		path: { session: o },
+		header: u,
+		body: {
+			invitation: a,
+			nick: s
+		}
+	}) : oa("POST /v1/sessions", {
+		header: u,
+		body: {
 			service: t,
-			nick: n,
-			text: r,
-			contact: i,
-			data: a,
-			identity: o
-		})
-	};
+			nick: s,
+			text: c,
+			contact: r,
+			data: i,
+			identity: l
+		}
+	});
 }
-var em = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== void 0 && e !== "")), tm = class {
+var am = class {
 	constructor(e, t) {
-		U(this, "store", void 0), U(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
+		Y(this, "store", void 0), Y(this, "name", void 0), this.store = e, this.name = `visit.${t}`;
 	}
 	get() {
 		return this.store.get(this.name);
 	}
 	begin(e) {
 		let t = {
-			key: dr(),
+			key: mi(),
 			...e
 		};
 		return this.store.set(this.name, t), t;
@@ -3146,63 +3186,66 @@ var em = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 			(t === null || t === this.store.prefix + this.name) && e(this.get());
 		});
 	}
-}, nm = class {
+}, om = class {
 	constructor() {
-		U(this, "number", R(null)), U(this, "timer", void 0), U(this, "turn", 0);
+		Y(this, "number", z(null)), Y(this, "timer", void 0), Y(this, "turn", 0);
 	}
 	async wait(e) {
 		this.turn += 1;
 		let { turn: t } = this;
 		clearTimeout(this.timer), this.number.value ??= 0;
-		let n = await G("GET", `v1/sessions/${e.session}`, { token: e.token }).catch(() => null);
+		let { session: n, token: r } = e, i = await oa("GET /v1/sessions/{session}", {
+			token: r,
+			path: { session: n }
+		}).catch(() => null);
 		if (t === this.turn) {
-			if (n && (this.number.value = n.queue?.state !== "none" && n.queue?.position || 0), n && n.state !== "online") return this.over();
+			if (i && (this.number.value = i.queue?.state !== "none" && i.queue?.position || 0), i && i.state !== "online") return this.over();
 			this.timer = setTimeout(() => void this.wait(e), 3e3 + Math.random() * 1e3);
 		}
 	}
 	over() {
 		this.turn += 1, clearTimeout(this.timer), this.number.value = null;
 	}
-}, rm = class {
+}, sm = class {
 	constructor() {
-		U(this, "left", R(null)), U(this, "timer", void 0);
+		Y(this, "left", z(null)), Y(this, "timer", void 0);
 	}
 	count(e) {
 		this.over();
 		let t = () => {
-			this.left.value = mr.secondsUntil(e);
+			this.left.value = _i.secondsUntil(e);
 		};
 		t(), this.timer = setInterval(t, 1e3);
 	}
 	over() {
 		clearInterval(this.timer), this.left.value = null;
 	}
-}, im = [
+}, cm = [
 	"customer",
 	"agent",
 	"supervisor",
 	"bot"
-], am = 3, om = new mi("localStorage", "holdfast."), sm = class {
+], lm = 3, um = new ro("localStorage", "holdfast."), dm = class {
 	constructor() {
-		U(this, "view", R("form")), U(this, "talk", R(null)), U(this, "line", R("")), U(this, "ended", R("")), U(this, "asks", R(!1)), U(this, "trouble", R("")), U(this, "unread", R(0)), U(this, "peek", R(null)), U(this, "place", new nm()), U(this, "idle", new rm()), U(this, "question", sc(om, `question.${X.service}`)), U(this, "text", sc(om, `draft.${X.service}`)), U(this, "partner", fn(() => {
-			let { value: e } = this.talk;
+		Y(this, "view", z("form")), Y(this, "model", z(null)), Y(this, "line", z("")), Y(this, "ended", z("")), Y(this, "asks", z(!1)), Y(this, "trouble", z("")), Y(this, "unread", z(0)), Y(this, "peek", z(null)), Y(this, "place", new om()), Y(this, "idle", new sm()), Y(this, "question", lc(um, `question.${X.service}`)), Y(this, "text", lc(um, `draft.${X.service}`)), Y(this, "partner", dn(() => {
+			let { value: e } = this.model;
 			return [...e?.parties.value.values() ?? []].filter(({ role: e }) => e === "agent" || e === "supervisor").at(-1) ?? null;
-		})), U(this, "visits", void 0), U(this, "visit", void 0), U(this, "link", null), U(this, "isInvited", X.invited !== null), this.visits = new tm(om, X.invited ? `invited.${X.invited.session}` : X.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), gp(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), B(() => this.looked()), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
+		})), Y(this, "visits", void 0), Y(this, "visit", void 0), Y(this, "connection", null), Y(this, "isInvited", X.invited !== null), this.visits = new am(um, X.invited ? `invited.${X.invited.session}` : X.service), this.visit = this.visits.get(), this.visits.watch((e) => this.elsewhere(e)), rm(this.visit) ? this.open(this.visit) : this.visit && this.create(this.visit), V(() => this.looked()), document.addEventListener("visibilitychange", () => this.looked()), window.addEventListener("focus", () => this.looked());
 	}
 	begin(e) {
-		let { token: t, name: n, email: r, phone: i } = sp.value, a = {
-			...dm({
+		let { token: t, name: n, email: r, phone: i } = fp.value, a = {
+			...hm({
 				name: n,
 				email: r,
 				phone: i
 			}),
 			...e.contact
 		}, o = {
-			"customer.language": K.value,
-			...fm(cp.value),
+			"customer.language": W.value,
+			...gm(pp.value),
 			...e.data
 		}, s = {
-			...dm({
+			...hm({
 				nick: e.nick || n,
 				text: e.text,
 				identity: t
@@ -3217,175 +3260,172 @@ var em = (e) => Object.fromEntries(Object.entries(e).filter(([, e]) => e !== voi
 		this.create(this.visits.begin(s));
 	}
 	say(e) {
-		this.talk.value?.say(e);
+		this.model.value?.send(e);
 	}
 	typing(e, t) {
-		this.talk.value?.thread.live && this.link?.carry({
+		this.model.value?.thread.live && this.connection?.transmit({
 			op: "typing",
 			on: e,
 			...e ? { preview: t } : {}
 		});
 	}
 	end() {
-		this.talk.value?.thread.post({ op: "close" });
+		this.model.value?.thread.post({ op: "close" });
 	}
 	again() {
-		let e = this.talk.value?.outbox.value.flatMap(({ frame: e }) => e.op === "send" && e.text ? [e.text] : []) ?? [], t = [
+		let e = this.model.value?.outbox.value.flatMap(({ frame: e }) => e.op === "send" && e.text ? [e.text] : []) ?? [], t = [
 			this.question.value,
 			...e,
 			this.text.value
 		].filter((e) => e.trim());
-		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new tm(om, X.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), gp(this.visit) && this.open(this.visit);
+		this.visit && this.visits.forget(this.visit), this.leave(), this.isInvited && (this.isInvited = !1, this.visits = new am(um, X.service)), this.text.value = "", this.question.value = t.join("\n\n"), this.visit = this.visits.get(), rm(this.visit) && this.open(this.visit);
 	}
 	async create(e) {
 		this.visit = e, this.view.value = "starting", this.trouble.value = "", this.line.value = "connecting";
-		let { path: t, body: n } = _p(e, X.service), r = { "Idempotency-Key": e.key };
 		try {
-			let i = await ei(() => G("POST", t, {
-				body: n,
-				headers: r
-			}), () => this.line.value = "reconnecting");
+			let t = await sa(() => im(e, X.service), () => this.line.value = "reconnecting");
 			if (this.visit !== e) return;
-			let { key: a, nick: o } = e, s = {
-				...i,
-				key: a,
-				...dm({ nick: o })
+			let { key: n, nick: r } = e, i = {
+				...t,
+				key: n,
+				...hm({ nick: r })
 			};
-			this.visits.keep(s), this.question.value = "", this.open(s), e.invitation && e.text && this.say(e.text);
+			this.visits.keep(i), this.question.value = "", this.open(i), e.invitation && e.text && this.say(e.text);
 		} catch (t) {
 			this.visit === e && this.notCreated(e, t);
 		}
 	}
 	notCreated(e, t) {
-		this.visits.forget(e), this.visit = null, gt(() => {
-			this.question.value ||= e.text ?? "", this.trouble.value = cm(e, t), this.view.value = "form", this.line.value = "";
+		this.visits.forget(e), this.visit = null, ht(() => {
+			this.question.value ||= e.text ?? "", this.trouble.value = fm(e, t), this.view.value = "form", this.line.value = "";
 		});
 	}
 	open(e) {
 		this.leave(), this.visit = e;
-		let { session: t, party: n } = e, r = new hd({
+		let { session: t, party: n } = e, r = new ef({
 			session: t,
-			store: om,
+			store: um,
 			isMe: (e) => e.party === n,
-			carry: (e) => this.link?.carry(e),
-			renew: () => this.link?.renew(),
-			check: () => this.link?.check(),
+			transmit: (e) => this.connection?.transmit(e),
+			reconnect: () => this.connection?.reconnect(),
+			probe: () => this.connection?.probe(),
 			token: () => e.token,
 			onEvent: (t) => this.happened(t, e)
 		});
-		this.connect(e, r), gt(() => {
-			this.talk.value = r, this.ended.value = "", this.view.value = "talk";
+		this.connect(e, r), ht(() => {
+			this.model.value = r, this.ended.value = "", this.view.value = "talk";
 		}), this.renew(e);
 	}
 	connect(e, t) {
-		this.link = new fi({
+		this.connection = new to({
 			session: e.session,
 			token: e.token,
 			thread: t.thread,
-			onTyping: (e) => t.typing(e),
+			onTyping: (e) => t.setTyping(e),
 			onState: (e) => {
 				this.ended.value || (this.line.value = e);
 			},
 			onEnd: (e) => {
 				this.asks.value = !1, this.over(e);
 			}
-		}), this.link.start();
+		}), this.connection.start();
 	}
 	async renew(e) {
-		if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > am * 864e5) return;
-		let t = await G("POST", `v1/sessions/${e.session}/token`, {
-			token: e.token,
+		if (!e.expires_at || Date.parse(e.expires_at) - Date.now() > lm * 864e5) return;
+		let { session: t, token: n } = e, r = await oa("POST /v1/sessions/{session}/token", {
+			token: n,
+			path: { session: t },
 			body: {}
 		}).catch(() => ({}));
-		this.visits.keep(Object.assign(e, t));
+		this.visits.keep(Object.assign(e, r));
 	}
 	happened(e, t) {
-		let n = this.talk.value;
-		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && um(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
-		let r = ad(e);
-		r === null || e.by === t.party || mr.now() - Date.parse(e.at) > 6e4 || (lm() || (this.unread.value += 1, op.value || (this.peek.value = {
+		let n = this.model.value;
+		e.type === "queued" && this.place.wait(t), e.type === "joined" && e.party.role === "agent" && this.place.over(), e.type === "idle_alert" && this.idle.count(e.closes_at), n && mm(e, n) && this.idle.over(), e.type === "flow" && (this.asks.value = e.state === "begun"), (e.type === "closed" || e.type === "left" && e.party === t.party) && this.over("over");
+		let r = td(e);
+		r === null || e.by === t.party || _i.now() - Date.parse(e.at) > 6e4 || (pm() || (this.unread.value += 1, dp.value || (this.peek.value = {
 			name: n?.party(e.by)?.nick ?? "",
 			text: r
-		}), mp()), queueMicrotask(() => this.looked()));
+		}), tm()), queueMicrotask(() => this.looked()));
 	}
 	over(e) {
-		this.place.over(), this.idle.over(), e === "token" && this.link?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
+		this.place.over(), this.idle.over(), e === "token" && this.connection?.stop(), this.ended.value || (this.ended.value = e, this.line.value = "ended");
 	}
 	leave() {
-		this.place.over(), this.idle.over(), this.link?.stop(), this.talk.value?.erase(), this.link = null, this.visit = null, gt(() => {
-			this.talk.value = null, this.asks.value = !1, this.ended.value = "", this.line.value = "", this.view.value = "form";
+		this.place.over(), this.idle.over(), this.connection?.stop(), this.model.value?.dispose(), this.connection = null, this.visit = null, ht(() => {
+			this.model.value = null, this.asks.value = !1, this.ended.value = "", this.line.value = "", this.view.value = "form";
 		});
 	}
 	elsewhere(e) {
-		gp(e) && this.view.value === "form" && this.open(e);
+		rm(e) && this.view.value === "form" && this.open(e);
 	}
 	looked() {
-		op.value && lm() && (this.unread.value = 0, this.peek.value = null, this.talk.value?.markRead());
+		dp.value && pm() && (this.unread.value = 0, this.peek.value = null, this.model.value?.markRead());
 	}
 };
-function cm(e, t) {
-	return t instanceof W ? e.invitation && [
+function fm(e, t) {
+	return t instanceof ra ? e.invitation && [
 		401,
 		403,
 		404,
 		410
-	].includes(t.status) ? J("refused.invitation") : io(t.refusal) : io({});
+	].includes(t.status) ? q("refused.invitation") : oi(t.details) : oi({});
 }
-var lm = () => op.peek() && document.visibilityState === "visible" && (document.hasFocus() || !op.peek());
-function um(e, t) {
-	return e.type === "message" ? im.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? !["nick", "read"].includes(e.kind) : e.type === "closed";
+var pm = () => dp.peek() && document.visibilityState === "visible" && (document.hasFocus() || !dp.peek());
+function mm(e, t) {
+	return e.type === "message" ? cm.includes(t.party(e.by)?.role ?? "") : e.type === "notice" ? rd(e) : e.type === "closed";
 }
-var dm = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), fm = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
-// src/words/names.ts
-function pm(e, t = e) {
+var hm = (e) => Object.fromEntries(Object.entries(e).filter((e) => !!e[1])), gm = (e) => Object.fromEntries(Object.entries(e).map(([e, t]) => [e.startsWith("customer.") ? e : `customer.${e}`, t]));
+// src/i18n/names.ts
+function _m(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 // src/chat/copy.ts
-var mm = (e) => e.replace(/[\u2066-\u2069]/g, "");
-function hm(e) {
-	let t = (t) => e.isMine(t) ? J("talk.you") : e.party(t)?.nick || J("talk.someone");
+var eh = (e) => e.replace(/[\u2066-\u2069]/g, "");
+function th(e) {
+	let t = (t) => e.isMine(t) ? q("talk.you") : e.party(t)?.nick || q("talk.someone");
 	return e.events.value.flatMap((n) => {
-		if (n.type === "message") return [`${Y(n.at)} ${t(n.by)}: ${n.text}`];
-		if (n.type === "notice" && n.kind === "url") return [`${Y(n.at)} ${t(n.by)}: ${n.url}`];
-		let r = ef(n, e);
-		return r ? [`${Y(n.at)} ${mm(r)}`] : [];
+		if (n.type === "message") return [`${J(n.at)} ${t(n.by)}: ${n.text}`];
+		if (n.type === "notice" && n.kind === "url") return [`${J(n.at)} ${t(n.by)}: ${n.url}`];
+		let r = of(n, e);
+		return r ? [`${J(n.at)} ${eh(r)}`] : [];
 	});
 }
-function gm(e, t) {
+function nh(e, t) {
 	let n = e.events.value[0]?.at ?? new Date().toISOString(), r = [
 		t,
-		so(n),
+		li(n),
 		"",
-		...hm(e),
+		...th(e),
 		""
 	].join("\r\n"), i = document.createElement("a");
-	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${J("copy.title", { day: mm(lo(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
+	i.href = URL.createObjectURL(new Blob(["﻿", r], { type: "text/plain;charset=utf-8" })), i.download = `${q("copy.title", { day: eh(di(n)) })}.txt`, i.click(), setTimeout(() => URL.revokeObjectURL(i.href), 1e4);
 }
 // src/chat/Conversation.tsx
-function _m({ chat: e, title: t }) {
-	let n = e.talk.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value;
+function rh({ chat: e, title: t }) {
+	let n = e.model.value, r = e.ended.value !== "", i = r && !e.asks.value, a = e.place.number.value;
 	return Z("section", {
 		id: "chat",
 		hidden: !n,
 		"aria-label": t,
 		children: [
-			n && Z(rp, {
-				talk: n,
+			n && Z(lp, {
+				model: n,
 				id: "log",
-				customer: i ? "over" : (e, t) => n.say(e, { answer: t }),
+				customer: i ? "over" : (e, t) => n.send(e, { answer: t }),
 				children: [
-					Z(ap, { talk: n }),
-					Z(od, {
-						talk: n,
+					Z(sf, { model: n }),
+					Z(tf, {
+						model: n,
 						id: "pending",
-						onTakeBack: (t) => e.text.value = th(e.text.value, t)
+						onEdit: (t) => e.text.value = ah(e.text.value, t)
 					}),
-					Z(rd, { talk: n }),
+					Z(cd, { model: n }),
 					e.ended.value === "token" && Z("p", {
 						class: "event",
-						children: J("refused.gone")
+						children: q("refused.gone")
 					})
 				]
 			}, n.session),
@@ -3394,18 +3434,18 @@ function _m({ chat: e, title: t }) {
 				class: "place",
 				role: "status",
 				hidden: a === null,
-				children: [a !== null && Z("b", { children: a ? J("wait.place", { count: a }) : J("wait.moment") }), !!a && Z("p", {
+				children: [a !== null && Z("b", { children: a ? q("wait.place", { count: a }) : q("wait.moment") }), !!a && Z("p", {
 					class: "soft",
-					children: J("wait.more")
+					children: q("wait.more")
 				})]
 			}),
-			Z(eh, { chat: e }),
-			n && !i && Z(ic, {
+			Z(ih, { chat: e }),
+			n && !i && Z(oc, {
 				id: "text",
 				formId: "composer",
 				draft: e.text,
 				focus: document.hasFocus(),
-				before: Z(_u, { talk: n }),
+				before: Z(id, { model: n }),
 				onSend: (t) => e.say(t),
 				onTyping: (t, n) => e.typing(t, n)
 			}),
@@ -3413,67 +3453,67 @@ function _m({ chat: e, title: t }) {
 				id: "after",
 				hidden: !r,
 				children: [Z($, {
-					main: !0,
+					primary: !0,
 					id: "again",
-					icon: ds,
+					icon: ps,
 					onClick: () => e.again(),
-					children: J("menu.new")
+					children: q("menu.new")
 				}), Z($, {
-					icon: ls,
-					onClick: () => n && gm(n, t),
-					children: J("menu.save")
+					icon: ds,
+					onClick: () => n && nh(n, t),
+					children: q("menu.save")
 				})]
 			})
 		]
 	});
 }
-function eh({ chat: e }) {
+function ih({ chat: e }) {
 	let t = e.idle.left.value;
 	return Z(x, { children: [Z("p", {
 		id: "idle",
 		class: "notice",
 		role: "alert",
 		hidden: t === null,
-		children: t ? J("idle.left", { count: t }) : J("idle.over")
+		children: t ? q("idle.left", { count: t }) : q("idle.over")
 	}), Z("p", {
 		class: "notice",
 		role: "status",
 		hidden: e.line.value !== "reconnecting",
-		children: J("line.reconnecting")
+		children: q("line.reconnecting")
 	})] });
 }
-var th = (e, t) => e.trim() ? `${t}
-${e}` : t, nh = new mi("localStorage", "holdfast."), rh = [
+var ah = (e, t) => e.trim() ? `${t}
+${e}` : t, oh = new ro("localStorage", "holdfast."), sh = [
 	"name",
 	"email",
 	"phone"
-], ih = {
+], ch = {
 	text: "text",
 	email: "email",
 	phone: "tel",
 	choice: "text",
 	long: "text"
-}, ah = {
+}, lh = {
 	name: "name",
 	email: "email",
 	phone: "tel"
-}, oh = () => [{
+}, uh = () => [{
 	name: "name",
-	label: J("form.name"),
+	label: q("form.name"),
 	kind: "text",
 	required: !0,
 	choices: []
 }];
-function sh(e, t) {
+function dh(e, t) {
 	let n = {};
 	for (let { name: r, kind: i, required: a } of e) {
 		let e = t[r]?.trim() ?? "";
-		a && !e ? n[r] = J("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = J("form.email"));
+		a && !e ? n[r] = q("form.missing") : i === "email" && e && !/^\S+@\S+\.\S+$/.test(e) && (n[r] = q("form.email"));
 	}
 	return n;
 }
-function ch({ chat: e, service: t, hidden: n }) {
-	let r = H({}), i = t?.fields.length ? t.fields : oh(), a = e.view.value === "starting";
+function fh({ chat: e, service: t, hidden: n }) {
+	let r = U({}), i = t?.fields.length ? t.fields : uh(), a = e.view.value === "starting";
 	return Z("form", {
 		id: "welcome",
 		class: "form",
@@ -3481,21 +3521,21 @@ function ch({ chat: e, service: t, hidden: n }) {
 		onSubmit: (t) => {
 			if (t.preventDefault(), a) return;
 			let n = t.currentTarget, o = new FormData(n), s = (e) => String(o.get(e) ?? ""), c = Object.fromEntries(i.map(({ name: e }) => [e, s(`field.${e}`)])), l = s("first");
-			e.question.value = l, r.value = sh(i, c);
+			e.question.value = l, r.value = dh(i, c);
 			let u = Object.keys(r.value)[0];
 			if (u) return n.querySelector(`[name="field.${u}"]`)?.focus();
 			let d = Object.entries(c).flatMap(([e, t]) => t.trim() ? [[e, t.trim()]] : []), f = c.name?.trim();
 			e.begin({
 				...f ? { nick: f } : {},
 				text: l.trimEnd(),
-				contact: Object.fromEntries(d.filter(([e]) => rh.includes(e))),
-				data: Object.fromEntries(d.filter(([e]) => !rh.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
+				contact: Object.fromEntries(d.filter(([e]) => sh.includes(e))),
+				data: Object.fromEntries(d.filter(([e]) => !sh.includes(e)).map(([e, t]) => [`customer.${e}`, t]))
 			});
 		},
 		noValidate: !0,
 		children: [
-			Z(gs, {
-				label: J("form.question"),
+			Z(ec, {
+				label: q("form.question"),
 				id: "first",
 				name: "first",
 				lines: 3,
@@ -3504,7 +3544,7 @@ function ch({ chat: e, service: t, hidden: n }) {
 					e.question.value = t.value;
 				}
 			}),
-			i.map((e) => Z(lh, {
+			i.map((e) => Z(ph, {
 				field: e,
 				trouble: r.value[e.name]
 			}, e.name)),
@@ -3516,25 +3556,25 @@ function ch({ chat: e, service: t, hidden: n }) {
 			}),
 			Z($, {
 				type: "submit",
-				main: !0,
+				primary: !0,
 				"aria-disabled": a,
-				children: J(a ? "line.connecting" : "form.start")
+				children: q(a ? "line.connecting" : "form.start")
 			})
 		]
 	});
 }
-function lh({ field: e, trouble: t }) {
-	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = sc(nh, `field.${n}`), c = sp.value[n];
-	return Z(gs, {
+function ph({ field: e, trouble: t }) {
+	let { name: n, label: r, kind: i, required: a, choices: o } = e, s = lc(oh, `field.${n}`), c = fp.value[n];
+	return Z(ec, {
 		label: r,
-		hint: a ? "" : J("form.optional"),
+		hint: a ? "" : q("form.optional"),
 		id: n === "name" ? "nick" : `field-${n}`,
 		name: `field.${n}`,
-		type: ih[i],
-		autocomplete: ah[n] ?? "off",
+		type: ch[i],
+		autocomplete: lh[n] ?? "off",
 		maxLength: n === "name" ? 128 : 1e3,
 		"aria-required": a,
-		trouble: t,
+		error: t,
 		value: s.value || c || "",
 		...i === "long" ? { lines: 2 } : {},
 		...i === "choice" ? {
@@ -3542,7 +3582,7 @@ function lh({ field: e, trouble: t }) {
 				value: e,
 				label: e
 			})),
-			none: J("form.choose")
+			emptyLabel: q("form.choose")
 		} : {},
 		onInput: ({ currentTarget: e }) => {
 			s.value = e.value;
@@ -3550,12 +3590,12 @@ function lh({ field: e, trouble: t }) {
 	});
 }
 // src/chat/Header.tsx
-function uh({ chat: e, title: t }) {
+function mh({ chat: e, title: t }) {
 	let n = e.partner.value, r = e.line.value;
 	return Z("header", { children: [
-		n && Z(_s, {
+		n && Z(tc, {
 			name: n.nick ?? "",
-			ours: !0
+			highlighted: !0
 		}),
 		Z("div", {
 			class: "grow",
@@ -3569,24 +3609,24 @@ function uh({ chat: e, title: t }) {
 				class: "cut",
 				role: "status",
 				"data-state": r,
-				children: r === "connected" && n ? `${t}, ${J("line.here")}` : r && r !== "reconnecting" ? J(`line.${r}`) : ""
+				children: r === "connected" && n ? `${t}, ${q("line.here")}` : r && r !== "reconnecting" ? q(`line.${r}`) : ""
 			})]
 		}),
-		e.talk.value && Z(dh, {
+		e.model.value && Z(hh, {
 			chat: e,
 			title: t
 		}),
-		ho && Z($, {
+		_o && Z($, {
 			bare: !0,
-			only: J("menu.close"),
-			icon: es,
-			onClick: () => lp("close")
+			iconLabel: q("menu.close"),
+			icon: ns,
+			onClick: () => mp("close")
 		})
 	] });
 }
-function dh({ chat: e, title: t }) {
-	let n = H(!1), r = P(null), i = e.talk.value;
-	N(() => {
+function hh({ chat: e, title: t }) {
+	let n = U(!1), r = F(null), i = e.model.value;
+	P(() => {
 		let e = (e) => {
 			r.current?.contains(e.target) || (n.value = !1);
 		};
@@ -3605,8 +3645,8 @@ function dh({ chat: e, title: t }) {
 		},
 		children: [Z($, {
 			bare: !0,
-			only: J("menu.open"),
-			icon: ts,
+			iconLabel: q("menu.open"),
+			icon: rs,
 			"aria-expanded": n.value,
 			onClick: () => {
 				n.value = !n.value;
@@ -3617,75 +3657,75 @@ function dh({ chat: e, title: t }) {
 			children: [
 				Z($, {
 					bare: !0,
-					icon: ls,
-					onClick: a(() => i && gm(i, t)),
-					children: J("menu.save")
+					icon: ds,
+					onClick: a(() => i && nh(i, t)),
+					children: q("menu.save")
 				}),
 				Z($, {
 					bare: !0,
-					icon: hs,
-					"aria-pressed": fp.value,
+					icon: _s,
+					"aria-pressed": _p.value,
 					onClick: () => {
-						fp.value = !fp.value;
+						_p.value = !_p.value;
 					},
-					children: [J("menu.sound"), fp.value ? Z(ns, {}) : null]
+					children: [q("menu.sound"), _p.value ? Z(is, {}) : null]
 				}),
 				e.ended.value ? Z($, {
 					bare: !0,
-					icon: ds,
+					icon: ps,
 					onClick: a(() => e.again()),
-					children: J("menu.new")
+					children: q("menu.new")
 				}) : Z($, {
 					bare: !0,
 					id: "end",
-					icon: us,
+					icon: fs,
 					onClick: a(() => e.end()),
-					children: J("menu.end")
+					children: q("menu.end")
 				})
 			]
 		})]
 	});
 }
-function fh({ name: e, text: t, onClose: n }) {
+function gh({ name: e, text: t, onClose: n }) {
 	return Z("div", {
 		class: "peek",
 		children: [
-			Z(_s, {
+			Z(tc, {
 				name: e,
-				ours: !0
+				highlighted: !0
 			}),
 			Z("button", {
 				type: "button",
 				class: "said",
-				"aria-label": J("peek.open"),
-				onClick: () => lp("open"),
+				"aria-label": q("peek.open"),
+				onClick: () => mp("open"),
 				children: [Z("b", {
 					dir: "auto",
 					children: e
 				}), Z("span", {
 					dir: "auto",
-					children: tu(t)
+					children: ru(t)
 				})]
 			}),
 			Z($, {
 				bare: !0,
-				only: J("menu.close"),
-				icon: us,
+				iconLabel: q("menu.close"),
+				icon: fs,
 				onClick: n
 			})
 		]
 	});
 }
-function ph({ service: e }) {
+function _h({ service: e }) {
 	var t;
 	let n = e?.open === !1;
 	return Z("div", {
 		class: "hello",
 		children: [
-			Z("h2", { children: n ? (t = e.opens_at) ? co(Date.now(), t) === 0 ? J("form.opensToday", { time: Y(t) }) : J("form.opens", {
-				day: lo(t),
-				time: Y(t)
-			}) : J("form.closed") : J("form.hello") }),
+			Z("h2", { children: n ? (t = e.opens_at) ? ui(Date.now(), t) === 0 ? q("form.opensToday", { time: J(t) }) : q("form.opens", {
+				day: di(t),
+				time: J(t)
+			}) : q("form.closed") : q("form.hello") }),
 			e?.greeting && !n && Z("p", {
 				dir: "auto",
 				children: e.greeting
@@ -3701,64 +3741,67 @@ function ph({ service: e }) {
 	});
 }
 // src/chat/main.tsx
-var mh = document.documentElement;
-mh.classList.toggle("framed", ho), ["light", "dark"].includes(X.theme) && mh.classList.add(X.theme);
-function hh() {
-	let e = X.theme ? X.theme === "dark" : gh.matches;
-	for (let [t, n] of Object.entries(ia(X.accent, e) ?? {})) mh.style.setProperty(t, n);
+var eg = document.documentElement;
+eg.classList.toggle("framed", _o), ["light", "dark"].includes(X.theme) && eg.classList.add(X.theme);
+function tg() {
+	let e = X.theme ? X.theme === "dark" : ng.matches;
+	for (let [t, n] of Object.entries(fo(X.accent, e) ?? {})) eg.style.setProperty(t, n);
 }
-var gh = matchMedia("(prefers-color-scheme: dark)");
-gh.addEventListener("change", hh), hh();
-var _h = document.getElementById("page"), eg = new sm(), tg = R(null), ng = async function(e, t) {
-	let n = ua(e, t);
+var ng = matchMedia("(prefers-color-scheme: dark)");
+ng.addEventListener("change", tg), tg();
+var rg = document.getElementById("page"), ig = new dm(), ag = z(null), og = async function(e, t) {
+	let n = fr(e, t);
 	try {
-		await Promise.all(sa.map((e) => e(n)));
+		await Promise.all(ur.map((e) => e(n)));
 	} catch {
-		await Promise.all(sa.map((e) => e("en")));
+		await Promise.all(ur.map((e) => e("en")));
 	}
-	K.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = K.value, document.documentElement.dir = oa.includes(n) ? "rtl" : "ltr";
-}([X.language, ...navigator.languages].filter(Boolean), eo), rg = async function(e) {
-	let t = `v1/services/${encodeURIComponent(e)}?language=${encodeURIComponent(X.language || navigator.language)}`;
+	W.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = W.value, document.documentElement.dir = lr.includes(n) ? "rtl" : "ltr";
+}([X.language, ...navigator.languages].filter(Boolean), ni), sg = async function(e) {
+	let t = { language: X.language || navigator.language };
 	try {
-		return await ei(() => G("GET", t));
+		return await sa(() => oa("GET /v1/services/{service}", {
+			path: { service: e },
+			query: t
+		}));
 	} catch (e) {
-		if (e instanceof W) return null;
+		if (e instanceof ra) return null;
 		throw e;
 	}
 }(X.service).then((e) => {
-	tg.value = e;
+	ag.value = e;
 });
-mh.classList.add("early"), Promise.race([Promise.all([ng, rg]), pr(500)]).then(() => mh.classList.remove("early")), _h && function(t, n) {
+eg.classList.add("early"), Promise.race([Promise.all([og, sg]), gi(500)]).then(() => eg.classList.remove("early")), rg && function(t, n) {
 	var r, i, a, o;
-	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], O(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), se(a, n.__k, o), n.__k.props.children = null;
+	e.__ && e.__(t, n), n.nodeType == 9 && (n = n.documentElement), i = (r = t && 32 & t.__u) ? null : n.__k, n.__k = b(x, { children: [t] }), a = [], o = [], k(n, n.__k, i || f, f, n.namespaceURI, i ? null : n.firstChild ? g.call(n.childNodes) : null, a, i ? i.__e : n.firstChild, r, o), oe(a, n.__k, o), n.__k.props.children = null;
 }(Z(
 	// src/chat/Page.tsx
 	function({ chat: e, service: { value: t } }) {
-		let n = X.title || pm(X.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
+		let n = X.title || _m(X.service, t?.title), r = e.view.value !== "talk", i = e.unread.value;
 		document.title = i ? `(${i}) ${n}` : n;
-		let a = op.value ? null : e.peek.value;
-		return N(() => lp("unread", { count: i }), [i]), N(() => {
-			document.documentElement.classList.toggle("peeks", !!a), lp("peek", { on: !!a });
-		}, [!!a]), a ? Z(fh, {
+		let a = dp.value ? null : e.peek.value;
+		return P(() => mp("unread", { count: i }), [i]), P(() => {
+			document.documentElement.classList.toggle("peeks", !!a), mp("peek", { on: !!a });
+		}, [!!a]), a ? Z(gh, {
 			...a,
 			onClose: () => e.peek.value = null
 		}) : Z("main", {
 			class: r ? "chat greets" : "chat",
 			onKeyDown: (e) => {
-				e.key === "Escape" && lp("close");
+				e.key === "Escape" && mp("close");
 			},
 			children: [
-				Z(uh, {
+				Z(mh, {
 					chat: e,
 					title: n
 				}),
-				r && Z(ph, { service: t }),
-				Z(ch, {
+				r && Z(_h, { service: t }),
+				Z(fh, {
 					chat: e,
 					service: t,
 					hidden: !r
 				}),
-				Z(_m, {
+				Z(rh, {
 					chat: e,
 					title: n
 				})
@@ -3766,11 +3809,11 @@ mh.classList.add("early"), Promise.race([Promise.all([ng, rg]), pr(500)]).then((
 		});
 	},
 	{
-		chat: eg,
-		service: tg
+		chat: ig,
+		service: ag
 	}
-), _h), lp("ready");
-var ig = () => {
+), rg), mp("ready");
+var cg = () => {
 	(document.hasFocus() && document.activeElement === document.body && matchMedia("(pointer: fine)").matches ? [...document.querySelectorAll("#text, #first")] : []).find((e) => e.offsetParent)?.focus();
 };
-window.addEventListener("focus", ig), ig(), B(() => lp("talking", { on: !!eg.talk.value && !eg.ended.value }));
+window.addEventListener("focus", cg), cg(), V(() => mp("talking", { on: !!ig.model.value && !ig.ended.value }));

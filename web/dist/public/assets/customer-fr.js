@@ -1,4 +1,4 @@
-// src/words/customer/fr.ts
+// src/i18n/customer/fr.ts
 var e = {
 	"talk.messages": "Messages",
 	"talk.pending": "Messages en route",

@@ -1,4 +1,4 @@
-// src/words/customer/it.ts
+// src/i18n/customer/it.ts
 var e = {
 	"talk.messages": "Messaggi",
 	"talk.pending": "Messaggi in viaggio",

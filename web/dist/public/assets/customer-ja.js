@@ -1,4 +1,4 @@
-// src/words/customer/ja.ts
+// src/i18n/customer/ja.ts
 var e = {
 	"talk.messages": "メッセージ",
 	"talk.pending": "送信中のメッセージ",

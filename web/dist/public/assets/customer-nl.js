@@ -1,4 +1,4 @@
-// src/words/customer/nl.ts
+// src/i18n/customer/nl.ts
 var e = {
 	"talk.messages": "Berichten",
 	"talk.pending": "Berichten die onderweg zijn",

@@ -1,4 +1,4 @@
-// src/words/customer/pl.ts
+// src/i18n/customer/pl.ts
 var e = {
 	"talk.messages": "Wiadomości",
 	"talk.pending": "Wiadomości w drodze",

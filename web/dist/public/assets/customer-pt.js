@@ -1,4 +1,4 @@
-// src/words/customer/pt.ts
+// src/i18n/customer/pt.ts
 var e = {
 	"talk.messages": "Mensagens",
 	"talk.pending": "Mensagens a caminho",

@@ -1,4 +1,4 @@
-// src/words/customer/tr.ts
+// src/i18n/customer/tr.ts
 var e = {
 	"talk.messages": "Mesajlar",
 	"talk.pending": "Yoldaki mesajlar",

@@ -1,6 +1,6 @@
-import { $ as e, $t as t, D as n, K as r, T as i, Wt as a, Yt as o, in as s, k as c, n as l, on as u, rt as d, zt as f } from "./shared.js";
-// src/watch/words.ts
-var p = t({
+import { D as e, It as t, Kt as n, Mt as r, Nt as i, Qt as a, T as o, Zt as s, cn as c, k as l, n as u, on as d, q as f } from "./shared.js";
+// src/watch/i18n.ts
+var p = a({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -133,7 +133,7 @@ var p = t({
 	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are on the desk.",
 	"wall.title": "Wallboard",
 	"wall.everything": "All units"
-}, { de: () => o(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => s(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -150,10 +150,10 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: t = "", unit: n = "", queue: r = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = i(s).split(/\s+/).filter(Boolean);
+function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = o(s).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let s = t === "late" ? e.state === "waiting" && Date.parse(e.since) <= c : !t || e.state === t, f = (!r || e.queue === r) && (!a || e.service === a) && (!o || e.agent === o), p = i([
+		let s = t === "late" ? e.state === "waiting" && Date.parse(e.since) <= c : !t || e.state === t, f = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), p = o([
 			e.nick,
 			e.queue,
 			e.service,
@@ -188,8 +188,8 @@ var y = [
 	300,
 	600,
 	1800
-], b = new e("localStorage", "holdfast.watch."), x = u(b.get("limit") ?? 120), S = s(() => {
-	let e = Number(l.value.limit);
+], b = new i("localStorage", "holdfast.watch."), x = c(b.get("limit") ?? 120), S = d(() => {
+	let e = Number(u.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
@@ -201,7 +201,7 @@ function w(e) {
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((r.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((f.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: t,
 		part: Math.min(1, t / S.value),
@@ -228,7 +228,7 @@ function D(e, t, n) {
 }
 var O = class {
 	constructor(e) {
-		d(this, "trend", u({})), d(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+		t(this, "trend", c({})), t(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
@@ -236,31 +236,31 @@ var O = class {
 };
 // src/watch/board/Tiles.tsx
 function k({ board: e, trend: t }) {
-	let { queues: n, agents: i, open: o, more: s } = e, l = n.reduce((e, t) => e + t.waiting, 0), u = n.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], d = w(u?.longest_since), m = i.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = n.map(({ queue: e }) => D(t, e, r.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return f("dl", {
+	let { queues: i, agents: a, open: o, more: s } = e, c = i.reduce((e, t) => e + t.waiting, 0), u = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], d = w(u?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = i.map(({ queue: e }) => D(t, e, f.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return r("dl", {
 		class: "card tiles",
 		children: [
-			f(A, {
+			r(A, {
 				name: p("tile.line"),
-				value: String(l),
+				value: String(c),
 				more: v === void 0 ? "" : p("tile.hourAgo", { count: v })
 			}),
-			f(A, {
+			r(A, {
 				name: p("tile.longest"),
-				value: u ? a(d.seconds) : "–",
+				value: u ? n(d.seconds) : "–",
 				more: u ? p("tile.where", {
-					queue: c(u.queue),
-					time: a(S.value)
+					queue: l(u.queue),
+					time: n(S.value)
 				}) : p("tile.nobody"),
 				heat: d.heat
 			}),
-			f(A, {
+			r(A, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
-				heat: l > 0 && h.length === 0 ? "hot" : ""
+				heat: c > 0 && h.length === 0 ? "hot" : ""
 			}),
-			f(A, {
+			r(A, {
 				name: p("tile.open"),
 				value: String(o.length + s.open),
 				more: p("tile.more", { count: g })
@@ -268,30 +268,30 @@ function k({ board: e, trend: t }) {
 		]
 	});
 }
-function A({ name: e, value: t, more: n, heat: r = "" }) {
-	return f("div", {
-		class: `tile ${r}`,
+function A({ name: e, value: t, more: n, heat: i = "" }) {
+	return r("div", {
+		class: `tile ${i}`,
 		children: [
-			f("dt", { children: e }),
-			f("dd", {
+			r("dt", { children: e }),
+			r("dd", {
 				class: "figure",
 				children: t
 			}),
-			f("dd", { children: n })
+			r("dd", { children: n })
 		]
 	});
 }
 // src/watch/board/unit.ts
-function j(e, t) {
-	let r = n.value;
-	if (!t || !r) return e;
-	let i = new Set(r.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+function j(t, n) {
+	let r = e.value;
+	if (!n || !r) return t;
+	let i = new Set(r.queues.filter((e) => e.unit === n).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === n).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(n)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
-		...e,
-		queues: e.queues.filter(({ queue: e }) => i.has(e)),
-		agents: e.agents.filter(({ agent: e }) => o.has(e)),
-		waiting: e.waiting.filter(s),
-		open: e.open.filter(s)
+		...t,
+		queues: t.queues.filter(({ queue: e }) => i.has(e)),
+		agents: t.agents.filter(({ agent: e }) => o.has(e)),
+		waiting: t.waiting.filter(s),
+		open: t.open.filter(s)
 	};
 }
 export { y as a, w as c, h as d, m as f, D as i, g as l, k as n, S as o, p, O as r, C as s, j as t, _ as u };

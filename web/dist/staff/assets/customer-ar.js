@@ -1,4 +1,4 @@
-// src/words/customer/ar.ts
+// src/i18n/customer/ar.ts
 var e = {
 	"talk.messages": "الرسائل",
 	"talk.pending": "رسائل في الطريق",

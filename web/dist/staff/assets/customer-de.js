@@ -1,4 +1,4 @@
-// src/words/customer/de.ts
+// src/i18n/customer/de.ts
 var e = {
 	"talk.messages": "Nachrichten",
 	"talk.pending": "Nachrichten, die unterwegs sind",

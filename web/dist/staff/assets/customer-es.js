@@ -1,4 +1,4 @@
-// src/words/customer/es.ts
+// src/i18n/customer/es.ts
 var e = {
 	"talk.messages": "Mensajes",
 	"talk.pending": "Mensajes en camino",

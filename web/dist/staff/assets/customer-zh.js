@@ -1,4 +1,4 @@
-// src/words/customer/zh.ts
+// src/i18n/customer/zh.ts
 var e = {
 	"talk.messages": "消息",
 	"talk.pending": "正在发送的消息",

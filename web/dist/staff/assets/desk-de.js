@@ -1,4 +1,4 @@
-// src/desk/words/de.ts
+// src/desk/i18n/de.ts
 var e = {
 	"title.calm": "Holdfast Platz",
 	"title.offer": "{name} wartet",

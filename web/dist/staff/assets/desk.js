@@ -1,12 +1,6 @@
-import { $ as e, $t as t, A as n, At as r, B as i, Bt as a, C as o, D as s, Dt as c, E as l, Et as u, Ft as d, Ht as f, I as p, It as m, Jt as h, K as g, Kt as _, L as ee, Lt as v, M as y, Mt as b, N as te, Nt as ne, O as re, Ot as ie, P as ae, Pt as oe, Qt as se, R as ce, Rt as le, S as ue, St as de, T as et, Tt as tt, U as nt, Ut as rt, Vt as it, W as at, Wt as x, X as S, Xt as C, Yt as ot, Z as st, _ as ct, _t as lt, a as w, an as T, b as ut, c as dt, cn as en, d as tn, dn as E, dt as nn, en as D, et as rn, f as an, fn as on, ft as sn, g as cn, h as ln, ht as un, i as dn, in as O, it as er, j as k, jt as tr, k as A, kt as nr, l as rr, ln as j, lt as M, m as ir, mt as ar, nn as or, nt as sr, o as cr, on as N, p as lr, pt as ur, q as P, qt as dr, r as ei, rn as ti, rt as F, s as ni, sn as I, st as ri, tn as ii, tt as L, u as ai, un as R, ut as oi, v as si, vt as z, w as ci, wt as li, x as ui, y as di, yt as ea, zt as B } from "./shared.js";
-// src/desk/state/focus.ts
-var V = N(document.hasFocus()), ta = () => {
-	V.value = document.hasFocus();
-};
-for (let e of ["focus", "blur"]) window.addEventListener(e, ta);
-document.addEventListener("visibilitychange", ta);
-// src/desk/words.ts
-var H = t({
+import { $ as e, $t as t, A as n, At as r, Bt as i, C as a, Ct as o, D as s, Dt as c, E as l, Et as u, F as d, G as f, Gt as p, Ht as m, I as h, It as g, J as _, Jt as v, Kt as y, L as b, Lt as x, M as S, Mt as C, N as ee, Nt as w, O as te, Ot as ne, P as re, Pt as ie, Q as T, Qt as ae, S as oe, St as se, T as ce, Tt as le, Ut as ue, V as de, W as et, Wt as tt, Xt as nt, Y as rt, Yt as it, Zt as at, _ as ot, a as E, an as st, at as ct, b as lt, bt as ut, c as dt, cn as D, ct as en, d as tn, dn as O, dt as k, et as nn, f as rn, fn as A, ft as an, g as on, gt as sn, h as cn, ht as ln, i as un, in as dn, it as er, j, jt as tr, k as M, kt as nr, l as rr, ln as N, m as ir, mn as ar, nn as P, nt as or, o as sr, on as F, ot as cr, p as lr, pn as I, q as L, r as ur, rn as dr, rt as R, s as ei, sn as z, st as ti, tn as ni, u as ri, un as ii, ut as ai, v as oi, vt as si, w as ci, wt as li, x as ui, xt as di, y as ea, yt as ta, z as B } from "./shared.js";
+// src/desk/i18n.ts
+var V = ae({
 	"title.calm": "Holdfast Desk",
 	"title.offer": "{name} is waiting",
 	"title.unread": {
@@ -180,45 +174,51 @@ var H = t({
 	"keys.taken": "{key} is already in use.",
 	"keys.bare": "{key} is needed for typing. Combine it with Ctrl or Alt.",
 	"keys.close": "Close"
-}, { de: () => ot(() => import("./desk-de.js"), [], import.meta.url) }), U = (e = "") => e || H("customer.unknown"), na = 3, ra = 120, ia = [[659, 0], [880, .16]], aa = N(!1), W = null;
-function oa() {
+}, { de: () => at(() => import("./desk-de.js"), [], import.meta.url) }), H = (e) => e || V("customer.unknown"), U = D(document.hasFocus()), na = () => {
+	U.value = document.hasFocus();
+};
+for (let e of ["focus", "blur"]) window.addEventListener(e, na);
+document.addEventListener("visibilitychange", na);
+// src/desk/alarm/bell.ts
+var ra = 3, ia = 120, aa = [[659, 0], [880, .16]], oa = D(!1), W = null;
+function sa() {
 	if (!(W ??= typeof AudioContext > "u" ? null : new AudioContext()) || W.state === "running") return;
 	let { state: e } = W;
 	W.resume().then(() => {
-		aa.value = !1;
-	}), aa.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+		oa.value = !1;
+	}), oa.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function sa(e, t, n) {
+function ca(e, t, n) {
 	if (!W) return null;
 	let r = W.createOscillator(), i = W.createGain();
 	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect(W.destination), r.start(e), r.stop(e + .5), r;
 }
-function ca(e, t) {
-	oa();
+function la(e, t) {
+	sa();
 	let n = W?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), ra); i += na) for (let [e, a] of ia) r.push(sa(n + i + a, e, t));
+	for (let i = 0; i < Math.min(Math.max(e, 1), ia); i += ra) for (let [e, a] of aa) r.push(ca(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function la(e) {
-	oa(), sa(W?.currentTime ?? 0, 587, e / 2);
+function ua(e) {
+	sa(), ca(W?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var ua = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${le}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, da = {
-	calm: ua("#0b5f74", "#fff"),
-	unread: ua("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: ua("#d23a2b", "#fff")
+var da = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${tr}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, eo = {
+	calm: da("#0b5f74", "#fff"),
+	unread: da("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: da("#d23a2b", "#fff")
 };
-function eo(e, t) {
+function to(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== da[e] && (n.href = da[e]);
+	n && n.href !== eo[e] && (n.href = eo[e]);
 }
 // src/desk/alarm/tabs.ts
-var to = class {
+var no = class {
 	constructor(e) {
-		F(this, "isFirst", !navigator.locks), F(this, "id", ri()), F(this, "looked", new Set()), F(this, "channel", void 0), F(this, "ended", new AbortController());
+		g(this, "isFirst", !navigator.locks), g(this, "id", i()), g(this, "looked", new Set()), g(this, "channel", void 0), g(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
 		this.channel = typeof BroadcastChannel > "u" ? null : new BroadcastChannel(t), this.channel && (this.channel.onmessage = ({ data: e }) => this.hear(e));
 		for (let e of ["focus", "blur"]) window.addEventListener(e, () => this.tell(), { signal: n });
@@ -240,34 +240,34 @@ var to = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, no = 1e4, ro = new e("localStorage", "holdfast.desk."), G = {
+}, ro = 1e4, io = new w("localStorage", "holdfast.desk."), G = {
 	off: 0,
 	low: .06,
 	full: .25
-}, K = N(ro.get("loudness") ?? "full");
-function io() {
+}, K = D(io.get("loudness") ?? "full");
+function ao() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function ao(e) {
-	let t = new to(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, oa, { signal: r.signal });
+function oo(e) {
+	let t = new no(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, sa, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ca(r, G[K.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? oo(n) : null;
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? la(r, G[K.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? so(n) : null;
 		return () => {
 			i(), a?.close();
 		};
-	}, a = T(() => {
+	}, a = z(() => {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = O(() => [...e.conversations.value.values()].filter((t) => !V.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, 0)), s = o.peek(), c = 0, l = T(() => {
+	}), o = F(() => [...e.conversations.value.values()].filter((t) => !U.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, 0)), s = o.peek(), c = 0, l = z(() => {
 		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > no && (c = Date.now(), la(G[K.peek()])), s = n;
-	}), u = T(() => {
+		n > s && e.isSettled && t.isFirst && Date.now() - c > ro && (c = Date.now(), ua(G[K.peek()])), s = n;
+	}), u = z(() => {
 		let [t] = e.offers.value;
-		if (t) return eo("rings", H("title.offer", { name: U(t.nick) }));
+		if (t) return to("rings", V("title.offer", { name: H(t.nick) }));
 		let n = o.value;
-		eo(n ? "unread" : "calm", n ? H("title.unread", { count: n }) : H("title.calm"));
+		to(n ? "unread" : "calm", n ? V("title.unread", { count: n }) : V("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -279,13 +279,13 @@ function ao(e) {
 		r.abort(), t.stop();
 	};
 }
-function oo({ nick: e, queue: t, service: n, reservation: r }) {
+function so({ nick: e, queue: n, service: r, reservation: i }) {
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = H("notify.offer", { name: C(U(e)) });
+	let a = V("notify.offer", { name: t(H(e)) });
 	try {
-		let e = new Notification(i, {
-			body: n ?? t,
-			tag: r
+		let e = new Notification(a, {
+			body: r ?? n,
+			tag: i
 		});
 		return e.onclick = () => window.focus(), e;
 	} catch {
@@ -308,38 +308,38 @@ var q = {
 	finish: "Ctrl E",
 	part: "F6",
 	write: "Esc"
-}, so = [
+}, co = [
 	"keys",
 	"nth",
 	"part",
 	"write"
-], co = new e("localStorage", "holdfast.desk."), J = N(co.get("keys") ?? {}), Y = (e) => J.value[e] ?? q[e];
-function lo(e, t) {
+], lo = new w("localStorage", "holdfast.desk."), J = D(lo.get("keys") ?? {}), Y = (e) => J.value[e] ?? q[e];
+function uo(e, t) {
 	let n = Object.keys(q);
 	if (t && n.some((n) => n !== e && Y(n) === t)) return !1;
 	let { [e]: r, ...i } = J.value;
 	return J.value = t && t !== q[e] ? {
 		...i,
 		[e]: t
-	} : i, co.set("keys", J.value), !0;
+	} : i, lo.set("keys", J.value), !0;
 }
-var uo = {
+var es = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function es({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function ts({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = uo[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = es[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function ts(e) {
-	let t = es(e);
+function ns(e) {
+	let t = ts(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
@@ -350,153 +350,153 @@ function ts(e) {
 	return r ? { name: r } : null;
 }
 // src/desk/list/Own.tsx
-var ns = [
+var rs = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function rs(e) {
+function is(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
 		"after call work": "reason.after",
 		training: "reason.training"
 	};
-	return Object.hasOwn(t, e) ? H(t[e]) : e;
+	return Object.hasOwn(t, e) ? V(t[e]) : e;
 }
-var is = () => s.value?.reasons.length ? s.value.reasons : ns;
-function as({ desk: e, onCommands: t }) {
-	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.line.state.value === "connected" && !r, o = `${(r ?? n?.state) === "ready" ? H("own.ready") : H("own.notReady")}${!i && n?.reason && !r ? `: ${rs(n.reason)}` : ""}`;
-	return B("header", { children: [
-		B("span", {
+var as = () => s.value?.reasons.length ? s.value.reasons : rs;
+function os({ desk: e, onCommands: t }) {
+	let { value: n } = e.own, { value: r } = e.wanted, i = n?.state === "ready", a = e.socket.state.value === "connected" && !r, s = `${(r ?? n?.state) === "ready" ? V("own.ready") : V("own.notReady")}${!i && n?.reason && !r ? `: ${is(n.reason)}` : ""}`;
+	return C("header", { children: [
+		C("span", {
 			class: "own",
-			children: [B(M, {
+			children: [C(R, {
 				id: "ready",
-				low: !0,
+				small: !0,
 				"aria-pressed": i,
-				title: H(i ? "own.rest" : "own.go"),
+				title: V(i ? "own.rest" : "own.go"),
 				onClick: () => {
-					io(), e.go(i ? "not_ready" : "ready");
+					ao(), e.go(i ? "not_ready" : "ready");
 				},
-				children: [B("span", { class: `dot ${i && a ? "on" : ""}` }), B("span", {
+				children: [C("span", { class: `dot ${i && a ? "on" : ""}` }), C("span", {
 					class: "cut",
-					children: a || !n ? B("b", { children: o }) : H("own.unsure", { state: o })
+					children: a || !n ? C("b", { children: s }) : V("own.unsure", { state: s })
 				})]
-			}), B(y, {
-				label: H("own.menu"),
-				icon: ea,
-				children: [B(M, {
+			}), C(S, {
+				label: V("own.menu"),
+				icon: an,
+				children: [C(R, {
 					bare: !0,
 					onClick: () => void e.go("ready"),
-					children: H("own.ready")
-				}), is().map((t) => B(M, {
+					children: V("own.ready")
+				}), as().map((t) => C(R, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
-						H("own.notReady"),
+						V("own.notReady"),
 						": ",
-						rs(t)
+						is(t)
 					]
 				}, t))]
 			})]
 		}),
-		B("span", { class: "grow" }),
-		B(M, {
+		C("span", { class: "grow" }),
+		C(R, {
 			bare: !0,
-			low: !0,
+			small: !0,
 			class: "commands",
-			icon: b,
+			icon: o,
 			onClick: t,
-			children: [B("span", {
+			children: [C("span", {
 				class: "unseen",
-				children: H("commands.title")
-			}), B("kbd", { children: Y("commands") })]
+				children: V("commands.title")
+			}), C("kbd", { children: Y("commands") })]
 		})
 	] });
 }
 // src/desk/sheet/Transfer.tsx
-var os = "agent ", ss = "queue ";
-function cs() {
+var ss = "agent ", cs = "queue ";
+function ls() {
 	let { value: e } = s;
 	if (!e) return [];
 	let t = e.queues.map(({ queue: e }) => ({
+		value: cs + e,
+		label: M(e),
+		group: V("transfer.queue")
+	})), n = e.agents.filter(({ agent: e }) => e !== T.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
 		value: ss + e,
-		label: A(e),
-		group: H("transfer.queue")
-	})), n = e.agents.filter(({ agent: e }) => e !== S.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: os + e,
 		label: t || e,
-		hint: [t && t !== e && e, n.map(A).join(", ")].filter(Boolean).join(" · "),
-		group: H("transfer.colleague")
+		hint: [t && t !== e && e, n.map(M).join(", ")].filter(Boolean).join(" · "),
+		group: V("transfer.colleague")
 	}));
 	return [...t, ...n];
 }
-var ls = "transfer";
-function us({ one: e }) {
-	let t = D(""), n = D(""), r = e.draft("transfer"), i = cs(), a = (a) => {
-		let o = new FormData(a), s = String(o.get("target") ?? "").trim(), c = ci(i, s) ?? i.find(({ value: e }) => e.slice(6).toLowerCase() === s.toLowerCase());
-		if (i.length && !c) {
-			let e = i.map(({ label: e }) => C(e)).slice(0, 8);
-			n.value = H("transfer.unknown", {
-				name: C(s),
+var us = "transfer";
+function ds({ one: e }) {
+	let n = P(""), r = P(""), i = e.draft("transfer"), o = ls(), c = (a) => {
+		let s = new FormData(a), c = String(s.get("target") ?? "").trim(), l = ci(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
+		if (o.length && !l) {
+			let e = o.map(({ label: e }) => t(e)).slice(0, 8);
+			r.value = V("transfer.unknown", {
+				name: t(c),
 				names: e.join(", ")
 			});
 			return;
 		}
-		let l = c?.value ?? `${o.get("kind")} ${s}`, u = l.startsWith(os) ? { agent: l.slice(6) } : { queue: l.slice(6) };
-		e.forget("transfer"), r.value.trim() && e.talk.thread.post({
+		let u = l?.value ?? `${s.get("kind")} ${c}`, d = u.startsWith(ss) ? { agent: u.slice(6) } : { queue: u.slice(6) };
+		e.forget("transfer"), i.value.trim() && e.model.thread.post({
 			op: "note",
-			text: r.value.trim()
-		}), e.talk.thread.post({
+			text: i.value.trim()
+		}), e.model.thread.post({
 			op: "transfer",
-			...u
-		}), r.value = "", t.value = "", n.value = "", a.closest("[popover]")?.hidePopover();
+			...d
+		}), i.value = "", n.value = "", r.value = "", a.closest("[popover]")?.hidePopover();
 	};
-	return B(y, {
-		id: ls,
-		label: H("transfer.go"),
-		icon: d,
+	return C(S, {
+		id: us,
+		label: V("transfer.go"),
+		icon: u,
 		worded: !0,
 		form: !0,
-		children: B("form", {
+		children: C("form", {
 			class: "transfer",
 			onSubmit: (e) => {
-				e.preventDefault(), a(e.currentTarget);
+				e.preventDefault(), c(e.currentTarget);
 			},
 			children: [
-				!s.value && B(nn, {
-					label: H("transfer.kind"),
+				!s.value && C(er, {
+					label: V("transfer.kind"),
 					name: "kind",
 					choices: [{
 						value: "queue",
-						label: H("transfer.queue")
+						label: V("transfer.queue")
 					}, {
 						value: "agent",
-						label: H("transfer.colleague")
+						label: V("transfer.colleague")
 					}]
 				}),
-				B(o, {
+				C(a, {
 					name: "target",
-					label: H(s.value ? "transfer.to" : "transfer.name"),
-					choices: i,
-					text: t.value,
+					label: V(s.value ? "transfer.to" : "transfer.name"),
+					choices: o,
+					text: n.value,
 					onText: (e) => {
-						t.value = e, n.value = "";
+						n.value = e, r.value = "";
 					},
-					trouble: n.value
+					trouble: r.value
 				}),
-				B(nn, {
-					label: H("transfer.note"),
+				C(er, {
+					label: V("transfer.note"),
 					name: "word",
 					lines: 2,
-					value: r.value,
-					onInput: ({ currentTarget: e }) => r.value = e.value
+					value: i.value,
+					onInput: ({ currentTarget: e }) => i.value = e.value
 				}),
-				B(M, {
+				C(R, {
 					type: "submit",
-					main: !0,
-					children: H("transfer.go")
+					primary: !0,
+					children: V("transfer.go")
 				})
 			]
 		})
@@ -504,65 +504,65 @@ function us({ one: e }) {
 }
 // src/desk/side/Finish.tsx
 var X = "finish";
-function ds({ one: e, hidden: t }) {
-	let { service: r, disposition: i } = e.facts.value, a = D(""), c = function(e) {
+function ec({ one: e, hidden: r }) {
+	let { service: i, disposition: o } = e.facts.value, c = P(""), l = function(e) {
 		return (s.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
 			label: n(e)
 		}));
-	}(r), l = e.draft("result"), u = e.draft("finish"), d = e.talk.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), f = (t) => {
-		let n = String(new FormData(t).get("disposition") ?? "").trim(), r = ci(c, n);
-		if (n && c.length && !r) {
-			let e = c.map(({ label: e }) => C(e)).slice(0, 8);
-			a.value = H("finish.unknown", {
-				name: C(n),
+	}(i), u = e.draft("result"), d = e.draft("finish"), f = e.model.outbox.value.some(({ frame: e, state: t }) => e.op === "conclude" && t !== "refused"), p = (n) => {
+		let r = String(new FormData(n).get("disposition") ?? "").trim(), i = ci(l, r);
+		if (r && l.length && !i) {
+			let e = l.map(({ label: e }) => t(e)).slice(0, 8);
+			c.value = V("finish.unknown", {
+				name: t(r),
 				names: e.join(", ")
 			});
 			return;
 		}
 		e.forget("conclude");
-		let i = r?.value ?? n, o = String(new FormData(t).get("note") ?? "").trim();
-		e.talk.thread.post({
+		let a = i?.value ?? r, o = String(new FormData(n).get("note") ?? "").trim();
+		e.model.thread.post({
 			op: "conclude",
-			...i ? { disposition: i } : {},
+			...a ? { disposition: a } : {},
 			...o ? { note: o } : {}
 		});
 	};
-	return B("section", {
-		hidden: t,
-		children: [B("h2", { children: H("finish.title") }), B("form", {
+	return C("section", {
+		hidden: r,
+		children: [C("h2", { children: V("finish.title") }), C("form", {
 			id: X,
 			class: "conclude",
 			onSubmit: (e) => {
-				e.preventDefault(), f(e.currentTarget);
+				e.preventDefault(), p(e.currentTarget);
 			},
 			children: [
-				B(o, {
+				C(a, {
 					name: "disposition",
-					label: H("finish.result"),
-					choices: c,
-					text: l.value,
-					hint: i && n(i),
+					label: V("finish.result"),
+					choices: l,
+					text: u.value,
+					hint: o && n(o),
 					onText: (e) => {
-						l.value = e, a.value = "";
+						u.value = e, c.value = "";
 					},
-					trouble: a.value
+					trouble: c.value
 				}),
-				B(nn, {
-					label: H("finish.note"),
+				C(er, {
+					label: V("finish.note"),
 					name: "note",
 					lines: 2,
-					value: u.value,
-					onInput: ({ currentTarget: e }) => u.value = e.value
+					value: d.value,
+					onInput: ({ currentTarget: e }) => d.value = e.value
 				}),
-				B(M, {
+				C(R, {
 					type: "submit",
-					icon: un,
-					disabled: d,
+					icon: en,
+					disabled: f,
 					children: [
-						d ? h("talk.sending") : H("finish.go"),
+						f ? nt("talk.sending") : V("finish.go"),
 						" ",
-						B("kbd", { children: Y("finish") })
+						C("kbd", { children: Y("finish") })
 					]
 				})
 			]
@@ -570,40 +570,40 @@ function ds({ one: e, hidden: t }) {
 	});
 }
 // src/desk/commands/commands.ts
-var ec = () => document.getElementById("write")?.focus();
-function tc(e, t) {
+var tc = () => document.getElementById("write")?.focus();
+function nc(e, t) {
 	return [
-		...nc(e, t),
 		...rc(e, t),
-		...ic(e)
+		...ic(e, t),
+		...ac(e)
 	];
 }
-function nc(e, t) {
+function rc(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
 	let { phase: r, audience: i } = n.facts.value, a = r === "open" && i === "all";
 	return [
 		a && {
 			group: "here",
-			label: H("transfer.long"),
-			icon: d,
+			label: V("transfer.long"),
+			icon: u,
 			key: "transfer",
-			run: () => te("transfer")
+			run: () => ee("transfer")
 		},
 		a && {
 			group: "here",
-			label: H("write.toColleagues"),
-			icon: li,
+			label: V("write.toColleagues"),
+			icon: ln,
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), ec();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), tc();
 			}(e)
 		},
 		(a || r === "wrap-up") && {
 			group: "here",
-			label: H("finish.long"),
-			icon: un,
+			label: V("finish.long"),
+			icon: en,
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
@@ -613,132 +613,132 @@ function nc(e, t) {
 		},
 		a && {
 			group: "here",
-			label: H("more.close"),
-			icon: z,
-			run: () => n.talk.thread.post({ op: "close" })
+			label: V("more.close"),
+			icon: k,
+			run: () => n.model.thread.post({ op: "close" })
 		},
 		r === "open" && {
 			group: "here",
-			label: H(a ? "more.leave" : "more.leaveCoaching"),
-			icon: sn,
+			label: V(a ? "more.leave" : "more.leaveCoaching"),
+			icon: ct,
 			run: () => n.leave()
 		},
 		{
 			group: "here",
-			label: H("person.long"),
-			icon: tr,
+			label: V("person.long"),
+			icon: c,
 			key: "person",
 			run: () => t.showPerson()
 		},
 		r === "done" && {
 			group: "here",
-			label: H("done.close"),
-			icon: z,
+			label: V("done.close"),
+			icon: k,
 			run: () => e.close(n.session)
 		}
 	].filter((e) => e !== !1);
 }
-function rc(e, t) {
-	let [n] = e.offers.value, r = U(n?.nick);
+function ic(e, t) {
+	let [n] = e.offers.value, r = H(n?.nick);
 	return [
 		n !== void 0 && {
 			group: "self",
-			label: H("offer.acceptWhom", { name: r }),
-			icon: un,
+			label: V("offer.acceptWhom", { name: r }),
+			icon: en,
 			key: "accept",
 			run: () => e.accept(n)
 		},
 		n !== void 0 && {
 			group: "self",
-			label: H("offer.declineWhom", { name: r }),
-			icon: z,
+			label: V("offer.declineWhom", { name: r }),
+			icon: k,
 			key: "decline",
 			run: () => e.decline(n)
 		},
 		{
 			group: "self",
-			label: H("own.toggle"),
-			icon: lt,
+			label: V("own.toggle"),
+			icon: ai,
 			key: "ready",
 			run: () => function(e) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...is().map((t) => ({
+		...as().map((t) => ({
 			group: "self",
-			label: `${H("own.notReady")}: ${rs(t)}`,
-			icon: lt,
+			label: `${V("own.notReady")}: ${is(t)}`,
+			icon: ai,
 			run: () => void e.go("not_ready", t)
 		})),
 		...Object.keys(G).filter((e) => e !== K.value).map((e) => ({
 			group: "self",
-			label: H(`sound.${e}`),
-			icon: ur,
+			label: V(`sound.${e}`),
+			icon: cr,
 			run: () => function(e) {
-				K.value = e, ro.set("loudness", e), la(G[e]);
+				K.value = e, io.set("loudness", e), ua(G[e]);
 			}(e)
 		})),
 		{
 			group: "self",
-			label: H("keys.title"),
-			icon: tt,
+			label: V("keys.title"),
+			icon: si,
 			key: "keys",
 			run: t.showKeys
 		},
 		{
 			group: "self",
-			label: H("own.signOut"),
-			icon: ne,
-			run: () => void st()
+			label: V("own.signOut"),
+			icon: li,
+			run: () => void nn()
 		}
 	].filter((e) => e !== !1);
 }
-function ic(e) {
+function ac(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
 	}, n = [...e.conversations.value.values()].map((t) => {
-		let { nick: n, last: r } = t.facts.value, i = r ? `, ${r.text.slice(0, 60)}` : "";
+		let { nick: n, last: i } = t.facts.value, a = i ? `, ${i.text.slice(0, 60)}` : "";
 		return {
 			group: "others",
-			label: `${U(n)}${i}`,
-			icon: v,
+			label: `${H(n)}${a}`,
+			icon: r,
 			run: () => e.choose(t.session)
 		};
 	});
 	return [
 		{
 			group: "others",
-			label: H("keys.next"),
-			icon: ea,
+			label: V("keys.next"),
+			icon: an,
 			key: "next",
 			run: t(1)
 		},
 		{
 			group: "others",
-			label: H("keys.previous"),
-			icon: m,
+			label: V("keys.previous"),
+			icon: ne,
 			key: "previous",
 			run: t(-1)
 		},
 		...n
 	];
 }
-function ac({ name: e, nth: t }, n, r) {
+function oc({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: ec,
-		part: oc
+		write: tc,
+		part: sc
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = tc(n, r).find(({ key: t }) => t === e);
+	let a = nc(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function oc() {
+function sc() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -748,7 +748,7 @@ function oc() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var sc = {
+var cc = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -764,8 +764,8 @@ var sc = {
 	part: "keys.part",
 	write: "keys.write"
 };
-function cc({ onClose: e }) {
-	let t = D(null), n = D(""), r = (e, r) => {
+function lc({ onClose: e }) {
+	let t = P(null), n = P(""), r = (e, r) => {
 		if (t.value !== r || [
 			"Control",
 			"Alt",
@@ -774,84 +774,84 @@ function cc({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : es(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		n.value = a && lo(r, i) ? "" : H(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		let i = e.key === "Escape" ? null : ts(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		n.value = a && uo(r, i) ? "" : V(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
-	return B(ue, {
-		label: H("keys.title"),
+	return C(oe, {
+		label: V("keys.title"),
 		class: "key-list",
 		onClose: e,
 		children: [
-			B("h2", { children: H("keys.title") }),
-			B("dl", { children: Object.keys(q).map((e) => B("div", { children: [B("dt", { children: H(sc[e]) }), B("dd", { children: so.includes(e) ? B("kbd", { children: Y(e) }) : B("button", {
+			C("h2", { children: V("keys.title") }),
+			C("dl", { children: Object.keys(q).map((e) => C("div", { children: [C("dt", { children: V(cc[e]) }), C("dd", { children: co.includes(e) ? C("kbd", { children: Y(e) }) : C("button", {
 				type: "button",
-				"aria-label": H("keys.change", {
-					command: H(sc[e]),
+				"aria-label": V("keys.change", {
+					command: V(cc[e]),
 					key: Y(e)
 				}),
 				onClick: () => t.value = e,
 				onKeyDown: (t) => r(t, e),
 				onBlur: () => t.value = null,
-				children: B("kbd", { children: t.value === e ? H("keys.press") : Y(e) })
+				children: C("kbd", { children: t.value === e ? V("keys.press") : Y(e) })
 			}) })] }, e)) }),
-			B("p", {
+			C("p", {
 				class: "trouble",
 				role: "alert",
 				children: n.value
 			}),
-			B("div", {
+			C("div", {
 				class: "row",
-				children: [B("span", {
+				children: [C("span", {
 					class: "grow small-text soft",
-					children: H("keys.how")
-				}), B(M, {
+					children: V("keys.how")
+				}), C(R, {
 					onClick: e,
-					children: H("keys.close")
+					children: V("keys.close")
 				})]
 			})
 		]
 	});
 }
 // src/desk/commands/Palette.tsx
-var lc = [
+var uc = [
 	"here",
 	"self",
 	"others"
-], uc = {
+], dc = {
 	all: 8,
 	found: 12
 };
-function dc(e, t) {
-	let n = et(t).split(/\s+/).filter(Boolean);
+function el(e, t) {
+	let n = ce(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
-		let t = et(e).split(/[^\p{L}\p{N}]+/u);
+		let t = ce(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function el({ all: e, customer: t, onClose: n }) {
-	let r = D(""), i = D(0), a = j(null), o = dc(e, r.value), s = lc.map((e) => ({
+function tl({ all: e, customer: t, onClose: n }) {
+	let r = P(""), i = P(0), a = O(null), s = el(e, r.value), c = uc.map((e) => ({
 		group: e,
-		rows: o.filter((t) => t.group === e).slice(0, r.value ? uc.found : uc.all)
-	})).filter(({ rows: e }) => e.length), c = s.flatMap((e) => e.rows), l = (e) => {
+		rows: s.filter((t) => t.group === e).slice(0, r.value ? dc.found : dc.all)
+	})).filter(({ rows: e }) => e.length), l = c.flatMap((e) => e.rows), u = (e) => {
 		e && (n(), setTimeout(e.run));
 	};
-	return R(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [i.value]), B(ue, {
-		label: H("commands.title"),
+	return A(() => a.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [i.value]), C(oe, {
+		label: V("commands.title"),
 		class: "palette",
 		onClose: n,
 		children: [
-			B("div", {
+			C("div", {
 				class: "ask",
 				children: [
-					B(b, {}),
-					B("input", {
+					C(o, {}),
+					C("input", {
 						class: "grow",
 						role: "combobox",
 						"aria-expanded": "true",
 						"aria-controls": "commands",
-						"aria-activedescendant": c.length ? `command-${i.value}` : void 0,
-						"aria-label": H("commands.find"),
-						placeholder: H("commands.find"),
+						"aria-activedescendant": l.length ? `command-${i.value}` : void 0,
+						"aria-label": V("commands.find"),
+						placeholder: V("commands.find"),
 						onInput: ({ currentTarget: e }) => {
 							r.value = e.value, i.value = 0;
 						},
@@ -860,66 +860,66 @@ function el({ all: e, customer: t, onClose: n }) {
 								ArrowDown: 1,
 								ArrowUp: -1
 							}[e.key];
-							if (t) i.value = (i.value + t + c.length) % Math.max(1, c.length);
-							else if (e.key === "Enter" && !e.isComposing) l(c[i.value]);
+							if (t) i.value = (i.value + t + l.length) % Math.max(1, l.length);
+							else if (e.key === "Enter" && !e.isComposing) u(l[i.value]);
 							else return;
 							e.preventDefault();
 						}
 					}),
-					B("kbd", { children: "Esc" })
+					C("kbd", { children: "Esc" })
 				]
 			}),
-			B("div", {
+			C("div", {
 				id: "commands",
 				ref: a,
 				role: "listbox",
-				"aria-label": H("commands.title"),
+				"aria-label": V("commands.title"),
 				class: "found",
-				children: [s.map(({ group: e, rows: n }) => B("div", {
+				children: [c.map(({ group: e, rows: n }) => C("div", {
 					role: "group",
 					"aria-labelledby": `group-${e}`,
-					children: [B("p", {
+					children: [C("p", {
 						id: `group-${e}`,
 						class: "group",
-						children: e === "here" ? H("commands.here", { name: t }) : H(`commands.${e}`)
+						children: e === "here" ? V("commands.here", { name: t }) : V(`commands.${e}`)
 					}), n.map((e) => {
-						let t = c.indexOf(e), { icon: n, key: r, label: a } = e;
-						return B("div", {
+						let t = l.indexOf(e), { icon: n, key: r, label: a } = e;
+						return C("div", {
 							id: `command-${t}`,
 							class: "command",
 							role: "option",
 							tabIndex: -1,
 							"aria-selected": t === i.value,
 							onPointerMove: () => i.value = t,
-							onClick: () => l(e),
+							onClick: () => u(e),
 							children: [
-								B(n, {}),
-								B("span", {
+								C(n, {}),
+								C("span", {
 									class: "grow cut",
 									dir: "auto",
 									children: a
 								}),
-								r && B("kbd", { children: Y(r) })
+								r && C("kbd", { children: Y(r) })
 							]
 						}, a);
 					})]
-				}, e)), c.length === 0 && B("p", {
+				}, e)), l.length === 0 && C("p", {
 					class: "group",
-					children: H("commands.none")
+					children: V("commands.none")
 				})]
 			}),
-			B("p", {
+			C("p", {
 				class: "how",
-				children: [B("span", { children: [
-					B("kbd", { children: "↑" }),
+				children: [C("span", { children: [
+					C("kbd", { children: "↑" }),
 					" ",
-					B("kbd", { children: "↓" }),
+					C("kbd", { children: "↓" }),
 					" ",
-					H("commands.choose")
-				] }), B("span", { children: [
-					B("kbd", { children: "Enter" }),
+					V("commands.choose")
+				] }), C("span", { children: [
+					C("kbd", { children: "Enter" }),
 					" ",
-					H("commands.do")
+					V("commands.do")
 				] })]
 			})
 		]
@@ -932,17 +932,17 @@ var Z = [
 	"filing",
 	"finished"
 ];
-function tl({ phase: e, since: t }) {
+function nl({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var nl = {
+var rl = {
 	waiting: (e, t) => Q(e.since ?? "~", t.since ?? "~"),
 	answered: (e, t) => Q(t.last?.at ?? "", e.last?.at ?? ""),
 	filing: (e, t) => Q(e.last?.at ?? "", t.last?.at ?? ""),
 	finished: (e, t) => Q(t.doneAt, e.doneAt)
 }, Q = (e, t) => e < t ? -1 : +(e > t);
-function rl(e) {
-	let t = (t) => e.filter(({ facts: e }) => tl(e) === t).sort((e, n) => nl[t](e.facts, n.facts)).map(({ session: e }) => e);
+function il(e) {
+	let t = (t) => e.filter(({ facts: e }) => nl(e) === t).sort((e, n) => rl[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -950,14 +950,14 @@ function rl(e) {
 		finished: t("finished")
 	};
 }
-function il(e) {
+function al(e) {
 	let t;
-	return O(() => {
+	return F(() => {
 		let n = e();
 		return t = t && Z.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function al(e, t) {
+function ol(e, t) {
 	let n = new Set(Z.flatMap((e) => t[e])), r = new Set(Z.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
@@ -967,220 +967,220 @@ function al(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var ol = 300;
-function sl({ one: e, isHere: t, brief: n, onOpen: r }) {
-	let { nick: i, last: a, since: o, phase: s, customer: c } = e.facts.value, { value: l } = e.unread, u = U(i), d = e.talk.writing.value.has(c), f = a?.by === e.facts.value.customer, p = I(() => !a || f ? a?.text ?? "" : cn(a.text), [a, f]), m = t || s === "done" ? "" : e.unsent, h = m || (d ? H("line.writes") : s === "taking" ? H("line.taking") : p), g = B("span", {
-		class: `last cut ${d ? "writes" : ""}`,
+var sl = 300;
+function cl({ one: e, isHere: t, brief: n, onOpen: i }) {
+	let { nick: a, last: o, since: s, phase: c, customer: l } = e.facts.value, { value: u } = e.unread, d = H(a), f = e.model.typists.value.has(l), p = o?.by === e.facts.value.customer, m = N(() => !o || p ? o?.text ?? "" : on(o.text), [o, p]), h = t || c === "done" ? "" : e.unsent, g = h || (f ? V("line.writes") : c === "taking" ? V("line.taking") : m), v = C("span", {
+		class: `last cut ${f ? "writes" : ""}`,
 		dir: "auto",
-		children: [m && B("b", {
+		children: [h && C("b", {
 			class: "draft",
-			children: [H("line.draft"), " "]
-		}), h]
-	}), _ = o && !n ? P(o) : 0;
-	return B("li", { children: B("button", {
+			children: [V("line.draft"), " "]
+		}), g]
+	}), b = s && !n ? _(s) : 0;
+	return C("li", { children: C("button", {
 		type: "button",
-		class: `line ${n ? "brief" : `tide ${_ >= ol ? "hot" : _ >= ol * 2 / 3 ? "warm" : ""}`} ${l ? "unread" : ""} ${t ? "here" : ""}`,
+		class: `line ${n ? "brief" : `tide ${b >= sl ? "hot" : b >= sl * 2 / 3 ? "warm" : ""}`} ${u ? "unread" : ""} ${t ? "here" : ""}`,
 		"aria-current": t ? "true" : void 0,
 		"data-session": e.session,
-		style: { "--t": _ / ol },
-		onClick: () => r(e.session),
+		style: { "--t": b / sl },
+		onClick: () => i(e.session),
 		children: [
-			B(v, {}),
-			B("span", {
+			C(r, {}),
+			C("span", {
 				class: "name",
 				children: [
-					B("b", {
+					C("b", {
 						class: "cut",
 						dir: "auto",
-						children: u
+						children: d
 					}),
-					l > 0 && B("span", {
+					u > 0 && C("span", {
 						class: "count",
-						children: [l, B("span", {
+						children: [u, C("span", {
 							class: "unseen",
-							children: [" ", H("line.unread", { count: l })]
+							children: [" ", V("line.unread", { count: u })]
 						})]
 					}),
-					n && g
+					n && v
 				]
 			}),
-			B("span", {
+			C("span", {
 				class: "time",
-				children: o && !n ? x(_) : a && B(cl, { at: a.at })
+				children: s && !n ? y(b) : o && C(ll, { at: o.at })
 			}),
-			!n && g
+			!n && v
 		]
 	}) });
 }
-function cl({ at: e }) {
-	let t = Math.floor(P(e) / 60);
-	return t < 1 ? B(E, { children: H("line.now") }) : t < 60 ? B(E, { children: H("line.minutes", { minutes: t }) }) : B(E, { children: rt(e, g.value) === 0 ? dr(e) : f(e, g.value) });
+function ll({ at: e }) {
+	let t = Math.floor(_(e) / 60);
+	return t < 1 ? C(I, { children: V("line.now") }) : t < 60 ? C(I, { children: V("line.minutes", { minutes: t }) }) : C(I, { children: p(e, L.value) === 0 ? it(e) : tt(e, L.value) });
 }
 // src/desk/list/Offer.tsx
-function ll({ offer: e, rings: t, onAccept: n, onDecline: r }) {
-	let { nick: i, service: a, queue: o, since: s, afterwards: c, agents: u = [], deadline: d, heard: f } = e, p = e.summary || e.first, m = Date.parse(d), h = Math.max(0, Math.ceil((m - g.value) / 1e3)), _ = U(i), ee = [a && k(a), A(o)].filter((e, t, n) => e && n.indexOf(e) === t), y = u.map(l).join(", "), b = B("span", {
+function ul({ offer: e, rings: n, onAccept: i, onDecline: a }) {
+	let { nick: o, service: s, queue: c, since: u, afterwards: d, agents: f = [], deadline: p, heard: m } = e, h = e.summary || e.first, g = Date.parse(p), v = Math.max(0, Math.ceil((g - L.value) / 1e3)), b = H(o), x = [s && j(s), M(c)].filter((e, t, n) => e && n.indexOf(e) === t), S = f.map(l).join(", "), ee = C("span", {
 		class: "left",
-		children: [h, B("span", {
+		children: [v, C("span", {
 			class: "unseen",
-			children: [" ", H("offer.left")]
+			children: [" ", V("offer.left")]
 		})]
-	}), te = B("div", {
+	}), w = C("div", {
 		class: "tide",
-		style: { "--t": (m - g.value) / Math.max(1, m - f) }
+		style: { "--t": (g - L.value) / Math.max(1, g - m) }
 	});
-	return t ? B("li", {
+	return n ? C("li", {
 		class: "offer rings",
 		"data-reservation": e.reservation,
 		children: [
-			B("div", {
+			C("div", {
 				class: "row",
-				children: [B("div", {
+				children: [C("div", {
 					class: "grow",
-					children: [B("b", {
+					children: [C("b", {
 						dir: "auto",
-						children: _
-					}), B("p", {
+						children: b
+					}), C("p", {
 						class: "row small-text soft",
-						children: [B(v, { size: "small" }), B("span", {
+						children: [C(r, { size: "small" }), C("span", {
 							class: "cut",
-							children: ee.join(", ")
+							children: x.join(", ")
 						})]
 					})]
-				}), b]
+				}), ee]
 			}),
-			p && B("p", {
+			h && C("p", {
 				class: "first",
 				dir: "auto",
-				title: p,
-				children: p
+				title: h,
+				children: h
 			}),
-			c && B("p", {
+			d && C("p", {
 				class: "small-text",
-				children: H("offer.afterwards")
+				children: V("offer.afterwards")
 			}),
-			!c && (s || y) && B("p", {
+			!d && (u || S) && C("p", {
 				class: "small-text soft",
 				children: [
-					s && H("offer.waits", { time: x(P(s)) }),
+					u && V("offer.waits", { time: y(_(u)) }),
 					" ",
-					y && H("offer.before", { names: C(y) })
+					S && V("offer.before", { names: t(S) })
 				]
 			}),
-			B("div", {
+			C("div", {
 				class: "row",
-				children: [B(M, {
-					main: !0,
+				children: [C(R, {
+					primary: !0,
 					class: "grow",
-					onClick: n,
+					onClick: i,
 					children: [
-						H("offer.accept"),
+						V("offer.accept"),
 						" ",
-						B("kbd", { children: Y("accept") })
+						C("kbd", { children: Y("accept") })
 					]
-				}), B(M, {
-					onClick: r,
-					children: H("offer.decline")
+				}), C(R, {
+					onClick: a,
+					children: V("offer.decline")
 				})]
 			}),
-			te
+			w
 		]
-	}) : B("li", {
+	}) : C("li", {
 		class: "offer brief",
 		"data-reservation": e.reservation,
 		children: [
-			B("b", {
+			C("b", {
 				class: "cut grow",
 				dir: "auto",
-				title: [ee.join(", "), p].filter(Boolean).join("\n"),
-				children: _
+				title: [x.join(", "), h].filter(Boolean).join("\n"),
+				children: b
 			}),
-			b,
-			B(M, {
-				low: !0,
-				"aria-label": H("offer.acceptWhom", { name: _ }),
-				onClick: n,
-				children: H("offer.accept")
+			ee,
+			C(R, {
+				small: !0,
+				"aria-label": V("offer.acceptWhom", { name: b }),
+				onClick: i,
+				children: V("offer.accept")
 			}),
-			B(M, {
+			C(R, {
 				bare: !0,
-				low: !0,
-				only: H("offer.declineWhom", { name: _ }),
-				icon: z,
-				onClick: r
+				small: !0,
+				iconLabel: V("offer.declineWhom", { name: b }),
+				icon: k,
+				onClick: a
 			}),
-			te
+			w
 		]
 	});
 }
 // src/desk/list/Lines.tsx
-var ul = 8e3, dl = {
+var dl = 8e3, eu = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function eu({ desk: e, onCommands: t, onOpen: n }) {
-	let { order: r, onPointer: i, onRest: a } = nu(e), { value: o } = e.offers;
-	return B("aside", {
+function tu({ desk: e, onCommands: n, onOpen: r }) {
+	let { order: i, onPointer: a, onRest: o } = ru(e), { value: s } = e.offers;
+	return C("aside", {
 		class: "lines",
-		"aria-label": H("list.title"),
+		"aria-label": V("list.title"),
 		children: [
-			B("h1", {
+			C("h1", {
 				class: "unseen",
-				children: H("list.title")
+				children: V("list.title")
 			}),
-			B(as, {
+			C(os, {
 				desk: e,
-				onCommands: t
+				onCommands: n
 			}),
-			B("p", {
+			C("p", {
 				class: "unseen",
 				role: "alert",
-				children: o[0] && H("notify.offer", { name: C(U(o[0].nick)) })
+				children: s[0] && V("notify.offer", { name: t(H(s[0].nick)) })
 			}),
-			B("ul", {
+			C("ul", {
 				class: "offers",
-				"aria-label": H("offer.title"),
-				children: o.map((t, n) => B(ll, {
+				"aria-label": V("offer.title"),
+				children: s.map((t, n) => C(ul, {
 					offer: t,
 					rings: n === 0,
 					onAccept: () => e.accept(t),
 					onDecline: () => e.decline(t)
 				}, t.reservation))
 			}),
-			B("div", {
+			C("div", {
 				class: "scroll",
-				onPointerMove: i,
-				onPointerLeave: a,
-				onFocusIn: i,
-				onFocusOut: a,
-				children: Z.map((t) => (t === "waiting" || r[t].length > 0) && B(tu, {
+				onPointerMove: a,
+				onPointerLeave: o,
+				onFocusIn: a,
+				onFocusOut: o,
+				children: Z.map((t) => (t === "waiting" || i[t].length > 0) && C(nu, {
 					part: t,
-					order: r,
+					order: i,
 					desk: e,
-					onOpen: n
+					onOpen: r
 				}, t))
 			})
 		]
 	});
 }
-function tu({ part: e, order: t, desk: n, onOpen: r }) {
+function nu({ part: e, order: t, desk: n, onOpen: r }) {
 	let i = `part-${e}`, { value: a } = n.conversations;
-	return B("section", {
+	return C("section", {
 		"aria-labelledby": i,
 		class: e,
-		children: [B("h2", { children: [
-			B("b", {
+		children: [C("h2", { children: [
+			C("b", {
 				id: i,
-				children: H(`list.${e}`)
+				children: V(`list.${e}`)
 			}),
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && B("span", { children: H(dl[e]) })
-		] }), B("ul", { children: t[e].map((t) => {
+			t[e].length > 1 && C("span", { children: V(eu[e]) })
+		] }), C("ul", { children: t[e].map((t) => {
 			let i = a.get(t);
-			return i ? B(sl, {
+			return i ? C(cl, {
 				one: i,
 				brief: e !== "waiting",
 				isHere: t === n.chosen.value,
@@ -1189,180 +1189,164 @@ function tu({ part: e, order: t, desk: n, onOpen: r }) {
 		}) })]
 	});
 }
-function nu(e) {
-	let t = D(!1), n = j(e.order.peek()), r = j(void 0), { value: i } = e.order;
-	n.current = t.value ? al(n.current, i) : i;
+function ru(e) {
+	let t = P(!1), n = O(e.order.peek()), r = O(void 0), { value: i } = e.order;
+	n.current = t.value ? ol(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
-	return R(() => a, []), {
+	return A(() => a, []), {
 		order: n.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, ul), t.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, dl), t.value = !0;
 		},
 		onRest: a
 	};
 }
 // src/desk/Status.tsx
-var ru = 2, iu = ({ frame: e }) => e.op === "send" || e.op === "note";
-function au({ desk: e }) {
-	let { value: t } = e.own, n = [...e.conversations.value.values()].reduce((e, { talk: t }) => e + t.outbox.value.filter(iu).length, 0), r = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ru);
-	return B(E, { children: [
-		t && B("span", { children: [
-			B("b", { children: t.busy ?? 0 }),
+var iu = 2, au = ({ frame: e }) => e.op === "send" || e.op === "note";
+function ou({ desk: e }) {
+	let { value: t } = e.own, n = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(au).length, 0), r = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, iu);
+	return C(I, { children: [
+		t && C("span", { children: [
+			C("b", { children: t.busy ?? 0 }),
 			" ",
-			H("status.room", { capacity: t.capacity ?? 0 })
+			V("status.room", { capacity: t.capacity ?? 0 })
 		] }),
-		r.map(({ queue: e, waiting: t, longest_since: n }) => B("span", { children: [
-			A(e),
+		r.map(({ queue: e, waiting: t, longest_since: n }) => C("span", { children: [
+			M(e),
 			":",
 			" ",
-			t ? H("status.line", {
+			t ? V("status.line", {
 				count: t,
-				time: n ? x(P(n)) : ""
-			}) : H("status.nobody")
+				time: n ? y(_(n)) : ""
+			}) : V("status.nobody")
 		] }, e)),
-		!at.value && B(E, { children: [n > 0 && B("span", { children: H("status.unsent", { count: n }) }), B("button", {
+		!f.value && C(I, { children: [n > 0 && C("span", { children: V("status.unsent", { count: n }) }), C("button", {
 			type: "button",
 			class: "keys",
-			onClick: () => e.line.check(),
-			children: H("status.try")
+			onClick: () => e.socket.probe(),
+			children: V("status.try")
 		})] }),
-		aa.value && K.value !== "off" && B("span", {
+		oa.value && K.value !== "off" && C("span", {
 			class: "mute",
-			children: H("status.mute")
+			children: V("status.mute")
 		})
 	] });
 }
 // src/desk/sheet/Empty.tsx
-function ou({ desk: e }) {
-	let t = e.own.value?.state === "ready", n = e.order.value.waiting[0], [r] = e.offers.value;
-	return r ? B("section", {
+function su({ desk: e }) {
+	let n = e.own.value?.state === "ready", r = e.order.value.waiting[0], [i] = e.offers.value;
+	return i ? C("section", {
 		class: "sheet wide",
-		"aria-label": H("empty.title"),
-		children: B("div", {
+		"aria-label": V("empty.title"),
+		children: C("div", {
 			class: "empty",
 			children: [
-				B(su, {}),
-				B("h2", { children: H("title.offer", { name: C(U(r.nick)) }) }),
-				B("p", { children: H("empty.offer", { key: Y("accept") }) })
+				C(cu, {}),
+				C("h2", { children: V("title.offer", { name: t(H(i.nick)) }) }),
+				C("p", { children: V("empty.offer", { key: Y("accept") }) })
 			]
 		})
-	}) : B("section", {
+	}) : C("section", {
 		class: "sheet wide",
-		"aria-label": H("empty.title"),
-		children: B("div", {
+		"aria-label": V("empty.title"),
+		children: C("div", {
 			class: "empty",
 			children: [
-				B(su, {}),
-				B("h2", { children: H(n ? "empty.some" : "empty.nobody") }),
-				B("p", { children: H(t ? "empty.ready" : "empty.notReady") }),
-				!t && e.own.value && B(M, {
-					main: !0,
+				C(cu, {}),
+				C("h2", { children: V(r ? "empty.some" : "empty.nobody") }),
+				C("p", { children: V(n ? "empty.ready" : "empty.notReady") }),
+				!n && e.own.value && C(R, {
+					primary: !0,
 					onClick: () => {
-						io(), e.go("ready");
+						ao(), e.go("ready");
 					},
-					children: H("own.go")
+					children: V("own.go")
 				})
 			]
 		})
 	});
 }
-var su = () => B("svg", {
+var cu = () => C("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
 	height: "190",
 	"aria-hidden": "true",
 	children: [
-		B("path", {
+		C("path", {
 			class: "sea",
 			d: "M20 20c20 0 20 5 40 5s20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5 20-5 40-5 20 5 40 5"
 		}),
-		B("path", {
+		C("path", {
 			class: "leaf",
 			d: "M159 121Q154 110 142 105Q148 117 159 121zM161 109Q172 109 182 98Q168 99 161 109zM163 96Q158 85 145 79Q151 92 163 96zM165 82Q177 81 186 70Q172 72 165 82zM165 67Q159 57 146 53Q154 65 165 67zM164 51Q175 48 182 35Q169 40 164 51zM161 33Q163 22 155 11Q154 25 161 33zM135 127Q126 122 116 127Q126 132 135 127zM125 111Q133 105 134 93Q125 100 125 111zM118 93Q111 85 99 85Q107 94 118 93zM115 73Q126 72 131 61Q120 64 115 73zM117 53Q124 45 121 34Q114 43 117 53zM186 128Q188 119 180 110Q178 122 186 128zM194 114Q204 117 214 109Q202 107 194 114zM199 97Q196 87 185 82Q189 94 199 97zM201 79Q211 78 216 67Q205 70 201 79zM198 60Q202 51 195 42Q192 53 198 60z"
 		}),
-		B("path", {
+		C("path", {
 			class: "rock",
 			d: "M108 186c-3-15 18-26 50-26 34 0 57 10 54 26z"
 		}),
-		B("path", {
+		C("path", {
 			class: "stem",
 			d: "M160 150C150 118 176 86 160 30M160 150C128 128 108 92 118 50M160 150C196 130 206 96 198 58"
 		}),
-		B("path", {
+		C("path", {
 			class: "stem",
 			d: "M160 150C156 160 136 156 126 172M160 150C160 162 148 162 145 178M160 150C164 160 184 156 194 172M160 150C160 162 172 162 175 178M160 150C161 162 159 168 160 180"
 		})
 	]
 });
 // src/desk/sheet/Done.tsx
-function cu({ desk: e, one: t, name: n, onFinish: r }) {
-	let { phase: i, disposition: a } = t.facts.value;
-	return i === "taking" ? B("p", {
+function lu({ desk: e, one: n, name: r, onFinish: i }) {
+	let { phase: a, disposition: o } = n.facts.value;
+	return a === "taking" ? C("p", {
 		class: "done",
-		children: H("done.taking", { name: C(n) })
-	}) : i === "wrap-up" ? B("div", {
+		children: V("done.taking", { name: t(r) })
+	}) : a === "wrap-up" ? C("div", {
 		class: "done row",
-		children: [B("span", {
+		children: [C("span", {
 			class: "grow",
-			children: H("done.file")
-		}), B(M, {
-			main: !0,
+			children: V("done.file")
+		}), C(R, {
+			primary: !0,
 			class: "fold",
-			onClick: r,
-			children: H("finish.go")
+			onClick: i,
+			children: V("finish.go")
 		})]
-	}) : B(lu, {
+	}) : C(uu, {
 		desk: e,
-		disposition: a,
-		session: t.session
+		disposition: o,
+		session: n.session
 	});
 }
-function lu({ desk: e, disposition: t, session: r }) {
-	let i = j(null);
-	R(() => {
-		document.activeElement === document.body && i.current?.querySelector("button")?.focus();
+function uu({ desk: e, disposition: r, session: i }) {
+	let a = O(null);
+	A(() => {
+		document.activeElement === document.body && a.current?.querySelector("button")?.focus();
 	}, []);
-	let a = e.conversations.value.get(e.order.value.waiting[0] ?? "");
-	return B("div", {
-		ref: i,
+	let o = e.conversations.value.get(e.order.value.waiting[0] ?? "");
+	return C("div", {
+		ref: a,
 		class: "done row",
 		children: [
-			B("span", {
+			C("span", {
 				class: "grow",
-				children: t ? H("done.as", { result: C(n(t)) }) : H("done.done")
+				children: r ? V("done.as", { result: t(n(r)) }) : V("done.done")
 			}),
-			a && B(M, {
-				main: !0,
-				onClick: () => e.choose(a.session),
-				children: H("done.next", { name: C(U(a.facts.value.nick)) })
+			o && C(R, {
+				primary: !0,
+				onClick: () => e.choose(o.session),
+				children: V("done.next", { name: t(H(o.facts.value.nick)) })
 			}),
-			B(M, {
-				onClick: () => e.close(r),
-				children: H("done.close")
+			C(R, {
+				onClick: () => e.close(i),
+				children: V("done.close")
 			})
 		]
 	});
 }
-// src/desk/sheet/More.tsx
-function uu({ one: e, isServing: t }) {
-	return B(y, {
-		label: H("more.title"),
-		icon: u,
-		children: [t && B(M, {
-			bare: !0,
-			onClick: () => e.talk.thread.post({ op: "close" }),
-			children: H("more.close")
-		}), B(M, {
-			bare: !0,
-			onClick: () => e.leave(),
-			children: H(t ? "more.leave" : "more.leaveCoaching")
-		})]
-	});
-}
-// src/desk/sheet/tell.ts
+// src/desk/sheet/describe.ts
 var du = (e, t) => {
 	switch (e.type) {
 		case "queued":
@@ -1370,77 +1354,93 @@ var du = (e, t) => {
 		case "away":
 		case "back":
 		case "stopped": return null;
-		case "joined": return e.party.role === "customer" ? null : w(e, t);
+		case "joined": return e.party.role === "customer" ? null : E(e, t);
 		case "assigned":
-		case "concluded": return e.agent === S.value?.agent ? null : w(e, t);
-		case "disposition": return w({
+		case "concluded": return e.agent === T.value?.agent ? null : E(e, t);
+		case "disposition": return E({
 			...e,
 			code: n(e.code)
 		}, t);
-		default: return w(e, t);
+		default: return E(e, t);
 	}
 };
-// src/desk/sheet/Past.tsx
-function ed({ one: e, past: t }) {
-	let n = D(null), r = D("");
-	return R(() => (ei(t.session, e.session).then((e) => n.value = e, (e) => r.value = e instanceof rn ? p(e.refusal) : String(e)), () => n.peek()?.erase()), [t.session]), B(E, { children: [B("p", {
-		class: "notice quiet",
-		children: [B("span", {
-			class: "grow",
-			children: H("past.title", {
-				service: k(t.service),
-				day: f(t.started)
-			})
-		}), B(M, {
-			low: !0,
-			onClick: () => e.past.value = null,
-			children: H("past.back")
+// src/desk/sheet/More.tsx
+function ed({ one: e, isServing: t }) {
+	return C(S, {
+		label: V("more.title"),
+		icon: ta,
+		children: [t && C(R, {
+			bare: !0,
+			onClick: () => e.model.thread.post({ op: "close" }),
+			children: V("more.close")
+		}), C(R, {
+			bare: !0,
+			onClick: () => e.leave(),
+			children: V(t ? "more.leave" : "more.leaveCoaching")
 		})]
-	}), n.value ? B(rr, {
-		talk: n.value,
-		tell: du,
-		author: dn,
-		whisper: (e, t) => ni(e.event, t)
-	}) : B("p", {
+	});
+}
+// src/desk/sheet/Past.tsx
+function td({ one: e, past: t }) {
+	let n = P(null), r = P("");
+	return A(() => (ur(t.session, e.session).then((e) => n.value = e, (e) => r.value = e instanceof ie ? B(e.details) : String(e)), () => n.peek()?.dispose()), [t.session]), C(I, { children: [C("p", {
+		class: "notice quiet",
+		children: [C("span", {
+			class: "grow",
+			children: V("past.title", {
+				service: j(t.service),
+				day: tt(t.started)
+			})
+		}), C(R, {
+			small: !0,
+			onClick: () => e.past.value = null,
+			children: V("past.back")
+		})]
+	}), n.value ? C(dt, {
+		model: n.value,
+		describe: du,
+		author: un,
+		whisper: (e, t) => ei(e.event, t)
+	}) : C("p", {
 		class: "roll waits",
 		role: "status",
-		children: r.value || H("past.loads")
+		children: r.value || V("past.loads")
 	})] });
 }
 // src/desk/responses/Attached.tsx
-var td = (e) => JSON.parse(e);
-function nd({ name: e }) {
-	return B("p", {
+var nd = (e) => JSON.parse(e);
+function rd({ name: e }) {
+	return C("p", {
 		class: "row grow",
-		children: [B(de, {}), B("span", {
+		children: [C(sn, {}), C("span", {
 			class: "cut",
 			dir: "auto",
 			children: e
 		})]
 	});
 }
-function rd({ file: e }) {
-	return e.value ? B("div", {
+function id({ file: e }) {
+	return e.value ? C("div", {
 		class: "row attached",
-		children: [B(nd, { name: td(e.value)[1] }), B(M, {
+		children: [C(rd, { name: nd(e.value)[1] }), C(R, {
 			bare: !0,
-			low: !0,
-			only: H("responses.noFile"),
-			icon: z,
+			small: !0,
+			iconLabel: V("responses.noFile"),
+			icon: k,
 			onClick: () => e.value = ""
 		})]
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var id = {
+var ad = {
 	choices: 5,
 	letters: 24
 };
-function ad(e, t) {
+function od(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= id.choices && n.every((e) => e.length <= id.letters) ? "quick_replies" : "list",
+		type: n.length <= ad.choices && n.every((e) => e.length <= ad.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -1448,17 +1448,17 @@ function ad(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function od({ shown: e, lines: t, isOpen: n }) {
-	let r = ad(e.value, t.value);
-	return !r && !n.value ? null : B("div", {
+function sd({ shown: e, lines: t, isOpen: n }) {
+	let r = od(e.value, t.value);
+	return !r && !n.value ? null : C("div", {
 		class: "beside",
-		children: [e.value && r ? B(lr, { content: r }) : B("textarea", {
+		children: [e.value && r ? C(lr, { content: r }) : C("textarea", {
 			name: "choices",
 			class: "field",
 			dir: "auto",
 			rows: 3,
-			"aria-label": H("choices.lines"),
-			placeholder: H("choices.lines"),
+			"aria-label": V("choices.lines"),
+			placeholder: V("choices.lines"),
 			value: t.value,
 			ref: (e) => {
 				e && !t.peek() && e.focus();
@@ -1466,11 +1466,11 @@ function od({ shown: e, lines: t, isOpen: n }) {
 			onInput: ({ currentTarget: e }) => {
 				t.value = e.value;
 			}
-		}), B(M, {
+		}), C(R, {
 			bare: !0,
-			low: !0,
-			only: H("choices.drop"),
-			icon: z,
+			small: !0,
+			iconLabel: V("choices.drop"),
+			icon: k,
 			onClick: () => {
 				e.value = "", t.value = "", n.value = !1;
 			}
@@ -1479,19 +1479,19 @@ function od({ shown: e, lines: t, isOpen: n }) {
 }
 // src/desk/responses/Responses.tsx
 var $ = "responses";
-function sd({ finder: e, customer: t, onTake: n }) {
-	let r = j(null), i = e.found.value, a = e.at.value;
-	if (R(() => r.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a]), !i) return null;
+function cd({ finder: e, customer: t, onTake: n }) {
+	let r = O(null), i = e.found.value, a = e.at.value;
+	if (A(() => r.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [a]), !i) return null;
 	let o = i[a];
-	return B("div", {
+	return C("div", {
 		class: "responses",
-		children: [B("div", {
+		children: [C("div", {
 			id: $,
 			ref: r,
 			role: "listbox",
-			"aria-label": H("responses.title"),
+			"aria-label": V("responses.title"),
 			class: "found",
-			children: [i.map((t, r) => B("div", {
+			children: [i.map((t, r) => C("div", {
 				id: `${$}-${r}`,
 				class: "response",
 				role: "option",
@@ -1500,68 +1500,68 @@ function sd({ finder: e, customer: t, onTake: n }) {
 				onPointerMove: () => e.at.value = r,
 				onPointerDown: (e) => e.preventDefault(),
 				onClick: n,
-				children: [B("b", {
+				children: [C("b", {
 					class: "cut",
 					dir: "auto",
 					children: t.shortcut ?? t.name
-				}), B("span", {
+				}), C("span", {
 					class: "cut soft",
 					dir: "auto",
 					children: t.text
 				})]
-			}, t.name)), !i.length && B("p", {
+			}, t.name)), !i.length && C("p", {
 				class: "soft",
-				children: H("responses.none")
+				children: V("responses.none")
 			})]
-		}), o && B(cd, {
+		}), o && C(ld, {
 			one: o,
 			customer: t
 		})]
 	});
 }
-function cd({ one: { text: e, content: t, file: n }, customer: r }) {
-	return B("div", {
+function ld({ one: { text: e, content: t, file: n }, customer: r }) {
+	return C("div", {
 		class: "preview",
 		children: [
-			B("p", {
+			C("p", {
 				class: "small-text soft",
-				children: H("responses.seen", { name: r })
+				children: V("responses.seen", { name: r })
 			}),
-			B("div", {
+			C("div", {
 				class: "message mine last",
-				children: B("div", {
+				children: C("div", {
 					class: "what",
 					children: [
-						B(ln, {
-							text: t ? ct(e, t) : e,
+						C(cn, {
+							text: t ? ot(e, t) : e,
 							markdown: !0
 						}),
-						t && B(lr, { content: t }),
-						n && B(nd, { name: n })
+						t && C(lr, { content: t }),
+						n && C(rd, { name: n })
 					]
 				})
 			}),
-			B("p", {
+			C("p", {
 				class: "small-text soft how",
 				children: [
-					B("kbd", { children: "↑" }),
+					C("kbd", { children: "↑" }),
 					" ",
-					B("kbd", { children: "↓" }),
+					C("kbd", { children: "↓" }),
 					" ",
-					H("commands.choose"),
+					V("commands.choose"),
 					" ",
-					B("kbd", { children: "Enter" }),
+					C("kbd", { children: "Enter" }),
 					" ",
-					H("responses.take")
+					V("responses.take")
 				]
 			})
 		]
 	});
 }
 // src/desk/responses/finder.ts
-var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.replace(/\/[^\n/]*$/, () => t), dd = class {
+var ud = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, dd = (e, t) => e.replace(/\/[^\n/]*$/, () => t), ef = class {
 	constructor(e) {
-		F(this, "found", N(null)), F(this, "at", N(0)), F(this, "session", void 0), F(this, "typed", null), F(this, "answer", Promise.resolve()), this.session = e;
+		g(this, "found", D(null)), g(this, "at", D(0)), g(this, "session", void 0), g(this, "typed", null), g(this, "answer", Promise.resolve()), this.session = e;
 	}
 	look(e) {
 		e !== this.typed && (this.typed = e, this.at.value = 0, e === null ? this.found.value = null : this.answer = this.ask(e));
@@ -1574,25 +1574,28 @@ var ld = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ud = (e, t) => e.r
 		return await this.answer, this.found.value?.[this.at.value];
 	}
 	async ask(e) {
-		let t = `v1/responses?session=${this.session}&q=${encodeURIComponent(e)}`, { responses: n } = await L("GET", t, { token: S.peek()?.token ?? "" }).catch(() => ({ responses: [] }));
-		e === this.typed && (this.found.value = n);
+		let { responses: t } = await rt("GET /v1/responses", { query: {
+			session: this.session,
+			q: e
+		} }).catch(() => ({ responses: [] }));
+		e === this.typed && (this.found.value = t);
 	}
 };
 // src/desk/responses/search.ts
-function ef(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = I(() => new dd(e), [e]), o = i ? ld(t.value) : null;
-	return R(() => a.look(o), [a, o]), I(() => {
+function tf(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = N(() => new ef(e), [e]), o = i ? ud(t.value) : null;
+	return A(() => a.look(o), [a, o]), N(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(ld(t.peek()));
+			e = !0, a.look(ud(t.peek()));
 			let i = await a.take();
-			i && (t.value = ud(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = dd(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || ld(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || ud(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
@@ -1612,126 +1615,126 @@ function ef(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function tf({ desk: e, one: t, name: n }) {
-	let { audience: r } = t.facts.value, i = r !== "all", a = i ? "staff" : t.to.value, o = a === "staff", s = C(n), c = D(!1), l = t.draft(a), [u, d, f] = [
-		t.draft("content"),
-		t.draft("choices"),
-		t.draft("file")
-	], { finder: p, take: m, onKey: g } = ef(t.session, {
-		text: l,
-		shown: u,
-		file: f,
-		isOn: !o
-	}), _ = p.found.value;
-	return B("div", {
+function nf({ desk: e, one: n, name: r }) {
+	let { audience: i } = n.facts.value, a = i !== "all", o = a ? "staff" : n.to.value, s = o === "staff", c = t(r), l = P(!1), u = n.draft(o), [d, f, p] = [
+		n.draft("content"),
+		n.draft("choices"),
+		n.draft("file")
+	], { finder: m, take: h, onKey: g } = tf(n.session, {
+		text: u,
+		shown: d,
+		file: p,
+		isOn: !s
+	}), _ = m.found.value;
+	return C("div", {
 		class: "writes",
-		children: [_ && B(sd, {
-			finder: p,
-			customer: s,
-			onTake: () => void m()
-		}), B(ut, {
+		children: [_ && C(cd, {
+			finder: m,
+			customer: c,
+			onTake: () => void h()
+		}), C(lt, {
 			id: "write",
-			class: o ? "whispers" : "",
-			draft: l,
+			class: s ? "whispers" : "",
+			draft: u,
 			onKey: g,
 			list: _?.length ? {
 				id: $,
-				row: `${$}-${p.at.value}`
+				row: `${$}-${m.at.value}`
 			} : void 0,
 			focus: e.wantsToWrite,
-			hint: o ? H("write.whisperHint", { name: s }) : h("write.hint"),
+			hint: s ? V("write.whisperHint", { name: c }) : nt("write.hint"),
 			onSend: (e) => {
-				t.fresh.value = void 0;
-				let n = o ? void 0 : ad(u.value, d.value);
-				t.talk.say(function(e, t) {
-					return !t || !["quick_replies", "list"].includes(t.type) || ct(e, t) !== e ? e : `${e}
-${si(t.items.map(({ title: e = "" }) => e))}`;
-				}(e, n), {
-					audience: a,
-					...n ? { content: n } : {}
-				}), o || (f.value && t.talk.files?.addOfResponse(...td(f.value)), f.value = "", u.value = "", d.value = "", c.value = !1);
+				n.fresh.value = void 0;
+				let t = s ? void 0 : od(d.value, f.value);
+				n.model.send(function(e, t) {
+					return !t || !["quick_replies", "list"].includes(t.type) || ot(e, t) !== e ? e : `${e}
+${oi(t.items.map(({ title: e = "" }) => e))}`;
+				}(e, t), {
+					audience: o,
+					...t ? { content: t } : {}
+				}), s || (p.value && n.model.files?.addFromResponse(...nd(p.value)), p.value = "", d.value = "", f.value = "", l.value = !1);
 			},
-			onTyping: (n) => {
-				o || e.line.send({
+			onTyping: (t) => {
+				s || e.socket.send({
 					op: "typing",
-					session: t.session,
-					on: n
+					session: n.session,
+					on: t
 				});
 			},
-			before: B("div", {
+			before: C("div", {
 				class: "row",
 				children: [
-					B("fieldset", {
+					C("fieldset", {
 						class: "switch",
 						children: [
-							B("legend", {
+							C("legend", {
 								class: "unseen",
-								children: H("write.to")
+								children: V("write.to")
 							}),
-							!i && B(nf, {
-								one: t,
+							!a && C(rf, {
+								one: n,
 								to: "all",
-								label: H("write.toCustomer", { name: s })
+								label: V("write.toCustomer", { name: c })
 							}),
-							B(nf, {
-								one: t,
+							C(rf, {
+								one: n,
 								to: "staff",
-								label: H("write.toColleagues"),
-								isOnly: i
+								label: V("write.toColleagues"),
+								isOnly: a
 							})
 						]
 					}),
-					B("span", { class: "grow" }),
-					o && B("span", {
+					C("span", { class: "grow" }),
+					s && C("span", {
 						class: "small-text soft cut",
-						children: H("write.unseen", { name: s })
+						children: V("write.unseen", { name: c })
 					})
 				]
 			}),
-			after: B(E, { children: [
-				!o && B(od, {
-					shown: u,
-					lines: d,
-					isOpen: c
+			after: C(I, { children: [
+				!s && C(sd, {
+					shown: d,
+					lines: f,
+					isOpen: l
 				}),
-				!o && B(rd, { file: f }),
-				B("div", {
+				!s && C(id, { file: p }),
+				C("div", {
 					class: "row",
 					children: [
-						B(an, {
-							talk: t.talk,
-							audience: a,
+						C(rn, {
+							model: n.model,
+							audience: o,
 							low: !0
 						}),
-						!o && B(E, { children: [B(M, {
+						!s && C(I, { children: [C(R, {
 							bare: !0,
-							low: !0,
-							icon: oe,
+							small: !0,
+							icon: le,
 							onClick: () => {
-								_ || (l.value += l.value ? "\n/" : "/"), document.getElementById("write")?.focus();
+								_ || (u.value += u.value ? "\n/" : "/"), document.getElementById("write")?.focus();
 							},
-							children: H("responses.open")
-						}), B(M, {
+							children: V("responses.open")
+						}), C(R, {
 							bare: !0,
-							low: !0,
-							only: H("choices.open"),
-							icon: tt,
-							"aria-pressed": c.value,
-							onClick: () => c.value = !c.value
+							small: !0,
+							iconLabel: V("choices.open"),
+							icon: si,
+							"aria-pressed": l.value,
+							onClick: () => l.value = !l.value
 						})] }),
-						B("span", {
+						C("span", {
 							class: "grow small-text soft cut key-hint",
-							children: H(o ? "write.back" : "write.how", { key: Y("whisper") })
+							children: V(s ? "write.back" : "write.how", { key: Y("whisper") })
 						}),
-						B(M, {
+						C(R, {
 							type: "submit",
-							main: !0,
-							low: !0,
+							primary: !0,
+							small: !0,
 							class: "send",
 							children: [
-								o ? H("write.whisper") : h("write.send"),
+								s ? V("write.whisper") : nt("write.send"),
 								" ",
-								B(ne, { turn: !0 })
+								C(li, { mirror: !0 })
 							]
 						})
 					]
@@ -1740,255 +1743,258 @@ ${si(t.items.map(({ title: e = "" }) => e))}`;
 		})]
 	});
 }
-function nf({ one: e, to: t, label: n, isOnly: r }) {
-	return B("label", { children: [
-		B("input", {
+function rf({ one: e, to: t, label: n, isOnly: r }) {
+	return C("label", { children: [
+		C("input", {
 			type: "radio",
 			name: "audience",
 			value: t,
 			checked: r || e.to.value === t,
 			onChange: () => e.to.value = t
 		}),
-		t === "staff" && B(li, { size: "small" }),
-		B("span", {
+		t === "staff" && C(ln, { size: "small" }),
+		C("span", {
 			class: "cut",
 			children: n
 		})
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var rf = {
+var af = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
 	close: "more.close",
 	note: "notes.title"
 };
-function af({ desk: e, one: t, onList: n, onPerson: i }) {
-	let { talk: a } = t, { nick: o, service: s, queue: c, phase: l, audience: u } = t.facts.value, d = U(o), f = l === "open" && u === "all", m = e.order.value.waiting.length, h = [s && k(s), c && A(c)].filter((e, t, n) => e && n.indexOf(e) === t);
-	return B("section", {
+function of({ desk: e, one: t, onList: n, onPerson: r }) {
+	let { model: i } = t, { nick: a, service: o, queue: s, phase: l, audience: u } = t.facts.value, d = H(a), f = l === "open" && u === "all", p = e.order.value.waiting.length, m = [o && j(o), s && M(s)].filter((e, t, n) => e && n.indexOf(e) === t);
+	return C("section", {
 		class: "sheet",
-		"aria-label": H("sheet.title", { name: d }),
+		"aria-label": V("sheet.title", { name: d }),
 		children: [
-			B("header", { children: [
-				B(M, {
+			C("header", { children: [
+				C(R, {
 					bare: !0,
-					low: !0,
+					small: !0,
 					class: "back",
-					"aria-label": H("sheet.back", { count: m }),
+					"aria-label": V("sheet.back", { count: p }),
 					onClick: n,
 					children: [
-						B(r, { class: "back-arrow" }),
+						C(se, { class: "back-arrow" }),
 						" ",
-						m || ""
+						p || ""
 					]
 				}),
-				B("h2", {
+				C("h2", {
 					class: "cut",
 					dir: "auto",
 					children: d
 				}),
-				B("span", {
+				C("span", {
 					class: "soft cut grow",
-					children: h.join(", ")
+					children: m.join(", ")
 				}),
-				f && B(us, { one: t }),
-				l === "open" && B(uu, {
+				f && C(ds, { one: t }),
+				l === "open" && C(ed, {
 					one: t,
 					isServing: f
 				}),
-				B(M, {
-					low: !0,
+				C(R, {
+					small: !0,
 					class: "fold",
-					icon: tr,
-					onClick: i,
-					children: H("person.title")
+					icon: c,
+					onClick: r,
+					children: V("person.title")
 				})
 			] }),
-			t.past.value ? B(ed, {
+			t.past.value ? C(td, {
 				one: t,
 				past: t.past.value
-			}) : B(rr, {
-				talk: a,
-				tell: du,
-				author: dn,
-				whisper: (e, t) => ni(e.event, t),
-				original: cr,
+			}) : C(dt, {
+				model: i,
+				describe: du,
+				author: un,
+				whisper: (e, t) => ei(e.event, t),
+				original: sr,
 				unread: t.fresh.value,
 				children: [
-					B(dt, { talk: a }),
-					B(ai, {
-						talk: a,
-						explain: p,
-						nameOfWrite: ({ frame: e }) => rf[e.op] ? H(rf[e.op]) : e.op,
-						onTakeBack: (e, n) => t.writeAgain(e, n),
-						acts: (e) => B(sf, {
+					C(rr, { model: i }),
+					C(ri, {
+						model: i,
+						explain: B,
+						describeWrite: ({ frame: e }) => af[e.op] ? V(af[e.op]) : e.op,
+						onEdit: (e, n) => t.writeAgain(e, n),
+						actions: (e) => C(cf, {
 							one: t,
 							entry: e
 						})
 					}),
-					B(tn, { talk: a })
+					C(tn, { model: i })
 				]
 			}),
-			B(cf, { one: t }),
-			l === "open" ? B(tf, {
+			C(lf, { one: t }),
+			l === "open" ? C(nf, {
 				desk: e,
 				one: t,
 				name: d
-			}) : B(cu, {
+			}) : C(lu, {
 				desk: e,
 				one: t,
 				name: d,
-				onFinish: i
+				onFinish: r
 			})
 		]
 	});
 }
-var of = [
+var sf = [
 	410,
 	413,
 	422
 ];
-function sf({ one: e, entry: t }) {
+function cf({ one: e, entry: t }) {
 	let { state: n, tried: r, frame: i, refusal: a } = t;
-	return i.op === "send" ? n === "refused" && !of.includes(a?.status ?? 0) ? B(M, {
-		low: !0,
-		onClick: () => e.talk.sayAgain(t),
-		children: H("pending.again")
-	}) : n !== "sending" || r ? null : B(M, {
+	return i.op === "send" ? n === "refused" && !sf.includes(a?.status ?? 0) ? C(R, {
+		small: !0,
+		onClick: () => e.model.resend(t),
+		children: V("pending.again")
+	}) : n !== "sending" || r ? null : C(R, {
 		bare: !0,
-		low: !0,
-		onClick: () => e.writeAgain(e.talk.takeBack(t), t),
-		children: H("pending.back")
+		small: !0,
+		onClick: () => e.writeAgain(e.model.withdraw(t), t),
+		children: V("pending.back")
 	}) : null;
 }
-function cf({ one: e }) {
-	let { closesAt: t, phase: n, here: r, customer: i, nick: a } = e.facts.value, o = t ? Math.max(0, (Date.parse(t) - g.value) / 1e3) : 0;
-	return at.value ? n === "open" ? t ? B("p", {
+function lf({ one: e }) {
+	let { closesAt: n, phase: r, here: i, customer: a, nick: o } = e.facts.value, s = n ? Math.max(0, (Date.parse(n) - L.value) / 1e3) : 0;
+	return f.value ? r === "open" ? n ? C("p", {
 		class: "notice",
-		children: H("sheet.closes", { time: x(o) })
-	}) : r.get(i)?.away ? B("p", {
+		children: V("sheet.closes", { time: y(s) })
+	}) : i.get(a)?.away ? C("p", {
 		class: "notice quiet",
-		children: [B(li, {}), H("sheet.away", { name: C(U(a)) })]
-	}) : null : null : B("p", {
+		children: [C(ln, {}), V("sheet.away", { name: t(H(o)) })]
+	}) : null : null : C("p", {
 		class: "notice",
 		role: "status",
-		children: [B(c, {}), B("span", { children: [
-			B("b", { children: H("lost.since", { time: it(nt.value) }) }),
+		children: [C(ut, {}), C("span", { children: [
+			C("b", { children: V("lost.since", { time: ue(et.value) }) }),
 			" ",
-			H("lost.writeOn")
+			V("lost.writeOn")
 		] })]
 	});
 }
 // src/desk/state/past.ts
-var lf = () => S.peek()?.token ?? "", uf = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+var uf = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
 async function df(e, t) {
-	let { records: n } = await L("GET", `v1/records?through=${e}&limit=50`, { token: lf() });
+	let { records: n } = await rt("GET /v1/records", { query: {
+		through: e,
+		limit: 50
+	} });
 	return n.filter((n) => n.session !== e && uf(t, n));
 }
 // src/desk/side/Earlier.tsx
 var ep = 5;
 function tp({ one: e }) {
-	let t = D([]), r = D(!1), { session: i } = e;
-	if (ii(() => {
+	let t = P([]), i = P(!1), { session: a } = e;
+	if (dr(() => {
 		let { contact: n, identity: r } = e.facts.value;
-		!s.value || !r && Object.keys(n).every((e) => e === "name") || t.peek().length || df(i, {
+		!s.value || !r && Object.keys(n).every((e) => e === "name") || t.peek().length || df(a, {
 			contact: n,
 			identity: r
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let a = r.value ? t.value : t.value.slice(0, ep);
-	return B("section", { children: [
-		B("h2", { children: [
-			H("earlier.title"),
+	let o = i.value ? t.value : t.value.slice(0, ep);
+	return C("section", { children: [
+		C("h2", { children: [
+			V("earlier.title"),
 			" ",
-			B("span", {
+			C("span", {
 				class: "small-text soft",
 				children: t.value.length
 			})
 		] }),
-		B("ul", {
+		C("ul", {
 			class: "past",
-			children: a.map((t) => B("li", { children: B("button", {
+			children: o.map((t) => C("li", { children: C("button", {
 				type: "button",
 				"aria-current": e.past.value?.session === t.session ? "true" : void 0,
 				onClick: () => e.past.value = t,
 				children: [
-					B(v, { size: "small" }),
-					B("span", {
+					C(r, { size: "small" }),
+					C("span", {
 						class: "cut",
-						children: [k(t.service), t.disposition && n(t.disposition)].filter(Boolean).join(", ")
+						children: [j(t.service), t.disposition && n(t.disposition)].filter(Boolean).join(", ")
 					}),
-					B("time", {
+					C("time", {
 						dateTime: t.started,
-						children: f(t.started)
+						children: tt(t.started)
 					})
 				]
 			}) }, t.session))
 		}),
-		a.length < t.value.length && B(M, {
+		o.length < t.value.length && C(R, {
 			bare: !0,
-			low: !0,
-			onClick: () => r.value = !0,
-			children: H("earlier.all", { count: t.value.length })
+			small: !0,
+			onClick: () => i.value = !0,
+			children: V("earlier.all", { count: t.value.length })
 		})
 	] });
 }
 // src/desk/side/Notes.tsx
-var np = ({ by: e, by_staff: t }, { talk: n }) => n.isMine(e) ? H("people.you") : n.party(e)?.nick || (t ? l(t) : "");
+var np = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? V("people.you") : n.party(e)?.nick || (t ? l(t) : "");
 function rp({ one: e }) {
-	let { notes: t, phase: n } = e.facts.value, r = D(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
-	return !a && t.length === 0 ? null : B("section", { children: [
-		B("h2", { children: [H("notes.title"), a && !r.value && B(M, {
+	let { notes: t, phase: n } = e.facts.value, r = P(!1), i = e.draft("note"), a = n === "open" || n === "wrap-up";
+	return !a && t.length === 0 ? null : C("section", { children: [
+		C("h2", { children: [V("notes.title"), a && !r.value && C(R, {
 			bare: !0,
-			low: !0,
-			icon: ie,
+			small: !0,
+			icon: di,
 			onClick: () => r.value = !0,
-			children: H("notes.add")
+			children: V("notes.add")
 		})] }),
-		t.map((t) => B("div", {
+		t.map((t) => C("div", {
 			class: "saved-note",
-			children: [B(ln, {
+			children: [C(cn, {
 				text: t.text,
 				markdown: !0
-			}), B("span", {
+			}), C("span", {
 				class: "small-text soft",
 				children: [
 					np(t, e),
 					" ",
-					dr(t.at)
+					it(t.at)
 				]
 			})]
 		}, t.seq)),
-		r.value && B("form", {
+		r.value && C("form", {
 			class: "new-note",
 			onSubmit: (t) => {
-				t.preventDefault(), i.value.trim() && e.talk.thread.post({
+				t.preventDefault(), i.value.trim() && e.model.thread.post({
 					op: "note",
 					text: i.value.trim()
 				}), i.value = "", r.value = !1;
 			},
-			children: [B("textarea", {
+			children: [C("textarea", {
 				class: "field",
 				rows: 2,
 				dir: "auto",
-				"aria-label": H("notes.text"),
+				"aria-label": V("notes.text"),
 				value: i.value,
 				ref: (e) => e?.focus(),
 				onInput: ({ currentTarget: e }) => i.value = e.value
-			}), B("div", {
+			}), C("div", {
 				class: "row",
-				children: [B(M, {
+				children: [C(R, {
 					type: "submit",
-					low: !0,
-					children: H("notes.save")
-				}), B(M, {
+					small: !0,
+					children: V("notes.save")
+				}), C(R, {
 					bare: !0,
-					low: !0,
+					small: !0,
 					onClick: () => r.value = !1,
-					children: H("notes.later")
+					children: V("notes.later")
 				})]
 			})]
 		})
@@ -1997,22 +2003,22 @@ function rp({ one: e }) {
 // src/desk/side/People.tsx
 function ip({ one: e }) {
 	let { here: t, me: n } = e.facts.value, r = [...t.values()].filter(({ role: e }) => e !== "flow");
-	return r.length === 0 ? null : B("section", { children: [B("h2", { children: H("people.title") }), B("ul", {
+	return r.length === 0 ? null : C("section", { children: [C("h2", { children: V("people.title") }), C("ul", {
 		class: "people",
-		children: r.map((t) => B("li", {
+		children: r.map((t) => C("li", {
 			class: ap(t) ? "unseen-by-customer" : "",
 			children: [
-				B(oi, {
+				C(or, {
 					name: t.nick ?? "",
-					ours: t.party === n,
-					...t.role === "bot" ? { icon: ar } : {}
+					highlighted: t.party === n,
+					...t.role === "bot" ? { icon: ti } : {}
 				}),
-				B("span", {
+				C("span", {
 					class: "grow cut",
 					dir: "auto",
-					children: t.party === n ? H("people.you") : U(t.nick)
+					children: t.party === n ? V("people.you") : H(t.nick)
 				}),
-				B("span", {
+				C("span", {
 					class: "small-text soft",
 					children: op(t, e)
 				})
@@ -2022,7 +2028,7 @@ function ip({ one: e }) {
 }
 var ap = ({ audience: e = "all" }) => e !== "all";
 function op(e, t) {
-	return e.away ? H("people.away") : t.talk.writing.value.has(e.party) ? H("people.writes") : e.audience === "supervisors" ? H("people.watches") : ap(e) ? H("people.coaches") : e.role === "customer" ? H("people.customer") : e.party === t.facts.value.me ? H("people.youAnswer") : H(e.role === "bot" ? "people.bot" : "people.answers");
+	return e.away ? V("people.away") : t.model.typists.value.has(e.party) ? V("people.writes") : e.audience === "supervisors" ? V("people.watches") : ap(e) ? V("people.coaches") : e.role === "customer" ? V("people.customer") : e.party === t.facts.value.me ? V("people.youAnswer") : V(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Person.tsx
 var sp = {
@@ -2034,63 +2040,63 @@ var sp = {
 };
 function cp(e) {
 	let t = e.replace(/^(customer|staff|system)\./, "");
-	if (Object.hasOwn(sp, t)) return H(sp[t]);
+	if (Object.hasOwn(sp, t)) return V(sp[t]);
 	let n = t.replace(/[._-]+/g, " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
 function lp({ one: e }) {
-	let { nick: t, identity: n, contact: r, data: i } = e.facts.value, a = U(t), o = [...Object.entries(r).filter(([e, n]) => e !== "name" || n !== t), ...Object.entries(i)];
-	return B("section", { children: [B("div", {
+	let { nick: n, identity: r, contact: i, data: a } = e.facts.value, o = H(n), s = [...Object.entries(i).filter(([e, t]) => e !== "name" || t !== n), ...Object.entries(a)];
+	return C("section", { children: [C("div", {
 		class: "row who",
-		children: [B(oi, {
-			name: a,
+		children: [C(or, {
+			name: o,
 			class: "big"
-		}), B("div", {
+		}), C("div", {
 			class: "grow",
-			children: [B("h2", {
+			children: [C("h2", {
 				dir: "auto",
-				children: a
-			}), B("p", {
+				children: o
+			}), C("p", {
 				class: "small-text soft row",
-				children: [n ? B(nr, {
+				children: [r ? C(nr, {
 					size: "small",
 					class: "proved"
-				}) : B(tr, { size: "small" }), B("span", {
+				}) : C(c, { size: "small" }), C("span", {
 					class: "cut",
-					children: n ? H("person.proved", { identity: C(n) }) : H("person.said")
+					children: r ? V("person.proved", { identity: t(r) }) : V("person.said")
 				})]
 			})]
 		})]
-	}), o.length > 0 && B("dl", {
+	}), s.length > 0 && C("dl", {
 		class: "facts",
-		children: o.map(([e, t]) => B("div", { children: [B("dt", { children: cp(e) }), B("dd", {
+		children: s.map(([e, t]) => C("div", { children: [C("dt", { children: cp(e) }), C("dd", {
 			class: e === "system.summary" ? "" : "cut",
 			dir: "auto",
 			title: t,
-			children: /(^|\.)language$/.test(e) ? _(t) : B(ir, { text: t })
+			children: /(^|\.)language$/.test(e) ? v(t) : C(ir, { text: t })
 		})] }, e))
 	})] });
 }
 // src/desk/side/Side.tsx
 function up({ one: e, isOpen: t, onClose: n }) {
 	let { phase: r, audience: i } = e.facts.value;
-	return B("aside", {
+	return C("aside", {
 		class: `side ${t ? "open" : ""}`,
-		"aria-label": H("person.title"),
+		"aria-label": V("person.title"),
 		children: [
-			B(M, {
+			C(R, {
 				bare: !0,
-				low: !0,
+				small: !0,
 				class: "fold",
-				icon: z,
-				only: H("person.close"),
+				icon: k,
+				iconLabel: V("person.close"),
 				onClick: n
 			}),
-			B(lp, { one: e }),
-			B(tp, { one: e }, e.session),
-			B(rp, { one: e }),
-			B(ip, { one: e }),
-			i === "all" && B(ds, {
+			C(lp, { one: e }),
+			C(tp, { one: e }, e.session),
+			C(rp, { one: e }),
+			C(ip, { one: e }),
+			i === "all" && C(ec, {
 				one: e,
 				hidden: r === "done" || r === "taking"
 			})
@@ -2098,8 +2104,8 @@ function up({ one: e, isOpen: t, onClose: n }) {
 	});
 }
 // src/desk/state/board.ts
-async function dp(e, t) {
-	await re(t) && e.send({
+async function dp(e) {
+	await te() && e.send({
 		op: "follow",
 		what: "board"
 	});
@@ -2139,18 +2145,18 @@ function tm(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return im(e, t.party, n);
-		case "left": return am(e, t);
+		case "joined": return rm(e, t.party, n);
+		case "left": return im(e, t);
 		case "away":
 		case "back": return {
 			...e,
-			here: cm(e.here, t.party, { away: t.type === "away" })
+			here: sm(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return om(e, t);
-		case "notice": return sm(e, t);
+		case "message": return am(e, t);
+		case "notice": return om(e, t);
 		case "data": return {
 			...e,
-			data: lm(e.data, t.set, t.removed)
+			data: cm(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -2160,11 +2166,6 @@ function tm(e, t, n) {
 			...e,
 			closesAt: t.closes_at
 		};
-		default: return nm(e, t, n);
-	}
-}
-function nm(e, t, n) {
-	switch (t.type) {
 		case "queued": return {
 			...e,
 			queue: t.queue
@@ -2184,19 +2185,19 @@ function nm(e, t, n) {
 			since: null,
 			closesAt: null
 		};
-		case "concluded": return t.agent === n ? rm(e, t.at) : e;
-		case "stopped": return rm(e, t.at);
-		default: return e;
+		case "concluded": return t.agent === n ? nm(e, t.at) : e;
+		case "stopped": return nm(e, t.at);
+		default: return t.type, e;
 	}
 }
-var rm = (e, t) => e.phase === "done" ? e : {
+var nm = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
 };
-function im(e, t, n) {
+function rm(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -2214,16 +2215,16 @@ function im(e, t, n) {
 		here: r
 	};
 }
-function am(e, { party: t, reason: n, at: r }) {
+function im(e, { party: t, reason: n, at: r }) {
 	let i = new Map(e.here);
 	i.delete(t);
 	let a = {
 		...e,
 		here: i
 	};
-	return t === e.me && n !== "closed" && e.phase === "open" ? rm(a, r) : a;
+	return t === e.me && n !== "closed" && e.phase === "open" ? nm(a, r) : a;
 }
-function om(e, { by: t = 0, text: n, at: r, audience: i }) {
+function am(e, { by: t = 0, text: n, at: r, audience: i }) {
 	if (i !== void 0 && i !== "all") return e;
 	let a = e.here.get(t), o = {
 		...e,
@@ -2242,36 +2243,36 @@ function om(e, { by: t = 0, text: n, at: r, audience: i }) {
 		since: null
 	} : e;
 }
-function sm(e, t) {
-	let { by: n = 0, kind: r, nick: i, read: a = 0 } = t;
-	if (r === "read") return n === e.me && n ? {
+function om(e, t) {
+	let { by: n = 0 } = t;
+	if (t.kind === "read") return n === e.me && n ? {
 		...e,
-		read: Math.max(e.read, a)
+		read: Math.max(e.read, t.read)
 	} : e;
-	if (r === "file") return om(e, {
+	if (t.kind === "file") return am(e, {
 		...t,
 		type: "message",
-		text: t.name ?? ""
+		text: t.name
 	});
-	if (r !== "nick" || !i) return {
+	if (t.kind !== "nick") return h(t) ? {
 		...e,
 		closesAt: null
-	};
-	let o = cm(e.here, n, { nick: i });
+	} : e;
+	let { nick: r } = t, i = sm(e.here, n, { nick: r });
 	return {
 		...e,
-		here: o,
-		nick: n === e.customer ? i : e.nick
+		here: i,
+		nick: n === e.customer ? r : e.nick
 	};
 }
-function cm(e, t, n) {
+function sm(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function lm(e, t = {}, n = []) {
+function cm(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -2280,19 +2281,19 @@ function lm(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/conversation.ts
-var um = class {
+var lm = class {
 	constructor(e, t, n) {
-		F(this, "session", void 0), F(this, "talk", void 0), F(this, "facts", void 0), F(this, "unread", void 0), F(this, "to", N("all")), F(this, "fresh", N(void 0)), F(this, "past", N(null)), F(this, "store", void 0), F(this, "seen", N(0)), F(this, "next", em), this.session = e, this.store = t.store, this.talk = t.line.open(e, {
-			isBegun: n,
+		g(this, "session", void 0), g(this, "model", void 0), g(this, "facts", void 0), g(this, "unread", void 0), g(this, "to", D("all")), g(this, "fresh", D(void 0)), g(this, "past", D(null)), g(this, "store", void 0), g(this, "seen", D(0)), g(this, "next", em), this.session = e, this.store = t.store, this.model = t.socket.open(e, {
+			serverStarts: n,
 			onEvent: (e) => {
 				this.next = tm(this.next, e, t.agent);
 			}
-		}), this.facts = O(() => this.talk.events.value.length ? this.next : em), T(() => {
+		}), this.facts = F(() => this.model.events.value.length ? this.next : em), z(() => {
 			if (this.facts.value.phase === "done") for (let e of ["finish", "result"]) this.draft(e).value = "";
-		}), this.unread = O(() => this.news().length);
+		}), this.unread = F(() => this.news().length);
 	}
 	draft(e) {
-		return di(this.store, `session.${this.session}.draft.${e}`);
+		return ea(this.store, `session.${this.session}.draft.${e}`);
 	}
 	get unsent() {
 		return this.draft("all").value.trim() || this.draft("staff").value.trim();
@@ -2304,41 +2305,41 @@ var um = class {
 ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.content));
 	}
 	forget(e) {
-		let { value: t } = this.talk.outbox;
-		for (let n of t) n.frame.op === e && n.state === "refused" && this.talk.takeBack(n);
+		let { value: t } = this.model.outbox;
+		for (let n of t) n.frame.op === e && n.state === "refused" && this.model.withdraw(n);
 	}
 	leave() {
-		this.talk.thread.post({
+		this.model.thread.post({
 			op: "leave",
 			then: "keep"
 		});
 	}
 	look() {
-		this.seen.value = this.talk.events.value.at(-1)?.seq ?? 0, this.talk.markRead();
+		this.seen.value = this.model.events.value.at(-1)?.seq ?? 0, this.model.markRead();
 	}
 	open() {
 		this.fresh.value = this.news().at(-1);
 	}
 	news() {
-		let { customer: e, read: t } = this.facts.value, n = Math.max(t, this.seen.value), { value: r } = this.talk.events, i = [];
+		let { customer: e, read: t } = this.facts.value, n = Math.max(t, this.seen.value), { value: r } = this.model.events, i = [];
 		for (let t = r.length - 1; t >= 0; --t) {
 			let a = r[t];
 			if (!a || a.seq <= n) break;
-			ce(a) !== null && a.by === e && i.push(a.seq);
+			d(a) !== null && a.by === e && i.push(a.seq);
 		}
 		return i;
 	}
-}, dm = 2e3, eh = class {
+}, um = 2e3, dm = class {
 	constructor() {
-		F(this, "all", N([])), F(this, "told", new Set());
+		g(this, "all", D([])), g(this, "told", new Set());
 	}
 	add(e) {
 		this.told.add(e.reservation);
 		let t = this.all.value.find(({ reservation: t }) => t === e.reservation), n = [...this.without(e.reservation), {
 			...e,
-			heard: t?.heard ?? er.now()
+			heard: t?.heard ?? x.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - er.now() + dm);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - x.now() + um);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -2346,56 +2347,56 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, dm);
+		}, um);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, th = 6048e5, nh = 3e4;
-function rh(e, t) {
+}, eh = 6048e5, th = 3e4;
+function nh(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > th && e.remove(t);
+			n[i] ??= r, r - n[i] > eh && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, nh);
+	}, th);
 }
 // src/desk/state/desk.ts
-var ih = 10, ah = 3e3, oh = 300, sh = class {
-	constructor(t, n) {
-		F(this, "agent", void 0), F(this, "line", void 0), F(this, "store", void 0), F(this, "conversations", N(new Map())), F(this, "own", N(null)), F(this, "wanted", N(null)), F(this, "board", N(null)), F(this, "trouble", N("")), F(this, "tab", void 0), F(this, "chosen", N(null)), F(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), F(this, "order", void 0), F(this, "offered", new eh()), F(this, "offers", this.offered.all), F(this, "token", void 0), F(this, "since", Date.now()), F(this, "reading", void 0), F(this, "ends", []), F(this, "wantsToWrite", !1), this.agent = t.agent, this.token = n, this.store = new e("localStorage", `holdfast.desk.${t.agent}.`), this.tab = new e("sessionStorage", `holdfast.desk.${t.agent}.`), this.chosen.value = this.tab.get("chosen"), this.line = new ee(t, {
+var rh = 10, ih = 3e3, ah = 300, oh = class {
+	constructor(e) {
+		g(this, "agent", void 0), g(this, "socket", void 0), g(this, "store", void 0), g(this, "conversations", D(new Map())), g(this, "own", D(null)), g(this, "wanted", D(null)), g(this, "board", D(null)), g(this, "trouble", D("")), g(this, "tab", void 0), g(this, "chosen", D(null)), g(this, "current", F(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), g(this, "order", void 0), g(this, "offered", new dm()), g(this, "offers", this.offered.all), g(this, "since", Date.now()), g(this, "reading", void 0), g(this, "ends", []), g(this, "wantsToWrite", !1), this.agent = e.agent, this.store = new w("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new w("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = this.tab.get("chosen"), this.socket = new re(e, {
 			store: this.store,
-			onFrame: (e) => this.hear(e),
-			onUp: () => this.up()
-		}), this.order = il(() => rl([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+			onFrame: (e) => this.receive(e),
+			onConnect: () => this.onConnect()
+		}), this.order = al(() => il([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
-		this.ends.push(T(() => this.tab.set("chosen", this.chosen.value)), T(() => this.keepFinished(this.order.value.finished)), T(() => this.read()), T(() => {
-			V.value && or(() => this.current.value?.unread.value && this.current.value.open());
+		this.ends.push(z(() => this.tab.set("chosen", this.chosen.value)), z(() => this.keepFinished(this.order.value.finished)), z(() => this.read()), z(() => {
+			U.value && dn(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.line.start(), rh(this.store, () => this.conversations.value.keys());
+		this.socket.start(), nh(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
 		for (let e of this.ends) e();
-		this.line.stop();
+		this.socket.stop();
 	}
 	time() {
-		return er.now();
+		return x.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > ah;
+		return Date.now() - this.since > ih;
 	}
 	choose(e, t = !0) {
-		this.wantsToWrite = t, ti(() => {
+		this.wantsToWrite = t, st(() => {
 			this.chosen.value = e, this.current.value?.open();
 		});
 	}
@@ -2405,7 +2406,7 @@ var ih = 10, ah = 3e3, oh = 300, sh = class {
 	}
 	accept({ reservation: e, session: t }) {
 		this.offered.end(e);
-		let { talk: n } = this.open(t, !0);
+		let { model: n } = this.open(t, !0);
 		this.choose(t), n.thread.post({
 			op: "accept",
 			reservation: e,
@@ -2413,163 +2414,160 @@ var ih = 10, ah = 3e3, oh = 300, sh = class {
 		});
 	}
 	decline({ reservation: e, session: t }) {
-		this.line.send({
+		this.socket.send({
 			op: "decline",
 			session: t,
 			reservation: e,
 			id: `decline-${e}`
 		}) && this.offered.end(e);
 	}
-	async go(e, t = "") {
-		let n = {
-			id: ri(),
-			state: e,
-			...t ? { reason: t } : {}
+	async go(t, n = "") {
+		let r = {
+			id: i(),
+			state: t,
+			...n ? { reason: n } : {}
 		};
-		this.wanted.value = e;
+		this.wanted.value = t;
 		try {
-			await sr(() => L("POST", "v1/agents/me/state", {
-				token: this.token(),
-				body: n
-			}));
+			await e("POST /v1/agents/me/state", { body: r });
 		} catch (e) {
-			e instanceof rn && (this.trouble.value = p(e.refusal));
+			e instanceof ie && (this.trouble.value = B(e.details));
 		} finally {
 			this.wanted.value = null;
 		}
 	}
 	close(e) {
 		let t = new Map(this.conversations.value);
-		t.delete(e), ti(() => {
+		t.delete(e), st(() => {
 			this.conversations.value = t, this.chosen.value === e && this.choose(this.near(0) ?? null, !1);
-		}), this.line.shut(e);
+		}), this.socket.close(e);
 	}
 	read() {
 		let { value: e } = this.current;
-		e && V.value && this.line.state.value === "connected" && (e.talk.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), oh));
+		e && U.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), ah));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new um(e, this, t);
+		let r = new lm(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
-	watchRefusal({ session: e, talk: t }) {
-		let n = T(() => {
+	watchRefusal({ session: e, model: t }) {
+		let n = z(() => {
 			let r = t.outbox.value.find(({ frame: e, state: t }) => e.op === "accept" && t === "refused");
 			(t.events.value.length !== 0 || r) && queueMicrotask(() => {
-				n(), r && (this.trouble.value = p(r.refusal ?? {}), t.takeBack(r), t.events.value.length === 0 && this.close(e));
+				n(), r && (this.trouble.value = B(r.refusal ?? {}), t.withdraw(r), t.events.value.length === 0 && this.close(e));
 			});
 		});
 	}
-	up() {
-		this.since = Date.now(), this.offered.proveAgain(), dp(this.line, this.token());
+	onConnect() {
+		this.since = Date.now(), this.offered.proveAgain(), dp(this.socket);
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), ah);
+		setTimeout(() => this.settle(e), ih);
 	}
 	settle(e) {
-		if (this.line.state.value === "connected") {
-			for (let { session: t, talk: n } of this.conversations.value.values()) e.has(t) && n.thread.seq === 0 && n.thread.outbox.length === 0 && this.close(t);
+		if (this.socket.state.value === "connected") {
+			for (let { session: t, model: n } of this.conversations.value.values()) e.has(t) && n.thread.seq === 0 && n.thread.outbox.length === 0 && this.close(t);
 			this.current.value || this.choose(this.near(0) ?? null, !1);
 		}
 	}
-	hear(e) {
+	receive(e) {
 		if (e.offer) this.offered.add(e.offer);
 		else if (e.offer_ended) this.offered.end(e.offer_ended.reservation);
 		else if (e.agent) this.own.value = e.agent;
 		else if (e.board) this.board.value = e.board;
 		else if (e.event && e.session) {
 			let t = this.open(e.session, !0);
-			this.chosen.value || this.choose(e.session, !1), t.talk.hear(e);
+			this.chosen.value || this.choose(e.session, !1), t.model.receive(e);
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, ih));
-		for (let t of e.slice(ih)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, rh));
+		for (let t of e.slice(rh)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function ch({ desk: e }) {
-	let t = D(null), n = D(!1), r = D(!1), a = D(!0), { value: o } = e.current, s = I(() => ({
-		showCommands: () => t.value = t.value ? null : tc(e, s),
+function sh({ desk: e }) {
+	let t = P(null), n = P(!1), r = P(!1), i = P(!0), { value: a } = e.current, o = N(() => ({
+		showCommands: () => t.value = t.value ? null : nc(e, o),
 		showKeys: () => n.value = !0,
 		showPerson: (e) => r.value = e ?? !r.value
-	}), [e]), c = en((t) => {
-		e.choose(t), a.value = !1;
+	}), [e]), s = ii((t) => {
+		e.choose(t), i.value = !1;
 	}, [e]);
-	return R(() => {
+	return A(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), i = t.defaultPrevented || t.isComposing ? null : ts(t);
-			!i || i.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || i.name === "commands") && (i.name === "write" && (r.value = !1), ac(i, e, s) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), i = t.defaultPrevented || t.isComposing ? null : ns(t);
+			!i || i.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || i.name === "commands") && (i.name === "write" && (r.value = !1), oc(i, e, o) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
-	}, [e]), R(() => {
-		r.value = !1, a.value = o === null;
-	}, [o]), B(i, {
+	}, [e]), A(() => {
+		r.value = !1, i.value = a === null;
+	}, [a]), C(de, {
 		page: "",
-		line: e.line,
-		status: B(au, { desk: e }),
-		onKeys: s.showKeys,
+		socket: e.socket,
+		status: C(ou, { desk: e }),
+		onKeys: o.showKeys,
 		class: "desk",
 		children: [
-			B("main", {
-				class: a.value ? "shows-list" : "",
+			C("main", {
+				class: i.value ? "shows-list" : "",
 				children: [
-					B(eu, {
+					C(tu, {
 						desk: e,
-						onCommands: s.showCommands,
-						onOpen: c
+						onCommands: o.showCommands,
+						onOpen: s
 					}),
-					o ? B("div", {
+					a ? C("div", {
 						class: "panel",
-						"data-phase": o.facts.value.phase,
-						"data-session": o.session,
-						children: [B(af, {
+						"data-phase": a.facts.value.phase,
+						"data-session": a.session,
+						children: [C(of, {
 							desk: e,
-							one: o,
-							onList: () => a.value = !0,
-							onPerson: () => s.showPerson()
-						}), B(up, {
-							one: o,
+							one: a,
+							onList: () => i.value = !0,
+							onPerson: () => o.showPerson()
+						}), C(up, {
+							one: a,
 							isOpen: r.value,
 							onClose: () => r.value = !1
 						})]
-					}, o.session) : B(ou, { desk: e }),
-					e.trouble.value && B("p", {
+					}, a.session) : C(su, { desk: e }),
+					e.trouble.value && C("p", {
 						class: "toast",
 						role: "alert",
-						children: [e.trouble.value, B(M, {
+						children: [e.trouble.value, C(R, {
 							bare: !0,
-							low: !0,
-							icon: z,
-							only: H("trouble.close"),
+							small: !0,
+							icon: k,
+							iconLabel: V("trouble.close"),
 							onClick: () => e.trouble.value = ""
 						})]
 					})
 				]
 			}),
-			t.value && B(el, {
+			t.value && C(tl, {
 				all: t.value,
-				customer: o?.facts.value.nick ?? "",
+				customer: a?.facts.value.nick ?? "",
 				onClose: () => t.value = null
 			}),
-			n.value && B(cc, { onClose: () => n.value = !1 })
+			n.value && C(lc, { onClose: () => n.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var lh = document.getElementById("page");
-await se(navigator.languages, a), lh && on(B(
+var ch = document.getElementById("page");
+await ni(navigator.languages, m), ch && ar(C(
 	// src/desk/Page.tsx
 	function() {
-		let e = S.value?.agent, t = I(() => S.value ? new sh(S.value, () => S.peek()?.token ?? "") : null, [e]);
-		return R(() => {
+		let e = T.value?.agent, t = N(() => T.value ? new oh(T.value) : null, [e]);
+		return A(() => {
 			if (!t) return;
 			t.start();
-			let e = ao(t);
+			let e = oo(t);
 			return () => {
 				e(), t.stop();
 			};
-		}, [t]), t ? B(ch, { desk: t }, e) : B(ae, {});
+		}, [t]), t ? C(sh, { desk: t }, e) : C(b, {});
 	},
 	{}
-), lh);
+), ch);

@@ -1,4 +1,4 @@
-// src/history/words/de.ts
+// src/history/i18n/de.ts
 var e = {
 	title: "Verlauf",
 	"find.label": "Person finden",

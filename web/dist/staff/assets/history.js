@@ -1,63 +1,6 @@
-import { $ as e, $t as t, A as n, At as r, B as i, Bt as a, C as o, D as s, E as c, Gt as l, Ht as u, L as d, M as f, Mt as p, O as m, Ot as ee, P as h, Q as te, Qt as g, R as ne, Ut as re, Vt as ie, Wt as _, X as v, Xt as y, Y as ae, Yt as oe, Zt as b, a as se, bt as ce, ct as le, dn as x, dt as S, en as C, et as w, fn as ue, i as de, j as T, k as E, l as et, ln as tt, lt as D, n as O, nt, on as k, ot as rt, qt as A, r as it, rt as j, s as at, sn as M, t as N, tn as ot, tt as P, un as F, vt as st, w as ct, zt as I } from "./shared.js";
-// src/history/search.ts
-var L = [
-	"from",
-	"to",
-	"contact",
-	"agent",
-	"queue",
-	"service",
-	"state",
-	"disposition"
-], lt = [
-	"open",
-	"offline",
-	"closed"
-], R = /^\d{4}-\d{2}-\d{2}$/;
-function ut(e, t = 0) {
-	if (!R.test(e)) return null;
-	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
-	return Number.isNaN(a.getTime()) ? null : a;
-}
-function z(e) {
-	let t = (e) => String(e).padStart(2, "0");
-	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
-}
-function dt(e) {
-	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${z(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
-}
-function B(e, t) {
-	let n = ut(t, +(e === "to"));
-	return n ? dt(n) : "";
-}
-function V(e, t) {
-	if (R.test(t)) return t;
-	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : z(e === "to" ? new Date(n.getTime() - 1) : n);
-}
-function en(e) {
-	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
-	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
-}
-function H(e) {
-	let t = new URLSearchParams();
-	for (let n of L) {
-		let r = e[n];
-		if (r) {
-			if (n === "contact") {
-				let [e, n] = en(r);
-				t.set(`contact.${e}`, n);
-			} else R.test(r) && (n === "from" || n === "to") ? t.set(n, B(n, r)) : t.set(n, r);
-		}
-	}
-	return t;
-}
-function U({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(R.test(t) && t === e);
-}
-// src/history/words.ts
-var W = t({
+import { $t as e, A as t, C as n, Ct as r, D as i, E as a, F as o, Ft as s, Gt as c, Ht as l, It as u, Kt as d, L as f, M as p, Mt as m, Nt as h, O as g, P as _, Pt as v, Q as y, Qt as ee, St as te, Ut as ne, V as re, Vt as ie, Wt as b, Y as x, Yt as S, Z as ae, Zt as oe, a as se, c as ce, cn as C, dn as w, dt as le, en as T, fn as E, i as ue, it as D, j as O, k, ln as A, mn as de, n as j, nn as M, pn as N, pt as P, qt as et, r as tt, rn as nt, rt as F, s as rt, t as I, tn as it, tt as at, w as ot, xt as st, zt as ct } from "./shared.js";
+// src/history/i18n.ts
+var L = ee({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -129,163 +72,220 @@ var W = t({
 	"sum.messages": "Messages",
 	"sum.person": "Contact",
 	"status.zone": "Times in {zone}"
-}, { de: () => oe(() => import("./history-de.js"), [], import.meta.url) }), G = (e, t) => {
-	let n = V(e, t);
+}, { de: () => oe(() => import("./history-de.js"), [], import.meta.url) }), R = [
+	"from",
+	"to",
+	"contact",
+	"agent",
+	"queue",
+	"service",
+	"state",
+	"disposition"
+], lt = [
+	"open",
+	"offline",
+	"closed"
+], z = /^\d{4}-\d{2}-\d{2}$/;
+function ut(e, t = 0) {
+	if (!z.test(e)) return null;
+	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
+	return Number.isNaN(a.getTime()) ? null : a;
+}
+function B(e) {
+	let t = (e) => String(e).padStart(2, "0");
+	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
+}
+function dt(e) {
+	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
+	return `${B(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+}
+function V(e, t) {
+	let n = ut(t, +(e === "to"));
+	return n ? dt(n) : "";
+}
+function H(e, t) {
+	if (z.test(t)) return t;
+	let n = new Date(t);
+	return Number.isNaN(n.getTime()) ? "" : B(e === "to" ? new Date(n.getTime() - 1) : n);
+}
+function en(e) {
+	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
+	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
+}
+function U(e) {
+	let t = new URLSearchParams();
+	for (let n of R) {
+		let r = e[n];
+		if (r) {
+			if (n === "contact") {
+				let [e, n] = en(r);
+				t.set(`contact.${e}`, n);
+			} else z.test(r) && (n === "from" || n === "to") ? t.set(n, V(n, r)) : t.set(n, r);
+		}
+	}
+	return t;
+}
+function W({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(z.test(t) && t === e);
+}
+// src/history/finder/Chips.tsx
+var G = (e, t) => {
+	let n = H(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(b.value, i).format(r);
+	return new Intl.DateTimeFormat(T.value, i).format(r);
 };
-function tn(e, t) {
+function tn(e, n) {
 	switch (e) {
-		case "from": return W("filter.fromIs", { day: G("from", t) });
-		case "to": return W("filter.toIs", { day: G("to", t) });
-		case "agent": return c(t);
-		case "queue": return E(t);
-		case "service": return T(t);
+		case "from": return L("filter.fromIs", { day: G("from", n) });
+		case "to": return L("filter.toIs", { day: G("to", n) });
+		case "agent": return a(n);
+		case "queue": return k(n);
+		case "service": return O(n);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(t) ? W(`state.${t}`) : t;
-		case "disposition": return n(t);
-		default: return t;
+		].includes(n) ? L(`state.${n}`) : n;
+		case "disposition": return t(n);
+		default: return n;
 	}
 }
 function nn() {
-	let e = O.value;
-	return I(x, { children: L.filter((t) => t !== "contact" && e[t]).map((t) => {
-		let n = tn(t, e[t] ?? ""), r = W("filter.away", { filter: `${W(`filter.${t}`)} ${y(n)}` });
-		return I("button", {
+	let t = j.value;
+	return m(N, { children: R.filter((e) => e !== "contact" && t[e]).map((n) => {
+		let r = tn(n, t[n] ?? ""), i = L("filter.away", { filter: `${L(`filter.${n}`)} ${e(r)}` });
+		return m("button", {
 			type: "button",
 			class: "chip",
-			"aria-label": r,
-			title: r,
-			onClick: () => N({ [t]: "" }, { step: !0 }),
-			children: [I("span", {
+			"aria-label": i,
+			title: i,
+			onClick: () => I({ [n]: "" }, { step: !0 }),
+			children: [m("span", {
 				dir: "auto",
-				children: n
-			}), I(st, { size: "small" })]
-		}, t);
+				children: r
+			}), m(le, { size: "small" })]
+		}, n);
 	}) });
 }
 // src/history/finder/Filters.tsx
 function rn() {
-	return I(f, {
-		label: W("filter.add"),
-		icon: ee,
+	return m(p, {
+		label: L("filter.add"),
+		icon: st,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: I(an, { held: O.value }, JSON.stringify(O.value))
+		children: m(an, { held: j.value }, JSON.stringify(j.value))
 	});
 }
-function an({ held: e }) {
-	let t = C(e.agent ? c(e.agent) : ""), r = C(""), i = s.value, a = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function an({ held: n }) {
+	let r = M(n.agent ? a(n.agent) : ""), o = M(""), s = i.value, c = (s?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), o = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), l = W("filter.any"), u = (e) => {
-		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), o = ct(a, i);
-		if (i && a.length && !o) {
-			r.value = W("filter.unknown", { name: y(i) });
+	})), l = [...new Set(s?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), u = L("filter.any"), d = (t) => {
+		let n = new FormData(t), r = (e) => String(n.get(e) ?? "").trim(), i = r("agent"), a = ot(c, i);
+		if (i && c.length && !a) {
+			o.value = L("filter.unknown", { name: e(i) });
 			return;
 		}
-		e.closest("[popover]")?.hidePopover();
+		t.closest("[popover]")?.hidePopover();
 		let s = [
 			"queue",
 			"service",
 			"state",
 			"disposition"
-		].map((e) => [e, n(e)]);
-		N({
+		].map((e) => [e, r(e)]);
+		I({
 			...Object.fromEntries(s),
-			from: B("from", n("from")),
-			to: B("to", n("to")),
-			agent: o?.value ?? i,
+			from: V("from", r("from")),
+			to: V("to", r("to")),
+			agent: a?.value ?? i,
 			session: ""
 		}, { step: !0 });
 	};
-	return I("form", {
-		"aria-label": W("filter.title"),
+	return m("form", {
+		"aria-label": L("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), u(e.currentTarget);
+			e.preventDefault(), d(e.currentTarget);
 		},
 		children: [
-			I("div", {
+			m("div", {
 				class: "two",
-				children: [I(S, {
-					label: W("filter.from"),
+				children: [m(D, {
+					label: L("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: V("from", e.from ?? "")
-				}), I(S, {
-					label: W("filter.to"),
+					defaultValue: H("from", n.from ?? "")
+				}), m(D, {
+					label: L("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: V("to", e.to ?? "")
+					defaultValue: H("to", n.to ?? "")
 				})]
 			}),
-			ae.value && I(on, {
-				agents: a,
-				text: t,
-				trouble: r
+			ae.value && m(on, {
+				agents: c,
+				text: r,
+				trouble: o
 			}),
-			I("div", {
+			m("div", {
 				class: "two",
 				children: [
-					I(K, {
+					m(K, {
 						name: "queue",
-						held: e,
-						any: l,
-						all: i?.queues.map(({ queue: e }) => [e, E(e)])
+						held: n,
+						any: u,
+						all: s?.queues.map(({ queue: e }) => [e, k(e)])
 					}),
-					I(K, {
+					m(K, {
 						name: "service",
-						held: e,
-						any: l,
-						all: i?.services.map(({ service: e }) => [e, T(e)])
+						held: n,
+						any: u,
+						all: s?.services.map(({ service: e }) => [e, O(e)])
 					}),
-					I(K, {
+					m(K, {
 						name: "state",
-						held: e,
-						any: l,
-						all: lt.map((e) => [e, W(`state.${e}`)])
+						held: n,
+						any: u,
+						all: lt.map((e) => [e, L(`state.${e}`)])
 					}),
-					I(K, {
+					m(K, {
 						name: "disposition",
-						held: e,
-						any: l,
-						all: o.length ? o.map((e) => [e, n(e)]) : void 0
+						held: n,
+						any: u,
+						all: l.length ? l.map((e) => [e, t(e)]) : void 0
 					})
 				]
 			}),
-			I(D, {
+			m(F, {
 				type: "submit",
-				main: !0,
-				children: W("filter.go")
+				primary: !0,
+				children: L("filter.go")
 			})
 		]
 	});
 }
-function on({ agents: e, text: t, trouble: n }) {
-	return I(o, {
+function on({ agents: e, text: t, trouble: r }) {
+	return m(n, {
 		name: "agent",
-		label: W("filter.agent"),
+		label: L("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
-			t.value = e, n.value = "";
+			t.value = e, r.value = "";
 		},
-		trouble: n.value
+		trouble: r.value
 	});
 }
 function K({ name: e, held: t, any: n, all: r }) {
-	let i = t[e] ?? "", a = W(`filter.${e}`);
-	if (!r) return I(S, {
+	let i = t[e] ?? "", a = L(`filter.${e}`);
+	if (!r) return m(D, {
 		label: a,
 		name: e,
 		defaultValue: i
@@ -297,29 +297,36 @@ function K({ name: e, held: t, any: n, all: r }) {
 	return i && !o.some((e) => e.value === i) && o.push({
 		value: i,
 		label: i
-	}), I(S, {
+	}), m(D, {
 		label: a,
 		name: e,
 		choices: o,
-		none: n,
+		emptyLabel: n,
 		value: i
 	}, o.length);
 }
 // src/history/opening.ts
 var sn = 20, cn = 5, ln = 3, un = 200;
 function q(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => ne(e) && t.some(({ party: t }) => t === e.by));
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => o(e) && t.some(({ party: t }) => t === e.by));
 	return {
 		nick: t[0]?.nick ?? "",
-		text: ((n && ne(n)) ?? "").slice(0, un)
+		text: ((n && o(n)) ?? "").slice(0, un)
 	};
 }
 async function dn(e, t) {
 	let n = [];
 	for (let r = 0, i = 0; r < cn && t(); r += 1) {
-		let t = `v1/sessions/${e}/events?from=${i}&limit=${sn}&wait=0`, r = await P("GET", t, { token: v.peek()?.token ?? "" });
-		if (n.push(...r.events), !r.more || q(n).text) break;
-		i = r.next;
+		let t = await x("GET /v1/sessions/{session}/events", {
+			path: { session: e },
+			query: {
+				from: i,
+				limit: sn,
+				wait: 0
+			}
+		});
+		if (n.push(...t.events), !t.more || q(n).text) break;
+		i = t.next;
 	}
 	return q(n);
 }
@@ -329,69 +336,69 @@ var J = [], Y = ({ contact: e, identity: t }, n = "") => e.name || n || e.email 
 	"offline"
 ];
 function tr({ head: e }) {
-	let { session: t, service: r, queue: i, agents: a, disposition: o, started: s, messages: d, state: f } = e, p = C(null);
-	F(() => {
+	let { session: n, service: r, queue: i, agents: o, disposition: l, started: u, messages: d, state: f } = e, p = M(null);
+	E(() => {
 		let e = !0;
 		return function(e, t) {
-			let n = (J.length < ln ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => nt(() => dn(e, t))).catch(() => null);
+			let n = (J.length < ln ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => s(() => dn(e, t))).catch(() => null);
 			return J.push(n), n;
-		}(t, () => e).then((t) => {
+		}(n, () => e).then((t) => {
 			e && t && (p.value = t);
 		}), () => {
 			e = !1;
 		};
-	}, [t, d]);
-	let m = O.value.session === t, ee = `?${new URLSearchParams({
-		...O.value,
-		session: t
-	})}`, h = i ? E(i) : T(r), te = o && n(o) || (er.includes(f) ? W(`state.${f}`) : ""), g = re(s, Date.now()) < 2;
-	return I("li", { children: I("a", {
+	}, [n, d]);
+	let h = j.value.session === n, g = `?${new URLSearchParams({
+		...j.value,
+		session: n
+	})}`, _ = i ? k(i) : O(r), v = l && t(l) || (er.includes(f) ? L(`state.${f}`) : ""), y = c(u, Date.now()) < 2;
+	return m("li", { children: m("a", {
 		class: "hit",
-		href: ee,
-		"aria-current": m ? "true" : void 0,
+		href: g,
+		"aria-current": h ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), N({ session: t }, { step: !O.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), I({ session: n }, { step: !j.value.session }));
 		},
 		children: [
-			I("b", {
+			m("b", {
 				class: "cut",
 				dir: "auto",
-				children: Y(e, p.value?.nick) || W("finds.customer")
+				children: Y(e, p.value?.nick) || L("finds.customer")
 			}),
-			I("time", {
-				dateTime: s,
-				title: l(s),
-				children: g ? `${u(s)}, ${A(s)}` : u(s)
+			m("time", {
+				dateTime: u,
+				title: et(u),
+				children: y ? `${b(u)}, ${S(u)}` : b(u)
 			}),
-			I("span", {
+			m("span", {
 				class: "opening cut",
 				dir: "auto",
 				children: p.value?.text
 			}),
-			I("span", {
+			m("span", {
 				class: "cut",
-				children: [h, a.map(c).join(", ")].filter(Boolean).join(", ")
+				children: [_, o.map(a).join(", ")].filter(Boolean).join(", ")
 			}),
-			I("span", {
+			m("span", {
 				class: "end",
 				dir: "auto",
-				children: te || W("finds.messages", { count: d })
+				children: v || L("finds.messages", { count: d })
 			})
 		]
 	}) });
 }
 // src/history/save.ts
-var nr = 500, rr = 1e6, X = k(null);
+var nr = 500, rr = 1e6, X = C(null);
 async function Z(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${v.peek()?.token ?? ""}` }, r = await fetch(new URL(e, rt), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${y.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ct), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new w(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new w(r?.status ?? 0);
-		await le(250 * 2 ** t);
+		if (r && r.status < 500 && r.status !== 429) throw new v(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new v(r?.status ?? 0);
+		await ie(250 * 2 ** t);
 	}
 }
-var ir = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof w && !t.again ? Z(e) : Promise.reject(t));
+var ir = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof v && !t.retryable ? Z(e) : Promise.reject(t));
 function Q(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
@@ -402,7 +409,7 @@ function Q(e, t, n) {
 var ar = (e) => e.slice(e.indexOf("\n") + 1), or = (e) => e.split("\n").length - 1;
 async function sr(e, t) {
 	X.value = { rows: 0 };
-	let n = H(e);
+	let n = U(e);
 	n.set("limit", String(nr)), n.set("format", t);
 	let r = [];
 	try {
@@ -434,164 +441,164 @@ async function cr(e, t) {
 }
 // src/history/finder/SaveList.tsx
 function lr() {
-	let e = C(!1), t = (t) => {
-		e.value = !1, sr(O.value, t).catch(() => e.value = !0);
+	let e = M(!1), t = (t) => {
+		e.value = !1, sr(j.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? I("span", {
+	return X.value ? m("span", {
 		class: "row",
 		role: "status",
-		children: [W("save.goes", { count: X.value.rows }), I(D, {
+		children: [L("save.goes", { count: X.value.rows }), m(F, {
 			bare: !0,
-			low: !0,
+			small: !0,
 			onClick: () => X.value = null,
-			children: W("save.stop")
+			children: L("save.stop")
 		})]
-	}) : I(x, { children: [e.value && I("span", {
+	}) : m(N, { children: [e.value && m("span", {
 		role: "alert",
-		children: W("save.failed")
-	}), I(f, {
-		label: W("save.title"),
-		icon: ce,
+		children: L("save.failed")
+	}), m(p, {
+		label: L("save.title"),
+		icon: P,
 		worded: !0,
-		children: [I(D, {
+		children: [m(F, {
 			bare: !0,
 			onClick: () => t("csv"),
-			children: W("save.csv")
-		}), I(D, {
+			children: L("save.csv")
+		}), m(F, {
 			bare: !0,
 			onClick: () => t("json"),
-			children: W("save.json")
+			children: L("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Finder.tsx
 function ur({ finds: e }) {
 	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
-	return I("section", {
+	return m("section", {
 		class: "finder",
-		"aria-label": W("finds.title"),
+		"aria-label": L("finds.title"),
 		children: [
-			I(dr, {}),
-			I("div", {
+			m(dr, {}),
+			m("div", {
 				class: "chips",
-				children: [I(nn, {}), I(rn, {})]
+				children: [m(nn, {}), m(rn, {})]
 			}),
-			I("div", {
+			m("div", {
 				class: "count-line",
-				children: [I("span", {
+				children: [m("span", {
 					role: "status",
-					children: [r && t.length > 0 && W(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && W(e.isSlow.value ? "finds.slow" : "finds.asks")]
-				}), t.length > 0 && I(lr, {})]
+					children: [r && t.length > 0 && L(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && L(e.isSlow.value ? "finds.slow" : "finds.asks")]
+				}), t.length > 0 && m(lr, {})]
 			}),
-			I("div", {
+			m("div", {
 				class: "roll-list",
 				children: [
-					I(ei, { finds: e }),
-					I("ul", { children: t.map((e) => I(tr, { head: e }, e.session)) }),
-					n === "more" && I(ti, { finds: e })
+					m(ei, { finds: e }),
+					m("ul", { children: t.map((e) => m(tr, { head: e }, e.session)) }),
+					n === "more" && m(ti, { finds: e })
 				]
 			})
 		]
 	});
 }
 function dr() {
-	let e = tt(null), t = O.value.contact ?? "";
-	F(() => {
+	let e = w(null), t = j.value.contact ?? "";
+	E(() => {
 		e.current && e.current.value !== t && (e.current.value = t);
 	}, [t]);
-	let n = () => N({
+	let n = () => I({
 		contact: e.current?.value.trim() ?? "",
 		session: ""
 	}, { step: !0 });
-	return I("form", {
+	return m("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
 			e.preventDefault(), n();
 		},
 		children: [
-			I(p, {}),
-			I("input", {
+			m(r, {}),
+			m("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				"aria-label": W("find.label"),
-				placeholder: W("find.hint"),
+				"aria-label": L("find.label"),
+				placeholder: L("find.hint"),
 				onInput: ({ currentTarget: e }) => {
 					!e.value && t && n();
 				}
 			}),
-			I(D, {
+			m(F, {
 				type: "submit",
 				bare: !0,
-				low: !0,
-				children: W("find.go")
+				small: !0,
+				children: L("find.go")
 			})
 		]
 	});
 }
-function ei({ finds: e }) {
-	let t = L.some((e) => O.value[e]), n = t && I(D, {
-		onClick: () => N(Object.fromEntries(L.map((e) => [e, ""])), { step: !0 }),
-		children: W("filter.allAway")
+function ei({ finds: t }) {
+	let n = R.some((e) => j.value[e]), r = n && m(F, {
+		onClick: () => I(Object.fromEntries(R.map((e) => [e, ""])), { step: !0 }),
+		children: L("filter.allAway")
 	});
-	if (U(O.value)) return I($, {
-		title: W("finds.backwards"),
-		how: W("finds.backwardsHow"),
-		more: n
+	if (W(j.value)) return m($, {
+		title: L("finds.backwards"),
+		how: L("finds.backwardsHow"),
+		more: r
 	});
-	if (e.state.value === "refused") {
-		let { detail: t = "", title: r = "" } = e.refusal.value ?? {}, i = W("finds.refusedHow", { detail: y((t || r).replace(/\.$/, "")) });
-		return I($, {
-			title: W("finds.refused"),
-			how: i,
-			more: n
+	if (t.state.value === "refused") {
+		let { detail: n = "", title: i = "" } = t.refusal.value ?? {}, a = L("finds.refusedHow", { detail: e((n || i).replace(/\.$/, "")) });
+		return m($, {
+			title: L("finds.refused"),
+			how: a,
+			more: r
 		});
 	}
-	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
-	let r = t ? "none" : "empty";
-	return I($, {
-		title: W(`finds.${r}`),
-		how: W(`finds.${r}How`),
-		more: n
+	if (t.state.value !== "all" || t.heads.value.length > 0) return null;
+	let i = n ? "none" : "empty";
+	return m($, {
+		title: L(`finds.${i}`),
+		how: L(`finds.${i}How`),
+		more: r
 	});
 }
 function $({ title: e, how: t, more: n }) {
-	return I("div", {
+	return m("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			I("p", { children: I("b", { children: e }) }),
-			I("p", { children: t }),
+			m("p", { children: m("b", { children: e }) }),
+			m("p", { children: t }),
 			n
 		]
 	});
 }
 function ti({ finds: e }) {
-	let t = tt(null);
-	return F(() => {
+	let t = w(null);
+	return E(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
 		return n.observe(t.current), () => n.disconnect();
-	}, []), I("div", {
+	}, []), m("div", {
 		ref: t,
 		class: "more",
-		children: I(D, {
+		children: m(F, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: W("finds.more")
+			children: L("finds.more")
 		})
 	});
 }
 // src/history/finds.ts
 var ni = 50, ri = class {
 	constructor() {
-		j(this, "heads", k([])), j(this, "state", k("asks")), j(this, "refusal", k(null)), j(this, "isSlow", k(!1)), j(this, "asked", ""), j(this, "cursor", null), j(this, "turn", 0);
+		u(this, "heads", C([])), u(this, "state", C("asks")), u(this, "refusal", C(null)), u(this, "isSlow", C(!1)), u(this, "asked", ""), u(this, "cursor", null), u(this, "turn", 0);
 	}
 	async search(e) {
-		let t = H(e).toString();
+		let t = U(e).toString();
 		t === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (this.asked = t, this.cursor = null, await this.load());
 	}
 	async more() {
@@ -601,22 +608,22 @@ var ni = 50, ri = class {
 		this.turn += 1;
 		let { turn: e, cursor: t } = this;
 		this.state.value = "asks";
-		let n = `v1/records?${new URLSearchParams([
-			...new URLSearchParams(this.asked),
-			["limit", String(ni)],
-			...t ? [["cursor", t]] : []
-		])}`;
+		let n = Object.fromEntries(new URLSearchParams(this.asked));
 		try {
-			let r = await nt(() => P("GET", n, { token: v.peek()?.token ?? "" }), () => {
+			let r = await s(() => x("GET /v1/records", { query: {
+				...n,
+				limit: ni,
+				cursor: t ?? void 0
+			} }), () => {
 				if (e === this.turn) this.isSlow.value = !0;
-				else throw new w(499);
+				else throw new v(499);
 			});
 			if (e !== this.turn) return;
 			let i = new Set(t ? this.heads.peek().map(({ session: e }) => e) : []);
 			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
 		} catch (t) {
-			if (!(t instanceof w) || e !== this.turn) return;
-			t.status === 401 && te(t.code), this.refusal.value = t.refusal, this.heads.value = [], this.state.value = "refused";
+			if (!(t instanceof v) || e !== this.turn) return;
+			t.status === 401 && at(t.code), this.refusal.value = t.details, this.heads.value = [], this.state.value = "refused";
 		} finally {
 			e === this.turn && (this.isSlow.value = !1);
 		}
@@ -646,165 +653,163 @@ function ai(e) {
 }
 // src/history/sheet/Sheet.tsx
 function oi({ session: e }) {
-	let t = C(null), n = C(null), r = C(0);
-	F(() => {
+	let t = M(null), n = M(null), r = M(0);
+	E(() => {
 		let r = e !== "";
-		n.value = null, t.peek()?.head.session !== e && (t.value = null);
-		let i = v.peek()?.token ?? "";
-		return r && Promise.all([P("GET", `v1/records/${e}`, { token: i }), it(e)]).then(([e, n]) => {
+		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([x("GET /v1/records/{session}", { path: { session: e } }), tt(e)]).then(([e, n]) => {
 			r && (t.value = {
 				head: e,
-				talk: n,
+				model: n,
 				at: Date.now()
 			});
 		}, (e) => {
-			let t = !(e instanceof w) || e.again;
+			let t = !(e instanceof v) || e.retryable;
 			r && (n.value = t ? "silent" : "gone");
 		}), () => {
 			r = !1;
 		};
 	}, [e, r.value]);
 	let i = () => r.value += 1, { value: a } = t;
-	return I("section", {
+	return m("section", {
 		class: "sheet",
-		"aria-label": W("sheet.title"),
-		children: a ? I(si, {
+		"aria-label": L("sheet.title"),
+		children: a ? m(si, {
 			read: a,
 			onAgain: i
-		}, a.at) : I("div", {
+		}, a.at) : m("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && I(D, {
+				e && m(F, {
 					bare: !0,
 					class: "back",
-					onClick: () => N({ session: "" }),
-					children: W("sheet.back")
+					onClick: () => I({ session: "" }),
+					children: L("sheet.back")
 				}),
-				I("p", { children: W(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && I(D, {
+				m("p", { children: L(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				n.value === "silent" && m(F, {
 					onClick: i,
-					children: W("sheet.again")
+					children: L("sheet.again")
 				})
 			]
 		})
 	});
 }
-function si({ read: { head: e, talk: t, at: n }, onAgain: i }) {
-	let { session: a, started: o, queue: s, service: c, state: l } = e, d = ai(t.events.value), p = Y(e, d.nick) || W("finds.customer"), m = s ? E(s) : T(c);
-	return I(x, { children: [
-		I("header", { children: [
-			I(D, {
+function si({ read: { head: e, model: t, at: n }, onAgain: r }) {
+	let { session: i, started: a, queue: o, service: s, state: c } = e, l = ai(t.events.value), u = Y(e, l.nick) || L("finds.customer"), d = o ? k(o) : O(s);
+	return m(N, { children: [
+		m("header", { children: [
+			m(F, {
 				bare: !0,
-				low: !0,
+				small: !0,
 				class: "back",
-				only: W("sheet.back"),
-				onClick: () => N({ session: "" }),
-				children: I(r, { class: "back-arrow" })
+				iconLabel: L("sheet.back"),
+				onClick: () => I({ session: "" }),
+				children: m(te, { class: "back-arrow" })
 			}),
-			I("h2", {
+			m("h2", {
 				class: "cut",
 				dir: "auto",
-				children: p
+				children: u
 			}),
-			I("span", {
+			m("span", {
 				class: "soft cut grow",
 				children: [
-					m,
-					u(o),
-					A(o)
+					d,
+					b(a),
+					S(a)
 				].join(", ")
 			}),
-			I(f, {
-				label: W("save.title"),
-				icon: ce,
+			m(p, {
+				label: L("save.title"),
+				icon: P,
 				worded: !0,
-				children: ["json", "xml"].map((e) => I(D, {
+				children: ["json", "xml"].map((e) => m(F, {
 					bare: !0,
-					onClick: () => void cr(a, e).catch(i),
-					children: W("save.one", { kind: e.toUpperCase() })
+					onClick: () => void cr(i, e).catch(r),
+					children: L("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		I(ci, {
+		m(ci, {
 			head: e,
-			all: d
+			all: l
 		}),
-		l !== "closed" && I("p", {
+		c !== "closed" && m("p", {
 			class: "notice",
-			children: [I("span", {
+			children: [m("span", {
 				class: "grow",
-				children: W("sheet.open", { time: ie(n) })
-			}), I(D, {
-				low: !0,
-				onClick: i,
-				children: W("sheet.reread")
+				children: L("sheet.open", { time: ne(n) })
+			}), m(F, {
+				small: !0,
+				onClick: r,
+				children: L("sheet.reread")
 			})]
 		}),
-		I(et, {
-			talk: t,
-			tell: se,
-			author: de,
-			whisper: (e, t) => at(e.event, t)
+		m(ce, {
+			model: t,
+			describe: se,
+			author: ue,
+			whisper: (e, t) => rt(e.event, t)
 		})
 	] });
 }
-function ci({ head: e, all: t }) {
-	let r = (e) => e.map((e) => y(c(e))).join(", "), i = t.coaches.length ? W("sum.coached", {
-		agents: r(t.agents),
-		coaches: r(t.coaches)
-	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
-		["sum.waited", t.waited === null ? "" : _(t.waited)],
-		["sum.talked", t.talked === null ? "" : _(t.talked)],
-		["sum.result", n(e.disposition ?? t.result)],
-		["sum.by", i],
-		["sum.person", a.map(([, e]) => y(e)).join(", ")]
+function ci({ head: n, all: r }) {
+	let i = (t) => t.map((t) => e(a(t))).join(", "), o = r.coaches.length ? L("sum.coached", {
+		agents: i(r.agents),
+		coaches: i(r.coaches)
+	}) : i(r.agents), s = Object.entries(n.contact).filter(([e]) => e !== "name"), c = [
+		["sum.waited", r.waited === null ? "" : d(r.waited)],
+		["sum.talked", r.talked === null ? "" : d(r.talked)],
+		["sum.result", t(n.disposition ?? r.result)],
+		["sum.by", o],
+		["sum.person", s.map(([, t]) => e(t)).join(", ")]
 	];
-	return o.every(([, e]) => !e) ? null : I("dl", {
+	return c.every(([, e]) => !e) ? null : m("dl", {
 		class: "figures",
-		children: o.filter(([, e]) => e).map(([e, t]) => I("div", { children: [I("dt", { children: W(e) }), I("dd", {
+		children: c.filter(([, e]) => e).map(([e, t]) => m("div", { children: [m("dt", { children: L(e) }), m("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function li({ who: t }) {
-	let n = M(() => new d(t, {
-		store: new e("sessionStorage", "holdfast.history."),
+function li({ who: e }) {
+	let t = A(() => new _(e, {
+		store: new h("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onUp: () => void m(v.peek()?.token ?? "")
-	}), []), r = M(() => new ri(), []);
-	F(() => (n.start(), () => n.stop()), []), ot(() => {
-		U(O.value) || r.search(O.value);
+		onConnect: () => void g()
+	}), []), n = A(() => new ri(), []);
+	E(() => (t.start(), () => t.stop()), []), nt(() => {
+		W(j.value) || n.search(j.value);
 	});
-	let a = O.value.session ?? "";
-	return I(i, {
+	let r = j.value.session ?? "";
+	return m(re, {
 		page: "history",
-		line: n,
-		status: I("span", { children: W("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(b.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
+		socket: t,
+		status: m("span", { children: L("status.zone", { zone: function() {
+			let e = new Intl.DateTimeFormat(T.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
 			return n === t ? t : `${n} (${t})`;
 		}() }) }),
-		children: I("main", {
-			class: `past ${a ? "reads" : ""}`,
+		children: m("main", {
+			class: `past ${r ? "reads" : ""}`,
 			children: [
-				I("h1", {
+				m("h1", {
 					class: "unseen",
-					children: W("title")
+					children: L("title")
 				}),
-				I(ur, { finds: r }),
-				I(oi, { session: a })
+				m(ur, { finds: n }),
+				m(oi, { session: r })
 			]
 		})
 	});
 }
 // src/history/main.tsx
 var ui = document.getElementById("page");
-await g(navigator.languages, a), ui && ue(I(
+await it(navigator.languages, l), ui && de(m(
 	// src/history/History.tsx
 	function() {
-		let e = v.value;
-		return e ? I(li, { who: e }, e.agent) : I(h, {});
+		let e = y.value;
+		return e ? m(li, { who: e }, e.agent) : m(f, {});
 	},
 	{}
 ), ui);

@@ -1,4 +1,4 @@
-// src/responses/words/de.ts
+// src/responses/i18n/de.ts
 var e = {
 	title: "Standardantworten",
 	find: "Antwort finden",

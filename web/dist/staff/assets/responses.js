@@ -1,6 +1,6 @@
-import { $ as e, $t as t, B as n, Bt as r, D as i, F as a, I as o, J as s, L as c, O as l, Ot as u, P as d, Qt as f, T as p, Tt as m, X as h, Yt as g, Zt as _, at as v, ct as y, dn as b, dt as x, en as S, et as C, fn as w, gt as T, lt as E, on as D, rt as O, sn as k, tt as A, un as j, vt as M, zt as N } from "./shared.js";
-// src/responses/words.ts
-var P = t({
+import { D as e, Ht as t, It as n, Jt as r, L as i, Mt as a, Nt as o, O as s, P as c, Pt as l, Q as u, Qt as d, R as f, Rt as p, T as m, V as h, Vt as g, X as _, Y as v, Zt as y, cn as b, dt as x, fn as S, it as C, ln as w, lt as T, mn as E, nn as D, pn as O, rt as k, tn as A, vt as j, xt as ee, z as M } from "./shared.js";
+// src/responses/i18n.ts
+var N = d({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var P = t({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => g(() => import("./responses-de.js"), [], import.meta.url) }), F = [
+}, { de: () => y(() => import("./responses-de.js"), [], import.meta.url) }), P = [
 	"ar",
 	"de",
 	"en",
@@ -46,154 +46,149 @@ var P = t({
 	"tr",
 	"zh"
 ];
-function I(e) {
-	try {
-		return new Intl.DisplayNames(_.value, { type: "language" }).of(e) ?? e;
-	} catch {
-		return e;
-	}
-}
-function ee({ wording: e, onChange: t }) {
+function F({ wording: e, onChange: t }) {
 	let n = (n, r) => t({ text: {
 		...e.text,
 		[n]: r
 	} });
-	return N(b, { children: [
-		Object.entries(e.text).map(([e, t]) => N(x, {
+	return a(O, { children: [
+		Object.entries(e.text).map(([e, t]) => a(C, {
 			lines: 4,
-			label: e ? P("text.in", { language: I(e) }) : P("text"),
+			label: e ? N("text.in", { language: r(e) }) : N("text"),
 			value: t,
 			onInput: ({ currentTarget: t }) => n(e, t.value)
 		}, e)),
-		N("div", {
+		a("div", {
 			class: "row wraps",
-			children: [N("select", {
+			children: [a("select", {
 				class: "field",
-				"aria-label": P("language.add"),
+				"aria-label": N("language.add"),
 				value: "",
 				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
-				children: [N("option", {
+				children: [a("option", {
 					value: "",
-					children: P("language.add")
-				}), F.filter((t) => !(t in e.text)).map((e) => N("option", {
+					children: N("language.add")
+				}), P.filter((t) => !(t in e.text)).map((e) => a("option", {
 					value: e,
-					children: I(e)
+					children: r(e)
 				}, e))]
-			}), N("p", {
+			}), a("p", {
 				class: "soft small-text grow",
-				children: P("names", {
+				children: N("names", {
 					nick: "{{ nick }}",
 					agent: "{{ agent }}"
 				})
 			})]
 		}),
-		N("div", {
+		a("div", {
 			class: "pair",
-			children: [N(x, {
-				label: P("shortcut"),
-				hint: P("shortcut.hint"),
+			children: [a(C, {
+				label: N("shortcut"),
+				hint: N("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), N(x, {
-				label: P("category"),
-				hint: P("optional"),
+			}), a(C, {
+				label: N("category"),
+				hint: N("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		N(L, {
+		a(I, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function L({ wording: { units: e }, onChange: t }) {
-	let n = new Map(i.value?.units.map(({ unit: e, title: t }) => [e, t])), r = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
-	return N("fieldset", { children: [N("legend", { children: [
-		N("b", { children: P("units") }),
+function I({ wording: { units: t = [] }, onChange: n }) {
+	let r = new Map(e.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (e) => n({ units: t.includes(e) ? t.filter((t) => t !== e) : [...t, e] });
+	return a("fieldset", { children: [a("legend", { children: [
+		a("b", { children: N("units") }),
 		" ",
-		s.value && N("span", {
+		_.value && a("span", {
 			class: "soft",
-			children: P("units.all")
+			children: N("units.all")
 		})
-	] }), N("div", {
+	] }), a("div", {
 		class: "row wraps",
-		children: [...new Set([...n.keys(), ...e])].map((t) => N("label", {
+		children: [...new Set([...r.keys(), ...t])].map((e) => a("label", {
 			class: "row",
-			children: [N("input", {
+			children: [a("input", {
 				type: "checkbox",
-				checked: e.includes(t),
-				onChange: () => r(t)
-			}), n.get(t) || t]
-		}, t))
+				checked: t.includes(e),
+				onChange: () => i(e)
+			}), r.get(e) || e]
+		}, e))
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
-function R(e, t) {
+function L(e, t) {
 	if (t.has(e)) throw TypeError("Cannot initialize the same private elements twice on an object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateMethodInitSpec.js
-function z(e, t) {
-	R(e, t), t.add(e);
+function R(e, t) {
+	L(e, t), t.add(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldInitSpec.js
-function B(e, t, n) {
-	R(e, t), t.set(e, n);
+function z(e, t, n) {
+	L(e, t), t.set(e, n);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/assertClassBrand.js
-function V(e, t, n) {
+function B(e, t, n) {
 	if (typeof e == "function" ? e === t : e.has(t)) return arguments.length < 3 ? t : n;
 	throw TypeError("Private element is not present on this object");
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldSet2.js
-function H(e, t, n) {
-	return e.set(V(e, t), n), n;
+function V(e, t, n) {
+	return e.set(B(e, t), n), n;
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/classPrivateFieldGet2.js
-function U(e, t) {
-	return e.get(V(e, t));
+function H(e, t) {
+	return e.get(B(e, t));
 }
 // src/responses/library.ts
-var W = "v1/responses/entries", G = 6, K = (e) => JSON.stringify(e && [
+var U = 6, W = (e) => JSON.stringify(e && [
 	e.shortcut,
 	e.category,
 	e.units,
 	Object.entries(e.text).sort()
-]), q = () => h.peek()?.token ?? "", J = new WeakMap(), Y = new WeakSet(), X = class {
-	constructor(t) {
-		z(this, Y), O(this, "entries", D(null)), O(this, "drafts", D(new Map())), B(this, J, void 0), H(J, this, new e("sessionStorage", `holdfast.responses.${t}.`)), this.drafts.value = new Map(U(J, this).get("drafts"));
+]), G = new WeakMap(), K = new WeakSet(), q = class {
+	constructor(e) {
+		R(this, K), n(this, "entries", b(null)), n(this, "drafts", b(new Map())), z(this, G, void 0), V(G, this, new o("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
 	}
 	keep(e, t) {
 		let n = new Map(this.drafts.value);
-		t ? n.set(e, t) : n.delete(e), U(J, this).set("drafts", [...n]), this.drafts.value = n;
+		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await A("GET", W, { token: q() });
+		let e = await v("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(e, t, n) {
 		for (let r = 0;; r += 1) try {
 			await this.load();
-			let r = K(this.entry(e)?.wording ?? null);
-			return r === K(n) || r === K(t) && (await V(Y, this, Z).call(this, e, n), !0);
+			let r = W(this.entry(e)?.wording ?? null);
+			return r === W(n) || r === W(t) && (await B(K, this, J).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof C && (e.again || e.code === "version_conflict")) || r + 1 >= G) throw e;
-			await y(v(r));
+			if (!(e instanceof l && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
+			await g(p(r));
 		}
 	}
 };
-async function Z(e, t) {
+async function J(e, t) {
 	let { version: n, responses: r } = this.entries.value ?? {
 		version: 0,
 		responses: []
 	}, i = {
-		token: q(),
-		headers: { "If-Match": String(n) },
-		body: t ?? void 0
-	}, { version: a } = await A(t ? "PUT" : "DELETE", `${W}?${new URLSearchParams({ name: e })}`, i), o = t ? [{
+		query: { name: e },
+		header: { "If-Match": String(n) }
+	}, { version: a } = await (t ? v("PUT /v1/responses/entries", {
+		...i,
+		body: t
+	}) : v("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -207,238 +202,238 @@ async function Z(e, t) {
 	};
 }
 // src/responses/Editor.tsx
-function Q(e) {
-	if (!(e instanceof C)) throw e;
-	return e.code === "malformed_field" ? a(e.message) : o(e.refusal);
+function Y(e) {
+	if (!(e instanceof l)) throw e;
+	return e.code === "malformed_field" ? f(e.message) : M(e.details);
 }
-var te = ({ shortcut: e, category: t, units: n, text: r }) => ({
+var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
 	category: t?.trim() || null,
 	units: n,
 	text: Object.fromEntries(Object.entries(r).filter(([, e]) => e.trim()))
-}), ne = () => ({
+}), Z = () => ({
 	shortcut: null,
 	category: null,
-	units: i.value?.units.map(({ unit: e }) => e) ?? [],
+	units: e.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
-async function re({ library: e, name: t, open: n, saved: r }, i, a) {
-	if (a && Object.keys(a.text).length === 0) return P("text.needed");
-	if (a?.units.length === 0 && !s.value) return P("units.needed");
+async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
+	if (a && Object.keys(a.text).length === 0) return N("text.needed");
+	if (a && !a.units?.length && !_.value) return N("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
-	if (t === "") return P("name.taken", { name: o });
-	let c = e.entry(t)?.wording ?? null;
+	if (t === "") return N("name.taken", { name: o });
+	let s = e.entry(t)?.wording ?? null;
 	return e.keep(t, {
 		...i,
-		from: c
-	}), c ? P("changed", { text: Object.values(c.text).join(" · ") }) : P("deleted");
+		from: s
+	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
 }
-function ie(e) {
-	let { library: t, name: n, open: r, saved: i } = e, [a, o] = [t.entry(n), t.drafts.value.get(n)], s = o ?? {
+function te(e) {
+	let { library: t, name: n, open: r, saved: i } = e, [o, s] = [t.entry(n), t.drafts.value.get(n)], c = s ?? {
 		name: n,
-		wording: a?.wording ?? ne(),
-		from: a?.wording ?? null
-	}, [c, l, u] = [
-		S(""),
-		S(!1),
-		S(!1)
-	], d = (e) => {
-		c.value = "", i.value = null, t.keep(n, e);
-	}, f = async (t) => {
-		l.value ||= (l.value = !0, c.value = await re(e, s, t).catch(Q), !1);
-	}, p = () => {
-		u.value && f(null), u.value = !u.value;
-	}, h = a?.editable === !1;
-	return N("form", {
-		"aria-busy": l,
+		wording: o?.wording ?? Z(),
+		from: o?.wording ?? null
+	}, [l, u, d] = [
+		D(""),
+		D(!1),
+		D(!1)
+	], f = (e) => {
+		l.value = "", i.value = null, t.keep(n, e);
+	}, p = async (t) => {
+		u.value ||= (u.value = !0, l.value = await Q(e, c, t).catch(Y), !1);
+	}, m = () => {
+		d.value && p(null), d.value = !d.value;
+	}, h = o?.editable === !1;
+	return a("form", {
+		"aria-busy": u,
 		onSubmit: (e) => {
-			e.preventDefault(), f(te(s.wording));
+			e.preventDefault(), p(X(c.wording));
 		},
 		children: [
-			N("div", {
+			a("div", {
 				class: "row",
 				children: [
-					N("h2", {
+					a("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: n || P("new")
+						children: n || N("new")
 					}),
-					a?.has_content && N("span", {
+					o?.has_content && a("span", {
 						class: "chip",
-						children: [N(m, {}), P("content")]
+						children: [a(j, {}), N("content")]
 					}),
-					a?.file && N("span", {
+					o?.file && a("span", {
 						class: "chip",
-						children: [N(T, {}), a.file]
+						children: [a(T, {}), o.file]
 					}),
-					N(E, {
+					a(k, {
 						bare: !0,
-						icon: M,
-						only: P("back"),
+						icon: x,
+						iconLabel: N("back"),
 						onClick: () => {
 							r.value = null;
 						}
 					})
 				]
 			}),
-			N("fieldset", {
-				disabled: h || l.value,
-				children: [n === "" && N(x, {
-					label: P("name"),
+			a("fieldset", {
+				disabled: h || u.value,
+				children: [n === "" && a(C, {
+					label: N("name"),
 					required: !0,
-					value: s.name,
-					onInput: ({ currentTarget: e }) => d({
-						...s,
+					value: c.name,
+					onInput: ({ currentTarget: e }) => f({
+						...c,
 						name: e.value
 					})
-				}), N(ee, {
-					wording: s.wording,
-					onChange: (e) => d({
-						...s,
+				}), a(F, {
+					wording: c.wording,
+					onChange: (e) => f({
+						...c,
 						wording: {
-							...s.wording,
+							...c.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			c.value && N("p", {
+			l.value && a("p", {
 				class: "refusal",
 				role: "alert",
-				children: c
+				children: l
 			}),
-			h ? N("p", {
+			h ? a("p", {
 				class: "soft",
-				children: P("foreign")
-			}) : N("div", {
+				children: N("foreign")
+			}) : a("div", {
 				class: "row wraps",
 				children: [
-					N(E, {
-						main: !0,
+					a(k, {
+						primary: !0,
 						type: "submit",
-						children: P("save")
+						children: N("save")
 					}),
-					o && N(E, {
+					s && a(k, {
 						bare: !0,
-						onClick: () => d(null),
-						children: P("discard")
+						onClick: () => f(null),
+						children: N("discard")
 					}),
-					N("span", {
+					a("span", {
 						class: "grow soft",
 						role: "status",
-						children: i.value === n && P("saved")
+						children: i.value === n && N("saved")
 					}),
-					a && N(E, {
-						bare: !u.value,
-						onClick: p,
-						children: P(u.value ? "delete.sure" : "delete")
+					o && a(k, {
+						bare: !d.value,
+						onClick: m,
+						children: N(d.value ? "delete.sure" : "delete")
 					})
 				]
 			})
 		]
 	});
 }
-function ae({ who: t }) {
-	let r = k(() => new X(t.agent), []), i = S([...r.drafts.peek().keys()].at(-1) ?? null), a = S(null), o = S(""), s = async () => {
-		await l(h.peek()?.token ?? ""), o.value = await r.load().then(() => "", Q);
-	}, u = k(() => new c(t, {
-		store: new e("sessionStorage", "holdfast.responses."),
+function ne({ who: e }) {
+	let t = w(() => new q(e.agent), []), n = D([...t.drafts.peek().keys()].at(-1) ?? null), r = D(null), i = D(""), l = async () => {
+		await s(), i.value = await t.load().then(() => "", Y);
+	}, u = w(() => new c(e, {
+		store: new o("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onUp: () => void s()
+		onConnect: () => void l()
 	}), []);
-	j(() => (u.start(), () => u.stop()), []);
-	let d = r.entries.value;
-	return N(n, {
+	S(() => (u.start(), () => u.stop()), []);
+	let d = t.entries.value;
+	return a(h, {
 		page: "responses",
-		line: u,
-		status: d && N("span", { children: P("version", { version: d.version }) }),
-		children: N("main", {
-			class: `library ${i.value === null ? "" : "edits"}`,
+		socket: u,
+		status: d && a("span", { children: N("version", { version: d.version }) }),
+		children: a("main", {
+			class: `library ${n.value === null ? "" : "edits"}`,
 			children: [
-				N("h1", {
+				a("h1", {
 					class: "unseen",
-					children: P("title")
+					children: N("title")
 				}),
-				d ? N(ce, {
-					library: r,
-					open: i
-				}) : N("p", {
+				d ? a(ae, {
+					library: t,
+					open: n
+				}) : a("p", {
 					class: "empty",
 					role: "alert",
-					children: o
+					children: i
 				}),
-				N("div", {
+				a("div", {
 					class: "leaf",
-					children: d && (i.value === null ? N("p", {
+					children: d && (n.value === null ? a("p", {
 						class: "empty",
-						children: P("choose")
-					}) : N(ie, {
-						library: r,
-						name: i.value,
-						open: i,
-						saved: a
-					}, i.value))
+						children: N("choose")
+					}) : a(te, {
+						library: t,
+						name: n.value,
+						open: n,
+						saved: r
+					}, n.value))
 				})
 			]
 		})
 	});
 }
-var oe = ({ name: e, wording: t }) => p([
+var re = ({ name: e, wording: t }) => m([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
-].join(" ")), se = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
-function ce({ library: e, open: t }) {
-	let n = S(""), r = p(n.value), i = (e.entries.value?.responses ?? []).filter((e) => oe(e).includes(r)).sort(se);
-	return N("div", {
+].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
+function ae({ library: e, open: t }) {
+	let n = D(""), r = m(n.value), i = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(r)).sort(ie);
+	return a("div", {
 		class: "entries",
 		children: [
-			N("div", {
+			a("div", {
 				class: "row",
-				children: [N("input", {
+				children: [a("input", {
 					type: "search",
 					class: "field",
-					"aria-label": P("find"),
-					placeholder: P("find"),
+					"aria-label": N("find"),
+					placeholder: N("find"),
 					onInput: ({ currentTarget: e }) => {
 						n.value = e.value;
 					}
-				}), N(E, {
-					icon: u,
+				}), a(k, {
+					icon: ee,
 					onClick: () => {
 						t.value = "";
 					},
-					children: P("new")
+					children: N("new")
 				})]
 			}),
-			i.length === 0 && N("p", {
+			i.length === 0 && a("p", {
 				class: "empty",
-				children: P("none")
+				children: N("none")
 			}),
-			N("ul", { children: i.map(({ name: n, wording: r }) => N("li", { children: N("button", {
+			a("ul", { children: i.map(({ name: n, wording: r }) => a("li", { children: a("button", {
 				type: "button",
 				"aria-current": t.value === n || void 0,
 				onClick: () => {
 					t.value = n;
 				},
-				children: [N("span", {
+				children: [a("span", {
 					class: "row",
 					children: [
-						N("b", {
+						a("b", {
 							class: "cut",
 							dir: "auto",
 							children: n
 						}),
-						r.shortcut && N("kbd", { children: ["/", r.shortcut] }),
-						N("span", { class: "grow" }),
-						N("span", {
+						r.shortcut && a("kbd", { children: ["/", r.shortcut] }),
+						a("span", { class: "grow" }),
+						a("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(n) ? P("unsaved") : r.category
+							children: e.drafts.value.has(n) ? N("unsaved") : r.category
 						})
 					]
-				}), N("span", {
+				}), a("span", {
 					class: "soft cut",
 					dir: "auto",
 					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
@@ -449,11 +444,11 @@ function ce({ library: e, open: t }) {
 }
 // src/responses/main.tsx
 var $ = document.getElementById("page");
-await f(navigator.languages, r), $ && w(N(
+await A(navigator.languages, t), $ && E(a(
 	// src/responses/Responses.tsx
 	function() {
-		let e = h.value;
-		return e ? N(ae, { who: e }, e.agent) : N(d, {});
+		let e = u.value;
+		return e ? a(ne, { who: e }, e.agent) : a(i, {});
 	},
 	{}
 ), $);

@@ -265,7 +265,7 @@ e = { __e: function(e, t, n, r) {
 }, S.prototype.render = x, r = [], a = 0, o = function(e, t) {
 	return e.__v.__b - t.__v.__b;
 }, s = Symbol(), c = /(PointerCapture)$|Capture$/i, l = 0, u = {};
-// src/words/customer/en.ts
+// src/i18n/customer/en.ts
 var O = {
 	"talk.messages": "Messages",
 	"talk.pending": "Unsent messages",
@@ -481,21 +481,21 @@ function _t(e, t) {
 // node_modules/@preact/signals-core/dist/signals-core.module.js
 var en = Symbol.for("preact-signals");
 function tn() {
-	if (sn > 1) sn--;
+	if (F > 1) F--;
 	else {
 		var e, t = !1;
 		for ((function() {
-			var e = dn;
-			for (dn = void 0; e !== void 0;) {
+			var e = un;
+			for (un = void 0; e !== void 0;) {
 				var t = e.S;
 				if (t.v === e.v) for (var n = t.t; n !== void 0; n = n.x) n.i === e.i && (n.i = t.i);
 				e = e.o;
 			}
 		})(); on !== void 0;) {
 			var n = on;
-			for (on = void 0, cn++; n !== void 0;) {
+			for (on = void 0, sn++; n !== void 0;) {
 				var r = n.u;
-				if (n.u = void 0, n.f &= -3, !(8 & n.f) && mn(n)) try {
+				if (n.u = void 0, n.f &= -3, !(8 & n.f) && pn(n)) try {
 					n.c();
 				} catch (n) {
 					t ||= (e = n, !0);
@@ -503,12 +503,12 @@ function tn() {
 				n = r;
 			}
 		}
-		if (cn = 0, sn--, t) throw e;
+		if (sn = 0, F--, t) throw e;
 	}
 }
 function nn(e) {
-	if (sn > 0) return e();
-	un = ++ln, sn++;
+	if (F > 0) return e();
+	ln = ++cn, F++;
 	try {
 		return e();
 	} finally {
@@ -525,8 +525,8 @@ function an(e) {
 		P = t, rn = n;
 	}
 }
-var on = void 0, sn = 0, cn = 0, ln = 0, un = 0, dn = void 0, fn = 0;
-function pn(e) {
+var on = void 0, F = 0, sn = 0, cn = 0, ln = 0, un = void 0, dn = 0;
+function fn(e) {
 	if (P !== void 0) {
 		var t = e.n;
 		if (t === void 0 || t.t !== P) return t = {
@@ -542,18 +542,18 @@ function pn(e) {
 		if (t.i === -1) return t.i = 0, t.n !== void 0 && (t.n.p = t.p, t.p !== void 0 && (t.p.n = t.n), t.p = P.s, t.n = void 0, P.s.n = t, P.s = t), t;
 	}
 }
-function F(e, t) {
+function I(e, t) {
 	this.v = e, this.i = 0, this.n = void 0, this.t = void 0, this.l = 0, this.W = t?.watched, this.Z = t?.unwatched, this.name = t?.name;
 }
-F.prototype.brand = en, F.prototype.h = function() {
+I.prototype.brand = en, I.prototype.h = function() {
 	return !0;
-}, F.prototype.S = function(e) {
+}, I.prototype.S = function(e) {
 	var t = this, n = this.t;
 	n !== e && e.e === void 0 && (e.x = n, this.t = e, n === void 0 ? an(function() {
 		var e;
 		(e = t.W) == null || e.call(t);
 	}) : n.e = e);
-}, F.prototype.U = function(e) {
+}, I.prototype.U = function(e) {
 	var t = this;
 	if (this.t !== void 0) {
 		var n = e.e, r = e.x;
@@ -562,43 +562,43 @@ F.prototype.brand = en, F.prototype.h = function() {
 			(e = t.Z) == null || e.call(t);
 		}));
 	}
-}, F.prototype.subscribe = function(e) {
+}, I.prototype.subscribe = function(e) {
 	var t = this;
-	return ar(function() {
+	return ir(function() {
 		var n = t.value;
 		an(function() {
 			return e(n);
 		});
 	}, { name: "sub" });
-}, F.prototype.valueOf = function() {
+}, I.prototype.valueOf = function() {
 	return this.value;
-}, F.prototype.toString = function() {
+}, I.prototype.toString = function() {
 	return this.value + "";
-}, F.prototype.toJSON = function() {
+}, I.prototype.toJSON = function() {
 	return this.value;
-}, F.prototype.peek = function() {
+}, I.prototype.peek = function() {
 	var e = this;
 	return an(function() {
 		return e.value;
 	});
-}, Object.defineProperty(F.prototype, "value", {
+}, Object.defineProperty(I.prototype, "value", {
 	get: function() {
-		var e = pn(this);
+		var e = fn(this);
 		return e !== void 0 && (e.i = this.i), this.v;
 	},
 	set: function(e) {
 		if (e !== this.v) {
-			if (cn > 100) throw Error("Cycle detected");
+			if (sn > 100) throw Error("Cycle detected");
 			{
 				let e = this;
-				sn !== 0 && cn === 0 && e.l !== un && (e.l = un, dn = {
+				F !== 0 && sn === 0 && e.l !== ln && (e.l = ln, un = {
 					S: e,
 					v: e.v,
 					i: e.i,
-					o: dn
+					o: un
 				});
 			}
-			this.v = e, this.i++, fn++, sn++;
+			this.v = e, this.i++, dn++, F++;
 			try {
 				for (var t = this.t; t !== void 0; t = t.x) t.t.N();
 			} finally {
@@ -607,14 +607,14 @@ F.prototype.brand = en, F.prototype.h = function() {
 		}
 	}
 });
-function I(e, t) {
-	return new F(e, t);
+function L(e, t) {
+	return new I(e, t);
 }
-function mn(e) {
+function pn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) if (t.S.i !== t.i || !t.S.h() || t.S.i !== t.i) return !0;
 	return !1;
 }
-function hn(e) {
+function mn(e) {
 	for (var t = e.s; t !== void 0; t = t.n) {
 		var n = t.S.n;
 		if (n !== void 0 && (t.r = n), t.S.n = t, t.i = -1, t.n === void 0) {
@@ -623,86 +623,86 @@ function hn(e) {
 		}
 	}
 }
-function gn(e) {
+function hn(e) {
 	for (var t = e.s, n = void 0; t !== void 0;) {
 		var r = t.p;
 		t.i === -1 ? (t.S.U(t), r !== void 0 && (r.n = t.n), t.n !== void 0 && (t.n.p = r)) : n = t, t.S.n = t.r, t.r !== void 0 && (t.r = void 0), t = r;
 	}
 	e.s = n;
 }
-function _n(e, t) {
-	F.call(this, void 0, t), this.x = e, this.s = void 0, this.g = fn - 1, this.f = 4;
+function gn(e, t) {
+	I.call(this, void 0, t), this.x = e, this.s = void 0, this.g = dn - 1, this.f = 4;
 }
-_n.prototype = new F(), _n.prototype.h = function() {
+gn.prototype = new I(), gn.prototype.h = function() {
 	if (this.f &= -3, 1 & this.f) return !1;
-	if ((36 & this.f) == 32 || (this.f &= -5, this.g === fn)) return !0;
-	if (this.g = fn, this.f |= 1, this.i > 0 && !mn(this)) return this.f &= -2, !0;
+	if ((36 & this.f) == 32 || (this.f &= -5, this.g === dn)) return !0;
+	if (this.g = dn, this.f |= 1, this.i > 0 && !pn(this)) return this.f &= -2, !0;
 	var e = P;
 	try {
-		hn(this), P = this;
+		mn(this), P = this;
 		var t = this.x();
 		(16 & this.f || this.v !== t || this.i === 0) && (this.v = t, this.f &= -17, this.i++);
 	} catch (e) {
 		this.v = e, this.f |= 16, this.i++;
 	}
-	return P = e, gn(this), this.f &= -2, !0;
-}, _n.prototype.S = function(e) {
+	return P = e, hn(this), this.f &= -2, !0;
+}, gn.prototype.S = function(e) {
 	if (this.t === void 0) {
 		this.f |= 36;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.S(t);
 	}
-	F.prototype.S.call(this, e);
-}, _n.prototype.U = function(e) {
-	if (this.t !== void 0 && (F.prototype.U.call(this, e), this.t === void 0)) {
+	I.prototype.S.call(this, e);
+}, gn.prototype.U = function(e) {
+	if (this.t !== void 0 && (I.prototype.U.call(this, e), this.t === void 0)) {
 		this.f &= -33;
 		for (var t = this.s; t !== void 0; t = t.n) t.S.U(t);
 	}
-}, _n.prototype.N = function() {
+}, gn.prototype.N = function() {
 	if (!(2 & this.f)) {
 		this.f |= 6;
 		for (var e = this.t; e !== void 0; e = e.x) e.t.N();
 	}
-}, Object.defineProperty(_n.prototype, "value", { get: function() {
+}, Object.defineProperty(gn.prototype, "value", { get: function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	var e = pn(this);
+	var e = fn(this);
 	if (this.h(), e !== void 0 && (e.i = this.i), 16 & this.f) throw this.v;
 	return this.v;
 } });
-function er(e, t) {
-	return new _n(e, t);
+function _n(e, t) {
+	return new gn(e, t);
 }
-function tr(e) {
+function er(e) {
 	var t = e.j;
 	if (e.j = void 0, typeof t == "function") {
-		sn++;
+		F++;
 		var n = P;
 		P = void 0;
 		try {
 			t();
 		} catch (t) {
-			throw e.x = void 0, e.f &= -2, e.f |= 8, nr(e), t;
+			throw e.x = void 0, e.f &= -2, e.f |= 8, tr(e), t;
 		} finally {
 			P = n, tn();
 		}
 	}
 }
-function nr(e) {
+function tr(e) {
 	for (var t = e.s; t !== void 0; t = t.n) t.S.U(t);
-	e.s = void 0, tr(e);
+	e.s = void 0, er(e);
 }
-function rr(e) {
+function nr(e) {
 	if (P !== this) throw Error("Out-of-order effect");
-	gn(this), P = e, this.f &= -2;
+	hn(this), P = e, this.f &= -2;
 	try {
-		8 & this.f && nr(this);
+		8 & this.f && tr(this);
 	} finally {
 		tn();
 	}
 }
-function ir(e, t) {
+function rr(e, t) {
 	this.x = e, this.j = void 0, this.s = void 0, this.u = void 0, this.f = 32, this.name = t?.name, rn && rn.push(this);
 }
-ir.prototype.c = function() {
+rr.prototype.c = function() {
 	var e = this.S();
 	try {
 		if (8 & this.f || this.x === void 0) return;
@@ -711,20 +711,20 @@ ir.prototype.c = function() {
 	} finally {
 		e();
 	}
-}, ir.prototype.S = function() {
+}, rr.prototype.S = function() {
 	if (1 & this.f) throw Error("Cycle detected");
-	this.f |= 1, this.f &= -9, tr(this), hn(this), sn++;
+	this.f |= 1, this.f &= -9, er(this), mn(this), F++;
 	var e = P;
-	return P = this, rr.bind(this, e);
-}, ir.prototype.N = function() {
+	return P = this, nr.bind(this, e);
+}, rr.prototype.N = function() {
 	2 & this.f || (this.f |= 2, this.u = on, on = this);
-}, ir.prototype.d = function() {
-	this.x = void 0, this.f |= 8, 1 & this.f || nr(this);
-}, ir.prototype.dispose = function() {
+}, rr.prototype.d = function() {
+	this.x = void 0, this.f |= 8, 1 & this.f || tr(this);
+}, rr.prototype.dispose = function() {
 	this.d();
 };
-function ar(e, t) {
-	var n = new ir(e, t);
+function ir(e, t) {
+	var n = new rr(e, t);
 	try {
 		n.c();
 	} catch (e) {
@@ -734,35 +734,35 @@ function ar(e, t) {
 	return r[Symbol.dispose] = r, r;
 }
 // node_modules/@preact/signals/dist/signals.module.js
-var or, sr, cr, lr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, ur = [], dr = [];
-ar(function() {
-	or = this.N;
+var ar, or, sr, cr = typeof window < "u" && !!window.__PREACT_SIGNALS_DEVTOOLS__, lr = [], ur = [];
+ir(function() {
+	ar = this.N;
 })();
-function fr(t, n) {
+function dr(t, n) {
 	e[t] = n.bind(null, e[t] || function() {});
 }
-function pr(e) {
-	if (cr) {
-		var t = cr;
-		cr = void 0, t();
+function fr(e) {
+	if (sr) {
+		var t = sr;
+		sr = void 0, t();
 	}
-	cr = e && e.S();
+	sr = e && e.S();
 }
-function mr(e) {
-	var t = this, r = e.data, i = L(r);
+function pr(e) {
+	var t = this, r = e.data, i = R(r);
 	i.name = "ReactiveDom", i.value = r;
 	var a = N(function() {
 		for (var e = t, r = t.__v; r = r.__;) if (r.__c) {
 			r.__c.__$f |= 4;
 			break;
 		}
-		var a = er(function() {
+		var a = _n(function() {
 			var e = i.value.value;
 			return e === 0 ? 0 : !0 === e ? "" : e || "";
-		}), o = er(function() {
+		}), o = _n(function() {
 			return !Array.isArray(a.value) && !n(a.value);
-		}), s = ar(function() {
-			if (this.N = ri, o.value) {
+		}), s = ir(function() {
+			if (this.N = ni, o.value) {
 				var t = a.value;
 				e.__v && e.__v.__e && e.__v.__e.nodeType === 3 && (e.__v.__e.data = t);
 			}
@@ -773,14 +773,14 @@ function mr(e) {
 	}, []), o = a[0], s = a[1];
 	return o.value ? s.peek() : s.value;
 }
-mr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
+pr.displayName = "ReactiveTextNode", Object.defineProperties(I.prototype, {
 	constructor: {
 		configurable: !0,
 		value: y(x, null).constructor
 	},
 	type: {
 		configurable: !0,
-		value: mr
+		value: pr
 	},
 	props: {
 		configurable: !0,
@@ -795,35 +795,35 @@ mr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 		configurable: !0,
 		value: 1
 	}
-}), fr("__b", function(e, t) {
-	if (pr(), sr = void 0, typeof t.type == "string") {
+}), dr("__b", function(e, t) {
+	if (fr(), or = void 0, typeof t.type == "string") {
 		var n, r = t.props;
 		for (var i in r) if (i !== "children") {
 			var a = r[i];
-			a instanceof F && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
+			a instanceof I && (n || (t.__np = n = {}), n[i] = a, r[i] = a.peek());
 		}
 	}
 	e(t);
-}), fr("__r", function(e, t) {
+}), dr("__r", function(e, t) {
 	if (e(t), t.type !== x) {
-		pr();
+		fr();
 		var n, r = t.__c;
 		r && (r.__$f &= -2, (n = r.__$u) === void 0 && (r.__$u = n = function(e, t) {
 			var n;
-			return ar(function() {
+			return ir(function() {
 				n = this;
 			}, { name: t }), n.c = e, n;
 		}(function(e) {
 			return function() {
 				var t;
-				lr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
+				cr && ((t = this.y) == null || t.call(this)), e.__$f |= 1, e.setState({});
 			};
-		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), sr = r, pr(n);
+		}(r), typeof t.type == "function" ? t.type.displayName || t.type.name : ""))), or = r, fr(n);
 	}
-}), fr("__e", function(e, t, n, r) {
-	pr(), sr = void 0, e(t, n, r);
-}), fr("diffed", function(e, t) {
-	pr(), sr = void 0;
+}), dr("__e", function(e, t, n, r) {
+	fr(), or = void 0, e(t, n, r);
+}), dr("diffed", function(e, t) {
+	fr(), or = void 0;
 	var n;
 	if (typeof t.type == "string" && (n = t.__e)) {
 		var r = t.__np, i = t.props, a = n.U;
@@ -833,25 +833,25 @@ mr.displayName = "ReactiveTextNode", Object.defineProperties(F.prototype, {
 		}
 		if (r) for (var c in a || (a = {}, n.U = a), r) {
 			var l = a[c], u = r[c];
-			l === void 0 ? (l = hr(n, c, u, i), a[c] = l) : l.o(u, i);
+			l === void 0 ? (l = mr(n, c, u, i), a[c] = l) : l.o(u, i);
 		}
 	}
 	e(t);
 });
-function hr(e, t, n, r) {
-	var i = t in e && e.ownerSVGElement === void 0, a = I(n);
+function mr(e, t, n, r) {
+	var i = t in e && e.ownerSVGElement === void 0, a = L(n);
 	return {
 		o: function(e, t) {
 			a.value = e, r = t;
 		},
-		d: ar(function() {
-			this.N = ri;
+		d: ir(function() {
+			this.N = ni;
 			var n = a.value.value;
 			r[t] !== n && (r[t] = n, i ? e[t] = n : n != null && (!1 !== n || t[4] === "-") ? e.setAttribute(t, n) : e.removeAttribute(t));
 		})
 	};
 }
-fr("unmount", function(e, t) {
+dr("unmount", function(e, t) {
 	if (typeof t.type == "string") {
 		var n = t.__e;
 		if (n) {
@@ -881,9 +881,9 @@ fr("unmount", function(e, t) {
 		}
 	}
 	e(t);
-}), fr("__k", function(e) {
+}), dr("__k", function(e) {
 	return an(e);
-}), fr("__h", function(e, t, n, r) {
+}), dr("__h", function(e, t, n, r) {
 	r < 3 && (t.__$f |= 2), e(t, n, r);
 }), S.prototype.shouldComponentUpdate = function(e, t) {
 	if (this.__R) return !0;
@@ -897,59 +897,59 @@ fr("unmount", function(e, t) {
 	for (var s in this.props) if (!(s in e)) return !0;
 	return !1;
 };
-function L(e, t) {
+function R(e, t) {
 	return N(function() {
-		return I(e, t);
+		return L(e, t);
 	}, []);
 }
-var gr = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
+var hr = typeof requestAnimationFrame > "u" ? setTimeout : function(e) {
 	var t = function() {
 		clearTimeout(n), cancelAnimationFrame(r), e();
 	}, n = setTimeout(t, 35), r = requestAnimationFrame(t);
-}, _r = function(e) {
+}, gr = function(e) {
 	queueMicrotask(function() {
 		queueMicrotask(e);
 	});
 };
-function ei() {
+function _r() {
 	nn(function() {
-		for (var e; e = ur.shift();) or.call(e);
+		for (var e; e = lr.shift();) ar.call(e);
 	});
+}
+function ei() {
+	lr.push(this) === 1 && (e.requestAnimationFrame || hr)(_r);
 }
 function ti() {
-	ur.push(this) === 1 && (e.requestAnimationFrame || gr)(ei);
-}
-function ni() {
 	nn(function() {
-		for (var e; e = dr.shift();) or.call(e);
+		for (var e; e = ur.shift();) ar.call(e);
 	});
 }
-function ri() {
-	dr.push(this) === 1 && (e.requestAnimationFrame || _r)(ni);
+function ni() {
+	ur.push(this) === 1 && (e.requestAnimationFrame || gr)(ti);
 }
-function ii(e, t) {
+function ri(e, t) {
 	var n = M(e);
 	n.current = e;
-	var r = sr;
+	var r = or;
 	j(function() {
-		return ar(function() {
-			if (this.N = ti, !(r && 8 & r.__$f)) return n.current();
+		return ir(function() {
+			if (this.N = ei, !(r && 8 & r.__$f)) return n.current();
 		}, t);
 	}, []);
 }
-// src/words/speak.ts
-var R = I("en"), ai = [
+// src/i18n/translate.ts
+var z = L("en"), ii = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], oi = [], z = (e) => `⁨${e}⁩`;
-function si(e, t = {}) {
-	let n = I({
+], ai = [], B = (e) => `⁨${e}⁩`;
+function oi(e, t = {}) {
+	let n = L({
 		code: "en",
 		texts: e
 	});
-	return oi.push(async (r) => {
+	return ai.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -965,37 +965,37 @@ function si(e, t = {}) {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? ci(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? si(o, i, r) : String(o), r, i);
 	};
 }
-function ci(e, t, { count: n = 0 }) {
+function si(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function li(e, t) {
+function ci(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function ui(e, t) {
-	let n = li(e, t);
+async function li(e, t) {
+	let n = ci(e, t);
 	try {
-		await Promise.all(oi.map((e) => e(n)));
+		await Promise.all(ai.map((e) => e(n)));
 	} catch {
-		await Promise.all(oi.map((e) => e("en")));
+		await Promise.all(ai.map((e) => e("en")));
 	}
-	R.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = R.value, document.documentElement.dir = ai.includes(n) ? "rtl" : "ltr";
+	z.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = z.value, document.documentElement.dir = ii.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var di = (function() {
+var ui = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), fi = function(e, t) {
+})(), di = function(e, t) {
 	return new URL(e, t).href;
-}, pi = {}, mi = {}, hi = function(e) {
+}, fi = {}, pi = {}, mi = function(e) {
 	return e.pathname.endsWith(".css");
-}, gi = function(e, t, n) {
+}, hi = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1008,7 +1008,7 @@ var di = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, B = function(e, t, n) {
+}, V = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1022,9 +1022,9 @@ var di = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = fi(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = hi(i);
-			return gi(pi, i.href, () => {
+			t = di(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = mi(i);
+			return hi(fi, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1036,12 +1036,12 @@ var di = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? mi[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? pi[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : di, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete mi[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : ui, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete pi[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (mi[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (pi[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1056,37 +1056,37 @@ var di = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, _i = {
-	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
+}, gi = {
+	ar: () => V(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => V(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => V(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => V(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => V(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => V(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => V(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => V(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => V(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => V(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => V(() => import("./customer-zh.js"), [], import.meta.url)
 };
-[...Object.keys(_i)];
-var V = si(O, _i), ea = [
+[...Object.keys(gi)];
+var H = oi(O, gi), _i = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function ta(e) {
+function ea(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: ea[t] ?? "byte",
+		unit: _i[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(R.value, r).format(n);
+	return new Intl.NumberFormat(z.value, r).format(n);
 }
-// src/words/refused.ts
-var na = {
+// src/i18n/errors.ts
+var ta = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1111,52 +1111,52 @@ var na = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, ra = ({ code: e = "", limit: t = 0 }) => V(na[e] ?? "refused.other", { size: ta(t) }), ia = new Map();
-function aa(e, t) {
-	let n = `${R.value} ${e}`, r = ia.get(n);
+}, na = ({ code: e, limit: t = 0 }) => H(e && ta[e] || "refused.other", { size: ea(t) }), ra = new Map();
+function ia(e, t) {
+	let n = `${z.value} ${e}`, r = ra.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(R.value, t);
-	return ia.set(n, i), i;
+	let i = new Intl.DateTimeFormat(z.value, t);
+	return ra.set(n, i), i;
 }
-function oa(e) {
+function aa(e) {
 	try {
-		return new Intl.DisplayNames([R.value], { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames([z.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var sa = (e) => aa("time", {
+var oa = (e) => ia("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), ca = (e) => aa("clock", {
+}).format(new Date(e)), sa = (e) => ia("clock", {
 	hour: "2-digit",
 	minute: "2-digit",
 	second: "2-digit"
-}).format(new Date(e)), la = (e) => aa("full", {
+}).format(new Date(e)), ca = (e) => ia("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
-function ua(e, t) {
+function la(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function da(e, t = Date.now()) {
-	let n = ua(e, t);
+function ua(e, t = Date.now()) {
+	let n = la(e, t);
 	if (n === 0 || n === 1) {
-		let e = new Intl.RelativeTimeFormat(R.value, { numeric: "auto" }).format(-n, "day");
-		return e.charAt(0).toLocaleUpperCase(R.value) + e.slice(1);
+		let e = new Intl.RelativeTimeFormat(z.value, { numeric: "auto" }).format(-n, "day");
+		return e.charAt(0).toLocaleUpperCase(z.value) + e.slice(1);
 	}
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return aa(r ? "day" : "year", r ? i : {
+	return ia(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function fa(e) {
+function da(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1164,8 +1164,8 @@ function fa(e) {
 	];
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
-// src/words/staff/en.ts
-var pa = {
+// src/i18n/staff/en.ts
+var fa = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1187,6 +1187,7 @@ var pa = {
 	"role.supervisor": "Supervisor",
 	"role.bot": "Bot",
 	"role.flow": "Automated message",
+	"role.system": "System",
 	"role.integration": "Integration",
 	"page.all": "Pages",
 	"page.desk": "Desk",
@@ -1214,210 +1215,48 @@ var pa = {
 	"refused.target": "This queue or agent no longer exists. Choose another.",
 	"refused.disposition": "This disposition no longer exists. Choose another.",
 	"refused.notAllowed": "You do not have permission to do this."
-}, ma = ["en", "de"], H = si(pa, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) }), ha = Symbol.for("pv"), ga = 0;
-function U(t, n, r, i, a, o) {
-	n ||= {};
-	var s, c, l = n;
-	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
-	var u = {
-		type: t,
-		props: l,
-		key: r,
-		ref: s,
-		__k: null,
-		__: null,
-		__b: 0,
-		__e: null,
-		__c: null,
-		constructor: ha,
-		__v: --ga,
-		__i: -1,
-		__u: 0
-	};
-	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
-}
-// src/look/mark.ts
-var _a = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", W = (e) => ({ size: t, turn: n, class: r }) => U("svg", {
-	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
-	viewBox: "0 0 16 16",
-	"aria-hidden": "true",
-	children: e()
-}), eo = W(() => U("path", {
-	d: _a,
-	transform: "scale(0.667)",
-	"stroke-width": "1.7"
-})), to = W(() => U(x, { children: [U("rect", {
-	x: "2",
-	y: "2.5",
-	width: "12",
-	height: "11",
-	rx: "2"
-}), U("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), no = W(() => U(x, { children: [U("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), U("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), ro = W(() => U(x, { children: [U("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), U("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), io = W(() => U("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ao = W(() => U(x, { children: [U("circle", {
-	cx: "7",
-	cy: "7",
-	r: "4.5"
-}), U("path", { d: "M10.4 10.4 14 14" })] })), oo = W(() => U(x, { children: [U("rect", {
-	x: "2",
-	y: "3",
-	width: "12",
-	height: "10",
-	rx: "2"
-}), U("path", { d: "M2 6.3h12" })] })), so = W(() => U(x, { children: [U("circle", {
-	cx: "8",
-	cy: "3.4",
-	r: "1.4"
-}), U("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), co = W(() => U("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), lo = W(() => U("path", {
-	d: "M3.5 8h0M8 8h0M12.5 8h0",
-	"stroke-width": "2"
-})), uo = W(() => U(x, { children: [U("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), U("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), fo = W(() => U("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), po = W(() => U("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), mo = W(() => U(x, { children: [U("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), U("circle", {
-	cx: "8",
-	cy: "8",
-	r: "1.7"
-})] })), ho = W(() => U("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), go = W(() => U(x, { children: [U("circle", {
-	cx: "8",
-	cy: "8",
-	r: "5.8"
-}), U("path", { d: "M8 4.8V8l2.2 1.4" })] })), _o = W(() => U("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), es = W(() => U("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ts = W(() => U(x, { children: [U("rect", {
-	x: "2.5",
-	y: "2.5",
-	width: "11",
-	height: "11",
-	rx: "2.5"
-}), U("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ns = W(() => U("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), rs = W(() => U("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), is = W(() => U("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), as = W(() => U("path", {
-	"stroke-dasharray": "2 2.2",
-	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), os = W(() => U("path", { d: "M8 3v10M3 8h10" })), ss = W(() => U(x, { children: [U("circle", {
-	cx: "8",
-	cy: "8",
-	r: "5.8"
-}), U("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), cs = W(() => U("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), ls = W(() => U("path", { d: "M4 4l8 8M12 4l-8 8" })), us = W(() => U("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), ds = W(() => U(x, { children: [U("rect", {
-	x: "3",
-	y: "5.5",
-	width: "10",
-	height: "7.5",
-	rx: "2"
-}), U("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), fs = W(() => U("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), ps = W(() => U("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
-// src/look/index.tsx
-function G({ main: e, bare: t, low: n, icon: r, only: i, children: a, class: o, ...s }) {
-	let c = [
-		e && "main",
-		t && "bare",
-		n && "low",
-		i && "only",
-		o
-	].filter(Boolean).join(" "), l = i ? {
-		"aria-label": i,
-		title: i
-	} : {};
-	return U("button", {
-		type: "button",
-		class: `button ${c}`,
-		...l,
-		...s,
-		children: [r && U(r, {}), a]
-	});
-}
-function ms({ label: e, hint: t, trouble: n, lines: r, choices: i, none: a, id: o, class: s, ...c }) {
-	let l = lt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
-		id: u,
-		class: `field ${s ?? ""}`,
-		"aria-describedby": d,
-		"aria-invalid": n ? !0 : void 0
-	};
-	return U("div", {
-		class: "labelled",
-		children: [
-			U("label", {
-				class: "label",
-				for: u,
-				children: [
-					e,
-					" ",
-					t && U("span", {
-						class: "soft",
-						children: t
-					})
-				]
-			}),
-			i ? U("select", {
-				...f,
-				...c,
-				children: [a !== void 0 && U("option", {
-					value: "",
-					children: a
-				}), i.map((e) => U("option", {
-					value: e.value,
-					children: e.label
-				}, e.value))]
-			}) : r ? U("textarea", {
-				rows: r,
-				dir: "auto",
-				...f,
-				...c
-			}) : U("input", {
-				dir: "auto",
-				...f,
-				...c
-			}),
-			n && U("p", {
-				class: "trouble",
-				id: d,
-				children: n
-			})
-		]
-	});
-}
-function hs({ name: e, ours: t, icon: n, class: r }) {
-	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
-	return U("span", {
-		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
-		"aria-hidden": "true",
-		children: n ? U(n, {}) : i
-	});
-}
-// src/link/base.ts
-var gs = import.meta.url, K = new URL("..", gs);
-function q() {
+}, pa = ["en", "de"], U = oi(fa, { de: () => V(() => import("./staff-de.js"), [], import.meta.url) }), ma = import.meta.url, W = new URL("..", ma);
+function G() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var _s = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ec = (e) => new Promise((t) => setTimeout(t, e)), J = {
+var ha = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ga = (e) => new Promise((t) => setTimeout(t, e)), K = {
 	skew: 0,
-	note(e) {
+	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (J.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (K.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + J.skew;
+		return Date.now() + K.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - J.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - K.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function tc(e) {
+function _a(e) {
 	"@babel/helpers - typeof";
-	return tc = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return _a = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, tc(e);
+	}, _a(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function nc(e, t) {
-	if (tc(e) != "object" || !e) return e;
+function eo(e, t) {
+	if (_a(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (tc(r) != "object") return r;
+		if (_a(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function Y(e, t, n) {
+function q(e, t, n) {
 	return (t = function(e) {
-		var t = nc(e, "string");
-		return tc(t) == "symbol" ? t : t + "";
+		var t = eo(e, "string");
+		return _a(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1425,232 +1264,234 @@ function Y(e, t, n) {
 		writable: !0
 	}) : e[t] = n, e;
 }
-// src/link/call.ts
-var rc = (e) => e === 0 || e === 429 || e >= 500, X = class extends Error {
+// src/transport/http.ts
+var to = (e) => e === 0 || e === 429 || e >= 500, J = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), Y(this, "status", void 0), Y(this, "code", void 0), Y(this, "refusal", void 0), Y(this, "retry", void 0), this.status = e, this.refusal = t ?? {}, this.code = t?.code ?? "", this.retry = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), q(this, "status", void 0), q(this, "code", void 0), q(this, "details", void 0), q(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
-	get again() {
-		return rc(this.status);
+	get retryable() {
+		return to(this.status);
 	}
 };
-async function Z(e, t, n = {}) {
-	let { token: r, body: i, headers: a = {}, limit: o = 1e4 } = n, s, c;
+function no(e, { path: t = {}, query: n = {} }) {
+	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, W);
+	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
+}
+async function ro(e, t = {}) {
+	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		s = await fetch(new URL(t, K), {
-			method: e,
+		c = await fetch(no(s, t), {
+			method: o,
 			headers: {
-				...i === void 0 ? {} : { "Content-Type": "application/json" },
-				...r ? { Authorization: `Bearer ${r}` } : {},
-				...a
+				...r === void 0 ? {} : { "Content-Type": "application/json" },
+				...n ? { Authorization: `Bearer ${n}` } : {},
+				...i
 			},
-			...i === void 0 ? {} : { body: JSON.stringify(i) },
-			signal: AbortSignal.timeout(o)
-		}), c = await s.text();
+			...r === void 0 ? {} : { body: JSON.stringify(r) },
+			signal: AbortSignal.timeout(a)
+		}), l = await c.text();
 	} catch {
-		throw new X(0);
+		throw new J(0);
 	}
-	J.note(s.headers.get("Date"));
-	let l = function(e) {
+	K.sync(c.headers.get("Date"));
+	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
 		} catch {
 			return null;
 		}
-	}(c);
-	if (s.ok) return l;
-	throw new X(s.status, l, s.headers.get("Retry-After"));
+	}(l);
+	if (c.ok) return u;
+	throw new J(c.status, u, c.headers.get("Retry-After"));
 }
-async function ic(e, t = () => {}) {
+async function io(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof X) || !e.again) throw e;
-		t(e), await ec(Math.max(e.retry, _s(n)));
+		if (!(e instanceof J) || !e.retryable) throw e;
+		t(e), await ga(Math.max(e.retryAfterMs, ha(n)));
 	}
 }
-// src/link/thread.ts
-var ac = 3e3, oc = (e) => `${e.seq} ${e.at} ${e.type}`, sc = 0;
-function cc() {
-	return sc = Math.max(sc + 1, Date.now() * 1e3);
-}
-var lc = class {
-	constructor(e) {
-		Y(this, "seq", 0), Y(this, "outbox", void 0), Y(this, "live", !1), Y(this, "options", void 0), Y(this, "known", void 0), Y(this, "flying", null), Y(this, "marks", new Map()), Y(this, "unproved", !1), Y(this, "doubts", !1), Y(this, "proof", void 0), Y(this, "slow", void 0), this.options = e;
-		let { name: t, store: n } = e;
-		this.known = n.get(`${t}.seq`) ?? 0;
-		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
-		this.outbox = r.filter((e) => e !== null).sort((e, t) => e.n - t.n);
-	}
-	resume() {
-		let { seq: e, doubts: t } = this;
-		return this.doubts = !1, this.unproved = e > 0 && !t, t ? e : Math.max(0, e - 1);
-	}
-	belongs(e) {
-		return e.seq > this.seq ? !this.unproved : (e.seq === this.seq && (this.unproved = !1), this.marks.get(e.seq) === oc(e));
-	}
-	accept(e) {
-		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.marks.set(e.seq, oc(e)), this.seq > this.known && (this.known = this.seq, this.options.store.set(`${this.options.name}.seq`, this.known));
-		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
-		this.options.onEvent(e), t && this.settle(t);
-	}
-	post(e) {
-		let t = {
-			...e,
-			id: e.id ?? q()
-		};
-		(e.op === "send" || e.op === "notice") && (t.after = this.known);
-		let n = {
-			n: cc(),
-			at: new Date().toISOString(),
-			frame: t,
-			state: "sending"
-		};
-		return this.outbox.push(n), this.keep(n), this.changed(), this.live || this.options.onSlow?.(), t.id;
-	}
-	up() {
-		this.live = !0, clearTimeout(this.proof), this.proof = setTimeout(() => {
-			this.unproved && (this.doubts = !0, this.options.onDoubt());
-		}, ac), this.pump();
-	}
-	get busy() {
-		return this.live && this.flying !== null;
-	}
-	down() {
-		this.live = !1, this.flying = null, clearInterval(this.slow);
-	}
-	answered({ id: e, seq: t }) {
-		this.landed(e);
-		let n = this.outbox.find((t) => t.frame.id === e);
-		n && (n.state = "sent", t !== void 0 && (n.seq = t), this.drop(n), n.frame.op !== "send" || t && t <= this.seq) && this.settle(n), this.changed();
-	}
-	refused(e) {
-		if (e.code === "rewound") return this.rewind();
-		let { id: t = "", status: n = 0, code: r, retry_ms: i = 0 } = e;
-		this.landed(t);
-		let a = this.outbox.find((e) => e.frame.id === t);
-		if (!a || a.state === "sent") return this.changed();
-		rc(n) || r === "unknown" ? setTimeout(() => this.pump(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.keep(a) : this.drop(a), this.changed());
-	}
-	rewind() {
-		this.down(), this.seq = 0, this.known = 0, this.unproved = !1, this.marks.clear(), this.options.store.remove(`${this.options.name}.seq`);
-		for (let e of this.outbox.filter((e) => e.state !== "refused")) e.state = "sending", e.frame.after && (e.frame.after = 0), this.keep(e);
-		this.options.onRewind();
-	}
-	settle(e) {
-		this.landed(e.frame.id), this.drop(e), this.outbox = this.outbox.filter((t) => t.n !== e.n), this.changed();
-	}
-	erase() {
-		let { name: e, store: t } = this.options;
-		this.down(), clearTimeout(this.proof);
-		for (let n of t.keys(`${e}.`)) t.remove(n);
-	}
-	pump() {
-		if (!this.live || this.flying) return;
-		let e = this.outbox.find((e) => e.state === "sending");
-		e && (this.flying = e.frame.id, e.tried || (e.tried = !0, this.keep(e)), clearInterval(this.slow), this.slow = setInterval(() => this.options.onSlow?.(), 3e3), this.options.transmit(e.frame));
-	}
-	landed(e) {
-		this.flying === e && (this.flying = null, clearInterval(this.slow));
-	}
-	keep(e) {
-		this.options.store.set(`${this.options.name}.out.${e.n}`, e);
-	}
-	drop(e) {
-		this.options.store.remove(`${this.options.name}.out.${e.n}`);
-	}
-	changed() {
-		this.options.onOutbox(this.outbox), this.pump();
-	}
-};
-function uc(e, t) {
-	if (t.event && !e.belongs(t.event)) e.rewind();
-	else if (t.event) e.accept(t.event);
-	else if (t.ack) e.answered(t.ack);
-	else if (t.refused) e.refused(t.refused);
-	else return !1;
-	return !0;
-}
-// src/link/wire.ts
-var dc = {
+// src/transport/socket.ts
+var ao = {
 	visible: 1500,
 	hidden: 25e3
-}, fc = {
+}, oo = {
 	first: 2e3,
 	longest: 16e3
-}, pc = {
+}, so = {
 	after: 15e3,
 	longest: 3e3
-}, mc = class {
+}, co = class {
 	constructor(e) {
-		Y(this, "heard", 0), Y(this, "options", void 0), Y(this, "socket", null), Y(this, "greeted", !1), Y(this, "ended", !1), Y(this, "attempt", 0), Y(this, "said", Date.now()), Y(this, "asked", 0), Y(this, "answer", fc.first), Y(this, "beat", void 0), Y(this, "limit", void 0), Y(this, "again", null), Y(this, "wake", () => {
-			document.visibilityState === "visible" && this.check();
+		q(this, "lastReceivedAt", 0), q(this, "options", void 0), q(this, "socket", null), q(this, "opened", !1), q(this, "stopped", !1), q(this, "attempt", 0), q(this, "lastActiveAt", Date.now()), q(this, "pingSentAt", 0), q(this, "pongTimeout", oo.first), q(this, "pingTimer", void 0), q(this, "connectTimer", void 0), q(this, "retryTimer", null), q(this, "wake", () => {
+			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
 	start() {
-		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.beat = setInterval(() => {
-			this.open && !this.asked && Date.now() - this.heard > dc[document.visibilityState] && this.check();
+		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
+			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ao[document.visibilityState] && this.probe();
 		}, 500), this.connect();
 	}
 	stop() {
-		window.removeEventListener("online", this.wake), document.removeEventListener("visibilitychange", this.wake), clearInterval(this.beat), this.again && clearTimeout(this.again), this.ended = !0, this.forget();
+		window.removeEventListener("online", this.wake), document.removeEventListener("visibilitychange", this.wake), clearInterval(this.pingTimer), this.retryTimer && clearTimeout(this.retryTimer), this.stopped = !0, this.closeSocket();
 	}
 	get open() {
-		return this.socket?.readyState === WebSocket.OPEN && this.greeted;
+		return this.socket?.readyState === WebSocket.OPEN && this.opened;
 	}
 	send(e) {
-		return e.op !== "ping" && (this.said = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), !0) : (this.again && this.connect(), !1);
+		return e.op !== "ping" && (this.lastActiveAt = Date.now()), this.open ? (this.socket?.send(JSON.stringify(e)), !0) : (this.retryTimer && this.connect(), !1);
 	}
-	check() {
-		if (this.again) return this.connect();
+	probe() {
+		if (this.retryTimer) return this.connect();
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
-		this.asked = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.asked = 0, this.socket !== t || this.heard >= e || (this.answer = Math.min(fc.longest, this.answer * 2), this.drop());
-		}, this.answer);
+		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
+			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(oo.longest, this.pongTimeout * 2), this.drop());
+		}, this.pongTimeout);
 	}
-	renew() {
+	reconnect() {
 		this.socket && this.drop();
 	}
 	connect() {
-		this.again && clearTimeout(this.again), this.again = null;
-		let e = new URL(this.options.path(), K);
+		this.retryTimer && clearTimeout(this.retryTimer), this.retryTimer = null;
+		let e = new URL(this.options.path(), W);
 		e.protocol = e.protocol.replace("http", "ws");
 		let { token: t } = this.options, n = new WebSocket(e, ["holdfast.v1", `bearer.${typeof t == "string" ? t : t()}`]);
-		this.socket = n, this.greeted = !1;
+		this.socket = n, this.opened = !1;
 		let r = Math.min(8e3, 1e3 * 2 ** Math.max(0, this.attempt - 1));
-		this.limit = setTimeout(() => void this.drop(), r), n.onopen = () => this.up(), n.onmessage = ({ data: e }) => this.hear(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
+		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
-	hear(e, t) {
-		this.heard = Date.now(), this.asked && this.heard - this.asked < fc.first && (this.answer = fc.first), t.pong || (this.said = this.heard), t.resume ? this.move(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+	receive(e, t) {
+		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < oo.first && (this.pongTimeout = oo.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
-	move(e, t) {
-		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.move(e, t), 20) : (this.forget(), this.options.onDown(), this.connect()));
+	migrate(e, t) {
+		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
 	}
-	up() {
-		clearTimeout(this.limit), this.attempt = 0, this.heard = Date.now(), this.greeted = !0, this.options.onUp();
+	onOpen() {
+		clearTimeout(this.connectTimer), this.attempt = 0, this.lastReceivedAt = Date.now(), this.opened = !0, this.options.onConnect();
 	}
-	forget() {
-		clearTimeout(this.limit);
+	closeSocket() {
+		clearTimeout(this.connectTimer);
 		let e = this.socket;
 		this.socket = null, e && (e.onopen = e.onmessage = e.onclose = null, e.close());
 	}
 	isBusy() {
 		return this.options.busy?.() ?? !1;
 	}
-	leisure() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.said > pc.after ? Math.random() * pc.longest : 0;
+	idleDelay() {
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > so.after ? Math.random() * so.longest : 0;
 	}
 	async drop(e) {
-		let t = this.greeted;
-		if (this.forget(), this.greeted = !1, t && this.options.onDown(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.ended || this.socket || this.again || (this.again = setTimeout(() => this.connect(), _s(this.attempt) + this.leisure()));
+		let t = this.opened;
+		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ha(this.attempt) + this.idleDelay()));
+	}
+}, lo = 3e3, uo = (e) => `${e.seq} ${e.at} ${e.type}`, fo = 0;
+function po() {
+	return fo = Math.max(fo + 1, Date.now() * 1e3);
+}
+var mo = class {
+	constructor(e) {
+		q(this, "seq", 0), q(this, "outbox", void 0), q(this, "live", !1), q(this, "options", void 0), q(this, "knownSeq", void 0), q(this, "inFlight", null), q(this, "fingerprints", new Map()), q(this, "unverified", !1), q(this, "verifyFailed", !1), q(this, "verifyTimer", void 0), q(this, "slowTimer", void 0), this.options = e;
+		let { name: t, store: n } = e;
+		this.knownSeq = n.get(`${t}.seq`) ?? 0;
+		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
+		this.outbox = r.filter((e) => e !== null).sort((e, t) => e.n - t.n);
+	}
+	resume() {
+		let { seq: e, verifyFailed: t } = this;
+		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
+	}
+	matchesHistory(e) {
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === uo(e));
+	}
+	accept(e) {
+		if (e.seq <= this.seq) return;
+		this.seq = e.seq, this.fingerprints.set(e.seq, uo(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
+		this.options.onEvent(e), t && this.remove(t);
+	}
+	post(e) {
+		let t = {
+			...e,
+			id: e.id ?? G()
+		};
+		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
+		let n = {
+			n: po(),
+			at: new Date().toISOString(),
+			frame: t,
+			state: "sending"
+		};
+		return this.outbox.push(n), this.persist(n), this.changed(), this.live || this.options.onSlow?.(), t.id;
+	}
+	connected() {
+		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
+			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
+		}, lo), this.sendNext();
+	}
+	get busy() {
+		return this.live && this.inFlight !== null;
+	}
+	disconnected() {
+		this.live = !1, this.inFlight = null, clearInterval(this.slowTimer);
+	}
+	acknowledge({ id: e, seq: t }) {
+		this.clearInFlight(e);
+		let n = this.outbox.find((t) => t.frame.id === e);
+		n && (n.state = "sent", t !== void 0 && (n.seq = t), this.unpersist(n), n.frame.op !== "send" || t && t <= this.seq) && this.remove(n), this.changed();
+	}
+	reject(e) {
+		if (e.code === "rewound") return this.rewind();
+		let { id: t = "", status: n = 0, code: r, retry_ms: i = 0 } = e;
+		this.clearInFlight(t);
+		let a = this.outbox.find((e) => e.frame.id === t);
+		if (!a || a.state === "sent") return this.changed();
+		to(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+	}
+	rewind() {
+		this.disconnected(), this.seq = 0, this.knownSeq = 0, this.unverified = !1, this.fingerprints.clear(), this.options.store.remove(`${this.options.name}.seq`);
+		for (let e of this.outbox.filter((e) => e.state !== "refused")) e.state = "sending", e.frame.after && (e.frame.after = 0), this.persist(e);
+		this.options.onRewind();
+	}
+	remove(e) {
+		this.clearInFlight(e.frame.id), this.unpersist(e), this.outbox = this.outbox.filter((t) => t.n !== e.n), this.changed();
+	}
+	dispose() {
+		let { name: e, store: t } = this.options;
+		this.disconnected(), clearTimeout(this.verifyTimer);
+		for (let n of t.keys(`${e}.`)) t.remove(n);
+	}
+	sendNext() {
+		if (!this.live || this.inFlight) return;
+		let e = this.outbox.find((e) => e.state === "sending");
+		e && (this.inFlight = e.frame.id, e.tried || (e.tried = !0, this.persist(e)), clearInterval(this.slowTimer), this.slowTimer = setInterval(() => this.options.onSlow?.(), 3e3), this.options.transmit(e.frame));
+	}
+	clearInFlight(e) {
+		this.inFlight === e && (this.inFlight = null, clearInterval(this.slowTimer));
+	}
+	persist(e) {
+		this.options.store.set(`${this.options.name}.out.${e.n}`, e);
+	}
+	unpersist(e) {
+		this.options.store.remove(`${this.options.name}.out.${e.n}`);
+	}
+	changed() {
+		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-// src/link/store.ts
-function hc() {
+function ho(e, t) {
+	if (t.event && !e.matchesHistory(t.event)) e.rewind();
+	else if (t.event) e.accept(t.event);
+	else if (t.ack) e.acknowledge(t.ack);
+	else if (t.refused) e.reject(t.refused);
+	else return !1;
+	return !0;
+}
+// src/transport/store.ts
+function go() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1662,14 +1503,14 @@ function hc() {
 		}
 	};
 }
-var gc = class {
+var _o = class {
 	constructor(e, t) {
-		Y(this, "prefix", void 0), Y(this, "area", void 0), this.prefix = t;
+		q(this, "prefix", void 0), q(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = hc();
+			n = go();
 		}
 		this.area = n;
 	}
@@ -1691,19 +1532,184 @@ var gc = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, Q = new gc("sessionStorage", "holdfast.desk."), _c = new gc("localStorage", "holdfast."), $ = I(Q.get("me")), el = er(() => $.value?.roles?.includes("supervisor") ?? $.value !== null), tl = er(() => $.value?.roles?.includes("admin") ?? !1), nl = I(null);
-function rl() {
-	let e = _c.get("device") ?? `desk-${q().slice(0, 8)}`;
-	return _c.set("device", e), e;
+}, es = Symbol.for("pv"), ts = 0;
+function Y(t, n, r, i, a, o) {
+	n ||= {};
+	var s, c, l = n;
+	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
+	var u = {
+		type: t,
+		props: l,
+		key: r,
+		ref: s,
+		__k: null,
+		__: null,
+		__b: 0,
+		__e: null,
+		__c: null,
+		constructor: es,
+		__v: --ts,
+		__i: -1,
+		__u: 0
+	};
+	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
-async function il(e, t) {
-	ol(await Z("POST", "v1/sign-in", { body: {
+// src/ui/logo.ts
+var ns = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", X = (e) => ({ size: t, mirror: n, class: r }) => Y("svg", {
+	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
+	viewBox: "0 0 16 16",
+	"aria-hidden": "true",
+	children: e()
+}), rs = X(() => Y("path", {
+	d: ns,
+	transform: "scale(0.667)",
+	"stroke-width": "1.7"
+})), is = X(() => Y(x, { children: [Y("rect", {
+	x: "2",
+	y: "2.5",
+	width: "12",
+	height: "11",
+	rx: "2"
+}), Y("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), as = X(() => Y(x, { children: [Y("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Y("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), os = X(() => Y(x, { children: [Y("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Y("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), ss = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), cs = X(() => Y(x, { children: [Y("circle", {
+	cx: "7",
+	cy: "7",
+	r: "4.5"
+}), Y("path", { d: "M10.4 10.4 14 14" })] })), ls = X(() => Y(x, { children: [Y("rect", {
+	x: "2",
+	y: "3",
+	width: "12",
+	height: "10",
+	rx: "2"
+}), Y("path", { d: "M2 6.3h12" })] })), us = X(() => Y(x, { children: [Y("circle", {
+	cx: "8",
+	cy: "3.4",
+	r: "1.4"
+}), Y("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), ds = X(() => Y("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), fs = X(() => Y("path", {
+	d: "M3.5 8h0M8 8h0M12.5 8h0",
+	"stroke-width": "2"
+})), ps = X(() => Y(x, { children: [Y("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Y("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), ms = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), hs = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), gs = X(() => Y(x, { children: [Y("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Y("circle", {
+	cx: "8",
+	cy: "8",
+	r: "1.7"
+})] })), _s = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ec = X(() => Y(x, { children: [Y("circle", {
+	cx: "8",
+	cy: "8",
+	r: "5.8"
+}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), tc = X(() => Y("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), nc = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), rc = X(() => Y(x, { children: [Y("rect", {
+	x: "2.5",
+	y: "2.5",
+	width: "11",
+	height: "11",
+	rx: "2.5"
+}), Y("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ic = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ac = X(() => Y("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), oc = X(() => Y("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), sc = X(() => Y("path", {
+	"stroke-dasharray": "2 2.2",
+	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
+})), cc = X(() => Y("path", { d: "M8 3v10M3 8h10" })), lc = X(() => Y(x, { children: [Y("circle", {
+	cx: "8",
+	cy: "8",
+	r: "5.8"
+}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), uc = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), dc = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), fc = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), pc = X(() => Y(x, { children: [Y("rect", {
+	x: "3",
+	y: "5.5",
+	width: "10",
+	height: "7.5",
+	rx: "2"
+}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), mc = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), hc = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+// src/ui/index.tsx
+function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
+	let c = [
+		e && "main",
+		t && "bare",
+		n && "low",
+		i && "only",
+		o
+	].filter(Boolean).join(" "), l = i ? {
+		"aria-label": i,
+		title: i
+	} : {};
+	return Y("button", {
+		type: "button",
+		class: `button ${c}`,
+		...l,
+		...s,
+		children: [r && Y(r, {}), a]
+	});
+}
+function gc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+	let l = lt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
+		id: u,
+		class: `field ${s ?? ""}`,
+		"aria-describedby": d,
+		"aria-invalid": n ? !0 : void 0
+	};
+	return Y("div", {
+		class: "labelled",
+		children: [
+			Y("label", {
+				class: "label",
+				for: u,
+				children: [
+					e,
+					" ",
+					t && Y("span", {
+						class: "soft",
+						children: t
+					})
+				]
+			}),
+			i ? Y("select", {
+				...f,
+				...c,
+				children: [a !== void 0 && Y("option", {
+					value: "",
+					children: a
+				}), i.map((e) => Y("option", {
+					value: e.value,
+					children: e.label
+				}, e.value))]
+			}) : r ? Y("textarea", {
+				rows: r,
+				dir: "auto",
+				...f,
+				...c
+			}) : Y("input", {
+				dir: "auto",
+				...f,
+				...c
+			}),
+			n && Y("p", {
+				class: "trouble",
+				id: d,
+				children: n
+			})
+		]
+	});
+}
+function _c({ name: e, highlighted: t, icon: n, class: r }) {
+	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
+	return Y("span", {
+		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
+		"aria-hidden": "true",
+		children: n ? Y(n, {}) : i
+	});
+}
+// src/staff/me.ts
+var Q = new _o("sessionStorage", "holdfast.desk."), el = new _o("localStorage", "holdfast."), $ = L(Q.get("me")), tl = _n(() => $.value?.roles?.includes("supervisor") ?? $.value !== null), nl = _n(() => $.value?.roles?.includes("admin") ?? !1), rl = L(), il = (e, t) => ro(e, {
+	token: $.peek()?.token,
+	...t
+}), al = il, ol = ((e, t) => io(() => il(e, t)));
+function sl() {
+	let e = el.get("device") ?? `desk-${G().slice(0, 8)}`;
+	return el.set("device", e), e;
+}
+async function cl(e, t) {
+	ul(await al("POST /v1/sign-in", { body: {
 		agent: e,
 		password: t,
-		device: rl()
+		device: sl()
 	} }));
 }
-function al({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+function ll({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	let a = JSON.parse(JSON.stringify({
 		token: e,
 		agent: t,
@@ -1713,497 +1719,152 @@ function al({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
 	}));
 	return Q.set("me", a), a;
 }
-function ol(e) {
-	let t = al(e);
-	nl.value = null, $.value = t;
+function ul(e) {
+	let t = ll(e);
+	rl.value = void 0, $.value = t;
 }
-function sl(e) {
-	Q.remove("me"), nl.value = e, $.value = null;
+function dl(e) {
+	Q.remove("me"), rl.value = e, $.value = null;
 }
-var cl = "sign_out_unconfirmed", ll = 6;
-async function ul() {
+var fl = "sign_out_unconfirmed", pl = 6;
+async function ml() {
 	let { value: e } = $;
-	if (sl(null), _c.set("signedOut", !0), e) {
-		for (let t = 0; t < ll && !$.peek(); t += 1) try {
-			await Z("POST", "v1/sign-out", {
+	if (dl(), el.set("signedOut", !0), e) {
+		for (let t = 0; t < pl && !$.peek(); t += 1) try {
+			await al("POST /v1/sign-out", {
 				token: e.token,
 				body: {}
 			});
 			return;
 		} catch (e) {
-			if (e instanceof X && e.status === 401) return;
-			await ec(_s(t));
+			if (e instanceof J && e.status === 401) return;
+			await ga(ha(t));
 		}
-		$.peek() || (nl.value = cl);
+		$.peek() || (rl.value = fl);
 	}
 }
 // src/staff/time.ts
-var dl = 5e3, fl = I(J.now()), pl = I(!0), ml = I(J.now());
-function hl(e) {
+var hl = 5e3, gl = L(K.now()), _l = L(!0), eu = L(K.now());
+function tu(e) {
 	let t = Date.now(), n = () => {
 		let n = e();
-		pl.value = Date.now() - (n || t) < dl, n && (ml.value = n + J.skew), pl.value && (fl.value = J.now());
+		_l.value = Date.now() - (n || t) < hl, n && (eu.value = n + K.skew), _l.value && (gl.value = K.now());
 	};
 	n();
 	let r = setInterval(n, 1e3);
 	return () => clearInterval(r);
 }
-var gl = (e) => Math.max(0, Math.floor((fl.value - Date.parse(e)) / 1e3)), _l = [
+var nu = (e) => Math.max(0, Math.floor((gl.value - Date.parse(e)) / 1e3)), ru = [
 	{
 		page: "",
-		icon: to,
+		icon: is,
 		word: "page.desk"
 	},
 	{
 		page: "watch",
-		icon: no,
+		icon: as,
 		word: "page.watch",
-		isShown: () => el.value
+		isShown: () => tl.value
 	},
 	{
 		page: "history",
-		icon: ro,
+		icon: os,
 		word: "page.history"
 	},
 	{
 		page: "responses",
-		icon: ts,
+		icon: rc,
 		word: "page.responses",
-		isShown: () => el.value || tl.value
+		isShown: () => tl.value || nl.value
 	}
-], eu = (e) => new URL(e || ".", K).href, tu = "holdfast-desk", nu = "holdfast-beside", ru = (e, t) => ({
-	href: `${eu(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? nu : t === "" ? tu : void 0
+], iu = (e) => new URL(e || ".", W).href, au = "holdfast-desk", ou = "holdfast-beside", su = (e, t) => ({
+	href: `${iu(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? ou : t === "" ? au : void 0
 });
-function iu({ page: e, line: t, status: n, onKeys: r, class: i, children: a }) {
-	return j(() => hl(() => t.heard), [t]), j(() => {
-		e === "" && (window.name = tu);
-	}, [e]), U("div", {
+function cu({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return j(() => tu(() => t.lastReceivedAt), [t]), j(() => {
+		e === "" && (window.name = au);
+	}, [e]), Y("div", {
 		class: `staff ${i ?? ""}`,
 		children: [
-			U("nav", {
+			Y("nav", {
 				class: "rail",
-				"aria-label": H("page.all"),
+				"aria-label": U("page.all"),
 				children: [
-					U(eo, { class: "mark" }),
-					_l.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => U("a", {
-						...ru(e, t),
+					Y(rs, { class: "mark" }),
+					ru.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Y("a", {
+						...su(e, t),
 						"aria-current": t === e ? "page" : void 0,
-						children: [U(n, { size: "large" }), U("span", { children: H(r) })]
+						children: [Y(n, { size: "large" }), Y("span", { children: U(r) })]
 					}, t)),
-					U(ou, {})
+					Y(uu, {})
 				]
 			}),
 			a,
-			U("footer", {
-				class: `status ${pl.value ? "" : "lost"}`,
+			Y("footer", {
+				class: `status ${_l.value ? "" : "lost"}`,
 				children: [
 					n,
-					U("span", { class: "grow" }),
-					r && U("button", {
+					Y("span", { class: "grow" }),
+					r && Y("button", {
 						type: "button",
 						class: "keys",
 						onClick: r,
 						children: [
-							H("status.keys"),
+							U("status.keys"),
 							" ",
-							U("kbd", { children: "?" })
+							Y("kbd", { children: "?" })
 						]
 					}),
-					U(au, { state: t.state.value })
+					Y(lu, { state: t.state.value })
 				]
 			})
 		]
 	});
 }
-function au({ state: e }) {
-	let t = ca(ml.value);
-	return U(x, { children: [U("span", {
+function lu({ state: e }) {
+	let t = sa(eu.value);
+	return Y(x, { children: [Y("span", {
 		id: "line",
 		"data-state": e,
 		class: "row as-of",
-		children: [U("span", { class: `dot ${pl.value ? "on" : ""}` }), H(pl.value ? "status.current" : "status.lost", { time: t })]
-	}), U("span", {
+		children: [Y("span", { class: `dot ${_l.value ? "on" : ""}` }), U(_l.value ? "status.current" : "status.lost", { time: t })]
+	}), Y("span", {
 		class: "unseen",
 		role: "status",
-		children: pl.value ? "" : H("status.away")
+		children: _l.value ? "" : U("status.away")
 	})] });
 }
-function ou() {
+function uu() {
 	let e = $.value?.nick ?? $.value?.agent ?? "";
-	return U("div", {
+	return Y("div", {
 		class: "self",
-		children: [U("button", {
+		children: [Y("button", {
 			type: "button",
 			popovertarget: "self",
-			"aria-label": H("self.menu", { name: e }),
+			"aria-label": U("self.menu", { name: e }),
 			title: e,
-			children: U(hs, {
+			children: Y(_c, {
 				name: e,
-				ours: !0
+				highlighted: !0
 			})
-		}), U("div", {
+		}), Y("div", {
 			id: "self",
 			popover: "auto",
 			class: "menu",
-			children: [U("p", { children: U("b", {
+			children: [Y("p", { children: Y("b", {
 				dir: "auto",
 				children: e
-			}) }), U(G, {
-				low: !0,
-				onClick: () => void ul(),
-				children: H("self.signOut")
+			}) }), Y(Z, {
+				small: !0,
+				onClick: () => void ml(),
+				children: U("self.signOut")
 			})]
 		})]
 	});
 }
-// src/talk/files/files.ts
-var su = 4, cu = 24e4, lu = class {
-	constructor(e, t, n = "") {
-		Y(this, "sending", I([])), Y(this, "limits", I(null)), Y(this, "through", void 0), Y(this, "path", void 0), Y(this, "token", void 0), Y(this, "links", new Map()), Y(this, "now", null), Y(this, "isBusy", !1), this.through = n, this.path = `v1/sessions/${e}/files`, this.token = t;
-	}
-	async ask() {
-		this.limits.value || (this.limits.value = await Z("GET", this.path, { token: this.token() }).catch(() => null));
-	}
-	add(e, t = "all") {
-		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
-			id: q(),
-			file: e,
-			audience: t,
-			sent: 0,
-			...e.size > n ? { refusal: {
-				code: "file_too_large",
-				status: 413,
-				limit: n
-			} } : {}
-		}));
-		this.sending.value = [...this.sending.value, ...r], this.run();
-	}
-	addOfResponse(e, t) {
-		this.sending.value = [...this.sending.value, {
-			id: q(),
-			file: new File([], t),
-			audience: "all",
-			response: e,
-			sent: 0
-		}], this.run();
-	}
-	drop(e) {
-		this.now?.id === e && this.now.request.abort(), this.sending.value = this.sending.value.filter((t) => t.id !== e);
-	}
-	again(e) {
-		this.change(e, ({ refusal: e, ...t }) => ({
-			...t,
-			id: q(),
-			sent: 0
-		})), this.run();
-	}
-	link(e, t = !1) {
-		let n = this.links.get(e);
-		if (n && !t && Date.now() < n.until) return n.link;
-		let r = Z("GET", `${this.path}/${e}${this.through && `?through=${this.through}`}`, { token: this.token() }).then((e) => ({
-			...e,
-			url: new URL(e.url.slice(1), K).href
-		}));
-		return r.catch(() => this.links.delete(e)), this.links.set(e, {
-			link: r,
-			until: Date.now() + cu
-		}), r;
-	}
-	remove(e) {
-		return Z("DELETE", `${this.path}/${e}`, { token: this.token() });
-	}
-	change(e, t) {
-		this.sending.value = this.sending.value.map((n) => n.id === e ? t(n) : n);
-	}
-	async run() {
-		if (!this.isBusy) {
-			this.isBusy = !0;
-			for (let e = 0;;) {
-				let t = this.sending.value.find((e) => !e.refusal);
-				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= su && !!n?.status;
-				n && rc(n.status ?? 0) && !r ? (this.change(t.id, (e) => ({
-					...e,
-					sent: 0
-				})), await ec(Math.max(n.retry_ms ?? 0, _s(e))), e += 1) : (e = 0, n ? this.change(t.id, (e) => ({
-					...e,
-					refusal: n
-				})) : this.drop(t.id));
-			}
-			this.isBusy = !1;
-		}
-	}
-	post({ id: e, file: t, audience: n, response: r }) {
-		return new Promise((i) => {
-			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
-			a.open("POST", new URL(`${s}&id=${e}`, new URL(this.path, K))), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.change(e, (e) => ({
-				...e,
-				sent: t
-			})), a.onloadend = () => {
-				this.now = null;
-				let { status: e, responseText: t } = a;
-				i(e >= 200 && e < 300 ? null : {
-					...uu(t),
-					status: e
-				});
-			}, this.now = {
-				id: e,
-				request: a
-			}, a.send(t);
-		});
-	}
-};
-function uu(e) {
-	try {
-		return JSON.parse(e);
-	} catch {
-		return {};
-	}
-}
-// src/talk/files/said.ts
-function du(e) {
-	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name ?? "" : null;
-}
-// src/talk/talk.ts
-var fu = 30, pu = 8e3, mu = 9e5, hu = class {
-	constructor(e) {
-		Y(this, "session", void 0), Y(this, "thread", void 0), Y(this, "events", I([])), Y(this, "parties", I(new Map())), Y(this, "outbox", I([])), Y(this, "writing", I(new Map())), Y(this, "answers", I(new Map())), Y(this, "originals", I(new Map())), Y(this, "read", I(0)), Y(this, "files", void 0), Y(this, "options", void 0), Y(this, "mine", new Set()), Y(this, "list", []), Y(this, "people", new Map()), Y(this, "given", new Map()), Y(this, "readUpTo", 0), Y(this, "drawn", -30), Y(this, "later", void 0), Y(this, "typingOff", new Map()), Y(this, "originalsOff", new Map()), Y(this, "marked", 0);
-		let { session: t, store: n, carry: r, renew: i, check: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new lu(t, e.token, e.through) : null, this.thread = new lc({
-			name: `session.${t}`,
-			store: n,
-			transmit: r,
-			onEvent: (e) => this.happened(e),
-			onOutbox: () => this.changed(),
-			onRewind: () => {
-				this.clear(), i();
-			},
-			onDoubt: i,
-			...a ? { onSlow: a } : {}
-		}), this.outbox.value = [...this.thread.outbox];
-	}
-	hear(e) {
-		return e.original && this.original(e.original), e.typing ? (this.typing(e.typing), !0) : e.original !== void 0 || uc(this.thread, e);
-	}
-	say(e, t = {}) {
-		return this.thread.post({
-			op: "send",
-			text: e,
-			...t
-		});
-	}
-	isMine(e) {
-		return e !== void 0 && this.mine.has(e);
-	}
-	hasSpokenSince(e) {
-		return (this.events.value.findLast((e) => e.type === "message" && this.isMine(e.by))?.seq ?? 0) > e;
-	}
-	party(e) {
-		return e === void 0 ? void 0 : this.people.get(e);
-	}
-	typing({ party: e, on: t, preview: n = "" }) {
-		clearTimeout(this.typingOff.get(e)), this.typingOff.delete(e);
-		let r = new Map(this.writing.value);
-		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingOff.set(e, setTimeout(() => this.typing({
-			party: e,
-			on: !1
-		}), pu))), (r.size || this.writing.value.size) && (this.writing.value = r);
-	}
-	original(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), mu);
-		r > 0 && (clearTimeout(this.originalsOff.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalsOff.set(t, setTimeout(() => {
-			let e = new Map(this.originals.value);
-			e.delete(t), this.originals.value = e;
-		}, r)));
-	}
-	markRead() {
-		let e = this.list.findLast((e) => du(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
-		!e || e.seq <= this.marked || !this.thread.live || (this.marked = e.seq, this.thread.post({
-			op: "notice",
-			kind: "read",
-			seq: e.seq
-		}));
-	}
-	takeBack(e) {
-		return this.thread.settle(e), e.frame.text ?? "";
-	}
-	sayAgain(e) {
-		let { id: t, after: n, ...r } = e.frame;
-		this.thread.settle(e), this.thread.post(r);
-	}
-	erase() {
-		clearTimeout(this.later);
-		for (let e of [...this.typingOff.values(), ...this.originalsOff.values()]) clearTimeout(e);
-		this.thread.erase();
-	}
-	happened(e) {
-		e.type === "joined" && this.joined(e.party), e.type === "notice" && this.noticed(e), du(e) !== null && e.by !== void 0 && this.typing({
-			party: e.by,
-			on: !1
-		}), e.type === "message" && e.answer && (this.given = new Map(this.given).set(e.answer.to, e.answer)), this.list.push(e), this.options.onEvent?.(e), this.changed();
-	}
-	joined(e) {
-		this.people = new Map(this.people).set(e.party, e), this.options.isMe(e) && this.mine.add(e.party);
-	}
-	noticed(e) {
-		let t = this.party(e.by);
-		e.kind === "nick" && t && e.nick && (this.people = new Map(this.people).set(t.party, {
-			...t,
-			nick: e.nick
-		})), e.kind === "read" && e.read && (this.isMine(e.by) ? this.marked = Math.max(this.marked, e.read) : this.readUpTo = Math.max(this.readUpTo, e.read));
-	}
-	clear() {
-		this.list = [], this.people = new Map(), this.mine.clear(), this.given = new Map(), this.readUpTo = 0, this.marked = 0, this.show();
-	}
-	changed() {
-		if (this.later !== void 0) return;
-		let e = performance.now() - this.drawn;
-		e >= fu ? this.show() : this.later = setTimeout(() => this.show(), fu - e);
-	}
-	show() {
-		clearTimeout(this.later), this.later = void 0, this.drawn = performance.now(), nn(() => {
-			this.parties.value = this.people, this.read.value = this.readUpTo, this.answers.value = this.given, (this.events.value.length !== this.list.length || this.list.length === 0) && (this.events.value = [...this.list]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
-		});
-	}
-}, gu = {
-	before: 18e5,
-	again: 6e4
-}, _u = 2 ** 31 - 1, ed = class {
-	constructor(e, t) {
-		Y(this, "state", I("connecting")), Y(this, "talks", I(new Map())), Y(this, "options", void 0), Y(this, "wire", void 0), Y(this, "renewal", void 0), Y(this, "fed", new Set()), Y(this, "strays", new Set()), this.options = t, this.wire = new mc({
-			path: () => `v1/agents/me/ws?watches=${this.talks.value.size - this.fed.size}`,
-			token: () => $.value?.token ?? e.token,
-			onFrame: (e) => this.hear(e),
-			onUp: () => this.up(),
-			onDown: () => {
-				for (let e of this.talks.value.values()) e.thread.down();
-				this.state.value = "reconnecting";
-			},
-			onEnd: () => this.end("token_expired"),
-			onLost: (e) => this.isStillSignedIn(e),
-			busy: () => [...this.talks.value.values()].some((e) => e.thread.busy)
-		});
-	}
-	start() {
-		this.wire.start(), this.keepSignedIn();
-	}
-	stop() {
-		clearTimeout(this.renewal), this.wire.stop();
-		for (let e of this.talks.value.values()) e.thread.down();
-		this.state.value = "ended";
-	}
-	get heard() {
-		return this.wire.heard;
-	}
-	send(e) {
-		return this.wire.send(e);
-	}
-	check() {
-		this.wire.check();
-	}
-	open(e, { isBegun: t, isFed: n, ...r } = {}) {
-		let i = this.talks.value.get(e);
-		if (i) return i;
-		let a = new hu({
-			session: e,
-			store: this.options.store,
-			isMe: (e) => e.agent === $.value?.agent,
-			token: () => $.peek()?.token ?? "",
-			carry: (t) => void this.wire.send({
-				...t,
-				session: e
-			}),
-			renew: () => this.wire.renew(),
-			check: () => this.wire.check(),
-			...r
-		});
-		return this.talks.value = new Map(this.talks.value).set(e, a), n && this.fed.add(e), this.strays.delete(e) && !t && !n && this.wire.send({
-			op: "unwatch",
-			session: e
-		}), (t || n ? this.wire.open : this.wire.send({
-			op: "watch",
-			session: e,
-			from: a.thread.resume()
-		})) && a.thread.up(), a;
-	}
-	own(e) {
-		this.fed.delete(e);
-	}
-	again(e) {
-		let t = this.talks.value.get(e);
-		t && this.wire.send({
-			op: "watch",
-			session: e,
-			from: t.thread.resume()
-		}) && t.thread.up();
-	}
-	shut(e) {
-		let t = this.talks.value.get(e);
-		if (!t) return;
-		this.wire.send({
-			op: "unwatch",
-			session: e
-		}), this.fed.delete(e), t.erase();
-		let n = new Map(this.talks.value);
-		n.delete(e), this.talks.value = n;
-	}
-	up() {
-		this.strays.clear(), this.state.value = "connected";
-		for (let { session: e, thread: t } of this.talks.value.values()) this.fed.has(e) || this.wire.send({
-			op: "watch",
-			session: e,
-			from: t.resume()
-		});
-		for (let { thread: e } of this.talks.value.values()) e.up();
-		this.options.onUp?.();
-	}
-	hear(e) {
-		e.token && $.value && (ol({
-			...$.value,
-			...e.token
-		}), this.keepSignedIn());
-		let t = e.session ?? e.ack?.session ?? e.refused?.session;
-		(t ? this.talks.value.get(t) : void 0)?.hear(e) || (t && e.event && this.strays.add(t), this.options.onFrame(e));
-	}
-	async isStillSignedIn(e) {
-		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
-		try {
-			await Z("GET", "v1/agents/me", { token: $.value?.token ?? "" });
-		} catch (e) {
-			return !(e instanceof X) || e.status !== 401 || (this.end(e.code), !1);
-		}
-		return !0;
-	}
-	end(e) {
-		this.stop(), sl(e);
-	}
-	keepSignedIn() {
-		clearTimeout(this.renewal);
-		let e = Date.parse($.value?.expires_at ?? "");
-		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(_u, Math.max(0, t - Math.min(gu.before, t / 2)));
-		this.renewal = setTimeout(() => void this.renew(), n);
-	}
-	async renew() {
-		let { value: e } = $;
-		if (e) {
-			try {
-				ol({
-					...e,
-					...await Z("POST", "v1/agents/me/token", {
-						token: e.token,
-						body: {}
-					})
-				});
-			} catch (e) {
-				if (!(e instanceof X) || !e.again) return;
-				await ec(gu.again);
-			}
-			this.keepSignedIn();
-		}
-	}
-}, td = {
+// src/i18n/staff/errors.ts
+var du = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -2218,31 +1879,31 @@ var fu = 30, pu = 8e3, mu = 9e5, hu = class {
 	no_disposition: "refused.disposition",
 	not_allowed: "refused.notAllowed"
 };
-function nd(e) {
-	let t = td[e.code ?? ""];
-	return t ? H(t) : ra(e);
+function fu(e) {
+	let t = e.code && du[e.code];
+	return t ? U(t) : na(e);
 }
-// src/words/names.ts
-function rd(e, t = e) {
+// src/i18n/names.ts
+function pu(e, t = e) {
 	if (t && t !== e) return t;
 	let n = e.replaceAll("_", " ").trim();
 	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
 }
-var id = (e) => e.replace(/`([^`]*)`/g, "“$1”"), ad = 45e3, od = 1e3, sd = () => Z("GET", "v1/sign-in", { limit: ad });
-async function cd(e) {
+var mu = (e) => e.replace(/`([^`]*)`/g, "“$1”"), hu = 45e3, gu = 1e3, _u = () => al("GET /v1/sign-in", { timeoutMs: hu });
+async function ed(e) {
 	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
 	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
-async function ld(e) {
+async function td(e) {
 	if (!isSecureContext) return { reason: "insecure" };
-	let t = await sd().catch(() => null);
+	let t = await _u().catch(() => null);
 	if (!t) return { reason: "silent" };
 	let n = t.providers.find((t) => t.provider === e);
 	if (!n?.authorize || !/^https?:\/\/[^/]/.test(n.authorize)) return { reason: "unavailable" };
 	let [r, i, a] = [
-		q(),
-		q(),
-		q() + q()
+		G(),
+		G(),
+		G() + G()
 	];
 	Q.set("sso", {
 		provider: e,
@@ -2255,52 +1916,52 @@ async function ld(e) {
 	let o = new URL(n.authorize), s = {
 		response_type: "code",
 		client_id: n.client,
-		redirect_uri: K.href,
+		redirect_uri: W.href,
 		scope: n.scope,
 		state: r,
 		nonce: i,
-		code_challenge: await cd(a),
+		code_challenge: await ed(a),
 		code_challenge_method: "S256",
-		..._c.get("signedOut") ? { max_age: "0" } : {}
+		...el.get("signedOut") ? { max_age: "0" } : {}
 	};
 	for (let [e, t] of Object.entries(s)) o.searchParams.set(e, t);
 	return location.assign(o), null;
 }
-async function ud() {
+async function nd() {
 	let e = new URLSearchParams(location.search), t = Q.get("sso");
-	Q.remove("sso"), history.replaceState(null, "", t?.page ?? K.href);
-	let n = await dd(e, t);
+	Q.remove("sso"), history.replaceState(null, "", t?.page ?? W.href);
+	let n = await rd(e, t);
 	n && Q.set("ssoFailure", n), location.reload();
 }
-async function dd(e, t) {
+async function rd(e, t) {
 	if (!t || t.state !== e.get("state")) return { reason: "stale" };
 	let { provider: n, issuer: r, verifier: i, nonce: a } = t, [o, s] = [e.get("iss"), e.get("code")];
 	if (o && r && o.replace(/\/+$/, "") !== r.replace(/\/+$/, "")) return { reason: "stale" };
 	if (!s) return {
 		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, od)
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, gu)
 	};
 	try {
-		return al(await Z("POST", "v1/sign-in", {
+		return ll(await al("POST /v1/sign-in", {
 			body: {
 				provider: n,
 				code: s,
 				verifier: i,
 				nonce: a,
-				redirect: K.href,
-				device: rl()
+				redirect: W.href,
+				device: sl()
 			},
-			limit: ad
-		})), _c.remove("signedOut"), null;
+			timeoutMs: hu
+		})), el.remove("signedOut"), null;
 	} catch (e) {
-		return !(e instanceof X) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
+		return !(e instanceof J) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
 			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: id(e.message)
+			detail: mu(e.message)
 		};
 	}
 }
-// src/staff/sso/words.ts
-var fd = {
+// src/staff/sso/i18n.ts
+var id = {
 	continue: "Continue with {title}",
 	admins: "Administrator sign-in",
 	or: "or use a password",
@@ -2313,7 +1974,7 @@ var fd = {
 	rejected: "Sign-in failed.",
 	silent: "The server is not responding. Try again in a moment.",
 	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, pd = {
+}, ad = {
 	continue: "Weiter mit {title}",
 	admins: "Anmeldung für Administratoren",
 	or: "oder mit Passwort",
@@ -2326,91 +1987,91 @@ var fd = {
 	rejected: "Die Anmeldung ist fehlgeschlagen.",
 	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
 	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, md = si(fd, { de: async () => ({ default: pd }) }), hd = (e) => e && {
-	text: md(e.reason),
+}, od = oi(id, { de: async () => ({ default: ad }) }), sd = (e) => e && {
+	text: od(e.reason),
 	detail: e.detail
 };
-function gd() {
-	return U("main", {
+function cd() {
+	return Y("main", {
 		class: "sign-in",
-		children: U("div", {
+		children: Y("div", {
 			class: "methods",
 			children: [
-				U(eo, { class: "mark" }),
-				U("h1", { children: H("signIn.title") }),
-				U(_d, {})
+				Y(rs, { class: "mark" }),
+				Y("h1", { children: U("signIn.title") }),
+				Y(ld, {})
 			]
 		})
 	});
 }
-function _d() {
-	let { value: e } = L(function() {
+function ld() {
+	let { value: e } = R(function() {
 		let e = new URLSearchParams(location.search);
 		return e.has("state") && (e.has("code") || e.has("error"));
 	}());
 	return j(() => {
-		e && ud();
-	}, [e]), e ? U("p", {
+		e && nd();
+	}, [e]), e ? Y("p", {
 		role: "status",
-		children: md("finishing")
-	}) : U(ef, {});
+		children: od("finishing")
+	}) : Y(ud, {});
 }
-function ef() {
-	let e = L(_c.get("methods")), t = L(null);
+function ud() {
+	let e = R(el.get("methods")), t = R(null);
 	j(() => {
-		t.value = hd(function() {
+		t.value = sd(function() {
 			let e = Q.get("ssoFailure");
 			return Q.remove("ssoFailure"), e;
-		}()), ic(sd).then((t) => {
-			_c.set("methods", t), e.value = t;
+		}()), io(_u).then((t) => {
+			el.set("methods", t), e.value = t;
 		}, () => e.value = null);
 	}, [e, t]);
-	let n = e.value?.providers ?? [], r = nl.value, i = r && (r === "sign_out_unconfirmed" ? md("unconfirmed") : nd({ code: r })), a = U(tf, {
+	let n = e.value?.providers ?? [], r = rl.value, i = r && (r === "sign_out_unconfirmed" ? od("unconfirmed") : fu({ code: r })), a = Y(dd, {
 		isMain: n.length === 0,
 		onTrouble: (e) => t.value = { text: e }
 	}), o = e.value?.passwords === "admins";
-	return U(x, { children: [
-		U("p", {
+	return Y(x, { children: [
+		Y("p", {
 			class: "trouble",
 			role: "alert",
-			children: [t.value?.text ?? i, t.value?.detail && U("small", {
+			children: [t.value?.text ?? i, t.value?.detail && Y("small", {
 				dir: "auto",
 				children: t.value.detail
 			})]
 		}),
-		n.map(({ provider: e, title: n }, r) => U(G, {
-			main: r === 0,
-			onClick: async () => t.value = hd(await ld(e)),
-			children: md("continue", { title: n })
+		n.map(({ provider: e, title: n }, r) => Y(Z, {
+			primary: r === 0,
+			onClick: async () => t.value = sd(await td(e)),
+			children: od("continue", { title: n })
 		}, e)),
-		n.length > 0 && !o && U("p", {
+		n.length > 0 && !o && Y("p", {
 			class: "or soft",
-			children: md("or")
+			children: od("or")
 		}),
-		o ? U("details", { children: [U("summary", {
+		o ? Y("details", { children: [Y("summary", {
 			class: "soft",
-			children: md("admins")
+			children: od("admins")
 		}), a] }) : a
 	] });
 }
-function tf({ isMain: e, onTrouble: t }) {
-	let n = L(!1), r = async (e) => {
+function dd({ isMain: e, onTrouble: t }) {
+	let n = R(!1), r = async (e) => {
 		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
 		n.value = !0;
 		try {
-			await il(i("agent").trim(), i("password"));
+			await cl(i("agent").trim(), i("password"));
 		} catch (e) {
-			t(!(e instanceof X) || e.status === 0 ? H("signIn.silent") : nd(e.refusal)), n.value = !1;
+			t(!(e instanceof J) || e.status === 0 ? U("signIn.silent") : fu(e.details)), n.value = !1;
 		}
 	};
-	return U("form", {
+	return Y("form", {
 		id: "sign-in",
 		onSubmit: (e) => {
 			e.preventDefault(), r(e.currentTarget);
 		},
 		children: [
-			U(ms, {
-				label: H("signIn.name"),
+			Y(gc, {
+				label: U("signIn.name"),
 				id: "agent",
 				name: "agent",
 				autocomplete: "username",
@@ -2419,48 +2080,413 @@ function tf({ isMain: e, onTrouble: t }) {
 				required: !0,
 				autofocus: e
 			}),
-			U(ms, {
-				label: H("signIn.password"),
+			Y(gc, {
+				label: U("signIn.password"),
 				id: "password",
 				name: "password",
 				type: "password",
 				autocomplete: "current-password",
 				required: !0
 			}),
-			U(G, {
+			Y(Z, {
 				type: "submit",
-				main: e,
+				primary: e,
 				disabled: n.value,
-				children: H("signIn.go")
+				children: U("signIn.go")
 			})
 		]
 	});
 }
-// src/staff/parts/Menu.tsx
-var nf = 4, rf = 8;
-function af({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+// src/conversation/events.ts
+function fd(e) {
+	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
+}
+var pd = {
+	url: !0,
+	custom: !0,
+	file: !0,
+	nick: !1,
+	read: !1
+}, md = ({ kind: e }) => pd[e] ?? !0, hd = 4, gd = 24e4, _d = ro, ef = class {
+	constructor(e, t, n = "") {
+		q(this, "uploads", L([])), q(this, "limits", L(null)), q(this, "through", void 0), q(this, "session", void 0), q(this, "token", void 0), q(this, "links", new Map()), q(this, "current", null), q(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+	}
+	async loadLimits() {
+		if (this.limits.value) return;
+		let e = {
+			token: this.token(),
+			path: { session: this.session }
+		};
+		this.limits.value = await _d("GET /v1/sessions/{session}/files", e).catch(() => null);
+	}
+	add(e, t = "all") {
+		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
+			id: G(),
+			file: e,
+			audience: t,
+			sent: 0,
+			...e.size > n ? { error: {
+				code: "file_too_large",
+				status: 413,
+				limit: n
+			} } : {}
+		}));
+		this.uploads.value = [...this.uploads.value, ...r], this.run();
+	}
+	addFromResponse(e, t) {
+		this.uploads.value = [...this.uploads.value, {
+			id: G(),
+			file: new File([], t),
+			audience: "all",
+			response: e,
+			sent: 0
+		}], this.run();
+	}
+	cancel(e) {
+		this.current?.id === e && this.current.request.abort(), this.uploads.value = this.uploads.value.filter((t) => t.id !== e);
+	}
+	retry(e) {
+		this.update(e, ({ error: e, ...t }) => ({
+			...t,
+			id: G(),
+			sent: 0
+		})), this.run();
+	}
+	link(e, t = !1) {
+		let n = this.links.get(e);
+		if (n && !t && Date.now() < n.until) return n.link;
+		let r = _d("GET /v1/sessions/{session}/files/{seq}", {
+			token: this.token(),
+			path: {
+				session: this.session,
+				seq: e
+			},
+			query: { through: this.through }
+		}).then((e) => ({
+			...e,
+			url: new URL(e.url.slice(1), W).href
+		}));
+		return r.catch(() => this.links.delete(e)), this.links.set(e, {
+			link: r,
+			until: Date.now() + gd
+		}), r;
+	}
+	remove(e) {
+		return _d("DELETE /v1/sessions/{session}/files/{seq}", {
+			token: this.token(),
+			path: {
+				session: this.session,
+				seq: e
+			}
+		});
+	}
+	update(e, t) {
+		this.uploads.value = this.uploads.value.map((n) => n.id === e ? t(n) : n);
+	}
+	async run() {
+		if (!this.isBusy) {
+			this.isBusy = !0;
+			for (let e = 0;;) {
+				let t = this.uploads.value.find((e) => !e.error);
+				if (!t) break;
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= hd && !!n?.status;
+				n && to(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+					...e,
+					sent: 0
+				})), await ga(Math.max(n.retry_ms ?? 0, ha(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+					...e,
+					error: n
+				})) : this.cancel(t.id));
+			}
+			this.isBusy = !1;
+		}
+	}
+	post({ id: e, file: t, audience: n, response: r }) {
+		return new Promise((i) => {
+			let a = new XMLHttpRequest(), o = encodeURIComponent(t.name || "file"), s = r ? `response-files?response=${encodeURIComponent(r)}` : `files?audience=${n}&name=${o}`;
+			a.open("POST", new URL(`v1/sessions/${this.session}/${s}&id=${e}`, W)), a.setRequestHeader("Authorization", `Bearer ${this.token()}`), a.setRequestHeader("Content-Type", "application/octet-stream"), a.upload.onprogress = ({ loaded: t }) => this.update(e, (e) => ({
+				...e,
+				sent: t
+			})), a.onloadend = () => {
+				this.current = null;
+				let { status: e, responseText: t } = a;
+				i(e >= 200 && e < 300 ? null : {
+					...tf(t),
+					status: e
+				});
+			}, this.current = {
+				id: e,
+				request: a
+			}, a.send(t);
+		});
+	}
+};
+function tf(e) {
+	try {
+		return JSON.parse(e);
+	} catch {
+		return {};
+	}
+}
+// src/conversation/model.ts
+var nf = 30, rf = 8e3, af = 9e5, of = class {
+	constructor(e) {
+		q(this, "session", void 0), q(this, "thread", void 0), q(this, "events", L([])), q(this, "parties", L(new Map())), q(this, "outbox", L([])), q(this, "typists", L(new Map())), q(this, "answers", L(new Map())), q(this, "originals", L(new Map())), q(this, "read", L(0)), q(this, "files", void 0), q(this, "options", void 0), q(this, "mine", new Set()), q(this, "eventList", []), q(this, "partyMap", new Map()), q(this, "answerMap", new Map()), q(this, "readUpTo", 0), q(this, "flushedAt", -30), q(this, "flushTimer", void 0), q(this, "typingTimers", new Map()), q(this, "originalTimers", new Map()), q(this, "markedRead", 0);
+		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
+		this.options = e, this.session = t, this.files = e.token ? new ef(t, e.token, e.through) : null, this.thread = new mo({
+			name: `session.${t}`,
+			store: n,
+			transmit: r,
+			onEvent: (e) => this.apply(e),
+			onOutbox: () => this.scheduleFlush(),
+			onRewind: () => {
+				this.clear(), i();
+			},
+			onUnverified: i,
+			...a ? { onSlow: a } : {}
+		}), this.outbox.value = [...this.thread.outbox];
+	}
+	receive(e) {
+		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || ho(this.thread, e);
+	}
+	send(e, t = {}) {
+		return this.thread.post({
+			op: "send",
+			text: e,
+			...t
+		});
+	}
+	isMine(e) {
+		return e !== void 0 && this.mine.has(e);
+	}
+	hasSentSince(e) {
+		return (this.events.value.findLast((e) => e.type === "message" && this.isMine(e.by))?.seq ?? 0) > e;
+	}
+	party(e) {
+		return e === void 0 ? void 0 : this.partyMap.get(e);
+	}
+	setTyping({ party: e, on: t, preview: n = "" }) {
+		clearTimeout(this.typingTimers.get(e)), this.typingTimers.delete(e);
+		let r = new Map(this.typists.value);
+		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
+			party: e,
+			on: !1
+		}), rf))), (r.size || this.typists.value.size) && (this.typists.value = r);
+	}
+	showOriginal(e) {
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), af);
+		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
+			let e = new Map(this.originals.value);
+			e.delete(t), this.originals.value = e;
+		}, r)));
+	}
+	markRead() {
+		let e = this.eventList.findLast((e) => fd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
+			op: "notice",
+			kind: "read",
+			seq: e.seq
+		}));
+	}
+	withdraw(e) {
+		return this.thread.remove(e), e.frame.text ?? "";
+	}
+	resend(e) {
+		let { id: t, after: n, ...r } = e.frame;
+		this.thread.remove(e), this.thread.post(r);
+	}
+	dispose() {
+		clearTimeout(this.flushTimer);
+		for (let e of [...this.typingTimers.values(), ...this.originalTimers.values()]) clearTimeout(e);
+		this.thread.dispose();
+	}
+	apply(e) {
+		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), fd(e) !== null && e.by !== void 0 && this.setTyping({
+			party: e.by,
+			on: !1
+		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
+	}
+	addParty(e) {
+		this.partyMap = new Map(this.partyMap).set(e.party, e), this.options.isMe(e) && this.mine.add(e.party);
+	}
+	applyNotice(e) {
+		let t = this.party(e.by);
+		e.kind === "nick" && t && e.nick && (this.partyMap = new Map(this.partyMap).set(t.party, {
+			...t,
+			nick: e.nick
+		})), e.kind === "read" && e.read && (this.isMine(e.by) ? this.markedRead = Math.max(this.markedRead, e.read) : this.readUpTo = Math.max(this.readUpTo, e.read));
+	}
+	clear() {
+		this.eventList = [], this.partyMap = new Map(), this.mine.clear(), this.answerMap = new Map(), this.readUpTo = 0, this.markedRead = 0, this.flush();
+	}
+	scheduleFlush() {
+		if (this.flushTimer !== void 0) return;
+		let e = performance.now() - this.flushedAt;
+		e >= nf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), nf - e);
+	}
+	flush() {
+		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), nn(() => {
+			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
+		});
+	}
+}, sf = {
+	before: 18e5,
+	retry: 6e4
+}, cf = 2 ** 31 - 1, lf = class {
+	constructor(e, t) {
+		q(this, "state", L("connecting")), q(this, "models", L(new Map())), q(this, "options", void 0), q(this, "socket", void 0), q(this, "renewTimer", void 0), q(this, "resumedByServer", new Set()), q(this, "unopened", new Set()), this.options = t, this.socket = new co({
+			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
+			token: () => $.value?.token ?? e.token,
+			onFrame: (e) => this.receive(e),
+			onConnect: () => this.onConnect(),
+			onDisconnect: () => {
+				for (let e of this.models.value.values()) e.thread.disconnected();
+				this.state.value = "reconnecting";
+			},
+			onEnd: () => this.end("token_expired"),
+			onLost: (e) => this.isStillSignedIn(e),
+			busy: () => [...this.models.value.values()].some((e) => e.thread.busy)
+		});
+	}
+	start() {
+		this.socket.start(), this.scheduleRenewal();
+	}
+	stop() {
+		clearTimeout(this.renewTimer), this.socket.stop();
+		for (let e of this.models.value.values()) e.thread.disconnected();
+		this.state.value = "ended";
+	}
+	get lastReceivedAt() {
+		return this.socket.lastReceivedAt;
+	}
+	send(e) {
+		return this.socket.send(e);
+	}
+	probe() {
+		this.socket.probe();
+	}
+	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
+		let i = this.models.value.get(e);
+		if (i) return i;
+		let a = new of({
+			session: e,
+			store: this.options.store,
+			isMe: (e) => e.agent === $.value?.agent,
+			token: () => $.peek()?.token ?? "",
+			transmit: (t) => void this.socket.send({
+				...t,
+				session: e
+			}),
+			reconnect: () => this.socket.reconnect(),
+			probe: () => this.socket.probe(),
+			...r
+		});
+		return this.models.value = new Map(this.models.value).set(e, a), n && this.resumedByServer.add(e), this.unopened.delete(e) && !t && !n && this.socket.send({
+			op: "unwatch",
+			session: e
+		}), (t || n ? this.socket.open : this.socket.send({
+			op: "watch",
+			session: e,
+			from: a.thread.resume()
+		})) && a.thread.connected(), a;
+	}
+	adopt(e) {
+		this.resumedByServer.delete(e);
+	}
+	rewatch(e) {
+		let t = this.models.value.get(e);
+		t && this.socket.send({
+			op: "watch",
+			session: e,
+			from: t.thread.resume()
+		}) && t.thread.connected();
+	}
+	close(e) {
+		let t = this.models.value.get(e);
+		if (!t) return;
+		this.socket.send({
+			op: "unwatch",
+			session: e
+		}), this.resumedByServer.delete(e), t.dispose();
+		let n = new Map(this.models.value);
+		n.delete(e), this.models.value = n;
+	}
+	onConnect() {
+		this.unopened.clear(), this.state.value = "connected";
+		for (let { session: e, thread: t } of this.models.value.values()) this.resumedByServer.has(e) || this.socket.send({
+			op: "watch",
+			session: e,
+			from: t.resume()
+		});
+		for (let { thread: e } of this.models.value.values()) e.connected();
+		this.options.onConnect?.();
+	}
+	receive(e) {
+		e.token && $.value && (ul({
+			...$.value,
+			...e.token
+		}), this.scheduleRenewal());
+		let t = e.session ?? e.ack?.session ?? e.refused?.session;
+		(t ? this.models.value.get(t) : void 0)?.receive(e) || (t && e.event && this.unopened.add(t), this.options.onFrame(e));
+	}
+	async isStillSignedIn(e) {
+		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
+		try {
+			await al("GET /v1/agents/me", {});
+		} catch (e) {
+			return !(e instanceof J) || e.status !== 401 || (this.end(e.code), !1);
+		}
+		return !0;
+	}
+	end(e) {
+		this.stop(), dl(e);
+	}
+	scheduleRenewal() {
+		clearTimeout(this.renewTimer);
+		let e = Date.parse($.value?.expires_at ?? "");
+		if (Number.isNaN(e)) return;
+		let t = e - Date.now(), n = Math.min(cf, Math.max(0, t - Math.min(sf.before, t / 2)));
+		this.renewTimer = setTimeout(() => void this.renew(), n);
+	}
+	async renew() {
+		let { value: e } = $;
+		if (e) {
+			try {
+				ul({
+					...e,
+					...await al("POST /v1/agents/me/token", { body: {} })
+				});
+			} catch (e) {
+				if (!(e instanceof J) || !e.retryable) return;
+				await ga(sf.retry);
+			}
+			this.scheduleRenewal();
+		}
+	}
+}, uf = 4, df = 8;
+function ff({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
 	let s = lt(), c = i ?? `menu-${s}`, l = M(null), u = (e) => {
 		let t = l.current?.getBoundingClientRect();
 		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + nf;
-		e.style.left = `${Math.max(rf, Math.min(i, innerWidth - n - rf))}px`, e.style.top = `${a + r > innerHeight - rf ? Math.max(rf, t.top - nf - r) : a}px`;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + uf;
+		e.style.left = `${Math.max(df, Math.min(i, innerWidth - n - df))}px`, e.style.top = `${a + r > innerHeight - df ? Math.max(df, t.top - uf - r) : a}px`;
 	};
-	return U(x, { children: [U("span", {
+	return Y(x, { children: [Y("span", {
 		ref: l,
 		class: "opener",
-		children: U(G, {
-			low: !0,
+		children: Y(Z, {
+			small: !0,
 			bare: !!n,
 			popovertarget: c,
-			...n ? {} : { only: e },
+			...n ? {} : { iconLabel: e },
 			title: e,
 			class: a,
-			children: [U(t, { ...n ? {} : { size: "small" } }), n && U("span", {
+			children: [Y(t, { ...n ? {} : { size: "small" } }), n && Y("span", {
 				class: "word",
 				children: e
 			})]
 		})
-	}), U("div", {
+	}), Y("div", {
 		id: c,
 		popover: "auto",
 		role: "group",
@@ -2468,7 +2494,7 @@ function af({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		class: "menu",
 		onToggle: (e) => {
 			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), of(t));
+			t.matches(":popover-open") && (u(t), pf(t));
 		},
 		onClick: (e) => {
 			!r && e.target.closest("button") && e.currentTarget.hidePopover();
@@ -2481,22 +2507,22 @@ function af({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: 
 		children: o
 	})] });
 }
-function of(e) {
+function pf(e) {
 	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
 }
-var sf = (e) => {
+var mf = (e) => {
 	let t = document.getElementById(e);
-	t?.togglePopover() && of(t);
-}, cf = I(null);
-async function lf(e) {
+	t?.togglePopover() && pf(t);
+}, hf = L(null);
+async function gf() {
 	try {
-		cf.value = await Z("GET", "v1/choices", { token: e });
+		hf.value = await al("GET /v1/choices", {});
 	} catch (e) {
-		e instanceof X && e.status === 404 && (cf.value = null);
+		e instanceof J && e.status === 404 && (hf.value = null);
 	}
-	return cf.value !== null;
+	return hf.value !== null;
 }
-var uf = (e) => rd(e, cf.value?.queues.find((t) => t.queue === e)?.title), df = (e) => rd(e, cf.value?.services.find((t) => t.service === e)?.title), ff = (e) => cf.value?.agents.find((t) => t.agent === e)?.nick || e, pf = (e) => rd(e), mf = {
+var _f = (e) => pu(e, hf.value?.queues.find((t) => t.queue === e)?.title), ep = (e) => pu(e, hf.value?.services.find((t) => t.service === e)?.title), tp = (e) => hf.value?.agents.find((t) => t.agent === e)?.nick || e, np = (e) => pu(e), rp = {
 	ı: "i",
 	ß: "ss",
 	ø: "o",
@@ -2505,19 +2531,19 @@ var uf = (e) => rd(e, cf.value?.queues.find((t) => t.queue === e)?.title), df = 
 	æ: "ae",
 	œ: "oe",
 	ς: "σ"
-}, hf = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => mf[e] ?? e).trim(), gf = 50;
-function _f(e, t) {
-	let n = hf(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = hf(`${e} ${t} ${r}`);
+}, ip = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => rp[e] ?? e).trim(), ap = 50;
+function op(e, t) {
+	let n = ip(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = ip(`${e} ${t} ${r}`);
 		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = hf(t), o = ({ label: e }) => hf(e) === a ? 0 : 1, s = ({ label: e }) => +!hf(e).startsWith(i);
+	}), [i = ""] = n, a = ip(t), o = ({ label: e }) => ip(e) === a ? 0 : 1, s = ({ label: e }) => +!ip(e).startsWith(i);
 	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
 }
-var ep = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => hf(e) === hf(t)));
-function tp({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = lt(), c = M(null), l = M(null), u = L(!1), d = L(0), f = L(!1), p = !f.value && ep(n, r) !== void 0, m = _f(n, p ? "" : r).slice(0, gf), h = (e) => {
+var sp = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => ip(e) === ip(t)));
+function cp({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = lt(), c = M(null), l = M(null), u = R(!1), d = R(0), f = R(!1), p = !f.value && sp(n, r) !== void 0, m = op(n, p ? "" : r).slice(0, ap), h = (e) => {
 		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : _f(n, e)[0], _ = (e) => {
+	}, g = (e) => e === r ? m[d.value] : op(n, e)[0], _ = (e) => {
 		e && i(e.label), f.value = !1, u.value = !1;
 	};
 	return st(() => {
@@ -2531,15 +2557,15 @@ function tp({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 			width: `${n.width}px`,
 			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
 		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), U("div", {
+	}), Y("div", {
 		class: "labelled choose",
 		children: [
-			U("label", {
+			Y("label", {
 				class: "label",
 				for: s,
 				children: t
 			}),
-			U("input", {
+			Y("input", {
 				ref: c,
 				id: s,
 				name: e,
@@ -2573,14 +2599,14 @@ function tp({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 					e.preventDefault(), e.stopPropagation();
 				}
 			}),
-			U("div", {
+			Y("div", {
 				id: `${s}-list`,
 				ref: l,
 				popover: "manual",
 				role: "listbox",
 				"aria-label": t,
 				class: "menu choices",
-				children: [m.map((e, t) => U("div", {
+				children: [m.map((e, t) => Y("div", {
 					id: `${s}-${t}`,
 					role: "option",
 					tabIndex: -1,
@@ -2588,24 +2614,24 @@ function tp({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 					"data-value": e.value,
 					onPointerDown: (e) => e.preventDefault(),
 					onClick: () => _(e),
-					children: [U("span", {
+					children: [Y("span", {
 						class: "cut",
 						dir: "auto",
 						children: e.label
-					}), U("span", {
+					}), Y("span", {
 						class: "soft small-text cut",
 						children: e.hint ?? e.group
 					})]
-				}, e.value + e.group)), m.length === 0 && U("div", {
+				}, e.value + e.group)), m.length === 0 && Y("div", {
 					tabIndex: -1,
 					class: "soft",
 					role: "option",
 					"aria-selected": "false",
 					"aria-disabled": "true",
-					children: H("choose.none")
+					children: U("choose.none")
 				})]
 			}),
-			o && U("p", {
+			o && Y("p", {
 				class: "trouble",
 				id: `${s}-trouble`,
 				role: "alert",
@@ -2615,9 +2641,9 @@ function tp({ name: e, label: t, choices: n, text: r, onText: i, hint: a, troubl
 	});
 }
 // src/staff/parts/Dialog.tsx
-function np({ label: e, class: t, onClose: n, children: r }) {
+function lp({ label: e, class: t, onClose: n, children: r }) {
 	let i = M(null);
-	return j(() => (i.current?.showModal(), () => i.current?.close()), []), U("dialog", {
+	return j(() => (i.current?.showModal(), () => i.current?.close()), []), Y("dialog", {
 		ref: i,
 		class: t,
 		"aria-label": e,
@@ -2628,39 +2654,39 @@ function np({ label: e, class: t, onClose: n, children: r }) {
 		children: r
 	});
 }
-// src/talk/composer/keys.ts
-function rp(e) {
+// src/conversation/composer/keys.ts
+function up(e) {
 	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
-// src/talk/composer/typing.ts
-var ip = 1e3, ap = 5e3, op = class {
+// src/conversation/composer/typing.ts
+var dp = 1e3, fp = 5e3, pp = class {
 	constructor(e) {
-		Y(this, "tell", void 0), Y(this, "last", -1e3), Y(this, "isOn", !1), Y(this, "off", void 0), Y(this, "later", void 0), this.tell = e;
+		q(this, "notify", void 0), q(this, "sentAt", -1e3), q(this, "isOn", !1), q(this, "idleTimer", void 0), q(this, "sendTimer", void 0), this.notify = e;
 	}
 	typed(e) {
 		if (!e) return this.stop();
-		clearTimeout(this.off), clearTimeout(this.later), this.off = setTimeout(() => this.stop(), ap), this.later = setTimeout(() => this.say(e), Math.max(0, this.last + ip - performance.now()));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), fp), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + dp - performance.now()));
 	}
 	stop() {
-		clearTimeout(this.off), clearTimeout(this.later), this.isOn && (this.isOn = !1, this.last = -1e3, this.tell(!1, ""));
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
 	}
-	say(e) {
-		this.isOn = !0, this.last = performance.now(), this.tell(!0, e);
+	send(e) {
+		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
 	}
-}, sp = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function cp(e) {
+}, mp = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function hp(e) {
 	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = M(null), l = M(r);
 	l.current = r;
-	let u = N(() => new op((e, t) => l.current?.(e, t)), []), d = t.value;
+	let u = N(() => new pp((e, t) => l.current?.(e, t)), []), d = t.value;
 	st(() => {
 		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), sp || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+		e && (e.value !== d && (e.value = d), mp || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
 	}, [d]), j(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
 	let f = () => {
 		let e = c.current?.value.trimEnd() ?? "";
 		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
 	};
-	return U("form", {
+	return Y("form", {
 		id: e.formId,
 		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
@@ -2668,14 +2694,14 @@ function cp(e) {
 		},
 		children: [
 			a,
-			U("textarea", {
+			Y("textarea", {
 				ref: c,
 				id: e.id,
 				name: e.name ?? "text",
 				rows: 1,
 				dir: "auto",
-				"aria-label": e.label ?? V("write.label"),
-				placeholder: e.hint ?? V("write.hint"),
+				"aria-label": e.label ?? H("write.label"),
+				placeholder: e.hint ?? H("write.hint"),
 				enterkeyhint: "send",
 				...e.list ? {
 					"aria-autocomplete": "list",
@@ -2686,49 +2712,49 @@ function cp(e) {
 					t.value = e.value, u.typed(e.value);
 				},
 				onKeyDown: (e) => {
-					!i?.(e) && rp(e) && (e.preventDefault(), f());
+					!i?.(e) && up(e) && (e.preventDefault(), f());
 				}
 			}),
-			o ?? U(G, {
+			o ?? Y(Z, {
 				type: "submit",
-				main: !0,
-				only: V("write.send"),
-				icon: us,
+				primary: !0,
+				iconLabel: H("write.send"),
+				icon: fc,
 				class: "send"
 			})
 		]
 	});
 }
-// src/talk/composer/draft.ts
-var lp = new Map(), up = new gc("sessionStorage", "holdfast.tab.");
-function dp(e, t) {
-	let n = e.prefix + t, r = lp.get(n);
+// src/conversation/composer/draft.ts
+var gp = new Map(), _p = new _o("sessionStorage", "holdfast.tab.");
+function em(e, t) {
+	let n = e.prefix + t, r = gp.get(n);
 	if (r) return r;
-	let i = I(up.get(n) ?? e.get(t) ?? "");
-	return ar(() => {
-		up.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), lp.set(n, i), i;
+	let i = L(_p.get(n) ?? e.get(t) ?? "");
+	return ir(() => {
+		_p.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), gp.set(n, i), i;
 }
-// src/talk/content/answers.ts
-function fp({ type: e, items: t }) {
+// src/conversation/content/answers.ts
+function tm({ type: e, items: t }) {
 	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
 		id: e,
 		title: t
 	}));
 }
-function pp(e, { picked: t = [], values: n = {} }) {
-	let r = fp(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+function nm(e, { picked: t = [], values: n = {} }) {
+	let r = tm(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
 	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
 }
-var mp = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function hp(e, { items: t }) {
+var rm = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function im(e, { items: t }) {
 	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
 		let t = e.trim().toLowerCase();
 		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
 	}, a = r.findLastIndex((e) => !i(e));
 	return a < 0 ? e : r.slice(0, a + 1).join("\n");
 }
-function gp(e, t) {
+function am(e, t) {
 	let n = [];
 	for (let r of e) {
 		let e = t(r), i = n.at(-1);
@@ -2736,14 +2762,14 @@ function gp(e, t) {
 	}
 	return n;
 }
-// src/talk/text/links.ts
-var _p = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, em = String.raw`\p{sc=Latin}\d`, tm = `[${em}-]{1,63}`, nm = String.raw`[${em}][${em}._%+'-]{0,63}@(?:${tm}\.){1,8}\p{sc=Latin}{2,24}`, rm = RegExp(`(${_p})|${nm}`, "giu"), im = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, am = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${im}`, "iu"), om = 200, sm = {
+// src/conversation/text/links.ts
+var om = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, sm = String.raw`\p{sc=Latin}\d`, cm = `[${sm}-]{1,63}`, lm = String.raw`[${sm}][${sm}._%+'-]{0,63}@(?:${cm}\.){1,8}\p{sc=Latin}{2,24}`, um = RegExp(`(${om})|${lm}`, "giu"), dm = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, fm = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${dm}`, "iu"), pm = 200, mm = {
 	")": "(",
 	"]": "[",
 	"}": "{"
 };
-function cm(e) {
-	let t = am.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+function hm(e) {
+	let t = fm.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
 	r >= 0 && (n = Math.min(n, r));
 	let i = [];
 	for (let t = 0; t < n; t += 1) {
@@ -2751,12 +2777,12 @@ function cm(e) {
 		"([{".includes(r) ? i.push({
 			bracket: r,
 			at: t
-		}) : sm[r] && i.pop()?.bracket !== sm[r] && (n = t);
+		}) : mm[r] && i.pop()?.bracket !== mm[r] && (n = t);
 	}
 	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
 	return e.slice(0, n);
 }
-function lm(e) {
+function gm(e) {
 	try {
 		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
 		return [
@@ -2768,42 +2794,42 @@ function lm(e) {
 		return null;
 	}
 }
-var um = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, dm = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, fm = (e) => new URL(lm(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function pm(e, t) {
+var _m = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, eh = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, th = (e) => new URL(gm(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function nh(e, t) {
 	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(nm, "gu"))?.some((e) => e !== o)) return !0;
-	let s = fm(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && mm(a).some((e) => typeof e != "string" && fm(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(um) ?? []).some((e) => !dm.test(e) && !`.${s}`.endsWith(`.${fm(`https://${e}`)}`));
+	if (i && a.match(new RegExp(lm, "gu"))?.some((e) => e !== o)) return !0;
+	let s = th(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && rh(a).some((e) => typeof e != "string" && th(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(_m) ?? []).some((e) => !eh.test(e) && !`.${s}`.endsWith(`.${th(`https://${e}`)}`));
 }
-function mm(e) {
+function rh(e) {
 	let t = [], n = 0;
-	rm.lastIndex = 0;
-	for (let r = 0; r < om; r += 1) {
-		let r = rm.exec(e);
+	um.lastIndex = 0;
+	for (let r = 0; r < pm; r += 1) {
+		let r = um.exec(e);
 		if (!r) break;
-		let i = r[1] ? cm(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : lm(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		let i = r[1] ? hm(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : gm(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
 		a && (t.push(e.slice(n, r.index), {
 			text: i,
 			href: a
-		}), n = r.index + i.length, rm.lastIndex = n);
+		}), n = r.index + i.length, um.lastIndex = n);
 	}
 	return [...t, e.slice(n)].filter(Boolean);
 }
-// src/talk/text/Text.tsx
-var hm = I(null), gm = 8, _m;
-async function eh() {
-	for (let e = 0; e < gm && !hm.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, K).href;
+// src/conversation/text/Text.tsx
+var ih = L(null), ah = 8, oh;
+async function sh() {
+	for (let e = 0; e < ah && !ih.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, W).href;
 		try {
-			hm.value = await import(t);
+			ih.value = await import(t);
 		} catch {
-			await ec(_s(e));
+			await ga(ha(e));
 		}
 	}
-	_m = void 0;
+	oh = void 0;
 }
-function th({ href: e, dir: t, children: n }) {
-	return U("a", {
+function ch({ href: e, dir: t, children: n }) {
+	return Y("a", {
 		href: e,
 		title: e,
 		dir: t,
@@ -2812,172 +2838,172 @@ function th({ href: e, dir: t, children: n }) {
 		children: n
 	});
 }
-function nh({ text: e }) {
-	return U(x, { children: N(() => mm(e), [e]).map((e, t) => typeof e == "string" ? e : U(th, {
+function lh({ text: e }) {
+	return Y(x, { children: N(() => rh(e), [e]).map((e, t) => typeof e == "string" ? e : Y(ch, {
 		href: e.href,
 		dir: "ltr",
 		children: e.text
 	}, t)) });
 }
-function rh(e, t = !1) {
-	if (typeof e == "string") return t ? e : U(nh, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? lm(e.href ?? "") : null;
-	if (n === "hr") return U("hr", {});
-	if (a && pm(ah(e), a)) {
-		let t = U(th, {
+function uh(e, t = !1) {
+	if (typeof e == "string") return t ? e : Y(lh, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? gm(e.href ?? "") : null;
+	if (n === "hr") return Y("hr", {});
+	if (a && nh(fh(e), a)) {
+		let t = Y(ch, {
 			href: a,
 			dir: "ltr",
 			children: a.replace(/^mailto:/, "")
 		});
 		return [
-			ah(e),
+			fh(e),
 			" (",
 			t,
 			")"
 		];
 	}
-	let o = r.map((e) => rh(e, t || a !== null));
-	return a ? U(th, {
+	let o = r.map((e) => uh(e, t || a !== null));
+	return a ? Y(ch, {
 		href: a,
 		children: o
-	}) : n === "a" ? t || !e.href || e.href === ah(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+	}) : n === "a" ? t || !e.href || e.href === fh(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
 }
-function ih({ text: e, markdown: t }) {
-	let n = t ? hm.value?.parse : void 0;
-	return U("div", {
+function dh({ text: e, markdown: t }) {
+	let n = t ? ih.value?.parse : void 0;
+	return Y("div", {
 		class: "text",
 		dir: "auto",
-		children: N(() => n?.(e)?.map((e) => rh(e)) ?? U(nh, { text: e }), [e, n])
+		children: N(() => n?.(e)?.map((e) => uh(e)) ?? Y(lh, { text: e }), [e, n])
 	});
 }
-var ah = (e) => typeof e == "string" ? e : e.children.map(ah).join("") + ([
+var fh = (e) => typeof e == "string" ? e : e.children.map(fh).join("") + ([
 	"p",
 	"li",
 	"pre"
-].includes(e.tag) ? " " : ""), oh = (e) => hm.value?.parse(e)?.map(ah).join("").trim() ?? e;
-// src/talk/content/Choices.tsx
-function sh({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = gp(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => U("div", {
+].includes(e.tag) ? " " : ""), ph = (e) => ih.value?.parse(e)?.map(fh).join("").trim() ?? e;
+// src/conversation/content/Choices.tsx
+function mh({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = am(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
 		class: `picks ${r}`,
 		...t ? {
 			role: "group",
 			"aria-label": t
 		} : {},
-		children: [t && U("b", {
+		children: [t && Y("b", {
 			class: "section",
 			children: t
 		}), n.map(e)]
 	}, t));
-	return n ? a ? U("form", {
+	return n ? a ? Y("form", {
 		class: "rich",
 		onSubmit: (e) => {
 			e.preventDefault();
 			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && uh(() => n({ picked: t }))(e);
+			t.length && _h(() => n({ picked: t }))(e);
 		},
-		children: [c((e) => U("label", {
+		children: [c((e) => Y("label", {
 			class: "reply",
-			children: [U("input", {
+			children: [Y("input", {
 				type: "checkbox",
 				name: "picked",
 				value: e.id
-			}), U(ch, { item: e })]
-		}, e.id)), U(G, {
+			}), Y(hh, { item: e })]
+		}, e.id)), Y(Z, {
 			type: "submit",
-			main: !0,
-			children: o || V("write.send")
+			primary: !0,
+			children: o || H("write.send")
 		})]
-	}) : U("div", {
+	}) : Y("div", {
 		class: "rich",
-		children: c((e) => U("button", {
+		children: c((e) => Y("button", {
 			type: "button",
 			class: "reply",
-			onClick: uh(() => n({ picked: [e.id ?? ""] })),
-			children: [U(ch, { item: e }), U(es, { turn: !0 })]
+			onClick: _h(() => n({ picked: [e.id ?? ""] })),
+			children: [Y(hh, { item: e }), Y(nc, { mirror: !0 })]
 		}, e.id))
-	}) : U(x, { children: c((e) => U(lh, {
+	}) : Y(x, { children: c((e) => Y(gh, {
 		item: e,
 		isPicked: !!t?.picked?.includes(e.id ?? "")
 	}, e.id)) });
 }
-var ch = ({ item: { title: e, text: t } }) => U("span", {
+var hh = ({ item: { title: e, text: t } }) => Y("span", {
 	class: "grow",
 	dir: "auto",
-	children: [U("b", { children: e }), t && U("span", {
+	children: [Y("b", { children: e }), t && Y("span", {
 		class: "soft",
 		children: t
 	})]
 });
-function lh({ item: e, isPicked: t }) {
-	return U("span", {
+function gh({ item: e, isPicked: t }) {
+	return Y("span", {
 		class: `reply ${t ? "picked" : ""}`,
 		dir: "auto",
 		title: e.text,
-		children: [t && U(fo, { size: "small" }), e.title]
+		children: [t && Y(ms, { size: "small" }), e.title]
 	});
 }
-var uh = (e) => ({ currentTarget: t }) => {
+var _h = (e) => ({ currentTarget: t }) => {
 	let n = t instanceof Element ? t.closest(".roll") : null;
 	e(), n?.focus({ preventScroll: !0 });
 };
-// src/talk/content/Links.tsx
-function dh({ content: e, pictures: t }) {
-	return U("div", {
+// src/conversation/content/Links.tsx
+function eg({ content: e, pictures: t }) {
+	return Y("div", {
 		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => U("div", {
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Y("div", {
 			class: "slide",
 			children: [
-				t && U(hh, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? U(mh, {
+				t && Y(ig, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Y(rg, {
 					url: a,
-					title: n || ph(a)
-				}) : U(fh, {
+					title: n || ng(a)
+				}) : Y(tg, {
 					title: n,
 					file: o
 				}),
-				r && U("span", {
+				r && Y("span", {
 					class: "soft",
 					dir: "auto",
-					children: U(nh, { text: r })
+					children: Y(lh, { text: r })
 				})
 			]
 		}, s))
 	});
 }
-var fh = ({ title: e, file: t }) => U("span", {
+var tg = ({ title: e, file: t }) => Y("span", {
 	class: "row",
 	"data-file": t,
-	children: [U(fs, {}), U("b", {
+	children: [Y(mc, {}), Y("b", {
 		dir: "auto",
 		children: e
 	})]
-}), ph = (e) => {
-	let t = lm(e);
+}), ng = (e) => {
+	let t = gm(e);
 	return t ? new URL(t).host : e;
 };
-function mh({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? U("a", {
+function rg({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? Y("a", {
 		class: "reply",
 		href: e,
 		target: "_blank",
 		rel: "noopener noreferrer nofollow",
 		title: e,
 		children: [
-			U(ss, { size: "small" }),
-			U("span", {
+			Y(lc, { size: "small" }),
+			Y("span", {
 				class: "grow",
 				dir: "auto",
 				children: t
 			}),
-			U(es, { turn: !0 })
+			Y(nc, { mirror: !0 })
 		]
-	}) : U("span", {
+	}) : Y("span", {
 		dir: "auto",
 		children: t
 	});
 }
-function hh({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : U("img", {
+function ig({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : Y("img", {
 		src: e,
 		alt: "",
 		loading: "lazy",
@@ -2987,67 +3013,67 @@ function hh({ url: e }) {
 		}
 	});
 }
-// src/talk/content/Fields.tsx
-var gh = {
+// src/conversation/content/Fields.tsx
+var ag = {
 	email: "email",
 	phone: "tel",
 	date: "date"
-}, _h = {
+}, og = {
 	email: "email",
 	phone: "tel"
-}, eg = ({ at: e = "", minutes: t }) => t ? `${sa(e)} – ${sa(Date.parse(e) + t * 6e4)}` : sa(e), tg = {
-	quick_replies: sh,
-	list: sh,
+}, sg = ({ at: e = "", minutes: t }) => t ? `${oa(e)} – ${oa(Date.parse(e) + t * 6e4)}` : oa(e), cg = {
+	quick_replies: mh,
+	list: mh,
 	time: function({ content: e, given: t, pick: n }) {
-		return U("div", {
+		return Y("div", {
 			class: "rich",
-			children: gp(e.items, ({ at: e = "" }) => da(e)).map(([e, r]) => U("div", {
+			children: am(e.items, ({ at: e = "" }) => ua(e)).map(([e, r]) => Y("div", {
 				class: "picks times",
 				role: "group",
 				"aria-label": e,
-				children: [U("b", {
+				children: [Y("b", {
 					class: "section",
 					children: e
-				}), r.map((e) => n ? U("button", {
+				}), r.map((e) => n ? Y("button", {
 					type: "button",
 					class: "reply",
-					title: la(e.at ?? ""),
-					onClick: uh(() => n({ picked: [e.id ?? ""] })),
-					children: eg(e)
-				}, e.id) : U(lh, {
-					item: { title: eg(e) },
+					title: ca(e.at ?? ""),
+					onClick: _h(() => n({ picked: [e.id ?? ""] })),
+					children: sg(e)
+				}, e.id) : Y(gh, {
+					item: { title: sg(e) },
 					isPicked: !!t?.picked?.includes(e.id ?? "")
 				}, e.id))]
 			}, e))
 		});
 	},
 	cards: 
-	// src/talk/content/Cards.tsx
+	// src/conversation/content/Cards.tsx
 	function({ content: e, given: t, pick: n, pictures: r }) {
-		return U("ul", {
+		return Y("ul", {
 			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => U("li", {
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Y("li", {
 				class: "slide",
 				children: [
-					r && U(hh, { url: a }),
-					U("b", {
+					r && Y(ig, { url: a }),
+					Y("b", {
 						dir: "auto",
 						children: e
 					}),
-					i && U("span", {
+					i && Y("span", {
 						class: "soft",
 						dir: "auto",
-						children: U(nh, { text: i })
+						children: Y(lh, { text: i })
 					}),
-					o.map(({ id: e = "", title: r, url: i }) => i ? U(mh, {
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(rg, {
 						url: i,
 						title: r
-					}, r) : n ? U("button", {
+					}, r) : n ? Y("button", {
 						type: "button",
 						class: "reply",
-						onClick: uh(() => n({ picked: [e] })),
+						onClick: _h(() => n({ picked: [e] })),
 						children: r
-					}, e) : U(lh, {
+					}, e) : Y(gh, {
 						item: { title: r },
 						isPicked: !!t?.picked?.includes(e)
 					}, e))
@@ -3057,84 +3083,84 @@ var gh = {
 	},
 	form: function({ content: e, given: t, pick: n }) {
 		let { items: r, button: i } = e;
-		return n ? U("form", {
+		return n ? Y("form", {
 			class: "rich slide",
 			onSubmit: (e) => {
 				e.preventDefault();
 				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && uh(() => n({ values: r }))(e);
+				Object.keys(r).length && _h(() => n({ values: r }))(e);
 			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => U(ms, {
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(gc, {
 				name: e,
 				label: t,
-				hint: n ?? (i ? void 0 : V("form.optional")),
+				hint: n ?? (i ? void 0 : H("form.optional")),
 				required: i,
-				type: gh[r] ?? "text",
+				type: ag[r] ?? "text",
 				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: _h[r] ?? "on",
+				autocomplete: og[r] ?? "on",
 				choices: r === "choice" ? a?.map((e) => ({
 					value: e,
 					label: e
 				})) : void 0,
-				none: V("form.choose")
-			}, e)), U(G, {
+				emptyLabel: H("form.choose")
+			}, e)), Y(Z, {
 				type: "submit",
-				main: !0,
-				children: i || V("write.send")
+				primary: !0,
+				children: i || H("write.send")
 			})]
-		}) : U("dl", {
+		}) : Y("dl", {
 			class: "filled",
-			children: r.map(({ id: e = "", title: n }) => U("div", { children: [U("dt", {
+			children: r.map(({ id: e = "", title: n }) => Y("div", { children: [Y("dt", {
 				dir: "auto",
 				children: n
-			}), U("dd", {
+			}), Y("dd", {
 				dir: "auto",
 				children: t?.values?.[e] ?? "…"
 			})] }, e))
 		});
 	},
-	link: dh,
-	media: dh
+	link: eg,
+	media: eg
 };
-function ng({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = tg[e.type];
-	return i ? U(i, {
+function lg({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = cg[e.type];
+	return i ? Y(i, {
 		content: e,
 		given: t,
 		pick: n,
 		pictures: r
 	}) : null;
 }
-function rg({ event: e, talk: t, customer: n }) {
+function ug({ event: e, model: t, customer: n }) {
 	let { content: r, seq: i } = e;
 	if (!r) return null;
 	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return U(ng, {
+	if (!n) return Y(lg, {
 		content: r,
 		given: o
 	});
-	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSpokenSince(i);
+	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSentSince(i);
 	return s && ![
 		"cards",
 		"link",
 		"media"
-	].includes(r.type) ? null : U(ng, {
+	].includes(r.type) ? null : Y(lg, {
 		content: r,
 		given: o,
-		pick: s ? void 0 : (e) => n(pp(r, e), {
+		pick: s ? void 0 : (e) => n(nm(r, e), {
 			to: i,
 			...e
 		}),
 		pictures: !0
 	});
 }
-// src/talk/files/Attach.tsx
-function ig({ talk: e, audience: t = "all", low: n = !1 }) {
+// src/conversation/files/Attach.tsx
+function dg({ model: e, audience: t = "all", low: n = !1 }) {
 	let { files: r } = e, i = M(null), a = !!r?.limits.value?.allowed, o = M(t);
-	return o.current = t, j(() => void r?.ask(), [r]), j(() => {
+	return o.current = t, j(() => void r?.loadLimits(), [r]), j(() => {
 		let e = i.current?.closest("section");
-		if (r && e && a) return og(e, (e) => r.add(e, o.current));
-	}, [r, a]), !r || !a ? null : U(x, { children: [U("input", {
+		if (r && e && a) return pg(e, (e) => r.add(e, o.current));
+	}, [r, a]), !r || !a ? null : Y(x, { children: [Y("input", {
 		ref: i,
 		type: "file",
 		hidden: !0,
@@ -3143,20 +3169,20 @@ function ig({ talk: e, audience: t = "all", low: n = !1 }) {
 		onChange: ({ currentTarget: e }) => {
 			r.add(e.files ?? [], t), e.value = "";
 		}
-	}), U(G, {
+	}), Y(Z, {
 		bare: !0,
-		low: n,
+		small: n,
 		class: "attach",
-		only: V("file.send"),
-		icon: ns,
+		iconLabel: H("file.send"),
+		icon: ic,
 		onClick: () => i.current?.click()
 	})] });
 }
-var ag = (e) => [...e?.files ?? []];
-function og(e, t) {
+var fg = (e) => [...e?.files ?? []];
+function pg(e, t) {
 	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
 	return r("paste", (e) => {
-		let n = ag(e.clipboardData);
+		let n = fg(e.clipboardData);
 		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
 	}), r("dragover", (e) => {
 		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
@@ -3164,113 +3190,113 @@ function og(e, t) {
 		e.contains(t.relatedTarget) || i(!1);
 	}), r("drop", (e) => {
 		i(!1);
-		let n = ag(e.dataTransfer);
+		let n = fg(e.dataTransfer);
 		n.length && (e.preventDefault(), t(n));
 	}), () => {
 		i(!1), n.abort();
 	};
 }
-// src/talk/files/Sendings.tsx
-var sg = [
+// src/conversation/files/Uploads.tsx
+var mg = [
 	410,
 	413,
 	415,
 	422
 ];
-function cg({ talk: e }) {
+function hg({ model: e }) {
 	let { files: t } = e;
-	return t?.sending.value.length ? U("div", {
+	return t?.uploads.value.length ? Y("div", {
 		class: "pending files",
 		role: "group",
-		"aria-label": V("file.pending"),
-		children: t.sending.value.map((t) => U(lg, {
-			one: t,
-			talk: e
+		"aria-label": H("file.pending"),
+		children: t.uploads.value.map((t) => Y(gg, {
+			upload: t,
+			model: e
 		}, t.id))
 	}) : null;
 }
-function lg({ one: { id: e, file: t, sent: n, audience: r, refusal: i }, talk: a }) {
-	let o = z(t.name), s = () => a.files?.drop(e);
-	return U("div", {
+function gg({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = B(t.name), s = () => a.files?.cancel(e);
+	return Y("div", {
 		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
-		children: [U("div", {
+		children: [Y("div", {
 			class: "what file",
 			children: [
-				U(fs, { size: "large" }),
-				U("span", {
+				Y(mc, { size: "large" }),
+				Y("span", {
 					class: "cut grow",
 					dir: "auto",
 					children: t.name
 				}),
-				!i && U(G, {
+				!i && Y(Z, {
 					bare: !0,
-					low: !0,
+					small: !0,
 					class: "drop",
-					only: V("file.cancel", { file: o }),
-					icon: ls,
+					iconLabel: H("file.cancel", { file: o }),
+					icon: dc,
 					onClick: s
 				}),
-				!i && U("progress", {
+				!i && Y("progress", {
 					max: t.size || 1,
 					value: n,
-					"aria-label": V("file.progress", { file: o })
+					"aria-label": H("file.progress", { file: o })
 				})
 			]
-		}), i ? U("div", {
+		}), i ? Y("div", {
 			class: "why",
 			role: "alert",
 			children: [
-				U("p", { children: ra(i) }),
-				!sg.includes(i.status ?? 0) && U(G, {
-					onClick: () => a.files?.again(e),
-					children: V("file.again")
+				Y("p", { children: na(i) }),
+				!mg.includes(i.status ?? 0) && Y(Z, {
+					onClick: () => a.files?.retry(e),
+					children: H("file.again")
 				}),
-				U(G, {
+				Y(Z, {
 					bare: !0,
 					onClick: s,
-					children: V("talk.throwAway")
+					children: H("talk.throwAway")
 				})
 			]
-		}) : U("span", {
+		}) : Y("span", {
 			class: "at",
-			children: t.size > 0 && V("file.sent", {
-				sent: ta(n),
-				all: ta(t.size)
+			children: t.size > 0 && H("file.sent", {
+				sent: ea(n),
+				all: ea(t.size)
 			})
 		})]
 	});
 }
-// src/talk/Pending.tsx
-function ug({ talk: e, onTakeBack: t, explain: n = ra, nameOfWrite: r = () => "", acts: i, id: a }) {
+// src/conversation/Pending.tsx
+function _g({ model: e, onEdit: t, explain: n = na, describeWrite: r = () => "", actions: i, id: a }) {
 	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return U("div", {
+	return Y("div", {
 		class: "pending",
 		id: a,
 		role: "group",
-		"aria-label": V("talk.pending"),
+		"aria-label": H("talk.pending"),
 		children: o.map((a) => {
 			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return U("div", {
+			return Y("div", {
 				class: `message mine last ${a.state}`,
 				"data-id": a.frame.id,
 				children: [
-					U("div", {
+					Y("div", {
 						class: "what",
 						...s ? { tabIndex: 0 } : {},
-						children: U("p", {
+						children: Y("p", {
 							class: "text",
 							dir: "auto",
-							children: U(nh, { text: a.frame.content ? hp(o, a.frame.content) : o })
+							children: Y(lh, { text: a.frame.content ? im(o, a.frame.content) : o })
 						})
 					}),
-					s ? U(dg, {
+					s ? Y(e_, {
 						entry: a,
-						why: n(a.refusal ?? {}),
-						talk: e,
-						onTakeBack: t
-					}) : U("span", {
+						reason: n(a.refusal ?? {}),
+						model: e,
+						onEdit: t
+					}) : Y("span", {
 						class: "at state",
-						children: [U(go, { size: "small" }), V("talk.sending")]
+						children: [Y(ec, { size: "small" }), H("talk.sending")]
 					}),
 					i?.(a)
 				]
@@ -3278,146 +3304,180 @@ function ug({ talk: e, onTakeBack: t, explain: n = ra, nameOfWrite: r = () => ""
 		})
 	});
 }
-function dg({ entry: e, why: t, talk: n, onTakeBack: r }) {
-	return U("div", {
+function e_({ entry: e, reason: t, model: n, onEdit: r }) {
+	return Y("div", {
 		class: "why",
 		role: "alert",
 		children: [
-			U("p", { children: t }),
-			e.frame.text !== void 0 && U(G, {
+			Y("p", { children: t }),
+			e.frame.text !== void 0 && Y(Z, {
 				class: "take-back",
-				onClick: () => r(n.takeBack(e), e),
-				children: V("talk.takeBack")
+				onClick: () => r(n.withdraw(e), e),
+				children: H("talk.takeBack")
 			}),
-			U(G, {
+			Y(Z, {
 				bare: !0,
 				class: "throw-away",
-				onClick: () => n.takeBack(e),
-				children: V("talk.throwAway")
+				onClick: () => n.withdraw(e),
+				children: H("talk.throwAway")
 			})
 		]
 	});
 }
-// src/talk/timeline/tell.ts
-var fg = {
+// src/conversation/timeline/describe.ts
+var t_ = {
 	empty: "talk.endedEmpty",
 	longest_wait: "talk.endedWait",
 	idle: "talk.endedIdle"
 };
-function pg(e) {
-	return z(e?.nick || V("talk.someone"));
+function n_(e) {
+	return B(e?.nick || H("talk.someone"));
 }
-var mg = (e, t) => {
+var r_ = (e, t) => {
 	let n = (e, n) => {
 		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : V(e, { name: pg(r) });
+		return t.isMine(n) || !r || r.role === "flow" ? null : H(e, { name: n_(r) });
 	};
 	switch (e.type) {
 		case "joined": return n("talk.joined", e.party.party);
 		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
 		case "away": return n("talk.away", e.party);
 		case "back": return n("talk.back", e.party);
-		case "closed": return V(fg[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? V("talk.renamed", { name: z(e.nick ?? "") }) : e.kind === "file" ? V("talk.file", {
-			name: pg(t.party(e.by)),
-			file: z(e.name ?? "")
-		}) : null;
-		default: return null;
+		case "closed": return H(t_[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? H("talk.renamed", { name: B(e.nick) }) : e.kind === "file" ? H("talk.file", {
+			name: n_(t.party(e.by)),
+			file: B(e.name)
+		}) : (e.kind, null);
+		default: return e.type, null;
 	}
 };
-// src/talk/timeline/Author.tsx
-function hg({ label: e, by: t, talk: n }) {
-	return e ? U("p", {
-		class: "author",
-		children: e
-	}) : U("span", {
-		class: "unseen",
-		children: [n.isMine(t) ? V("talk.you") : pg(n.parties.value.get(t ?? 0)), ": "]
+// src/conversation/TypingIndicator.tsx
+function i_({ model: e }) {
+	return Y("div", {
+		class: "writing",
+		children: [...e.typists.value].map(([t, n]) => {
+			let r = e.parties.value.get(t);
+			return Y("div", {
+				class: "message theirs last",
+				children: [Y(_c, {
+					name: r?.nick ?? "",
+					highlighted: r?.role !== "customer"
+				}), Y("div", {
+					class: "what",
+					children: [Y("span", {
+						class: "unseen",
+						children: H("talk.typing", { name: n_(r) })
+					}), n ? Y("span", {
+						class: "preview",
+						dir: "auto",
+						children: n
+					}) : Y("span", {
+						class: "dots",
+						"aria-hidden": "true",
+						children: [
+							Y("i", {}),
+							Y("i", {}),
+							Y("i", {})
+						]
+					})]
+				})]
+			}, t);
+		})
 	});
 }
-// src/talk/files/SharedFile.tsx
-var gg = [
+// src/conversation/timeline/Author.tsx
+function a_({ label: e, by: t, model: n }) {
+	return e ? Y("p", {
+		class: "author",
+		children: e
+	}) : Y("span", {
+		class: "unseen",
+		children: [n.isMine(t) ? H("talk.you") : n_(n.parties.value.get(t ?? 0)), ": "]
+	});
+}
+// src/conversation/files/SharedFile.tsx
+var o_ = [
 	"image/png",
 	"image/jpeg",
 	"image/gif",
 	"image/webp"
 ];
-function _g({ event: e, talk: t, isGone: n, whisper: r, author: i, isStaff: a }) {
-	let { name: o = "", bytes: s = 0, mime: c = "", seq: l, by: u, at: d } = e, f = t.isMine(u), p = L(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
+function s_({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = R(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
 		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = gg.includes(c) && !!t.files && !p.value;
-	return U("div", {
+	}, () => p.value = !0), h = o_.includes(c) && !!t.files && !p.value;
+	return Y("div", {
 		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
 		"data-seq": l,
 		"data-id": e.id,
 		children: [
-			r && U(po, {}),
-			!r && !f && U(hs, {
+			r && Y(hs, {}),
+			!r && !f && Y(_c, {
 				name: t.party(u)?.nick ?? "",
-				ours: !0
+				highlighted: !0
 			}),
-			U("div", {
+			Y("div", {
 				class: `what ${h && !n ? "picture" : "file"}`,
 				children: [
-					r ? U("b", { children: r }) : U(hg, {
+					r ? Y("b", { children: r }) : Y(a_, {
 						label: i,
 						by: u,
-						talk: t
+						model: t
 					}),
-					n ? U("p", {
+					n ? Y("p", {
 						class: "soft",
-						children: V("file.gone", { file: z(o) })
-					}) : h ? U(e_, {
+						children: H("file.gone", { file: B(o) })
+					}) : h ? Y(c_, {
 						seq: l,
 						name: o,
-						talk: t,
-						onTrouble: () => p.value = !0
-					}) : U("button", {
+						model: t,
+						onError: () => p.value = !0
+					}) : Y("button", {
 						type: "button",
 						class: "open",
 						onClick: m,
 						disabled: !t.files,
 						children: [
-							U(fs, { size: "large" }),
-							U("span", {
+							Y(mc, { size: "large" }),
+							Y("span", {
 								class: "cut",
 								dir: "auto",
 								children: o
 							}),
-							U("span", {
+							Y("span", {
 								class: "soft",
-								children: ta(s)
+								children: ea(s)
 							}),
-							t.files && U(cs, {}),
-							t.files && U("span", {
+							t.files && Y(uc, {}),
+							t.files && Y("span", {
 								class: "unseen",
-								children: V("file.save")
+								children: H("file.save")
 							})
 						]
 					}),
-					p.value && !n && U("p", {
+					p.value && !n && Y("p", {
 						class: "trouble",
-						children: V("file.trouble")
+						children: H("file.trouble")
 					})
 				]
 			}),
-			U("span", {
+			Y("span", {
 				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && U(t_, {
+				children: [!n && t.files?.through === "" && (f || a) && Y(l_, {
 					seq: l,
 					name: o,
-					talk: t
-				}), U("time", {
+					model: t
+				}), Y("time", {
 					dateTime: d,
-					title: la(d),
-					children: sa(d)
+					title: ca(d),
+					children: oa(d)
 				})]
 			})
 		]
 	});
 }
-function e_({ seq: e, name: t, talk: n, onTrouble: r }) {
-	let i = L(""), a = L(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+function c_({ seq: e, name: t, model: n, onError: r }) {
+	let i = R(""), a = R(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
 	j(() => void o(!1), [e]);
 	let s = (t) => {
 		if (t.button > 1) return;
@@ -3427,7 +3487,7 @@ function e_({ seq: e, name: t, talk: n, onTrouble: r }) {
 			i?.close(), r();
 		});
 	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
-	return U("a", {
+	return Y("a", {
 		href: i.value || void 0,
 		target: "_blank",
 		rel: "noopener noreferrer",
@@ -3435,8 +3495,8 @@ function e_({ seq: e, name: t, talk: n, onTrouble: r }) {
 		onAuxClick: s,
 		onPointerEnter: c,
 		onFocus: c,
-		"aria-label": V("file.open", { file: z(t) }),
-		children: U("img", {
+		"aria-label": H("file.open", { file: B(t) }),
+		children: Y("img", {
 			src: i.value || void 0,
 			alt: t,
 			onLoad: () => a.value = 0,
@@ -3446,207 +3506,207 @@ function e_({ seq: e, name: t, talk: n, onTrouble: r }) {
 		})
 	});
 }
-function t_({ seq: e, name: t, talk: n }) {
-	let r = L(!1), i = () => {
+function l_({ seq: e, name: t, model: n }) {
+	let r = R(!1), i = () => {
 		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
 	};
-	return r.value ? U(G, {
-		low: !0,
+	return r.value ? Y(Z, {
+		small: !0,
 		class: "remove",
 		onClick: i,
 		onBlur: () => r.value = !1,
-		children: V("file.sure")
-	}) : U(G, {
+		children: H("file.sure")
+	}) : Y(Z, {
 		bare: !0,
-		low: !0,
+		small: !0,
 		class: "remove",
-		only: V("file.remove", { file: z(t) }),
-		icon: ls,
+		iconLabel: H("file.remove", { file: B(t) }),
+		icon: dc,
 		onClick: i
 	});
 }
-// src/talk/timeline/Day.tsx
-var n_ = I(Date.now());
+// src/conversation/timeline/Day.tsx
+var u_ = L(Date.now());
 setInterval(() => {
-	new Date().getDate() !== new Date(n_.value).getDate() && (n_.value = Date.now());
+	new Date().getDate() !== new Date(u_.value).getDate() && (u_.value = Date.now());
 }, 3e4);
-function r_({ at: e }) {
-	return U("p", {
+function d_({ at: e }) {
+	return Y("p", {
 		class: "day",
-		children: da(e, n_.value)
+		children: ua(e, u_.value)
 	});
 }
-// src/talk/timeline/Message.tsx
-function i_({ event: e, talk: t, original: n, shown: r = e.text }) {
+// src/conversation/timeline/Message.tsx
+function f_({ event: e, model: t, original: n, shown: r = e.text }) {
 	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return U(x, { children: [U(ih, {
+	return Y(x, { children: [Y(dh, {
 		text: i ? i.text : r,
 		markdown: o
-	}), i && U("p", {
+	}), i && Y("p", {
 		class: "original",
 		children: n(i.until)
 	})] });
 }
-var a_ = ({ at: e }) => U("time", {
+var p_ = ({ at: e }) => Y("time", {
 	dateTime: e,
-	title: la(e),
-	children: sa(e)
+	title: ca(e),
+	children: oa(e)
 });
-function o_({ row: e, talk: t, customer: n, whisper: r, author: i, original: a }) {
+function m_({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
 	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return U(c_, {
+	if (r !== null) return Y(g_, {
 		event: o,
 		to: r,
-		talk: t,
+		model: t,
 		original: a
 	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && U(rg, {
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(ug, {
 		event: o,
-		talk: t,
+		model: t,
 		customer: n
 	}), f = !l || l.role === "bot" || l.role === "flow";
-	return U("div", {
+	return Y("div", {
 		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
 		"data-seq": o.seq,
 		"data-id": o.id,
 		children: [
-			!s && (c ? U(hs, {
+			!s && (c ? Y(_c, {
 				name: l?.nick ?? "",
-				ours: !f,
-				...f ? { icon: ds } : {}
-			}) : U("span", { class: "face none" })),
-			U("div", {
+				highlighted: !f,
+				...f ? { icon: pc } : {}
+			}) : Y("span", { class: "face none" })),
+			Y("div", {
 				class: "what",
 				children: [
-					U(hg, {
+					Y(a_, {
 						label: i,
 						by: o.by,
-						talk: t
+						model: t
 					}),
-					U(i_, {
+					Y(f_, {
 						event: o,
-						talk: t,
+						model: t,
 						original: a,
-						shown: u ? hp(o.text, u) : o.text
+						shown: u ? im(o.text, u) : o.text
 					}),
 					!n && d
 				]
 			}),
 			n && d,
-			U("span", {
+			Y("span", {
 				class: "at",
-				children: [s && U(s_, {
+				children: [s && Y(h_, {
 					seq: o.seq,
-					talk: t
-				}), U(a_, { at: o.at })]
+					model: t
+				}), Y(p_, { at: o.at })]
 			})
 		]
 	});
 }
-function s_({ seq: e, talk: t }) {
+function h_({ seq: e, model: t }) {
 	let n = t.read.value >= e;
-	return U(x, { children: [U(n ? ho : fo, { size: "small" }), U("span", {
+	return Y(x, { children: [Y(n ? _s : ms, { size: "small" }), Y("span", {
 		class: "mark",
-		children: V(n ? "talk.read" : "talk.sent")
+		children: H(n ? "talk.read" : "talk.sent")
 	})] });
 }
-function c_({ event: e, to: t, ...n }) {
-	return U("div", {
+function g_({ event: e, to: t, ...n }) {
+	return Y("div", {
 		class: `message whisper ${e.type}`,
 		"data-seq": e.seq,
 		"data-id": e.id,
 		children: [
-			U(po, {}),
-			U("div", {
+			Y(hs, {}),
+			Y("div", {
 				class: "what",
-				children: [U("b", { children: t }), U(i_, {
+				children: [Y("b", { children: t }), Y(f_, {
 					event: e,
 					...n
 				})]
 			}),
-			U("span", {
+			Y("span", {
 				class: "at",
-				children: U(a_, { at: e.at })
+				children: Y(p_, { at: e.at })
 			})
 		]
 	});
 }
-function l_({ event: e, talk: t }) {
-	let n = e.url ?? "";
-	return U("p", {
+function __({ event: e, model: t }) {
+	let { url: n } = e;
+	return Y("p", {
 		class: "event",
 		"data-seq": e.seq,
 		children: [
-			V("talk.shared", { name: t.isMine(e.by) ? V("talk.you") : pg(t.parties.value.get(e.by ?? 0)) }),
+			H("talk.shared", { name: t.isMine(e.by) ? H("talk.you") : n_(t.parties.value.get(e.by ?? 0)) }),
 			" ",
-			/^https?:\/\//i.test(n) ? U("a", {
+			/^https?:\/\//i.test(n) ? Y("a", {
 				href: n,
 				target: "_blank",
 				rel: "noopener noreferrer nofollow",
 				dir: "auto",
 				children: n
-			}) : U("span", {
+			}) : Y("span", {
 				dir: "auto",
 				children: n
 			})
 		]
 	});
 }
-// src/talk/timeline/rows.ts
-var u_ = (e) => `e${e.seq}`;
-function d_(e, { talk: t, tell: n, unread: r }) {
+// src/conversation/timeline/rows.ts
+var e1 = (e) => `e${e.seq}`;
+function t1(e, { model: t, describe: n, unread: r }) {
 	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
 	for (let s of e) {
-		let e = f_(s, t, n, a);
-		e && (o && ua(o.at, s.at) === 0 || i.push({
+		let e = n1(s, t, n, a);
+		e && (o && la(o.at, s.at) === 0 || i.push({
 			kind: "day",
 			key: `d${s.seq}`,
 			at: s.at
 		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
 			kind: "new",
 			key: "new"
-		}), p_(i.at(-1), e), i.push(e), o = s);
+		}), r1(i.at(-1), e), i.push(e), o = s);
 	}
 	return i;
 }
-function f_(e, t, n, r) {
+function n1(e, t, n, r) {
 	if (e.type === "message" || e.type === "note") return {
 		kind: "message",
-		key: u_(e),
+		key: e1(e),
 		event: e,
 		mine: t.isMine(e.by),
 		last: !0
 	};
 	if (e.type === "notice" && e.kind === "url") return {
 		kind: "link",
-		key: u_(e),
+		key: e1(e),
 		event: e
 	};
-	if (e.type === "notice" && e.here) return {
+	if (e.type === "notice" && e.kind === "file" && e.here) return {
 		kind: "file",
-		key: u_(e),
+		key: e1(e),
 		event: e,
 		isGone: r.has(e.seq)
 	};
 	let i = n(e);
 	return i === null ? null : {
 		kind: "line",
-		key: u_(e),
+		key: e1(e),
 		event: e,
 		text: i
 	};
 }
-function p_(e, t) {
+function r1(e, t) {
 	if (e?.kind !== "message" || t.kind !== "message") return;
 	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
 	n && r && (e.last = !1);
 }
-// src/talk/timeline/Timeline.tsx
-var m_ = 120, h_ = 80;
-function g_({ talk: e, tell: t = mg, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = M(null), u = M(!0), d = M(0), f = M(0), p = L(m_), m = N(() => er(() => (e.parties.value, d_(e.events.value, {
-		talk: e,
-		tell: (n) => t(n, e),
+// src/conversation/timeline/Timeline.tsx
+var i1 = 120, a1 = 80;
+function o1({ model: e, describe: t = r_, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = M(null), u = M(!0), d = M(0), f = M(0), p = R(i1), m = N(() => _n(() => (e.parties.value, t1(e.events.value, {
+		model: e,
+		describe: (n) => t(n, e),
 		unread: o
 	}))), [
 		e,
@@ -3657,18 +3717,18 @@ function g_({ talk: e, tell: t = mg, whisper: n, author: r, original: i, custome
 		e && u.current && (e.scrollTop = e.scrollHeight);
 	}, v = () => {
 		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += m_);
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += i1);
 	};
 	return st(() => {
 		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), st(_), st(() => void (hm.peek() ? Promise.resolve() : _m ??= eh()), []), j(() => {
+	}, [p.value]), st(_), st(() => void (ih.peek() ? Promise.resolve() : oh ??= sh()), []), j(() => {
 		let { current: e } = l;
 		if (!e) return;
 		let t = new ResizeObserver(_);
 		t.observe(e);
 		for (let n of e.children) t.observe(n);
 		return () => t.disconnect();
-	}, []), U("section", {
+	}, []), Y("section", {
 		class: "roll",
 		ref: l,
 		onScroll: () => {
@@ -3676,30 +3736,30 @@ function g_({ talk: e, tell: t = mg, whisper: n, author: r, original: i, custome
 			if (!e) return;
 			let t = e.scrollTop < d.current;
 			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < h_;
-			u.current = n || u.current && !t, e.scrollTop < h_ ? v() : u.current && p.value > m_ && (p.value = m_);
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < a1;
+			u.current = n || u.current && !t, e.scrollTop < a1 ? v() : u.current && p.value > i1 && (p.value = i1);
 		},
 		tabIndex: 0,
 		role: "group",
-		"aria-label": V("talk.messages"),
-		children: U("div", {
+		"aria-label": H("talk.messages"),
+		children: Y("div", {
 			class: r ? "flow authored" : "flow",
 			children: [
-				g && U("button", {
+				g && Y("button", {
 					type: "button",
 					class: "button bare earlier",
 					onClick: v,
-					children: V("talk.earlier")
+					children: H("talk.earlier")
 				}),
-				U("div", {
+				Y("div", {
 					class: "log",
 					id: s,
 					role: "log",
-					"aria-label": V("talk.messages"),
+					"aria-label": H("talk.messages"),
 					"aria-relevant": "additions",
-					children: h.map((t) => U(__, {
+					children: h.map((t) => Y(s1, {
 						row: t,
-						talk: e,
+						model: e,
 						whisper: n,
 						author: r,
 						original: i,
@@ -3711,33 +3771,33 @@ function g_({ talk: e, tell: t = mg, whisper: n, author: r, original: i, custome
 		})
 	});
 }
-function __({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }) {
+function s1({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
 	switch (e.kind) {
-		case "day": return U(r_, { at: e.at });
-		case "new": return U("p", {
+		case "day": return Y(d_, { at: e.at });
+		case "new": return Y("p", {
 			class: "fresh",
-			children: V("talk.new")
+			children: H("talk.new")
 		});
-		case "line": return U("p", {
+		case "line": return Y("p", {
 			class: `event ${e.event.type}`,
 			"data-seq": e.event.seq,
 			children: e.text
 		});
-		case "link": return U(l_, {
+		case "link": return Y(__, {
 			event: e.event,
-			talk: t
+			model: t
 		});
-		case "file": return U(_g, {
+		case "file": return Y(s_, {
 			event: e.event,
 			isGone: e.isGone,
-			talk: t,
+			model: t,
 			isStaff: !!n,
 			author: r?.(e.event, t),
 			whisper: n?.(e, t) ?? null
 		});
-		case "message": return U(o_, {
+		case "message": return Y(m_, {
 			row: e,
-			talk: t,
+			model: t,
 			customer: a,
 			whisper: n?.(e, t) ?? null,
 			author: r?.(e.event, t),
@@ -3745,123 +3805,90 @@ function __({ row: e, talk: t, whisper: n, author: r, original: i, customer: a }
 		});
 	}
 }
-// src/talk/Writing.tsx
-function e1({ talk: e }) {
-	return U("div", {
-		class: "writing",
-		children: [...e.writing.value].map(([t, n]) => {
-			let r = e.parties.value.get(t);
-			return U("div", {
-				class: "message theirs last",
-				children: [U(hs, {
-					name: r?.nick ?? "",
-					ours: r?.role !== "customer"
-				}), U("div", {
-					class: "what",
-					children: [U("span", {
-						class: "unseen",
-						children: V("talk.typing", { name: pg(r) })
-					}), n ? U("span", {
-						class: "preview",
-						dir: "auto",
-						children: n
-					}) : U("span", {
-						class: "dots",
-						"aria-hidden": "true",
-						children: [
-							U("i", {}),
-							U("i", {}),
-							U("i", {})
-						]
-					})]
-				})]
-			}, t);
-		})
-	});
-}
-// src/talk/staff.ts
-var t1 = (e, t) => {
+// src/conversation/staff.ts
+var c1 = (e, t) => {
 	switch (e.type) {
-		case "queued": return H("event.queued", { queue: e.queue });
-		case "offered": return H("event.offered", { agent: e.agent });
-		case "assigned": return H("event.assigned", { agent: e.agent });
-		case "concluded": return H("event.concluded", { agent: e.agent });
-		case "transferred": return H("event.transferred", { to: e.to?.agent ?? e.to?.queue ?? "" });
-		case "disposition": return H("event.disposition", { code: e.code });
-		case "data": return H("event.data", { data: n1(e.set) });
-		case "idle_alert": return H("event.idle");
-		case "stopped": return H("event.stopped");
-		default: return mg(e, t);
+		case "queued": return U("event.queued", { queue: e.queue });
+		case "offered": return U("event.offered", { agent: e.agent });
+		case "assigned": return U("event.assigned", { agent: e.agent });
+		case "concluded": return U("event.concluded", { agent: e.agent });
+		case "transferred": return U("event.transferred", { to: "agent" in e.to ? e.to.agent : e.to.queue });
+		case "disposition": return U("event.disposition", { code: e.code });
+		case "data": return U("event.data", { data: l1(e.set) });
+		case "idle_alert": return U("event.idle");
+		case "stopped": return U("event.stopped");
+		default: return e.type, r_(e, t);
 	}
-}, n1 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${z(String(t))}`).join(", "), r1 = (e) => H("talk.original", { time: sa(e) });
-function i1(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? z(r) : pg(n);
-	return e.type === "note" ? n || r ? H("event.noteFrom", { name: i }) : H("event.note") : typeof e.audience == "object" ? H("event.toOne", {
+}, l1 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${B(String(t))}`).join(", "), u1 = (e) => U("talk.original", { time: oa(e) });
+function d1(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? B(r) : n_(n);
+	return e.type === "note" ? n || r ? U("event.noteFrom", { name: i }) : U("event.note") : typeof e.audience == "object" ? U("event.toOne", {
 		name: i,
-		only: pg(t.party(e.audience.only))
-	}) : e.audience === "staff" ? H("event.toColleagues", { name: i }) : e.audience === "supervisors" ? H("event.toSupervisors", { name: i }) : null;
+		only: n_(t.party(e.audience.only))
+	}) : e.audience === "staff" ? U("event.toColleagues", { name: i }) : e.audience === "supervisors" ? U("event.toSupervisors", { name: i }) : null;
 }
-// src/staff/tell.ts
-function a1(e) {
+// src/staff/describe.ts
+function f1(e) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: uf(e.queue)
+			queue: _f(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: ff(e.agent)
+			agent: tp(e.agent)
 		};
 		case "transferred": {
-			let { agent: t, queue: n } = e.to;
+			let { to: t } = e;
 			return {
 				...e,
-				to: t ? { agent: ff(t) } : { queue: uf(n ?? "") }
+				to: "agent" in t ? { agent: tp(t.agent) } : { queue: _f(t.queue) }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: pf(e.code)
+			code: np(e.code)
 		};
 		default: return e;
 	}
 }
-var o1 = ["offered", "assigned"], s1 = (e, t) => o1.includes(e.type) ? null : t1(a1(e), t);
-function c1({ by: e, by_staff: t, by_integration: n }, r) {
-	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? ff(t) : n);
-	return [a !== "flow" && o && z(o), H(`role.${a}`)].filter(Boolean).join(" · ");
+var p1 = ["offered", "assigned"], m1 = (e, t) => p1.includes(e.type) ? null : c1(f1(e), t);
+function h1({ by: e, by_staff: t, by_integration: n }, r) {
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? tp(t) : n);
+	return [a !== "flow" && o && B(o), U(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/record.ts
-async function l1(e, t = "") {
-	let { events: n } = await Z("GET", `v1/records/${e}/transcript${t && `?through=${t}`}`, {
-		token: $.peek()?.token ?? "",
-		limit: 6e4
-	}), r = new hu({
+async function g1(e, t = "") {
+	let { events: n } = await al("GET /v1/records/{session}/transcript", {
+		path: { session: e },
+		query: { through: t },
+		timeoutMs: 6e4
+	}), r = new of({
 		session: e,
-		store: new gc("sessionStorage", "holdfast.past."),
+		store: new _o("sessionStorage", "holdfast.past."),
 		isMe: (e) => e.agent === $.peek()?.agent,
 		token: () => $.peek()?.token ?? "",
 		through: t,
-		carry: () => {},
-		renew: () => {}
+		transmit: () => {},
+		reconnect: () => {}
 	});
-	for (let e of n) r.hear({ event: e });
+	for (let e of n) r.receive({ event: e });
 	return r;
 }
 // src/staff/address.ts
-function u1() {
+function _1() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var d1 = I(u1());
-addEventListener("popstate", () => d1.value = u1());
-function f1(e, { step: t = !1 } = {}) {
+var e0 = L(_1());
+addEventListener("popstate", () => e0.value = _1());
+function t0(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...d1.peek(),
+		...e0.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), d1.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), e0.value = Object.fromEntries(n);
 }
-export { gc as $, si as $t, pf as A, es as At, iu as B, ma as Bt, tp as C, no as Ct, cf as D, _o as Dt, ff as E, lo as Et, id as F, co as Ft, hl as G, la as Gt, ru as H, da as Ht, nd as I, us as It, tl as J, V as Jt, fl as K, oa as Kt, ed as L, oo as Lt, af as M, ao as Mt, sf as N, is as Nt, lf as O, os as Ot, gd as P, ts as Pt, sl as Q, ui as Qt, du as R, _a as Rt, np as S, fs as St, hf as T, rs as Tt, ml as U, ua as Ut, eu as V, ca as Vt, pl as W, fa as Wt, $ as X, z as Xt, el as Y, B as Yt, ul as Z, R as Zt, hp as _, go as _t, s1 as a, ar as an, _s as at, cp as b, cs as bt, e1 as c, ct as cn, ec as ct, cg as d, x as dn, ms as dt, L as en, X as et, ig as f, pe as fn, so as ft, oh as g, ns as gt, ih as h, fo as ht, c1 as i, er as in, J as it, df as j, as as jt, uf as k, uo as kt, g_ as l, M as ln, G as lt, nh as m, ds as mt, d1 as n, an as nn, ic as nt, r1 as o, I as on, K as ot, ng as p, ps as pt, gl as q, sa as qt, l1 as r, nn as rn, Y as rt, i1 as s, N as sn, q as st, f1 as t, ii as tn, Z as tt, ug as u, j as un, hs as ut, mp as v, ls as vt, ep as w, po as wt, rp as x, mo as xt, dp as y, io as yt, au as z, U as zt };
+export { ol as $, B as $t, np as A, ls as At, lu as B, G as Bt, cp as C, cs as Ct, hf as D, sc as Dt, tp as E, ds as Et, fd as F, io as Ft, _l as G, la as Gt, iu as H, pa as Ht, md as I, q as It, nu as J, aa as Jt, tu as K, da as Kt, cd as L, K as Lt, ff as M, Y as Mt, mf as N, _o as Nt, gf as O, fc as Ot, lf as P, J as Pt, $ as Q, oi as Qt, mu as R, ha as Rt, lp as S, nc as St, ip as T, rc as Tt, su as U, sa as Ut, cu as V, ga as Vt, eu as W, ua as Wt, nl as X, H as Xt, al as Y, oa as Yt, tl as Z, V as Zt, im as _, as as _t, m1 as a, nn as an, us as at, hp as b, tc as bt, o1 as c, L as cn, ms as ct, hg as d, M as dn, dc as dt, z as en, ml as et, dg as f, j as fn, ss as ft, ph as g, mc as gt, dh as h, hs as ht, h1 as i, an as in, gc as it, ep as j, ns as jt, _f as k, ps as kt, i_ as l, N as ln, ic as lt, lh as m, pe as mn, gs as mt, e0 as n, R as nn, _c as nt, u1 as o, _n as on, hc as ot, lg as p, x as pn, uc as pt, gl as q, ca as qt, g1 as r, ri as rn, Z as rt, d1 as s, ir as sn, pc as st, t0 as t, li as tn, dl as tt, _g as u, ct as un, ec as ut, rm as v, ac as vt, sp as w, oc as wt, up as x, cc as xt, em as y, fs as yt, fu as z, W as zt };

@@ -1,4 +1,4 @@
-// src/words/staff/de.ts
+// src/i18n/staff/de.ts
 var e = {
 	"event.queued": "Wartet in {queue}",
 	"event.offered": "{agent} angeboten",
@@ -21,6 +21,7 @@ var e = {
 	"role.supervisor": "Supervisor",
 	"role.bot": "Bot",
 	"role.flow": "Automatische Nachricht",
+	"role.system": "System",
 	"role.integration": "Integration",
 	"page.all": "Seiten",
 	"page.desk": "Platz",

@@ -1,31 +1,31 @@
-import { $ as e, Bt as t, D as n, G as r, L as i, O as a, P as o, Qt as s, W as c, Wt as l, X as u, dn as d, en as f, fn as p, k as m, n as h, sn as g, st as _, tt as v, un as y, z as b, zt as x } from "./shared.js";
+import { B as e, Bt as t, D as n, G as r, Ht as i, K as a, Kt as o, L as s, Mt as c, Nt as l, O as u, P as d, Q as f, Y as p, fn as m, k as h, ln as g, mn as _, n as v, nn as y, pn as b, tn as x } from "./shared.js";
 import { c as S, f as C, n as w, p as T, t as E } from "./board.js";
 // src/watch/wall/nightly.ts
 var D = 4, O = 432e5, k = (e, t) => t.getHours() === D && t.getTime() - e > O, A = 8;
-function j({ who: t }) {
-	let o = f(null), s = g(() => {
-		let n = new i(t, {
-			store: new e("sessionStorage", "holdfast.wall."),
+function j({ who: i }) {
+	let o = y(null), s = g(() => {
+		let e = new d(i, {
+			store: new l("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
 				e.board && (o.value = e.board);
 			},
-			onUp: () => {
-				a(u.peek()?.token ?? ""), n.send({
+			onConnect: () => {
+				u(), e.send({
 					op: "follow",
-					id: _(),
+					id: t(),
 					what: "board"
 				});
 			}
 		});
-		return n;
+		return e;
 	}, []);
-	y(() => {
+	m(() => {
 		s.start();
 		let e = [
-			r(() => s.heard),
+			a(() => s.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					k(e, new Date()) && await v("GET", "v1/agents/me", { token: u.peek()?.token ?? "" }).then(() => !0, () => !1) && location.reload();
+					k(e, new Date()) && await p("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -41,79 +41,79 @@ function j({ who: t }) {
 			for (let t of e) t();
 		};
 	}, []);
-	let l = h.value.unit ?? "", d = n.value?.units.find((e) => e.unit === l)?.title || l;
-	return x("main", {
-		class: `wall ${c.value ? "" : "lost"}`,
+	let f = v.value.unit ?? "", h = n.value?.units.find((e) => e.unit === f)?.title || f;
+	return c("main", {
+		class: `wall ${r.value ? "" : "lost"}`,
 		children: [
-			x("h1", {
+			c("h1", {
 				class: "unseen",
 				children: T("wall.title")
 			}),
-			o.value ? x(M, { board: E(o.value, l) }) : x("p", {
+			o.value ? c(M, { board: E(o.value, f) }) : c("p", {
 				role: "status",
 				children: T("board.waits")
 			}),
-			x("footer", { children: [
-				x(b, {}),
-				x("span", { class: "grow" }),
-				x("span", { children: d || T("wall.everything") })
+			c("footer", { children: [
+				c(e, {}),
+				c("span", { class: "grow" }),
+				c("span", { children: h || T("wall.everything") })
 			] })
 		]
 	});
 }
 function M({ board: e }) {
-	return x(d, { children: [x(w, {
+	return c(b, { children: [c(w, {
 		board: e,
 		trend: {}
-	}), x("section", {
+	}), c("section", {
 		class: "card",
-		children: x("table", { children: [x("thead", { children: x("tr", { children: [
-			x("th", {
+		children: c("table", { children: [c("thead", { children: c("tr", { children: [
+			c("th", {
 				scope: "col",
 				children: T("queues.name")
 			}),
-			x("th", {
+			c("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.line")
 			}),
-			x("th", {
+			c("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.longest")
 			}),
-			x("th", {
+			c("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.room")
 			})
-		] }) }), x("tbody", { children: C(e.queues).slice(0, A).map((e) => x(N, { row: e }, e.queue)) })] })
+		] }) }), c("tbody", { children: C(e.queues).slice(0, A).map((e) => c(N, { row: e }, e.queue)) })] })
 	})] });
 }
 function N({ row: { queue: e, waiting: t, longest_since: n, ready: r } }) {
 	let i = S(n);
-	return x("tr", {
+	return c("tr", {
 		class: i.heat,
 		children: [
-			x("th", {
+			c("th", {
 				scope: "row",
-				children: [x("span", {
+				children: [c("span", {
 					class: `tide ${i.heat}`,
 					style: { "--t": i.part }
-				}), x("span", {
+				}), c("span", {
 					dir: "auto",
-					children: m(e)
+					children: h(e)
 				})]
 			}),
-			x("td", {
+			c("td", {
 				class: "n",
 				children: t
 			}),
-			x("td", {
+			c("td", {
 				class: "n time",
-				children: n ? l(i.seconds) : "–"
+				children: n ? o(i.seconds) : "–"
 			}),
-			x("td", {
+			c("td", {
 				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
 				children: r
 			})
@@ -122,7 +122,7 @@ function N({ row: { queue: e, waiting: t, longest_since: n, ready: r } }) {
 }
 // src/watch/wall/main.tsx
 var P = document.getElementById("page");
-await s(navigator.languages, t), P && p(x(function() {
-	let e = u.value;
-	return e ? x(j, { who: e }, e.agent) : x(o, {});
+await x(navigator.languages, i), P && _(c(function() {
+	let e = f.value;
+	return e ? c(j, { who: e }, e.agent) : c(s, {});
 }, {}), P);

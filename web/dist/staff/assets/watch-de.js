@@ -1,4 +1,4 @@
-// src/watch/words/de.ts
+// src/watch/i18n/de.ts
 var e = {
 	title: "Lage",
 	"filter.unit": "Bereich",

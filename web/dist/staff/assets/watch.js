@@ -1,101 +1,101 @@
-import { $ as e, B as t, Bt as n, C as r, Ct as i, D as a, E as o, Et as s, H as c, I as l, Jt as u, K as d, L as ee, M as f, Mt as te, Nt as ne, O as p, P as re, Qt as ie, S as m, V as ae, Wt as h, X as g, Xt as _, Y as oe, a as se, an as v, b as ce, c as le, dn as y, dt as ue, en as b, et as x, fn as de, i as et, in as S, j as C, k as w, l as tt, ln as T, lt as E, n as D, nt as O, o as nt, on as k, q as rt, rt as A, s as it, sn as at, st as j, t as M, tn as N, tt as P, u as F, un as I, vt as L, w as ot, wt as st, xt as ct, y as lt, zt as R } from "./shared.js";
-import { a as ut, c as z, d as dt, f as en, i as tn, l as nn, n as rn, o as B, p as V, r as an, s as on, t as sn, u as cn } from "./board.js";
+import { $ as e, $t as t, Bt as n, C as r, Ct as i, D as a, E as o, H as s, Ht as c, It as l, J as u, Kt as d, L as f, M as p, Mt as m, Nt as h, O as g, P as _, Pt as ee, Q as te, S as v, U as y, V as ne, Xt as b, Z as re, _t as ie, a as ae, b as oe, c as se, cn as x, dn as S, dt as C, fn as w, ht as ce, i as le, it as ue, j as T, k as E, l as de, ln as et, mn as tt, mt as nt, n as D, nn as O, o as rt, on as k, pn as A, q as j, rn as M, rt as N, s as P, sn as F, t as I, tn as L, u as R, w as it, wt as at, y as ot, yt as st, z } from "./shared.js";
+import { a as ct, c as B, d as lt, f as ut, i as dt, l as en, n as tn, o as V, p as H, r as nn, s as rn, t as an, u as on } from "./board.js";
 // src/watch/Asks.tsx
-function ln({ floor: e }) {
-	let t = e.asks.value;
-	return t ? t.what === "hand" ? R(dn, {
+function sn({ supervisor: e }) {
+	let t = e.dialog.value;
+	return t ? t.what === "hand" ? m(ln, {
 		asks: t,
-		floor: e
-	}, t.session) : R(er, {
+		supervisor: e
+	}, t.session) : m(un, {
 		asks: t,
-		floor: e
+		supervisor: e
 	}) : null;
 }
-function un() {
+function cn() {
 	let e = a.value?.queues ?? [], t = a.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: w(e),
-		group: V("hand.queue")
+		label: E(e),
+		group: H("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(w).join(", "),
-		group: V("hand.colleague")
+		hint: n.map(E).join(", "),
+		group: H("hand.colleague")
 	}))];
 }
-function dn({ asks: { session: e, name: t }, floor: n }) {
-	let i = b(""), a = b(""), o = un(), s = () => n.asks.value = null, c = (t) => {
-		let r = new FormData(t), i = String(r.get("target") ?? "").trim(), c = ot(o, i);
-		if (!c) {
-			a.value = V("hand.unknown", { name: _(i) });
+function ln({ asks: { session: e, name: n }, supervisor: i }) {
+	let a = O(""), o = O(""), s = cn(), c = () => i.dialog.value = null, l = (n) => {
+		let r = new FormData(n), a = String(r.get("target") ?? "").trim(), l = it(s, a);
+		if (!l) {
+			o.value = H("hand.unknown", { name: t(a) });
 			return;
 		}
-		let [l = "", u = ""] = c.value.split(/ (.*)/s);
-		s(), n.handOn(e, l === "agent" ? { agent: u } : { queue: u }, c.label, String(r.get("word") ?? "").trim());
-	}, l = V("hand.title", { name: _(t) });
-	return R(m, {
-		label: l,
+		let [u = "", d = ""] = l.value.split(/ (.*)/s);
+		c(), i.transfer(e, u === "agent" ? { agent: d } : { queue: d }, l.label, String(r.get("word") ?? "").trim());
+	}, u = H("hand.title", { name: t(n) });
+	return m(v, {
+		label: u,
 		class: "ask",
-		onClose: s,
-		children: R("form", {
+		onClose: c,
+		children: m("form", {
 			onSubmit: (e) => {
-				e.preventDefault(), c(e.currentTarget);
+				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				R("h2", { children: l }),
-				R(r, {
+				m("h2", { children: u }),
+				m(r, {
 					name: "target",
-					label: V("hand.to"),
-					choices: o,
-					text: i.value,
+					label: H("hand.to"),
+					choices: s,
+					text: a.value,
 					onText: (e) => {
-						i.value = e, a.value = "";
+						a.value = e, o.value = "";
 					},
-					trouble: a.value
+					trouble: o.value
 				}),
-				R(ue, {
-					label: V("hand.note"),
+				m(ue, {
+					label: H("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				R("div", {
+				m("div", {
 					class: "row",
-					children: [R(E, {
+					children: [m(N, {
 						type: "submit",
-						main: !0,
-						children: V("hand.go")
-					}), R(E, {
-						onClick: s,
-						children: V("dialog.cancel")
+						primary: !0,
+						children: H("hand.go")
+					}), m(N, {
+						onClick: c,
+						children: H("dialog.cancel")
 					})]
 				})
 			]
 		})
 	});
 }
-function er({ asks: { session: e, name: t }, floor: n }) {
-	let r = () => n.asks.value = null, i = V("close.title", { name: _(t) });
-	return R(m, {
-		label: i,
+function un({ asks: { session: e, name: n }, supervisor: r }) {
+	let i = () => r.dialog.value = null, a = H("close.title", { name: t(n) });
+	return m(v, {
+		label: a,
 		class: "ask",
-		onClose: r,
-		children: R("form", {
+		onClose: i,
+		children: m("form", {
 			onSubmit: (t) => {
-				t.preventDefault(), r(), n.close(e);
+				t.preventDefault(), i(), r.close(e);
 			},
 			children: [
-				R("h2", { children: i }),
-				R("p", { children: V("close.what") }),
-				R("div", {
+				m("h2", { children: a }),
+				m("p", { children: H("close.what") }),
+				m("div", {
 					class: "row",
-					children: [R(E, {
+					children: [m(N, {
 						type: "submit",
-						main: !0,
-						children: V("act.close")
-					}), R(E, {
-						onClick: r,
-						children: V("dialog.cancel")
+						primary: !0,
+						children: H("act.close")
+					}), m(N, {
+						onClick: i,
+						children: H("dialog.cancel")
 					})]
 				})
 			]
@@ -103,85 +103,85 @@ function er({ asks: { session: e, name: t }, floor: n }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function H({ agents: e, floor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...cn(e)].filter(([, e]) => e.length > 0);
-	return R("section", {
+function U({ agents: e, supervisor: t }) {
+	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...on(e)].filter(([, e]) => e.length > 0);
+	return m("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			R("h2", {
+			m("h2", {
 				id: "agents",
 				children: [
-					V("agents.title"),
+					H("agents.title"),
 					" ",
-					R("span", { children: V("agents.signedIn", { count: n }) })
+					m("span", { children: H("agents.signedIn", { count: n }) })
 				]
 			}),
-			r.length === 0 && R("p", {
+			r.length === 0 && m("p", {
 				class: "none",
-				children: V("agents.none")
+				children: H("agents.none")
 			}),
-			r.map(([e, n]) => R("div", {
+			r.map(([e, n]) => m("div", {
 				class: "group",
-				children: [R("h3", { children: [
-					V(`agents.${e}`),
+				children: [m("h3", { children: [
+					H(`agents.${e}`),
 					" ",
-					R("span", { children: n.length })
-				] }), R("ul", {
+					m("span", { children: n.length })
+				] }), m("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => R(tr, {
+					children: n.map((n) => m(dn, {
 						row: n,
 						group: e,
-						floor: t
+						supervisor: t
 					}, n.agent))
 				})]
 			}, e))
 		]
 	});
 }
-function tr({ row: e, group: t, floor: n }) {
-	let { agent: r, nick: i, busy: a, capacity: o, reason: s, since: c } = e, l = n.followed.value.includes(r), u = _(i);
-	return R("li", { children: [
-		R("button", {
+function dn({ row: e, group: n, supervisor: r }) {
+	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: l } = e, f = r.followed.value.includes(i), p = t(a);
+	return m("li", { children: [
+		m("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": l,
-			title: V(l ? "agents.unfollow" : "agents.follow", { name: u }),
-			onClick: () => l ? n.unfollow(r) : n.follow(r),
-			children: [R("span", {
+			"aria-pressed": f,
+			title: H(f ? "agents.unfollow" : "agents.follow", { name: p }),
+			onClick: () => f ? r.unfollow(i) : r.follow(i),
+			children: [m("span", {
 				class: "cut",
 				dir: "auto",
-				children: i
-			}), R(ct, { size: "small" })]
+				children: a
+			}), m(nt, { size: "small" })]
 		}),
-		t === "look" && R("span", {
+		n === "look" && m("span", {
 			class: "soft cut grow",
-			children: V("agents.lost", { count: a })
+			children: H("agents.lost", { count: o })
 		}),
-		t === "away" && R("span", {
+		n === "away" && m("span", {
 			class: "soft cut grow",
-			children: s
+			children: c
 		}),
-		t === "away" && a === 0 ? R("span", {
+		n === "away" && o === 0 ? m("span", {
 			class: "end soft",
-			children: c ? h(rt(c)) : ""
-		}) : R("button", {
+			children: l ? d(u(l)) : ""
+		}) : m("button", {
 			type: "button",
 			class: "load end",
-			title: V("agents.listOf", { name: u }),
-			onClick: () => M({ agent: r }),
-			children: [R("span", {
+			title: H("agents.listOf", { name: p }),
+			onClick: () => I({ agent: i }),
+			children: [m("span", {
 				class: "full",
-				style: { "--t": o ? Math.min(1, a / o) : 1 }
-			}), V("agents.load", {
-				busy: a,
-				capacity: o
+				style: { "--t": s ? Math.min(1, o / s) : 1 }
+			}), H("agents.load", {
+				busy: o,
+				capacity: s
 			})]
 		})
 	] });
 }
 // src/watch/board/still.ts
-function nr(e, t, n) {
+function er(e, t, n) {
 	let r = new Map(t.map((e) => [n(e), e]));
 	return [...e.map((e) => {
 		let t = r.get(n(e));
@@ -194,10 +194,10 @@ function nr(e, t, n) {
 		gone: !1
 	}))];
 }
-function U(e, t, n = "") {
-	let r = b(!1), i = T(e), a = T(n), o = a.current === n;
+function W(e, t, n = "") {
+	let r = O(!1), i = S(e), a = S(n), o = a.current === n;
 	a.current = n;
-	let s = r.value && o ? nr(i.current, e, t) : e.map((e) => ({
+	let s = r.value && o ? er(i.current, e, t) : e.map((e) => ({
 		row: e,
 		gone: !1
 	}));
@@ -219,347 +219,563 @@ function U(e, t, n = "") {
 	};
 }
 // src/watch/board/People.tsx
-var W = 50, rr = [
+var G = 50, tr = [
 	"",
 	"late",
 	"waiting",
 	"open",
 	"after"
 ];
-function ir({ floor: e, board: t }) {
-	let n = b(W), r = D.value, i = nn(dt(t), r, {
-		late: d.value - B.value * 1e3,
+function nr({ supervisor: e, board: t }) {
+	let n = O(G), r = D.value, i = en(lt(t), r, {
+		late: j.value - V.value * 1e3,
 		unitOf: (e) => a.value?.services.find((t) => t.service === e)?.unit ?? "",
 		nameOf: o
-	}), { list: s, hands: c } = U(i, ({ session: e }) => e, JSON.stringify(r)), l = [
+	}), { list: s, hands: c } = W(i, ({ session: e }) => e, JSON.stringify(r)), l = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
 	].some((e) => r[e]), u = t.more.waiting + t.more.open;
-	return R("section", {
+	return m("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			R("h2", {
+			m("h2", {
 				id: "people",
 				children: [
-					V("people.title"),
+					H("people.title"),
 					" ",
-					R("span", { children: [
-						V("people.count", { count: i.length }),
+					m("span", { children: [
+						H("people.count", { count: i.length }),
 						" ",
-						u > 0 && V("people.more", { count: u })
+						u > 0 && H("people.more", { count: u })
 					] })
 				]
 			}),
-			R(ar, { board: t }),
-			s.length === 0 ? R("p", {
+			m(rr, { board: t }),
+			s.length === 0 ? m("p", {
 				class: "none",
 				children: [
-					V(l ? "people.noneFound" : "people.none"),
+					H(l ? "people.noneFound" : "people.none"),
 					" ",
-					l && R(E, {
-						low: !0,
-						onClick: () => M({
+					l && m(N, {
+						small: !0,
+						onClick: () => I({
 							state: "",
 							queue: "",
 							service: "",
 							agent: "",
 							text: ""
 						}),
-						children: V("people.clear")
+						children: H("people.clear")
 					})
 				]
-			}) : R("table", {
+			}) : m("table", {
 				class: "waits",
 				...c,
-				children: [R("thead", { children: R("tr", { children: [
+				children: [m("thead", { children: m("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => R("th", {
+				].map((e) => m("th", {
 					scope: "col",
 					class: e,
-					children: R("span", {
+					children: m("span", {
 						class: "unseen",
-						children: V(`people.${e}`)
+						children: H(`people.${e}`)
 					})
-				}, e)) }) }), R("tbody", { children: s.slice(0, n.value).map(({ row: t, gone: n }) => R(sr, {
+				}, e)) }) }), m("tbody", { children: s.slice(0, n.value).map(({ row: t, gone: n }) => m(ar, {
 					row: t,
 					gone: n,
-					floor: e
+					supervisor: e
 				}, t.session)) })]
 			}),
-			s.length > n.value && R(E, {
+			s.length > n.value && m(N, {
 				bare: !0,
-				low: !0,
+				small: !0,
 				class: "rest",
-				onClick: () => n.value += W,
-				children: V("people.rest", { count: Math.min(W, s.length - n.value) })
+				onClick: () => n.value += G,
+				children: H("people.rest", { count: Math.min(G, s.length - n.value) })
 			})
 		]
 	});
 }
-function ar({ board: e }) {
-	let t = (e) => e === "late" ? V("people.late", { time: h(B.value) }) : V(e ? `people.${e}` : "people.all"), n = a.value?.services ?? [];
-	return R("div", {
+function rr({ board: e }) {
+	let t = (e) => e === "late" ? H("people.late", { time: d(V.value) }) : H(e ? `people.${e}` : "people.all"), n = a.value?.services ?? [];
+	return m("div", {
 		class: "filters",
 		role: "search",
-		"aria-label": V("people.title"),
+		"aria-label": H("people.title"),
 		children: [
-			R("label", {
+			m("label", {
 				class: "find",
-				children: [R(te, {}), R("input", {
+				children: [m(i, {}), m("input", {
 					type: "search",
 					dir: "auto",
-					placeholder: V("people.find"),
-					"aria-label": V("people.find"),
+					placeholder: H("people.find"),
+					"aria-label": H("people.find"),
 					value: D.value.text ?? "",
-					onInput: ({ currentTarget: e }) => M({ text: e.value })
+					onInput: ({ currentTarget: e }) => I({ text: e.value })
 				})]
 			}),
-			R(G, {
+			m(K, {
 				name: "state",
-				label: V("people.state"),
-				all: rr.map((e) => [e, t(e)])
+				label: H("people.state"),
+				all: tr.map((e) => [e, t(e)])
 			}),
-			R(G, {
+			m(K, {
 				name: "queue",
-				label: V("people.queue"),
-				all: [["", V("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, w(e)])]
+				label: H("people.queue"),
+				all: [["", H("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, E(e)])]
 			}),
-			n.length > 1 && R(G, {
+			n.length > 1 && m(K, {
 				name: "service",
-				label: V("people.service"),
-				all: [["", V("people.anyService")], ...n.map(({ service: e }) => [e, C(e)])]
+				label: H("people.service"),
+				all: [["", H("people.anyService")], ...n.map(({ service: e }) => [e, T(e)])]
 			}),
-			R(G, {
+			m(K, {
 				name: "agent",
-				label: V("people.agent"),
-				all: [["", V("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
+				label: H("people.agent"),
+				all: [["", H("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
 			})
 		]
 	});
 }
-function G({ name: e, label: t, all: n }) {
+function K({ name: e, label: t, all: n }) {
 	let r = D.value[e] ?? "";
-	return R("select", {
+	return m("select", {
 		class: `pick ${r ? "on" : ""}`,
 		"aria-label": t,
 		title: t,
 		value: r,
-		onChange: ({ currentTarget: t }) => M({ [e]: t.value }),
-		children: n.map(([e, t]) => R("option", {
+		onChange: ({ currentTarget: t }) => I({ [e]: t.value }),
+		children: n.map(([e, t]) => m("option", {
 			value: e,
 			children: t
 		}, e))
 	});
 }
-function or({ state: e, queue: t, agent: n }) {
-	return e === "waiting" ? V("people.inLine", { queue: _(w(t ?? "")) }) : n ? V(e === "after" ? "people.finishing" : "people.with", { agent: _(o(n)) }) : V("people.alone");
+function ir({ state: e, queue: n, agent: r }) {
+	return e === "waiting" ? H("people.inLine", { queue: t(E(n ?? "")) }) : r ? H(e === "after" ? "people.finishing" : "people.with", { agent: t(o(r)) }) : H("people.alone");
 }
-function sr({ row: e, gone: t, floor: n }) {
-	let { session: r, nick: i, service: a, state: o, since: s } = e, c = i || V("people.customer"), l = o === "waiting" ? z(s) : null, u = l?.seconds ?? (d.value - Date.parse(s)) / 1e3;
-	return R("tr", {
-		class: t ? "gone" : "",
+function ar({ row: e, gone: n, supervisor: r }) {
+	let { session: i, nick: a, service: o, state: s, since: c } = e, l = a || H("people.customer"), u = s === "waiting" ? B(c) : null, f = u?.seconds ?? (j.value - Date.parse(c)) / 1e3;
+	return m("tr", {
+		class: n ? "gone" : "",
 		children: [
-			R("th", {
+			m("th", {
 				scope: "row",
-				children: R("button", {
+				children: m("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("act.lookAt", { name: _(c) }),
-					disabled: t,
-					onClick: () => n.look(r),
-					children: c
+					title: H("act.lookAt", { name: t(l) }),
+					disabled: n,
+					onClick: () => r.monitor(i),
+					children: l
 				})
 			}),
-			R("td", {
+			m("td", {
 				class: "middle",
-				children: [R("span", {
+				children: [m("span", {
 					class: "calm cut soft",
 					dir: "auto",
-					children: C(a)
-				}), !t && R(cr, {
+					children: T(o)
+				}), !n && m(or, {
 					row: e,
-					name: c,
-					floor: n
+					name: l,
+					supervisor: r
 				})]
 			}),
-			R("td", {
+			m("td", {
 				class: "cut",
-				children: t ? V("people.gone") : or(e)
+				children: n ? H("people.gone") : ir(e)
 			}),
-			R("td", {
-				class: `n time ${l?.heat ?? ""}`,
-				children: t ? "–" : h(u)
+			m("td", {
+				class: `n time ${u?.heat ?? ""}`,
+				children: n ? "–" : d(f)
 			})
 		]
 	});
 }
-function cr({ row: { session: e, state: t, agent: n }, name: r, floor: i }) {
+function or({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
 	let { take: a } = i, o = a.wanted.value.has(e);
-	return R("span", {
+	return m("span", {
 		class: "acts",
 		children: [
-			R(E, {
-				low: !0,
-				onClick: () => i.look(e),
-				children: V("act.look")
+			m(N, {
+				small: !0,
+				onClick: () => i.monitor(e),
+				children: H("act.look")
 			}),
-			t !== "after" && R(E, {
-				low: !0,
-				onClick: () => i.asks.value = {
+			t !== "after" && m(N, {
+				small: !0,
+				onClick: () => i.dialog.value = {
 					what: "hand",
 					session: e,
 					name: r
 				},
-				children: V("act.hand")
+				children: H("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && R(E, {
-				low: !0,
+			t !== "after" && n !== i.me && (o || a.isPossible) && m(N, {
+				small: !0,
 				disabled: o,
 				onClick: () => void a.go(e),
-				children: V(o ? "act.taking" : "act.take")
+				children: H(o ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function lr({ queues: e, trend: t }) {
-	let { list: n, hands: r } = U(en(e), ({ queue: e }) => e);
-	return R("section", {
+function sr({ queues: e, trend: t }) {
+	let { list: n, hands: r } = W(ut(e), ({ queue: e }) => e);
+	return m("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [R("h2", {
+		children: [m("h2", {
 			id: "queues",
 			children: [
-				V("queues.title"),
+				H("queues.title"),
 				" ",
-				R("span", { children: V("queues.order") })
+				m("span", { children: H("queues.order") })
 			]
-		}), e.length === 0 ? R("p", {
+		}), e.length === 0 ? m("p", {
 			class: "none",
-			children: V("queues.none")
-		}) : R("table", {
+			children: H("queues.none")
+		}) : m("table", {
 			class: "queues",
 			...r,
-			children: [R("thead", { children: R("tr", { children: [
-				R("th", {
+			children: [m("thead", { children: m("tr", { children: [
+				m("th", {
 					scope: "col",
-					children: R("span", {
+					children: m("span", {
 						class: "unseen",
-						children: V("queues.name")
+						children: H("queues.name")
 					})
 				}),
-				R("th", {
+				m("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.line")
+					children: H("queues.line")
 				}),
-				R("th", {
+				m("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.longest")
+					children: H("queues.longest")
 				}),
-				R("th", {
+				m("th", {
 					scope: "col",
 					class: "hour",
-					children: V("queues.hour")
+					children: H("queues.hour")
 				}),
-				R("th", {
+				m("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.room")
+					children: H("queues.room")
 				}),
-				R("th", {
+				m("th", {
 					scope: "col",
 					class: "n",
-					children: V("queues.staffed")
+					children: H("queues.staffed")
 				})
-			] }) }), R("tbody", { children: n.map(({ row: e }) => R(ur, {
+			] }) }), m("tbody", { children: n.map(({ row: e }) => m(cr, {
 				row: e,
 				trend: t
 			}, e.queue)) })]
 		})]
 	});
 }
-function ur({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = z(i), c = w(n), l = D.value.queue === n;
-	return R("tr", {
+function cr({ row: e, trend: t }) {
+	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = B(i), c = E(n), l = D.value.queue === n;
+	return m("tr", {
 		class: s.heat,
 		children: [
-			R("th", {
+			m("th", {
 				scope: "row",
-				children: [R("span", {
+				children: [m("span", {
 					class: `tide ${s.heat}`,
 					style: { "--t": s.part }
-				}), R("button", {
+				}), m("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: V("queues.show", { queue: c }),
+					title: H("queues.show", { queue: c }),
 					"aria-pressed": l,
-					onClick: () => M({ queue: l ? "" : n }),
+					onClick: () => I({ queue: l ? "" : n }),
 					children: c
 				})]
 			}),
-			R("td", {
+			m("td", {
 				class: "n",
 				children: r
 			}),
-			R("td", {
+			m("td", {
 				class: "n time",
-				children: i ? h(s.seconds) : "–"
+				children: i ? d(s.seconds) : "–"
 			}),
-			R("td", {
+			m("td", {
 				class: "hour",
-				children: R(ei, { counts: tn(t, n, d.value) })
+				children: m(ur, { counts: dt(t, n, j.value) })
 			}),
-			R("td", {
+			m("td", {
 				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
 				children: a
 			}),
-			R("td", {
+			m("td", {
 				class: "n",
 				children: o
 			})
 		]
 	});
 }
-var K = 110, dr = 20;
-function ei({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = K / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return R("svg", {
+var q = 110, lr = 20;
+function ur({ counts: e }) {
+	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
+	return m("svg", {
 		class: "spark",
-		viewBox: `0 0 ${K} ${dr}`,
+		viewBox: `0 0 ${q} ${lr}`,
 		role: "img",
-		"aria-label": V("queues.hourIs", { most: t }),
-		children: R("path", { d: i })
+		"aria-label": H("queues.hourIs", { most: t }),
+		children: m("path", { d: i })
 	});
 }
-// src/watch/seats/about.ts
-var q = {
+// src/watch/monitored/ChatComposer.tsx
+function dr({ chat: e, socket: n, name: r }) {
+	let i = e.summary.value.mode === "open", a = O("all"), o = i ? a.value : "staff", s = t(r);
+	return m(oe, {
+		class: o === "staff" ? "whispers" : "",
+		draft: e.draft(o),
+		label: o === "staff" ? H("write.coach", { name: s }) : b("write.label"),
+		hint: o === "staff" ? H("write.coach", { name: s }) : b("write.hint"),
+		onSend: (t) => e.model.send(t, { audience: o }),
+		onTyping: (t) => {
+			o === "all" && n.send({
+				op: "typing",
+				session: e.session,
+				on: t
+			});
+		},
+		before: i && m("fieldset", {
+			class: "switch",
+			children: [m("legend", {
+				class: "unseen",
+				children: H("write.to")
+			}), ["all", "staff"].map((t) => m("label", { children: [
+				m("input", {
+					type: "radio",
+					name: `to-${e.session}`,
+					checked: o === t,
+					onChange: () => a.value = t
+				}),
+				t === "staff" && m(ce, { size: "small" }),
+				m("span", {
+					class: "cut",
+					children: t === "staff" ? H("write.toColleagues") : H("write.toCustomer", { name: s })
+				})
+			] }, t))]
+		}),
+		after: m(N, {
+			type: "submit",
+			primary: !0,
+			iconLabel: b("write.send"),
+			icon: at,
+			class: "send"
+		})
+	}, o);
+}
+// src/watch/monitored/ChatCard.tsx
+var ei = [
+	"unseen",
+	"coach",
+	"open"
+], ti = {
+	join: "seat.part",
+	leave: "seat.part"
+};
+function ni({ chat: e, supervisor: n }) {
+	let { model: r } = e, i = e.summary.value, a = i.nick || H("people.customer"), s = B(i.waitingSince), c = r.events.value.length === 0, l = i.queue ? E(i.queue) : i.service && T(i.service), u = i.agent === n.me;
+	return m("article", {
+		class: "seat",
+		"aria-label": H("seat.title", { name: t(a) }),
+		children: [
+			m("header", {
+				class: `tide ${s.heat}`,
+				style: { "--t": s.part },
+				children: [
+					m("h3", {
+						class: "cut",
+						dir: "auto",
+						children: c ? H("seat.loads") : a
+					}),
+					m("span", {
+						class: "soft cut grow small-text",
+						children: [l, i.agent && H("people.with", { agent: t(o(i.agent)) })].filter(Boolean).join(" · ")
+					}),
+					i.waitingSince && m("span", {
+						class: "time",
+						title: H("seat.waits", { time: d(s.seconds) }),
+						children: d(s.seconds)
+					}),
+					!i.isClosed && !c && m(ii, {
+						chat: e,
+						name: a,
+						supervisor: n
+					}),
+					m(N, {
+						bare: !0,
+						small: !0,
+						iconLabel: H("seat.leave"),
+						icon: C,
+						onClick: () => n.leave(e)
+					})
+				]
+			}),
+			m(se, {
+				model: r,
+				describe: ae,
+				author: le,
+				whisper: (e, t) => P(e.event, t),
+				original: rt,
+				children: [m(de, { model: r }), m(R, {
+					model: r,
+					explain: z,
+					describeWrite: ({ frame: e }) => H(ti[e.op] ?? "seat.more"),
+					onEdit: (t, { frame: n }) => {
+						let r = e.draft(n.audience === "staff" ? "staff" : "all");
+						r.value = r.value ? `${t}
+${r.value}` : t;
+					}
+				})]
+			}),
+			i.isClosed ? m("p", {
+				class: "under",
+				children: H("seat.over")
+			}) : m("footer", { children: [u ? m("p", {
+				class: "under",
+				children: [
+					H("seat.yours"),
+					" ",
+					m("a", {
+						...y("watch", ""),
+						children: H("seat.desk")
+					})
+				]
+			}) : m(ri, {
+				chat: e,
+				supervisor: n
+			}), (i.mode === "coach" || i.mode === "open") && m(dr, {
+				chat: e,
+				socket: n.socket,
+				name: a
+			})] })
+		]
+	});
+}
+function ri({ chat: e, supervisor: t }) {
+	let { mode: n } = e.summary.value;
+	return m("fieldset", {
+		class: "switch",
+		children: [m("legend", {
+			class: "unseen",
+			children: H("seat.part")
+		}), ei.map((r) => m("label", { children: [m("input", {
+			type: "radio",
+			name: `part-${e.session}`,
+			checked: n === r,
+			onChange: () => t.join(e, r)
+		}), H(`seat.${r}`)] }, r))]
+	});
+}
+function ii({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
+	let { take: i } = r, a = i.wanted.value.has(e);
+	return m(p, {
+		label: H("seat.more"),
+		icon: st,
+		children: [
+			m(N, {
+				bare: !0,
+				onClick: () => r.dialog.value = {
+					what: "hand",
+					session: e,
+					name: n
+				},
+				children: H("act.hand")
+			}),
+			t.value.agent !== r.me && (a || i.isPossible) && m(N, {
+				bare: !0,
+				disabled: a,
+				onClick: () => void i.go(e),
+				children: H(a ? "act.taking" : "act.take")
+			}),
+			m(N, {
+				bare: !0,
+				onClick: () => r.dialog.value = {
+					what: "close",
+					session: e,
+					name: n
+				},
+				children: H("act.close")
+			})
+		]
+	});
+}
+// src/watch/monitored/ChatGrid.tsx
+function ai({ supervisor: e }) {
+	let n = e.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = e.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
+	return m("section", {
+		class: "seats",
+		"aria-label": H("seats.title"),
+		children: [(e.followed.value.length > 0 || r > 0) && m("header", { children: [
+			e.followed.value.map((n) => m("span", {
+				class: "chip",
+				children: [H("seats.of", { name: t(o(n)) }), m("button", {
+					type: "button",
+					class: "link",
+					"aria-label": H("agents.unfollow", { name: o(n) }),
+					onClick: () => e.unfollow(n),
+					children: H("seats.stop")
+				})]
+			}, n)),
+			m("span", { class: "grow" }),
+			r > 0 && m(N, {
+				bare: !0,
+				small: !0,
+				onClick: () => e.dismissEnded(),
+				children: H("seats.clear", { count: r })
+			})
+		] }), m("div", {
+			class: "grid",
+			children: [n.map((t) => m(ni, {
+				chat: t,
+				supervisor: e
+			}, t.session)), i.map((e) => m("p", {
+				class: "seat none",
+				children: H("seats.quiet", { name: t(o(e)) })
+			}, e))]
+		})]
+	});
+}
+// src/watch/monitored/summary.ts
+var J = {
 	nick: "",
 	customer: 0,
 	service: "",
 	queue: "",
 	agent: "",
-	part: "none",
-	own: 0,
-	waits: "",
+	mode: "none",
+	ownParty: 0,
+	waitingSince: "",
 	isClosed: !1,
 	isOver: !1
-}, ti = {
+}, Y = {
 	all: "open",
 	staff: "coach",
 	supervisors: "unseen"
 };
-function ni(e, t, n) {
+function oi(e, t, n) {
 	switch (t.type) {
 		case "created": return {
 			...e,
@@ -573,21 +789,21 @@ function ni(e, t, n) {
 				customer: r
 			} : o === n ? {
 				...e,
-				own: r,
-				part: ti[String(s)] ?? "open"
+				ownParty: r,
+				mode: Y[String(s)] ?? "open"
 			} : e;
 		}
-		case "left": return t.party === e.own ? {
+		case "left": return t.party === e.ownParty ? {
 			...e,
-			own: 0,
-			part: "none"
+			ownParty: 0,
+			mode: "none"
 		} : e;
 		case "message": return t.by === e.customer && t.by ? {
 			...e,
-			waits: e.waits || t.at
+			waitingSince: e.waitingSince || t.at
 		} : t.audience === "all" && t.by !== void 0 ? {
 			...e,
-			waits: ""
+			waitingSince: ""
 		} : e;
 		case "notice": return t.kind === "nick" && t.by === e.customer ? {
 			...e,
@@ -597,7 +813,7 @@ function ni(e, t, n) {
 			...e,
 			queue: t.queue,
 			agent: "",
-			waits: e.waits || t.since || t.at
+			waitingSince: e.waitingSince || t.since || t.at
 		};
 		case "assigned": return {
 			...e,
@@ -610,34 +826,34 @@ function ni(e, t, n) {
 		case "closed": return {
 			...e,
 			isClosed: !0,
-			waits: ""
+			waitingSince: ""
 		};
 		case "stopped": return {
 			...e,
 			isClosed: !0,
 			isOver: !0,
-			part: "none",
-			waits: ""
+			mode: "none",
+			waitingSince: ""
 		};
-		default: return e;
+		default: return t.type, e;
 	}
 }
-// src/watch/seats/seat.ts
-var J = class {
-	constructor(e, { line: t, store: n, me: r, followed: i = "" }) {
-		A(this, "session", void 0), A(this, "talk", void 0), A(this, "about", void 0), A(this, "followed", void 0), A(this, "store", void 0), A(this, "next", q), this.session = e, this.store = n, this.followed = i, this.talk = t.open(e, {
-			isFed: i !== "",
+// src/watch/monitored/chat.ts
+var X = class {
+	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
+		l(this, "session", void 0), l(this, "model", void 0), l(this, "summary", void 0), l(this, "followed", void 0), l(this, "store", void 0), l(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+			serverResumes: i !== "",
 			onEvent: (e) => {
-				this.next = ni(this.next, e, r);
+				this.next = oi(this.next, e, r);
 			}
-		}), this.about = S(() => this.talk.events.value.length ? this.next : q);
+		}), this.summary = k(() => this.model.events.value.length ? this.next : J);
 	}
 	draft(e) {
-		return lt(this.store, `session.${this.session}.draft.${e}`);
+		return ot(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
-		let { thread: t } = this.talk;
-		this.about.value.own && t.post({
+		let { thread: t } = this.model;
+		this.summary.value.ownParty && t.post({
 			op: "leave",
 			then: "keep"
 		}), t.post({
@@ -650,47 +866,51 @@ var J = class {
 			}[e]
 		});
 	}
-}, ri = 3e4, Y = (e, t) => {
-	let n = {
-		id: j(),
-		...t
-	};
-	return O(() => P("POST", e, {
-		token: g.value?.token ?? "",
-		body: n
-	}));
-}, ii = class {
+}, si = 3e4, ci = class {
 	constructor(e) {
-		A(this, "own", k(null)), A(this, "wanted", k(new Set())), A(this, "floor", void 0), A(this, "before", null), this.floor = e;
+		l(this, "own", x(null)), l(this, "wanted", x(new Set())), l(this, "supervisor", void 0), l(this, "before", null), this.supervisor = e;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0 } = this.own.value ?? {};
 		return t + this.wanted.value.size < e;
 	}
-	async go(e) {
-		this.want(e, !0), await this.floor.tell(V("take.comes"), async () => {
+	async go(t) {
+		this.want(t, !0), await this.supervisor.report(H("take.comes"), async () => {
 			try {
-				await this.floor.act("transfer", e, { agent: g.value?.agent ?? "" }), await this.ready();
-			} catch (t) {
-				throw this.want(e, !1), t;
+				let r = {
+					id: n(),
+					agent: this.supervisor.me
+				};
+				await e("POST /v1/sessions/{session}/transfer", {
+					path: { session: t },
+					body: r
+				}), await this.ready();
+			} catch (e) {
+				throw this.want(t, !1), e;
 			}
-			setTimeout(() => this.givesUp(e), ri);
+			setTimeout(() => this.givesUp(t), si);
 		});
 	}
-	hear({ agent: e, offer: t }) {
+	receive({ agent: e, offer: t }) {
 		e && (this.own.value = e), t && this.answer(t);
 	}
-	async answer({ reservation: e, session: t }) {
-		let n = this.wanted.value.has(t);
-		if (n || this.before) {
-			if (!n) return void Y(`v1/offers/${e}/decline`, { session: t }).catch(() => null);
-			await this.floor.tell(V("take.done"), async () => void await Y(`v1/offers/${e}/accept`, { session: t })), this.floor.look(t), this.want(t, !1);
-		}
+	async answer({ reservation: t, session: r }) {
+		let i = this.wanted.value.has(r);
+		if (!i && !this.before) return;
+		let a = {
+			path: { reservation: t },
+			body: {
+				id: n(),
+				session: r
+			}
+		};
+		if (!i) return void e("POST /v1/offers/{reservation}/decline", a).catch(() => null);
+		await this.supervisor.report(H("take.done"), () => e("POST /v1/offers/{reservation}/accept", a)), this.supervisor.monitor(r), this.want(r, !1);
 	}
 	givesUp(e) {
-		this.wanted.value.has(e) && (this.want(e, !1), this.floor.news.value = {
-			text: V("take.late"),
-			isBad: !0
+		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
+			text: H("take.late"),
+			isError: !0
 		});
 	}
 	want(e, t) {
@@ -698,535 +918,335 @@ var J = class {
 		t ? n.add(e) : n.delete(e), this.wanted.value = n, n.size === 0 && this.back();
 	}
 	async ready() {
-		let { value: e } = this.own;
-		e && e.state !== "ready" && !this.before && (this.before = {
-			state: e.state,
-			...e.reason ? { reason: e.reason } : {}
-		}, await Y("v1/agents/me/state", { state: "ready" }));
+		let { value: t } = this.own;
+		t && t.state !== "ready" && !this.before && (this.before = t.reason ? { reason: t.reason } : {}, await e("POST /v1/agents/me/state", { body: {
+			id: n(),
+			state: "ready"
+		} }));
 	}
 	async back() {
-		let { before: e } = this;
-		this.before = null, e && await Y("v1/agents/me/state", {
-			...e,
+		let { before: t } = this;
+		this.before = null, t && await e("POST /v1/agents/me/state", { body: {
+			id: n(),
+			...t,
 			state: "not_ready"
-		}).catch(() => null);
+		} }).catch(() => null);
 	}
-}, X = 200, Z = new e("sessionStorage", "holdfast.watch."), ai = class {
+}, Z = 200, Q = new h("sessionStorage", "holdfast.watch."), li = class {
 	constructor(e) {
-		A(this, "line", void 0), A(this, "board", k(null)), A(this, "seats", k([])), A(this, "followed", k(Z.get("followed") ?? [])), A(this, "news", k(null)), A(this, "asks", k(null)), A(this, "trends", new an(Z)), A(this, "take", void 0), A(this, "me", void 0), A(this, "isOld", k(!1)), A(this, "ends", () => {}), A(this, "question", ""), A(this, "asked", new Map()), this.me = e.agent, this.line = new ee(e, {
-			store: Z,
-			onFrame: (e) => this.hear(e),
-			onUp: () => this.up()
-		}), this.take = new ii(this);
+		l(this, "socket", void 0), l(this, "board", x(null)), l(this, "chats", x([])), l(this, "followed", x(Q.get("followed") ?? [])), l(this, "feedback", x(null)), l(this, "dialog", x(null)), l(this, "trends", new nn(Q)), l(this, "take", void 0), l(this, "me", void 0), l(this, "isUnsupported", x(!1)), l(this, "stopTrends", () => {}), l(this, "boardRequestId", ""), l(this, "followRequests", new Map()), this.me = e.agent, this.socket = new _(e, {
+			store: Q,
+			onFrame: (e) => this.receive(e),
+			onConnect: () => this.onConnect()
+		}), this.take = new ci(this);
 	}
 	start() {
-		let e = S(() => Math.floor(d.value / 6e4));
-		this.ends = v(() => {
+		let e = k(() => Math.floor(j.value / 6e4));
+		this.stopTrends = F(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
-		for (let e of Z.get("seats") ?? []) this.look(e);
-		this.line.start();
+		for (let e of Q.get("seats") ?? []) this.monitor(e);
+		this.socket.start();
 	}
 	stop() {
-		this.ends(), this.line.stop();
+		this.stopTrends(), this.socket.stop();
 	}
-	look(e) {
-		if (this.seats.value.some((t) => t.session === e)) return;
-		let t = new J(e, {
-			line: this.line,
-			store: Z,
+	monitor(e) {
+		if (this.chats.value.some((t) => t.session === e)) return;
+		let t = new X(e, {
+			socket: this.socket,
+			store: Q,
 			me: this.me
 		});
-		this.keep([...this.seats.value, t]);
-		let n = v(() => {
-			t.talk.events.value.length && setTimeout(() => this.enter(t, n), X);
+		this.setChats([...this.chats.value, t]);
+		let n = F(() => {
+			t.model.events.value.length && setTimeout(() => this.enter(t, n), Z);
 		});
 	}
 	enter(e, t, n = "none") {
 		t();
-		let { part: r, agent: i, isClosed: a } = e.about.value;
-		r === "none" && i !== this.me && !a && this.seats.value.includes(e) && e.talk.outbox.value.length === 0 && e.join(n === "none" ? "unseen" : n);
+		let { mode: r, agent: i, isClosed: a } = e.summary.value;
+		r === "none" && i !== this.me && !a && this.chats.value.includes(e) && e.model.outbox.value.length === 0 && e.join(n === "none" ? "unseen" : n);
 	}
 	join(e, t) {
-		e.followed = "", this.line.own(e.session), this.keep(this.seats.value), e.join(t);
+		e.followed = "", this.socket.adopt(e.session), this.setChats(this.chats.value), e.join(t);
 	}
-	leave(e) {
-		let { own: t, agent: n } = e.about.value;
-		this.drop(e.session), t && n !== this.me && this.act("leave", e.session, { then: "keep" }).catch(() => null);
+	leave(t) {
+		let { ownParty: r, agent: i } = t.summary.value;
+		if (this.drop(t.session), !r || i === this.me) return;
+		let a = {
+			id: n(),
+			then: "keep"
+		};
+		e("POST /v1/sessions/{session}/leave", {
+			path: { session: t.session },
+			body: a
+		}).catch(() => null);
 	}
 	follow(e) {
-		this.followed.value.includes(e) || (this.remember([...this.followed.value, e]), this.ask(e));
+		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
-	ask(e) {
-		let t = j();
-		this.asked.set(t, e), this.line.send({
+	requestFollow(e) {
+		let t = n();
+		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
 			what: `agent:${e}`
 		});
 	}
 	unfollow(e) {
-		this.remember(this.followed.value.filter((t) => t !== e)), this.line.send({
+		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: j(),
+			id: n(),
 			what: `agent:${e}`
 		});
-		for (let t of this.seats.value) t.followed === e && this.drop(t.session);
+		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
 	}
-	clear() {
-		for (let e of this.seats.value) e.about.value.isOver && this.drop(e.session);
+	dismissEnded() {
+		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
-	async handOn(e, t, n, r = "") {
-		await this.tell(V("done.handed", { name: _(n) }), async () => {
-			r && await this.act("notes", e, { text: r }), await this.act("transfer", e, t);
+	async transfer(r, i, a, o = "") {
+		await this.report(H("done.handed", { name: t(a) }), async () => {
+			let t = { session: r };
+			o && await e("POST /v1/sessions/{session}/notes", {
+				path: t,
+				body: {
+					id: n(),
+					text: o
+				}
+			}), await e("POST /v1/sessions/{session}/transfer", {
+				path: t,
+				body: {
+					id: n(),
+					...i
+				}
+			});
 		});
 	}
-	async close(e) {
-		await this.tell(V("done.closed"), () => this.act("close", e));
+	async close(t) {
+		let r = {
+			path: { session: t },
+			body: { id: n() }
+		};
+		await this.report(H("done.closed"), () => e("POST /v1/sessions/{session}/close", r));
 	}
-	async act(e, t, n = {}) {
-		let r = j();
-		await O(() => P("POST", `v1/sessions/${t}/${e}`, {
-			token: g.value?.token ?? "",
-			body: {
-				id: r,
-				...n
-			}
-		}));
-	}
-	async tell(e, t) {
+	async report(e, t) {
 		try {
-			await t(), this.news.value = {
+			await t(), this.feedback.value = {
 				text: e,
-				isBad: !1
+				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof x)) throw e;
-			this.news.value = {
-				text: l(e.refusal),
-				isBad: !0
+			if (!(e instanceof ee)) throw e;
+			this.feedback.value = {
+				text: z(e.details),
+				isError: !0
 			};
 		}
 	}
-	up() {
-		p(g.value?.token ?? ""), this.question = j(), this.line.send({
+	onConnect() {
+		g(), this.boardRequestId = n(), this.socket.send({
 			op: "follow",
-			id: this.question,
+			id: this.boardRequestId,
 			what: "board"
-		}), this.asked.clear();
-		for (let e of this.followed.value) this.ask(e);
+		}), this.followRequests.clear();
+		for (let e of this.followed.value) this.requestFollow(e);
 	}
-	hear(e) {
+	receive(e) {
 		let { board: t, followed: n, refused: r } = e;
-		t && (this.board.value = t, this.isKnown(t)), n?.over ? this.over(n.session, n.agent) : n && !this.seats.value.some(({ session: e }) => e === n.session) && this.keep([...this.seats.value, new J(n.session, {
-			line: this.line,
-			store: Z,
+		t && (this.board.value = t, this.refreshChoices(t)), n?.over ? this.onFollowEnded(n.session, n.agent) : n && !this.chats.value.some(({ session: e }) => e === n.session) && this.setChats([...this.chats.value, new X(n.session, {
+			socket: this.socket,
+			store: Q,
 			me: this.me,
 			followed: n.agent
-		})]), t ? this.isOld.value = !1 : r && r.id === this.question ? this.isOld.value = !0 : r && this.refused(r), this.take.hear(e);
+		})]), t ? this.isUnsupported.value = !1 : r && r.id === this.boardRequestId ? this.isUnsupported.value = !0 : r && this.onRejected(r), this.take.receive(e);
 	}
-	refused(e) {
-		let t = this.asked.get(e.id ?? "");
-		t && this.remember(this.followed.value.filter((e) => e !== t)), this.news.value = {
-			text: l(e),
-			isBad: !0
+	onRejected(e) {
+		let t = this.followRequests.get(e.id ?? "");
+		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
+			text: z(e),
+			isError: !0
 		};
 	}
-	isKnown({ queues: e }) {
+	refreshChoices({ queues: e }) {
 		let t = new Set(a.value?.queues.map(({ queue: e }) => e));
-		a.value && e.some(({ queue: e }) => !t.has(e)) && p(g.value?.token ?? "");
+		a.value && e.some(({ queue: e }) => !t.has(e)) && g();
 	}
-	over(e, t) {
-		let n = this.seats.value.find((t) => t.session === e);
-		if (!n || n.about.value.isClosed) return;
+	onFollowEnded(e, t) {
+		let n = this.chats.value.find((t) => t.session === e);
+		if (!n || n.summary.value.isClosed) return;
 		if (n.followed === t) return this.drop(e);
-		let { part: r } = n.about.value;
-		this.line.again(e), setTimeout(() => {
-			n.about.value.part === "none" && this.enter(n, () => {}, r);
-		}, X);
+		let { mode: r } = n.summary.value;
+		this.socket.rewatch(e), setTimeout(() => {
+			n.summary.value.mode === "none" && this.enter(n, () => {}, r);
+		}, Z);
 	}
 	drop(e) {
-		this.line.shut(e), this.keep(this.seats.value.filter((t) => t.session !== e));
+		this.socket.close(e), this.setChats(this.chats.value.filter((t) => t.session !== e));
 	}
-	keep(e) {
-		this.seats.value = e, Z.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
+	setChats(e) {
+		this.chats.value = e, Q.set("seats", e.filter(({ followed: e }) => !e).map(({ session: e }) => e));
 	}
-	remember(e) {
-		this.followed.value = e, Z.set("followed", e);
+	setFollowed(e) {
+		this.followed.value = e, Q.set("followed", e);
 	}
 };
-// src/watch/seats/Write.tsx
-function oi({ seat: e, line: t, name: n }) {
-	let r = e.about.value.part === "open", i = b("all"), a = r ? i.value : "staff", o = _(n);
-	return R(ce, {
-		class: a === "staff" ? "whispers" : "",
-		draft: e.draft(a),
-		label: a === "staff" ? V("write.coach", { name: o }) : u("write.label"),
-		hint: a === "staff" ? V("write.coach", { name: o }) : u("write.hint"),
-		onSend: (t) => e.talk.say(t, { audience: a }),
-		onTyping: (n) => {
-			a === "all" && t.send({
-				op: "typing",
-				session: e.session,
-				on: n
-			});
-		},
-		before: r && R("fieldset", {
-			class: "switch",
-			children: [R("legend", {
-				class: "unseen",
-				children: V("write.to")
-			}), ["all", "staff"].map((t) => R("label", { children: [
-				R("input", {
-					type: "radio",
-					name: `to-${e.session}`,
-					checked: a === t,
-					onChange: () => i.value = t
-				}),
-				t === "staff" && R(st, { size: "small" }),
-				R("span", {
-					class: "cut",
-					children: t === "staff" ? V("write.toColleagues") : V("write.toCustomer", { name: o })
-				})
-			] }, t))]
-		}),
-		after: R(E, {
-			type: "submit",
-			main: !0,
-			only: u("write.send"),
-			icon: ne,
-			class: "send"
-		})
-	}, a);
-}
-// src/watch/seats/SeatCard.tsx
-var si = [
-	"unseen",
-	"coach",
-	"open"
-], ci = {
-	join: "seat.part",
-	leave: "seat.part"
-};
-function li({ seat: e, floor: t }) {
-	let { talk: n } = e, r = e.about.value, i = r.nick || V("people.customer"), a = z(r.waits), s = n.events.value.length === 0, u = r.queue ? w(r.queue) : r.service && C(r.service), d = r.agent === t.me;
-	return R("article", {
-		class: "seat",
-		"aria-label": V("seat.title", { name: _(i) }),
-		children: [
-			R("header", {
-				class: `tide ${a.heat}`,
-				style: { "--t": a.part },
-				children: [
-					R("h3", {
-						class: "cut",
-						dir: "auto",
-						children: s ? V("seat.loads") : i
-					}),
-					R("span", {
-						class: "soft cut grow small-text",
-						children: [u, r.agent && V("people.with", { agent: _(o(r.agent)) })].filter(Boolean).join(" · ")
-					}),
-					r.waits && R("span", {
-						class: "time",
-						title: V("seat.waits", { time: h(a.seconds) }),
-						children: h(a.seconds)
-					}),
-					!r.isClosed && !s && R(ui, {
-						seat: e,
-						name: i,
-						floor: t
-					}),
-					R(E, {
-						bare: !0,
-						low: !0,
-						only: V("seat.leave"),
-						icon: L,
-						onClick: () => t.leave(e)
-					})
-				]
-			}),
-			R(tt, {
-				talk: n,
-				tell: se,
-				author: et,
-				whisper: (e, t) => it(e.event, t),
-				original: nt,
-				children: [R(le, { talk: n }), R(F, {
-					talk: n,
-					explain: l,
-					nameOfWrite: ({ frame: e }) => V(ci[e.op] ?? "seat.more"),
-					onTakeBack: (t, { frame: n }) => {
-						let r = e.draft(n.audience === "staff" ? "staff" : "all");
-						r.value = r.value ? `${t}
-${r.value}` : t;
-					}
-				})]
-			}),
-			r.isClosed ? R("p", {
-				class: "under",
-				children: V("seat.over")
-			}) : R("footer", { children: [d ? R("p", {
-				class: "under",
-				children: [
-					V("seat.yours"),
-					" ",
-					R("a", {
-						...c("watch", ""),
-						children: V("seat.desk")
-					})
-				]
-			}) : R(Q, {
-				seat: e,
-				floor: t
-			}), (r.part === "coach" || r.part === "open") && R(oi, {
-				seat: e,
-				line: t.line,
-				name: i
-			})] })
-		]
-	});
-}
-function Q({ seat: e, floor: t }) {
-	let { part: n } = e.about.value;
-	return R("fieldset", {
-		class: "switch",
-		children: [R("legend", {
-			class: "unseen",
-			children: V("seat.part")
-		}), si.map((r) => R("label", { children: [R("input", {
-			type: "radio",
-			name: `part-${e.session}`,
-			checked: n === r,
-			onChange: () => t.join(e, r)
-		}), V(`seat.${r}`)] }, r))]
-	});
-}
-function ui({ seat: { session: e, about: t }, name: n, floor: r }) {
-	let { take: i } = r, a = i.wanted.value.has(e);
-	return R(f, {
-		label: V("seat.more"),
-		icon: s,
-		children: [
-			R(E, {
-				bare: !0,
-				onClick: () => r.asks.value = {
-					what: "hand",
-					session: e,
-					name: n
-				},
-				children: V("act.hand")
-			}),
-			t.value.agent !== r.me && (a || i.isPossible) && R(E, {
-				bare: !0,
-				disabled: a,
-				onClick: () => void i.go(e),
-				children: V(a ? "act.taking" : "act.take")
-			}),
-			R(E, {
-				bare: !0,
-				onClick: () => r.asks.value = {
-					what: "close",
-					session: e,
-					name: n
-				},
-				children: V("act.close")
-			})
-		]
-	});
-}
-// src/watch/seats/Seats.tsx
-function di({ floor: e }) {
-	let t = e.seats.value, n = t.filter(({ about: e }) => e.value.isOver).length, r = e.followed.value.filter((e) => !t.some(({ followed: t }) => t === e));
-	return R("section", {
-		class: "seats",
-		"aria-label": V("seats.title"),
-		children: [(e.followed.value.length > 0 || n > 0) && R("header", { children: [
-			e.followed.value.map((t) => R("span", {
-				class: "chip",
-				children: [V("seats.of", { name: _(o(t)) }), R("button", {
-					type: "button",
-					class: "link",
-					"aria-label": V("agents.unfollow", { name: o(t) }),
-					onClick: () => e.unfollow(t),
-					children: V("seats.stop")
-				})]
-			}, t)),
-			R("span", { class: "grow" }),
-			n > 0 && R(E, {
-				bare: !0,
-				low: !0,
-				onClick: () => e.clear(),
-				children: V("seats.clear", { count: n })
-			})
-		] }), R("div", {
-			class: "grid",
-			children: [t.map((t) => R(li, {
-				seat: t,
-				floor: e
-			}, t.session)), r.map((e) => R("p", {
-				class: "seat none",
-				children: V("seats.quiet", { name: _(o(e)) })
-			}, e))]
-		})]
-	});
-}
-function ea({ who: e }) {
-	let n = at(() => new ai(e), []);
-	I(() => (n.start(), () => n.stop()), []);
-	let r = n.board.value, a = n.seats.value.length > 0 || n.followed.value.length > 0;
-	return R(t, {
+function ui({ who: e }) {
+	let t = et(() => new li(e), []);
+	w(() => (t.start(), () => t.stop()), []);
+	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
+	return m(ne, {
 		page: "watch",
-		line: n.line,
-		status: R(aa, { floor: n }),
-		children: [R("main", {
-			class: `page ${a ? "watching" : ""}`,
+		socket: t.socket,
+		status: m(ra, { supervisor: t }),
+		children: [m("main", {
+			class: `page ${r ? "watching" : ""}`,
 			children: [
-				R("header", { children: [
-					R("h1", { children: V("title") }),
-					R(na, {}),
-					R(ra, {}),
-					R("span", { class: "grow" }),
-					R("a", {
+				m("header", { children: [
+					m("h1", { children: H("title") }),
+					m(ea, {}),
+					m(ta, {}),
+					m("span", { class: "grow" }),
+					m("a", {
 						class: "button bare low",
 						href: function() {
 							let e = D.value.unit;
-							return `${ae("watch/wall")}?${new URLSearchParams({
+							return `${s("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
-								limit: String(B.value)
+								limit: String(V.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [R(i, {}), V("wall.open")]
+						children: [m(ie, {}), H("wall.open")]
 					})
 				] }),
-				R(ia, { floor: n }),
-				oe.value ? r ? R(ta, {
-					floor: n,
-					board: r
-				}) : R(oa, { isOld: n.isOld.value }) : R(sa, {})
+				m(na, { supervisor: t }),
+				re.value ? n ? m(di, {
+					supervisor: t,
+					board: n
+				}) : m(ia, { isOld: t.isUnsupported.value }) : m(aa, {})
 			]
-		}), R(ln, { floor: n })]
+		}), m(sn, { supervisor: t })]
 	});
 }
-function ta({ floor: e, board: t }) {
-	let n = e.trends.trend.value, r = sn(t, D.value.unit ?? ""), i = e.seats.value.length > 0 || e.followed.value.length > 0;
-	return R(y, { children: [
-		t.partial && R("p", {
+function di({ supervisor: e, board: t }) {
+	let n = e.trends.trend.value, r = an(t, D.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return m(A, { children: [
+		t.partial && m("p", {
 			class: "notice",
 			role: "status",
-			children: V("board.partial")
+			children: H("board.partial")
 		}),
-		R(rn, {
+		m(tn, {
 			board: r,
 			trend: n
 		}),
-		R("div", {
+		m("div", {
 			class: "split",
-			children: [R("div", {
+			children: [m("div", {
 				class: "stack",
 				children: [
-					R(lr, {
+					m(sr, {
 						queues: r.queues,
 						trend: n
 					}),
-					R(ir, {
-						floor: e,
+					m(nr, {
+						supervisor: e,
 						board: t
 					}),
-					i && R(H, {
+					i && m(U, {
 						agents: r.agents,
-						floor: e
+						supervisor: e
 					})
 				]
-			}), i ? R(di, { floor: e }) : R(H, {
+			}), i ? m(ai, { supervisor: e }) : m(U, {
 				agents: r.agents,
-				floor: e
+				supervisor: e
 			})]
 		})
 	] });
 }
-function na() {
+function ea() {
 	let e = a.value?.units ?? [];
 	if (e.length < 2) return null;
-	let t = V("filter.unit");
-	return R("select", {
+	let t = H("filter.unit");
+	return m("select", {
 		class: "pick",
 		"aria-label": t,
 		title: t,
 		value: D.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => M({ unit: e.value }),
-		children: [R("option", {
+		onChange: ({ currentTarget: e }) => I({ unit: e.value }),
+		children: [m("option", {
 			value: "",
-			children: V("filter.units")
-		}), e.map(({ unit: e, title: t }) => R("option", {
+			children: H("filter.units")
+		}), e.map(({ unit: e, title: t }) => m("option", {
 			value: e,
 			children: t || e
 		}, e))]
 	});
 }
-function ra() {
-	let e = V("filter.limit"), t = [...new Set([...ut, B.value])].sort((e, t) => e - t);
-	return R("select", {
+function ta() {
+	let e = H("filter.limit"), t = [...new Set([...ct, V.value])].sort((e, t) => e - t);
+	return m("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
-		value: B.value,
+		value: V.value,
 		onChange: ({ currentTarget: e }) => {
-			on(Number(e.value)), M({ limit: "" });
+			rn(Number(e.value)), I({ limit: "" });
 		},
-		children: t.map((e) => R("option", {
+		children: t.map((e) => m("option", {
 			value: e,
-			children: V("filter.limitIs", { time: h(e) })
+			children: H("filter.limitIs", { time: d(e) })
 		}, e))
 	});
 }
-function ia({ floor: e }) {
-	let t = e.news.value, n = b(0);
-	return N(() => {
-		e.news.value && (n.value = d.peek());
-	}), N(() => {
-		d.value - n.value > 8e3 && e.news.peek()?.isBad === !1 && (e.news.value = null);
-	}), R("div", {
-		role: t?.isBad ? "alert" : "status",
-		class: `news ${t?.isBad ? "bad" : ""}`,
-		children: t && R(y, { children: [R("span", {
+function na({ supervisor: e }) {
+	let t = e.feedback.value, n = O(0);
+	return M(() => {
+		e.feedback.value && (n.value = j.peek());
+	}), M(() => {
+		j.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
+	}), m("div", {
+		role: t?.isError ? "alert" : "status",
+		class: `news ${t?.isError ? "bad" : ""}`,
+		children: t && m(A, { children: [m("span", {
 			class: "grow",
 			children: t.text
-		}), R(E, {
+		}), m(N, {
 			bare: !0,
-			low: !0,
-			only: V("news.away"),
-			icon: L,
-			onClick: () => e.news.value = null
+			small: !0,
+			iconLabel: H("news.away"),
+			icon: C,
+			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
-function aa({ floor: e }) {
+function ra({ supervisor: e }) {
 	let t = e.take.own.value?.busy ?? 0;
-	return R("span", { children: t ? V("status.own", { count: t }) : V("status.watch") });
+	return m("span", { children: t ? H("status.own", { count: t }) : H("status.watch") });
 }
-var oa = ({ isOld: e }) => R("p", {
+var ia = ({ isOld: e }) => m("p", {
 	class: "empty",
 	role: "status",
-	children: V(e ? "board.old" : "board.waits")
-}), sa = () => R("div", {
+	children: H(e ? "board.old" : "board.waits")
+}), aa = () => m("div", {
 	class: "empty",
 	children: [
-		R("h2", { children: V("need.supervisor") }),
-		R("p", { children: V("need.how") }),
-		R("a", {
-			...c("watch", ""),
-			children: V("seat.desk")
+		m("h2", { children: H("need.supervisor") }),
+		m("p", { children: H("need.how") }),
+		m("a", {
+			...y("watch", ""),
+			children: H("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await ie(navigator.languages, n), $ && de(R(
+await L(navigator.languages, c), $ && tt(m(
 	// src/watch/Watch.tsx
 	function() {
-		let e = g.value;
-		return e ? R(ea, { who: e }, e.agent) : R(re, {});
+		let e = te.value;
+		return e ? m(ui, { who: e }, e.agent) : m(f, {});
 	},
 	{}
 ), $);
