@@ -98,7 +98,7 @@ impl ActBody for bodies::Leave {
 
 impl ActBody for bodies::Close {
     fn into_write(self) -> Write {
-        Write { id: self.id, after: None, act: Ok(Act::Close) }
+        Write { id: self.0.id, after: None, act: Ok(Act::Close) }
     }
 }
 

@@ -162,15 +162,11 @@ pub struct Bare {
     pub id: Option<String>,
 }
 
-/// A request with no fields other than its ID.
-// The body of `close`, under its released name. A type of its own, because a body determines its act.
+// The body of `close`. A doc comment would change the released schema, which it shares with `Bare`.
 #[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields, rename = "Bare")]
+#[serde(transparent)]
 #[schema(as = Bare)]
-pub struct Close {
-    /// The caller's idempotency ID for this request.
-    pub id: Option<String>,
-}
+pub struct Close(#[schema(inline)] pub Bare);
 
 /// Accept or decline an offer.
 #[derive(Debug, Deserialize, ToSchema)]

@@ -1,4 +1,4 @@
-//! Structured messages as JSON: choices, cards, forms, times, links, and the answers to them. Never checks more than the shape.
+//! Structured messages as JSON: choices, cards, forms, time slots, links, and the replies to them.
 
 use std::collections::BTreeMap;
 
@@ -7,8 +7,9 @@ use serde_json::{Value, json};
 use utoipa::{PartialSchema, ToSchema};
 
 use super::Malformed;
+use super::enums::{InputJson, KindJson};
 use super::time::{self, Moment};
-use crate::session::content::{Action, Answer, Content, FieldInput, Item, Kind, Rich};
+use crate::session::content::{Action, Answer, Content, FieldInput, Item, Rich};
 use crate::types::Seq;
 
 /// Structured content shown with the text of a message.
@@ -26,27 +27,6 @@ pub struct ContentJson {
     pub multiple: bool,
     /// 1 to 50 items; 1 to 10 cards; one link or media item.
     pub items: Vec<ItemJson>,
-}
-
-/// Kinds of content.
-#[derive(Clone, Copy, Debug, Deserialize, Serialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = ContentType)]
-pub enum KindJson {
-    /// A few answers to press.
-    QuickReplies,
-    /// Choices in a list, perhaps in sections.
-    List,
-    /// Cards with a picture and something to do.
-    Cards,
-    /// Fields to fill in.
-    Form,
-    /// Times to choose from.
-    Time,
-    /// A page.
-    Link,
-    /// A picture, a video or another file.
-    Media,
 }
 
 /// A choice, card, form field, time slot or link.
@@ -110,25 +90,6 @@ pub struct ActionJson {
     pub url: Option<String>,
 }
 
-/// Input type of a form field.
-#[derive(Clone, Copy, Debug, Deserialize, Serialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = FieldInput)]
-pub enum InputJson {
-    /// Any text.
-    Text,
-    /// An e-mail address.
-    Email,
-    /// A telephone number.
-    Phone,
-    /// A number.
-    Number,
-    /// A day.
-    Date,
-    /// One of its choices.
-    Choice,
-}
-
 /// A reply to a structured message.
 #[derive(Debug, Default, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -144,10 +105,10 @@ pub struct AnswerJson {
     pub values: BTreeMap<String, String>,
 }
 
-/// What a message has beside its text, from a body or a frame.
+/// Parses the structured part of a message, from a body or a frame.
 ///
 /// # Errors
-/// Both, or a time that is none.
+/// Both are given, or a time is invalid.
 pub fn rich(
     content: Option<ContentJson>,
     answer: Option<AnswerJson>,
@@ -160,7 +121,7 @@ pub fn rich(
     }
 }
 
-/// The JSON schema of `content`, for whoever writes structured messages.
+/// The JSON schema of `content`, for editors and validators.
 #[must_use]
 pub fn schema() -> Value {
     let mut parts = Vec::new();
@@ -176,65 +137,11 @@ pub fn schema() -> Value {
     })
 }
 
-impl From<KindJson> for Kind {
-    fn from(kind: KindJson) -> Self {
-        match kind {
-            KindJson::QuickReplies => Self::QuickReplies,
-            KindJson::List => Self::List,
-            KindJson::Cards => Self::Cards,
-            KindJson::Form => Self::Form,
-            KindJson::Time => Self::Time,
-            KindJson::Link => Self::Link,
-            KindJson::Media => Self::Media,
-        }
-    }
-}
-
-impl From<Kind> for KindJson {
-    fn from(kind: Kind) -> Self {
-        match kind {
-            Kind::QuickReplies => Self::QuickReplies,
-            Kind::List => Self::List,
-            Kind::Cards => Self::Cards,
-            Kind::Form => Self::Form,
-            Kind::Time => Self::Time,
-            Kind::Link => Self::Link,
-            Kind::Media => Self::Media,
-        }
-    }
-}
-
-impl From<InputJson> for FieldInput {
-    fn from(input: InputJson) -> Self {
-        match input {
-            InputJson::Text => Self::Text,
-            InputJson::Email => Self::Email,
-            InputJson::Phone => Self::Phone,
-            InputJson::Number => Self::Number,
-            InputJson::Date => Self::Date,
-            InputJson::Choice => Self::Choice,
-        }
-    }
-}
-
-impl From<FieldInput> for InputJson {
-    fn from(input: FieldInput) -> Self {
-        match input {
-            FieldInput::Text => Self::Text,
-            FieldInput::Email => Self::Email,
-            FieldInput::Phone => Self::Phone,
-            FieldInput::Number => Self::Number,
-            FieldInput::Date => Self::Date,
-            FieldInput::Choice => Self::Choice,
-        }
-    }
-}
-
 impl ContentJson {
-    /// What a session is asked to show.
+    /// Converts it to the domain type.
     ///
     /// # Errors
-    /// A time that is none.
+    /// A time is invalid.
     pub fn content(self) -> Result<Content, Malformed> {
         let items = self.items.into_iter().map(ItemJson::item).collect::<Result<_, _>>()?;
         Ok(Content { kind: self.r#type.into(), button: self.button, multiple: self.multiple, items })
@@ -254,8 +161,9 @@ impl From<&Content> for ContentJson {
 
 impl ItemJson {
     fn item(self) -> Result<Item, Malformed> {
-        let wants = "`at` must be a time such as 2026-12-24T18:00:00+01:00";
-        let at = self.at.as_deref().map(|at| time::parse(at).ok_or_else(|| Malformed::new("content", wants)));
+        let detail = "`at` must be a time such as 2026-12-24T18:00:00+01:00";
+        let at =
+            self.at.as_deref().map(|at| time::parse(at).ok_or_else(|| Malformed::new("content", detail)));
         let action = |action: ActionJson| Action { id: action.id, title: action.title, url: action.url };
         Ok(Item {
             id: self.id,

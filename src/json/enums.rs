@@ -1,18 +1,19 @@
 //! The JSON names of domain enums. A variant that is missing here does not compile.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::center::StaffRole;
+use crate::session::content::{FieldInput, Kind};
 use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, GoneWhy, LeaveReason, OfferEnd, StopWhy};
 use crate::session::{Phase, RecordState};
 use crate::types::{Audience, PartyId, Role};
 
-/// `Json(Domain) as Schema { Variant = "name", .. }` declares a string enum that converts from a domain enum.
+/// `Json(Domain) as Schema { Variant = "name", .. }` declares a string enum that mirrors a domain enum.
 macro_rules! json_enums {
     ($(#[doc = $doc:tt] $json:ident($domain:ident) as $schema:ident { $($variant:ident = $name:tt),+ })+) => {$(
         #[doc = $doc]
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
         #[schema(as = $schema)]
         pub enum $json {
             $(#[serde(rename = $name)] $variant,)+
@@ -29,6 +30,12 @@ macro_rules! json_enums {
         impl From<$domain> for $json {
             fn from(value: $domain) -> Self {
                 match value { $($domain::$variant => Self::$variant,)+ }
+            }
+        }
+
+        impl From<$json> for $domain {
+            fn from(value: $json) -> Self {
+                match value { $($json::$variant => Self::$variant,)+ }
             }
         }
     )+};
@@ -76,6 +83,15 @@ json_enums! {
     StopReasonJson(StopWhy) as StopReason { Done = "done", TooLong = "too_long" }
     /// Who deleted a file: its sender, staff, or the retention rule.
     FileGoneReasonJson(GoneWhy) as FileGoneReason { Sender = "sender", Staff = "staff", Rule = "rule" }
+    /// The type of structured content.
+    KindJson(Kind) as ContentType {
+        QuickReplies = "quick_replies", List = "list", Cards = "cards", Form = "form", Time = "time",
+        Link = "link", Media = "media"
+    }
+    /// Input type of a form field.
+    InputJson(FieldInput) as FieldInput {
+        Text = "text", Email = "email", Phone = "phone", Number = "number", Date = "date", Choice = "choice"
+    }
 }
 
 /// Who may see an event or a party: a group, or `only` one party and the sender.

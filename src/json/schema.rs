@@ -1,5 +1,5 @@
-//! Reshapes derived schemas for client generators. utoipa describes an enum with anonymous variants, nested in
-//! `allOf` where it is flattened; generators need one flat, named object per variant.
+//! Reshapes derived schemas for client generators. utoipa describes an enum with anonymous variants, nested
+//! in `allOf` where it is flattened; generators need one flat, named object per variant.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! The HTTP handlers that perform acts: one for the whole act table, and one for each act that does not fit it.
+//! The HTTP handlers that perform acts: one for the whole act table, and one for each act outside it.
 
 use std::sync::Arc;
 

@@ -29,8 +29,8 @@ struct Envelope<'a> {
     after: Option<u64>,
 }
 
-/// Parses a frame that [`Frame`] rejected as the REST body of one of `acts`, and returns its envelope with the
-/// act. `None` means that the first error stands.
+/// Parses a frame that [`Frame`] rejected as the REST body of one of `acts`, and returns its envelope with
+/// the act. `None` means that the first error stands.
 pub fn parse_frame<'a>(
     acts: &[ActRoute],
     surface: Surface,

@@ -1,5 +1,6 @@
-//! The transcript XML of classic chat servers: `newParty`, `message`, `notice`, `partyLeft`. What it has no element for
-//! (flow, queue, assignments) is left out; JSON has everything. Characters that XML cannot hold become U+FFFD.
+//! The transcript XML of classic chat servers: `newParty`, `message`, `notice` and `partyLeft`. Events
+//! without an element, such as flow steps and assignments, are omitted. Characters that XML forbids become
+//! U+FFFD.
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
@@ -7,8 +8,8 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io;
 
-use quick_xml::Writer;
 use quick_xml::events::BytesText;
+use quick_xml::{ElementWriter, Writer};
 
 use crate::json::content::{AnswerJson, ContentJson};
 use crate::json::time::Moment;
@@ -16,7 +17,9 @@ use crate::session::content::Rich;
 use crate::session::event::{Actor, AfterLeave, Event, EventKind, LeaveReason, Notice, Party, SessionInit};
 use crate::types::{Audience, PartyId, Role, SessionId, Time};
 
-/// What the writer remembers from event to event.
+type Out<'a> = Writer<&'a mut Vec<u8>>;
+
+/// The state of one XML transcript.
 #[derive(Debug)]
 pub struct Xml {
     session: SessionId,
@@ -26,13 +29,13 @@ pub struct Xml {
 }
 
 impl Xml {
-    /// A transcript of a session that started then.
+    /// A transcript of a session with this start time.
     #[must_use]
     pub fn new(session: SessionId, started: Option<Time>) -> Self {
         Self { session, started: started.unwrap_or_default(), data: BTreeMap::new() }
     }
 
-    /// Declaration and root.
+    /// Writes the XML declaration and opens the root element.
     pub fn begin(&self, out: &mut Vec<u8>) {
         let head = format!(
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<chatTranscript startAt=\"{}\" sessionId=\"{}\">\n",
@@ -42,22 +45,22 @@ impl Xml {
         out.extend_from_slice(head.as_bytes());
     }
 
-    /// One event, if the form has an element for it.
+    /// Writes an event, if the format has an element for it.
     pub fn event(&mut self, out: &mut Vec<u8>, event: &Event, staff: bool) {
         let before = out.len();
         if self.element(&mut Writer::new(&mut *out), event, staff).is_err() {
-            // Writing to memory does not fail; should it, half an element must not stay.
+            // Writing to memory does not fail, but never leave half an element.
             out.truncate(before);
         } else if out.len() > before {
             out.push(b'\n');
         }
     }
 
-    fn element(&mut self, xml: &mut Writer<&mut Vec<u8>>, event: &Event, staff: bool) -> io::Result<()> {
+    fn element(&mut self, xml: &mut Out<'_>, event: &Event, staff: bool) -> io::Result<()> {
         let common = Common::new(event, self.started);
         match &event.what {
-            EventKind::Created(birth) => {
-                self.data = visible(birth, staff);
+            EventKind::Created(init) => {
+                self.data = visible(init, staff);
                 Ok(())
             }
             EventKind::Joined(party) => {
@@ -69,21 +72,20 @@ impl Xml {
                 new_party(xml, &common, party, (staff, &data))
             }
             EventKind::Message { text, rich } => {
-                common.open(xml, "message", common.by).write_inner(xml, |xml| {
+                let message = common.open(xml, "message", common.by).write_inner_content(|xml| {
                     text_element(xml, "msgText", &[], text)?;
-                    items(xml, &beside(rich.as_deref()))
-                })
+                    items(xml, &structured(rich.as_deref()))
+                });
+                message.map(drop)
             }
             EventKind::Notice(notice) => self::notice(xml, &common, notice),
-            EventKind::FileGone { file, .. } => {
-                common.open(xml, "notice", common.by).write_inner(xml, |xml| {
-                    text_element(xml, "noticeText", &[("noticeType", "SYS_COMMAND")], "file-deleted")?;
-                    items(xml, &BTreeMap::from([("file-event".to_owned(), file.to_string())]))
-                })
-            }
-            EventKind::IdleAlert { .. } => common.open(xml, "notice", common.by).write_inner(xml, |xml| {
-                text_element(xml, "noticeText", &[("noticeType", "IDLE_CONTROL_ALERT")], "")
-            }),
+            EventKind::FileGone { file, .. } => common.notice(
+                xml,
+                "SYS_COMMAND",
+                "file-deleted",
+                &[("file-event".into(), file.to_string())].into(),
+            ),
+            EventKind::IdleAlert { .. } => common.notice(xml, "IDLE_CONTROL_ALERT", "", &BTreeMap::new()),
             EventKind::Left { party, reason, then } => party_left(xml, &common, *party, (*reason, *then)),
             EventKind::Away(_)
             | EventKind::Back(_)
@@ -114,20 +116,6 @@ struct Common {
     event: u64,
 }
 
-/// An element whose start tag is written.
-struct Open(&'static str, io::Result<()>);
-
-impl Open {
-    fn write_inner<F>(self, xml: &mut Writer<&mut Vec<u8>>, inner: F) -> io::Result<()>
-    where
-        F: FnOnce(&mut Writer<&mut Vec<u8>>) -> io::Result<()>,
-    {
-        self.1?;
-        inner(xml)?;
-        xml.write_event(quick_xml::events::Event::End(quick_xml::events::BytesEnd::new(self.0)))
-    }
-}
-
 impl Common {
     fn new(event: &Event, started: Time) -> Self {
         let (visibility, receiver) = match event.audience {
@@ -140,29 +128,34 @@ impl Common {
         Self { by, shift: event.at.since(started) / 1_000, visibility, receiver, event: event.seq.0 }
     }
 
-    fn open(&self, xml: &mut Writer<&mut Vec<u8>>, name: &'static str, user: Option<PartyId>) -> Open {
-        self.open_with(xml, name, user, None)
+    /// Starts an element that is about `user`.
+    fn open<'x, 'o>(
+        &self,
+        xml: &'x mut Out<'o>,
+        name: &'x str,
+        user: Option<PartyId>,
+    ) -> ElementWriter<'x, &'o mut Vec<u8>> {
+        let receiver = self.receiver.map(|party| user_id(Some(party)));
+        xml.create_element(name)
+            .with_attribute(("userId", user_id(user).as_str()))
+            .with_attribute(("timeShift", self.shift.to_string().as_str()))
+            .with_attribute(("visibility", self.visibility))
+            .with_attribute(("eventId", self.event.to_string().as_str()))
+            .with_attributes(receiver.as_deref().map(|receiver| ("receiverId", receiver)))
     }
 
-    fn open_with(
+    fn notice(
         &self,
-        xml: &mut Writer<&mut Vec<u8>>,
-        name: &'static str,
-        user: Option<PartyId>,
-        asker: Option<PartyId>,
-    ) -> Open {
-        let mut start = quick_xml::events::BytesStart::new(name);
-        start.push_attribute(("userId", user_id(user).as_str()));
-        start.push_attribute(("timeShift", self.shift.to_string().as_str()));
-        start.push_attribute(("visibility", self.visibility));
-        start.push_attribute(("eventId", self.event.to_string().as_str()));
-        if let Some(receiver) = self.receiver {
-            start.push_attribute(("receiverId", user_id(Some(receiver)).as_str()));
-        }
-        if asker.is_some() {
-            start.push_attribute(("askerId", user_id(asker).as_str()));
-        }
-        Open(name, xml.write_event(quick_xml::events::Event::Start(start)))
+        xml: &mut Out<'_>,
+        kind: &str,
+        text: &str,
+        data: &BTreeMap<String, String>,
+    ) -> io::Result<()> {
+        let notice = self.open(xml, "notice", self.by).write_inner_content(|xml| {
+            text_element(xml, "noticeText", &[("noticeType", kind)], text)?;
+            items(xml, data)
+        });
+        notice.map(drop)
     }
 }
 
@@ -170,13 +163,13 @@ fn user_id(party: Option<PartyId>) -> String {
     party.map_or_else(String::new, |party| format!("{:016X}", party.0))
 }
 
-fn visible(birth: &SessionInit, staff: bool) -> BTreeMap<String, String> {
+fn visible(init: &SessionInit, staff: bool) -> BTreeMap<String, String> {
     let own = |key: &str| staff || key.starts_with("customer.");
-    birth.data.iter().filter(|(key, _)| own(key)).map(|(key, value)| (key.clone(), value.clone())).collect()
+    init.data.iter().filter(|(key, _)| own(key)).map(|(key, value)| (key.clone(), value.clone())).collect()
 }
 
 fn new_party(
-    xml: &mut Writer<&mut Vec<u8>>,
+    xml: &mut Out<'_>,
     common: &Common,
     party: &Party,
     extra: (bool, &BTreeMap<String, String>),
@@ -189,9 +182,9 @@ fn new_party(
         Role::Flow => ("EXTERNAL", "ESP"),
         Role::System => ("SYSTEM", "NONE"),
     };
-    // Sign-in names are staff's own business.
+    // Customers do not see sign-in names.
     let person = party.agent.as_ref().filter(|_| staff).map_or("", |agent| agent.0.as_str());
-    common.open(xml, "newParty", Some(party.id)).write_inner(xml, |xml| {
+    common.open(xml, "newParty", Some(party.id)).write_inner_content(|xml| {
         xml.create_element("userInfo")
             .with_attribute(("personId", person))
             .with_attribute(("userNick", clean(&party.nick).as_ref()))
@@ -203,11 +196,12 @@ fn new_party(
             return items(xml, &BTreeMap::from([("GCTI_Chat_PartyStyle".to_owned(), "BOT".to_owned())]));
         }
         items(xml, data)
-    })
+    })?;
+    Ok(())
 }
 
-/// What a message has beside its text, as JSON: the form has no elements for it.
-fn beside(rich: Option<&Rich>) -> BTreeMap<String, String> {
+/// The structured part of a message as JSON, because the format has no elements for it.
+fn structured(rich: Option<&Rich>) -> BTreeMap<String, String> {
     let json = match rich {
         Some(Rich::Content(content)) => ("content", serde_json::to_string(&ContentJson::from(content))),
         Some(Rich::Answer(answer)) => ("answer", serde_json::to_string(&AnswerJson::from(answer))),
@@ -217,7 +211,7 @@ fn beside(rich: Option<&Rich>) -> BTreeMap<String, String> {
     BTreeMap::from([(json.0.to_owned(), json.1.unwrap_or_default())])
 }
 
-fn items(xml: &mut Writer<&mut Vec<u8>>, data: &BTreeMap<String, String>) -> io::Result<()> {
+fn items(xml: &mut Out<'_>, data: &BTreeMap<String, String>) -> io::Result<()> {
     if data.is_empty() {
         return Ok(());
     }
@@ -230,7 +224,7 @@ fn items(xml: &mut Writer<&mut Vec<u8>>, data: &BTreeMap<String, String>) -> io:
     Ok(())
 }
 
-fn notice(xml: &mut Writer<&mut Vec<u8>>, common: &Common, notice: &Notice) -> io::Result<()> {
+fn notice(xml: &mut Out<'_>, common: &Common, notice: &Notice) -> io::Result<()> {
     let (kind, text, data) = match notice {
         Notice::Url(url) => ("USER_PUSHED_URL", url.as_str(), BTreeMap::new()),
         Notice::Custom { name, data } => {
@@ -244,17 +238,14 @@ fn notice(xml: &mut Writer<&mut Vec<u8>>, common: &Common, notice: &Notice) -> i
             data.insert("file-size".to_owned(), bytes.to_string());
             ("SYS_COMMAND", "file-uploaded", data)
         }
-        // The form has no word for read marks.
+        // The format has no read receipts.
         Notice::Read(_) => return Ok(()),
     };
-    common.open(xml, "notice", common.by).write_inner(xml, |xml| {
-        text_element(xml, "noticeText", &[("noticeType", kind)], text)?;
-        items(xml, &data)
-    })
+    common.notice(xml, kind, text, &data)
 }
 
 fn party_left(
-    xml: &mut Writer<&mut Vec<u8>>,
+    xml: &mut Out<'_>,
     common: &Common,
     party: PartyId,
     why: (LeaveReason, AfterLeave),
@@ -270,18 +261,16 @@ fn party_left(
         (LeaveReason::Closed, _) => (Some("5"), "removed by server: the chat is closed"),
         (LeaveReason::Idle, _) => (Some("7"), "removed due to inactivity"),
     };
-    common.open_with(xml, "partyLeft", Some(party), common.by.or(Some(party))).write_inner(xml, |xml| {
+    let asker = user_id(common.by.or(Some(party)));
+    let element = common.open(xml, "partyLeft", Some(party)).with_attribute(("askerId", asker.as_str()));
+    element.write_inner_content(|xml| {
         let code = code.map(|code| [("code", code)]);
         text_element(xml, "reason", code.as_ref().map_or(&[], |code| code.as_slice()), text)
-    })
+    })?;
+    Ok(())
 }
 
-fn text_element(
-    xml: &mut Writer<&mut Vec<u8>>,
-    name: &str,
-    attributes: &[(&str, &str)],
-    text: &str,
-) -> io::Result<()> {
+fn text_element(xml: &mut Out<'_>, name: &str, attributes: &[(&str, &str)], text: &str) -> io::Result<()> {
     let mut element = xml.create_element(name);
     for (key, value) in attributes {
         element = element.with_attribute((*key, clean(value).as_ref()));
@@ -291,7 +280,8 @@ fn text_element(
     Ok(())
 }
 
-/// The text with U+FFFD for what XML 1.0 cannot hold. Inputs have no control characters; this leaves U+FFFE and U+FFFF.
+/// Replaces characters that XML 1.0 forbids. Inputs have no control characters, but may have U+FFFE or
+/// U+FFFF.
 fn clean(text: &str) -> Cow<'_, str> {
     let held =
         |c: char| matches!(c, '\t' | '\n' | '\r') || (c >= ' ' && !matches!(c, '\u{fffe}' | '\u{ffff}'));

@@ -35,8 +35,9 @@ macro_rules! errors {
             $(#[doc = $title] #[serde(rename = $code)] $name,)+
         }
 
-        const SPECS: &[ErrorSpec] =
-            &[$(ErrorSpec { code: $code, status: $status, title: $title, advice: $advice, detail: $detail },)+];
+        const SPECS: &[ErrorSpec] = &[$(
+            ErrorSpec { code: $code, status: $status, title: $title, advice: $advice, detail: $detail },
+        )+];
     };
 }
 

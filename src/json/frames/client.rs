@@ -119,7 +119,7 @@ impl Frame<'_> {
                 bodies::Data { id, set, remove, after }.into_write().act
             }
             Op::Leave => bodies::Leave { id, then: take(&mut self.then) }.into_write().act,
-            Op::Close => bodies::Close { id }.into_write().act,
+            Op::Close => Ok(Act::Close),
             Op::Accept => Ok(Act::Accept { reservation: reservation(self.reservation.as_deref())? }),
             Op::Decline => Ok(Act::Decline { reservation: reservation(self.reservation.as_deref())? }),
             Op::Conclude => {

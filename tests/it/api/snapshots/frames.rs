@@ -90,7 +90,10 @@ async fn exchange_messages(customer: &mut Recorder, agent: &mut Recorder, sessio
         recorder.record("pong", "/pong", ()).await;
         recorder.send(json!({"op": "send", "id": "r1", "session": session})).await;
         recorder.record("refused-field", "/refused/id", "r1").await;
-        recorder.send(json!({"op": "notice", "id": "r2", "session": session, "kind": "nick", "nick": "n".repeat(200)})).await;
+        let nick = "n".repeat(200);
+        recorder
+            .send(json!({"op": "notice", "id": "r2", "session": session, "kind": "nick", "nick": nick}))
+            .await;
         recorder.record("refused-limit", "/refused/id", "r2").await;
         recorder.send(json!({"op": "fly"})).await;
         recorder.record("refused-frame", "/refused/code", "malformed_json").await;

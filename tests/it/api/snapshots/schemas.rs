@@ -130,6 +130,16 @@ fn every_socket_operation_has_a_schema() {
 }
 
 #[test]
+fn every_event_type_is_in_the_api_guide() {
+    let (schemas, guide) =
+        (Schemas::of(Surface::Staff), include_str!("../../../../docs/integration/customer-api.md"));
+    let table = guide.split_once("| Type | Fields |").expect("the table of events").1;
+    let first_cells = table.lines().skip(1).map_while(|row| row.split('|').nth(1));
+    let listed = first_cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
+    assert_eq!(listed.chain(["settled", "later"]).collect::<BTreeSet<_>>(), schemas.tags("Event", "type"));
+}
+
+#[test]
 fn every_notice_kind_can_be_sent() {
     let error = |kind: &str| {
         let body: bodies::Notice = serde_json::from_value(json!({"kind": kind})).expect("a notice");
