@@ -32,17 +32,22 @@ def until(what, attempt):
     return result
 
 
-def closed(schema, is_value=True):
+def closed(schema, schemas):
     """A copy of the schema that also rejects undocumented fields, which the published one has to allow."""
     schema = dict(schema)
+    for part in schema.pop("allOf", []):
+        part = closed(schemas[part["$ref"].split("/")[-1]] if "$ref" in part else part, schemas)
+        schema["type"] = part["type"]
+        schema["properties"] = schema.get("properties", {}) | part.get("properties", {})
+        schema["required"] = schema.get("required", []) + part.get("required", [])
     if "properties" in schema:
-        schema["properties"] = {name: closed(field) for name, field in schema["properties"].items()}
-    for key in ("items", "additionalProperties"):
-        if isinstance(schema.get(key), dict):
-            schema[key] = closed(schema[key])
-    for key in schema.keys() & {"oneOf", "anyOf", "allOf"}:
-        schema[key] = [closed(member, is_value=False) for member in schema[key]]
-    return schema | {"unevaluatedProperties": False} if is_value else schema
+        schema["properties"] = {name: closed(field, schemas) for name, field in schema["properties"].items()}
+        schema.setdefault("additionalProperties", False)
+    if "items" in schema:
+        schema["items"] = closed(schema["items"], schemas)
+    if "oneOf" in schema:
+        schema["oneOf"] = [closed(member, schemas) for member in schema["oneOf"]]
+    return schema
 
 
 class Document:
@@ -52,7 +57,7 @@ class Document:
         self.path = OPENAPI / f"{name}.json"
         self.json = json.loads(self.path.read_text())
         schemas = self.json["components"]["schemas"]
-        self.components = {"schemas": {name: closed(schemas[name], is_value=False) for name in schemas}}
+        self.components = {"schemas": {name: closed(schemas[name], schemas) for name in schemas}}
         self.operations = {
             (method.upper(), path): operation
             for path, item in self.json["paths"].items()
@@ -63,7 +68,7 @@ class Document:
     def validate(self, schema, value):
         if isinstance(schema, str):
             schema = {"$ref": f"#/components/schemas/{schema}"}
-        root = closed(schema) | {"components": self.components}
+        root = schema | {"components": self.components}
         validator = Draft202012Validator(root, format_checker=Draft202012Validator.FORMAT_CHECKER)
         error = best_match(validator.iter_errors(value))
         assert error is None, f"{schema}: {error.json_path}: {error.message}\nin {json.dumps(value)}"
@@ -156,7 +161,9 @@ def node(documents, more_configuration=""):
             addresses = Path(directory, "data/addresses.json")
             until("the node", lambda: addresses.exists() or process.poll() is not None)
             urls = json.loads(addresses.read_text())
-            yield {name: Listener(urls[name], document) for name, document in documents.items()}
+            listeners = {name: Listener(urls[name], document) for name, document in documents.items()}
+            with listeners["public"].http, listeners["staff"].http, listeners["ops"].http:
+                yield listeners
         finally:
             process.kill()
             process.wait()

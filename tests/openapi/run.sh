@@ -17,6 +17,6 @@ if ! cmp -s "$here/requirements.txt" "$packages/requirements.txt"; then
   cp "$here/requirements.txt" "$packages"
 fi
 
-export HOLDFAST_BIN PATH="$packages/bin:$PATH" PYTHONPATH="$packages" PYTHONPYCACHEPREFIX="$packages/cache"
+export HOLDFAST_BIN PATH="$packages/bin:$PATH" PYTHONPATH="$packages"
 cd "$here"
-exec python3 -m unittest "${@:2}"
+exec python3 -B -m unittest "${@:2}"

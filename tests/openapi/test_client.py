@@ -9,10 +9,12 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from pathlib import Path
 
-from harness import OPENAPI, PASSWORD, TIMEOUT, documents, node, until
+from harness import OPENAPI, PASSWORD, ROOT, TIMEOUT, documents, node, until
+from openapi_python_client.strings import PythonIdentifier
 
 DOCUMENTS = documents()
 PACKAGES = {"public": "holdfast_public", "staff": "holdfast_staff", "ops": "holdfast_admin"}
@@ -21,12 +23,16 @@ PACKAGES = {"public": "holdfast_public", "staff": "holdfast_staff", "ops": "hold
 def setUpModule():
     """Generates the clients as docs/integration/api.md describes. Any warning is a failure."""
     directory = unittest.enterModuleContext(tempfile.TemporaryDirectory())
-    for listener, package in PACKAGES.items():
+
+    def generate(listener):
         command = [sys.executable, "-m", "openapi_python_client", "generate", "--fail-on-warning"]
         command += ["--path", DOCUMENTS[listener].path, "--config", OPENAPI / "python-client.yaml"]
-        command += ["--meta", "none", "--output-path", Path(directory, package)]
-        result = subprocess.run(command, capture_output=True, text=True, check=False)
-        assert result.returncode == 0 and not result.stderr, result.stdout + result.stderr
+        command += ["--meta", "none", "--output-path", Path(directory, PACKAGES[listener])]
+        return subprocess.run(command, capture_output=True, text=True, check=False)
+
+    with ThreadPoolExecutor() as pool:
+        for result in pool.map(generate, PACKAGES):
+            assert result.returncode == 0 and not result.stderr, result.stdout + result.stderr
     sys.path.insert(0, directory)
 
 
@@ -79,9 +85,8 @@ class GeneratedClient(unittest.TestCase):
         for listener, package in PACKAGES.items():
             document, models = DOCUMENTS[listener], importlib.import_module(f"{package}.models")
             for (method, path), operation in document.operations.items():
-                module = importlib.import_module(
-                    f"{package}.api.{operation['tags'][0]}.{operation['operationId']}"
-                )
+                name = PythonIdentifier(operation["operationId"], prefix="")
+                module = importlib.import_module(f"{package}.api.{operation['tags'][0]}.{name}")
                 # The generator silently overwrites an operation that has the same tag and id as another.
                 source = Path(module.__file__).read_text()
                 self.assertIn(f'"method": "{method.lower()}"', source)
@@ -89,6 +94,20 @@ class GeneratedClient(unittest.TestCase):
             for name, schema in document.json["components"]["schemas"].items():
                 if schema.keys() & {"properties", "allOf", "enum"}:
                     self.assertIn(name, dir(models))
+
+    def test_every_kind_of_event_is_valid_and_survives_the_generated_models(self):
+        kinds = set()
+        for line in (ROOT / "tests/it/api/snapshots/events.txt").read_text().splitlines():
+            name, text = line.split(" ", 1)
+            listener, event = "staff" if name.startswith("staff/") else "public", json.loads(text)
+            DOCUMENTS[listener].validate("Event", event)
+            page = importlib.import_module(f"{PACKAGES[listener]}.models").EventPage
+            [parsed] = page.from_dict({"events": [event], "next": 1, "more": False, "state": "online"}).events
+            self.assertEqual(parsed.to_dict().keys(), event.keys(), name)
+            self.assertEqual(parsed.additional_properties, {}, name)
+            kinds.add(f"#/components/schemas/{type(parsed).__name__}")
+        documented = DOCUMENTS["staff"].json["components"]["schemas"]["Event"]["oneOf"]
+        self.assertEqual(kinds, {member["$ref"] for member in documented})
 
     def test_a_customer_and_an_agent_hold_a_whole_chat(self):
         listeners = self.enterContext(node(DOCUMENTS))
@@ -149,14 +168,14 @@ class GeneratedClient(unittest.TestCase):
         asked = agent("writing.send", session, body=staff.Send(text="Refund or resend?", content=content))
         question = customer.event(widget, public.MessageEvent, asked.seq)
         self.assertIsInstance(question.content, public.Content)
-        answer = public.Answer(to=question.seq, items=[question.content.items[1].id])
+        answer = public.Answer(to=question.seq, picked=[question.content.items[1].id])
         answered = customer("writing.send", session, body=public.Send(text="Resend", answer=answer))
-        self.assertEqual(agent.event(desk, staff.MessageEvent, answered.seq).answer.items, ["resend"])
+        self.assertEqual(agent.event(desk, staff.MessageEvent, answered.seq).answer.picked, ["resend"])
 
         # The conclusion and the record.
         agent("work.conclude", session, body=staff.Conclude(disposition="solved", note="Sent again."))
         customer.event(widget, public.ClosedEvent)
-        until("the record", lambda: agent("records.list", state="closed").records)
+        until("the record", lambda: agent("records.list_", state="closed").records)
         record = agent("records.show", session)
         self.assertIs(record.state, staff.RecordState.CLOSED)
         self.assertEqual((record.disposition, record.agents), ("solved", ["ann"]))
