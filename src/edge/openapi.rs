@@ -5,11 +5,10 @@ use std::sync::Arc;
 use axum::http::{StatusCode, header};
 use axum::routing::get;
 use axum::{Extension, Router, middleware};
-use utoipa::openapi::path::{Operation, Parameter, ParameterIn, PathItem};
-use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityScheme};
-use utoipa::openapi::{
-    ComponentsBuilder, Content, InfoBuilder, OpenApi, OpenApiBuilder, Ref, RefOr, Response,
-};
+use utoipa::PartialSchema as _;
+use utoipa::openapi::path::{Operation, Parameter, ParameterBuilder, ParameterIn, PathItem};
+use utoipa::openapi::security::{Http, HttpAuthScheme, SecurityRequirement, SecurityScheme};
+use utoipa::openapi::{Content, InfoBuilder, OpenApi, Paths, Ref, RefOr, Response};
 use utoipa_axum::router::OpenApiRouter;
 
 use super::http::layers::Surface;
@@ -68,18 +67,26 @@ where
 {
     let info = InfoBuilder::new().title(format!("Holdfast {name} API")).version(env!("CARGO_PKG_VERSION"));
     let bearer = SecurityScheme::Http(Http::new(HttpAuthScheme::Bearer));
-    let head = OpenApiBuilder::new()
-        .info(info.description(Some(description)).build())
-        .components(Some(ComponentsBuilder::new().security_scheme("bearer", bearer).build()));
-    let (router, mut document) = OpenApiRouter::with_openapi(head.build()).merge(routes).split_for_parts();
-    for PathItem { get, put, post, delete, patch, .. } in document.paths.paths.values_mut() {
-        [get, put, post, delete, patch].into_iter().flatten().for_each(complete_responses);
+    let mut head = OpenApi::new(info.description(Some(description)).build(), Paths::new());
+    head.components.get_or_insert_default().add_security_scheme("bearer", bearer);
+    let (router, mut document) = OpenApiRouter::with_openapi(head).merge(routes).split_for_parts();
+    for (path, PathItem { get, put, post, delete, patch, .. }) in &mut document.paths.paths {
+        [get, put, post, delete, patch].into_iter().flatten().for_each(|operation| complete(path, operation));
     }
     (router, document)
 }
 
-/// Adds what routes need not repeat: errors are problems, and OpenAPI requires a description.
-fn complete_responses(operation: &mut Operation) {
+/// Adds the defaults that [`super::resource`] lists.
+fn complete(path: &str, operation: &mut Operation) {
+    let is_open = operation.security == Some(vec![SecurityRequirement::default()]);
+    operation.security = (!is_open).then(|| vec![SecurityRequirement::new("bearer", [""; 0])]);
+    for (index, name) in path.split(['{', '}']).skip(1).step_by(2).enumerate() {
+        let parameters = operation.parameters.get_or_insert_default();
+        if !parameters.iter().any(|known| matches!(known, RefOr::T(known) if known.name == name)) {
+            let parameter = ParameterBuilder::from(Parameter::new(name)).schema(Some(String::schema()));
+            parameters.insert(index, RefOr::T(parameter.build()));
+        }
+    }
     let responses = &mut operation.responses.responses;
     responses.insert("default".into(), RefOr::T(Response::new("Any other error; see `code`.")));
     for (status, response) in responses {

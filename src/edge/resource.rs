@@ -2,7 +2,8 @@
 //!
 //! A resource module has private handlers with `#[utoipa::path]` and a `routes()` that lists them, so the
 //! compiler reports a handler or a module that is not routed. A handler's doc comment is its public API
-//! documentation, and its name is its operation id.
+//! documentation, and its name is its operation id. By default, a route is documented with a bearer token
+//! (`security(())` means none), string path parameters, and a `Problem` for every error.
 
 use std::sync::Arc;
 

@@ -80,7 +80,7 @@ class Document:
         return None
 
     def validate_response(self, response):
-        """Checks the status, the media type and a JSON body. Ignores paths that the document does not have."""
+        """Checks the status, the media type and a JSON body. Ignores undocumented paths."""
         route = self.route(response.request.method, response.request.url.path)
         if route is None:
             return

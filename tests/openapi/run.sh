@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Tests the OpenAPI documents with independent tools: validates them, validates a node's responses against them,
-# and holds a chat through a generated Python client. Needs Python 3.11 and pip; installs the rest into
+# Tests the OpenAPI documents with independent tools: validates them, validates a node's responses against
+# them, and holds a chat through a generated Python client. Needs Python 3.11 and pip; installs the rest into
 # target/openapi-packages.
 #
 #   tests/openapi/run.sh [BINARY [TEST...]]     default: target/debug/holdfast, all tests
@@ -12,8 +12,8 @@ packages=$target/openapi-packages
 
 if ! cmp -s "$here/requirements.txt" "$packages/requirements.txt"; then
   rm -rf "$packages"
-  python3 -m pip install --quiet --disable-pip-version-check --root-user-action ignore --no-deps --no-compile \
-    --target "$packages" --requirement "$here/requirements.txt"
+  python3 -m pip install --quiet --disable-pip-version-check --root-user-action ignore \
+    --no-deps --no-compile --target "$packages" --requirement "$here/requirements.txt"
   cp "$here/requirements.txt" "$packages"
 fi
 

@@ -48,7 +48,7 @@ impl<const STAFF: bool> FromRequestParts<Arc<ApiState>> for Author<STAFF> {
 }
 
 /// The attribute is the template for the OpenAPI entries of the act table.
-#[utoipa::path(post, path = "", params(("session" = String, Path)), security(("bearer" = [])),
+#[utoipa::path(post, path = "",
     responses((status = 200, body = Written), (status = 409, description = "message_id_reused"),
         (status = 410, description = "session_closed or session_stopped"),
         (status = 503, description = "unknown: retry the request")))]
@@ -67,8 +67,7 @@ pub async fn perform<const STAFF: bool, B: ActBody>(
 
 /// Send a typing indicator
 #[utoipa::path(post, path = "/v1/sessions/{session}/typing", operation_id = "typing", tag = "writing",
-    request_body = bodies::Typing, params(("session" = String, Path)), security(("bearer" = [])),
-    responses((status = 204)))]
+    request_body = bodies::Typing, responses((status = 204)))]
 pub async fn customer_typing(
     State(shared): SharedState,
     author: Author<false>,
@@ -79,8 +78,7 @@ pub async fn customer_typing(
 
 /// Send a typing indicator
 #[utoipa::path(post, path = "/v1/sessions/{session}/typing", operation_id = "typing", tag = "writing",
-    request_body = bodies::Typing, params(("session" = String, Path)), security(("bearer" = [])),
-    responses((status = 204)))]
+    request_body = bodies::Typing, responses((status = 204)))]
 pub async fn staff_typing(
     State(shared): SharedState,
     author: Author<true>,
@@ -103,8 +101,7 @@ async fn typing(shared: &ApiState, who: Principal, session: SessionId, body: bod
 
 /// Remove another party
 #[utoipa::path(post, path = "/v1/sessions/{session}/parties/{party}/remove", tag = "writing",
-    request_body = bodies::Bare, params(("session" = String, Path), ("party" = u32, Path)),
-    security(("bearer" = [])), responses((status = 200, body = Written)))]
+    request_body = bodies::Bare, params(("party" = u32, Path)), responses((status = 200, body = Written)))]
 pub async fn remove(
     State(shared): SharedState,
     author: Author<true>,
@@ -117,8 +114,7 @@ pub async fn remove(
 }
 
 /// Accept an offer
-#[utoipa::path(post, path = "/v1/offers/{reservation}/accept", tag = "offers", security(("bearer" = [])),
-    request_body = bodies::Offer, params(("reservation" = String, Path)),
+#[utoipa::path(post, path = "/v1/offers/{reservation}/accept", tag = "offers", request_body = bodies::Offer,
     responses((status = 200, body = Written), (status = 410, description = "offer_over")))]
 pub async fn accept(
     State(shared): SharedState,
@@ -132,8 +128,7 @@ pub async fn accept(
 }
 
 /// Decline an offer
-#[utoipa::path(post, path = "/v1/offers/{reservation}/decline", tag = "offers", security(("bearer" = [])),
-    request_body = bodies::Offer, params(("reservation" = String, Path)),
+#[utoipa::path(post, path = "/v1/offers/{reservation}/decline", tag = "offers", request_body = bodies::Offer,
     responses((status = 200, body = Written), (status = 410, description = "offer_over")))]
 pub async fn decline(
     State(shared): SharedState,
@@ -164,7 +159,7 @@ async fn respond_to_offer(
 ///
 /// The ID is the turn's `webhook-id`. A response to a finished turn is ignored and returns the same result.
 #[utoipa::path(post, path = "/v1/turns/{turn}", tag = "work", request_body = bodies::BotTurn,
-    params(("turn" = String, Path)), security(("bearer" = [])), responses((status = 200, body = Written)))]
+    responses((status = 200, body = Written)))]
 pub async fn turn(
     State(shared): SharedState,
     Path(turn): Path<String>,

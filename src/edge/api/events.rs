@@ -20,9 +20,9 @@ pub(super) fn routes() -> Routes {
 ///
 /// `from` is the last seq that the caller has. `wait`, in seconds, makes it a long poll. With `Accept:
 /// text/event-stream` the response is SSE, and `Last-Event-ID` overrides `from`.
-#[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading", security(("bearer" = [])),
-    params(("session" = String, Path), ("from" = Option<u64>, Query), ("wait" = Option<u64>, Query),
-        ("limit" = Option<usize>, Query), ("Last-Event-ID" = Option<u64>, Header)),
+#[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading",
+    params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query), ("limit" = Option<usize>, Query),
+        ("Last-Event-ID" = Option<u64>, Header)),
     responses((status = 200, content((PageJson = "application/json"), (StreamPayload = "text/event-stream")))))]
 async fn events(
     shared: SharedState,
@@ -38,8 +38,8 @@ async fn events(
 /// Get the transcript visible to the customer
 ///
 /// JSON by default. `Accept: application/xml` or `format=xml` returns the XML format of classic chat servers.
-#[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading", security(("bearer" = [])),
-    params(("session" = String, Path), ("format" = Option<String>, Query)),
+#[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading",
+    params(("format" = Option<String>, Query)),
     responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
     shared: SharedState,

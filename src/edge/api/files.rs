@@ -29,8 +29,8 @@ pub(in crate::edge) fn download_route() -> Routes {
 }
 
 /// Get file limits and usage
-#[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files", params(("session" = String, Path)),
-    security(("bearer" = [])), responses((status = 200, body = FileLimits)))]
+#[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files",
+    responses((status = 200, body = FileLimits)))]
 async fn limits(shared: SharedState, caller: Customer) -> Result<Json<FileLimits>, Problem> {
     files::limits(&shared, caller.who(), caller.session).await.map(Json)
 }
@@ -39,11 +39,12 @@ async fn limits(shared: SharedState, caller: Customer) -> Result<Json<FileLimits
 ///
 /// The body is the raw file. The response is sent once the file is stored and its notice is published; it is
 /// not visible before that. Retrying with the same ID is safe.
-#[utoipa::path(post, path = "/v1/sessions/{session}/files", tag = "files", security(("bearer" = [])),
-    params(("session" = String, Path), ("name" = String, Query), ("id" = Option<String>, Query),
-        ("after" = Option<u64>, Query), ("to" = Option<u32>, Query), ("audience" = Option<String>, Query)),
+#[utoipa::path(post, path = "/v1/sessions/{session}/files", tag = "files",
+    params(("name" = String, Query), ("id" = Option<String>, Query), ("after" = Option<u64>, Query),
+        ("to" = Option<u32>, Query), ("audience" = Option<String>, Query)),
     request_body(content = inline(Binary), content_type = "application/octet-stream"),
-    responses((status = 200, body = Written), (status = 413, description = "file_too_large, too_many_files, files_full"),
+    responses((status = 200, body = Written),
+        (status = 413, description = "file_too_large, too_many_files, files_full"),
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
         (status = 503, description = "unknown: retry the request")))]
 async fn upload(
@@ -58,17 +59,17 @@ async fn upload(
 }
 
 /// Get a file link, valid for five minutes
-#[utoipa::path(get, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
-    params(("session" = String, Path), ("seq" = u64, Path, description = "Seq of the event that shared the file")),
+#[utoipa::path(get, path = "/v1/sessions/{session}/files/{seq}", tag = "files",
+    params(("seq" = u64, Path, description = "Seq of the event that shared the file")),
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
 async fn link(shared: SharedState, caller: Customer, Event(seq): Event) -> Result<Json<Link>, Problem> {
-    files::link(&shared, caller.who(), caller.session, seq).await.map(Json)
+    files::link(&shared, caller.who(), caller.session, seq, None, None).await.map(Json)
 }
 
 /// Delete one of the caller's files
-#[utoipa::path(delete, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
-    params(("session" = String, Path), ("seq" = u64, Path)),
+#[utoipa::path(delete, path = "/v1/sessions/{session}/files/{seq}", tag = "files",
+    params(("seq" = u64, Path)),
     responses((status = 204), (status = 403, description = "not_allowed"), (status = 404, description = "no_file")))]
 async fn remove(
     shared: SharedState,
@@ -85,8 +86,8 @@ async fn remove(
 ///
 /// Supports range requests. PNG, JPEG, GIF and WebP images are displayed inline unless `download` is set;
 /// other files are downloaded.
-#[utoipa::path(get, path = "/v1/files/{link}", tag = "files",
-    params(("link" = String, Path), ("download" = Option<String>, Query), ("Range" = Option<String>, Header)),
+#[utoipa::path(get, path = "/v1/files/{link}", tag = "files", security(()),
+    params(("download" = Option<String>, Query), ("Range" = Option<String>, Header)),
     responses((status = 200, content((inline(Binary) = "application/octet-stream"), (inline(Binary) = "*/*"))),
         (status = 206, content((inline(Binary) = "application/octet-stream"), (inline(Binary) = "*/*"))),
         (status = 416), (status = 410, description = "link_over, file_gone")))]

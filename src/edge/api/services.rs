@@ -61,8 +61,8 @@ fn field_kinds() -> ObjectBuilder {
 /// Get a service's form, greeting and opening status
 ///
 /// Labels use the first available language from `language` (such as `de-AT`) or `Accept-Language`.
-#[utoipa::path(get, path = "/v1/services/{service}", tag = "services",
-    params(("service" = String, Path), ("language" = Option<String>, Query)),
+#[utoipa::path(get, path = "/v1/services/{service}", tag = "services", security(()),
+    params(("language" = Option<String>, Query)),
     responses((status = 200, body = ServiceJson), (status = 404, description = "no_service")))]
 async fn show(
     shared: SharedState,

@@ -34,7 +34,7 @@ pub(super) fn routes() -> Routes {
 ///
 /// With an `Idempotency-Key`, a retry returns the same session and a token. Without one, creation is not
 /// idempotent. Anonymous callers need a key of 22 to 128 characters made from at least 16 random bytes.
-#[utoipa::path(post, path = "/v1/sessions", tag = "sessions", request_body = bodies::Create,
+#[utoipa::path(post, path = "/v1/sessions", tag = "sessions", security(()), request_body = bodies::Create,
     params(("Idempotency-Key" = Option<String>, Header, description = "Idempotency key for session creation")),
     responses((status = 201, body = Entered), (status = 409, description = "creation_key_reused"),
         (status = 429, description = "too_many_sessions")))]
@@ -144,8 +144,8 @@ fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt) -> Response
 ///
 /// An invitation can be used once. A retry with the same `Idempotency-Key` returns the same party; other
 /// requests are rejected.
-#[utoipa::path(post, path = "/v1/sessions/{session}/join", tag = "sessions", request_body = bodies::Join,
-    params(("session" = String, Path), ("Idempotency-Key" = Option<String>, Header)),
+#[utoipa::path(post, path = "/v1/sessions/{session}/join", tag = "sessions", security(()),
+    request_body = bodies::Join, params(("Idempotency-Key" = Option<String>, Header)),
     responses((status = 201, body = Entered), (status = 401, description = "token_bad, token_expired"),
         (status = 410, description = "invitation_used")))]
 async fn join(
@@ -206,8 +206,7 @@ async fn has_nick(
 }
 
 /// Get the session status
-#[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions", params(("session" = String, Path)),
-    security(("bearer" = [])),
+#[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions",
     responses((status = 200, body = SessionStatus)))]
 async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who(), caller.session).await?;
@@ -217,8 +216,8 @@ async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem
 /// Renew the customer token
 ///
 /// Conversations can last for weeks. Renew the token before it expires.
-#[utoipa::path(post, path = "/v1/sessions/{session}/token", tag = "sessions", params(("session" = String, Path)),
-    security(("bearer" = [])), responses((status = 201, body = Entered)))]
+#[utoipa::path(post, path = "/v1/sessions/{session}/token", tag = "sessions",
+    responses((status = 201, body = Entered)))]
 async fn renew(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who(), caller.session).await?;
     let receipt = Receipt {

@@ -19,8 +19,8 @@ pub(super) fn routes() -> Routes {
 ///
 /// Browsers pass the subprotocols `holdfast.v1, bearer.TOKEN`. `from` is the last seq that the caller has.
 /// The API guide describes the frames.
-#[utoipa::path(get, path = "/v1/sessions/{session}/ws", tag = "reading", security(("bearer" = [])),
-    params(("session" = String, Path), ("from" = Option<u64>, Query)),
+#[utoipa::path(get, path = "/v1/sessions/{session}/ws", tag = "reading",
+    params(("from" = Option<u64>, Query)),
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]
 async fn socket(
     shared: SharedState,

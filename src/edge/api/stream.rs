@@ -20,7 +20,7 @@ use crate::json::responses::session::PageJson;
 use crate::limits::{GOODBYE_WITHIN, PAGE_EVENTS, POLL_SECONDS};
 use crate::session::Phase;
 use crate::session::event::{Event, EventKind};
-use crate::shard::api::{EventPage, Principal, Wait};
+use crate::shard::api::{EventPage, Principal, RequestError, Wait};
 use crate::types::{Seq, SessionId, Time};
 
 /// A caller who reads a session's events.
@@ -47,7 +47,7 @@ pub async fn events(
     }
     let limit = params.number("limit")?.unwrap_or(PAGE_EVENTS).clamp(1, PAGE_EVENTS);
     let wait = params.number::<u64>("wait")?.unwrap_or(0).min(POLL_SECONDS);
-    let page = poll(shared.clone(), &reader, params.from()?, limit, wait).await?;
+    let page = poll(&shared, &reader, params.from()?, limit, wait).await?;
     let resume = shared.streams.requests.is_draining().then_some(Resume { within_ms: GOODBYE_WITHIN });
     Ok(Json(PageJson::new(&page, reader.staff, resume)).into_response())
 }
@@ -69,7 +69,7 @@ fn max_duration(headers: &HeaderMap) -> Option<Duration> {
 }
 
 async fn poll(
-    shared: Arc<ApiState>,
+    shared: &Arc<ApiState>,
     reader: &Reader,
     from: Seq,
     limit: usize,
@@ -79,25 +79,15 @@ async fn poll(
     if wait == 0 || !page.events.is_empty() || page.more || page.phase == Phase::Stopped {
         return Ok(page);
     }
-    let runtime = Arc::clone(&shared.runtime);
+    let runtime = &*shared.runtime;
     // A client that polls a draining node has ignored `resume`, and would only poll again at once.
     let ends_on_drain = !shared.streams.requests.is_draining();
     let mut follower = Follower::new(shared.clone(), reader.who.clone(), reader.session, page.next);
-    let news = async {
-        loop {
-            match follower.next().await {
-                Ok(News::Typing { .. }) => {}
-                Ok(News::Events(events)) => return Ok(events),
-                Ok(News::Ended { .. }) => return Ok(Vec::new()),
-                Err(error) => return Err(error),
-            }
-        }
-    };
     let mut events = tokio::select! {
-        events = news => events?,
-        () = expiry(&shared, reader.until) => return Err(Code::TokenExpired.into()),
+        events = next_events(&mut follower) => events?,
+        () = expiry(shared, reader.until) => return Err(Code::TokenExpired.into()),
         () = runtime.sleep(Duration::from_secs(wait)) => Vec::new(),
-        () = shared.streams.requests.turn(&*runtime, runtime.random()), if ends_on_drain => Vec::new(),
+        () = shared.streams.requests.turn(runtime, runtime.random()), if ends_on_drain => Vec::new(),
     };
     page.more = events.len() > limit;
     events.truncate(limit);
@@ -109,6 +99,17 @@ async fn poll(
     });
     page.events = events;
     Ok(page)
+}
+
+/// Waits for the next events, ignoring typing. Returns none if the stream has ended.
+async fn next_events(follower: &mut Follower) -> Result<Vec<Arc<Event>>, RequestError> {
+    loop {
+        match follower.next().await? {
+            News::Typing { .. } => {}
+            News::Events(events) => return Ok(events),
+            News::Ended { .. } => return Ok(Vec::new()),
+        }
+    }
 }
 
 fn sse(shared: Arc<ApiState>, reader: Reader, from: Seq, max_duration: Option<Duration>) -> Response {

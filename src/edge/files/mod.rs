@@ -10,11 +10,10 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-pub(super) use serve::link_while;
 pub use serve::{Link, download, link, remove};
 pub use upload::{NewFile, upload, upload_at_least};
 
-use crate::center::{Files as DecisionContext, FilesSent};
+use crate::center::{Files as FileRules, FilesSent};
 use crate::edge::ApiState;
 use crate::files::{Files, FilesError};
 use crate::json::errors::{Code, Problem};
@@ -45,7 +44,7 @@ pub struct FileLimits {
 
 /// A conversation as an upload needs to know it.
 struct Ground {
-    rules: DecisionContext,
+    rules: FileRules,
     sent: FilesSent,
     /// Whether an agent is there whom the customer sees.
     served: bool,

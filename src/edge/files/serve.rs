@@ -94,25 +94,15 @@ async fn is_deleted(
     }
 }
 
-/// A link to a file, for whoever may see the event that shared it.
-///
-/// # Errors
-/// There is no such file for them, or it is deleted.
+/// A link to a file, for a caller who may see the event that shared it. A staff member's link is valid only
+/// while their `grant` is, and while they hold the conversation `through`.
 pub async fn link(
     shared: &Arc<ApiState>,
     who: Principal,
     session: SessionId,
     seq: Seq,
-) -> Result<Link, Problem> {
-    link_while(shared, (who, None, None), session, seq).await
-}
-
-/// The same link, valid only while a staff member's grant is, and while they hold the conversation `through`.
-pub(in crate::edge) async fn link_while(
-    shared: &Arc<ApiState>,
-    (who, grant, through): (Principal, Option<Box<Grant>>, Option<SessionId>),
-    session: SessionId,
-    seq: Seq,
+    grant: Option<Box<Grant>>,
+    through: Option<SessionId>,
 ) -> Result<Link, Problem> {
     let files = store(shared)?;
     let Shared { id, name, bytes, mime } = find(shared, &who, session, seq).await?;

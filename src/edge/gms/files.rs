@@ -69,7 +69,7 @@ pub async fn perform(
     match what {
         OfFile::Upload => upload(shared, chat, (form, key, headers), body).await.map(Answer::into_response),
         OfFile::Download(seq) => {
-            let link = files::link(shared, chat.who(), chat.session, seq).await?;
+            let link = files::link(shared, chat.who(), chat.session, seq, None, None).await?;
             let token = link.url.rsplit('/').next().unwrap_or_default();
             files::download(shared, token, headers, &Params::default()).await
         }

@@ -35,8 +35,7 @@ pub(super) fn routes() -> Routes {
 ///
 /// Supervisors see everything in their units. Agents see the figures of their queues, themselves and their
 /// own conversations. To receive changes on the staff socket, send `{"op":"follow","what":"board"}`.
-#[utoipa::path(get, path = "/v1/board", tag = "board", security(("bearer" = [])),
-    responses((status = 200, body = Board)))]
+#[utoipa::path(get, path = "/v1/board", tag = "board", responses((status = 200, body = Board)))]
 async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
     let mut seen = router.overview();
     let is_stale = shared.runtime.now().since(seen.borrow_and_update().at) > MAX_AGE_MS;

@@ -114,3 +114,13 @@ pub struct SignedIn {
     pub roles: Vec<StaffRoleJson>,
     pub expires_at: Moment,
 }
+
+/// The result of changing a versioned document.
+#[derive(Serialize, ToSchema)]
+pub struct NewVersion {
+    /// The active version.
+    pub version: u64,
+    /// Effects that may be unintended.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
+}

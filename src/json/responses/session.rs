@@ -37,8 +37,8 @@ impl<'a> PageJson<'a> {
     }
 }
 
-/// All events of a session that the caller may see.
 // Only a schema: `edge::transcript` streams the response page by page.
+/// All events of a session that the caller may see.
 #[derive(ToSchema)]
 pub struct Transcript<'a> {
     pub session: String,

@@ -5,14 +5,13 @@ use axum::body::Bytes;
 use axum::extract::{Path, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use serde::Serialize;
-use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;
 use super::admin::admin;
 use super::{Ops, Problem};
 use crate::edge::resource::{Binary, handlers};
+use crate::json::responses::NewVersion;
 use crate::shard::api::{ApplyError, RequestError};
 use crate::text::encoding;
 
@@ -23,26 +22,15 @@ pub(super) fn routes() -> OpenApiRouter<Ops> {
     handlers![get_config, get_config_version, apply_config]
 }
 
-/// The result of applying a document.
-#[derive(Serialize, ToSchema)]
-pub(super) struct Applied {
-    /// The active version.
-    pub(super) version: u64,
-    /// Effects that may be unintended.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) warnings: Vec<String>,
-}
-
 /// Get the active configuration, with its version in `ETag`
-#[utoipa::path(get, path = "/v1/config", tag = "config", security(("bearer" = [])),
+#[utoipa::path(get, path = "/v1/config", tag = "config",
     responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
 async fn get_config(State(ops): State<Ops>, headers: HeaderMap) -> Result<Response, Problem> {
     read(&ops, &headers, None).await
 }
 
 /// Get one version of the configuration
-#[utoipa::path(get, path = "/v1/config/{version}", tag = "config", security(("bearer" = [])),
-    params(("version" = u64, Path)),
+#[utoipa::path(get, path = "/v1/config/{version}", tag = "config", params(("version" = u64, Path)),
     responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
 async fn get_config_version(
     State(ops): State<Ops>,
@@ -54,21 +42,21 @@ async fn get_config_version(
 }
 
 /// Apply a configuration that is based on the version in `If-Match`
-#[utoipa::path(put, path = "/v1/config", tag = "config", security(("bearer" = [])),
-    request_body(content = inline(Binary), content_type = "application/toml"), params(("If-Match" = String, Header)),
-    responses((status = 200, body = Applied)))]
+#[utoipa::path(put, path = "/v1/config", tag = "config",
+    request_body(content = inline(Binary), content_type = "application/toml"),
+    params(("If-Match" = String, Header)), responses((status = 200, body = NewVersion)))]
 async fn apply_config(
     State(ops): State<Ops>,
     headers: HeaderMap,
     body: Bytes,
-) -> Result<Json<Applied>, Problem> {
+) -> Result<Json<NewVersion>, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let base = base(&headers)?;
     let body = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
     match inside.router.apply_center(base, body).await {
         Ok(version) => {
             audit(&person.name, "apply the configuration", &format!("version {version}"), "done");
-            Ok(Json(Applied { version, warnings: Vec::new() }))
+            Ok(Json(NewVersion { version, warnings: Vec::new() }))
         }
         Err(error) => {
             audit(&person.name, "apply the configuration", &format!("on version {base}"), "refused");

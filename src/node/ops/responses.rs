@@ -9,12 +9,13 @@ use utoipa_axum::router::OpenApiRouter;
 
 use super::super::logs::audit;
 use super::admin::admin;
-use super::center::{Applied, base, closed, missing, refused, toml_response};
+use super::center::{base, closed, missing, refused, toml_response};
 use super::{Ops, Problem};
 use crate::edge::http::buffer;
 use crate::edge::resource::{Binary, handlers};
 use crate::edge::responses::{read_change, read_stored, removal_warning};
 use crate::json::errors::Code;
+use crate::json::responses::NewVersion;
 use crate::limits;
 use crate::shard::api::{ApplyError, RequestError};
 use crate::text::encoding;
@@ -27,7 +28,7 @@ pub(super) fn routes() -> OpenApiRouter<Ops> {
 }
 
 /// Get the active standard responses, with their version in `ETag`
-#[utoipa::path(get, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
+#[utoipa::path(get, path = "/v1/responses", tag = "responses",
     responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
 async fn get_responses(State(ops): State<Ops>, headers: HeaderMap) -> Result<Response, Problem> {
     let (inside, _) = admin(&ops, &headers, REACH)?;
@@ -36,8 +37,7 @@ async fn get_responses(State(ops): State<Ops>, headers: HeaderMap) -> Result<Res
 }
 
 /// Get one version of the standard responses
-#[utoipa::path(get, path = "/v1/responses/{version}", tag = "responses", security(("bearer" = [])),
-    params(("version" = u64, Path)),
+#[utoipa::path(get, path = "/v1/responses/{version}", tag = "responses", params(("version" = u64, Path)),
     responses((status = 200, body = inline(Binary), content_type = "application/toml", headers(("ETag" = String)))))]
 async fn get_responses_version(
     State(ops): State<Ops>,
@@ -51,14 +51,14 @@ async fn get_responses_version(
 }
 
 /// Apply standard responses that are based on the version in `If-Match`
-#[utoipa::path(put, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
-    request_body(content = inline(Binary), content_type = "application/toml"), params(("If-Match" = String, Header)),
-    responses((status = 200, body = Applied)))]
+#[utoipa::path(put, path = "/v1/responses", tag = "responses",
+    request_body(content = inline(Binary), content_type = "application/toml"),
+    params(("If-Match" = String, Header)), responses((status = 200, body = NewVersion)))]
 async fn apply_responses(
     State(ops): State<Ops>,
     headers: HeaderMap,
     body: Bytes,
-) -> Result<Json<Applied>, Problem> {
+) -> Result<Json<NewVersion>, Problem> {
     let (inside, person) = admin(&ops, &headers, REACH)?;
     let base = base(&headers)?;
     let text = encoding::text(&body).map_err(|why| refused(ApplyError::Invalid(vec![why.to_string()])))?;
@@ -72,11 +72,11 @@ async fn apply_responses(
     if warning.is_some() {
         tracing::warn!(version, count = old.len(), "an empty file removed standard responses");
     }
-    Ok(Json(Applied { version, warnings: warning.into_iter().collect() }))
+    Ok(Json(NewVersion { version, warnings: warning.into_iter().collect() }))
 }
 
 /// Store a file for a standard response
-#[utoipa::path(post, path = "/v1/response-files", tag = "responses", security(("bearer" = [])),
+#[utoipa::path(post, path = "/v1/response-files", tag = "responses",
     request_body(content = inline(Binary), content_type = "application/octet-stream"),
     responses((status = 200, body = String, description = "The file's id, for the document's inline table `files`")))]
 async fn store_file(State(ops): State<Ops>, headers: HeaderMap, body: Body) -> Result<String, Problem> {

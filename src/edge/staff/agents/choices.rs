@@ -33,14 +33,12 @@ struct Choices<'a> {
     reasons: Vec<&'a str>,
 }
 
-/// A business unit.
 #[derive(Serialize, ToSchema)]
 struct UnitChoice<'a> {
     unit: &'a str,
     title: &'a str,
 }
 
-/// A queue.
 #[derive(Serialize, ToSchema)]
 struct QueueChoice<'a> {
     queue: &'a str,
@@ -57,7 +55,6 @@ struct AgentChoice<'a> {
     queues: &'a [String],
 }
 
-/// A service.
 #[derive(Serialize, ToSchema)]
 struct ServiceChoice<'a> {
     service: &'a str,
@@ -71,8 +68,7 @@ struct ServiceChoice<'a> {
 /// List options for transfers, dispositions and status
 ///
 /// Units, queues, agents, services with their dispositions, and not-ready reasons, within the caller's units.
-#[utoipa::path(get, path = "/v1/choices", tag = "agents", security(("bearer" = [])),
-    responses((status = 200, body = Choices)))]
+#[utoipa::path(get, path = "/v1/choices", tag = "agents", responses((status = 200, body = Choices)))]
 async fn list(shared: SharedState, caller: Staff) -> Result<Response, Problem> {
     let center = shared.router.center();
     Ok(Json(choices(&center, &caller.who.units)).into_response())

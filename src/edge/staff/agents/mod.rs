@@ -41,8 +41,7 @@ struct AgentStatus {
 }
 
 /// Get the agent's state, offers and sessions
-#[utoipa::path(get, path = "/v1/agents/me", tag = "agents", security(("bearer" = [])),
-    responses((status = 200, body = AgentStatus)))]
+#[utoipa::path(get, path = "/v1/agents/me", tag = "agents", responses((status = 200, body = AgentStatus)))]
 async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
     let (agent, _) = caller.agent()?;
     let summary = router.agent(agent.clone()).await?;
@@ -50,8 +49,8 @@ async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Resul
 }
 
 /// Set the agent's availability
-#[utoipa::path(post, path = "/v1/agents/me/state", tag = "agents", security(("bearer" = [])),
-    request_body = bodies::State, responses((status = 200, body = Written)))]
+#[utoipa::path(post, path = "/v1/agents/me/state", tag = "agents", request_body = bodies::State,
+    responses((status = 200, body = Written)))]
 async fn state(
     shared: SharedState,
     router: StaffBackend,
@@ -73,7 +72,7 @@ async fn state(
 ///
 /// Returns the agent's status once it is newer than `from`, or after `wait` seconds. The device counts as
 /// connected during the wait.
-#[utoipa::path(get, path = "/v1/agents/me/events", tag = "agents", security(("bearer" = [])),
+#[utoipa::path(get, path = "/v1/agents/me/events", tag = "agents",
     params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query)),
     responses((status = 200, body = AgentStatus)))]
 async fn events(

@@ -24,8 +24,7 @@ pub(super) fn routes() -> Routes {
 /// they receive no offers. `watches` is the number of `watch` frames that the client sends first, one for
 /// each conversation that it has partly loaded. The agent's feed starts after them and sends the other
 /// conversations from their first event.
-#[utoipa::path(get, path = "/v1/agents/me/ws", tag = "agents", security(("bearer" = [])),
-    params(("watches" = Option<usize>, Query)),
+#[utoipa::path(get, path = "/v1/agents/me/ws", tag = "agents", params(("watches" = Option<usize>, Query)),
     responses((status = 101, description = "WebSocket"), (status = 426, description = "not_a_websocket")))]
 async fn socket(
     shared: SharedState,

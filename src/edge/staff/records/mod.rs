@@ -70,7 +70,7 @@ struct RecordList<'a> {
 /// order mark that spreadsheets need to recognize UTF-8.
 ///
 /// `through` names a conversation that the caller holds or is offered, and lists the same customer's others.
-#[utoipa::path(get, path = "/v1/records", tag = "records", security(("bearer" = [])),
+#[utoipa::path(get, path = "/v1/records", tag = "records",
     params(("from" = Option<String>, Query), ("to" = Option<String>, Query), ("agent" = Option<String>, Query),
         ("service" = Option<String>, Query), ("queue" = Option<String>, Query), ("disposition" = Option<String>, Query),
         ("state" = Option<String>, Query), ("contact.KEY" = Option<String>, Query), ("through" = Option<String>, Query),
@@ -227,8 +227,8 @@ fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -
 }
 
 /// Get a record's summary
-#[utoipa::path(get, path = "/v1/records/{session}", tag = "records", security(("bearer" = [])),
-    params(("session" = String, Path), ("through" = Option<String>, Query)),
+#[utoipa::path(get, path = "/v1/records/{session}", tag = "records",
+    params(("through" = Option<String>, Query)),
     responses((status = 200, body = RecordHead), (status = 404, description = "no_session")))]
 async fn show(
     shared: SharedState,
@@ -241,8 +241,8 @@ async fn show(
 }
 
 /// Get a record's transcript as JSON or XML
-#[utoipa::path(get, path = "/v1/records/{session}/transcript", tag = "records", security(("bearer" = [])),
-    params(("session" = String, Path), ("format" = Option<String>, Query), ("through" = Option<String>, Query)),
+#[utoipa::path(get, path = "/v1/records/{session}/transcript", tag = "records",
+    params(("format" = Option<String>, Query), ("through" = Option<String>, Query)),
     responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
     shared: SharedState,

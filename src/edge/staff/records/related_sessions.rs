@@ -80,9 +80,6 @@ async fn contact(
 }
 
 /// Whether `through=session` still grants an agent access.
-///
-/// # Errors
-/// The session or the agent's state cannot be read.
 pub async fn still_holds(shared: &ApiState, who: &Principal, session: SessionId) -> Result<bool, Problem> {
     let summary = shared.router.summary(who.clone(), session).await?;
     Ok(summary.head.state != RecordState::Closed && is_routed_to(shared, who, &summary).await?)
@@ -110,9 +107,6 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
 }
 
 /// The identity with which the caller reads `session`: the one that `through=` grants, or else their own.
-///
-/// # Errors
-/// `through` is invalid or gives no access to `session`.
 pub async fn reader_of(
     shared: &Arc<ApiState>,
     caller: &Staff,

@@ -5,7 +5,7 @@ use axum::http::HeaderMap;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::{NewVersion, apply, base, malformed, may_read, not_own, require_manager};
+use super::{apply, base, malformed, may_read, not_own, require_manager};
 use crate::center::StaffRole;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
@@ -13,6 +13,7 @@ use crate::edge::http::{Body, Params};
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::responses::{Wording, edit, read_change};
 use crate::json::errors::{Code, Problem};
+use crate::json::responses::NewVersion;
 use crate::limits::NAME_CHARS;
 use crate::shard::api::StaffRouter;
 
@@ -46,7 +47,7 @@ struct ResponseEntry {
 /// List standard responses without rendering them
 ///
 /// Admins get all of them. Supervisors get the shared responses and those of their units.
-#[utoipa::path(get, path = "/v1/responses/entries", tag = "responses", security(("bearer" = [])),
+#[utoipa::path(get, path = "/v1/responses/entries", tag = "responses",
     responses((status = 200, body = ResponseEntries), (status = 403, description = "not_allowed")))]
 async fn list_entries(
     shared: SharedState,
@@ -71,8 +72,8 @@ async fn list_entries(
 /// Add or change one standard response
 ///
 /// `If-Match` is the version that was read. The response keeps its `content` and `file`.
-#[utoipa::path(put, path = "/v1/responses/entries", tag = "responses", security(("bearer" = [])),
-    request_body = Wording, params(("name" = String, Query), ("If-Match" = String, Header)),
+#[utoipa::path(put, path = "/v1/responses/entries", tag = "responses", request_body = Wording,
+    params(("name" = String, Query), ("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn put_entry(
@@ -87,7 +88,7 @@ async fn put_entry(
 }
 
 /// Delete one standard response
-#[utoipa::path(delete, path = "/v1/responses/entries", tag = "responses", security(("bearer" = [])),
+#[utoipa::path(delete, path = "/v1/responses/entries", tag = "responses",
     params(("name" = String, Query), ("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict")))]

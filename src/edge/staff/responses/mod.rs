@@ -23,7 +23,7 @@ use crate::edge::responses::{
     Found, Known, Responses, find, read_change, read_stored, removal_warning, visible_text, with_hidden,
 };
 use crate::json::errors::{Code, Problem};
-use crate::json::responses::Written;
+use crate::json::responses::{NewVersion, Written};
 use crate::limits;
 use crate::session::event::Actor;
 use crate::shard::api::{ApplyError, Document, StaffRouter};
@@ -43,25 +43,16 @@ struct FoundResponses {
     responses: Vec<Found>,
 }
 
-/// The result of a change.
-#[derive(Serialize, ToSchema)]
-struct NewVersion {
-    /// The active version.
-    version: u64,
-    /// Effects that may be unintended.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    warnings: Vec<String>,
-}
-
 /// Search standard responses, or read the responses document
 ///
 /// With `session`: the responses that the caller may use, rendered in the customer's language. `q` is the query
 /// and `limit` the maximum number of results. Without `session`: the TOML document, with its version in `ETag`.
 /// Admins get all of it. Supervisors get the shared responses and those of their units.
-#[utoipa::path(get, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
+#[utoipa::path(get, path = "/v1/responses", tag = "responses",
     params(("session" = Option<String>, Query), ("q" = Option<String>, Query), ("limit" = Option<usize>, Query)),
     responses((status = 200, content((FoundResponses = "application/json"), (inline(Binary) = "application/toml")),
-        headers(("ETag" = String))), (status = 403, description = "not_allowed")))]
+        headers(("ETag" = String))),
+        (status = 403, description = "not_allowed")))]
 async fn list(
     shared: SharedState,
     router: StaffBackend,
@@ -105,8 +96,9 @@ async fn list(
 /// The body is the TOML document. `If-Match` is the version that it is based on, or 0 for the first. Admins may
 /// change everything. Supervisors may change responses that belong only to their units; responses of other
 /// units are kept. The version of the contact center configuration does not change.
-#[utoipa::path(put, path = "/v1/responses", tag = "responses", security(("bearer" = [])),
-    request_body(content = inline(Binary), content_type = "application/toml"), params(("If-Match" = String, Header)),
+#[utoipa::path(put, path = "/v1/responses", tag = "responses",
+    request_body(content = inline(Binary), content_type = "application/toml"),
+    params(("If-Match" = String, Header)),
     responses((status = 200, body = NewVersion), (status = 403, description = "not_allowed"),
         (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field")))]
 async fn change(
@@ -186,8 +178,8 @@ async fn apply(
 /// Send the file of a standard response
 ///
 /// The session gets a copy, as if the caller had uploaded it. Retrying with the same id is safe.
-#[utoipa::path(post, path = "/v1/sessions/{session}/response-files", tag = "responses", security(("bearer" = [])),
-    params(("session" = String, Path), ("response" = String, Query), ("id" = Option<String>, Query)),
+#[utoipa::path(post, path = "/v1/sessions/{session}/response-files", tag = "responses",
+    params(("response" = String, Query), ("id" = Option<String>, Query)),
     responses((status = 200, body = Written), (status = 404, description = "no_file"),
         (status = 503, description = "unknown: retry with the same id")))]
 async fn send_file(

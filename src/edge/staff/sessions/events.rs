@@ -19,9 +19,9 @@ pub(super) fn routes() -> Routes {
 }
 
 /// Read events by page, long poll or SSE
-#[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading", security(("bearer" = [])),
-    params(("session" = String, Path), ("from" = Option<u64>, Query), ("wait" = Option<u64>, Query),
-        ("limit" = Option<usize>, Query), ("Last-Event-ID" = Option<u64>, Header)),
+#[utoipa::path(get, path = "/v1/sessions/{session}/events", tag = "reading",
+    params(("from" = Option<u64>, Query), ("wait" = Option<u64>, Query), ("limit" = Option<usize>, Query),
+        ("Last-Event-ID" = Option<u64>, Header)),
     responses((status = 200, content((PageJson = "application/json"), (StreamPayload = "text/event-stream")))))]
 async fn events(
     shared: SharedState,
@@ -35,8 +35,8 @@ async fn events(
 }
 
 /// Get the transcript visible to the caller, as JSON or XML
-#[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading", security(("bearer" = [])),
-    params(("session" = String, Path), ("format" = Option<String>, Query)),
+#[utoipa::path(get, path = "/v1/sessions/{session}/transcript", tag = "reading",
+    params(("format" = Option<String>, Query)),
     responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
     shared: SharedState,

@@ -22,8 +22,8 @@ pub(super) fn routes() -> Routes {
 }
 
 /// Get file limits and usage
-#[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files", params(("session" = String, Path)),
-    security(("bearer" = [])), responses((status = 200, body = FileLimits)))]
+#[utoipa::path(get, path = "/v1/sessions/{session}/files", tag = "files",
+    responses((status = 200, body = FileLimits)))]
 async fn limits(
     shared: SharedState,
     caller: Staff,
@@ -35,9 +35,9 @@ async fn limits(
 /// Send a file
 ///
 /// The body is the raw file. With `audience=staff` it is hidden from the customer.
-#[utoipa::path(post, path = "/v1/sessions/{session}/files", tag = "files", security(("bearer" = [])),
-    params(("session" = String, Path), ("name" = String, Query), ("id" = Option<String>, Query),
-        ("after" = Option<u64>, Query), ("to" = Option<u32>, Query), ("audience" = Option<String>, Query)),
+#[utoipa::path(post, path = "/v1/sessions/{session}/files", tag = "files",
+    params(("name" = String, Query), ("id" = Option<String>, Query), ("after" = Option<u64>, Query),
+        ("to" = Option<u32>, Query), ("audience" = Option<String>, Query)),
     request_body(content = inline(Binary), content_type = "application/octet-stream"),
     responses((status = 200, body = Written), (status = 413, description = "file_too_large"),
         (status = 415, description = "file_type"), (status = 422, description = "file_harmful"),
@@ -58,8 +58,8 @@ async fn upload(
 /// Get a file link, valid for five minutes
 ///
 /// `through` gives access to files in a customer's previous conversations, as for their transcripts.
-#[utoipa::path(get, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
-    params(("session" = String, Path), ("seq" = u64, Path, description = "Seq of the event that shared the file"),
+#[utoipa::path(get, path = "/v1/sessions/{session}/files/{seq}", tag = "files",
+    params(("seq" = u64, Path, description = "Seq of the event that shared the file"),
         ("through" = Option<String>, Query)),
     responses((status = 200, body = Link), (status = 404, description = "no_file"),
         (status = 410, description = "file_gone")))]
@@ -83,16 +83,15 @@ async fn link(
     let is_supervisor = caller.is(StaffRole::Supervisor);
     let grant = router.all_nodes_support(3).then(|| Box::new(caller.grant));
     let through = through.filter(|_| grant.is_some() && !is_supervisor);
-    files::link_while(&shared, (who, grant, through), session, seq).await.map(Json)
+    files::link(&shared, who, session, seq, grant, through).await.map(Json)
 }
 
 /// Delete any participant's file
 ///
 /// The file's event stays in the transcript. Supervisors can delete the content even after the interaction
 /// has ended.
-#[utoipa::path(delete, path = "/v1/sessions/{session}/files/{seq}", tag = "files", security(("bearer" = [])),
-    params(("session" = String, Path), ("seq" = u64, Path)),
-    responses((status = 204), (status = 404, description = "no_file")))]
+#[utoipa::path(delete, path = "/v1/sessions/{session}/files/{seq}", tag = "files",
+    params(("seq" = u64, Path)), responses((status = 204), (status = 404, description = "no_file")))]
 async fn remove(
     shared: SharedState,
     caller: Staff,

@@ -37,9 +37,8 @@ pub(super) fn routes() -> Routes {
 ///
 /// Returns an invitation unless `invite` is false. With an `Idempotency-Key`, a retry returns the same
 /// session.
-#[utoipa::path(post, path = "/v1/sessions", tag = "sessions", security(("bearer" = [])),
-    request_body = bodies::StaffCreate, params(("Idempotency-Key" = Option<String>, Header)),
-    responses((status = 201, body = Invited)))]
+#[utoipa::path(post, path = "/v1/sessions", tag = "sessions", request_body = bodies::StaffCreate,
+    params(("Idempotency-Key" = Option<String>, Header)), responses((status = 201, body = Invited)))]
 async fn create(
     shared: SharedState,
     caller: Staff,
@@ -84,8 +83,8 @@ fn invited(
 }
 
 /// Invite a customer into a session
-#[utoipa::path(post, path = "/v1/sessions/{session}/invitations", tag = "sessions", security(("bearer" = [])),
-    params(("session" = String, Path)), responses((status = 201, body = Invited)))]
+#[utoipa::path(post, path = "/v1/sessions/{session}/invitations", tag = "sessions",
+    responses((status = 201, body = Invited)))]
 async fn invite(shared: SharedState, caller: Staff, Session(session): Session) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who.clone(), session).await?;
     // An agent may read a conversation after leaving it, but must not add a customer to it.
@@ -106,8 +105,7 @@ async fn invite(shared: SharedState, caller: Staff, Session(session): Session) -
 }
 
 /// Join a session to handle, coach or monitor it
-#[utoipa::path(post, path = "/v1/sessions/{session}/join", tag = "sessions", security(("bearer" = [])),
-    request_body = bodies::StaffJoin, params(("session" = String, Path)),
+#[utoipa::path(post, path = "/v1/sessions/{session}/join", tag = "sessions", request_body = bodies::StaffJoin,
     responses((status = 200, body = Written), (status = 403, description = "not_allowed")))]
 async fn join(
     shared: SharedState,
@@ -123,8 +121,7 @@ async fn join(
 }
 
 /// Get a session's status
-#[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions", security(("bearer" = [])),
-    params(("session" = String, Path)),
+#[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions",
     responses((status = 200, body = SessionStatus)))]
 async fn show(shared: SharedState, caller: Staff, Session(session): Session) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who.clone(), session).await?;

@@ -47,8 +47,7 @@ struct NewIdentity {
 }
 
 /// Show the identity that an account is bound to
-#[utoipa::path(get, path = "/v1/identities/{agent}", tag = "agents", security(("bearer" = [])),
-    params(("agent" = String, Path)),
+#[utoipa::path(get, path = "/v1/identities/{agent}", tag = "agents",
     responses((status = 200, body = BoundIdentity), (status = 403, description = "not_allowed")))]
 async fn show_identity(
     router: StaffBackend,
@@ -64,8 +63,7 @@ async fn show_identity(
 ///
 /// The account need not exist yet. Unless it was already bound to this identity, all its devices are signed
 /// out.
-#[utoipa::path(put, path = "/v1/identities/{agent}", tag = "agents", security(("bearer" = [])),
-    params(("agent" = String, Path)), request_body = NewIdentity,
+#[utoipa::path(put, path = "/v1/identities/{agent}", tag = "agents", request_body = NewIdentity,
     responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn bind_identity(
     shared: SharedState,
@@ -85,8 +83,8 @@ async fn bind_identity(
 /// Unbind an account
 ///
 /// All its devices are signed out, and the next single sign-on under its name binds it again.
-#[utoipa::path(delete, path = "/v1/identities/{agent}", tag = "agents", security(("bearer" = [])),
-    params(("agent" = String, Path)), responses((status = 204), (status = 403, description = "not_allowed")))]
+#[utoipa::path(delete, path = "/v1/identities/{agent}", tag = "agents",
+    responses((status = 204), (status = 403, description = "not_allowed")))]
 async fn unbind_identity(
     shared: SharedState,
     router: StaffBackend,

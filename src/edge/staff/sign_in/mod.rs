@@ -40,7 +40,7 @@ pub(super) fn routes() -> Routes {
 ///
 /// With a name and a password, or with an identity provider's authorization code. `GET /v1/sign-in` lists the
 /// providers.
-#[utoipa::path(post, path = "/v1/sign-in", tag = "agents", request_body = bodies::SignIn,
+#[utoipa::path(post, path = "/v1/sign-in", tag = "agents", security(()), request_body = bodies::SignIn,
     responses((status = 200, body = SignedIn), (status = 401, description = "sign_in_failed"),
         (status = 429, description = "too_many_attempts")))]
 async fn sign_in(
@@ -176,7 +176,7 @@ fn device(shared: &ApiState, given: Option<&str>) -> Result<String, Problem> {
 ///
 /// Single sign-on tokens last an hour and can be renewed for twelve hours. The staff WebSocket sends new ones
 /// automatically.
-#[utoipa::path(post, path = "/v1/agents/me/token", tag = "agents", security(("bearer" = [])),
+#[utoipa::path(post, path = "/v1/agents/me/token", tag = "agents",
     responses((status = 200, body = SignedIn)))]
 async fn renew(shared: SharedState, caller: Staff) -> Result<Json<SignedIn>, Problem> {
     let (agent, device) = caller.agent()?;
@@ -188,7 +188,7 @@ async fn renew(shared: SharedState, caller: Staff) -> Result<Json<SignedIn>, Pro
 ///
 /// Revokes every token of this device and ends its streams: on this node at once, on the others within a
 /// second.
-#[utoipa::path(post, path = "/v1/sign-out", tag = "agents", security(("bearer" = [])), responses((status = 204)))]
+#[utoipa::path(post, path = "/v1/sign-out", tag = "agents", responses((status = 204)))]
 async fn sign_out(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
     let (agent, device) = caller.agent()?;
     let renewal = caller.renewal.ok_or(Code::NotAllowed)?;

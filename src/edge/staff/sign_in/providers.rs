@@ -59,7 +59,7 @@ struct Provider<'a> {
 }
 
 /// List sign-in methods
-#[utoipa::path(get, path = "/v1/sign-in", tag = "agents", operation_id = "ways",
+#[utoipa::path(get, path = "/v1/sign-in", tag = "agents", security(()), operation_id = "ways",
     responses((status = 200, body = SignInMethods)))]
 async fn methods(shared: SharedState) -> Response {
     let (center, shared) = (shared.router.center(), &shared);
