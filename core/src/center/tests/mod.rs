@@ -10,6 +10,7 @@ mod opening;
 mod people;
 mod round_trip;
 mod secrets;
+mod snapshots;
 
 use super::{Center, Source, parse};
 
