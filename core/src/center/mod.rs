@@ -15,6 +15,7 @@ mod refer;
 mod secret;
 mod service;
 pub mod sign_in;
+pub mod templates;
 #[cfg(test)]
 mod tests;
 mod values;

@@ -4,4 +4,5 @@ pub(super) mod check;
 pub(super) mod credentials;
 pub(super) mod file;
 pub mod steps;
-pub mod templates;
+
+pub use super::templates;
