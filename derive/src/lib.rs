@@ -1,6 +1,7 @@
 //! Derive macros of `holdfast-core`. The generated code refers to that crate as `crate`.
 
 mod row;
+mod section;
 
 /// Encodes and decodes a type as numbered fields. The `codec` module documents the attributes.
 #[proc_macro_derive(Row, attributes(row, store, peer))]
@@ -14,4 +15,10 @@ pub fn derive_redacted(input: proc_macro::TokenStream) -> proc_macro::TokenStrea
     row::redacted::derive(&syn::parse_macro_input!(input))
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
+}
+
+/// Declares a table of `center.toml`. The `center::reader` module documents the attributes.
+#[proc_macro_derive(Section, attributes(section, key))]
+pub fn derive_section(input: proc_macro::TokenStream) -> proc_macro::TokenStream {
+    section::derive(&syn::parse_macro_input!(input)).unwrap_or_else(syn::Error::into_compile_error).into()
 }

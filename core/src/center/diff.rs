@@ -1,35 +1,36 @@
-//! What differs between two configurations, in words for people. Never shows a secret: that it changed is all that is said.
+//! The differences between two configurations. A secret is reported as changed, but never shown.
 
 use std::collections::BTreeSet;
 use std::fmt;
 
-use super::Center;
-use super::export::{Entry, KINDS, Written, entries};
+use super::export::{Values, entries};
+use super::reader::Toml;
+use super::sections::Center;
 
 /// One difference.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// What, such as `queue.shop` or `queue.shop.limit`.
+    /// The table or key, such as `queue.shop` or `queue.shop.limit`.
     pub path: String,
-    /// How.
+    /// The kind of change.
     pub how: Difference,
 }
 
-/// How something differs.
+/// A kind of change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Difference {
-    /// Only in the new one.
+    /// A table exists only in the new configuration.
     Added,
-    /// Only in the old one.
+    /// A table exists only in the old configuration.
     Removed,
-    /// From one value to another, as they are written in the file; `None` is not there.
+    /// A key has another value. Values are TOML, and `None` if the key is not set.
     Changed {
-        /// In the old one.
+        /// The old value.
         from: Option<String>,
-        /// In the new one.
+        /// The new value.
         to: Option<String>,
     },
-    /// A hash or secret is another one now.
+    /// A hash or secret has changed.
     SecretChanged,
 }
 
@@ -48,40 +49,41 @@ impl fmt::Display for Change {
     }
 }
 
-/// What has to happen to `old` to become `new`, by kind and name; empty when they are the same, their versions apart.
+/// The changes from `old` to `new`, by section and name. Their versions and levels are ignored.
 #[must_use]
 pub fn diff(old: &Center, new: &Center) -> Vec<Change> {
     let (old, new) = (entries(old), entries(new));
-    let keys: BTreeSet<_> = old.keys().chain(new.keys()).collect();
     let mut changes = Vec::new();
-    for key in keys {
-        let path = format!("{}.{}", KINDS[key.0], key.1).trim_end_matches('.').to_owned();
-        match (old.get(key), new.get(key)) {
-            (Some(old), Some(new)) => changes.extend(within(&path, old, new)),
-            (None, Some(_)) => changes.push(Change { path, how: Difference::Added }),
-            (Some(_), None) | (None, None) => changes.push(Change { path, how: Difference::Removed }),
+    for id in old.keys().chain(new.keys()).collect::<BTreeSet<_>>() {
+        let path = |section: &str| format!("{section}.{}", id.name).trim_end_matches('.').to_owned();
+        match (old.get(id), new.get(id)) {
+            (Some(old), Some(new)) => {
+                changes.extend(changed_keys(&path(old.section), &old.values, &new.values))
+            }
+            (None, Some(new)) => changes.push(Change { path: path(new.section), how: Difference::Added }),
+            (Some(old), None) => changes.push(Change { path: path(old.section), how: Difference::Removed }),
+            (None, None) => {}
         }
     }
     changes
 }
 
-fn within(path: &str, old: &Entry, new: &Entry) -> Vec<Change> {
-    let mut keys: Vec<&'static str> = old.iter().map(|(key, _)| *key).collect();
-    keys.extend(new.iter().map(|(key, _)| *key).filter(|key| !old.iter().any(|(known, _)| known == key)));
-    let change = |key: &'static str| {
+fn changed_keys(path: &str, old: &Values, new: &Values) -> Vec<Change> {
+    let added = new.iter().filter(|(key, _)| find(old, key).is_none());
+    let changes = old.iter().chain(added).filter_map(|(key, _)| {
         let (from, to) = (find(old, key), find(new, key));
-        (from != to).then(|| Change { path: format!("{path}.{key}"), how: how(from, to) })
-    };
-    keys.into_iter().filter_map(change).collect()
+        (from != to).then(|| Change { path: format!("{path}.{key}"), how: difference(from, to) })
+    });
+    changes.collect()
 }
 
-fn find<'a>(entry: &'a Entry, key: &str) -> Option<&'a Written> {
-    entry.iter().find(|(known, _)| *known == key).map(|(_, value)| value)
+fn find<'a>(values: &'a Values, key: &str) -> Option<&'a Toml> {
+    values.iter().find(|(known, _)| known == key).map(|(_, value)| value)
 }
 
-fn how(from: Option<&Written>, to: Option<&Written>) -> Difference {
-    if from.into_iter().chain(to).any(|value| value.secret) {
+fn difference(from: Option<&Toml>, to: Option<&Toml>) -> Difference {
+    if from.into_iter().chain(to).any(|value| value.hidden) {
         return Difference::SecretChanged;
     }
-    Difference::Changed { from: from.map(|value| value.toml.clone()), to: to.map(|value| value.toml.clone()) }
+    Difference::Changed { from: from.map(|value| value.text.clone()), to: to.map(|value| value.text.clone()) }
 }

@@ -30,14 +30,13 @@ pub(super) struct Adapter<'a> {
 impl BotAdapter for Adapter<'_> {
     async fn request(&self, context: &Context<'_>) -> Result<Post, Failure> {
         let lex = self.lex;
-        let credential = if lex.access_key_id.is_empty() {
-            context.shared.aws_credentials.get(&lex.region).await?
-        } else {
-            Arc::new(AwsCredential {
-                key_id: lex.access_key_id.to_string(),
-                secret_key: String::from(&*lex.secret_access_key),
-                token: lex.session_token.as_deref().map(str::to_owned),
-            })
+        let credential = match &lex.credentials {
+            None => context.shared.aws_credentials.get(&lex.region).await?,
+            Some(key) => Arc::new(AwsCredential {
+                key_id: key.access_key_id.to_string(),
+                secret_key: String::from(&*key.secret_access_key),
+                token: key.session_token.as_deref().map(str::to_owned),
+            }),
         };
         let mut body = json!({ "text": utterance(self.message, TEXT_CHARS) });
         if let Some(attachments) = attachments(self.turn, self.message) {

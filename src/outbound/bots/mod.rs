@@ -35,7 +35,7 @@ trait BotAdapter: Sync {
 
 pub(super) async fn take_turn(context: &Context<'_>, turn: &Turn) -> Result<Answer, Failure> {
     match (&turn.bot.protocol, turn.message()) {
-        (BotProtocol::Webhook, _) => exchange(context, &webhook::Adapter { turn }).await,
+        (BotProtocol::Webhook(secrets), _) => exchange(context, &webhook::Adapter { secrets, turn }).await,
         // The other APIs have no invitation: they only respond to a message.
         (_, None) => Ok(Answer::Turn(Vec::new(), None)),
         (BotProtocol::Llm(llm), Some(message)) => match llm::answer_without_model(llm, turn, message) {

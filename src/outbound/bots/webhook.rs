@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{BotAdapter, entry_json};
+use crate::center::integrations::SigningSecrets;
 use crate::json::bot_turn::BotTurn;
 use crate::json::content::{AnswerJson, ContentJson};
 use crate::json::time::Moment;
@@ -13,13 +14,14 @@ use crate::session::outbound::{EntryKind, Turn};
 use crate::shard::api::outbound::{Answer, Request};
 
 pub(super) struct Adapter<'a> {
+    pub(super) secrets: &'a SigningSecrets,
     pub(super) turn: &'a Turn,
 }
 
 impl BotAdapter for Adapter<'_> {
     async fn request(&self, context: &Context<'_>) -> Result<Post, Failure> {
         let post = Post::json(http::parse_url(&self.turn.bot.url)?, &body(context.request, self.turn));
-        signature::sign(context, post, &self.turn.bot.secrets)
+        signature::sign(context, post, self.secrets)
     }
 
     fn answer(&self, response: &Response) -> Result<Answer, Failure> {

@@ -81,8 +81,7 @@ fn center() -> Center {
         roles: vec![StaffRole::Agent],
         queues: vec!["q".into()],
         capacity: 2,
-        password: String::new(),
-        is_bot: false,
+        ..Agent::default()
     };
     let queue =
         Queue { unit: "main".into(), offer_timeout: 30_000, limit: 100, priority: 0, ..Queue::default() };

@@ -23,7 +23,7 @@ fn both_ways_to_write_one_are_the_same() {
 }
 
 #[test]
-fn what_leads_nowhere() {
+fn invalid_jumps_and_references() {
     wrong(
         "[[flow.f]]\nstep = \"a\"\nsay = \"x\"\nnext = \"bb\"\n[[flow.f]]\nstep = \"b\"\nqueue = \"q\"\n",
         "c.toml:5: flow.f.1.next: there is no step `bb`; did you mean `b`?",
@@ -43,7 +43,7 @@ fn what_leads_nowhere() {
 }
 
 #[test]
-fn what_cannot_be_evaluated() {
+fn invalid_templates_and_conditions() {
     wrong(
         "[[flow.f]]\nstep = \"a\"\nsay = \"Hi {{ nik }}\"\n",
         "c.toml:7: flow.f.1.say: unknown variable `nik`; did you mean `nick`?",
@@ -63,7 +63,7 @@ fn a_step_does_one_thing() {
 }
 
 #[test]
-fn values_that_the_first_release_refuses_need_a_later_one() {
+fn values_that_the_first_release_rejects_require_level_2() {
     let service = "[service.s]\nunit = \"u\"\nqueue = \"q\"\ntimers.idle_alert_after = \"Off\"\n";
     let agent = "[agent.r]\nnick = \"R\"\nunits = [\"u\"]\nroles = [\"bot\"]\npassword_hash = \"$argon2id$v=19$m=1$a$b\"\n";
     for (text, named) in [(service, "[service.s]"), (agent, "[agent.r]")] {

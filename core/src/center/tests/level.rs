@@ -1,4 +1,4 @@
-//! What a level needs, and how it is stored.
+//! The level that a configuration requires, and how it is stored.
 
 use super::super::level::{NEWEST, applied, beyond_first, required, stored};
 use super::super::{Origin, Source, parse, read};
@@ -7,7 +7,7 @@ use super::good;
 const CENTER: &str = "[unit.u]\ntitle = \"U\"\nreasons = [\"break\"]\n[queue.q]\nunit = \"u\"\n[service.s]\nunit = \"u\"\nqueue = \"q\"\ntitle = \"S\"\n";
 
 #[test]
-fn what_the_first_release_may_go_without_needs_no_level() {
+fn keys_that_level_1_can_do_without_do_not_raise_the_level() {
     assert_eq!(beyond_first(&good(CENTER)), None);
     let again = format!("{CENTER}texts = {{ again = \"Hello again\" }}\n");
     assert_eq!(beyond_first(&good(&again)), None);
@@ -21,11 +21,12 @@ fn a_configuration_comes_back_as_it_was_applied() {
 }
 
 #[test]
-fn whoever_does_not_understand_the_level_refuses_the_configuration() {
+fn a_configuration_of_an_unknown_level_is_rejected() {
     let (text, level) = applied(&stored(CENTER, &good(CENTER), NEWEST + 1));
     assert_eq!(level, 1);
-    let refused = parse(&[Source { name: "configuration", text: &text }]).expect_err("it is no key");
-    assert!(refused[0].to_string().contains("needs-a-later-release-of-holdfast"), "{refused:?}");
+    let errors =
+        parse(&[Source { name: "configuration", text: &text }]).expect_err("the marker is an unknown key");
+    assert!(errors[0].to_string().contains("needs-a-later-release-of-holdfast"), "{errors:?}");
 }
 
 #[test]

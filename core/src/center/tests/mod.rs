@@ -1,5 +1,6 @@
-//! Tests of the configuration: text in, the value or the mistakes out.
+//! Tests of the configuration: text in, the value or the errors out.
 
+mod catalog;
 mod example;
 mod flow;
 mod integrations;
@@ -7,16 +8,16 @@ mod level;
 mod level1_compat;
 mod mistakes;
 mod opening;
-mod people;
 mod round_trip;
 mod secrets;
 mod snapshots;
+mod spellings;
 
 use super::{Center, Source, parse};
 
-/// The mistakes of one file, a line each.
+/// The errors of one file, one per line.
 fn mistakes(text: &str) -> String {
-    let found = parse(&[Source { name: "c.toml", text }]).expect_err("these are mistakes");
+    let found = parse(&[Source { name: "c.toml", text }]).expect_err("the text is invalid");
     found.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
 

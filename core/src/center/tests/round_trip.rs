@@ -1,10 +1,14 @@
-//! What is exported parses to the same configuration, and differences are told in words.
+//! An export parses to the same configuration, and a diff reports every change.
+
+#![expect(clippy::needless_update, reason = "a new key must not break this test")]
 
 use proptest::prelude::*;
 
 use super::super::*;
 use super::good;
+use crate::masking::Pattern;
 use crate::text::normalize::lines;
+use crate::types::AgentId;
 
 fn name() -> impl Strategy<Value = String> {
     "[a-z0-9-]{1,8}"
@@ -34,6 +38,7 @@ fn hours() -> impl Strategy<Value = Hours> {
             zone: zone.into(),
             open: open.into_iter().collect(),
             closed: vec!["2026-12-25".into()],
+            ..Hours::default()
         })
 }
 
@@ -47,6 +52,7 @@ fn timers() -> impl Strategy<Value = Timers> {
         idle_close_after: two,
         wrap_up_max: three,
         post_max: three + four,
+        ..Timers::default()
     })
 }
 
@@ -60,8 +66,11 @@ fn texts() -> impl Strategy<Value = Texts> {
 }
 
 fn rate() -> impl Strategy<Value = Rate> {
-    (0..=1_000_000_u32, 0..=1_000_000_u32)
-        .prop_map(|(events_per_second, burst)| Rate { events_per_second, burst })
+    (0..=1_000_000_u32, 0..=1_000_000_u32).prop_map(|(events_per_second, burst)| Rate {
+        events_per_second,
+        burst,
+        ..Rate::default()
+    })
 }
 
 /// What a service is made of, apart from what it refers to.
@@ -70,7 +79,12 @@ type Parts = (Option<String>, Vec<String>, bool, (Timers, Rate), Texts, Option<S
 fn unit() -> impl Strategy<Value = Unit> {
     let reasons = prop::sample::subsequence(vec!["break".to_owned(), "lunch \"long\"".to_owned()], 0..=2);
     let monitoring = prop::sample::select(vec![Monitoring::Silent, Monitoring::Shown]);
-    (text(), reasons, monitoring).prop_map(|(title, reasons, monitoring)| Unit { title, reasons, monitoring })
+    (text(), reasons, monitoring).prop_map(|(title, reasons, monitoring)| Unit {
+        title,
+        reasons,
+        monitoring,
+        ..Unit::default()
+    })
 }
 
 fn field() -> impl Strategy<Value = FormField> {
@@ -80,7 +94,7 @@ fn field() -> impl Strategy<Value = FormField> {
     let kind = prop::sample::select(FIELD_KINDS.to_vec());
     (label, kind, any::<bool>(), text()).prop_map(|(label, (name, kind), required, choice)| {
         let choices = if kind == FieldKind::Choice { vec![choice] } else { Vec::new() };
-        FormField { name: name.into(), label, kind, required, choices }
+        FormField { name: name.into(), label, kind, required, choices, ..FormField::default() }
     })
 }
 
@@ -98,6 +112,7 @@ fn way() -> impl Strategy<Value = SignIn> {
         roles,
         queues: Vec::new(),
         capacity,
+        ..Group::default()
     });
     let groups = prop::collection::btree_map(text(), group, 0..3);
     (text(), prop::option::of(text()), groups).prop_map(|(client, secret, group)| SignIn {
@@ -120,8 +135,11 @@ fn gms() -> impl Strategy<Value = Gms> {
 }
 
 fn upstream() -> impl Strategy<Value = Upstream> {
-    ("[a-z]{1,5}", 0..=100_u32)
-        .prop_map(|(host, share)| Upstream { url: format!("https://{host}.example/genesys"), share })
+    ("[a-z]{1,5}", 0..=100_u32).prop_map(|(host, share)| Upstream {
+        url: format!("https://{host}.example/genesys"),
+        share,
+        ..Upstream::default()
+    })
 }
 
 fn service() -> impl Strategy<Value = Parts> {
@@ -154,7 +172,7 @@ prop_compose! {
             group.units = vec![unit.clone()];
         }
         let queues = queues.into_iter().map(|(name, (unit, offer_timeout, limit, priority))| {
-            (name, Queue { title: title.clone(), unit, offer_timeout, limit, priority })
+            (name, Queue { title: title.clone(), unit, offer_timeout, limit, priority, ..Queue::default() })
         }).collect();
         let services = services.into_iter().map(|(name, (greeting, dispositions, anonymous, (timers, rate), texts, identity_key))| {
             let hours = hours.keys().next().cloned();
@@ -163,14 +181,14 @@ prop_compose! {
             let (title, fields) = (title.clone(), fields.clone());
             let masks = hides.then(|| vec!["iban".to_owned(), "own".to_owned()]);
             let files = anonymous.then(|| Files { count: rate.burst % 200, keep: Some(7_200_000), scan: Some(Scan::Try), ..Files::default() });
-            (name, Service { flow: None, title, fields, unit, queue, greeting: greeting.as_deref().map(Label::from), hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key: identity_key.map(Into::into), files, gms: upstream.clone() })
+            (name, Service { title, fields, unit, queue, greeting: greeting.as_deref().map(Label::from), hours, at_closing, dispositions, bot_masks: masks.clone(), masks, anonymous, timers, texts, rate, identity_key: identity_key.map(Into::into), files, gms: upstream.clone(), ..Service::default() })
         }).collect::<std::collections::BTreeMap<_, _>>();
         let gms = gms.map(|gms: Gms| Gms { later: services.keys().next().cloned(), ..gms });
         let agents = agents.into_iter().map(|(id, (nick, roles, capacity))| {
             let password = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdA$aGFzaA".to_owned();
-            (AgentId(id), Agent { nick, units: vec![unit.clone()], is_bot: roles == [StaffRole::Agent] && capacity % 2 == 0, roles, queues: vec![queue.clone()], capacity, password })
+            (AgentId(id), Agent { nick, units: vec![unit.clone()], is_bot: roles == [StaffRole::Agent] && capacity % 2 == 0, roles, queues: vec![queue.clone()], capacity, password, ..Agent::default() })
         }).collect();
-        let keys = keys.into_iter().map(|(name, (hash, roles))| (name, ApiKey { hash, roles, units: vec![unit.clone()] })).collect();
+        let keys = keys.into_iter().map(|(name, (hash, roles))| (name, ApiKey { hash, roles, units: vec![unit.clone()], ..ApiKey::default() })).collect();
         let own = Pattern { pattern: r"KD-\d+".into(), replace: (!keep && !live).then(|| "[number]".into()), keep, live: live && !keep };
         let masks = [("iban".to_owned(), Pattern { live, ..Pattern::default() }), ("own".to_owned(), own)];
         let masks = if hides && !services.is_empty() { masks.into() } else { std::collections::BTreeMap::new() };
@@ -191,13 +209,13 @@ proptest! {
     }
 
     #[test]
-    fn a_difference_is_told_exactly_when_there_is_one(one in center(), two in center()) {
+    fn a_diff_is_empty_only_for_equal_configurations(one in center(), two in center()) {
         prop_assert_eq!(diff(&one, &two).is_empty(), one == two);
     }
 }
 
 #[test]
-fn differences_in_words_and_no_secret_among_them() {
+fn a_diff_shows_values_but_no_secrets() {
     let old = good(
         "[unit.shop]\ntitle = \"Shop\"\n[queue.web]\nunit = \"shop\"\nlimit = 5\n[agent.ann]\nnick = \"Ann\"\nunits = [\"shop\"]\n\
          roles = [\"agent\"]\npassword_hash = \"$argon2id$v=19$m=1$c2FsdA$b25l\"\n",
@@ -206,9 +224,9 @@ fn differences_in_words_and_no_secret_among_them() {
         "[unit.shop]\ntitle = \"Shop\"\n[queue.mail]\nunit = \"shop\"\n[queue.web]\nunit = \"shop\"\nlimit = 6\n[agent.ann]\n\
          nick = \"Ann\"\nunits = [\"shop\"]\nroles = [\"agent\", \"admin\"]\npassword_hash = \"$argon2id$v=19$m=1$c2FsdA$dHdv\"\n",
     );
-    let told = |old, new| diff(old, new).iter().map(ToString::to_string).collect::<Vec<_>>();
+    let changes = |old, new| diff(old, new).iter().map(ToString::to_string).collect::<Vec<_>>();
     assert_eq!(
-        told(&old, &new),
+        changes(&old, &new),
         [
             "+ queue.mail",
             "~ queue.web.limit: 5 -> 6",
@@ -216,7 +234,7 @@ fn differences_in_words_and_no_secret_among_them() {
             "~ agent.ann.password_hash: changed (not shown)",
         ]
     );
-    assert_eq!(told(&new, &old)[0], "- queue.mail");
+    assert_eq!(changes(&new, &old)[0], "- queue.mail");
 }
 
 #[test]

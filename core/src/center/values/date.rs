@@ -1,4 +1,4 @@
-//! Dates: `2026-12-25`, and what people and spreadsheets make of it. One that may be two days is none.
+//! Dates: `2026-12-25`, and other common spellings. An ambiguous date is rejected.
 
 use jiff::civil::Date;
 
@@ -17,20 +17,20 @@ const MONTHS: [&str; 12] = [
     "december",
 ];
 
-/// The date in its plain form, `2026-12-25`.
+/// The date in canonical form, `2026-12-25`.
 ///
 /// # Errors
-/// Why it is none, and what to write.
-pub(in crate::center) fn read_date(text: &str) -> Result<String, String> {
+/// Why it is invalid, and what to write.
+pub fn read_date(text: &str) -> Result<String, String> {
     let text = text.trim();
-    // A time of the day, as a TOML date or a spreadsheet may have one, is no part of the date.
+    // Ignore a time of day, which a TOML date or a spreadsheet may add.
     let day = text.split_once(['T', 't']).filter(|(day, _)| day.len() == 10).map_or(text, |(day, _)| day);
     let parts: Vec<&str> =
         day.split(|c: char| !c.is_alphanumeric()).filter(|part| !part.is_empty()).collect();
     let dates = match parts[..] {
         [year, month, day] if year.len() == 4 => vec![date(year, month, day)],
         [one, two, year] if one.starts_with(|c: char| c.is_alphabetic()) => vec![date(year, one, two)],
-        // With dots the day stands first everywhere, and so it does before a month's name.
+        // The day comes first with dots, and before the name of a month.
         [day, month, year] if text.contains('.') || month.starts_with(|c: char| c.is_alphabetic()) => {
             vec![date(year, month, day)]
         }
@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_date_is_read_as_people_write_it() {
+    fn common_spellings_are_accepted() {
         for text in [
             "2027-05-17",
             "2027/5/17",
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn what_may_be_two_dates_or_none_says_what_to_write() {
+    fn ambiguous_and_invalid_dates_get_a_suggestion() {
         assert_eq!(
             read_date("03/04/2027").unwrap_err(),
             "\"03/04/2027\" is ambiguous: write 2027-04-03 or 2027-03-04"

@@ -1,11 +1,11 @@
-//! Durations: `30s`, `5 min`, `1h30m`, `1.5 hours`. A bare number is none, for nobody remembers its unit.
+//! Durations: `30s`, `5 min`, `1h30m`, `1.5 hours`. A number without a unit is invalid.
 
 use jiff::{Span, SpanRelativeTo, Unit};
 
-/// Larger first.
+/// Largest first.
 const UNITS: [(&str, u64); 5] = [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1_000), ("ms", 1)];
 
-/// Milliseconds of a duration as people write it.
+/// Parses a duration to milliseconds.
 #[must_use]
 pub fn read_duration(text: &str) -> Option<u64> {
     let span: Span = text.trim().to_lowercase().parse().ok()?;
@@ -14,8 +14,8 @@ pub fn read_duration(text: &str) -> Option<u64> {
     whole.then_some(millis as u64)
 }
 
-/// Whether releases that know one form only read it.
-pub(in crate::center) fn is_plain(text: &str) -> bool {
+/// Whether the first release reads this spelling.
+pub fn is_canonical_duration(text: &str) -> bool {
     let mut rest = text;
     while !rest.is_empty() {
         let number = rest.trim_start_matches(|c: char| c.is_ascii_digit());
@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_duration_is_read_as_people_write_it() {
+    fn common_spellings_are_accepted() {
         for (text, millis) in [
             ("45s", 45_000),
             ("45 s", 45_000),
@@ -65,11 +65,11 @@ mod tests {
     }
 
     #[test]
-    fn the_plain_form_is_known() {
-        for (text, plain) in
+    fn the_canonical_form_is_recognized() {
+        for (text, canonical) in
             [("90s", true), ("1h30m", true), ("5 m", false), ("5min", false), ("1.5h", false), ("", false)]
         {
-            assert_eq!(is_plain(text), plain, "{text}");
+            assert_eq!(is_canonical_duration(text), canonical, "{text}");
         }
     }
 }

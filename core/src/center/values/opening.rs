@@ -1,5 +1,5 @@
-//! Opening hours: `mon-fri 09:00-17:30`, and the many ways in which people write that. Where a time may be in the morning or in the
-//! afternoon, nobody guesses.
+//! Opening hours: `mon-fri 09:00-17:30`, and other common spellings. A time that could be in the morning or
+//! in the afternoon is rejected.
 
 /// Monday is day 1.
 const DAYS: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
@@ -7,17 +7,17 @@ const DAYS: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "friday",
 /// Minutes of a day.
 const DAY: u16 = 1_440;
 
-/// The same times on one day or on several that follow each other. What ends before it begins ends on the next day.
+/// The same times on consecutive days. A range that ends before it starts ends on the next day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::center) struct Range {
+pub struct Range {
     days: (u8, u8),
     from: u16,
     to: u16,
 }
 
 impl Range {
-    /// As one entry for each day: day, minutes from and to.
-    pub(in crate::center) fn open(self) -> Vec<(u8, u16, u16)> {
+    /// One entry for each day: the day, and the start and end in minutes.
+    pub fn open(self) -> Vec<(u8, u16, u16)> {
         let mut open = Vec::new();
         let (mut day, last) = self.days;
         loop {
@@ -36,7 +36,7 @@ impl Range {
 }
 
 impl std::fmt::Display for Range {
-    /// The plain form, which every release reads.
+    /// The canonical form.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         let (first, last) = self.days;
         f.write_str(short(first))?;
@@ -47,7 +47,7 @@ impl std::fmt::Display for Range {
     }
 }
 
-pub(in crate::center) fn write_open((day, from, to): (u8, u16, u16)) -> String {
+pub fn write_open((day, from, to): (u8, u16, u16)) -> String {
     Range { days: (day, day), from, to }.to_string()
 }
 
@@ -63,9 +63,9 @@ fn clock(minute: u16) -> String {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Time {
     minute: u16,
-    /// `am` or `pm` stands with it.
+    /// It has `am` or `pm`.
     half: bool,
-    /// It has two digits for the hour, as those have who count to 24.
+    /// The hour has two digits, which suggests the 24-hour clock.
     whole: bool,
 }
 
@@ -82,7 +82,7 @@ enum Token {
 ///
 /// # Errors
 /// What is not understood, and what to write.
-pub(in crate::center) fn read_open(text: &str) -> Result<Vec<Range>, String> {
+pub fn read_open(text: &str) -> Result<Vec<Range>, String> {
     if text.trim() == "24/7" {
         return Ok(vec![Range { days: (1, 7), from: 0, to: DAY }]);
     }
@@ -221,11 +221,11 @@ fn times(rest: &mut &[Token]) -> Result<Vec<(u16, u16)>, String> {
 
 fn between(from: Time, to: Time) -> Result<(u16, u16), String> {
     let noon = DAY / 2;
-    // Nobody closes for the last minute of a day, nor before a day begins.
+    // Both 23:59 and 00:00 mean the end of the day.
     let end = if to.minute == 0 || to.minute == DAY - 1 { DAY } else { to.minute };
     let begin = from.minute % DAY;
     let doubtful = |time: Time| !time.half && time.minute < noon;
-    // `9-5` is rather an office than a night; `1-5pm` begins after lunch, or does it?
+    // `9-5` probably ends at 17:00, and `1-5pm` probably starts at 13:00.
     let afternoon = doubtful(to) && end <= begin && begin < noon && !(from.whole && to.whole);
     let later = doubtful(from) && to.half && end > begin + noon;
     if afternoon || later {
@@ -246,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn hours_are_read_as_people_write_them() {
+    fn common_spellings_are_accepted() {
         for (text, hours) in [
             ("tue-thu 09:15-18:45", "tue-thu 09:15-18:45"),
             ("Tue-Thu 9:15-18:45", "tue-thu 09:15-18:45"),
@@ -278,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_unclear_says_what_to_write() {
+    fn ambiguous_and_invalid_hours_are_explained() {
         for (text, why) in [
             ("mon 8-5", "may mean 05:00 or 17:00: use the 24-hour clock"),
             ("mon 9am-5", "may mean 05:00 or 17:00: use the 24-hour clock"),

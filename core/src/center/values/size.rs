@@ -1,10 +1,10 @@
-//! Sizes: `10MiB`, `256 mb`, `1.5 GB`. A bare number is none, for nobody remembers its unit.
+//! Sizes: `10MiB`, `256 mb`, `1.5 GB`. A number without a unit is invalid.
 
-/// Larger first. `MB` is taken for `MiB`, as databases do: for a bound the larger one is the safe one.
+/// Largest first. `MB` means `MiB`, as in many databases.
 const UNITS: [(&str, u64); 5] =
     [("TiB", 1 << 40), ("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10), ("B", 1)];
 
-/// Bytes of a size as people write it.
+/// Parses a size to bytes.
 #[must_use]
 pub fn read_size(text: &str) -> Option<u64> {
     let text = text.trim().to_lowercase().replace(',', ".");

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use toml::de::Error;
 
-use super::read_date;
+use super::date::read_date;
 use crate::limits;
 use crate::text::lookalike::Lookalike;
 
@@ -64,7 +64,7 @@ impl Spot<'_> {
         within.map(|(column, found)| format!("column {column}: {found}"))
     }
 
-    /// A key or table that is there already.
+    /// A duplicate key or table.
     fn twice(&self, text: &str, message: &str) -> Option<String> {
         if !message.contains("duplicate") {
             return None;
@@ -87,7 +87,7 @@ impl Spot<'_> {
         (message.contains("escape") && self.line.contains('\\')).then(|| told.to_owned())
     }
 
-    /// What people write for a value without knowing of quotes.
+    /// A value without quotes, or a line that is not TOML at all.
     fn value(&self) -> Option<String> {
         if self.line.trim_start().starts_with("```") {
             return Some("``` is a Markdown code fence: delete the line".to_owned());
@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_is_told_by_what_was_written() {
+    fn common_syntax_errors_are_explained() {
         told("[a]\nb = „c“\n", 2, "column 5: „ (U+201E) is a typographic quotation mark: write \"");
         told("[a]\nb = \"c”\n", 2, "column 7: ” (U+201D) is a typographic quotation mark: write \"");
         told("[a]\nb\u{a0}= 1\n", 2, "column 2: (U+00A0) is a no-break space: write a plain space");

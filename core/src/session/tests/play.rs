@@ -74,8 +74,7 @@ pub fn center(service: &Service, queue: &Queue) -> Center {
             roles: vec![role],
             queues: queues.into_iter().map(str::to_owned).collect(),
             capacity: 3,
-            password: String::new(),
-            is_bot: false,
+            ..center::Agent::default()
         };
         center.agents.insert(AgentId(name.into()), agent);
     }

@@ -96,10 +96,10 @@ fn timers() -> impl Strategy<Value = Timers> {
         leave_after: b,
         longest_wait: c,
         idle_alert_after: d,
-        idle_alert2_after: None,
         idle_close_after: e,
         wrap_up_max: f,
         post_max: g,
+        ..Timers::default()
     });
     prop_oneof![Just(Timers::default()), odd]
 }

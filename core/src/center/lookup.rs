@@ -1,0 +1,83 @@
+//! Queries that span several sections.
+
+use std::collections::BTreeMap;
+
+use super::sections::Center;
+use super::sections::service::Service;
+use super::sections::staff::agent::Agent;
+use super::sections::staff::roles::StaffRole;
+use super::sections::staff::sign_in::{Passwords, Person};
+use crate::masking::{self, Masks};
+use crate::text::normalize::fold;
+use crate::types::AgentId;
+
+/// The default of a service's `bot_masks`.
+const BOT_MASKS: [&str; 2] = ["email", "phone"];
+
+/// Finds a name that a user typed: exactly, or else ignoring case and surrounding whitespace.
+pub fn meant<'a, T>(all: &'a BTreeMap<String, T>, typed: &str) -> Option<(&'a String, &'a T)> {
+    all.get_key_value(typed).or_else(|| all.get_key_value(&fold(typed)))
+}
+
+impl Center {
+    /// Finds an agent by a name that a user typed, as [`meant`] does.
+    #[must_use]
+    pub fn agent(&self, typed: &str) -> Option<(&AgentId, &Agent)> {
+        let exactly = self.agents.get_key_value(&AgentId(typed.to_owned()));
+        exactly.or_else(|| self.agents.get_key_value(&AgentId(fold(typed))))
+    }
+
+    /// Adds the agents who are known only through single sign-on. An `[agent.NAME]` table takes precedence.
+    #[must_use]
+    pub fn with_people(&self, people: &BTreeMap<AgentId, Person>) -> Self {
+        let mut center = self.clone();
+        for (name, person) in people {
+            if !center.agents.contains_key(name)
+                && let Some(agent) = person.agent(self)
+            {
+                center.agents.insert(name.clone(), agent);
+            }
+        }
+        center
+    }
+
+    /// Whether this agent may sign in with a password.
+    #[must_use]
+    pub fn takes_password(&self, agent: &Agent) -> bool {
+        let only_admins = self.sign_in.values().any(|provider| provider.passwords == Passwords::Admins);
+        !agent.password.is_empty()
+            && (!only_admins || agent.is_bot || agent.roles.contains(&StaffRole::Admin))
+    }
+
+    /// The masks that a service applies before storage.
+    #[must_use]
+    pub fn masks_of(&self, service: &Service) -> Masks {
+        Masks::new(names(service.masks.as_deref(), &masking::DEFAULT), |name| self.masks.get(name))
+    }
+
+    /// The additional masks for what a service sends to bots.
+    #[must_use]
+    pub fn bot_masks_of(&self, service: &Service) -> Masks {
+        Masks::new(names(service.bot_masks.as_deref(), &BOT_MASKS), |name| self.masks.get(name))
+    }
+
+    /// Whether any service uses this mask.
+    pub(super) fn uses_mask(&self, name: &str) -> bool {
+        self.services.values().any(|service| {
+            names(service.masks.as_deref(), &masking::DEFAULT).contains(&name)
+                || names(service.bot_masks.as_deref(), &[]).contains(&name)
+        })
+    }
+}
+
+fn names<'a>(configured: Option<&'a [String]>, default: &[&'a str]) -> Vec<&'a str> {
+    configured.map_or_else(|| default.to_vec(), |names| names.iter().map(String::as_str).collect())
+}
+
+impl Person {
+    /// The agent that this person's groups amount to; `None` if none of them is configured.
+    #[must_use]
+    pub fn agent(&self, center: &Center) -> Option<Agent> {
+        center.sign_in.get(&self.way)?.agent(self)
+    }
+}

@@ -1,0 +1,49 @@
+//! What reading yields besides the values, across all files of a configuration.
+
+use std::collections::BTreeMap;
+
+use super::problem::{Origin, Problem, SourceLocation};
+use super::references::References;
+use crate::center::templates::Budget;
+
+pub struct Findings {
+    pub origin: Origin,
+    pub errors: Vec<Problem>,
+    pub warnings: Vec<Problem>,
+    /// The first key that a level-2 release would reject or misread.
+    pub level_3_key: Option<String>,
+    pub references: References,
+    /// The location of every step, by flow.
+    pub steps: BTreeMap<String, Vec<SourceLocation>>,
+    /// Bounds the trial runs of all templates in the current file.
+    pub template_budget: Budget,
+    /// Canonical forms of values in the current file: start offset to end offset and text.
+    pub(super) replacements: BTreeMap<usize, (usize, String)>,
+}
+
+impl Findings {
+    pub fn new(origin: Origin) -> Self {
+        Self {
+            origin,
+            errors: Vec::new(),
+            warnings: Vec::new(),
+            level_3_key: None,
+            references: References::default(),
+            steps: BTreeMap::new(),
+            template_budget: Budget::default(),
+            replacements: BTreeMap::new(),
+        }
+    }
+
+    /// Ends the current file, and returns its text with all values in canonical form.
+    pub fn finish_file(&mut self, text: &str) -> String {
+        self.template_budget = Budget::default();
+        let (mut canonical, mut copied) = (String::with_capacity(text.len()), 0);
+        for (start, (end, value)) in std::mem::take(&mut self.replacements) {
+            canonical.push_str(text.get(copied..start).unwrap_or_default());
+            canonical.push_str(&value);
+            copied = end;
+        }
+        canonical + text.get(copied..).unwrap_or_default()
+    }
+}

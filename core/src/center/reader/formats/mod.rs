@@ -1,0 +1,13 @@
+//! The formats that keys choose from. A format that only one key needs is defined beside that key.
+
+mod collections;
+mod numbers;
+mod secrets;
+mod tables;
+mod texts;
+
+pub use collections::{List, Map, NonEmpty, or_default, sorted};
+pub use numbers::{Duration, Flag, HOUR, Integer, MINUTE, OrWord, SECOND, Size};
+pub use secrets::{secret, trimmed};
+pub use tables::{Items, named, nested, read_items, read_named};
+pub use texts::{Choice, Codes, Localized, Reference, Scalar, TITLE, Text, Translatable, Verbatim};

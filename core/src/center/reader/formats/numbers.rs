@@ -1,0 +1,150 @@
+//! Booleans, integers, durations and sizes.
+
+use std::ops::RangeInclusive;
+
+use toml::de::DeValue;
+
+use crate::center::reader::format::Format;
+use crate::center::reader::input::Input;
+use crate::center::reader::shape::Shape;
+use crate::center::reader::written::{Written, string};
+use crate::center::values::{is_canonical_duration, read_duration, read_size, write_duration, write_size};
+use crate::text::normalize::fold;
+
+pub const SECOND: u64 = 1_000;
+pub const MINUTE: u64 = 60 * SECOND;
+pub const HOUR: u64 = 60 * MINUTE;
+
+/// A Boolean, or a word such as `"yes"`.
+pub struct Flag;
+
+impl Format for Flag {
+    type Value = bool;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<bool> {
+        let flag = match input.value.as_str().map(fold).as_deref() {
+            Some("true" | "yes") => true,
+            Some("false" | "no") => false,
+            _ => return input.value.as_bool().or_else(|| input.expected("true or false")),
+        };
+        input.replace_with(flag.to_string());
+        Some(flag)
+    }
+
+    fn write(&self, value: &bool) -> Written {
+        Written::plain(value)
+    }
+
+    fn shape(&self) -> Shape {
+        Shape::Flag
+    }
+}
+
+/// An integer, with or without quotes.
+pub struct Integer<T>(pub RangeInclusive<T>);
+
+impl<T: Copy + Into<i64>> Integer<T> {
+    fn range(&self) -> RangeInclusive<i64> {
+        (*self.0.start()).into()..=(*self.0.end()).into()
+    }
+}
+
+impl<T: Copy + Into<i64> + TryFrom<i64>> Format for Integer<T> {
+    type Value = T;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<T> {
+        let number = match input.value {
+            DeValue::Integer(number) => i64::from_str_radix(number.as_str(), number.radix()).ok(),
+            DeValue::String(text) => text.trim().parse().ok(),
+            _ => None,
+        };
+        let Some(number) = number.filter(|number| self.range().contains(number)) else {
+            let (from, to) = self.range().into_inner();
+            return input.invalid(format!("must be an integer from {from} to {to}, not {}", input.excerpt()));
+        };
+        if input.value.is_str() {
+            input.replace_with(number.to_string());
+        }
+        T::try_from(number).ok()
+    }
+
+    fn write(&self, value: &T) -> Written {
+        Written::plain(Into::<i64>::into(*value))
+    }
+
+    fn shape(&self) -> Shape {
+        Shape::Integer(self.range())
+    }
+}
+
+/// A duration, as milliseconds.
+pub struct Duration(pub RangeInclusive<u64>);
+
+impl Format for Duration {
+    type Value = u64;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<u64> {
+        let text = input.value.as_str().unwrap_or_default();
+        let Some(millis) = read_duration(text).filter(|millis| self.0.contains(millis)) else {
+            let (from, to, found) =
+                (write_duration(*self.0.start()), write_duration(*self.0.end()), input.excerpt());
+            let examples = "\"30s\", \"5m\", \"24h\" or \"1h30m\"";
+            return input
+                .invalid(format!("must be a duration from {from} to {to}, such as {examples}, not {found}"));
+        };
+        if !is_canonical_duration(text) {
+            input.replace_with(string(&write_duration(millis)));
+        }
+        Some(millis)
+    }
+
+    fn write(&self, millis: &u64) -> Written {
+        Written::text(&write_duration(*millis))
+    }
+
+    fn shape(&self) -> Shape {
+        Shape::Duration(self.0.clone())
+    }
+}
+
+/// A size, as bytes.
+pub struct Size(pub RangeInclusive<u64>);
+
+impl Format for Size {
+    type Value = u64;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<u64> {
+        input.value.as_str().and_then(read_size).filter(|bytes| self.0.contains(bytes)).or_else(|| {
+            let (from, to, found) = (write_size(*self.0.start()), write_size(*self.0.end()), input.excerpt());
+            input.invalid(format!("must be a size from {from} to {to}, such as \"10MiB\", not {found}"))
+        })
+    }
+
+    fn write(&self, bytes: &u64) -> Written {
+        Written::text(&write_size(*bytes))
+    }
+
+    fn shape(&self) -> Shape {
+        Shape::Size(self.0.clone())
+    }
+}
+
+/// A duration, or a word such as `"off"` that stands for a special value.
+pub struct OrWord(pub Duration, pub &'static str, pub u64);
+
+impl Format for OrWord {
+    type Value = u64;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<u64> {
+        let is_word = input.value.as_str().is_some_and(|text| text.trim().eq_ignore_ascii_case(self.1));
+        if is_word { Some(self.2) } else { self.0.read(input) }
+    }
+
+    fn write(&self, value: &u64) -> Written {
+        if *value == self.2 { Written::text(self.1) } else { self.0.write(value) }
+    }
+
+    fn shape(&self) -> Shape {
+        Shape::OrWord(Box::new(self.0.shape()), self.1)
+    }
+}

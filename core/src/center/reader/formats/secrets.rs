@@ -1,0 +1,81 @@
+//! Secrets: a literal value, or a `file:NAME` reference.
+
+use super::texts::Text;
+use crate::center::reader::format::{Format, SecretVisitor};
+use crate::center::reader::input::Input;
+use crate::center::reader::shape::Shape;
+use crate::center::reader::written::Written;
+use crate::center::values::{Check, REFERENCE, Secret, is_secret_file_name};
+
+/// A secret of at most `limit` bytes. `check` applies to a literal value and to the content of a file.
+pub fn secret(limit: usize, check: Check) -> SecretText {
+    SecretText { limit, check, warn_if: |_| true, hide_if: |_| true }
+}
+
+/// Removes surrounding whitespace, as an argument of [`Format::then`].
+pub fn trimmed(secret: Secret, _: &mut Input<'_>) -> Option<Secret> {
+    Some(secret.trimmed())
+}
+
+pub struct SecretText {
+    limit: usize,
+    check: Check,
+    warn_if: fn(&str) -> bool,
+    hide_if: fn(&str) -> bool,
+}
+
+impl SecretText {
+    /// Warns about a literal value only if it is confidential. A URL, for example, may not be.
+    pub const fn warn_if(self, warn_if: fn(&str) -> bool) -> Self {
+        Self { warn_if, ..self }
+    }
+
+    /// Hides only some literal values in a diff. A reference is always shown.
+    pub const fn hide_if(self, hide_if: fn(&str) -> bool) -> Self {
+        Self { hide_if, ..self }
+    }
+}
+
+impl Format for SecretText {
+    type Value = Secret;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<Secret> {
+        let text = Text(self.limit).read(input)?;
+        if let Some(name) = text.strip_prefix(REFERENCE) {
+            if is_secret_file_name(name) {
+                input.require_level_3();
+                return Some(Secret::reference(name, self.check));
+            }
+            input.reject_if_new(
+                "must be `file:NAME`, where NAME is a file in secrets.directory: letters, digits, `-`, `_` and \
+                 `.`, without a path and without a leading dot",
+            );
+        } else if text.split_once(':').is_some_and(|(scheme, _)| scheme.trim().eq_ignore_ascii_case("file")) {
+            // A mistyped reference must not become a literal secret, which would be easy to guess.
+            input.reject_if_new("looks like a reference: write `file:NAME`, in lowercase and without spaces");
+        } else if let Err(expected) = (self.check)(&text) {
+            input.reject_if_new(expected);
+        } else if (self.warn_if)(&text) {
+            input.warn(
+                "this secret is stored and exported in plain text; put it in a file in secrets.directory and \
+                 write \"file:NAME\"",
+            );
+        }
+        Some(text.into())
+    }
+
+    fn write(&self, secret: &Secret) -> Written {
+        match secret.file() {
+            Some(name) => Written::text(&format!("{REFERENCE}{name}")),
+            None => Written::text(secret).hide_if((self.hide_if)(secret)),
+        }
+    }
+
+    fn shape(&self) -> Shape {
+        Shape::Secret(self.limit)
+    }
+
+    fn visit_secrets(&self, secret: &mut Secret, visitor: &mut SecretVisitor<'_>) -> bool {
+        (visitor.visit)(&visitor.path, secret)
+    }
+}

@@ -1,0 +1,81 @@
+//! One table of a file. Its section takes the keys that it declares, and any other key is an error.
+
+use std::fmt::Display;
+
+use toml::de::DeTable;
+
+use super::input::{Input, Position, join};
+use super::level2::is_level_2_key;
+use crate::text::lookalike::Lookalike;
+use crate::text::normalize::hint;
+
+pub struct Table<'a> {
+    /// The table as a whole.
+    pub input: Input<'a>,
+    /// The selected variant, if the section has variants.
+    pub variant: &'static str,
+    entries: &'a DeTable<'a>,
+    /// The path without names, such as `service.timers`.
+    scope: String,
+    pub(super) allowed: Vec<&'static str>,
+}
+
+impl Table<'_> {
+    /// Reads a table with `read`, then reports its unknown keys. `expected` describes it in a type error.
+    pub fn read<T>(
+        input: &mut Input<'_>,
+        expected: impl Display,
+        read: impl FnOnce(&mut Table<'_>) -> T,
+    ) -> Option<T> {
+        let entries = input.value.as_table().or_else(|| input.expected(expected))?;
+        let scope = join(input.scope, input.key);
+        let mut table = Table { input: input.reborrow(), variant: "", entries, scope, allowed: Vec::new() };
+        let value = read(&mut table);
+        table.report_unknown_keys();
+        Some(value)
+    }
+
+    pub fn has(&self, key: &str) -> bool {
+        self.entries.contains_key(key)
+    }
+
+    /// Where to report a problem with a key: at its value, or at the table if it is absent.
+    pub fn at(&mut self, key: &'static str) -> Input<'_> {
+        let (value, span) = match self.entries.get(key) {
+            Some(value) => (value.get_ref(), value.span()),
+            None => (self.input.value, self.input.span.clone()),
+        };
+        let mut input = self.input.child(key, value, span);
+        (input.key, input.scope, input.position) = (key, &self.scope, Position::Key);
+        input
+    }
+
+    /// Allows a key, and returns its value if it is present.
+    pub(super) fn take(&mut self, key: &'static str) -> Option<Input<'_>> {
+        self.allowed.push(key);
+        if !self.has(key) {
+            return None;
+        }
+        let is_new = !is_level_2_key(&self.scope, self.variant, key);
+        let mut input = self.at(key);
+        if is_new {
+            input.require_level_3();
+        }
+        Some(input)
+    }
+
+    fn report_unknown_keys(mut self) {
+        self.allowed.sort_unstable();
+        for (key, value) in
+            self.entries.iter().filter(|(key, _)| !self.allowed.contains(&key.get_ref().as_ref()))
+        {
+            let hint = match Lookalike::within(key.get_ref()) {
+                Some(lookalike) => format!("; {lookalike}."),
+                None => hint(key.get_ref(), self.allowed.iter().copied()),
+            };
+            let stop = if hint.is_empty() { "." } else { "" };
+            let message = format!("unknown key{hint}{stop} Allowed: {}", self.allowed.join(", "));
+            self.input.child(key.get_ref(), value.get_ref(), key.span()).error(message);
+        }
+    }
+}

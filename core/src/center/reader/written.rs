@@ -1,0 +1,95 @@
+//! Values as `export` writes them and `diff` compares them.
+
+use std::fmt::Write as _;
+
+/// A value on one line.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct Toml {
+    pub text: String,
+    /// A diff must not show it.
+    pub hidden: bool,
+}
+
+/// All keys of a section in declaration order, with `None` for those that are not exported.
+pub type Keys = Vec<(&'static str, Option<Written>)>;
+
+pub enum Written {
+    Value(Toml),
+    Table(Keys),
+    /// Tables by name.
+    Tables(Vec<(String, Keys)>),
+}
+
+impl Written {
+    pub fn plain(value: impl ToString) -> Self {
+        Self::Value(Toml { text: value.to_string(), hidden: false })
+    }
+
+    pub fn text(value: &str) -> Self {
+        Self::plain(string(value))
+    }
+
+    pub fn hide_if(self, hide: bool) -> Self {
+        let Toml { text, hidden } = self.inline();
+        Self::Value(Toml { text, hidden: hidden || hide })
+    }
+
+    pub fn list(entries: impl IntoIterator<Item = Self>) -> Self {
+        Self::Value(join(entries.into_iter().map(Self::inline), "[", "]"))
+    }
+
+    pub fn map<K: AsRef<str>>(entries: impl IntoIterator<Item = (K, Self)>) -> Self {
+        let pairs = entries.into_iter().map(|(key, value)| {
+            let Toml { text, hidden } = value.inline();
+            Toml { text: format!("{} = {text}", quoted(key.as_ref())), hidden }
+        });
+        Self::Value(join(pairs, "{ ", " }"))
+    }
+
+    pub fn inline(self) -> Toml {
+        match self {
+            Self::Value(toml) => toml,
+            Self::Table(keys) => {
+                Self::map(keys.into_iter().filter_map(|(key, value)| Some((key, value?)))).inline()
+            }
+            Self::Tables(tables) => {
+                Self::map(tables.into_iter().map(|(name, keys)| (name, Self::Table(keys)))).inline()
+            }
+        }
+    }
+}
+
+fn join(parts: impl Iterator<Item = Toml>, open: &str, close: &str) -> Toml {
+    let mut all = Toml { text: open.to_owned(), hidden: false };
+    for (index, part) in parts.enumerate() {
+        all.text.extend([if index == 0 { "" } else { ", " }, &part.text]);
+        all.hidden |= part.hidden;
+    }
+    all.text.push_str(close);
+    all
+}
+
+/// A TOML string.
+pub fn string(text: &str) -> String {
+    toml::Value::String(text.to_owned()).to_string()
+}
+
+/// A TOML key. Unlike a string, it must stay on one line.
+pub fn quoted(name: &str) -> String {
+    let bare = name.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_') && !name.is_empty();
+    if bare {
+        return name.to_owned();
+    }
+    let mut key = String::from("\"");
+    for character in name.chars() {
+        match character {
+            '"' | '\\' => key.extend(['\\', character]),
+            _ if character.is_control() => {
+                let _ = write!(key, "\\u{:04X}", u32::from(character));
+            }
+            _ => key.push(character),
+        }
+    }
+    key.push('"');
+    key
+}

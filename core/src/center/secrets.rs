@@ -1,0 +1,46 @@
+//! Resolves the `file:NAME` references of a configuration. The caller reads the files.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::reader::{SecretVisitor, Section as _};
+use super::sections::Center;
+use super::values::{REFERENCE, Secret, SecretFiles};
+
+impl Center {
+    /// The names of all referenced files.
+    pub fn secret_files(&mut self) -> BTreeSet<String> {
+        let mut names = BTreeSet::new();
+        self.retain_secrets(|_, secret| {
+            names.extend(secret.file().map(str::to_owned));
+            true
+        });
+        names
+    }
+
+    /// Resolves all references and returns the error for each key that cannot be resolved. Whatever depends on
+    /// such a key is disabled.
+    pub fn resolve_secrets(&mut self, files: &SecretFiles) -> BTreeMap<String, String> {
+        let mut errors = BTreeMap::new();
+        self.retain_secrets(|key, secret| {
+            secret.resolve(files).map_err(|why| errors.insert(key.to_owned(), why)).is_ok()
+        });
+        errors
+    }
+
+    /// For a version stored below level 3: `file:NAME` was a literal value when it was applied, and remains
+    /// one.
+    pub fn treat_references_as_literals(&mut self) {
+        self.retain_secrets(|_, secret| {
+            if let Some(name) = secret.file() {
+                *secret = format!("{REFERENCE}{name}").into();
+            }
+            true
+        });
+    }
+
+    /// Visits every secret with its key. If `usable` returns false, the top-level table is removed, unless
+    /// the key's declaration says otherwise.
+    fn retain_secrets(&mut self, mut usable: impl FnMut(&str, &mut Secret) -> bool) {
+        self.visit_secrets(&mut SecretVisitor::new(&mut usable));
+    }
+}

@@ -1,0 +1,313 @@
+//! The actions of flow steps, and the keys of each. Durations are milliseconds.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::formats::{check_template, email_text, is_userdata_key, message, template};
+use crate::center::reader::formats::{
+    Choice, Duration, List, MINUTE, Map, Reference, SECOND, Scalar, TITLE, Text, Verbatim,
+};
+use crate::center::reader::{Format, Input, Requirement, Section, Shape, Table, Written};
+use crate::center::sections::service::timers::Timers;
+use crate::center::values::{Label, read_duration, write_duration};
+use crate::limits;
+use crate::text::normalize::fold;
+
+/// The key that selects each action, which is also the name of its variant.
+pub(super) const ACTIONS: [&str; 9] = ["say", "set", "ask", "queue", "bot", "call", "mail", "wait", "close"];
+const CHOICES_MAX: usize = 20;
+const TIMER: Duration = Duration(SECOND..=limits::CONFIG_DURATION_MAX);
+
+/// What a step does.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(select = select_action)]
+pub enum StepAction {
+    /// A step without an action only jumps to `next`.
+    Pass,
+    /// Sends a message, a link, or both.
+    Say(Say),
+    /// Sets userdata (`"system.tier" = "gold"`; an empty value removes the key), `disposition`, or this chat's
+    /// `idle_alert_after` and `idle_close_after`.
+    #[key(Assignments, required)]
+    Set(Set),
+    /// Asks the customer a question, and waits for the answer.
+    Ask(Ask),
+    /// Waits for an agent, and pauses while one is in the chat.
+    Queue(QueueStep),
+    /// Lets a bot talk with the customer.
+    #[key(Reference("bot"), required)]
+    Bot(String),
+    /// Calls a webhook, and waits for its response.
+    Call(Call),
+    /// Sends the transcript by email. It requires the `[mail]` table.
+    Mail(Mail),
+    /// Waits for a duration or, after the chat, for the end of the agent's `wrap-up`.
+    #[key(Wait, required, default = Pause::For(SECOND))]
+    Wait(Pause),
+    /// Sends this message and closes the chat.
+    #[key(message(), required)]
+    Close(Label),
+}
+
+impl StepAction {
+    /// Whether the step ends as soon as it starts.
+    #[must_use]
+    pub const fn is_instant(&self) -> bool {
+        matches!(self, Self::Pass | Self::Say(_) | Self::Set(_) | Self::Close(_))
+    }
+
+    pub(super) const fn can_time_out(&self) -> bool {
+        !self.is_instant() && !matches!(self, Self::Wait(_))
+    }
+}
+
+fn select_action(table: &mut Table<'_>) -> &'static str {
+    let mut present = ACTIONS.into_iter().filter(|action| match *action {
+        "say" => table.has("say") || table.has("url"),
+        // In a `queue` step, `bot` is an option.
+        "bot" => table.has("bot") && !table.has("queue"),
+        action => table.has(action),
+    });
+    let (action, other) = (present.next().unwrap_or("pass"), present.next());
+    if let Some(other) = other {
+        table.at(other).error(format!("cannot be combined with `{action}`: a step has one action"));
+    }
+    action
+}
+
+/// A `say` step.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Say {
+    /// The message, as a template.
+    #[key(message(), name = "say")]
+    pub text: Label,
+    /// Who sees it. `staff` hides it from the customer.
+    #[key(Choice(&[("all", false), ("staff", true)]), name = "to")]
+    pub to_staff: bool,
+    /// A link to share, as a template.
+    #[key(template())]
+    pub url: Option<String>,
+}
+
+/// A `set` step.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Set {
+    /// Templates by userdata key. An empty result removes the key.
+    pub data: BTreeMap<String, String>,
+    /// A template for the disposition.
+    pub disposition: Option<String>,
+    /// Overrides the service's timer for this chat.
+    pub idle_alert_after: Option<u64>,
+    /// Overrides the service's timer for this chat.
+    pub idle_close_after: Option<u64>,
+}
+
+/// An `ask` step.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
+pub struct Ask {
+    /// The question, as a template.
+    #[key(message(), name = "ask", required)]
+    pub text: Label,
+    /// Up to 20 answers, shown as buttons. Without them, any text is an answer.
+    #[key(List(Verbatim))]
+    pub choices: Vec<String>,
+    /// The userdata key that stores the answer, such as `customer.topic`.
+    #[key(Text(limits::DATA_KEY_BYTES).then(save_key))]
+    pub save: Option<String>,
+    /// The kind of answer, for a question without choices. By default `email` if the answer is saved or used as
+    /// an email address.
+    #[key(Choice(&[("text", Expect::Text), ("email", Expect::Email)]))]
+    pub expect: Option<Expect>,
+    /// Sent after an unrecognized answer, as a template. By default the question is repeated.
+    #[key(message())]
+    pub retry: Label,
+}
+
+/// The kind of answer to a question without choices.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Expect {
+    /// Any text.
+    Text,
+    /// A text that contains one email address.
+    Email,
+}
+
+impl Ask {
+    fn validate(&self, table: &mut Table<'_>) {
+        let distinct: BTreeSet<_> = self.choices.iter().map(|choice| fold(choice)).collect();
+        let is_valid =
+            |choice: &String| !choice.trim().is_empty() && choice.chars().count() <= limits::TITLE_MAX;
+        if self.choices.len() > distinct.len().min(CHOICES_MAX) || !self.choices.iter().all(is_valid) {
+            table.at("choices").error(format!("must be at most {CHOICES_MAX} distinct, non-empty strings"));
+        }
+        if self.expect.is_some() && !self.choices.is_empty() {
+            table.at("expect").error("cannot be combined with `choices`");
+        }
+    }
+}
+
+fn save_key(key: String, input: &mut Input<'_>) -> Option<String> {
+    if !is_userdata_key(&key) {
+        input.error(format!("must be a userdata key such as \"customer.email\", not \"{key}\""));
+    }
+    Some(key)
+}
+
+/// A `queue` step.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct QueueStep {
+    /// The queue to wait in.
+    #[key(Reference("queue"), required)]
+    pub queue: String,
+    /// Overrides the queue's priority: a number, or a template that yields one.
+    #[key(template())]
+    pub priority: Option<String>,
+    /// The agent who gets the first offer, as a template.
+    #[key(template())]
+    pub prefer: Option<String>,
+    /// A message that is sent at the start of the wait and then repeated, as a template.
+    #[key(message())]
+    pub announce: Label,
+    /// The interval between announcements.
+    #[key(Duration(10 * SECOND..=limits::CONFIG_DURATION_MAX), default = MINUTE, always)]
+    pub every: u64,
+    /// A bot that talks with the customer until an agent joins.
+    #[key(Reference("bot"))]
+    pub bot: Option<String>,
+}
+
+/// A `call` step.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Call {
+    /// The webhook to call.
+    #[key(Reference("webhook"), name = "call", required)]
+    pub to: String,
+    /// The values to send, as templates: `{ email = "{{ contact.email }}" }`.
+    #[key(Map(template()))]
+    pub send: BTreeMap<String, String>,
+    /// Userdata to take from the JSON response, each with its path there: `{ "system.tier" = "customer.tier" }`.
+    #[key(Map(Scalar(limits::TITLE_MAX).then(response_path)))]
+    pub keep: BTreeMap<String, String>,
+}
+
+fn response_path(path: String, input: &mut Input<'_>) -> Option<String> {
+    if !is_userdata_key(input.name) {
+        let example = "{ \"system.tier\" = \"customer.tier\" }";
+        input.error(format!("must map a userdata key to a path in the response, such as {example}"));
+    }
+    Some(path)
+}
+
+/// A `mail` step.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
+pub struct Mail {
+    /// The recipient, as a template such as `{{ contact.email }}`.
+    #[key(template(), name = "mail", required)]
+    pub to: String,
+    /// The subject, as a template.
+    #[key(email_text())]
+    pub subject: Label,
+    /// The text above the transcript, as a template.
+    #[key(email_text())]
+    pub text: Label,
+}
+
+impl Mail {
+    fn validate(&self, table: &mut Table<'_>) {
+        let message = "requires a [mail] table with `smtp` and `from`";
+        table.input.require(Requirement::Section { section: "mail", message });
+    }
+}
+
+/// What a `wait` step waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pause {
+    /// This many milliseconds.
+    For(u64),
+    /// The end of all agents' wrap-up.
+    WrapUp,
+}
+
+fn read_timer(text: &str) -> Option<u64> {
+    read_duration(text).filter(|millis| TIMER.0.contains(millis))
+}
+
+/// The format of `wait`.
+struct Wait;
+
+impl Format for Wait {
+    type Value = Pause;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<Pause> {
+        match TITLE.read(input)?.as_str() {
+            "wrap-up" => Some(Pause::WrapUp),
+            text => read_timer(text).map(Pause::For).or_else(|| {
+                input.invalid(format!(
+                    "must be a duration of at least 1s, such as \"30s\", or \"wrap-up\", not \"{text}\""
+                ))
+            }),
+        }
+    }
+
+    fn write(&self, pause: &Pause) -> Written {
+        match pause {
+            Pause::For(millis) => TIMER.write(millis),
+            Pause::WrapUp => Written::text("wrap-up"),
+        }
+    }
+
+    fn shape(&self) -> Shape {
+        Shape::OrWord(Box::new(TIMER.shape()), "wrap-up")
+    }
+}
+
+/// The format of `set`.
+struct Assignments;
+
+impl Format for Assignments {
+    type Value = Set;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<Set> {
+        let mut data = Map(Scalar(limits::SAID_MAX).then(assignment)).read(input)?;
+        let mut timer = |key| data.remove(key).and_then(|text| idle_timer(key, &text));
+        let (idle_alert_after, idle_close_after) = (timer("idle_alert_after"), timer("idle_close_after"));
+        Some(Set { disposition: data.remove("disposition"), idle_alert_after, idle_close_after, data })
+    }
+
+    fn write(&self, set: &Set) -> Written {
+        let timer = |millis| if millis == Timers::OFF { "off".to_owned() } else { write_duration(millis) };
+        let special = [
+            ("disposition", set.disposition.clone()),
+            ("idle_alert_after", set.idle_alert_after.map(timer)),
+            ("idle_close_after", set.idle_close_after.map(timer)),
+        ];
+        let mut all = set.data.clone();
+        all.extend(special.into_iter().filter_map(|(key, value)| Some((key.to_owned(), value?))));
+        Map(Verbatim).write(&all)
+    }
+
+    fn shape(&self) -> Shape {
+        Map(template()).shape()
+    }
+}
+
+fn idle_timer(key: &str, text: &str) -> Option<u64> {
+    if key == "idle_alert_after" && fold(text) == "off" { Some(Timers::OFF) } else { read_timer(text) }
+}
+
+fn assignment(value: String, input: &mut Input<'_>) -> Option<String> {
+    let (key, special) = (input.name, ["disposition", "idle_alert_after", "idle_close_after"]);
+    if !special.contains(&key) && !is_userdata_key(key) {
+        input.error(format!(
+            "must be a userdata key such as \"customer.topic\", or one of {}",
+            special.join(", ")
+        ));
+    }
+    if key.starts_with("idle_") && idle_timer(key, &value).is_none() {
+        input.error(format!("must be a duration of at least 1s, such as \"30m\", not \"{value}\""));
+    } else {
+        check_template(&value, input);
+    }
+    Some(value)
+}

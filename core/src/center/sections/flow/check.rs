@@ -1,0 +1,128 @@
+//! Checks a flow as a whole: its jumps, the position of its steps, and names that can never match.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::steps::{ANSWERED, CLOSED, Flow, OTHER, Pause, Step, StepAction};
+use crate::center::reader::{Findings, Problem, SourceLocation};
+use crate::center::templates::{arguments_of, is_template};
+use crate::text::normalize::hint;
+
+/// The template functions that take the name of a table, with its section.
+const LOOKUPS: [(&str, &str); 2] = [("open", "hours"), ("queue", "queue")];
+
+/// Checks all flows, after the last file is read.
+pub(in crate::center) fn check(flows: &BTreeMap<String, Flow>, findings: &mut Findings) {
+    for (name, locations) in std::mem::take(&mut findings.steps) {
+        findings.errors.extend(errors(&flows[&name], &locations));
+        let warnings = warnings(&flows[&name], &locations, findings);
+        findings.warnings.extend(warnings);
+    }
+}
+
+fn problem(at: &SourceLocation, key: &str, message: String) -> Problem {
+    SourceLocation { key: format!("{}.{key}", at.key), ..at.clone() }.problem(message)
+}
+
+/// Errors in how the steps follow each other.
+fn errors(flow: &Flow, locations: &[SourceLocation]) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for (index, (step, at)) in flow.steps.iter().zip(locations).enumerate() {
+        let mut report = |key: &str, message: String| problems.push(problem(at, key, message));
+        if flow.find(&step.name) != Some(index) && !step.name.is_empty() {
+            report("step", format!("there is another step `{}` above; step names must be unique", step.name));
+        }
+        let names = flow.steps.iter().map(|step| step.name.as_str());
+        for to in step.on.values().chain(&step.next) {
+            match flow.find(to) {
+                None => report("next", format!("there is no step `{to}`{}", hint(to, names.clone()))),
+                Some(target) if flow.is_after(index) && target <= index => {
+                    report(
+                        "next",
+                        format!("`{to}` is an earlier step; after the chat a flow can only jump forward"),
+                    );
+                }
+                Some(target) if !flow.is_after(index) && flow.is_after(target) && to != CLOSED => {
+                    report(
+                        "next",
+                        format!("`{to}` runs after the chat; use `next = \"{CLOSED}\"` to end the chat"),
+                    );
+                }
+                Some(_) => {}
+            }
+        }
+        let is_misplaced = if flow.is_after(index) {
+            matches!(step.verb, StepAction::Bot(_) | StepAction::Close(_))
+        } else {
+            step.verb == StepAction::Wait(Pause::WrapUp)
+        };
+        if is_misplaced {
+            let side = if flow.is_after(index) { "before" } else { "after" };
+            report("step", format!("is allowed only {side} the step `{CLOSED}`"));
+        }
+        let talks = matches!(&step.verb, StepAction::Queue(queue) if queue.bot.is_some() || !queue.announce.0.is_empty());
+        if talks && flow.is_after(index) {
+            report("queue", "`announce` and `bot` are not allowed after the chat".into());
+        }
+        if loops_without_waiting(flow, index) {
+            report("step", "loops back to itself without waiting; add a `wait` step".into());
+        }
+    }
+    problems
+}
+
+/// Whether a step can reach itself through steps that may all end immediately.
+fn loops_without_waiting(flow: &Flow, from: usize) -> bool {
+    let (mut to_see, mut seen) = (vec![from], BTreeSet::new());
+    while let Some(index) = to_see.pop() {
+        let step = &flow.steps[index];
+        let below = Some(index + 1).filter(|next| *next < flow.steps.len());
+        // A full queue ends its step immediately.
+        let passes = step.verb.is_instant() || matches!(step.verb, StepAction::Queue(_));
+        let mut next: Vec<usize> = below.filter(|_| step.condition.is_some()).into_iter().collect();
+        if passes && !matches!(step.verb, StepAction::Close(_)) {
+            next.extend(step.on.values().chain(&step.next).filter_map(|name| flow.find(name)));
+            next.extend(below.filter(|_| step.next.is_none()));
+        }
+        if next.contains(&from) {
+            return true;
+        }
+        to_see.extend(next.into_iter().filter(|index| seen.insert(*index)));
+    }
+    false
+}
+
+/// Names that are probably misspelled. Earlier releases accepted them, and the flow still runs.
+fn warnings(flow: &Flow, locations: &[SourceLocation], findings: &Findings) -> Vec<Problem> {
+    let mut warnings = Vec::new();
+    for (step, at) in flow.steps.iter().zip(locations) {
+        warnings.extend(unreachable_branches(step).into_iter().map(|message| problem(at, "on", message)));
+        if matches!(&step.verb, StepAction::Ask(ask) if ask.choices.iter().any(|choice| is_template(choice)))
+        {
+            warnings.push(problem(at, "choices", "placeholders in choices are not filled in".into()));
+        }
+        for (source, (function, section)) in
+            step.templates().flat_map(|source| LOOKUPS.map(|lookup| (source, lookup)))
+        {
+            let mut names = arguments_of(function, source);
+            names.retain(|name| !findings.references.is_defined(section, name));
+            warnings.extend(
+                names
+                    .iter()
+                    .map(|name| at.problem(format!("refers to [{section}.{name}], which is not defined"))),
+            );
+        }
+    }
+    warnings
+}
+
+fn unreachable_branches(step: &Step) -> Vec<String> {
+    let StepAction::Ask(ask) = &step.verb else { return Vec::new() };
+    let answers = ask.choices.iter().map(String::as_str).chain(ask.choices.is_empty().then_some(ANSWERED));
+    let results: Vec<&str> = answers.chain([OTHER, "timeout", "left"]).collect();
+    let unknown = step.on.keys().filter(|result| !results.contains(&result.as_str()));
+    unknown
+        .map(|result| {
+            format!("`{result}` is never a result of this step{}", hint(result, results.iter().copied()))
+        })
+        .collect()
+}

@@ -1,0 +1,44 @@
+//! Formats that several actions use: templates and userdata keys.
+
+use crate::center::reader::formats::{Localized, Scalar, Translatable};
+use crate::center::reader::{Format, Input};
+use crate::center::templates::{Variables, check_text};
+use crate::center::values::Label;
+use crate::limits;
+
+/// A stored flow with an invalid template still loads. The template then fails safely when it runs.
+pub(super) fn check_template(text: &str, input: &mut Input<'_>) {
+    if let Err(error) = check_text(text, Variables::Flow, &mut input.findings.template_budget) {
+        input.reject_if_new(error.to_string());
+    }
+}
+
+fn check_templates(label: Label, input: &mut Input<'_>) -> Option<Label> {
+    label.0.values().for_each(|text| check_template(text, input));
+    Some(label)
+}
+
+/// One template for all languages.
+pub(super) fn template() -> impl Format<Value = String> {
+    Scalar(limits::SAID_MAX).then(|text, input| {
+        check_template(&text, input);
+        Some(text)
+    })
+}
+
+/// A template, or one for each language.
+pub(super) fn message() -> impl Format<Value = Label> {
+    Localized(limits::SAID_MAX).then(check_templates)
+}
+
+/// The same for a part of an email, where an empty text means none.
+pub(super) fn email_text() -> impl Format<Value = Label> {
+    Translatable(Scalar(limits::SAID_MAX))
+        .then(|label, input| check_templates(label, input).filter(|label| *label != Label::from("")))
+}
+
+/// Whether a key belongs to one of the namespaces of userdata.
+pub(super) fn is_userdata_key(key: &str) -> bool {
+    let namespaces = ["customer", "staff", "system"];
+    key.split_once('.').is_some_and(|(namespace, name)| namespaces.contains(&namespace) && !name.is_empty())
+}

@@ -1,0 +1,193 @@
+//! `[[flow.NAME]]`: the steps of a custom flow, and which step follows which. Running them is the session's job.
+
+use std::collections::BTreeMap;
+
+use super::actions::ACTIONS;
+pub use super::actions::{Ask, Call, Expect, Mail, Pause, QueueStep, Say, Set, StepAction};
+use crate::center::reader::formats::{Duration, Map, SECOND, Scalar, TITLE, Text};
+use crate::center::reader::{Format as _, Input, Section, Table};
+use crate::center::templates::check_condition;
+use crate::center::values::NAME;
+use crate::limits;
+
+/// The step at which a flow continues after the chat.
+pub const CLOSED: &str = "closed";
+/// The result of a question without choices.
+pub const ANSWERED: &str = "answered";
+/// The result of a question whose answer was not recognized.
+pub const OTHER: &str = "other";
+
+/// Userdata names that hold an email address.
+const EMAIL_NAMES: [&str; 6] = ["email", "e_mail", "e-mail", "mail", "email_address", "emailaddress"];
+
+/// A custom flow.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Flow {
+    /// In the order of the file, which is the default order of execution.
+    pub steps: Vec<Step>,
+}
+
+/// One step. Durations are milliseconds.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
+pub struct Step {
+    /// The step's name, unique in its flow. After the chat, the flow continues at the step named `closed`.
+    #[key(TITLE.then(step_name), name = "step", required)]
+    pub name: String,
+    /// A condition such as `open('office')`. If it is false, the step is skipped.
+    #[key(Text(limits::SAID_MAX).then(condition), name = "if")]
+    pub condition: Option<String>,
+    /// What the step does.
+    #[key(flatten)]
+    pub verb: StepAction,
+    /// Time limit of an `ask`, `queue`, `bot`, `call` or `mail` step, which then ends with `timeout`. The default
+    /// depends on the action.
+    #[key(Duration(SECOND..=limits::CONFIG_DURATION_MAX), when = self.verb.can_time_out())]
+    pub within: Option<u64>,
+    /// The step to continue at, by result: `{ timeout = "bye" }`.
+    #[key(Map(Scalar(limits::TITLE_MAX)))]
+    pub on: BTreeMap<String, String>,
+    /// The step to continue at after any other result. By default the step below.
+    #[key(TITLE)]
+    pub next: Option<String>,
+}
+
+fn step_name(name: String, input: &mut Input<'_>) -> Option<String> {
+    if name == "woken" {
+        input.error("`woken` is a reserved name");
+    } else if !name.is_empty() && !NAME.allows(&name) {
+        input.error(NAME.explain(&name));
+    }
+    Some(name)
+}
+
+fn condition(text: String, input: &mut Input<'_>) -> Option<String> {
+    if let Err(error) = check_condition(&text, &mut input.findings.template_budget) {
+        input.reject_if_new(format!("must be a condition such as \"open('office')\": {error}"));
+    }
+    Some(text)
+}
+
+impl Step {
+    fn validate(&self, table: &mut Table<'_>) {
+        if self.verb == StepAction::Pass && self.next.is_none() {
+            table
+                .at("step")
+                .error(format!("has no action: expected one of {}, or `next`", ACTIONS.join(", ")));
+        }
+    }
+
+    /// Its condition and all its templates.
+    pub fn templates(&self) -> impl Iterator<Item = &String> {
+        let templates: Vec<&String> = match &self.verb {
+            StepAction::Pass | StepAction::Bot(_) | StepAction::Wait(_) => Vec::new(),
+            StepAction::Say(say) => say.text.0.values().chain(&say.url).collect(),
+            StepAction::Set(set) => set.data.values().chain(&set.disposition).collect(),
+            StepAction::Ask(ask) => ask.text.0.values().chain(ask.retry.0.values()).collect(),
+            StepAction::Queue(queue) => {
+                queue.announce.0.values().chain(&queue.priority).chain(&queue.prefer).collect()
+            }
+            StepAction::Call(call) => call.send.values().collect(),
+            StepAction::Mail(mail) => {
+                mail.subject.0.values().chain(mail.text.0.values()).chain([&mail.to]).collect()
+            }
+            StepAction::Close(text) => text.0.values().collect(),
+        };
+        self.condition.iter().chain(templates)
+    }
+}
+
+impl Flow {
+    /// Whether a question asks for an email address: it says so, or it saves the answer under a name such as
+    /// `email`, or a `mail` step sends to the answer.
+    #[must_use]
+    pub fn expects_email(&self, ask: &Ask) -> bool {
+        let is_address = |key: &String| {
+            let name = key.split_once('.').map_or("", |(_, name)| name).to_ascii_lowercase();
+            let sends_to_it =
+                |step: &Step| matches!(&step.verb, StepAction::Mail(mail) if is_variable(&mail.to, key));
+            EMAIL_NAMES.contains(&name.as_str()) || self.steps.iter().any(sends_to_it)
+        };
+        match ask.expect {
+            Some(expect) => expect == Expect::Email,
+            None => ask.choices.is_empty() && ask.save.as_ref().is_some_and(is_address),
+        }
+    }
+
+    /// Whether a question has nowhere to go with an unrecognized answer, and so asks again.
+    #[must_use]
+    pub fn requires_answer(&self, step: &Step) -> bool {
+        let StepAction::Ask(ask) = &step.verb else { return false };
+        let all_branch =
+            || step.next.is_none() && ask.choices.iter().all(|choice| step.on.contains_key(choice));
+        !step.on.contains_key(OTHER)
+            && if ask.choices.is_empty() { self.expects_email(ask) } else { all_branch() }
+    }
+
+    /// Whether a question ended without an answer, and [`Self::after`] would act as if one had been given.
+    #[must_use]
+    pub fn is_unanswered(&self, index: usize, result: &str) -> bool {
+        let Some(step) = self.steps.get(index).filter(|step| self.requires_answer(step)) else {
+            return false;
+        };
+        let falls_into_branch = !step.on.contains_key(result) && self.branches(step).contains(&(index + 1));
+        result == OTHER || falls_into_branch
+    }
+
+    /// The first step that the branches of all choices lead to; `None` if they never meet.
+    #[must_use]
+    pub fn after_branches(&self, index: usize) -> Option<usize> {
+        let branches = self.branches(self.steps.get(index)?);
+        let Some(first) = branches.first() else { return self.after(index, OTHER) };
+        let path = |start: usize| {
+            std::iter::successors(Some(start), |index| self.after(*index, "")).take(self.steps.len())
+        };
+        let paths: Vec<Vec<usize>> = branches.iter().map(|start| path(*start).collect()).collect();
+        path(*first).find(|index| paths.iter().all(|path| path.contains(index)))
+    }
+
+    /// The steps that the choices of a question jump to.
+    fn branches(&self, step: &Step) -> Vec<usize> {
+        let StepAction::Ask(ask) = &step.verb else { return Vec::new() };
+        ask.choices.iter().filter_map(|choice| self.find(step.on.get(choice)?)).collect()
+    }
+
+    /// The index of a step.
+    #[must_use]
+    pub fn find(&self, name: &str) -> Option<usize> {
+        self.steps.iter().position(|step| step.name == name)
+    }
+
+    /// Whether a step runs after the chat.
+    #[must_use]
+    pub fn is_after(&self, index: usize) -> bool {
+        self.find(CLOSED).is_some_and(|closed| index >= closed)
+    }
+
+    /// The next step after one has ended with a result; `None` at the end of the flow.
+    #[must_use]
+    pub fn after(&self, index: usize, result: &str) -> Option<usize> {
+        let step = self.steps.get(index)?;
+        match step.on.get(result).or(step.next.as_ref()) {
+            Some(name) => self.find(name),
+            None => Some(index + 1).filter(|next| *next < self.steps.len()),
+        }
+    }
+
+    /// The step that a conversation moves to when an agent joins during another one: the next `queue` step
+    /// below, or else the last one above.
+    #[must_use]
+    pub fn rest(&self, index: usize) -> Option<usize> {
+        let is_queue =
+            |index: &usize| matches!(self.steps[*index].verb, StepAction::Queue(_)) && !self.is_after(*index);
+        let below = index.min(self.steps.len())..self.steps.len();
+        below.into_iter().find(is_queue).or_else(|| (0..index.min(self.steps.len())).rev().find(is_queue))
+    }
+}
+
+/// Whether a template is just this variable, perhaps with filters or alternatives: `{{ a | lower or b }}`.
+fn is_variable(template: &str, variable: &str) -> bool {
+    let inner = template.trim().strip_prefix("{{").and_then(|rest| rest.strip_suffix("}}"));
+    let mut alternatives = inner.unwrap_or_default().split(" or ");
+    alternatives.any(|one| one.split('|').next().is_some_and(|name| name.trim() == variable))
+}

@@ -1,0 +1,69 @@
+//! The sections of `center.toml`, one file each. A new section is a file and a field of [`Center`].
+
+pub mod flow;
+pub mod integrations;
+mod mask;
+pub mod routing;
+pub mod service;
+pub mod staff;
+
+use std::collections::BTreeMap;
+
+use self::flow::Flows;
+use self::flow::steps::Flow;
+use super::reader::Section;
+use super::reader::formats::{named, nested};
+use super::values::AGENT_NAME;
+use crate::masking::Pattern;
+use crate::types::AgentId;
+
+/// One version of the configuration. An interaction remembers the version that it began with.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Center {
+    /// Counts up from 1 with every `holdfast apply`; 0 is the empty configuration.
+    #[key(skip)]
+    pub version: u64,
+    /// The [storage level](crate::center::level) that all nodes understand; 0 without a configuration.
+    #[key(skip)]
+    pub level: u32,
+    /// A part of the company. Staff see only the conversations and records of their units.
+    #[key(named(), name = "unit")]
+    pub units: BTreeMap<String, staff::unit::Unit>,
+    /// Weekly opening hours, for services and flow conditions.
+    #[key(named())]
+    pub hours: BTreeMap<String, routing::hours::Hours>,
+    /// A queue in which conversations wait for agents.
+    #[key(named(), name = "queue")]
+    pub queues: BTreeMap<String, routing::queue::Queue>,
+    /// An entry point that customers choose. It sets the queue, greeting, timers and limits of their chats.
+    #[key(named(), name = "service")]
+    pub services: BTreeMap<String, service::Service>,
+    /// An agent, supervisor or admin. The name of the table is the sign-in name, and may be an email address.
+    #[key(named().names(Some(AGENT_NAME)), name = "agent")]
+    pub agents: BTreeMap<AgentId, staff::agent::Agent>,
+    /// An API key for an integration or a deployment pipeline.
+    #[key(named(), name = "key")]
+    pub keys: BTreeMap<String, staff::api_key::ApiKey>,
+    /// An OpenID Connect provider for single sign-on of staff.
+    #[key(named())]
+    pub sign_in: BTreeMap<String, staff::sign_in::SignIn>,
+    /// Enables the chat API of Genesys Mobile Services (GMS). An empty table is enough.
+    #[key(nested::<integrations::gms::Gms>())]
+    pub gms: Option<integrations::gms::Gms>,
+    /// The steps of a custom flow, in order. Each step has the keys of at most one action.
+    #[key(Flows, name = "flow", read_last)]
+    pub flows: BTreeMap<String, Flow>,
+    /// An HTTP service that talks with customers during a flow step.
+    #[key(named(), name = "bot")]
+    pub bots: BTreeMap<String, integrations::Bot>,
+    /// An endpoint that flow steps can call.
+    #[key(named(), name = "webhook")]
+    pub webhooks: BTreeMap<String, integrations::Webhook>,
+    /// The SMTP server through which flow steps send transcripts.
+    #[key(nested::<integrations::Mail>().last_file_wins())]
+    pub mail: Option<integrations::Mail>,
+    /// A custom masking rule, which a service must list in `masks` or `bot_masks`. A table with the name of a
+    /// built-in rule, such as `[mask.iban]`, accepts only `live`.
+    #[key(named(), name = "mask")]
+    pub masks: BTreeMap<String, Pattern>,
+}

@@ -1,0 +1,158 @@
+//! `[hours.NAME]`: weekly opening hours. The time zone database is compiled in.
+
+use jiff::civil::{Date, Weekday};
+use jiff::tz::TimeZone;
+use jiff::{Timestamp, ToSpan as _, Zoned};
+
+use crate::center::reader::formats::{List, TITLE, Verbatim, sorted};
+use crate::center::reader::{Format, Input, Section, Shape, Written, string};
+use crate::center::values::{Range, read_date, read_open, write_open};
+use crate::text::normalize::fold;
+use crate::types::Time;
+
+/// How many days ahead the next opening is searched for.
+const SEARCH_DAYS: u32 = 400;
+
+/// Weekly opening hours.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Hours {
+    /// An IANA time zone, such as `Europe/Berlin`.
+    #[key(TITLE.then(zone), required)]
+    pub zone: String,
+    /// Ranges such as `mon-fri 08:00-17:30`. A day may have several, and `fri 22:00-02:00` ends on Saturday.
+    ///
+    /// Each entry is a day from 1 (Monday) to 7, and the start and exclusive end in minutes.
+    #[key(Ranges.then(sorted), always)]
+    pub open: Vec<(u8, u16, u16)>,
+    /// Holidays and other dates that are closed all day, such as `2026-12-25`.
+    #[key(List(Verbatim.then(date)).then(sorted), always)]
+    pub closed: Vec<String>,
+}
+
+impl Hours {
+    /// Whether it is open at `now`.
+    #[must_use]
+    pub fn is_open(&self, now: Time) -> bool {
+        self.local(now).is_some_and(|local| self.opens_at(&local))
+    }
+
+    /// The first moment at or after `now` at which it is open; `None` if there is none for more than a year.
+    #[must_use]
+    pub fn next_open(&self, now: Time) -> Option<Time> {
+        let local = self.local(now)?;
+        if self.opens_at(&local) {
+            return Some(now);
+        }
+        let mut date = local.date();
+        for _ in 0..SEARCH_DAYS {
+            if let Some(at) = self.first_opening(date, now) {
+                return Some(at);
+            }
+            date = date.checked_add(1.day()).ok()?;
+        }
+        None
+    }
+
+    /// The first opening of this day that is not before `now`.
+    fn first_opening(&self, date: Date, now: Time) -> Option<Time> {
+        let weekday = number(date.weekday());
+        let starts = self.open.iter().filter(|(day, _, _)| *day == weekday);
+        let times = starts.filter_map(|(_, from, _)| self.moment(date, *from));
+        // A start that daylight saving time skips moves to after the gap, where its range may have ended.
+        times.filter(|at| *at >= now && self.is_open(*at)).min()
+    }
+
+    fn moment(&self, date: Date, minute: u16) -> Option<Time> {
+        let (hour, minute) = (i8::try_from(minute / 60).ok()?, i8::try_from(minute % 60).ok()?);
+        let local = date.at(hour, minute, 0, 0).to_zoned(self.time_zone()).ok()?;
+        u64::try_from(local.timestamp().as_millisecond()).ok().map(Time)
+    }
+
+    fn local(&self, now: Time) -> Option<Zoned> {
+        let at = Timestamp::from_millisecond(i64::try_from(now.0).ok()?).ok()?;
+        Some(at.to_zoned(self.time_zone()))
+    }
+
+    fn opens_at(&self, local: &Zoned) -> bool {
+        let date = local.date().to_string();
+        let minute = u16::from(local.hour().unsigned_abs()) * 60 + u16::from(local.minute().unsigned_abs());
+        let weekday = number(local.weekday());
+        let mut ranges = self.open.iter();
+        !self.closed.contains(&date)
+            && ranges.any(|(day, from, to)| *day == weekday && (*from..*to).contains(&minute))
+    }
+
+    /// An unknown zone can only come from a newer release. UTC is then a better guess than being closed.
+    fn time_zone(&self) -> TimeZone {
+        TimeZone::get(&self.zone).unwrap_or(TimeZone::UTC)
+    }
+}
+
+/// The canonical name of a time zone. Case is ignored, a space means `_`, and a city stands for its zone.
+fn find_zone(text: &str) -> Option<String> {
+    let wanted = fold(text).replace(' ', "_");
+    let names = || jiff::tz::db().available().map(|name| name.as_str().to_owned());
+    if let Some(name) = names().find(|name| name.eq_ignore_ascii_case(&wanted)) {
+        return Some(name);
+    }
+    // A city that exists in several regions is ambiguous.
+    let city =
+        |name: &String| name.rsplit_once('/').is_some_and(|(_, city)| city.eq_ignore_ascii_case(&wanted));
+    let mut cities = names().filter(city);
+    cities.next().filter(|_| cities.next().is_none())
+}
+
+fn number(weekday: Weekday) -> u8 {
+    weekday.to_monday_one_offset().unsigned_abs()
+}
+
+fn zone(written: String, input: &mut Input<'_>) -> Option<String> {
+    let Some(zone) = find_zone(&written) else {
+        let expected = "must be an IANA time zone such as \"Europe/Berlin\" or \"UTC\"";
+        return input.invalid(format!("{expected}, not \"{written}\""));
+    };
+    if zone != written {
+        input.replace_with(string(&zone));
+    }
+    Some(zone)
+}
+
+fn date(written: String, input: &mut Input<'_>) -> Option<String> {
+    let date = read_date(&written).map_err(|why| input.error(why)).ok()?;
+    if date != written {
+        input.replace_with(string(&date));
+    }
+    Some(date)
+}
+
+/// The format of `open`. One string may hold several ranges.
+struct Ranges;
+
+impl Format for Ranges {
+    type Value = Vec<(u8, u16, u16)>;
+
+    fn read(&self, input: &mut Input<'_>) -> Option<Self::Value> {
+        let ranges = input.list(|entry| {
+            let written = entry.string()?;
+            let expected = "expected ranges such as \"mon-fri 09:00-17:30\"";
+            let ranges = read_open(written)
+                .map_err(|why| entry.error(format!("\"{written}\" {why}; {expected}")))
+                .ok()?;
+            let canonical: Vec<String> = ranges.iter().map(ToString::to_string).collect();
+            if canonical != [written] {
+                entry
+                    .replace_with(canonical.iter().map(|range| string(range)).collect::<Vec<_>>().join(", "));
+            }
+            Some(ranges)
+        });
+        Some(ranges.into_iter().flatten().flat_map(Range::open).collect())
+    }
+
+    fn write(&self, ranges: &Self::Value) -> Written {
+        Written::list(ranges.iter().map(|range| Written::text(&write_open(*range))))
+    }
+
+    fn shape(&self) -> Shape {
+        List(Verbatim).shape()
+    }
+}

@@ -1,0 +1,176 @@
+//! `[service.NAME.files]`: which files may be sent in a conversation.
+
+use crate::center::reader::formats::{
+    Choice, Duration, Flag, HOUR, Integer, List, Size, Verbatim, or_default,
+};
+use crate::center::reader::{Format as _, Input, Section, Table};
+use crate::limits;
+
+/// The default of `together`, unless `largest` is larger.
+const TOGETHER: u64 = 100 << 20;
+
+/// A service's limits for files. Sizes are bytes, and durations milliseconds.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
+pub struct Files {
+    /// Number of files that customers may send in one conversation. 0 disables files for everyone.
+    #[key(Integer(0..=limits::SESSION_FILES as u32), default = 20, always)]
+    pub count: u32,
+    /// Maximum size of one file. It also applies to agents and API keys.
+    #[key(Size(1..=limits::FILE_BYTES_MAX), default = 10 << 20, always)]
+    pub largest: u64,
+    /// Maximum total size of the customers' files in one conversation; at least `largest`. By default 100 MiB,
+    /// or `largest` if that is more.
+    #[key(Size(1..=u64::MAX / 2), default = TOGETHER, fallback = self.largest.max(TOGETHER))]
+    pub together: u64,
+    /// Allowed media types. `image/*` stands for all images except SVG, and `*/*` for everything.
+    #[key(List(Verbatim.then(media_type)).then(or_default), default = TYPES.map(String::from).into(), always)]
+    pub types: Vec<String>,
+    /// Whether customers may send files only while an agent is in the chat.
+    #[key(Flag, always)]
+    pub with_agent: bool,
+    /// Virus scanning. `must` shows only scanned files; `try` also passes unscanned ones, and marks them. By
+    /// default `must` if the node has a scanner.
+    #[key(Choice(&[("must", Scan::Must), ("try", Scan::Try), ("off", Scan::Off)]))]
+    pub scan: Option<Scan>,
+    /// Retention period, for files that are sent after it is set. By default files are kept forever.
+    #[key(Duration(HOUR..=limits::FILE_KEEP_MAX))]
+    pub keep: Option<u64>,
+}
+
+/// Whether files are scanned for viruses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Scan {
+    /// A file is shown only after it was scanned.
+    Must,
+    /// While the scanner is unavailable, files pass and are marked as unscanned.
+    Try,
+    /// Files are not scanned.
+    Off,
+}
+
+/// Photos, recordings and documents: nothing that runs when it is opened.
+const TYPES: [&str; 15] = [
+    "image/*",
+    "audio/*",
+    "video/*",
+    "application/pdf",
+    "text/plain",
+    "text/csv",
+    "application/msword",
+    "application/vnd.ms-excel",
+    "application/vnd.ms-powerpoint",
+    "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    "application/vnd.openxmlformats-officedocument.presentationml.presentation",
+    "application/vnd.oasis.opendocument.text",
+    "application/vnd.oasis.opendocument.spreadsheet",
+    "application/vnd.oasis.opendocument.presentation",
+];
+
+fn media_type(written: String, input: &mut Input<'_>) -> Option<String> {
+    let media_type = written.trim().to_ascii_lowercase();
+    let is_token = |part: &str| {
+        !part.is_empty() && part.bytes().all(|b| b.is_ascii_alphanumeric() || b".+-_".contains(&b))
+    };
+    match media_type.split_once('/') {
+        Some(("*", "*")) => Some(media_type),
+        Some((group, rest)) if is_token(group) && (rest == "*" || is_token(rest)) => Some(media_type),
+        _ => input.invalid("must be media types such as \"image/*\", \"application/pdf\" or \"*/*\" for all"),
+    }
+}
+
+/// Why a file is rejected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum FileRefusal {
+    /// The service does not allow files.
+    #[error("this service does not accept files")]
+    Off,
+    /// Customers have sent the maximum number of files.
+    #[error("the limit of {limit} files is reached")]
+    TooMany {
+        /// The maximum number.
+        limit: u64,
+    },
+    /// The file is too large.
+    #[error("a file must be at most {limit} bytes")]
+    TooLarge {
+        /// The maximum size in bytes.
+        limit: u64,
+    },
+    /// The total size would be too large.
+    #[error("all files together must be at most {limit} bytes")]
+    Together {
+        /// The maximum total in bytes.
+        limit: u64,
+    },
+    /// The file's type is not allowed.
+    #[error("this file type is not allowed")]
+    Type,
+    /// No agent has joined yet.
+    #[error("files can be sent after an agent has joined")]
+    NoAgent,
+}
+
+/// What a conversation's customers have sent.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct FilesSent {
+    /// The number of files.
+    pub count: u32,
+    /// Their total size.
+    pub bytes: u64,
+}
+
+impl Files {
+    fn validate(&self, table: &mut Table<'_>) {
+        if self.together < self.largest {
+            table.at("together").error("must be at least `largest`");
+        }
+    }
+
+    /// Checks that a customer may send another file, whose size so far is `bytes`. Called before the upload,
+    /// and again by the session's owner.
+    ///
+    /// # Errors
+    /// The first rule that the file violates.
+    pub const fn admit(&self, sent: FilesSent, served: bool, bytes: u64) -> Result<(), FileRefusal> {
+        if self.count == 0 {
+            return Err(FileRefusal::Off);
+        }
+        if self.with_agent && !served {
+            return Err(FileRefusal::NoAgent);
+        }
+        if sent.count >= self.count {
+            return Err(FileRefusal::TooMany { limit: self.count as u64 });
+        }
+        if bytes <= self.largest && sent.bytes.saturating_add(bytes) > self.together {
+            return Err(FileRefusal::Together { limit: self.together });
+        }
+        self.admit_size(bytes)
+    }
+
+    /// Checks the size of a file from any sender.
+    ///
+    /// # Errors
+    /// The first rule that the file violates.
+    pub const fn admit_size(&self, bytes: u64) -> Result<(), FileRefusal> {
+        if self.count == 0 {
+            return Err(FileRefusal::Off);
+        }
+        if bytes > self.largest { Err(FileRefusal::TooLarge { limit: self.largest }) } else { Ok(()) }
+    }
+
+    /// Checks a media type. SVG can contain scripts, so `image/*` does not include it.
+    ///
+    /// # Errors
+    /// The type is not allowed.
+    pub fn admit_type(&self, mime: &str) -> Result<(), FileRefusal> {
+        let group = mime.split('/').next().unwrap_or_default();
+        let fits = |allowed: &String| match allowed.strip_suffix("/*") {
+            _ if allowed == "*/*" => true,
+            Some(of) => of == group && mime != "image/svg+xml",
+            None => allowed == mime,
+        };
+        if self.types.iter().any(fits) { Ok(()) } else { Err(FileRefusal::Type) }
+    }
+}

@@ -1,0 +1,137 @@
+//! `[service.NAME]`: an entry point for customers. Its larger nested tables have files of their own.
+
+pub mod files;
+pub mod form;
+pub mod texts;
+pub mod timers;
+
+use self::files::Files;
+use self::form::{FORM, FormField};
+use self::texts::{ServiceText, Texts, message};
+use self::timers::Timers;
+use super::integrations::gms::Upstream;
+use crate::center::reader::formats::{Choice, Codes, Flag, Integer, List, Reference, TITLE, nested, secret};
+use crate::center::reader::{Format, Section};
+use crate::center::templates::{Budget, Context};
+use crate::center::values::{Label, Secret};
+use crate::limits;
+
+/// An entry point for customers.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Service {
+    /// The unit that owns the service's conversations.
+    #[key(Reference("unit"), required)]
+    pub unit: String,
+    /// The queue in which its customers wait, unless a flow chooses another.
+    #[key(Reference("queue"), required)]
+    pub queue: String,
+    /// Display name. By default the name of the table.
+    #[key(TITLE)]
+    pub title: Option<String>,
+    /// The pre-chat form. `name`, `email` and `phone` identify the contact; any other field becomes the userdata
+    /// key `customer.NAME`.
+    #[key(FORM)]
+    pub fields: Vec<FormField>,
+    /// The first message to the customer, as a template. By default there is none.
+    #[key(message())]
+    pub greeting: Option<Label>,
+    /// Opening hours. Without them the service is always open.
+    #[key(Reference("hours"))]
+    pub hours: Option<String>,
+    /// A custom flow. Without one the service sends its greeting and queues the customer.
+    #[key(Reference("flow"))]
+    pub flow: Option<String>,
+    /// What happens to queued customers at closing time: `serve` keeps them in the queue, and `close` ends their
+    /// chats.
+    #[key(Choice(&[("serve", AtClosing::Serve), ("close", AtClosing::Close)]))]
+    pub at_closing: AtClosing,
+    /// The codes with which agents can conclude an interaction. By default any code is allowed.
+    #[key(Codes, always)]
+    pub dispositions: Vec<String>,
+    /// The built-in or custom masks that are applied before storage. By default `card` and `iban`.
+    #[key(List(Reference("mask")))]
+    pub masks: Option<Vec<String>>,
+    /// Additional masks for what is sent to bots. By default `email` and `phone`.
+    #[key(List(Reference("mask")))]
+    pub bot_masks: Option<Vec<String>>,
+    /// Whether customers may chat without a signed identity.
+    #[key(Flag, default = true, always)]
+    pub anonymous: bool,
+    /// Verifies signed identities: an HS256 secret, or an ES256 public key in PEM. Without it, signed identities
+    /// are rejected.
+    #[key(identity_key(), unset_if_unavailable)]
+    pub identity_key: Option<Secret>,
+    /// The timeouts that end a wait, an absence, a silence or a wrap-up.
+    #[key(nested::<Timers>(), always)]
+    pub timers: Timers,
+    /// Standard messages to customers. Each is a template, and may be given per language.
+    #[key(nested::<Texts>(), always)]
+    pub texts: Texts,
+    /// The rate limit for each participant of a conversation.
+    #[key(nested::<Rate>(), name = "limits", always)]
+    pub rate: Rate,
+    /// Limits for files. Without this table the defaults apply, and clients may also share files that are stored
+    /// elsewhere.
+    #[key(nested::<Files>())]
+    pub files: Option<Files>,
+    /// An existing Genesys Mobile Services server that handles part of this service's chats during a migration.
+    #[key(nested::<Upstream>())]
+    pub gms: Option<Upstream>,
+}
+
+/// What happens to queued customers when a service closes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum AtClosing {
+    /// They are notified, and served as long as agents are signed in.
+    #[default]
+    Serve,
+    /// They are notified, and their chats are closed.
+    Close,
+}
+
+/// How fast one participant may write in one session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Section)]
+pub struct Rate {
+    /// Sustained rate of messages and other events. 0 disables the limit.
+    #[key(Integer(0..=limits::RATE_MAX), default = limits::PARTY_EVENTS_PER_SECOND, always)]
+    pub events_per_second: u32,
+    /// Number of events that may be sent at once. 0 disables the limit.
+    #[key(Integer(0..=limits::RATE_MAX), default = limits::PARTY_EVENTS_BURST, always)]
+    pub burst: u32,
+}
+
+/// A public key is not confidential.
+fn identity_key() -> impl Format<Value = Secret> {
+    let check = |key: &str| {
+        let expected = "must be a shared secret or a public key in PEM, not a private key";
+        if key.contains("PRIVATE KEY-----") { Err(expected) } else { Ok(()) }
+    };
+    secret(limits::SAID_MAX, check).warn_if(|key| !key.contains("-----BEGIN"))
+}
+
+impl Service {
+    /// One of its texts. Only the greeting can be missing.
+    #[must_use]
+    pub const fn text(&self, which: ServiceText) -> Option<&Label> {
+        match which {
+            ServiceText::Greeting => self.greeting.as_ref(),
+            ServiceText::Closed => Some(&self.texts.closed),
+            ServiceText::Full => Some(&self.texts.full),
+            ServiceText::Nobody => Some(&self.texts.nobody),
+            ServiceText::Waited => Some(&self.texts.waited),
+            ServiceText::Idle => Some(&self.texts.idle),
+            ServiceText::Again => Some(&self.texts.again),
+            ServiceText::Closing => Some(&self.texts.closing),
+        }
+    }
+
+    /// The greeting before a session exists, when every variable is empty. `None` if it needs a session.
+    #[must_use]
+    pub fn public_greeting(&self, languages: &[&str]) -> Option<String> {
+        let text = self.greeting.as_ref()?.text(languages.iter().copied());
+        if !ServiceText::is_rendered(text) {
+            return Some(text.to_owned());
+        }
+        Context::default().render_within(text, &mut Budget::minimal()).ok()
+    }
+}

@@ -1,0 +1,51 @@
+//! `[service.NAME.timers]`. `docs/reference/endings.md` describes what each timer ends.
+
+use crate::center::reader::formats::{Duration, HOUR, MINUTE, OrWord, SECOND};
+use crate::center::reader::{Section, Table};
+use crate::limits;
+
+const TIMER: Duration = Duration(SECOND..=limits::CONFIG_DURATION_MAX);
+
+/// A service's timeouts, in milliseconds.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
+pub struct Timers {
+    /// Time after which a disconnected participant is shown as away.
+    #[key(TIMER, default = 20 * SECOND, always)]
+    pub absent_after: u64,
+    /// Time after which a disconnected participant leaves the chat. It must be longer than `absent_after`.
+    #[key(TIMER, default = 5 * MINUTE, always)]
+    pub leave_after: u64,
+    /// Maximum time in the queue. The chat is then closed with `texts.waited`.
+    #[key(TIMER, default = 30 * MINUTE, always)]
+    pub longest_wait: u64,
+    /// Inactivity after which `texts.idle` is sent. With `off`, which needs level 2, an idle chat stays open.
+    #[key(OrWord(TIMER, "off", Timers::OFF), default = 10 * MINUTE, always)]
+    pub idle_alert_after: u64,
+    /// Time from the last idle alert to the close.
+    #[key(TIMER, default = 2 * MINUTE, always)]
+    pub idle_close_after: u64,
+    /// Maximum wrap-up time after the close. The assignment is then concluded without the agent.
+    #[key(TIMER, default = 10 * MINUTE, always)]
+    pub wrap_up_max: u64,
+    /// Maximum time from the close to the end of the interaction. It must be at least `wrap_up_max`.
+    #[key(TIMER, default = 24 * HOUR, always)]
+    pub post_max: u64,
+    /// Time from the first idle alert to a second one. By default there is no second alert.
+    #[key(TIMER)]
+    pub idle_alert2_after: Option<u64>,
+}
+
+impl Timers {
+    /// The value of `idle_alert_after = "off"`.
+    pub const OFF: u64 = u64::MAX;
+
+    fn validate(&self, table: &mut Table<'_>) {
+        if self.leave_after <= self.absent_after {
+            table.at("leave_after").error("must be longer than absent_after");
+        }
+        if self.post_max < self.wrap_up_max {
+            table.at("post_max").error("must be at least wrap_up_max");
+        }
+    }
+}

@@ -1,0 +1,70 @@
+//! `[agent.NAME]`: an agent, supervisor or admin.
+
+use super::roles::{AgentRoles, StaffRole};
+use crate::center::reader::formats::{Integer, List, NonEmpty, Reference, TITLE, Text};
+use crate::center::reader::{Requirement, Section, Table};
+use crate::center::values::LEVEL_2_AGENT_NAME;
+use crate::limits;
+
+pub(super) const UNITS: NonEmpty<Reference> =
+    NonEmpty(List(Reference("unit")), "must list at least one unit; the first is the home unit");
+pub(super) const CAPACITY: Integer<u32> = Integer(0..=limits::AGENT_CAPACITY_MAX);
+
+/// An agent, supervisor or admin.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
+pub struct Agent {
+    /// The name that customers see.
+    #[key(TITLE, required)]
+    pub nick: String,
+    /// The units whose conversations and records the agent sees. The first is the home unit.
+    #[key(UNITS, required)]
+    pub units: Vec<String>,
+    /// What the agent may do. No role includes another. `bot` marks a program that serves customers, and cannot
+    /// be combined with others.
+    #[key(AgentRoles, required, also = is_bot)]
+    pub roles: Vec<StaffRole>,
+    /// Whether the file gives the role `bot`. `roles` then holds [`StaffRole::Agent`].
+    #[key(skip)]
+    pub is_bot: bool,
+    /// The queues that the agent serves.
+    #[key(List(Reference("queue")), always)]
+    pub queues: Vec<String>,
+    /// Number of concurrent chats. With 0 the agent receives no offers.
+    #[key(CAPACITY, default = 1, always)]
+    pub capacity: u32,
+    /// The output of `holdfast hash-password`. Required unless a `[sign_in.NAME]` provider is configured.
+    ///
+    /// Empty if it is not set.
+    #[key(Text(512).check(check_hash), name = "password_hash", hidden)]
+    pub password: String,
+}
+
+impl Agent {
+    fn validate(&self, table: &mut Table<'_>) {
+        if !LEVEL_2_AGENT_NAME.allows(table.input.name) {
+            table.input.require_level_3();
+        }
+        if self.queues.len() > limits::AGENT_QUEUES_MAX {
+            table.at("queues").error(format!("must list at most {} queues", limits::AGENT_QUEUES_MAX));
+        }
+        if !table.has("password_hash") {
+            table
+                .at("password_hash")
+                .require(Requirement::Section { section: "sign_in", message: "is missing" });
+        }
+    }
+
+    /// The queues from which the agent is offered customers: none without the role `agent`.
+    #[must_use]
+    pub fn serves(&self) -> &[String] {
+        if self.roles.contains(&StaffRole::Agent) { &self.queues } else { &[] }
+    }
+}
+
+fn check_hash(hash: &str) -> Result<(), &'static str> {
+    let expected = "must be an argon2id hash in PHC format (`$argon2id$v=19$m=…`), not a password; generate one \
+                    with `holdfast hash-password`";
+    let valid = hash.starts_with("$argon2id$v=19$") && hash.split('$').count() == 6;
+    if valid || hash.is_empty() { Ok(()) } else { Err(expected) }
+}

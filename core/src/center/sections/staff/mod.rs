@@ -1,0 +1,7 @@
+//! The sections that define staff and their access.
+
+pub mod agent;
+pub mod api_key;
+pub mod roles;
+pub mod sign_in;
+pub mod unit;

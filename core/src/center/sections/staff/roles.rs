@@ -1,0 +1,59 @@
+//! The roles of agents, groups and API keys.
+
+use crate::center::reader::formats::{Choice, List, NonEmpty, sorted};
+use crate::center::reader::{Format, Input, Shape, Written};
+
+const NO_ROLE: &str = "must list at least one of agent, supervisor, admin";
+
+/// What a person or program may do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum StaffRole {
+    /// Serve customers.
+    Agent,
+    /// Monitor, coach, take over and read records.
+    Supervisor,
+    /// Change the configuration, drain nodes and run drills.
+    Admin,
+}
+
+pub(super) fn roles() -> impl Format<Value = Vec<StaffRole>> {
+    use StaffRole::{Admin, Agent, Supervisor};
+    NonEmpty(List(Choice(&[("agent", Agent), ("supervisor", Supervisor), ("admin", Admin)])), NO_ROLE)
+        .then(sorted)
+}
+
+/// The roles of an agent, and whether they are just `bot`, which grants the role `agent` to a program.
+pub(super) struct AgentRoles;
+
+impl AgentRoles {
+    const WORDS: List<Choice<Option<StaffRole>>> = List(Choice(&[
+        ("agent", Some(StaffRole::Agent)),
+        ("supervisor", Some(StaffRole::Supervisor)),
+        ("admin", Some(StaffRole::Admin)),
+        ("bot", None),
+    ]));
+}
+
+impl Format for AgentRoles {
+    type Value = (Vec<StaffRole>, bool);
+
+    fn read(&self, input: &mut Input<'_>) -> Option<Self::Value> {
+        match NonEmpty(Self::WORDS, NO_ROLE).then(sorted).read(input)?.as_slice() {
+            [None] => Some((vec![StaffRole::Agent], true)),
+            [None, ..] => input.invalid("cannot combine `bot` with other roles: write roles = [\"bot\"]"),
+            roles => Some((roles.iter().flatten().copied().collect(), false)),
+        }
+    }
+
+    fn write(&self, (roles, is_bot): &Self::Value) -> Written {
+        Self::WORDS.write(&if *is_bot { vec![None] } else { roles.iter().copied().map(Some).collect() })
+    }
+
+    fn shape(&self) -> Shape {
+        Self::WORDS.shape()
+    }
+
+    fn missing(&self) -> &'static str {
+        NO_ROLE
+    }
+}

@@ -1,0 +1,29 @@
+//! Texts with translations.
+
+use std::collections::BTreeMap;
+
+/// A text by language. The empty language holds the text for all others.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Label(pub BTreeMap<String, String>);
+
+impl From<&str> for Label {
+    fn from(text: &str) -> Self {
+        Self(BTreeMap::from([(String::new(), text.to_owned())]))
+    }
+}
+
+impl Label {
+    /// The text for the first of these languages (`de-AT`, `en`) that has one. Otherwise the text for all
+    /// languages, the English one, or the first.
+    #[must_use]
+    pub fn text<'a>(&self, languages: impl IntoIterator<Item = &'a str>) -> &str {
+        let of = |language: &str| {
+            let language = language.to_ascii_lowercase().replace('_', "-");
+            let general = language.split('-').next().unwrap_or_default();
+            self.0.get(&language).or_else(|| self.0.get(general)).filter(|_| !general.is_empty())
+        };
+        let preferred = languages.into_iter().find_map(of);
+        let default = || self.0.get("").or_else(|| self.0.get("en")).or_else(|| self.0.values().next());
+        preferred.or_else(default).map_or("", String::as_str)
+    }
+}

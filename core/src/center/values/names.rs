@@ -1,0 +1,44 @@
+//! The rules for the names of tables.
+
+use crate::text::lookalike::Lookalike;
+use crate::text::normalize::fold;
+
+/// Names of 1 to 64 characters: `a-z`, `0-9` and these, with `-` last.
+#[derive(Clone, Copy)]
+pub struct NameRule(&'static str);
+
+/// Units, services, queues and most other tables.
+pub const NAME: NameRule = NameRule("-");
+/// Agents, up to level 2.
+pub const LEVEL_2_AGENT_NAME: NameRule = NameRule("._@-");
+/// Agents: also the other characters that are common in email addresses and user principal names.
+pub const AGENT_NAME: NameRule = NameRule("._@'+#-");
+
+impl NameRule {
+    pub fn allows(self, name: &str) -> bool {
+        (1..=64).contains(&name.len()) && name.chars().all(|c| self.allows_char(c))
+    }
+
+    fn allows_char(self, c: char) -> bool {
+        c.is_ascii_lowercase() || c.is_ascii_digit() || self.0.contains(c)
+    }
+
+    /// The rule as a regular expression.
+    pub fn pattern(self) -> String {
+        format!("^[a-z0-9{}]{{1,64}}$", self.0)
+    }
+
+    /// The error for an invalid name, with a suggestion.
+    pub fn explain(self, name: &str) -> String {
+        let more = if self.allows_char('@') { " and . _ @" } else { "" };
+        let expected = format!("must be a name of 1 to 64 characters a-z, 0-9, -{more}");
+        if let Some(lookalike) = Lookalike::within(name) {
+            return format!("{expected}; {lookalike}");
+        }
+        let near: String = fold(name).chars().map(|c| if self.allows_char(c) { c } else { '-' }).collect();
+        if self.allows(&near) && near.contains(|c: char| c.is_ascii_alphanumeric()) {
+            return format!("{expected}, such as {near}");
+        }
+        expected
+    }
+}

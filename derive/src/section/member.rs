@@ -1,0 +1,160 @@
+//! Parses `#[key(…)]` on a field or variant, and generates the code for it.
+
+use proc_macro2::TokenStream;
+use quote::{ToTokens as _, quote};
+use syn::ext::IdentExt as _;
+use syn::punctuated::Punctuated;
+use syn::{Attribute, Error, Expr, ExprLit, Ident, Lit, Result, Token, Type};
+
+/// The bodies of the generated functions, or one member's part of them.
+#[derive(Default)]
+pub struct Code {
+    pub default: TokenStream,
+    pub read: TokenStream,
+    pub write: TokenStream,
+    pub describe: TokenStream,
+    pub visit_secrets: TokenStream,
+}
+
+pub enum Member {
+    Skip,
+    Flatten,
+    Key(Box<Key>),
+}
+
+#[derive(Default)]
+pub struct Key {
+    name: TokenStream,
+    doc: String,
+    format: TokenStream,
+    default: Option<TokenStream>,
+    fallback: Option<TokenStream>,
+    when: Option<TokenStream>,
+    also: Option<TokenStream>,
+    pub read_last: bool,
+    /// Calls of the builder methods of `reader::Key`. The compiler reports an unknown one.
+    flags: TokenStream,
+}
+
+impl Member {
+    /// `None` without the attribute.
+    pub fn parse(ident: &Ident, attributes: &[Attribute]) -> Result<Option<Self>> {
+        let Some(attribute) = attributes.iter().find(|attribute| attribute.path().is_ident("key")) else {
+            return Ok(None);
+        };
+        let mut arguments =
+            attribute.parse_args_with(Punctuated::<Expr, Token![,]>::parse_terminated)?.into_iter();
+        let format = arguments.next().ok_or_else(|| Error::new_spanned(attribute, "expected a format"))?;
+        let format = format.to_token_stream();
+        match format.to_string().as_str() {
+            "skip" => return Ok(Some(Self::Skip)),
+            "flatten" => return Ok(Some(Self::Flatten)),
+            _ => {}
+        }
+        let (name, doc) = (key_name(ident).to_token_stream(), summary(ident, attributes)?);
+        let mut key = Key { name, doc, format, ..Key::default() };
+        arguments.try_for_each(|argument| key.set(&argument))?;
+        Ok(Some(Self::Key(Box::new(key))))
+    }
+
+    /// `place` is the expression for the member's value.
+    pub fn code(&self, ty: &Type, place: &TokenStream) -> Code {
+        let default = quote!(Default::default());
+        match self {
+            Self::Skip => Code { default, ..Code::default() },
+            Self::Flatten => Code {
+                default,
+                read: quote!(reader::Section::read(&mut #place, table);),
+                write: quote!(reader::Section::write(&#place, keys);),
+                describe: quote!(<#ty as reader::Section>::describe(info);),
+                visit_secrets: quote!(usable &= reader::Section::visit_secrets(&mut #place, visitor);),
+            },
+            Self::Key(key) => key.code(ty, place),
+        }
+    }
+}
+
+impl Key {
+    fn set(&mut self, argument: &Expr) -> Result<()> {
+        let Expr::Assign(assignment) = argument else {
+            match argument.to_token_stream().to_string().as_str() {
+                "read_last" => self.read_last = true,
+                _ => self.flags.extend(quote!(.#argument())),
+            }
+            return Ok(());
+        };
+        let value = &*assignment.right;
+        match (assignment.left.to_token_stream().to_string().as_str(), value) {
+            ("name", _) => self.name = quote!(#value),
+            ("default", Expr::Lit(ExprLit { lit: Lit::Str(_), .. })) => {
+                self.default = Some(quote!(#value.into()))
+            }
+            ("default", _) => self.default = Some(quote!(#value)),
+            ("fallback", _) => {
+                self.fallback = Some(quote!(#value));
+                self.flags.extend(quote!(.computed_default()));
+            }
+            ("when", _) => {
+                self.when = Some(quote!(#value));
+                self.flags.extend(quote!(.conditional()));
+            }
+            ("also", _) => self.also = Some(quote!(self.#value)),
+            _ => {
+                return Err(Error::new_spanned(
+                    argument,
+                    "expected `name`, `default`, `fallback`, `when` or `also`",
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    fn code(&self, ty: &Type, place: &TokenStream) -> Code {
+        let Self { name, doc, format, flags, .. } = self;
+        let default = self.default.clone().unwrap_or_else(|| quote!(Default::default()));
+        let ty = if self.also.is_some() { quote!((#ty, bool)) } else { quote!(#ty) };
+        let key = quote!(reader::Key::<_, #ty>::new(#name, #doc, #format, || #default)#flags);
+        let describe = quote!(#key.describe(info););
+        if let Some(also) = &self.also {
+            let read =
+                quote!({ let mut both = #default; #key.read(table, &mut both); (#place, #also) = both; });
+            let write = quote!(#key.write(&(#place.clone(), #also), keys););
+            return Code { default, read, write, describe, ..Code::default() };
+        }
+        let mut read = match &self.fallback {
+            Some(fallback) => quote!(if !#key.read(table, &mut #place) { #place = #fallback; }),
+            None => quote!(#key.read(table, &mut #place);),
+        };
+        if let Some(condition) = &self.when {
+            read = quote!(if #condition { #read });
+        }
+        let visit_secrets = quote!(usable &= #key.visit_secrets(&mut #place, visitor););
+        Code { default, read, write: quote!(#key.write(&#place, keys);), describe, visit_secrets }
+    }
+}
+
+/// The name of a field or variant in snake case.
+pub fn key_name(ident: &Ident) -> String {
+    let mut name = String::new();
+    for character in ident.unraw().to_string().chars() {
+        if character.is_uppercase() && !name.is_empty() {
+            name.push('_');
+        }
+        name.push(character.to_ascii_lowercase());
+    }
+    name
+}
+
+/// The first paragraph of the doc comment, which users read.
+pub fn summary(ident: &Ident, attributes: &[Attribute]) -> Result<String> {
+    let docs = attributes.iter().filter(|attribute| attribute.path().is_ident("doc"));
+    let lines = docs.filter_map(|attribute| match &attribute.meta.require_name_value().ok()?.value {
+        Expr::Lit(ExprLit { lit: Lit::Str(line), .. }) => Some(line.value().trim().to_owned()),
+        _ => None,
+    });
+    let summary = lines.take_while(|line| !line.is_empty()).collect::<Vec<_>>().join(" ");
+    if summary.is_empty() {
+        return Err(Error::new_spanned(ident, "a doc comment is required: it describes the key to users"));
+    }
+    Ok(summary)
+}
