@@ -4,6 +4,7 @@
 mod tidy {
     mod arrows;
     mod bans;
+    mod center;
     mod dead;
     mod dependencies;
     mod documents;

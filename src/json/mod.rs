@@ -4,6 +4,7 @@
 pub mod acts;
 pub mod bodies;
 pub mod bot_turn;
+pub mod center_schema;
 pub mod content;
 pub mod enums;
 pub mod errors;

@@ -60,7 +60,7 @@ Exit codes:
 pub enum Command {
     /// Run a node, or an edge that serves only customers.
     Serve(Box<Serve>),
-    /// Validate configuration files and list the available settings.
+    /// Validate configuration files, list the available settings, or print a JSON Schema.
     #[command(subcommand)]
     Config(Config),
     /// Apply a contact center configuration to a running node, without a restart.
@@ -203,7 +203,19 @@ pub enum Config {
     },
     /// List every process setting with its default, allowed values and description.
     Keys,
+    /// Print the JSON Schema of the contact center configuration, for editors and forms.
+    #[command(after_help = SCHEMA_HELP)]
+    Schema,
 }
+
+const SCHEMA_HELP: &str = "\
+Example:
+  holdfast config schema > center.schema.json
+
+Taplo and the Even Better TOML extension then complete and check keys in a file that starts with:
+  #:schema ./center.schema.json
+
+The schema does not cover references between tables, or templates. `holdfast config check` does.";
 
 /// Options of `apply`.
 #[derive(Debug, Args)]
@@ -269,6 +281,7 @@ pub fn run(command: Command, build: impl FnOnce(Role, Option<String>) -> Box<dyn
         Command::Serve(options) => serve::serve(&options, build),
         Command::Config(Config::Check { config, files }) => process::check(config, &files),
         Command::Config(Config::Keys) => process::keys(),
+        Command::Config(Config::Schema) => process::schema(),
         Command::Apply(options) => center::apply(&options),
         Command::Diff(options) => center::diff(&options),
         Command::Export(options) => center::export(&options),

@@ -1,11 +1,13 @@
-//! `config check`, `config keys` and `version`. Prints; never starts or changes anything.
+//! The `config` commands and `version`. Prints; never starts or changes anything.
 
+use std::io::{ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
 use super::super::config::{Flags, KEYS, Sources, load, unknown_variables};
 use super::super::exit::Exit;
 use super::center;
 use crate::center::Center;
+use crate::json::center_schema::center_schema;
 use crate::shard::read_secret_files;
 
 /// Checks the settings and the given files. Prints one error per line; warnings go to stderr.
@@ -69,6 +71,14 @@ pub fn keys() -> anyhow::Result<Exit> {
         println!("    {}\n    allowed: {}\n    variable: {}", key.help, key.allowed, key.variable());
     }
     Ok(Exit::Stopped)
+}
+
+/// Prints the JSON Schema of the contact center configuration.
+pub fn schema() -> anyhow::Result<Exit> {
+    match writeln!(std::io::stdout(), "{:#}", center_schema()) {
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.into()),
+        _ => Ok(Exit::Stopped),
+    }
 }
 
 /// Prints the version.

@@ -21,6 +21,27 @@ async fn what_is_right_is_ok() {
 }
 
 #[tokio::test]
+async fn the_schema_describes_each_key() {
+    let mut command = holdfast();
+    command.args(["config", "schema"]);
+    let output = run(command).await;
+    assert_eq!(output.status.code(), Some(0));
+    let schema: serde_json::Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
+    let key =
+        |section: &str, key: &str| &schema["properties"][section]["additionalProperties"]["properties"][key];
+    let timeout = key("queue", "offer_timeout");
+    assert_eq!([&timeout["x-kind"], &timeout["default"], &timeout["x-maximum"]], ["duration", "30s", "1h"]);
+    assert_eq!(timeout["description"], "Time that an agent has to accept an offer.");
+    assert_eq!(key("queue", "unit")["x-section"], "unit");
+    assert_eq!(
+        [&key("agent", "password_hash")["x-secret"], &key("webhook", "secret")["x-secret"]],
+        [true; 2]
+    );
+    let levels = [key("service", "title"), key("service", "flow"), key("webhook", "previous_secret")];
+    assert_eq!(levels.map(|key| &key["x-level"]), [1, 2, 3]);
+}
+
+#[tokio::test]
 async fn both_kinds_are_named_by_file_line_and_key() {
     let wrong_center = center().replacen("unit = \"demo\"", "unit = \"nowhere\"", 1);
     let line = wrong_center.lines().position(|line| line == "unit = \"nowhere\"").expect("it is there") + 1;

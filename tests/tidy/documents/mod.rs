@@ -2,7 +2,7 @@
 
 mod cited_tests;
 mod commands;
-mod generated;
+pub mod generated;
 mod links;
 mod markdown;
 mod openapi;

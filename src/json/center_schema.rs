@@ -1,0 +1,145 @@
+//! The JSON Schema of `center.toml`, for editors and forms. It accepts everything that the server accepts,
+//! including alternative spellings, and rejects unknown keys. The server checks more, such as references.
+//!
+//! `docs/guides/configuration.md` describes the `x-` annotations.
+
+use serde_json::{Map, Value, json};
+
+use crate::center::{self, KeyInfo, Shape, TableInfo, VariantInfo, write_duration, write_size};
+
+/// The schema, in draft 7, which editors support best.
+#[must_use]
+pub fn center_schema() -> Value {
+    let header = json!({
+        "$schema": "http://json-schema.org/draft-07/schema#",
+        "title": "Holdfast contact center configuration",
+    });
+    merge(of_table(&center::keys()), header)
+}
+
+fn merge(mut schema: Value, more: Value) -> Value {
+    if let (Value::Object(schema), Value::Object(more)) = (&mut schema, more) {
+        schema.extend(more.into_iter().filter(|(_, value)| !value.is_null()));
+    }
+    schema
+}
+
+fn of_table(table: &TableInfo) -> Value {
+    let mut properties = Map::new();
+    for key in table.keys.iter().chain(table.variants.iter().flat_map(|variant| &variant.keys)) {
+        let schema = of_key(key);
+        // Several variants may have a key of the same name.
+        let schema = match properties.remove(key.name) {
+            Some(earlier) if earlier != schema => json!({ "anyOf": [earlier, schema] }),
+            _ => schema,
+        };
+        properties.insert(key.name.to_owned(), schema);
+    }
+    let variants =
+        table.variants.iter().enumerate().map(|(index, variant)| of_variant(table, variant, index == 0));
+    let schema = json!({
+        "type": "object",
+        "x-kind": "table",
+        "x-order": names(&table.keys).collect::<Vec<_>>(),
+        "properties": properties,
+        "required": required(&table.keys),
+        "additionalProperties": false,
+    });
+    let variants = (!table.variants.is_empty()).then(|| variants.collect::<Vec<_>>());
+    merge(schema, json!({ "anyOf": variants, "x-tag": table.tag }))
+}
+
+/// Restricts a table to the common keys and those of one variant.
+fn of_variant(table: &TableInfo, variant: &VariantInfo, is_default: bool) -> Value {
+    let mut required = required(&variant.keys);
+    required.extend(table.tag.filter(|_| !is_default));
+    let schema = json!({
+        "title": variant.name,
+        "x-description": variant.doc,
+        "x-order": names(&variant.keys).collect::<Vec<_>>(),
+        "required": required,
+        "propertyNames": { "enum": names(&table.keys).chain(names(&variant.keys)).collect::<Vec<_>>() },
+    });
+    let tag = table.tag.map(|tag| json!({ tag: choice(&[variant.name]) }));
+    merge(schema, json!({ "properties": tag }))
+}
+
+fn names(keys: &[KeyInfo]) -> impl Iterator<Item = &'static str> {
+    keys.iter().map(|key| key.name)
+}
+
+fn required(keys: &[KeyInfo]) -> Vec<&'static str> {
+    keys.iter().filter(|key| key.required).map(|key| key.name).collect()
+}
+
+fn of_key(key: &KeyInfo) -> Value {
+    let annotations = json!({
+        "description": key.doc,
+        "default": key.default.as_ref().and_then(|toml| toml.parse::<toml::Value>().ok()),
+        "x-level": key.level,
+        "x-secret": key.hidden.then_some(true),
+    });
+    merge(of_shape(&key.shape), annotations)
+}
+
+/// A keyword applies only to values of its type, so `pattern` restricts just the quoted form of a number.
+fn of_shape(shape: &Shape) -> Value {
+    let amount = |kind: &str, minimum: String, maximum: String| json!({ "x-kind": kind, "type": "string", "pattern": "[0-9][^0-9]*[A-Za-z:]", "x-minimum": minimum, "x-maximum": maximum });
+    match shape {
+        Shape::Text(max) => merge(json!({ "x-kind": "text", "type": "string" }), json!({ "maxLength": max })),
+        Shape::Scalar => json!({ "x-kind": "text", "type": ["string", "number", "boolean"] }),
+        Shape::Localized(text) => {
+            let by_language = json!({ "type": "object", "additionalProperties": { "type": "string" } });
+            json!({ "x-kind": "localized", "anyOf": [of_shape(text), by_language] })
+        }
+        Shape::Secret(max) => {
+            json!({ "x-kind": "secret", "x-secret": true, "type": "string", "maxLength": max })
+        }
+        Shape::Flag => {
+            json!({ "x-kind": "boolean", "type": ["boolean", "string"], "pattern": any_case(&["true", "false", "yes", "no"]) })
+        }
+        Shape::Integer(range) => json!({
+            "x-kind": "integer",
+            "type": ["integer", "string"],
+            "minimum": range.start(),
+            "maximum": range.end(),
+            "pattern": r"^\s*[+-]?[0-9]+\s*$",
+        }),
+        Shape::Duration(range) => {
+            amount("duration", write_duration(*range.start()), write_duration(*range.end()))
+        }
+        Shape::Size(range) => amount("size", write_size(*range.start()), write_size(*range.end())),
+        Shape::Choice(words) => choice(words),
+        Shape::Reference(section) => json!({ "x-kind": "reference", "type": "string", "x-section": section }),
+        Shape::OrWord(value, word) => {
+            json!({ "x-kind": "either", "anyOf": [of_shape(value), choice(&[word])] })
+        }
+        Shape::List(entry) => {
+            json!({ "x-kind": "list", "anyOf": [{ "type": "array", "items": of_shape(entry) }, of_shape(entry)] })
+        }
+        Shape::Map(entry) => {
+            json!({ "x-kind": "map", "type": "object", "additionalProperties": of_shape(entry) })
+        }
+        Shape::Table(table) => of_table(table),
+        Shape::Items(table, max) => {
+            json!({ "x-kind": "tables", "type": "array", "items": of_table(table), "maxItems": max })
+        }
+        Shape::Named(entry, pattern) => merge(
+            json!({ "x-kind": "named", "type": "object", "additionalProperties": of_shape(entry) }),
+            json!({ "propertyNames": pattern.as_ref().map(|pattern| json!({ "pattern": pattern })) }),
+        ),
+    }
+}
+
+fn choice(words: &[&str]) -> Value {
+    json!({ "x-kind": "choice", "type": "string", "anyOf": [{ "enum": words }, { "pattern": any_case(words) }] })
+}
+
+/// Matches the words in any case. It also matches any text with other than printable ASCII characters, which
+/// the server may normalize to one of them.
+fn any_case(words: &[&str]) -> String {
+    let either_case =
+        |c: char| if c.is_ascii_lowercase() { format!("[{c}{}]", c.to_ascii_uppercase()) } else { c.into() };
+    let words: Vec<String> = words.iter().map(|word| word.chars().map(either_case).collect()).collect();
+    format!("^ *({}) *$|[^ -~]", words.join("|"))
+}

@@ -1,0 +1,5 @@
+//! Checks of the contact center configuration: its module structure, its JSON Schema and its reference page.
+
+mod cycles;
+mod reference;
+mod schema;
