@@ -3,6 +3,8 @@
 //!
 //! `docs/guides/configuration.md` describes the `x-` annotations.
 
+use std::ops::RangeInclusive;
+
 use serde_json::{Map, Value, json};
 
 use crate::center::{self, KeyInfo, Shape, TableInfo, VariantInfo, write_duration, write_size};
@@ -84,7 +86,6 @@ fn of_key(key: &KeyInfo) -> Value {
 
 /// A keyword applies only to values of its type, so `pattern` restricts just the quoted form of a number.
 fn of_shape(shape: &Shape) -> Value {
-    let amount = |kind: &str, minimum: String, maximum: String| json!({ "x-kind": kind, "type": "string", "pattern": "[0-9][^0-9]*[A-Za-z:]", "x-minimum": minimum, "x-maximum": maximum });
     match shape {
         Shape::Text(max) => merge(json!({ "x-kind": "text", "type": "string" }), json!({ "maxLength": max })),
         Shape::Scalar => json!({ "x-kind": "text", "type": ["string", "number", "boolean"] }),
@@ -95,9 +96,11 @@ fn of_shape(shape: &Shape) -> Value {
         Shape::Secret(max) => {
             json!({ "x-kind": "secret", "x-secret": true, "type": "string", "maxLength": max })
         }
-        Shape::Flag => {
-            json!({ "x-kind": "boolean", "type": ["boolean", "string"], "pattern": any_case(&["true", "false", "yes", "no"]) })
-        }
+        Shape::Flag => json!({
+            "x-kind": "boolean",
+            "type": ["boolean", "string"],
+            "pattern": any_case(&["true", "false", "yes", "no"]),
+        }),
         Shape::Integer(range) => json!({
             "x-kind": "integer",
             "type": ["integer", "string"],
@@ -105,17 +108,16 @@ fn of_shape(shape: &Shape) -> Value {
             "maximum": range.end(),
             "pattern": r"^\s*[+-]?[0-9]+\s*$",
         }),
-        Shape::Duration(range) => {
-            amount("duration", write_duration(*range.start()), write_duration(*range.end()))
-        }
-        Shape::Size(range) => amount("size", write_size(*range.start()), write_size(*range.end())),
+        Shape::Duration(range) => amount("duration", range, write_duration),
+        Shape::Size(range) => amount("size", range, write_size),
         Shape::Choice(words) => choice(words),
         Shape::Reference(section) => json!({ "x-kind": "reference", "type": "string", "x-section": section }),
         Shape::OrWord(value, word) => {
             json!({ "x-kind": "either", "anyOf": [of_shape(value), choice(&[word])] })
         }
         Shape::List(entry) => {
-            json!({ "x-kind": "list", "anyOf": [{ "type": "array", "items": of_shape(entry) }, of_shape(entry)] })
+            let entry = of_shape(entry);
+            json!({ "x-kind": "list", "anyOf": [{ "type": "array", "items": entry }, entry] })
         }
         Shape::Map(entry) => {
             json!({ "x-kind": "map", "type": "object", "additionalProperties": of_shape(entry) })
@@ -131,8 +133,20 @@ fn of_shape(shape: &Shape) -> Value {
     }
 }
 
+/// A number with a unit.
+fn amount(kind: &str, range: &RangeInclusive<u64>, write: fn(u64) -> String) -> Value {
+    json!({
+        "x-kind": kind,
+        "type": "string",
+        "pattern": "[0-9][^0-9]*[A-Za-z:]",
+        "x-minimum": write(*range.start()),
+        "x-maximum": write(*range.end()),
+    })
+}
+
 fn choice(words: &[&str]) -> Value {
-    json!({ "x-kind": "choice", "type": "string", "anyOf": [{ "enum": words }, { "pattern": any_case(words) }] })
+    let spellings = json!([{ "enum": words }, { "pattern": any_case(words) }]);
+    json!({ "x-kind": "choice", "type": "string", "anyOf": spellings })
 }
 
 /// Matches the words in any case. It also matches any text with other than printable ASCII characters, which

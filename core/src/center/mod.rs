@@ -1,5 +1,5 @@
-//! The contact center's configuration, as one versioned value. Pure: it is parsed from text, never read from a
-//! file or the store.
+//! The contact center's configuration, as one versioned value. Pure: it is parsed from text, never read from
+//! a file or the store.
 //!
 //! Each module uses only those above it:
 //!

@@ -17,8 +17,8 @@ impl Center {
         names
     }
 
-    /// Resolves all references and returns the error for each key that cannot be resolved. Whatever depends on
-    /// such a key is disabled.
+    /// Resolves all references and returns the error for each key that cannot be resolved. Whatever depends
+    /// on such a key is disabled.
     pub fn resolve_secrets(&mut self, files: &SecretFiles) -> BTreeMap<String, String> {
         let mut errors = BTreeMap::new();
         self.retain_secrets(|key, secret| {

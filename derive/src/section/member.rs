@@ -16,12 +16,14 @@ pub struct Code {
     pub visit_secrets: TokenStream,
 }
 
+/// What a field or variant contributes to its table.
 pub enum Member {
     Skip,
     Flatten,
     Key(Box<Key>),
 }
 
+/// The arguments of `#[key(…)]`.
 #[derive(Default)]
 pub struct Key {
     name: TokenStream,

@@ -35,6 +35,7 @@ impl Options {
     }
 }
 
+/// Generates both implementations.
 pub fn derive(input: &DeriveInput) -> Result<TokenStream> {
     let options = Options::parse(input)?;
     let Code { default, read, write, describe, visit_secrets } = match &input.data {

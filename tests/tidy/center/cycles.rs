@@ -1,5 +1,5 @@
-//! No import cycle among the modules of `center`, at any depth. A path counts as a use of the file that defines
-//! the item, whether it begins with `crate`, `super` or `self`, and however often it is re-exported.
+//! No import cycle among the modules of `center`, at any depth. A path counts as a use of the file that
+//! defines the item, whether it begins with `crate`, `super` or `self`, and however often it is re-exported.
 
 use std::collections::{BTreeMap, BTreeSet};
 

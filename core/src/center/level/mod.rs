@@ -59,8 +59,8 @@ fn is_level_1(path: &str) -> bool {
     level1_compat::is_known(path) || OPTIONAL_AT_LEVEL_1.iter().any(is_within)
 }
 
-/// The first line of a configuration above level 1. A release that does not understand the level rejects it as
-/// an unknown key, and the error names it.
+/// The first line of a configuration above level 1. A release that does not understand the level rejects it
+/// as an unknown key, and the error names it.
 const HEAD: &str = "needs-a-later-release-of-holdfast = ";
 
 /// Describes the first table, key or value that a level-1 node cannot do without.

@@ -6,6 +6,7 @@ use super::problem::{Origin, Problem, SourceLocation};
 use super::references::References;
 use crate::center::templates::Budget;
 
+/// Problems, references and other state of one reading.
 pub struct Findings {
     pub origin: Origin,
     pub errors: Vec<Problem>,
@@ -22,6 +23,7 @@ pub struct Findings {
 }
 
 impl Findings {
+    /// Starts a reading.
     pub fn new(origin: Origin) -> Self {
         Self {
             origin,

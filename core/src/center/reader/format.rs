@@ -5,6 +5,7 @@ use super::shape::Shape;
 use super::written::Written;
 use crate::center::values::Secret;
 
+/// A kind of value. A format that contains others must pass `visit_secrets` on to them.
 pub trait Format: Sized {
     type Value;
 
@@ -77,6 +78,7 @@ pub struct SecretVisitor<'a> {
 }
 
 impl<'a> SecretVisitor<'a> {
+    /// Starts at the root of a configuration.
     pub fn new(visit: &'a mut dyn FnMut(&str, &mut Secret) -> bool) -> Self {
         Self { path: String::new(), visit }
     }

@@ -14,6 +14,7 @@ use super::written::string;
 use crate::limits;
 use crate::text::normalize::line;
 
+/// A text with an index of its lines, so that locating a value does not scan it.
 pub struct File<'a> {
     name: &'a str,
     text: &'a str,
@@ -22,6 +23,7 @@ pub struct File<'a> {
 }
 
 impl<'a> File<'a> {
+    /// Indexes the text.
     pub fn new(name: &'a str, text: &'a str) -> Self {
         Self { name, text, line_ends: text.match_indices('\n').map(|(offset, _)| offset).collect() }
     }
@@ -37,6 +39,7 @@ pub(super) enum Position {
     Alone,
 }
 
+/// A value to read, and the means to report on it.
 pub struct Input<'a> {
     pub findings: &'a mut Findings,
     pub value: &'a DeValue<'a>,
@@ -58,6 +61,7 @@ pub(super) fn join(path: &str, name: &str) -> String {
 }
 
 impl<'a> Input<'a> {
+    /// The top-level table of a file.
     pub fn root(findings: &'a mut Findings, file: &'a File<'a>, value: &'a DeValue<'a>) -> Self {
         let (path, position) = (Cow::Borrowed(""), Position::Key);
         Self { findings, value, name: "", key: "", scope: "", path, span: 0..0, position, file }
@@ -78,11 +82,13 @@ impl<'a> Input<'a> {
         Input { name, value, path, span, position: Position::Entry, ..self.reborrow() }
     }
 
+    /// The file, line and full key of the value.
     pub fn location(&self) -> SourceLocation {
         let line = 1 + self.file.line_ends.partition_point(|end| *end < self.span.start);
         SourceLocation { file: self.file.name.to_owned(), line, key: self.path.to_string() }
     }
 
+    /// Rejects the configuration, even a stored one. For a stricter rule, use [`Self::reject_if_new`].
     pub fn error(&mut self, message: impl Into<String>) {
         let problem = self.location().problem(message);
         self.findings.errors.push(problem);
@@ -140,6 +146,7 @@ impl<'a> Input<'a> {
         if short.len() < written.len() { format!("{short}…") } else { written }
     }
 
+    /// The value as a string; any other type is an error.
     pub fn string(&mut self) -> Option<&'a str> {
         self.value.as_str().or_else(|| self.expected("a string"))
     }

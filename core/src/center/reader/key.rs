@@ -36,7 +36,8 @@ pub trait Section: Default {
     }
 }
 
-/// A flattened group of keys that is optional as a whole: its required keys apply once any of them is present.
+/// A flattened group of keys that is optional as a whole: its required keys apply once any of them is
+/// present.
 impl<T: Section> Section for Option<T> {
     fn read(&mut self, table: &mut Table<'_>) {
         let names: Vec<_> = T::info().keys.iter().map(|key| key.name).collect();
@@ -110,6 +111,7 @@ pub struct Key<F, V> {
 }
 
 impl<F: Format, V: Slot<F::Value>> Key<F, V> {
+    /// An optional key.
     pub fn new(name: &'static str, doc: &'static str, format: F, default: fn() -> V) -> Self {
         Self { name, doc, format, default, flags: Flags::default() }
     }
@@ -176,6 +178,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
         true
     }
 
+    /// Appends the key to an export.
     pub fn write(&self, slot: &V, keys: &mut Keys) {
         let always = self.flags.always || self.flags.computed_default || self.is_always_required();
         let value = slot.get().filter(|_| always || *slot != (self.default)());
@@ -186,6 +189,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
         ));
     }
 
+    /// Appends the key to a table's description. Its level is set later, when its path is known.
     pub fn describe(&self, info: &mut TableInfo) {
         let Flags { required, computed_default, hidden, .. } = self.flags;
         let default = match (self.default)().get().map(|default| self.format.write(default)) {
@@ -203,6 +207,7 @@ impl<F: Format, V: Slot<F::Value>> Key<F, V> {
         });
     }
 
+    /// Returns whether the table that has the key remains usable.
     pub fn visit_secrets(&self, slot: &mut V, visitor: &mut SecretVisitor<'_>) -> bool {
         let visit = |value| visitor.within(self.name, |visitor| self.format.visit_secrets(value, visitor));
         let usable = slot.get_mut().is_none_or(visit);

@@ -23,8 +23,9 @@
 //! | `read_last` | Reads the key after the others, which affects the order of warnings |
 //! | `required`, `always`, `hidden`, … | See the methods of [`Key`] |
 //!
-//! `#[key(flatten)]` includes the keys of another section, and `#[key(skip)]` marks a field that is not in the
-//! file. `#[section(validate)]` calls `self.validate(table)` after reading, for rules that span several keys.
+//! `#[key(flatten)]` includes the keys of another section, and `#[key(skip)]` marks a field that is not in
+//! the file. `#[section(validate)]` calls `self.validate(table)` after reading, for rules that span several
+//! keys.
 //!
 //! An enum offers alternative sets of keys, one for each variant. The variant is named by the key
 //! `#[section(tag = "kind")]`, or by the function `#[section(select = …)]`.

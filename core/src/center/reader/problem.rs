@@ -44,6 +44,7 @@ pub struct SourceLocation {
 }
 
 impl SourceLocation {
+    /// A problem at this location.
     pub fn problem(&self, message: impl Into<String>) -> Problem {
         Problem { file: self.file.clone(), line: self.line, key: self.key.clone(), message: message.into() }
     }

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::problem::{Problem, SourceLocation};
+use crate::limits;
+use crate::masking;
 use crate::text::normalize::hint;
-use crate::{limits, masking};
 
 /// What a key needs from another section.
 pub enum Requirement {
@@ -14,6 +15,7 @@ pub enum Requirement {
     Section { section: &'static str, message: &'static str },
 }
 
+/// The top-level tables that are defined, and what keys require of them.
 #[derive(Default)]
 pub struct References {
     /// By section and name. The name of a single table, such as `[mail]`, is empty.
@@ -42,6 +44,7 @@ impl References {
         self.definitions.get(section).into_iter().flatten()
     }
 
+    /// Whether the name has a table or is built in.
     pub fn is_defined(&self, section: &str, name: &str) -> bool {
         self.definitions.get(section).is_some_and(|tables| tables.contains_key(name))
             || built_in(section).any(|known| known == name)

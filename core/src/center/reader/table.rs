@@ -9,6 +9,7 @@ use super::level2::is_level_2_key;
 use crate::text::lookalike::Lookalike;
 use crate::text::normalize::hint;
 
+/// A table that is being read.
 pub struct Table<'a> {
     /// The table as a whole.
     pub input: Input<'a>,
@@ -35,6 +36,7 @@ impl Table<'_> {
         Some(value)
     }
 
+    /// Whether a key is present. Asking does not allow it.
     pub fn has(&self, key: &str) -> bool {
         self.entries.contains_key(key)
     }

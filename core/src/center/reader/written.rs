@@ -13,6 +13,7 @@ pub struct Toml {
 /// All keys of a section in declaration order, with `None` for those that are not exported.
 pub type Keys = Vec<(&'static str, Option<Written>)>;
 
+/// The value of a key. A table stays structured, because its position decides how it is written.
 pub enum Written {
     Value(Toml),
     Table(Keys),
@@ -21,23 +22,28 @@ pub enum Written {
 }
 
 impl Written {
+    /// A number, a Boolean, or text that is TOML already.
     pub fn plain(value: impl ToString) -> Self {
         Self::Value(Toml { text: value.to_string(), hidden: false })
     }
 
+    /// A string.
     pub fn text(value: &str) -> Self {
         Self::plain(string(value))
     }
 
+    /// Hides the value in diffs.
     pub fn hide_if(self, hide: bool) -> Self {
         let Toml { text, hidden } = self.inline();
         Self::Value(Toml { text, hidden: hidden || hide })
     }
 
+    /// An array, which is hidden if any entry is.
     pub fn list(entries: impl IntoIterator<Item = Self>) -> Self {
         Self::Value(join(entries.into_iter().map(Self::inline), "[", "]"))
     }
 
+    /// An inline table, which is hidden if any value is.
     pub fn map<K: AsRef<str>>(entries: impl IntoIterator<Item = (K, Self)>) -> Self {
         let pairs = entries.into_iter().map(|(key, value)| {
             let Toml { text, hidden } = value.inline();
@@ -46,6 +52,7 @@ impl Written {
         Self::Value(join(pairs, "{ ", " }"))
     }
 
+    /// Writes tables as inline tables.
     pub fn inline(self) -> Toml {
         match self {
             Self::Value(toml) => toml,

@@ -14,7 +14,8 @@ const COMPONENT: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(
 const TEXT: &AsciiSet = &CONTROLS.add(b' ');
 
 impl Context {
-    /// Renders a URL. A variable that supplies the start of the URL, as in `{{ system.link }}`, is not encoded.
+    /// Renders a URL. A variable that supplies the start of the URL, as in `{{ system.link }}`, is not
+    /// encoded.
     ///
     /// # Errors
     /// As [`Self::render`].

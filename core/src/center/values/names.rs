@@ -15,6 +15,7 @@ pub const LEVEL_2_AGENT_NAME: NameRule = NameRule("._@-");
 pub const AGENT_NAME: NameRule = NameRule("._@'+#-");
 
 impl NameRule {
+    /// Whether a name is valid.
     pub fn allows(self, name: &str) -> bool {
         (1..=64).contains(&name.len()) && name.chars().all(|c| self.allows_char(c))
     }

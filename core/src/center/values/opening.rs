@@ -47,6 +47,7 @@ impl std::fmt::Display for Range {
     }
 }
 
+/// The canonical form of one day's range.
 pub fn write_open((day, from, to): (u8, u16, u16)) -> String {
     Range { days: (day, day), from, to }.to_string()
 }

@@ -11,8 +11,11 @@ use crate::center::reader::written::{Written, string};
 use crate::center::values::{is_canonical_duration, read_duration, read_size, write_duration, write_size};
 use crate::text::normalize::fold;
 
+/// In milliseconds.
 pub const SECOND: u64 = 1_000;
+/// In milliseconds.
 pub const MINUTE: u64 = 60 * SECOND;
+/// In milliseconds.
 pub const HOUR: u64 = 60 * MINUTE;
 
 /// A Boolean, or a word such as `"yes"`.

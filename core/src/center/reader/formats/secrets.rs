@@ -17,6 +17,7 @@ pub fn trimmed(secret: Secret, _: &mut Input<'_>) -> Option<Secret> {
     Some(secret.trimmed())
 }
 
+/// The format that [`secret`] returns.
 pub struct SecretText {
     limit: usize,
     check: Check,

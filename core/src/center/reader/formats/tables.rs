@@ -19,6 +19,7 @@ pub const fn nested<T>() -> Nested<T> {
     Nested { last_file_wins: false, section: PhantomData }
 }
 
+/// The format that [`nested`] returns.
 pub struct Nested<T> {
     last_file_wins: bool,
     section: PhantomData<T>,
@@ -89,6 +90,7 @@ pub const fn named<K, T>() -> Named<K, T> {
     Named { rule: Some(NAME), types: PhantomData }
 }
 
+/// The format that [`named`] returns.
 pub struct Named<K, T> {
     rule: Option<NameRule>,
     types: PhantomData<(K, T)>,
@@ -130,8 +132,8 @@ impl<K: TableName, T: Section> Format for Named<K, T> {
     }
 }
 
-/// Reads entries by name. An entry of the right type is left unread if its name is invalid or already defined;
-/// for any other, `read` reports the type.
+/// Reads entries by name. An entry of the right type is left unread if its name is invalid or already
+/// defined; for any other, `read` reports the type.
 pub fn read_named<K: TableName, T>(
     input: &mut Input<'_>,
     expected: &str,

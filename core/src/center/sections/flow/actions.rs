@@ -25,8 +25,8 @@ pub enum StepAction {
     Pass,
     /// Sends a message, a link, or both.
     Say(Say),
-    /// Sets userdata (`"system.tier" = "gold"`; an empty value removes the key), `disposition`, or this chat's
-    /// `idle_alert_after` and `idle_close_after`.
+    /// Sets userdata (`"system.tier" = "gold"`; an empty value removes the key), `disposition`, or this
+    /// chat's `idle_alert_after` and `idle_close_after`.
     #[key(Assignments, required)]
     Set(Set),
     /// Asks the customer a question, and waits for the answer.
@@ -114,8 +114,8 @@ pub struct Ask {
     /// The userdata key that stores the answer, such as `customer.topic`.
     #[key(Text(limits::DATA_KEY_BYTES).then(save_key))]
     pub save: Option<String>,
-    /// The kind of answer, for a question without choices. By default `email` if the answer is saved or used as
-    /// an email address.
+    /// The kind of answer, for a question without choices. By default `email` if the answer is saved or used
+    /// as an email address.
     #[key(Choice(&[("text", Expect::Text), ("email", Expect::Email)]))]
     pub expect: Option<Expect>,
     /// Sent after an unrecognized answer, as a template. By default the question is repeated.
@@ -185,7 +185,8 @@ pub struct Call {
     /// The values to send, as templates: `{ email = "{{ contact.email }}" }`.
     #[key(Map(template()))]
     pub send: BTreeMap<String, String>,
-    /// Userdata to take from the JSON response, each with its path there: `{ "system.tier" = "customer.tier" }`.
+    /// Userdata to take from the JSON response, each with its path there: `{ "system.tier" = "customer.tier"
+    /// }`.
     #[key(Map(Scalar(limits::TITLE_MAX).then(response_path)))]
     pub keep: BTreeMap<String, String>,
 }

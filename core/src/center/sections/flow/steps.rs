@@ -1,4 +1,5 @@
-//! `[[flow.NAME]]`: the steps of a custom flow, and which step follows which. Running them is the session's job.
+//! `[[flow.NAME]]`: the steps of a custom flow, and which step follows which. Running them is the session's
+//! job.
 
 use std::collections::BTreeMap;
 
@@ -40,8 +41,8 @@ pub struct Step {
     /// What the step does.
     #[key(flatten)]
     pub verb: StepAction,
-    /// Time limit of an `ask`, `queue`, `bot`, `call` or `mail` step, which then ends with `timeout`. The default
-    /// depends on the action.
+    /// Time limit of an `ask`, `queue`, `bot`, `call` or `mail` step, which then ends with `timeout`. The
+    /// default depends on the action.
     #[key(Duration(SECOND..=limits::CONFIG_DURATION_MAX), when = self.verb.can_time_out())]
     pub within: Option<u64>,
     /// The step to continue at, by result: `{ timeout = "bye" }`.

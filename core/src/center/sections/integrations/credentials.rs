@@ -49,7 +49,8 @@ pub(super) fn check_url(url: &str) -> Checked {
     require(valid, "must be an absolute URL, such as \"https://example.com/holdfast\"")
 }
 
-/// Whether a URL has the form `scheme://user:password@host`, or a query parameter that is named like a credential.
+/// Whether a URL has the form `scheme://user:password@host`, or a query parameter that is named like a
+/// credential.
 fn has_password(url: &str) -> bool {
     const CREDENTIALS: [&str; 6] = ["token", "key", "secret", "password", "sig", "code"];
     let query = url.split_once('?').map_or("", |(_, query)| query).to_ascii_lowercase();

@@ -34,7 +34,8 @@ pub struct Mail {
 /// A client for the OAuth 2.0 client credentials grant.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct OAuthClient {
-    /// The token endpoint for XOAUTH2 authentication. It requires `oauth_client_id` and `oauth_client_secret`.
+    /// The token endpoint for XOAUTH2 authentication. It requires `oauth_client_id` and
+    /// `oauth_client_secret`.
     #[key(Text(limits::URL_BYTES).check(check_url), name = "oauth_token_url", required)]
     pub token_url: String,
     /// The OAuth client's ID.

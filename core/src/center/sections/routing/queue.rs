@@ -16,7 +16,8 @@ pub struct Queue {
     /// Time that an agent has to accept an offer.
     #[key(Duration(SECOND..=limits::OFFER_TIMEOUT_MAX), default = 30 * SECOND, always)]
     pub offer_timeout: u64,
-    /// Maximum number of waiting conversations. Beyond it, new chats are closed with the service's `texts.full`.
+    /// Maximum number of waiting conversations. Beyond it, new chats are closed with the service's
+    /// `texts.full`.
     #[key(Integer(1..=limits::QUEUE_LIMIT_MAX), default = 1_000, always)]
     pub limit: u32,
     /// An agent who serves several queues is offered customers from the one with the highest priority first.

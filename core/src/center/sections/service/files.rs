@@ -19,8 +19,8 @@ pub struct Files {
     /// Maximum size of one file. It also applies to agents and API keys.
     #[key(Size(1..=limits::FILE_BYTES_MAX), default = 10 << 20, always)]
     pub largest: u64,
-    /// Maximum total size of the customers' files in one conversation; at least `largest`. By default 100 MiB,
-    /// or `largest` if that is more.
+    /// Maximum total size of the customers' files in one conversation; at least `largest`. By default 100
+    /// MiB, or `largest` if that is more.
     #[key(Size(1..=u64::MAX / 2), default = TOGETHER, fallback = self.largest.max(TOGETHER))]
     pub together: u64,
     /// Allowed media types. `image/*` stands for all images except SVG, and `*/*` for everything.

@@ -28,8 +28,8 @@ pub struct Service {
     /// Display name. By default the name of the table.
     #[key(TITLE)]
     pub title: Option<String>,
-    /// The pre-chat form. `name`, `email` and `phone` identify the contact; any other field becomes the userdata
-    /// key `customer.NAME`.
+    /// The pre-chat form. `name`, `email` and `phone` identify the contact; any other field becomes the
+    /// userdata key `customer.NAME`.
     #[key(FORM)]
     pub fields: Vec<FormField>,
     /// The first message to the customer, as a template. By default there is none.
@@ -41,8 +41,8 @@ pub struct Service {
     /// A custom flow. Without one the service sends its greeting and queues the customer.
     #[key(Reference("flow"))]
     pub flow: Option<String>,
-    /// What happens to queued customers at closing time: `serve` keeps them in the queue, and `close` ends their
-    /// chats.
+    /// What happens to queued customers at closing time: `serve` keeps them in the queue, and `close` ends
+    /// their chats.
     #[key(Choice(&[("serve", AtClosing::Serve), ("close", AtClosing::Close)]))]
     pub at_closing: AtClosing,
     /// The codes with which agents can conclude an interaction. By default any code is allowed.
@@ -57,8 +57,8 @@ pub struct Service {
     /// Whether customers may chat without a signed identity.
     #[key(Flag, default = true, always)]
     pub anonymous: bool,
-    /// Verifies signed identities: an HS256 secret, or an ES256 public key in PEM. Without it, signed identities
-    /// are rejected.
+    /// Verifies signed identities: an HS256 secret, or an ES256 public key in PEM. Without it, signed
+    /// identities are rejected.
     #[key(identity_key(), unset_if_unavailable)]
     pub identity_key: Option<Secret>,
     /// The timeouts that end a wait, an absence, a silence or a wrap-up.
@@ -70,11 +70,12 @@ pub struct Service {
     /// The rate limit for each participant of a conversation.
     #[key(nested::<Rate>(), name = "limits", always)]
     pub rate: Rate,
-    /// Limits for files. Without this table the defaults apply, and clients may also share files that are stored
-    /// elsewhere.
+    /// Limits for files. Without this table the defaults apply, and clients may also share files that are
+    /// stored elsewhere.
     #[key(nested::<Files>())]
     pub files: Option<Files>,
-    /// An existing Genesys Mobile Services server that handles part of this service's chats during a migration.
+    /// An existing Genesys Mobile Services server that handles part of this service's chats during a
+    /// migration.
     #[key(nested::<Upstream>())]
     pub gms: Option<Upstream>,
 }

@@ -1,5 +1,5 @@
-//! `[service.NAME.texts]`: the messages that a service sends to customers. Each is a template, and may be given
-//! per language.
+//! `[service.NAME.texts]`: the messages that a service sends to customers. Each is a template, and may be
+//! given per language.
 
 use crate::center::reader::formats::{Text, Translatable};
 use crate::center::reader::{Format, Section};
@@ -105,8 +105,8 @@ impl ServiceText {
         }
     }
 
-    /// Whether a text is rendered. Earlier releases sent all of them as written, so one with braces that are no
-    /// valid placeholders still is.
+    /// Whether a text is rendered. Earlier releases sent all of them as written, so one with braces that are
+    /// no valid placeholders still is.
     #[must_use]
     pub fn is_rendered(text: &str) -> bool {
         is_template(text)

@@ -20,8 +20,8 @@ pub struct Agent {
     /// The units whose conversations and records the agent sees. The first is the home unit.
     #[key(UNITS, required)]
     pub units: Vec<String>,
-    /// What the agent may do. No role includes another. `bot` marks a program that serves customers, and cannot
-    /// be combined with others.
+    /// What the agent may do. No role includes another. `bot` marks a program that serves customers, and
+    /// cannot be combined with others.
     #[key(AgentRoles, required, also = is_bot)]
     pub roles: Vec<StaffRole>,
     /// Whether the file gives the role `bot`. `roles` then holds [`StaffRole::Agent`].

@@ -24,7 +24,8 @@ pub struct SignIn {
     pub title: Option<String>,
     /// The client secret. Omit it for a public client.
     ///
-    /// If it is unavailable, the code exchange fails. Removing the provider would lift `passwords = "admins"`.
+    /// If it is unavailable, the code exchange fails. Removing the provider would lift `passwords =
+    /// "admins"`.
     #[key(secret(limits::SAID_MAX, |_| Ok(())), empty_if_unavailable)]
     pub secret: Option<Secret>,
     /// The claim that holds the sign-in name.
@@ -43,8 +44,8 @@ pub struct SignIn {
     /// marked as unverified, `ignored` all.
     #[key(Choice(&EMAIL_VERIFIED))]
     pub email_verified: EmailVerified,
-    /// The access of users who have no `[agent.NAME]` table, by their group at the provider. Several groups add
-    /// up.
+    /// The access of users who have no `[agent.NAME]` table, by their group at the provider. Several groups
+    /// add up.
     #[key(named::<String, Group>().names(None))]
     pub group: BTreeMap<String, Group>,
 }
