@@ -1,5 +1,5 @@
-//! The state of an agent's working day, and its field numbers in a checkpoint (see [`crate::codec`]). A replay
-//! uses only `apply`, which accepts every event.
+//! The state of an agent's working day, and its field numbers in a checkpoint (see [`crate::codec`]). A
+//! replay uses only `apply`, which accepts every event.
 
 use std::collections::{BTreeMap, VecDeque};
 

@@ -8,7 +8,8 @@ use crate::session::event::{ReservationCommand, UnknownEvent};
 use crate::session::input::ReservationReply;
 use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
 
-/// One entry of an agent's journal, which lasts from the first sign-in to the last sign-out, 24 hours at most.
+/// One entry of an agent's journal, which lasts from the first sign-in to the last sign-out, 24 hours at
+/// most.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgentEvent {
     /// Position, counted from 1 without gaps.

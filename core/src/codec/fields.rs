@@ -34,6 +34,7 @@ pub enum DecodeError {
 /// The result of decoding.
 pub type Decoded<T> = Result<T, DecodeError>;
 
+type Encoded<T> = Result<T, encode::Error<Infallible>>;
 type Output<'a> = Encoder<&'a mut Vec<u8>>;
 
 /// Writes the fields of a row in format `F`.
@@ -42,7 +43,7 @@ pub struct Writer<'a, F> {
     format: PhantomData<F>,
 }
 
-fn infallible<T>(result: Result<T, encode::Error<Infallible>>) {
+fn infallible<T>(result: Encoded<T>) {
     assert!(result.is_ok(), "writing to a vector cannot fail");
 }
 
@@ -63,7 +64,7 @@ impl<'a, F> Writer<'a, F> {
     pub(super) fn encode(
         &mut self,
         key: u64,
-        value: impl for<'e> FnOnce(&'e mut Output<'a>) -> Result<&'e mut Output<'a>, encode::Error<Infallible>>,
+        value: impl for<'e> FnOnce(&'e mut Output<'a>) -> Encoded<&'e mut Output<'a>>,
     ) {
         infallible(self.encoder.u64(key).and_then(value));
     }

@@ -1,8 +1,8 @@
 //! The row format of stored data and of messages between nodes, and the derive macros for it.
 //!
 //! A row is a CBOR map with small integer keys. A reader ignores keys that it does not know, so a release can
-//! add fields. **A released number never changes its meaning and is never reused.** The [`Store`] and [`Peer`]
-//! formats number the same types differently, so every trait takes the format as a parameter.
+//! add fields. **A released number never changes its meaning and is never reused.** The [`Store`] and
+//! [`Peer`] formats number the same types differently, so every trait takes the format as a parameter.
 //!
 //! # `#[derive(Row)]`
 //!

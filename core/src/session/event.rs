@@ -1,8 +1,8 @@
 //! The events of a conversation and their stored field numbers (see [`crate::codec`]).
 //!
-//! Every later release reads them, so fields are added but never changed. An older release ignores a kind that
-//! it does not know: a new kind that affects the conversation's behavior needs a `level`. A field number has
-//! one meaning across all kinds.
+//! Every later release reads them, so fields are added but never changed. An older release ignores a kind
+//! that it does not know: a new kind that affects the conversation's behavior needs a `level`. A field number
+//! has one meaning across all kinds.
 
 use std::collections::BTreeMap;
 

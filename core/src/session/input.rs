@@ -168,8 +168,8 @@ pub enum FromAgent {
     /// The agent gave up the reservation or is gone.
     #[peer(2)]
     GaveUp { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
-    /// Asks whether the session still uses the reservation. It is sent only after the deadline, when a session
-    /// that does not use it never will.
+    /// Asks whether the session still uses the reservation. It is sent only after the deadline, when a
+    /// session that does not use it never will.
     #[peer(3)]
     Holds { #[peer(2)] reservation: ReservationId, #[peer(3)] agent: AgentId },
     /// The agent signed out or was signed out by an admin, so another agent must take over.

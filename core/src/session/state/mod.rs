@@ -286,7 +286,8 @@ impl Session {
         &self.data
     }
 
-    /// Whether only the idle timer is running. The next message resets it, so the clock may be corrected then.
+    /// Whether only the idle timer is running. The next message resets it, so the clock may be corrected
+    /// then.
     #[must_use]
     pub fn is_at_ease(&self) -> bool {
         let times = self.line.waiting || self.line.offer.is_some() || self.idle_closes.is_some();

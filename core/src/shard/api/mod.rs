@@ -1,5 +1,6 @@
 //! Requests to the owner of a journal and their results, with their field numbers between nodes (see
-//! [`crate::codec`]), and the traits for owners, other nodes and shard ownership. [`super::router`] finds the owner.
+//! [`crate::codec`]), and the traits for owners, other nodes and shard ownership. [`super::router`] finds the
+//! owner.
 
 pub mod access;
 pub mod messages;
@@ -113,7 +114,8 @@ pub enum Delivery {
     Typing { session: SessionId, party: PartyId, on: bool, preview: Option<Arc<str>> },
     /// The unmasked text of a message, for staff in the conversation.
     Original { session: SessionId, original: Original },
-    /// The session's stream ended. If `resume` is set the client should resume; otherwise the session is over.
+    /// The session's stream ended. If `resume` is set the client should resume; otherwise the session is
+    /// over.
     Ended { session: SessionId, resume: bool },
     /// A published event of the agent's own journal.
     Agent(#[show] Arc<AgentEvent>),
@@ -216,8 +218,8 @@ pub struct EventPage {
     /// Whether events after `next` are published.
     pub more: bool,
     pub phase: crate::session::Phase,
-    /// The parties that the reader may know of; the first release sends none. Staff get the names of parties that
-    /// left only if the page or the latest events contain them.
+    /// The parties that the reader may know of; the first release sends none. Staff get the names of parties
+    /// that left only if the page or the latest events contain them.
     pub voices: Vec<PartyInfo>,
 }
 
@@ -323,11 +325,11 @@ pub trait SessionRouter: Send + Sync + 'static {
     /// Performs an act. The result arrives in the mailbox under the tag, in request order per session.
     fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, reply: (Mailbox, u64));
 
-    /// Streams the published events after `from` to the mailbox until the connection closes. While attached, the
-    /// reader's party counts as connected.
+    /// Streams the published events after `from` to the mailbox until the connection closes. While attached,
+    /// the reader's party counts as connected.
     ///
-    /// Returns the last published event, or [`RequestError::Behind`] if the owner no longer has all of them in
-    /// memory. The reader then catches up with [`SessionRouter::page`] and attaches again.
+    /// Returns the last published event, or [`RequestError::Behind`] if the owner no longer has all of them
+    /// in memory. The reader then catches up with [`SessionRouter::page`] and attaches again.
     fn attach(
         &self,
         who: Principal,

@@ -1,5 +1,6 @@
 //! The open conversations and signed-in agents, for the supervisor pages. Each worker records changes to its
-//! journals, and a node collects them from the others while a page is open. The data is bounded and not stored.
+//! journals, and a node collects them from the others while a page is open. The data is bounded and not
+//! stored.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;

@@ -14,8 +14,8 @@ pub enum PeerError {
     /// An error for the client.
     #[error(transparent)]
     Refused(#[from] RequestError),
-    /// The node does not own the shard in the newest epoch that it knows. The caller retries at the owner with
-    /// the same id, because the request may have been stored before the node lost the shard.
+    /// The node does not own the shard in the newest epoch that it knows. The caller retries at the owner
+    /// with the same id, because the request may have been stored before the node lost the shard.
     #[error("this node does not own it in epoch {}", .epoch.0)]
     NotOwner { epoch: Epoch },
     /// The caller has seen more events than this node has published, and retries at the current owner.

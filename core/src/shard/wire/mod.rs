@@ -1,8 +1,8 @@
 //! The messages between nodes: requests and their answers, streams, feeds to edges, and one-way notes. This
 //! module only encodes and decodes them; the types declare their own field numbers (see [`crate::codec`]).
 //!
-//! **Compatibility.** A release ignores fields and chunks that it does not know, and returns a typed error for
-//! an unknown kind. A number never changes its meaning, so adjacent releases can run side by side.
+//! **Compatibility.** A release ignores fields and chunks that it does not know, and returns a typed error
+//! for an unknown kind. A number never changes its meaning, so adjacent releases can run side by side.
 //!
 //! **Bounds.** Decoding never allocates for a declared length before the bytes are present.
 

@@ -75,7 +75,10 @@ pub enum MatchmakerNote {
     Gone(#[peer(3)] AgentId),
     /// An agent's journal accepted or rejected a proposal.
     #[peer(9)]
-    Answered(#[peer(4)] ReservationId, #[peer(14, put = put_error, get = get_error)] Result<(), AgentRefusal>),
+    Answered(
+        #[peer(4)] ReservationId,
+        #[peer(14, put = put_error, get = get_error)] Result<(), AgentRefusal>,
+    ),
 }
 
 fn put_error(result: &Result<(), AgentRefusal>, row: &mut Writer<'_>, key: u64) {

@@ -1,5 +1,5 @@
-//! Damaged messages, messages of newer releases and false lengths give an error or another message. They never
-//! cause a panic, or an allocation larger than the input.
+//! Damaged messages, messages of newer releases and false lengths give an error or another message. They
+//! never cause a panic, or an allocation larger than the input.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -160,7 +160,8 @@ fn actor_and_audience_have_no_default() {
 /// Heads that declare the largest possible lengths, without the content.
 #[test]
 fn a_declared_length_allocates_nothing() {
-    // An answer with a list of queues, and a note with names of queues, of 2^62 entries; a text of as many bytes.
+    // An answer with a list of queues, and a note with names of queues, of 2^62 entries; a text of as many
+    // bytes.
     let endless = |before: &[u8], kind: u8| {
         let mut out = vec![1];
         chunk(&mut out, |out| {

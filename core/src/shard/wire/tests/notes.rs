@@ -233,5 +233,9 @@ fn times_are_converted_to_the_receivers_clock() {
         Ok(theirs.clone()),
         "a node of the first release"
     );
-    assert_eq!(PeerNote::decode(&theirs.encode_at(sent)), Ok(theirs), "read by one");
+    assert_eq!(
+        PeerNote::decode(&theirs.encode_at(sent)),
+        Ok(theirs),
+        "the first release ignores the sender's time"
+    );
 }

@@ -149,7 +149,7 @@ pub(super) fn why() -> impl Strategy<Value = PeerError> {
 #[test]
 fn peer_errors_convert_to_safe_client_errors() {
     let error = RequestError::from(PeerError::NotOwner { epoch: Epoch(1) });
-    assert_eq!(error, RequestError::Unknown, "it may be stored all the same");
+    assert_eq!(error, RequestError::Unknown, "the request may have been stored");
     assert_eq!(
         RequestError::from(PeerError::Stale { seq: Seq(4) }),
         RequestError::Refused(Refusal::Stale { known: Seq(4) })

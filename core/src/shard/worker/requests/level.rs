@@ -1,4 +1,5 @@
-//! Keeps events above the cluster's storage level out of the store, where an older release would misread them.
+//! Keeps events above the cluster's storage level out of the store, where an older release would misread
+//! them.
 
 use crate::codec::{Row, Store};
 use crate::shard::worker::Worker;
