@@ -72,6 +72,9 @@ class Tour:
         body = {"agent": agent, "password": PASSWORD}
         return self.staff.request("POST /v1/sign-in", json=body).json()["token"]
 
+    def status(self):
+        return self.staff.request(f"GET {self.path}", KEY).json()
+
     def conversation(self):
         staff, path, session = self.staff, self.path, self.session
         self.public.request("GET /v1/services/form")
@@ -98,10 +101,10 @@ class Tour:
             customer.receive_until("refused")
             customer.send({"op": "ping"})
             customer.receive_until("pong")
+        until("the end of monitoring", lambda: '"sue"' not in json.dumps(self.status()["parties"]))
         staff.request(f"POST {path}/typing", self.agent, 204, json={})
         staff.request(f"POST {path}/notices", self.agent, json={"kind": "url", "url": "https://example.com/"})
         staff.request(f"POST {path}/messages", self.agent, json={"text": "For you only", "to": 1})
-        staff.request(f"GET {path}", self.agent)
         staff.request("POST /v1/agents/me/token", self.agent)
 
     def files(self):
