@@ -126,13 +126,12 @@ fn a_watch_passes_each_seq_once_and_watches_are_bounded() {
 }
 
 #[test]
-fn frames_share_one_buffer_and_give_it_back() {
+fn frames_are_queued_in_order() {
     let mut out = Out::default();
     out.push(CustomerServerFrame::Pong { pong: true });
     out.push(CustomerServerFrame::Resume { resume: Resume { within_ms: 1 } });
     let texts: Vec<_> = out.frames.drain(..).map(|frame| frame.into_text().unwrap().to_string()).collect();
     assert_eq!(texts, [r#"{"pong":true}"#, r#"{"resume":{"within_ms":1}}"#]);
-    out.shrink();
 }
 
 /// The parts of an idle socket that are ours; `cargo xtask bench sockets` measures the whole.
