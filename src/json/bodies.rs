@@ -1,10 +1,12 @@
 //! Request bodies. Unknown fields are rejected, so that a misspelled `after` does not silently lose its
 //! protection. Doc comments become OpenAPI descriptions.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
-use utoipa::ToSchema;
+use utoipa::openapi::{RefOr, Schema};
+use utoipa::{PartialSchema, ToSchema};
 
 use super::content::{AnswerJson, ContentJson};
 pub use crate::json::bot_turn::{BotAct, BotTurn};
@@ -162,11 +164,22 @@ pub struct Bare {
     pub id: Option<String>,
 }
 
-// The body of `close`. A doc comment would change the released schema, which it shares with `Bare`.
-#[derive(Debug, Deserialize, ToSchema)]
+/// The body of `close`, which was released with the schema of [`Bare`].
+#[derive(Debug, Deserialize)]
 #[serde(transparent)]
-#[schema(as = Bare)]
-pub struct Close(#[schema(inline)] pub Bare);
+pub struct Close(pub Bare);
+
+impl PartialSchema for Close {
+    fn schema() -> RefOr<Schema> {
+        Bare::schema()
+    }
+}
+
+impl ToSchema for Close {
+    fn name() -> Cow<'static, str> {
+        Bare::name()
+    }
+}
 
 /// Accept or decline an offer.
 #[derive(Debug, Deserialize, ToSchema)]
