@@ -151,7 +151,8 @@ impl Connection {
             }
             op => {
                 let after = frame.after.map(Seq);
-                if op == Op::Body && self.is_staff() {
+                // As over REST, the session decides who may respond to an offer.
+                if self.is_staff() && !matches!(op, Op::Accept | Op::Decline) {
                     require_writer(&self.peer.who)?;
                 }
                 let act = body_act.unwrap_or_else(|| frame.take_act())?;

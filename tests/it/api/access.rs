@@ -101,6 +101,32 @@ async fn every_transport_ends_with_a_sign_out_a_removal_or_a_change_of_rights() 
 }
 
 #[tokio::test]
+async fn an_admin_without_another_role_changes_no_conversation_over_rest_or_a_socket() {
+    let node = Plan::new().center(&center(Some("roles = [\"admin\"]\nunits = [\"demo\"]"))).start().await;
+    let customer = Customer::create(&node, "support").await;
+    for admin in [Agent::with_token(&node, WALL_KEY), Agent::sign_in(&node, "sam").await] {
+        let mut socket = admin.socket().await.expect("a socket");
+        for (op, route, mut body) in [
+            ("note", "notes", json!({"text": "A note"})),
+            ("data", "data", json!({"set": {"customer.tier": "gold"}})),
+            ("transfer", "transfer", json!({"queue": "support"})),
+            ("disposition", "disposition", json!({"code": "solved"})),
+            ("conclude", "conclude", json!({})),
+            ("close", "close", json!({})),
+        ] {
+            let path = format!("/v1/sessions/{}/{route}", customer.session);
+            assert_eq!(admin.ask("POST", &path).json(&body).send().await.code(), "not_allowed", "{op}");
+            (body["op"], body["id"], body["session"]) = (json!(op), json!(op), json!(customer.session));
+            assert!(socket.send(&body).await);
+            let id = format!("\"{op}\"");
+            let response =
+                socket.find(|frame| Some(frame.to_string()).filter(|text| text.contains(&id))).await;
+            assert!(response.contains("not_allowed"), "{response}");
+        }
+    }
+}
+
+#[tokio::test]
 async fn a_demoted_supervisor_loses_the_conversation_that_they_were_monitoring() {
     let node = Plan::new().center(&center(Some(SUPERVISOR))).start().await;
     let (customer, file) = conversation(&node).await;
