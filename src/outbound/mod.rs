@@ -25,7 +25,7 @@ use self::retry::Destination;
 use crate::metrics;
 use crate::runtime::Runtime;
 use crate::session::outbound::OutboundRequest;
-use crate::shard::api::outbound::{Answer, Outside, Request};
+use crate::shard::api::outbound::{Answer, OutboundPort, Request};
 use crate::store::rows::Pending;
 
 /// Concurrent requests to one bot or webhook. There is no limit across destinations, which stalled ones could
@@ -74,7 +74,7 @@ impl Outbound {
     }
 }
 
-impl Outside for Outbound {
+impl OutboundPort for Outbound {
     fn ask(&self, request: Request) -> Pending<Answer> {
         let shared = self.0.clone();
         Box::pin(async move { shared.send(&request).await })

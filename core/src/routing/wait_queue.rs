@@ -1,4 +1,4 @@
-//! Who waits, in the order of service: larger priority first, then who waits longest. Never knows an agent's state.
+//! Waiting requests, ordered by priority and then by waiting time. Holds no agent state.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,17 +29,17 @@ pub struct Seek {
     pub offer_timeout: u64,
 }
 
-/// Place in a line; smaller is served first.
+/// The smallest is served first.
 pub(super) type QueuePosition = (Reverse<i32>, Time, SessionId);
 
-/// What a seek waits for, apart from an agent.
+/// A temporary restriction on which agents get the offer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Hold {
-    /// Nothing: whoever is free is asked.
+    /// Any free agent may get it.
     Open,
-    /// Only the preferred agent may be asked, until then.
+    /// Only the preferred agent, until that time.
     Preferred(Time),
-    /// Those who declined are not asked again, until then.
+    /// No agent who declined, until that time.
     Declined(Time),
 }
 
@@ -59,18 +59,17 @@ impl Waiting {
 
 #[derive(Clone, Debug, Default)]
 struct WaitQueue {
-    /// Everyone.
     all: BTreeSet<QueuePosition>,
-    /// Those who may be proposed to anybody.
+    /// Requests that may be proposed to any agent.
     open: BTreeSet<QueuePosition>,
 }
 
-/// The lines of all queues of the group.
+/// The waiting requests of all queues.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lines {
     seeks: BTreeMap<SessionId, Waiting>,
     lines: BTreeMap<String, WaitQueue>,
-    /// Those who wait for one agent only.
+    /// Requests that wait for one agent only.
     preferring: BTreeMap<AgentId, BTreeSet<QueuePosition>>,
 }
 
@@ -101,12 +100,12 @@ impl Lines {
         matches!(known.hold, Hold::Preferred(_)).then_some(known.seek.prefer.as_ref())?
     }
 
-    /// Whether those who declined may be asked again.
+    /// Whether agents who declined may get the offer again.
     pub(super) fn avoids_now(&self, session: SessionId) -> bool {
         self.seeks.get(&session).is_some_and(|known| matches!(known.hold, Hold::Declined(_)))
     }
 
-    /// Adds a seek that is not in a line; returns when `waited` is to be called for it.
+    /// Adds a new request. Returns the time at which to call `waited` for it.
     pub(super) fn add(&mut self, session: SessionId, mut seek: Seek, asked: bool, now: Time) -> Option<Time> {
         seek.avoid.truncate(limits::AVOID_MAX);
         let prefers = seek.prefer.as_ref().is_some_and(|agent| !seek.avoid.contains(agent));
@@ -129,7 +128,7 @@ impl Lines {
         wake
     }
 
-    /// Removes a seek; returns the time for which `waited` was asked for.
+    /// Removes a request. Returns the time of its pending `waited` call.
     pub(super) fn remove(&mut self, session: SessionId) -> Option<Time> {
         self.unlist(session);
         let known = self.seeks.remove(&session)?;
@@ -145,7 +144,7 @@ impl Lines {
         }
     }
 
-    /// The time that the seek waited for has come.
+    /// Ends the request's restriction.
     pub(super) fn waited(&mut self, session: SessionId) {
         self.unlist(session);
         let Some(known) = self.seeks.get_mut(&session) else { return };
@@ -163,7 +162,7 @@ impl Lines {
         }
     }
 
-    /// The proposal came to nothing.
+    /// Reopens a request whose proposal failed.
     pub(super) fn reopen(&mut self, session: SessionId) {
         let Some(known) = self.seeks.get_mut(&session) else { return };
         known.asked = false;
@@ -210,24 +209,24 @@ impl Lines {
         self.lines.get(queue).map_or(0, |line| u32::try_from(line.all.len()).unwrap_or(u32::MAX))
     }
 
-    /// The queues in which somebody may be proposed.
+    /// The queues with a request that may be proposed.
     pub(super) fn open_queues(&self) -> impl Iterator<Item = &str> {
         self.lines.iter().filter(|(_, line)| !line.open.is_empty()).map(|(queue, _)| queue.as_str())
     }
 
-    /// The first of this queue, behind `after`, who may be proposed to anybody.
+    /// The queue's first request after `after` that may be proposed to any agent.
     pub(super) fn open_after(&self, queue: &str, after: Option<QueuePosition>) -> Option<QueuePosition> {
         use std::ops::Bound::{Excluded, Unbounded};
         let from = after.map_or(Unbounded, Excluded);
         self.lines.get(queue)?.open.range((from, Unbounded)).next().copied()
     }
 
-    /// The agents somebody waits for, with the first of those.
+    /// Each preferred agent, with the first request that waits for them.
     pub(super) fn preferred(&self) -> impl Iterator<Item = (&AgentId, QueuePosition)> {
         self.preferring.iter().filter_map(|(agent, places)| Some((agent, *places.first()?)))
     }
 
-    /// The first who waits for this agent only.
+    /// The first request that waits for this agent only.
     pub(super) fn first_preferring(&self, agent: &AgentId) -> Option<QueuePosition> {
         self.preferring.get(agent)?.first().copied()
     }

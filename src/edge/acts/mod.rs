@@ -65,6 +65,9 @@ pub fn routes(surface: Surface) -> Routes {
     acts.fold(others, |router, act| router.routes(act.route(surface)))
 }
 
+/// The act of a well-formed body, or the reason why its values are invalid.
+type CheckedAct = Result<Act, Problem>;
+
 /// A line of [`ACTS`], with the functions that depend on its body type.
 #[derive(Debug)]
 pub struct ActRoute {
@@ -75,7 +78,7 @@ pub struct ActRoute {
     staff_only: bool,
     handler: fn(Surface) -> MethodRouter<Arc<ApiState>>,
     register: fn(&mut Schemas) -> String,
-    parse: fn(&[u8]) -> Result<Result<Act, Problem>, Problem>,
+    parse: fn(&[u8]) -> Result<CheckedAct, Problem>,
 }
 
 const fn for_everyone<B: ActBody>(op: &'static str, path: &'static str, doc: &'static str) -> ActRoute {

@@ -40,7 +40,6 @@ impl Reply {
 
 /// Who waits for results, each under a number.
 pub trait ReplySink: Send + Sync + 'static {
-    /// The result.
     fn answered(&self, tag: u64, result: Result<Receipt, RequestError>);
 
     /// The worker has ended and gives no result. What was asked may be stored all the same: the next owner is asked again,
@@ -94,7 +93,6 @@ pub enum Query {
     Attach {
         /// Above this seq.
         from: Seq,
-        /// To whom.
         to: Mailbox,
         /// Answered with the published seq.
         reply: oneshot::Sender<Result<Seq, RequestError>>,
@@ -105,7 +103,6 @@ pub enum Query {
         from: Seq,
         /// At most this many.
         limit: usize,
-        /// The answer.
         reply: oneshot::Sender<Result<EventPage, RequestError>>,
     },
     /// How it stands.
@@ -150,9 +147,7 @@ pub enum Msg {
 /// Something for a session.
 #[derive(Debug)]
 pub enum ToSession {
-    /// A change.
     Act(Principal, ActRequest, Reply),
-    /// A question.
     Query(Principal, Query),
     /// An agent's journal speaks; the answer goes back to it.
     Agent(AgentId, FromAgent),
@@ -163,7 +158,6 @@ pub enum ToSession {
 /// Something for an agent's journal.
 #[derive(Debug)]
 pub enum ToAgent {
-    /// A change.
     Act(MessageId, AgentAct, Reply),
     /// A session's errand; the answer goes back to it.
     Errand(SessionId, AgentInput),

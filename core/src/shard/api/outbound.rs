@@ -10,16 +10,16 @@ use crate::store::rows::Pending;
 use crate::types::SessionId;
 
 /// Sends requests to external systems.
-pub trait Outside: Send + Sync + 'static {
+pub trait OutboundPort: Send + Sync + 'static {
     /// Sends a request and returns its outcome.
     fn ask(&self, request: Request) -> Pending<Answer>;
 }
 
 /// Rejects every request.
 #[derive(Clone, Copy, Debug)]
-pub struct NobodyOutside;
+pub struct NoOutbound;
 
-impl Outside for NobodyOutside {
+impl OutboundPort for NoOutbound {
     fn ask(&self, _: Request) -> Pending<Answer> {
         Box::pin(std::future::ready(Answer::Refused))
     }
@@ -30,13 +30,10 @@ impl Outside for NobodyOutside {
 pub struct Request {
     /// The same in every retry, on every node.
     pub id: String,
-    /// The conversation.
     pub session: SessionId,
-    /// Its service.
     pub service: String,
     /// How long to try.
     pub within: Duration,
-    /// What.
     pub what: OutboundRequest,
 }
 
@@ -45,7 +42,7 @@ pub struct Request {
 pub enum Answer {
     /// Done, with userdata to keep.
     Done(BTreeMap<String, String>),
-    /// What a bot does in its turn, and with which result its part is over.
+    /// A bot's acts, and the result with which it ends its step.
     Turn(Vec<BotAct>, Option<String>),
     /// The bot will respond through the API.
     Later,

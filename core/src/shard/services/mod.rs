@@ -10,7 +10,7 @@ use crate::center::Person;
 use crate::runtime::Runtime;
 use crate::session::Refusal;
 use crate::shard::api::access::Access;
-use crate::shard::api::outbound::Outside;
+use crate::shard::api::outbound::OutboundPort;
 use crate::shard::api::overview::Overviews;
 use crate::shard::api::queues::QueueStats;
 use crate::shard::api::{ApplyError, Principal, RecordPage, RecordQuery, RequestError, Wait};
@@ -49,7 +49,7 @@ pub struct NodeServices {
     /// Admits the reading of what nobody has asked for yet, so that those who ask are answered first.
     pub recovery: Arc<RecoveryQueue>,
     /// The way to systems outside the cluster.
-    pub outside: Arc<dyn Outside>,
+    pub outside: Arc<dyn OutboundPort>,
     /// The cluster's secret, from which tokens are signed.
     pub secret: [u8; 32],
 }

@@ -12,7 +12,7 @@ use crate::limits;
 use crate::runtime::{Runtime, mpsc, oneshot};
 use crate::shard::api::StaffRouter;
 use crate::shard::api::nodes::{Method, Owner, Peers};
-use crate::shard::api::outbound::Outside;
+use crate::shard::api::outbound::OutboundPort;
 use crate::shard::api::ownership::OwnershipLog;
 use crate::shard::api::place;
 use crate::shard::api::request::Request;
@@ -39,7 +39,7 @@ pub struct Ports {
     /// Where takeovers are written down.
     pub takeover_log: Arc<TakeoverLog>,
     /// The way to systems outside.
-    pub outside: Arc<dyn Outside>,
+    pub outside: Arc<dyn OutboundPort>,
     /// Where `file:NAME` references are resolved.
     pub secret_directory: Option<PathBuf>,
 }

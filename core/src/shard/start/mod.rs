@@ -15,7 +15,7 @@ use crate::limits;
 use crate::runtime::Runtime;
 use crate::shard::api::StaffRouter;
 use crate::shard::api::access::Access;
-use crate::shard::api::outbound::{NobodyOutside, Outside};
+use crate::shard::api::outbound::{NoOutbound, OutboundPort};
 use crate::shard::api::overview::Overviews;
 use crate::shard::config::accounts::revocations;
 use crate::shard::config::centers::Centers;
@@ -90,7 +90,7 @@ pub async fn start_with(
     rows: Arc<dyn Rows>,
     options: Options,
 ) -> Result<Shards, StartError> {
-    start_reaching(runtime, rows, options, Arc::new(NobodyOutside), None).await
+    start_reaching(runtime, rows, options, Arc::new(NoOutbound), None).await
 }
 
 /// The same with access to external systems and a directory of secrets.
@@ -101,7 +101,7 @@ pub async fn start_reaching(
     runtime: Arc<dyn Runtime>,
     rows: Arc<dyn Rows>,
     options: Options,
-    outside: Arc<dyn Outside>,
+    outside: Arc<dyn OutboundPort>,
     secret_directory: Option<PathBuf>,
 ) -> Result<Shards, StartError> {
     let shards = options.shards;
@@ -168,7 +168,7 @@ pub async fn services(
         overviews,
         takeover_log,
         recovery,
-        outside: Arc::new(NobodyOutside),
+        outside: Arc::new(NoOutbound),
         secret,
     })
 }

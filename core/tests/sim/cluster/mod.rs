@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use holdfast_core::center::level::NEWEST;
 use holdfast_core::runtime::Runtime;
-use holdfast_core::shard::api::outbound::NobodyOutside;
+use holdfast_core::shard::api::outbound::NoOutbound;
 use holdfast_core::shard::fence::CheckPace;
 use holdfast_core::shard::takeovers::TakeoverLog;
 use holdfast_core::shard::{Many, NodeIdentity, Ports, generation, start_many};
@@ -147,7 +147,7 @@ impl Cluster {
 
     fn ports(&self, name: &str, (process, seat): (&Arc<Process>, &Arc<Seat>)) -> Ports {
         let peers = Ways::new(&self.0.net, &self.0.nodes, name);
-        let outside = Arc::new(NobodyOutside);
+        let outside = Arc::new(NoOutbound);
         Ports {
             ownership_log: seat.clone(),
             peers,

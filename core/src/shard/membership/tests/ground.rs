@@ -11,7 +11,7 @@ use parking_lot::Mutex;
 use crate::center::level::NEWEST;
 use crate::runtime::{Real, Runtime, watch};
 use crate::shard::api::nodes::{Lost, Method, Peers};
-use crate::shard::api::outbound::NobodyOutside;
+use crate::shard::api::outbound::NoOutbound;
 use crate::shard::api::ownership::{OwnershipLog, ProposalUnknown, View};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{StaffRouter, Wait};
@@ -204,7 +204,7 @@ async fn node_by(
         ownership_log,
         peers,
         takeover_log: takeover_log.clone(),
-        outside: Arc::new(NobodyOutside),
+        outside: Arc::new(NoOutbound),
         secret_directory: None,
     };
     let addresses = Addresses::default();

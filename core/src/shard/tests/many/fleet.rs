@@ -25,7 +25,7 @@ use super::strait::Strait;
 use crate::center::level::NEWEST;
 use crate::runtime::{Real, Runtime, mpsc, watch};
 use crate::shard::api::nodes::{Lost, Method, Peers};
-use crate::shard::api::outbound::{NobodyOutside, Outside};
+use crate::shard::api::outbound::{NoOutbound, OutboundPort};
 use crate::shard::api::ownership::{OwnershipLog, ProposalUnknown};
 use crate::shard::api::{SessionRouter, StaffRouter, Wait};
 use crate::shard::fence::CheckPace;
@@ -287,7 +287,7 @@ pub struct Fleet {
     nodes: Arc<Mutex<BTreeMap<String, Reached>>>,
     secret: [u8; 32],
     /// The way of all nodes to systems outside.
-    pub outside: Arc<dyn Outside>,
+    pub outside: Arc<dyn OutboundPort>,
     /// The level of the next node that joins.
     pub level: u32,
     /// The secret directory of the next node that joins.
@@ -302,7 +302,7 @@ impl Fleet {
         let table = Arc::new(Table { now: Mutex::new(view), changed: watch::channel(0).0 });
         let found = Command::Found { generation: born.generation, shards: SHARDS };
         table.propose(&found).expect("founded");
-        let (outside, nodes, secret) = (Arc::new(NobodyOutside), Arc::default(), born.secret);
+        let (outside, nodes, secret) = (Arc::new(NoOutbound), Arc::default(), born.secret);
         Self { store, table, nodes, secret, outside, level: NEWEST, secret_directory: None }
     }
 

@@ -24,7 +24,7 @@ use parking_lot::Mutex;
 use self::fleet::{Fleet, Ship};
 use super::life::{self, Node, center};
 use crate::session::event::Event;
-use crate::shard::api::outbound::{NobodyOutside, Outside};
+use crate::shard::api::outbound::{NoOutbound, OutboundPort};
 use crate::shard::api::{RequestError, StaffRouter};
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::embedded::{Embedded, Options, open_at};
@@ -39,11 +39,11 @@ fn store() -> Arc<Embedded> {
 
 /// A fleet with nodes of these names, and a contact center.
 async fn fleet(names: &[&str]) -> (Fleet, Arc<Embedded>, Vec<Ship>) {
-    fleet_with(names, Arc::new(NobodyOutside)).await
+    fleet_with(names, Arc::new(NoOutbound)).await
 }
 
 /// The same with a way to systems outside.
-async fn fleet_with(names: &[&str], outside: Arc<dyn Outside>) -> (Fleet, Arc<Embedded>, Vec<Ship>) {
+async fn fleet_with(names: &[&str], outside: Arc<dyn OutboundPort>) -> (Fleet, Arc<Embedded>, Vec<Ship>) {
     let store = store();
     let mut fleet = Fleet::found(store.clone()).await;
     fleet.outside = outside;

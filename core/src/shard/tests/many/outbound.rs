@@ -13,7 +13,7 @@ use super::{Fleet, Node, Ship, fleet_with, node, play};
 use crate::session::event::{Actor, Event, EventKind, StepState};
 use crate::session::input::{Act, BotAct};
 use crate::session::outbound::{OutboundRequest, Turn};
-use crate::shard::api::outbound::{Answer, Outside, Request};
+use crate::shard::api::outbound::{Answer, OutboundPort, Request};
 use crate::store::rows::Pending;
 use crate::types::{Audience, PartyId, SessionId};
 
@@ -87,7 +87,7 @@ impl Station {
     }
 }
 
-impl Outside for Arc<Station> {
+impl OutboundPort for Arc<Station> {
     fn ask(&self, request: Request) -> Pending<Answer> {
         let station = self.clone();
         Box::pin(async move {

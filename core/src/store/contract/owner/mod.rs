@@ -178,12 +178,6 @@ impl Owner {
         journal.events.range(..=upto).map(|(_, body)| body.clone()).collect()
     }
 
-    /// The last seq that is published.
-    #[must_use]
-    pub fn published_seq(&self, id: &JournalId) -> Seq {
-        self.journal(id).window.published()
-    }
-
     /// The last seq that it knows, published or not.
     #[must_use]
     pub fn last_seq(&self, id: &JournalId) -> Seq {
