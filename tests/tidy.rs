@@ -2,6 +2,7 @@
 //! that the repository keeps it and a test that it can fail. Never changes a file, unless asked to bless the documents.
 
 mod tidy {
+    mod acts;
     mod arrows;
     mod bans;
     mod center;
