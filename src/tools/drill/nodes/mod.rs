@@ -151,8 +151,8 @@ impl Nodes {
             self.scheme == "http",
             "the canaries do not support TLS: pass plain HTTP addresses with --url and --staff-url"
         );
-        let all = |door: fn(&NodeEndpoints) -> &String| -> Vec<String> {
-            self.endpoints.iter().map(|node| format!("http://{}", door(node))).collect()
+        let all = |listener: fn(&NodeEndpoints) -> &String| -> Vec<String> {
+            self.endpoints.iter().map(|node| format!("http://{}", listener(node))).collect()
         };
         Ok((all(|node| &node.public), all(|node| &node.staff)))
     }

@@ -155,11 +155,11 @@ impl Status {
     }
 }
 
-/// A door that listens everywhere is reached where the peer listener is.
+/// A listener on a wildcard address is reached at the host of the peer listener.
 fn node_endpoints(node: &Node) -> Result<NodeEndpoints> {
     let host = node.peer.rsplit_once(':').map_or(node.peer.as_str(), |(host, _)| host);
-    let door = |name: &str| {
-        let address = node.doors.iter().find_map(|door| door.strip_prefix(name)?.strip_prefix('='));
+    let listener = |name: &str| {
+        let address = node.doors.iter().find_map(|listener| listener.strip_prefix(name)?.strip_prefix('='));
         let address =
             address.with_context(|| format!("{} does not report its {name} listener", node.name))?;
         let everywhere = address.parse::<SocketAddr>().ok().filter(|address| address.ip().is_unspecified());
@@ -170,9 +170,9 @@ fn node_endpoints(node: &Node) -> Result<NodeEndpoints> {
     };
     Ok(NodeEndpoints {
         name: node.name.clone(),
-        public: door("public")?,
-        staff: door("staff")?,
-        ops: door("ops")?,
+        public: listener("public")?,
+        staff: listener("staff")?,
+        ops: listener("ops")?,
     })
 }
 

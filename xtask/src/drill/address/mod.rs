@@ -71,11 +71,11 @@ impl Drop for Address {
 }
 
 fn configuration(plan: &Plan, (public, staff): (SocketAddr, SocketAddr)) -> String {
-    let servers = |slots: Vec<&NodeSlot>, door: fn(NodeSlot) -> SocketAddr| -> String {
+    let servers = |slots: Vec<&NodeSlot>, listener: fn(NodeSlot) -> SocketAddr| -> String {
         let line = |(rank, slot): (usize, &&NodeSlot)| {
             let backup = if rank == 0 { "" } else { " backup" };
             let check = slot.ops().port();
-            format!("    server {} {} check port {check}{backup}\n", slot.name(), door(**slot))
+            format!("    server {} {} check port {check}{backup}\n", slot.name(), listener(**slot))
         };
         slots.iter().enumerate().map(line).collect()
     };
@@ -101,8 +101,8 @@ mod tests {
             let lines = text.lines().skip_while(|line| *line != format!("listen {name}"));
             lines.into_iter().find(|line| line.contains("server n")).map(ToOwned::to_owned)
         };
-        let line = |slot: NodeSlot, door: SocketAddr| {
-            Some(format!("    server {} {door} check port {}", slot.name(), slot.ops().port()))
+        let line = |slot: NodeSlot, listener: SocketAddr| {
+            Some(format!("    server {} {listener} check port {}", slot.name(), slot.ops().port()))
         };
         assert_eq!(first("customers"), line(plan.nodes[0], plan.nodes[0].public()));
         assert_eq!(first("staff"), line(plan.nodes[2], plan.nodes[2].staff()));
