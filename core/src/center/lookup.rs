@@ -1,8 +1,11 @@
 //! Queries that span several sections.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use super::sections::Center;
+use super::sections::contacts::Contacts;
+use super::sections::routing::deadlines::ReplyDeadlines;
 use super::sections::service::Service;
 use super::sections::staff::agent::Agent;
 use super::sections::staff::roles::StaffRole;
@@ -59,6 +62,19 @@ impl Center {
     #[must_use]
     pub fn bot_masks_of(&self, service: &Service) -> Masks {
         Masks::new(names(service.bot_masks.as_deref(), &BOT_MASKS), |name| self.masks.get(name))
+    }
+
+    /// The `[contacts]` table, or its defaults.
+    #[must_use]
+    pub fn contact_rules(&self) -> &Contacts {
+        static DEFAULT: LazyLock<Contacts> = LazyLock::new(Contacts::default);
+        self.contacts.as_ref().unwrap_or(&DEFAULT)
+    }
+
+    /// The reply deadlines of a service's conversation in a queue.
+    #[must_use]
+    pub fn reply_deadlines(&self, service: &Service, queue: &str) -> ReplyDeadlines {
+        self.queues.get(queue).map_or(service.deadlines, |queue| queue.deadlines.or(service.deadlines))
     }
 
     /// Whether any service uses this mask.

@@ -8,11 +8,12 @@
 //! | `values`, `templates` | Durations, sizes, names, secrets and other values; the template language |
 //! | `reader` | Reads, writes and describes any table; documents `#[derive(Section)]` |
 //! | `sections` | [`Center`], and one file for each table of `center.toml` |
-//! | `lookup`, `secrets` | Queries that span sections; resolves secret references |
+//! | `lookup`, `consistency`, `secrets` | Queries and rules that span sections; resolves secret references |
 //! | `parse`, `export`, `diff` | Text to configuration and back; differences |
 //! | `level`, `catalog` | Which releases can read a configuration; the description of all keys |
 
 mod catalog;
+mod consistency;
 mod diff;
 mod export;
 pub mod level;
@@ -32,19 +33,27 @@ pub use export::{export, with_current_header};
 pub use lookup::meant;
 pub use parse::{Parsed, Source, parse, read};
 pub use reader::{KeyInfo, Origin, Problem, Shape, TableInfo, VariantInfo};
+pub use sections::contacts::{Contacts, IdentifyBy};
+pub use sections::crm_link::CrmLink;
 pub use sections::integrations::gms::{Gms, Repeats, Upstream};
+pub use sections::routing::Routing;
+pub use sections::routing::deadlines::{OnMissed, ReplyDeadlines};
 pub use sections::routing::hours::Hours;
-pub use sections::routing::queue::Queue;
+pub use sections::routing::queue::{Overflow, Queue};
+pub use sections::routing::skill::{SKILL_LEVEL_MAX, Skill, SkillLevels};
+pub use sections::routing::workbin::Workbin;
+pub use sections::service::asynchronous::{Asynchronous, PARK_FOR_MAX};
 pub use sections::service::files::{FileRefusal, Files, FilesSent, Scan};
 pub use sections::service::form::{FIELD_KINDS, FieldKind, FormField};
 pub use sections::service::texts::{ServiceText, Texts};
-pub use sections::service::timers::Timers;
+pub use sections::service::timers::{OnUnanswered, Timers};
 pub use sections::service::{AtClosing, Rate, Service};
 pub use sections::staff::agent::Agent;
 pub use sections::staff::api_key::ApiKey;
 pub use sections::staff::roles::StaffRole;
 pub use sections::staff::sign_in::{self, Group, Passwords, Person, SignIn};
 pub use sections::staff::unit::{Monitoring, Unit};
+pub use sections::tag::Tag;
 pub use sections::{Center, flow, integrations};
 pub use values::{
     Label, Secret, SecretFiles, check_nesting, explain, is_secret_file_name, read_duration, read_size,

@@ -5,6 +5,7 @@ use std::fmt;
 
 use toml::de::{DeTable, DeValue};
 
+use super::consistency;
 use super::reader::{File, Findings, Input, Origin, Problem, Section as _, Table};
 use super::sections::{Center, flow};
 use super::values::{check_nesting, explain};
@@ -99,6 +100,7 @@ fn parse_toml(text: &str) -> Result<DeValue<'_>, Vec<(usize, String)>> {
 fn check_across_files(center: &Center, findings: &mut Findings) {
     flow::check(&center.flows, findings);
     findings.errors.extend(findings.references.check());
+    findings.errors.extend(consistency::check(center, findings));
     let unused = findings.references.tables("mask").filter(|(name, _)| !center.uses_mask(name));
     findings.errors.extend(unused.map(|(name, location)| {
         let example = format!("masks = [\"card\", \"iban\", \"{name}\"]");

@@ -1,11 +1,14 @@
 //! The sections of `center.toml`, one file each. A new section is a file and a field of [`Center`].
 
+pub mod contacts;
+pub mod crm_link;
 pub mod flow;
 pub mod integrations;
 mod mask;
 pub mod routing;
 pub mod service;
 pub mod staff;
+pub mod tag;
 
 use std::collections::BTreeMap;
 
@@ -66,4 +69,23 @@ pub struct Center {
     /// built-in rule, such as `[mask.iban]`, accepts only `live`.
     #[key(named(), name = "mask")]
     pub masks: BTreeMap<String, Pattern>,
+    /// How returning customers are recognized. An empty table is enough to raise the store to level 3, at
+    /// which contacts, consults and pulls are available.
+    #[key(nested::<contacts::Contacts>())]
+    pub contacts: Option<contacts::Contacts>,
+    /// Routing rules for all queues.
+    #[key(nested::<routing::Routing>())]
+    pub routing: Option<routing::Routing>,
+    /// A skill that agents have and queues require, at a level from 1 to 5.
+    #[key(named(), name = "skill")]
+    pub skills: BTreeMap<String, routing::skill::Skill>,
+    /// A group workbin for parked conversations. Each agent also has a personal one.
+    #[key(named(), name = "workbin")]
+    pub workbins: BTreeMap<String, routing::workbin::Workbin>,
+    /// A tag that staff, flows and bots can set on conversations and contacts.
+    #[key(named(), name = "tag")]
+    pub tags: BTreeMap<String, tag::Tag>,
+    /// A link from the contact panel to another system.
+    #[key(named(), name = "crm_link")]
+    pub crm_links: BTreeMap<String, crm_link::CrmLink>,
 }

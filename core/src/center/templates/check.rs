@@ -16,7 +16,8 @@ const MAPS: [&str; 4] = ["contact", "customer", "staff", "system"];
 /// Variables that are called with a name.
 const LOOKUPS: [&str; 2] = ["open", "queue"];
 const NOW_FIELDS: [&str; 3] = ["hour", "weekday", "date"];
-const QUEUE_FIELDS: [&str; 2] = ["waiting", "staffed"];
+const QUEUE_FIELDS: [&str; 4] = ["waiting", "staffed", "free", "wait_s"];
+const PREVIOUS_FIELDS: [&str; 3] = ["agent", "nick", "at"];
 
 /// The variables that a kind of template may use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,7 +33,7 @@ impl Variables {
         let own = match self {
             Self::Flow => {
                 "nick identity service language disposition last_agent last_nick why result now open queue \
-                 session"
+                 session contact_id previous tags contact_tags position wait_minutes"
             }
             Self::Response => "nick agent identity service",
         };
@@ -132,6 +133,9 @@ fn unknown_field(program: &Program<'_>, used: &BTreeSet<&str>) -> Option<String>
         let (name, field, fields): (_, _, &[&str]) = match pair {
             [Instruction::Lookup(name), Instruction::GetAttr(_)] if is_free(name) => return None,
             [Instruction::Lookup("now"), Instruction::GetAttr(field)] => ("now", field, &NOW_FIELDS),
+            [Instruction::Lookup("previous"), Instruction::GetAttr(field)] => {
+                ("previous", field, &PREVIOUS_FIELDS)
+            }
             [Instruction::Lookup(name), Instruction::GetAttr(field)] => (*name, field, &[]),
             [Instruction::CallFunction("queue", _), Instruction::GetAttr(field)] => {
                 ("queue(…)", field, &QUEUE_FIELDS)

@@ -31,12 +31,14 @@ fn the_reader_allows_exactly_the_described_keys() {
     let mut check = |header: &str, tag: &str, described: &[&KeyInfo]| {
         let names =
             described.iter().map(|key| key.name).filter(|name| !tag.starts_with(&format!("{name} =")));
+        // The overflow queues of a step are a list within a list.
+        let header = header.replace("[[flow.x.", "[[flow.x]]\nqueue = 'q'\n[[flow.x.");
         let text = names.fold(format!("{header}\n{tag}\nunknown = 1\n"), |text, name| text + name + " = 1\n");
         let errors = read(&[Source { name: "c.toml", text: &text }], Origin::New).unwrap_err();
         let error = errors.iter().find(|error| error.key.ends_with(".unknown")).expect(&text);
         let mut allowed: BTreeSet<_> = error.message.split_once("Allowed: ").unwrap().1.split(", ").collect();
         // Only the steps that wait allow it.
-        allowed.extend(header.starts_with("[[flow").then_some("within"));
+        allowed.extend((header == "[[flow.x]]").then_some("within"));
         assert_eq!(allowed, described.iter().map(|key| key.name).collect(), "{text}");
         tables += 1;
     };

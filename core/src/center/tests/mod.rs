@@ -1,6 +1,7 @@
 //! Tests of the configuration: text in, the value or the errors out.
 
 mod catalog;
+mod contact_center;
 mod example;
 mod flow;
 mod integrations;

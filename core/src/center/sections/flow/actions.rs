@@ -7,7 +7,10 @@ use crate::center::reader::formats::{
     Choice, Duration, List, MINUTE, Map, Reference, SECOND, Scalar, TITLE, Text, Verbatim,
 };
 use crate::center::reader::{Format, Input, Requirement, Section, Shape, Table, Written};
+use crate::center::sections::routing::queue::{OVERFLOW, Overflow, PREFER_FOR, RELAX_EVERY, check_overflow};
+use crate::center::sections::routing::skill::{SKILL_LEVEL_MAX, required_skills};
 use crate::center::sections::service::timers::Timers;
+use crate::center::templates::is_template;
 use crate::center::values::{Label, read_duration, write_duration};
 use crate::limits;
 use crate::text::normalize::fold;
@@ -25,9 +28,7 @@ pub enum StepAction {
     Pass,
     /// Sends a message, a link, or both.
     Say(Say),
-    /// Sets userdata (`"system.tier" = "gold"`; an empty value removes the key), `disposition`, or this
-    /// chat's `idle_alert_after` and `idle_close_after`.
-    #[key(Assignments, required)]
+    /// Sets userdata, the disposition, idle timers or tags.
     Set(Set),
     /// Asks the customer a question, and waits for the answer.
     Ask(Ask),
@@ -63,6 +64,7 @@ impl StepAction {
 fn select_action(table: &mut Table<'_>) -> &'static str {
     let mut present = ACTIONS.into_iter().filter(|action| match *action {
         "say" => table.has("say") || table.has("url"),
+        "set" => ["set", "add_tags", "remove_tags"].iter().any(|key| table.has(key)),
         // In a `queue` step, `bot` is an option.
         "bot" => table.has("bot") && !table.has("queue"),
         action => table.has(action),
@@ -89,8 +91,26 @@ pub struct Say {
 }
 
 /// A `set` step.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
 pub struct Set {
+    /// Sets userdata (`"system.tier" = "gold"`; an empty value removes the key), `disposition`, or this
+    /// chat's `idle_alert_after` and `idle_close_after`.
+    #[key(Assignments, name = "set", always)]
+    pub values: SetValues,
+    /// Tags to add.
+    #[key(List(Reference("tag")))]
+    pub add_tags: Vec<String>,
+    /// Tags to remove.
+    #[key(List(Reference("tag")))]
+    pub remove_tags: Vec<String>,
+    /// What is tagged. `contact` has an effect only if the conversation's link to its contact is verified.
+    #[key(Choice(&[("conversation", false), ("contact", true)]), name = "of")]
+    pub of_contact: bool,
+}
+
+/// The values of the key `set`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SetValues {
     /// Templates by userdata key. An empty result removes the key.
     pub data: BTreeMap<String, String>,
     /// A template for the disposition.
@@ -155,6 +175,7 @@ fn save_key(key: String, input: &mut Input<'_>) -> Option<String> {
 
 /// A `queue` step.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
 pub struct QueueStep {
     /// The queue to wait in.
     #[key(Reference("queue"), required)]
@@ -174,6 +195,31 @@ pub struct QueueStep {
     /// A bot that talks with the customer until an agent joins.
     #[key(Reference("bot"))]
     pub bot: Option<String>,
+    /// Overrides the queue's `skills`. A level may be a template, and 0 means that the skill is not required.
+    #[key(required_skills(template().then(skill_level)))]
+    pub skills: Option<BTreeMap<String, String>>,
+    /// Overrides the queue's `relax_every`.
+    #[key(RELAX_EVERY)]
+    pub relax_every: Option<u64>,
+    /// Overrides the queue's `overflow`.
+    #[key(OVERFLOW)]
+    pub overflow: Option<Vec<Overflow>>,
+    /// Overrides the queue's `prefer_for`.
+    #[key(PREFER_FOR)]
+    pub prefer_for: Option<u64>,
+}
+
+impl QueueStep {
+    fn validate(&self, table: &mut Table<'_>) {
+        check_overflow(&self.queue, self.overflow.as_deref().unwrap_or_default(), table);
+    }
+}
+
+fn skill_level(level: String, input: &mut Input<'_>) -> Option<String> {
+    if is_template(&level) || level.trim().parse().is_ok_and(|level: u8| level <= SKILL_LEVEL_MAX) {
+        return Some(level);
+    }
+    input.invalid(format!("must be a level from 0 to {SKILL_LEVEL_MAX} or a template, not \"{level}\""))
 }
 
 /// A `call` step.
@@ -267,16 +313,16 @@ impl Format for Wait {
 struct Assignments;
 
 impl Format for Assignments {
-    type Value = Set;
+    type Value = SetValues;
 
-    fn read(&self, input: &mut Input<'_>) -> Option<Set> {
+    fn read(&self, input: &mut Input<'_>) -> Option<SetValues> {
         let mut data = Map(Scalar(limits::SAID_MAX).then(assignment)).read(input)?;
         let mut timer = |key| data.remove(key).and_then(|text| idle_timer(key, &text));
         let (idle_alert_after, idle_close_after) = (timer("idle_alert_after"), timer("idle_close_after"));
-        Some(Set { disposition: data.remove("disposition"), idle_alert_after, idle_close_after, data })
+        Some(SetValues { disposition: data.remove("disposition"), idle_alert_after, idle_close_after, data })
     }
 
-    fn write(&self, set: &Set) -> Written {
+    fn write(&self, set: &SetValues) -> Written {
         let timer = |millis| if millis == Timers::OFF { "off".to_owned() } else { write_duration(millis) };
         let special = [
             ("disposition", set.disposition.clone()),

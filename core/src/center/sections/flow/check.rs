@@ -59,6 +59,9 @@ fn errors(flow: &Flow, locations: &[SourceLocation]) -> Vec<Problem> {
             let side = if flow.is_after(index) { "before" } else { "after" };
             report("step", format!("is allowed only {side} the step `{CLOSED}`"));
         }
+        if step.title.is_some() && flow.is_after(index) {
+            report("title", "is not allowed after the chat, where no customer can be transferred".into());
+        }
         let talks = matches!(&step.verb, StepAction::Queue(queue) if queue.bot.is_some() || !queue.announce.0.is_empty());
         if talks && flow.is_after(index) {
             report("queue", "`announce` and `bot` are not allowed after the chat".into());

@@ -19,7 +19,7 @@ fn check_templates(label: Label, input: &mut Input<'_>) -> Option<Label> {
 }
 
 /// One template for all languages.
-pub(super) fn template() -> impl Format<Value = String> {
+pub(in crate::center) fn template() -> impl Format<Value = String> {
     Scalar(limits::SAID_MAX).then(|text, input| {
         check_template(&text, input);
         Some(text)

@@ -2,7 +2,7 @@
 
 mod actions;
 mod check;
-mod formats;
+pub(super) mod formats;
 pub mod steps;
 
 use std::collections::BTreeMap;

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::actions::ACTIONS;
-pub use super::actions::{Ask, Call, Expect, Mail, Pause, QueueStep, Say, Set, StepAction};
+pub use super::actions::{Ask, Call, Expect, Mail, Pause, QueueStep, Say, Set, SetValues, StepAction};
 use crate::center::reader::formats::{Duration, Map, SECOND, Scalar, TITLE, Text};
 use crate::center::reader::{Format as _, Input, Section, Table};
 use crate::center::templates::check_condition;
@@ -35,6 +35,9 @@ pub struct Step {
     /// The step's name, unique in its flow. After the chat, the flow continues at the step named `closed`.
     #[key(TITLE.then(step_name), name = "step", required)]
     pub name: String,
+    /// Makes the step a target to which agents can transfer a customer, with this label.
+    #[key(TITLE)]
+    pub title: Option<String>,
     /// A condition such as `open('office')`. If it is false, the step is skipped.
     #[key(Text(limits::SAID_MAX).then(condition), name = "if")]
     pub condition: Option<String>,
@@ -83,10 +86,11 @@ impl Step {
         let templates: Vec<&String> = match &self.verb {
             StepAction::Pass | StepAction::Bot(_) | StepAction::Wait(_) => Vec::new(),
             StepAction::Say(say) => say.text.0.values().chain(&say.url).collect(),
-            StepAction::Set(set) => set.data.values().chain(&set.disposition).collect(),
+            StepAction::Set(set) => set.values.data.values().chain(&set.values.disposition).collect(),
             StepAction::Ask(ask) => ask.text.0.values().chain(ask.retry.0.values()).collect(),
             StepAction::Queue(queue) => {
-                queue.announce.0.values().chain(&queue.priority).chain(&queue.prefer).collect()
+                let levels = queue.skills.iter().flat_map(BTreeMap::values);
+                queue.announce.0.values().chain(&queue.priority).chain(&queue.prefer).chain(levels).collect()
             }
             StepAction::Call(call) => call.send.values().collect(),
             StepAction::Mail(mail) => {

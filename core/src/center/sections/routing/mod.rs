@@ -1,4 +1,19 @@
 //! The sections that decide when and where customers wait.
 
+pub mod deadlines;
 pub mod hours;
 pub mod queue;
+pub mod skill;
+pub mod workbin;
+
+use crate::center::reader::Section;
+use crate::center::reader::formats::{Duration, HOUR, SECOND};
+
+/// `[routing]`: rules for all queues. Durations are milliseconds.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Routing {
+    /// The waiting time that equals one priority point, so that a long wait outranks a higher priority. By
+    /// default priority is strict.
+    #[key(Duration(SECOND..=24 * HOUR))]
+    pub priority_aging: Option<u64>,
+}

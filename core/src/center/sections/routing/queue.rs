@@ -1,11 +1,18 @@
 //! `[queue.NAME]`: where conversations wait for agents.
 
-use crate::center::reader::Section;
-use crate::center::reader::formats::{Duration, Integer, Reference, SECOND, TITLE};
+use super::deadlines::ReplyDeadlines;
+use super::skill::{SKILL_LEVEL_MAX, SkillLevels, required_skills};
+use crate::center::reader::formats::{Duration, Flag, HOUR, Integer, Items, Reference, SECOND, TITLE};
+use crate::center::reader::{Section, Table};
 use crate::limits;
+
+pub(in crate::center) const RELAX_EVERY: Duration = Duration(SECOND..=24 * HOUR);
+pub(in crate::center) const PREFER_FOR: Duration = Duration(0..=24 * HOUR);
+pub(in crate::center) const OVERFLOW: Items<Overflow> = Items { max: 3, check: check_distinct };
 
 /// A queue. Durations are milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
 pub struct Queue {
     /// The unit that owns the queue.
     #[key(Reference("unit"), required)]
@@ -23,4 +30,69 @@ pub struct Queue {
     /// An agent who serves several queues is offered customers from the one with the highest priority first.
     #[key(Integer(-1_000_000..=1_000_000), always)]
     pub priority: i32,
+    /// The skills that an agent needs, each with its lowest level: `{ contracts = 3 }`.
+    #[key(required_skills(Integer(1..=SKILL_LEVEL_MAX)))]
+    pub skills: SkillLevels,
+    /// After each such wait, the required levels drop by one, but not below 1. By default they never drop.
+    #[key(RELAX_EVERY)]
+    pub relax_every: Option<u64>,
+    /// Other queues whose agents may also be offered a conversation after it has waited.
+    #[key(OVERFLOW)]
+    pub overflow: Vec<Overflow>,
+    /// How long a returning customer waits for the agent who served them last, regardless of skills. By
+    /// default they do not wait.
+    #[key(PREFER_FOR)]
+    pub prefer_for: Option<u64>,
+    /// The idle time that equals one skill level when agents are compared. With `0s` the agent who has been
+    /// idle longest is chosen.
+    #[key(Duration(0..=24 * HOUR))]
+    pub skill_weight: u64,
+    /// Time without offers after an agent concludes a conversation of this queue.
+    #[key(Duration(0..=HOUR))]
+    pub cooldown: u64,
+    /// Consecutive missed offers after which an agent is set to not ready. 0 means never.
+    #[key(Integer(0..=100))]
+    pub missed_max: u32,
+    /// Whether agents may pick waiting conversations themselves. Supervisors always may.
+    #[key(Flag)]
+    pub pull: bool,
+    /// Overrides the reply deadlines of the service.
+    #[key(flatten)]
+    pub deadlines: ReplyDeadlines,
+}
+
+/// A queue that is added to a conversation's targets.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Overflow {
+    /// The other queue.
+    #[key(Reference("queue"), required)]
+    pub queue: String,
+    /// The wait after which its agents are included.
+    #[key(Duration(0..=limits::CONFIG_DURATION_MAX), required)]
+    pub after: u64,
+    /// The skills that they need; `{}` for none. By default the lowest levels that the first queue relaxes
+    /// to.
+    #[key(required_skills(Integer(1..=SKILL_LEVEL_MAX)))]
+    pub skills: Option<SkillLevels>,
+}
+
+impl Queue {
+    fn validate(&self, table: &mut Table<'_>) {
+        check_overflow(table.input.name, &self.overflow, table);
+    }
+}
+
+/// Rejects overflow from a queue to itself.
+pub(in crate::center) fn check_overflow(queue: &str, overflow: &[Overflow], table: &mut Table<'_>) {
+    if overflow.iter().any(|entry| entry.queue == queue) {
+        table
+            .at("overflow")
+            .error(format!("must name other queues than `{queue}`; `relax_every` lowers its levels"));
+    }
+}
+
+fn check_distinct(entry: &Overflow, earlier: &[Overflow], table: &mut Table<'_>) {
+    if earlier.iter().any(|other| other.queue == entry.queue) {
+        table.at("queue").error(format!("`{}` is already an overflow queue above", entry.queue));
+    }
 }

@@ -1,23 +1,31 @@
 //! `[service.NAME]`: an entry point for customers. Its larger nested tables have files of their own.
 
+pub mod asynchronous;
 pub mod files;
 pub mod form;
 pub mod texts;
 pub mod timers;
 
+use self::asynchronous::Asynchronous;
 use self::files::Files;
 use self::form::{FORM, FormField};
 use self::texts::{ServiceText, Texts, message};
 use self::timers::Timers;
+use super::contacts::phone_region;
 use super::integrations::gms::Upstream;
+use super::routing::deadlines::ReplyDeadlines;
 use crate::center::reader::formats::{Choice, Codes, Flag, Integer, List, Reference, TITLE, nested, secret};
-use crate::center::reader::{Format, Section};
+use crate::center::reader::{Format, Section, Table};
 use crate::center::templates::{Budget, Context};
 use crate::center::values::{Label, Secret};
 use crate::limits;
 
+/// The most capacity that one conversation may take.
+const WEIGHT_MAX: u32 = 100;
+
 /// An entry point for customers.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
+#[section(validate)]
 pub struct Service {
     /// The unit that owns the service's conversations.
     #[key(Reference("unit"), required)]
@@ -61,6 +69,29 @@ pub struct Service {
     /// identities are rejected.
     #[key(identity_key(), unset_if_unavailable)]
     pub identity_key: Option<Secret>,
+    /// The login system that issues its signed identities. Services with the same realm share contacts by
+    /// subject. By default the name of the service.
+    #[key(TITLE)]
+    pub identity_realm: Option<String>,
+    /// Overrides `phone_region` of `[contacts]`.
+    #[key(phone_region())]
+    pub phone_region: Option<String>,
+    /// How much of an agent's capacity one conversation takes. By default 1.
+    #[key(Integer(1..=WEIGHT_MAX))]
+    pub weight: Option<u32>,
+    /// How much of a colleague's capacity a consult takes. With 0 a busy expert can still help.
+    #[key(Integer(0..=WEIGHT_MAX))]
+    pub consult_weight: u32,
+    /// Whether the widget reports the origin and path of the customer's current page, as the userdata
+    /// `customer.page`.
+    #[key(Flag)]
+    pub track_page: bool,
+    /// Whether and how conversations are parked and reopened.
+    #[key(flatten)]
+    pub asynchronous: Asynchronous,
+    /// The reply deadlines, unless the queue overrides them.
+    #[key(flatten)]
+    pub deadlines: ReplyDeadlines,
     /// The timeouts that end a wait, an absence, a silence or a wrap-up.
     #[key(nested::<Timers>(), always)]
     pub timers: Timers,
@@ -111,6 +142,21 @@ fn identity_key() -> impl Format<Value = Secret> {
 }
 
 impl Service {
+    /// Gives an asynchronous service its longer idle timers, unless they are set.
+    fn validate(&mut self, table: &mut Table<'_>) {
+        if !self.asynchronous.enabled {
+            return;
+        }
+        let timers = table.at("timers");
+        let is_set = |key: &str| timers.value.as_table().is_some_and(|timers| timers.contains_key(key));
+        if !is_set("idle_alert_after") {
+            self.timers.idle_alert_after = asynchronous::IDLE_ALERT_AFTER;
+        }
+        if !is_set("idle_close_after") {
+            self.timers.idle_close_after = asynchronous::IDLE_CLOSE_AFTER;
+        }
+    }
+
     /// One of its texts. Only the greeting can be missing.
     #[must_use]
     pub const fn text(&self, which: ServiceText) -> Option<&Label> {

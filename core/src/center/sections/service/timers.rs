@@ -1,6 +1,6 @@
 //! `[service.NAME.timers]`. `docs/reference/endings.md` describes what each timer ends.
 
-use crate::center::reader::formats::{Duration, HOUR, MINUTE, OrWord, SECOND};
+use crate::center::reader::formats::{Choice, Duration, HOUR, MINUTE, OrWord, SECOND};
 use crate::center::reader::{Section, Table};
 use crate::limits;
 
@@ -34,6 +34,20 @@ pub struct Timers {
     /// Time from the first idle alert to a second one. By default there is no second alert.
     #[key(TIMER)]
     pub idle_alert2_after: Option<u64>,
+    /// What happens if the assigned agent sends the customer nothing within `idle_alert_after`: `requeue`
+    /// finds another agent, and `close` treats the chat as idle.
+    #[key(Choice(&[("requeue", OnUnanswered::Requeue), ("close", OnUnanswered::Close)]))]
+    pub on_unanswered: OnUnanswered,
+}
+
+/// What happens to a customer whose agent never replies.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum OnUnanswered {
+    /// The conversation returns to its queue.
+    #[default]
+    Requeue,
+    /// The idle timers run as for any silence.
+    Close,
 }
 
 impl Timers {

@@ -3,6 +3,7 @@
 use super::roles::{AgentRoles, StaffRole};
 use crate::center::reader::formats::{Integer, List, NonEmpty, Reference, TITLE, Text};
 use crate::center::reader::{Requirement, Section, Table};
+use crate::center::sections::routing::skill::{SkillLevels, skill_levels};
 use crate::center::values::LEVEL_2_AGENT_NAME;
 use crate::limits;
 
@@ -30,9 +31,15 @@ pub struct Agent {
     /// The queues that the agent serves.
     #[key(List(Reference("queue")), always)]
     pub queues: Vec<String>,
-    /// Number of concurrent chats. With 0 the agent receives no offers.
+    /// Number of concurrent chats, each counted with the `weight` of its service. With 0 the agent receives no offers.
     #[key(CAPACITY, default = 1, always)]
     pub capacity: u32,
+    /// The agent's skills, each with a level from 1 to 5: `{ contracts = 4 }`.
+    #[key(skill_levels())]
+    pub skills: SkillLevels,
+    /// Conversations that the agent may resume from their own workbin beyond their capacity.
+    #[key(Integer(0..=100), default = 1)]
+    pub resume_allowance: u32,
     /// The output of `holdfast hash-password`. Required unless a `[sign_in.NAME]` provider is configured.
     ///
     /// Empty if it is not set.

@@ -6,6 +6,7 @@ use super::agent::{Agent, CAPACITY, UNITS};
 use super::roles::{StaffRole, roles};
 use crate::center::reader::Section;
 use crate::center::reader::formats::{Choice, List, Reference, TITLE, Text, named, secret};
+use crate::center::sections::routing::skill::{SkillLevels, skill_levels};
 use crate::center::values::{AGENT_NAME, Secret};
 use crate::limits;
 use crate::types::{AgentId, Time};
@@ -65,6 +66,9 @@ pub struct Group {
     /// Concurrent chats of each member. The highest value of a user's groups applies.
     #[key(CAPACITY, default = 1, always)]
     pub capacity: u32,
+    /// The members' skills, each with a level from 1 to 5. The highest level of a user's groups applies.
+    #[key(skill_levels())]
+    pub skills: SkillLevels,
 }
 
 /// Who may use a password.
@@ -170,6 +174,10 @@ impl SignIn {
             add_missing(&mut agent.units, &group.units);
             add_missing(&mut agent.roles, &group.roles);
             add_missing(&mut agent.queues, &group.queues);
+            for (skill, level) in &group.skills {
+                let highest = agent.skills.entry(skill.clone()).or_default();
+                *highest = (*highest).max(*level);
+            }
         }
         agent.roles.sort_unstable();
         Some(agent)

@@ -1,7 +1,7 @@
 //! `[unit.NAME]`: a part of the company.
 
 use crate::center::reader::Section;
-use crate::center::reader::formats::{Choice, Codes, TITLE};
+use crate::center::reader::formats::{Choice, Codes, List, Reference, TITLE};
 
 /// A part of the company.
 #[derive(Clone, Debug, PartialEq, Eq, Section)]
@@ -15,6 +15,9 @@ pub struct Unit {
     /// With `shown`, agents see that a supervisor is monitoring a chat, but not who it is.
     #[key(Choice(&[("silent", Monitoring::Silent), ("shown", Monitoring::Shown)]))]
     pub monitoring: Monitoring,
+    /// Other units whose contacts and contact history this unit's staff may also read.
+    #[key(List(Reference("unit")))]
+    pub reads: Vec<String>,
 }
 
 /// Whether agents see that a supervisor is monitoring a chat.

@@ -17,8 +17,8 @@ impl<'a> DecisionBuilder<'a> {
         let mut entered = Entered::default();
         match &step.verb {
             StepAction::Set(set) => {
-                entered.idle_alert_after = set.idle_alert_after;
-                entered.idle_close_after = set.idle_close_after;
+                entered.idle_alert_after = set.values.idle_alert_after;
+                entered.idle_close_after = set.values.idle_close_after;
             }
             StepAction::Queue(line) => {
                 entered.prefer = self.preferred(&step.name, line);
@@ -96,10 +96,10 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     fn set(&mut self, set: &Set) {
-        let values = set.data.iter().map(|(key, value)| (key.clone(), self.text(value)));
+        let values = set.values.data.iter().map(|(key, value)| (key.clone(), self.text(value)));
         let values: BTreeMap<String, String> = values.collect();
         self.keep(values);
-        if let Some(code) = &set.disposition {
+        if let Some(code) = &set.values.disposition {
             let code = self.text(code);
             if validate::name("disposition", &code, crate::limits::NAME_CHARS).is_ok() {
                 self.system(Audience::Staff, EventKind::Disposition { code });

@@ -1,0 +1,44 @@
+//! `[skill.NAME]`, and the keys that give or require skills.
+
+use std::collections::BTreeMap;
+
+use crate::center::reader::formats::{Integer, Map, TITLE};
+use crate::center::reader::{Format, Input, Requirement, Section};
+
+/// The highest level of a skill. The lowest is 1.
+pub const SKILL_LEVEL_MAX: u8 = 5;
+/// Skills that one routing request may require.
+const REQUIRED_MAX: usize = 8;
+
+/// Levels from 1 to [`SKILL_LEVEL_MAX`], by skill.
+pub type SkillLevels = BTreeMap<String, u8>;
+
+/// A skill.
+#[derive(Clone, Debug, PartialEq, Eq, Section)]
+pub struct Skill {
+    /// Display name. By default the name of the table.
+    #[key(TITLE)]
+    pub title: Option<String>,
+}
+
+/// The skills that an agent has.
+pub(in crate::center) fn skill_levels() -> impl Format<Value = SkillLevels> {
+    Map(Integer(1..=SKILL_LEVEL_MAX).then(defined_skill))
+}
+
+/// The skills that a conversation requires, with levels in the given format.
+pub(in crate::center) fn required_skills<F: Format>(
+    level: F,
+) -> impl Format<Value = BTreeMap<String, F::Value>> {
+    Map(level.then(defined_skill)).then(|skills, input| {
+        if skills.len() > REQUIRED_MAX {
+            input.error(format!("must require at most {REQUIRED_MAX} skills"));
+        }
+        Some(skills)
+    })
+}
+
+fn defined_skill<T>(level: T, input: &mut Input<'_>) -> Option<T> {
+    input.require(Requirement::Name { section: "skill", name: input.name.to_owned() });
+    Some(level)
+}
