@@ -65,6 +65,7 @@ async fn only_what_nobody_names_is_swept_and_what_is_kept_no_longer() {
         identity: None,
         creator: Actor::Party(PartyId(1)),
         data: [].into(),
+        reopened: None,
     };
     ask(&*router, "create", Act::Create { birth: birth.into(), customer: Some("Kim".into()), text: None })
         .await;

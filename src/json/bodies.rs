@@ -205,7 +205,7 @@ pub struct Conclude {
     pub note: Option<String>,
 }
 
-/// Transfer the interaction to an agent or a queue.
+/// Transfer the interaction to an agent, a queue or a flow step.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Transfer {
@@ -215,6 +215,10 @@ pub struct Transfer {
     pub agent: Option<String>,
     /// The queue's name.
     pub queue: Option<String>,
+    /// The name of a flow step that has a title.
+    pub step: Option<String>,
+    /// With `step`: whether the flow's next `queue` step prefers the current agent; `true` by default.
+    pub r#return: Option<bool>,
 }
 
 /// Write a note.

@@ -5,9 +5,12 @@ use utoipa::ToSchema;
 
 use crate::center::StaffRole;
 use crate::session::content::{FieldInput, Kind};
-use crate::session::event::{AfterLeave, CloseWhy, ConcludeWhy, GoneWhy, LeaveReason, OfferEnd, StopWhy};
+use crate::session::event::{
+    AfterLeave, CloseWhy, ConcludeWhy, ConsultEnd, DeadlineKind, GoneWhy, LeaveReason, OfferEnd, OnDue,
+    StopWhy, TagScope, UnparkWhy,
+};
 use crate::session::{Phase, RecordState};
-use crate::types::{Audience, PartyId, Role};
+use crate::types::{Audience, ConsultMode, PartyId, Role, Via};
 
 /// `Json(Domain) as Schema { Variant = "name", .. }` declares a string enum that mirrors a domain enum.
 macro_rules! json_enums {
@@ -72,7 +75,7 @@ json_enums! {
     }
     /// Why an agent's assignment ended.
     ConcludeReasonJson(ConcludeWhy) as ConcludeReason {
-        Done = "done", Transferred = "transferred", Left = "left", TooLong = "too_long"
+        Done = "done", Transferred = "transferred", Left = "left", TooLong = "too_long", Parked = "parked"
     }
     /// Why the chat closed.
     CloseReasonJson(CloseWhy) as CloseReason {
@@ -83,6 +86,27 @@ json_enums! {
     StopReasonJson(StopWhy) as StopReason { Done = "done", TooLong = "too_long" }
     /// Who deleted a file: its sender, staff, or the retention rule.
     FileGoneReasonJson(GoneWhy) as FileGoneReason { Sender = "sender", Staff = "staff", Rule = "rule" }
+    /// How an agent got a session: by an offer, a pull, a warm transfer, or promotion from a conference.
+    ViaJson(Via) as AssignedVia { Offer = "offer", Pull = "pull", Warm = "warm", Promoted = "promoted" }
+    /// The customer sees a colleague in a `conference`, but not in a `consult`.
+    ConsultModeJson(ConsultMode) as ConsultMode { Consult = "consult", Conference = "conference" }
+    /// Why a consult or conference ended.
+    ConsultEndJson(ConsultEnd) as ConsultEndReason {
+        Left = "left", Cancelled = "cancelled", Declined = "declined", TimedOut = "timed_out",
+        Unavailable = "unavailable", Withdrawn = "withdrawn", Replaced = "replaced", Assigned = "assigned"
+    }
+    /// What happens to a parked session at its due time.
+    OnDueJson(OnDue) as OnDue { Route = "route", Close = "close" }
+    /// What woke a parked session.
+    UnparkReasonJson(UnparkWhy) as UnparkReason {
+        Message = "message", Due = "due", Pull = "pull", Staff = "staff"
+    }
+    /// What a tag is set on.
+    TagScopeJson(TagScope) as TagScope { Conversation = "conversation", Contact = "contact" }
+    /// A reply deadline. `idle` means that the assigned agent never wrote.
+    DeadlineKindJson(DeadlineKind) as DeadlineKind {
+        FirstReply = "first_reply", NextReply = "next_reply", Idle = "idle"
+    }
     /// The type of structured content.
     KindJson(Kind) as ContentType {
         QuickReplies = "quick_replies", List = "list", Cards = "cards", Form = "form", Time = "time",

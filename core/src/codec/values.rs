@@ -18,7 +18,7 @@ macro_rules! integers {
     )+};
 }
 
-integers!(u8, u16, u32, u64, usize, i32);
+integers!(u8, u16, u32, u64, usize, i32, i64);
 
 /// 16 bytes, big-endian.
 impl<F> Field<F> for u128 {
@@ -191,6 +191,17 @@ macro_rules! collections_of_strings {
         }
 
         impl Field<$format> for BTreeMap<String, String> {
+            fn put(&self, row: &mut Writer<'_, $format>, key: u64) {
+                if !self.is_empty() {
+                    row.encode(key, |out| out.encode(self));
+                }
+            }
+            fn get(row: &Fields<'_, $format>, key: u64) -> Decoded<Self> {
+                if row.has(key) { row.decode(key, |input| input.decode()) } else { Ok(Self::new()) }
+            }
+        }
+
+        impl Field<$format> for BTreeMap<String, u8> {
             fn put(&self, row: &mut Writer<'_, $format>, key: u64) {
                 if !self.is_empty() {
                     row.encode(key, |out| out.encode(self));

@@ -5,7 +5,10 @@ use std::collections::BTreeMap;
 
 use crate::codec::{Redacted, Row};
 use crate::session::content::Rich;
-use crate::session::event::{Actor, AfterLeave, Event, Notice, ReservationCommand, SessionInit, Target};
+use crate::session::event::{
+    Actor, AfterLeave, Consult, Event, Identified, Notice, Park, Pull, ReservationCommand, SessionInit,
+    TagChange, Target,
+};
 use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time};
 
 /// An input of the session's state machine.
@@ -117,6 +120,22 @@ pub enum Act {
         #[peer(51)] done: Option<String>,
         #[peer(52)] acts: Vec<BotAct>,
     },
+    /// The contact directory's result.
+    #[peer(60)]
+    Identified(#[peer(60)] Identified),
+    /// Invites a colleague to a consult or conference.
+    #[peer(61)]
+    Consult(#[peer(61)] Consult),
+    /// Cancels or ends the consult that event `consult` requested.
+    #[peer(62)]
+    EndConsult { #[peer(62)] consult: Seq },
+    #[peer(63)]
+    Pull(#[peer(63)] Pull),
+    #[peer(64)]
+    Park(#[peer(64)] Park),
+    /// Adds and removes tags.
+    #[peer(65)]
+    Tags(#[peer(65)] TagChange),
 }
 
 /// One action in a bot's turn.
@@ -128,6 +147,8 @@ pub enum BotAct {
     Show(String, Box<Rich>),
     /// Sets userdata; an empty value removes the key.
     Set(BTreeMap<String, String>),
+    /// Adds and removes tags.
+    Tags(TagChange),
 }
 
 impl Act {

@@ -42,19 +42,24 @@ impl Act {
         let (after_close, rate_limit) = match self {
             Self::Send { .. } | Self::Notice { .. } => (AfterClose::Rejected, Some(RateBucket::Events)),
             Self::Typing { .. } => (AfterClose::Rejected, Some(RateBucket::Typing)),
-            Self::Data { .. } => (AfterClose::Allowed, Some(RateBucket::Events)),
+            Self::Data { .. } | Self::Tags(_) => (AfterClose::Allowed, Some(RateBucket::Events)),
             Self::Accept { .. } | Self::Decline { .. } => (AfterClose::DuringFollowUp, None),
             Self::Note { .. }
             | Self::Disposition { .. }
             | Self::Conclude { .. }
             | Self::Answer { .. }
             | Self::Turn { .. }
+            | Self::Identified(_)
             | Self::RemoveFile { .. } => (AfterClose::Allowed, None),
             Self::Create { .. }
             | Self::Join { .. }
             | Self::Leave { .. }
             | Self::Remove { .. }
             | Self::Close
+            | Self::Consult(_)
+            | Self::EndConsult { .. }
+            | Self::Pull(_)
+            | Self::Park(_)
             | Self::Transfer { .. } => (AfterClose::Rejected, None),
         };
         ActProperties { after_close, rate_limit }
@@ -68,15 +73,21 @@ impl EventKind {
             // Nicknames of staff come from the configuration.
             Self::Joined(party) => (true, party.agent.is_none().then_some(TextField::Party)),
             Self::Disposition { .. } => (true, Some(TextField::Disposition)),
-            Self::Queued { .. } | Self::Assigned { .. } | Self::Closed { .. } | Self::Stopped { .. } => {
-                (true, None)
-            }
+            Self::Queued { .. }
+            | Self::Assigned { .. }
+            | Self::Closed { .. }
+            | Self::Stopped { .. }
+            | Self::Identified(_)
+            | Self::Parked(_)
+            | Self::Unparked(_)
+            | Self::TagsChanged(_)
+            | Self::ReplyDeadlineMissed(_) => (true, None),
             Self::Message { .. } => (false, Some(TextField::Message)),
             Self::Notice(_) => (false, Some(TextField::Notice)),
             Self::Data { set, .. } => {
                 (false, Some(TextField::Userdata.for_keys(set.keys().map(String::as_str))))
             }
-            Self::Note { .. } => (false, Some(TextField::Note)),
+            Self::Note { .. } | Self::ConsultRequested(_) => (false, Some(TextField::Note)),
             Self::Left { .. }
             | Self::Away(_)
             | Self::Back(_)
@@ -88,6 +99,10 @@ impl EventKind {
             | Self::IdleAlert { .. }
             | Self::FileGone { .. }
             | Self::Settled { .. }
+            | Self::ConsultOffered(_)
+            | Self::ConsultOfferEnded(_)
+            | Self::ConsultAccepted(_)
+            | Self::ConsultEnded(_)
             | Self::Unknown(_) => (false, None),
         };
         EventProperties { changes_head, text }

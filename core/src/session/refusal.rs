@@ -82,4 +82,28 @@ pub enum Refusal {
     #[error("this requires storage level {required}")]
     #[peer(26)]
     LevelTooLow { #[peer(8)] required: u32 },
+    #[error("another agent has the conversation")]
+    #[peer(60)]
+    AlreadyAssigned,
+    #[error("this colleague or queue is already invited")]
+    #[peer(61)]
+    AlreadyInvited,
+    #[error("there is no such consult")]
+    #[peer(62)]
+    NoConsult,
+    #[error("the service is not asynchronous")]
+    #[peer(63)]
+    NotAsync,
+    #[error("the customer has written since the last event that the caller knows")]
+    #[peer(64)]
+    UnreadMessages,
+    #[error("the conversation is still open")]
+    #[peer(65)]
+    SessionOpen,
+    #[error("the conversation can no longer be reopened")]
+    #[peer(66)]
+    ReopenExpired,
+    #[error("there is no such tag")]
+    #[peer(67)]
+    NoTag,
 }

@@ -1,11 +1,18 @@
 //! Types that all modules share: ids, time, audience and role. No I/O and no state machine logic.
 
+mod collaboration;
+mod contact;
 mod encoding;
 pub mod file;
+pub mod routing;
+mod workbin;
 
 use std::fmt;
 
 use crate::codec::Row;
+pub use collaboration::{ConsultMode, Purpose, Via};
+pub use contact::{ContactId, Previous};
+pub use workbin::{WorkbinEntry, WorkbinId};
 
 /// Milliseconds since 1970-01-01T00:00:00Z, by the clock of the shard's owner at that time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -113,6 +113,21 @@ pub async fn remove(
     ops::write(&shared, author.who, author.session, (id, None), Act::Remove { party }).await
 }
 
+/// Cancel or end a consult or conference
+#[utoipa::path(delete, path = "/v1/sessions/{session}/consults/{consult}", tag = "work",
+    params(("consult" = u64, Path, description = "The seq of the `consult_requested` event.")),
+    responses((status = 200, body = Written), (status = 404, description = "no_consult")))]
+pub async fn end_consult(
+    State(shared): SharedState,
+    author: Author<true>,
+    Path((_, consult)): Path<(String, String)>,
+    key: Key,
+) -> Result {
+    let consult = Seq(consult.parse().map_err(|_| Code::NoConsult)?);
+    let id = key.id(&shared, None)?;
+    ops::write(&shared, author.who, author.session, (id, None), Act::EndConsult { consult }).await
+}
+
 /// Accept an offer
 #[utoipa::path(post, path = "/v1/offers/{reservation}/accept", tag = "offers", request_body = bodies::Offer,
     responses((status = 200, body = Written), (status = 410, description = "offer_over")))]

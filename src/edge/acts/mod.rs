@@ -19,7 +19,7 @@ use super::ApiState;
 use super::http::body;
 use super::http::layers::Surface;
 use super::resource::Routes;
-use crate::json::acts::ActBody;
+use crate::json::acts::{ActBody, consult, park, tags};
 use crate::json::bodies;
 use crate::json::errors::Problem;
 use crate::json::schema::{self, Schemas};
@@ -45,9 +45,16 @@ pub const ACTS: &[ActRoute] = &[
         "Complete wrap-up\n\nCloses the chat if it is still open and no other agent is in it. Also works \
          after the customer has left.",
     ),
-    for_staff::<bodies::Transfer>("transfer", "transfer", "Transfer to an agent or a queue"),
+    for_staff::<bodies::Transfer>("transfer", "transfer", "Transfer to an agent, a queue or a flow step"),
     for_staff::<bodies::Note>("note", "notes", "Write a note"),
     for_staff::<bodies::Disposition>("disposition", "disposition", "Set the disposition"),
+    for_staff::<consult::Consult>(
+        "consult",
+        "consults",
+        "Invite a colleague to a consult or conference\n\nThe `seq` in the response identifies the consult.",
+    ),
+    for_staff::<park::Park>("park", "park", "Park the conversation in a workbin"),
+    for_staff::<tags::Tags>("tags", "tags", "Add and remove tags"),
 ];
 
 /// The routes of a listener that perform acts: those of the table, and those with other parameters.
@@ -57,6 +64,7 @@ pub fn routes(surface: Surface) -> Routes {
         Surface::Staff => Routes::new()
             .routes(routes!(handlers::staff_typing))
             .routes(routes!(handlers::remove))
+            .routes(routes!(handlers::end_consult))
             .routes(routes!(handlers::accept))
             .routes(routes!(handlers::decline))
             .routes(routes!(handlers::turn)),

@@ -66,6 +66,7 @@ async fn create(
         identity: subject,
         creator: by.clone(),
         data,
+        reopened: None,
     };
     let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };

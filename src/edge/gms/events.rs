@@ -259,6 +259,16 @@ fn entry(kind: &EventKind) -> Option<(&'static str, Option<PartyId>, Option<&str
         | EventKind::Closed { .. }
         | EventKind::Stopped { .. }
         | EventKind::Settled { .. }
+        | EventKind::Identified(_)
+        | EventKind::ConsultRequested(_)
+        | EventKind::ConsultOffered(_)
+        | EventKind::ConsultOfferEnded(_)
+        | EventKind::ConsultAccepted(_)
+        | EventKind::ConsultEnded(_)
+        | EventKind::Parked(_)
+        | EventKind::Unparked(_)
+        | EventKind::TagsChanged(_)
+        | EventKind::ReplyDeadlineMissed(_)
         | EventKind::Unknown(_) => return None,
     })
 }

@@ -3,29 +3,30 @@
 
 use crate::center::{Center, meant};
 use crate::json::errors::{Code, Problem};
-use crate::session::event::Target;
+use crate::session::event::{Consult, ConsultTarget, Target};
 use crate::session::input::Act;
 use crate::shard::api::Principal;
 use crate::text::normalize::hint;
-use crate::types::AgentId;
 
-/// Replaces the target of a transfer by its configured name. Other acts are returned unchanged.
-pub fn resolve_target(center: &Center, who: &Principal, act: Act) -> Result<Act, Problem> {
-    let Act::Transfer { target } = act else { return Ok(act) };
-    let target = match target {
-        Target::Agent(AgentId(name)) => {
-            let found = center.agent(&name).map(|(agent, _)| agent.clone());
-            Target::Agent(found.ok_or_else(|| unknown_agent(center, who, &name))?)
+/// Replaces the target of a transfer or consult by its configured name. Other acts are returned unchanged.
+pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<Act, Problem> {
+    match &mut act {
+        Act::Transfer { target: Target::Agent(agent) }
+        | Act::Consult(Consult { target: ConsultTarget::Agent(agent), .. }) => {
+            let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
+            *agent = found.ok_or_else(|| unknown_agent(center, who, &agent.0))?;
         }
-        Target::Queue(name) => {
-            let found = meant(&center.queues, &name).map(|(queue, _)| queue.clone());
-            Target::Queue(found.ok_or_else(|| {
+        Act::Transfer { target: Target::Queue(name) }
+        | Act::Consult(Consult { target: ConsultTarget::Queue(name), .. }) => {
+            let found = meant(&center.queues, name).map(|(queue, _)| queue.clone());
+            *name = found.ok_or_else(|| {
                 let own = center.queues.iter().filter(|(_, queue)| who.units.contains(&queue.unit));
-                unknown("queue", &name, own.map(|(queue, _)| queue.as_str()))
-            })?)
+                unknown("queue", name, own.map(|(queue, _)| queue.as_str()))
+            })?;
         }
-    };
-    Ok(Act::Transfer { target })
+        _ => {}
+    }
+    Ok(act)
 }
 
 fn unknown_agent(center: &Center, who: &Principal, name: &str) -> Problem {

@@ -143,6 +143,13 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         disposition: Some(disposition.into()),
         messages: 3,
         queue: None,
+        last_agent: None,
+        contact_id: None,
+        contact_verified: false,
+        thread: None,
+        workbin: None,
+        tags: Vec::new(),
+        missed_deadlines: 0,
     }
 }
 

@@ -102,6 +102,16 @@ impl Xml {
             | EventKind::Closed { .. }
             | EventKind::Stopped { .. }
             | EventKind::Settled { .. }
+            | EventKind::Identified(_)
+            | EventKind::ConsultRequested(_)
+            | EventKind::ConsultOffered(_)
+            | EventKind::ConsultOfferEnded(_)
+            | EventKind::ConsultAccepted(_)
+            | EventKind::ConsultEnded(_)
+            | EventKind::Parked(_)
+            | EventKind::Unparked(_)
+            | EventKind::TagsChanged(_)
+            | EventKind::ReplyDeadlineMissed(_)
             | EventKind::Unknown(_) => Ok(()),
         }
     }

@@ -16,6 +16,8 @@ fn label(field: &str) -> &'static str {
         "disposition" => "The disposition",
         "reason" => "The reason",
         "device" => "The device name",
+        "tag" => "The tag",
+        "due" => "The due time",
         "cursor" => "The cursor",
         "content" => "The content",
         "answer" => "The answer",
@@ -28,6 +30,8 @@ pub(super) fn too_large(field: &str, limit: u64) -> String {
     let limit = thousands(limit);
     match field {
         "parties" => format!("This conversation already has {limit} participants."),
+        "tags" => format!("A conversation or contact can have at most {limit} tags."),
+        "consults" => format!("This conversation already has {limit} consults and conferences."),
         "text" | "preview" | "note" => {
             format!(
                 "{} is too long: the limit is {limit} characters, fewer with accents or emoji. \

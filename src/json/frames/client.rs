@@ -128,7 +128,7 @@ impl Frame<'_> {
             }
             Op::Transfer => {
                 let (agent, queue) = (take(&mut self.agent), take(&mut self.queue));
-                bodies::Transfer { id, agent, queue }.into_write().act
+                bodies::Transfer { id, agent, queue, step: None, r#return: None }.into_write().act
             }
             Op::Note => bodies::Note { id, text: required("text", take(&mut self.text))? }.into_write().act,
             Op::Disposition => {

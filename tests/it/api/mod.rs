@@ -1,6 +1,7 @@
 //! The API as its clients use it: delivery, and what staff do. Never its refusals: those are in `bad`.
 
 mod access;
+mod center;
 mod cluster;
 mod content;
 mod decisions;

@@ -1,11 +1,12 @@
 //! How each event changes the state. This never rejects an event or panics, whatever the order of events,
 //! because an old journal must open in every later release.
 
+mod center;
 mod chat;
 mod flow;
 mod routing;
 
-use crate::session::event::{AfterLeave, Event, EventKind};
+use crate::session::event::{AfterLeave, Event, EventKind, SessionInit};
 use crate::session::{Ended, Offer, Phase, Session};
 
 impl Session {
@@ -14,15 +15,13 @@ impl Session {
         self.seq = event.seq;
         self.last_at = self.last_at.max(event.at);
         self.after_leave = AfterLeave::Keep;
+        self.apply_kind(event);
+        self.apply_center(event);
+    }
+
+    fn apply_kind(&mut self, event: &Event) {
         match &event.what {
-            EventKind::Created(birth) => {
-                let mut birth = birth.clone();
-                self.data = std::mem::take(&mut birth.data);
-                self.birth = Some(Box::new(birth));
-                self.born_at = event.at;
-                self.last_talk = event.at;
-                self.phase = Phase::Online;
-            }
+            EventKind::Created(birth) => self.apply_created(event, birth),
             EventKind::Joined(party) => self.apply_joined(event, party),
             EventKind::Left { party, reason, then } => self.apply_left(event, *party, *reason, *then),
             EventKind::Away(party) => self.update_party(*party, |here| here.away = Some(event.at)),
@@ -34,7 +33,7 @@ impl Session {
                 self.data.retain(|key, _| !removed.contains(key));
             }
             EventKind::Step { step, state } => self.apply_step(event, step, state),
-            EventKind::Queued { queue, priority, since } => {
+            EventKind::Queued { queue, priority, since, .. } => {
                 self.apply_queued(event, queue, *priority, *since)
             }
             EventKind::Offered { reservation, agent, deadline, .. } => {
@@ -42,7 +41,7 @@ impl Session {
                     Some(Offer { reservation: *reservation, agent: agent.clone(), deadline: *deadline });
             }
             EventKind::OfferEnded { reservation, why } => self.apply_offer_ended(event, *reservation, *why),
-            EventKind::Assigned { reservation, agent } => self.apply_assigned(event, *reservation, agent),
+            EventKind::Assigned { reservation, agent, .. } => self.apply_assigned(event, *reservation, agent),
             EventKind::Concluded { reservation, agent, .. } => {
                 self.apply_concluded(event, *reservation, agent)
             }
@@ -51,7 +50,18 @@ impl Session {
                 self.line.outbox.retain(|entry| (entry.reservation, entry.errand) != (*reservation, *errand));
             }
             EventKind::Disposition { code } => self.tally.disposition = Some(code.clone()),
-            EventKind::Note { .. } | EventKind::Unknown(_) => {}
+            EventKind::Note { .. }
+            | EventKind::Identified(_)
+            | EventKind::ConsultRequested(_)
+            | EventKind::ConsultOffered(_)
+            | EventKind::ConsultOfferEnded(_)
+            | EventKind::ConsultAccepted(_)
+            | EventKind::ConsultEnded(_)
+            | EventKind::Parked(_)
+            | EventKind::Unparked(_)
+            | EventKind::TagsChanged(_)
+            | EventKind::ReplyDeadlineMissed(_)
+            | EventKind::Unknown(_) => {}
             EventKind::FileGone { file, .. } => self.files.retain(|shared| shared.seq != *file),
             EventKind::IdleAlert { closes_at } => {
                 self.idle.alerted_twice = self.idle_closes.replace(*closes_at).is_some()
@@ -68,6 +78,15 @@ impl Session {
                 self.line.waiting = false;
             }
         }
+    }
+
+    fn apply_created(&mut self, event: &Event, birth: &SessionInit) {
+        let mut birth = birth.clone();
+        self.data = std::mem::take(&mut birth.data);
+        self.birth = Some(Box::new(birth));
+        self.born_at = event.at;
+        self.last_talk = event.at;
+        self.phase = Phase::Online;
     }
 
     const fn reset_idle(&mut self, event: &Event) {

@@ -39,7 +39,7 @@ impl Session {
         self.line.sent = true;
         self.line.prefer = match target {
             Target::Agent(agent) => Some(agent.clone()),
-            Target::Queue(_) => None,
+            Target::Queue(_) | Target::Step { .. } => None,
         };
     }
 

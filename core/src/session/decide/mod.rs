@@ -1,6 +1,7 @@
 //! Decides what an input causes: identifies the caller, dispatches the act, and works out the consequences on
 //! a copy of the state. A plain message needs no copy. Never changes the session itself.
 
+mod center;
 mod chat;
 mod custom_flow;
 #[cfg(feature = "next")]
@@ -15,7 +16,7 @@ use std::borrow::Cow;
 
 use self::chat::messages;
 use crate::center::StaffRole;
-use crate::session::event::{Actor, Event, EventKind};
+use crate::session::event::{Actor, Event, EventKind, Target};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
@@ -196,6 +197,9 @@ impl Session {
             Act::Conclude { disposition, note } => {
                 builder.conclude(caller, disposition.as_deref(), note.as_deref())?;
             }
+            Act::Transfer { target: Target::Step { step, returns } } => {
+                builder.transfer_to_step(caller, step, *returns)?
+            }
             Act::Transfer { target } => builder.transfer(caller, target)?,
             Act::Note { text } => builder.note(caller, text)?,
             Act::Disposition { code } => builder.disposition(caller, code)?,
@@ -204,6 +208,12 @@ impl Session {
                 builder.on_bot_turn(caller, (*party, *seq), acts, done.as_deref())?;
             }
             Act::RemoveFile { file } => builder.remove_file(caller, *file)?,
+            Act::Identified(link) => builder.identified(caller, link)?,
+            Act::Consult(consult) => builder.consult(caller, consult)?,
+            Act::EndConsult { consult } => builder.end_consult(caller, *consult)?,
+            Act::Pull(pull) => builder.pull(caller, pull)?,
+            Act::Park(park) => builder.park(caller, park, request.after)?,
+            Act::Tags(change) => builder.change_tags(caller, change)?,
             // Decided earlier, because it has no caller yet.
             Act::Create { .. } => {}
         }

@@ -243,7 +243,7 @@ impl DecisionBuilder<'_> {
     /// The time waited counts on, whichever line it is.
     pub(super) fn wait_in(&mut self, queue: String, priority: i32) {
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
-        self.system(Audience::All, EventKind::Queued { queue, priority, since });
+        self.system(Audience::All, EventKind::Queued { queue, priority, since, requirements: None });
     }
 }
 

@@ -34,6 +34,9 @@ enum Due {
     Announce,
     /// The flow's bot did not respond in time.
     Bot,
+    Consult,
+    Park,
+    Reply,
     /// The journal ends within a decision, whose remaining events are due.
     Settle,
 }
@@ -128,6 +131,15 @@ impl Session {
         if let Some(at) = self.announce_due(rules) {
             each(at, Due::Announce);
         }
+        if let Some(at) = self.consult_due(rules) {
+            each(at, Due::Consult);
+        }
+        if let Some(at) = self.park_due(rules) {
+            each(at, Due::Park);
+        }
+        if let Some(at) = self.reply_due(rules) {
+            each(at, Due::Reply);
+        }
         if self.awaits_customer() {
             each(self.born_at.plus(timers.longest_wait), Due::Invitation);
         } else if self.line.waiting && !self.served_but(None) {
@@ -207,6 +219,9 @@ impl DecisionBuilder<'_> {
             Due::Step(result) => self.end_step(result),
             Due::Announce => self.announce_again(),
             Due::Bot => self.fail_bot(),
+            Due::Consult => self.on_consult_due(),
+            Due::Park => self.on_park_due(),
+            Due::Reply => self.on_reply_due(),
             // `settle` has done it.
             Due::Settle => {}
             Due::PostMax if self.state.line.work.is_some() => self.conclude_late(),

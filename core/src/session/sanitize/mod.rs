@@ -8,7 +8,7 @@ pub(super) mod validate;
 use std::collections::BTreeMap;
 
 use crate::session::content::Rich;
-use crate::session::event::Notice;
+use crate::session::event::{Consult, Notice, Park};
 use crate::session::input::{Act, BotAct};
 
 /// A part of an act that contains text. Every variant is masked; the variant decides how it is normalized.
@@ -101,13 +101,22 @@ impl Act {
                     visit(TextField::Other, Text::Rich(rich));
                 }
                 BotAct::Set(set) => visit(TextField::Userdata, Text::Userdata(set)),
+                BotAct::Tags(_) => {}
             }),
+            Self::Consult(Consult { note, target: _, mode: _ })
+            | Self::Park(Park { note, workbin: _, due: _, on_due: _ }) => {
+                note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
+            }
             Self::Leave { then: _ }
             | Self::Remove { party: _ }
             | Self::Close
             | Self::Accept { reservation: _ }
             | Self::Decline { reservation: _ }
             | Self::Transfer { target: _ }
+            | Self::Identified(_)
+            | Self::EndConsult { consult: _ }
+            | Self::Pull(_)
+            | Self::Tags(_)
             | Self::RemoveFile { file: _ } => {}
         }
     }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::limits;
 use crate::session::Refusal;
 use crate::session::content::Rich;
-use crate::session::event::{Actor, Notice};
+use crate::session::event::{Actor, Consult, Notice, Park, TAGS_MAX, TagChange};
 use crate::session::input::{Act, ActRequest, BotAct};
 use crate::session::outbound::BOT_ACTS;
 use crate::session::sanitize::is_shared;
@@ -96,14 +96,22 @@ impl Sizes {
                     BotAct::Say(text) => self.text("say", text),
                     BotAct::Show(text, rich) => self.text("say", text).and_then(|()| self.rich(rich)),
                     BotAct::Set(set) => self.data(set),
+                    BotAct::Tags(change) => self.tags(change),
                 })
             }
+            Act::Consult(Consult { note, .. }) | Act::Park(Park { note, .. }) => {
+                note.iter().try_for_each(|note| self.text("note", note))
+            }
+            Act::Tags(change) => self.tags(change),
             Act::Leave { .. }
             | Act::Remove { .. }
             | Act::Close
             | Act::Accept { .. }
             | Act::Decline { .. }
             | Act::Transfer { .. }
+            | Act::Identified(_)
+            | Act::EndConsult { .. }
+            | Act::Pull(_)
             | Act::RemoveFile { .. } => Ok(()),
         }
     }
@@ -128,6 +136,11 @@ impl Sizes {
         self.at_most("data", set.len(), limits::DATA_KEYS)?;
         set.keys().try_for_each(|key| self.at_most("data key", key.len(), limits::DATA_KEY_BYTES))?;
         self.at_most("data", measure(set.iter()).1, limits::DATA_BYTES)
+    }
+
+    fn tags(&self, change: &TagChange) -> Result<(), Refusal> {
+        self.at_most("tags", change.add.len().max(change.remove.len()), TAGS_MAX)?;
+        change.add.iter().chain(&change.remove).try_for_each(|tag| self.name("tag", tag, limits::NAME_CHARS))
     }
 
     fn rich(&self, rich: &Rich) -> Result<(), Refusal> {

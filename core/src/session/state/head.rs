@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Phase, Session};
 use crate::codec::{Redacted, Row};
-use crate::types::{AgentId, Seq, SessionId, Time};
+use crate::types::{AgentId, ContactId, Seq, SessionId, Time, WorkbinEntry};
 
 /// The state of a record.
 #[rustfmt::skip]
@@ -65,6 +65,26 @@ pub struct Head {
     #[store(13)]
     #[show]
     pub queue: Option<String>,
+    /// The human agent who was assigned last. Earlier releases did not store it.
+    #[store(60)]
+    pub last_agent: Option<AgentId>,
+    /// The contact that the session knew last. The link row takes precedence.
+    #[store(61)]
+    pub contact_id: Option<ContactId>,
+    #[store(62)]
+    pub contact_verified: bool,
+    /// The first conversation of the thread, if this one continues another.
+    #[store(63)]
+    pub thread: Option<SessionId>,
+    /// The current workbin entry.
+    #[store(64)]
+    pub workbin: Option<WorkbinEntry>,
+    #[store(65)]
+    #[show]
+    pub tags: Vec<String>,
+    /// The number of missed reply deadlines.
+    #[store(66, default)]
+    pub missed_deadlines: u32,
 }
 
 impl Session {
@@ -93,6 +113,13 @@ impl Session {
             disposition: self.tally.disposition.clone(),
             messages: self.tally.messages,
             queue: self.place().map(str::to_owned),
+            last_agent: self.contact.last_agent.clone(),
+            contact_id: self.contact.link.as_ref().map(|link| link.contact_id),
+            contact_verified: self.contact.link.as_ref().is_some_and(|link| link.verified),
+            thread: birth.and_then(|birth| birth.reopened.as_ref()).map(|reopened| reopened.thread),
+            workbin: self.park.entry.clone(),
+            tags: self.tags.names.clone(),
+            missed_deadlines: self.deadlines.missed,
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The state of a session, and its field numbers in a checkpoint (see [`crate::codec`]). It is derived from
 //! events only, and holds no transcript.
 
+pub(crate) mod center;
 mod flow;
 mod head;
 mod routing;
@@ -94,6 +95,24 @@ pub struct Session {
     #[store(skip)]
     #[show]
     pub(crate) idle: IdleTimes,
+    #[store(60, default)]
+    #[show]
+    pub(crate) contact: center::contact::ContactState,
+    #[store(61, default)]
+    #[show]
+    pub(crate) consults: center::consult::ConsultState,
+    #[store(62, default)]
+    #[show]
+    pub(crate) pull: center::pull::PullState,
+    #[store(63, default)]
+    #[show]
+    pub(crate) park: center::park::ParkState,
+    #[store(64, default)]
+    #[show]
+    pub(crate) tags: center::tags::TagState,
+    #[store(65, default)]
+    #[show]
+    pub(crate) deadlines: center::deadlines::DeadlineState,
 }
 
 /// The idle times of one chat, in milliseconds.
@@ -199,6 +218,12 @@ impl Session {
             tally: Tally::default(),
             files: VecDeque::new(),
             idle: IdleTimes::default(),
+            contact: center::contact::ContactState::default(),
+            consults: center::consult::ConsultState::default(),
+            pull: center::pull::PullState::default(),
+            park: center::park::ParkState::default(),
+            tags: center::tags::TagState::default(),
+            deadlines: center::deadlines::DeadlineState::default(),
         }
     }
 

@@ -1,6 +1,7 @@
 //! The session, driven by scripts and by chance: scripts in, transcripts out.
 
 mod bots;
+mod center;
 pub(crate) mod content;
 mod endings;
 mod endings_in_line;

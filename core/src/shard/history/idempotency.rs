@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use crate::session::event::{Actor, Event, EventKind, Notice, OfferEnd, SessionInit};
+use crate::session::event::{Actor, Consult, Event, EventKind, Notice, OfferEnd, SessionInit, TagChange};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
 use crate::shard::api::Receipt;
 use crate::text::normalize::{fold, line, lines};
 use crate::types::file::FileId;
-use crate::types::{Audience, PartyId};
+use crate::types::{Audience, PartyId, ReservationId, Seq};
 
 /// The original result, or an error if the content differs.
 ///
@@ -111,14 +111,7 @@ fn same_content(act: &Act, event: &Event) -> bool {
             let Kind::Notice(stored) = kind else { return false };
             if masked { discriminant(notice) == discriminant(stored) } else { same_notice(notice, stored) }
         }
-        Act::Data { set, remove } => {
-            let Kind::Data { set: stored, removed } = kind else { return false };
-            if masked {
-                return same_masked_keys(set, stored);
-            }
-            stored.iter().all(|(key, value)| set.get(key).is_some_and(|own| same_text(own, value)))
-                && removed.iter().all(|key| remove.contains(key))
-        }
+        Act::Data { set, remove } => same_data(set, remove, kind, masked),
         Act::Note { text } => {
             matches!(kind, Kind::Note { text: stored } if masked || same_text(text, stored))
         }
@@ -133,18 +126,10 @@ fn same_content(act: &Act, event: &Event) -> bool {
         }
         Act::Transfer { target } => {
             !masked
-                && (matches!(kind, Kind::Transferred(stored) if target == stored)
-                    || matches!(
-                        kind,
-                        Kind::Concluded { .. } | Kind::OfferEnded { why: OfferEnd::Withdrawn, .. }
-                    ))
+                && (matches!(kind, Kind::Transferred(stored) if target == stored) || starts_handover(kind))
         }
-        Act::Accept { reservation: id } => {
-            !masked && matches!(kind, Kind::Assigned { reservation, .. } if reservation == id)
-        }
-        Act::Decline { reservation: id } => {
-            !masked && matches!(kind, Kind::OfferEnded { reservation, .. } if reservation == id)
-        }
+        Act::Accept { reservation } => !masked && accepts(*reservation, kind),
+        Act::Decline { reservation } => !masked && declines(*reservation, kind),
         Act::RemoveFile { file } => {
             !masked && matches!(kind, Kind::FileGone { file: stored, .. } if file == stored)
         }
@@ -157,7 +142,61 @@ fn same_content(act: &Act, event: &Event) -> bool {
         Act::Answer { .. } | Act::Turn { .. } => true,
         // Never stored.
         Act::Typing { .. } => false,
+        Act::Identified(_) => matches!(kind, Kind::Identified(_)),
+        Act::Consult(consult) => same_consult(consult, kind, masked),
+        Act::EndConsult { consult } => ends_consult(*consult, kind),
+        Act::Pull(_) => matches!(kind, Kind::Assigned { .. }) || starts_handover(kind),
+        Act::Park(_) => matches!(kind, Kind::Note { .. } | Kind::Parked(_)) || starts_handover(kind),
+        Act::Tags(change) => matches!(kind, Kind::TagsChanged(stored) if is_part_of(stored, change)),
     }
+}
+
+/// Whether the event can be the first of an act that takes a conversation from its agent, queue or workbin.
+const fn starts_handover(kind: &EventKind) -> bool {
+    matches!(
+        kind,
+        EventKind::Concluded { .. }
+            | EventKind::OfferEnded { why: OfferEnd::Withdrawn, .. }
+            | EventKind::ConsultOfferEnded(_)
+            | EventKind::ConsultEnded(_)
+            | EventKind::Unparked(_)
+    )
+}
+
+fn same_data(set: &BTreeMap<String, String>, remove: &[String], kind: &EventKind, masked: bool) -> bool {
+    let EventKind::Data { set: stored, removed } = kind else { return false };
+    if masked {
+        return same_masked_keys(set, stored);
+    }
+    stored.iter().all(|(key, value)| set.get(key).is_some_and(|own| same_text(own, value)))
+        && removed.iter().all(|key| remove.contains(key))
+}
+
+fn accepts(id: ReservationId, kind: &EventKind) -> bool {
+    matches!(kind, EventKind::Assigned { reservation, .. } if *reservation == id)
+        || matches!(kind, EventKind::ConsultAccepted(accepted) if accepted.reservation == id)
+}
+
+fn declines(id: ReservationId, kind: &EventKind) -> bool {
+    matches!(kind, EventKind::OfferEnded { reservation, .. } if *reservation == id)
+        || matches!(kind, EventKind::ConsultOfferEnded(ended) if ended.reservation == id)
+}
+
+fn same_consult(consult: &Consult, kind: &EventKind, masked: bool) -> bool {
+    let EventKind::ConsultRequested(stored) = kind else { return false };
+    consult.target == stored.target && consult.mode == stored.mode && (masked || consult.note == stored.note)
+}
+
+fn ends_consult(consult: Seq, kind: &EventKind) -> bool {
+    matches!(kind, EventKind::ConsultEnded(ended) if ended.consult == consult)
+        || matches!(kind, EventKind::ConsultOfferEnded(ended) if ended.consult == consult)
+}
+
+/// An event lists only the tags that changed.
+fn is_part_of(stored: &TagChange, change: &TagChange) -> bool {
+    stored.of == change.of
+        && stored.add.iter().all(|tag| change.add.contains(tag))
+        && stored.remove.iter().all(|tag| change.remove.contains(tag))
 }
 
 fn same_init(init: &SessionInit, stored: &SessionInit, masked: bool) -> bool {
@@ -180,7 +219,7 @@ fn same_masked_keys(set: &BTreeMap<String, String>, stored: &BTreeMap<String, St
 mod tests {
     use super::*;
     use crate::session::event::Party;
-    use crate::types::{MessageId, Role, Seq, Time};
+    use crate::types::{MessageId, Role, Time};
 
     fn event(what: EventKind) -> Event {
         let id = Some(MessageId("invited-1".into()));

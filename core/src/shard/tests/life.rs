@@ -271,6 +271,7 @@ pub fn birth() -> Act {
         identity: None,
         creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
+        reopened: None,
     };
     Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None }
 }

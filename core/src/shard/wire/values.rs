@@ -90,23 +90,30 @@ impl Row<Peer> for StaffRole {
 }
 
 impl Row<Peer> for Target {
-    const KEYS: Keys = Keys::of(&[1, 2]);
+    const KEYS: Keys = Keys::of(&[1, 2, 3, 4]);
 
     fn write(&self, row: &mut Writer<'_>) {
         match self {
             Self::Agent(agent) => row.put(1, agent),
             Self::Queue(queue) => row.put(2, queue),
+            Self::Step { step, returns } => {
+                row.put(3, step);
+                row.put(4, returns);
+            }
         }
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
+        if let Some(step) = row.get(3)? {
+            return Ok(Self::Step { step, returns: row.get(4)? });
+        }
         if row.has(2) { row.get(2).map(Self::Queue) } else { row.get(1).map(Self::Agent) }
     }
 }
 
 /// Uses the field numbers of an act. The variant follows from the keys that are present.
 impl Row<Peer> for BotAct {
-    const KEYS: Keys = Keys::of(&[10, 20, 28, 29, 30]);
+    const KEYS: Keys = Keys::of(&[10, 20, 28, 29, 30, 65]);
 
     fn write(&self, row: &mut Writer<'_>) {
         match self {
@@ -116,10 +123,14 @@ impl Row<Peer> for BotAct {
                 row.put(28, rich);
             }
             Self::Set(set) => row.put(20, set),
+            Self::Tags(change) => row.put(65, change),
         }
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
+        if let Some(change) = row.get(65)? {
+            return Ok(Self::Tags(change));
+        }
         Ok(match (row.get(10)?, row.get::<Option<Box<Rich>>>(28)?) {
             (Some(text), None) => Self::Say(text),
             (Some(text), Some(rich)) => Self::Show(text, rich),

@@ -164,16 +164,27 @@ impl Row<Store> for StepState {
 }
 
 impl Row<Store> for Target {
-    const KEYS: Keys = Keys::of(&[26, 30]);
+    const KEYS: Keys = Keys::of(&[24, 26, 30, 64]);
 
     fn write(&self, row: &mut Writer<'_>) {
         match self {
             Self::Agent(agent) => row.put(30, agent),
             Self::Queue(queue) => row.put(26, queue),
+            Self::Step { step, returns } => {
+                row.put(24, step);
+                row.put(64, returns);
+            }
         }
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
+        if let Some(step) = row.get(24)? {
+            return Ok(Self::Step { step, returns: row.get(64)? });
+        }
         if row.has(30) { row.get(30).map(Self::Agent) } else { row.get(26).map(Self::Queue) }
+    }
+
+    fn level(&self) -> u32 {
+        if matches!(self, Self::Step { .. }) { 3 } else { 0 }
     }
 }

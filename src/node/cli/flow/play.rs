@@ -137,6 +137,7 @@ impl<'a> Play<'a> {
             identity: scene.with("identity").map(str::to_owned),
             creator: Actor::System,
             data: data.collect(),
+            reopened: None,
         };
         let customer = Some(scene.with("customer").unwrap_or("Customer").to_owned());
         play.ask(Actor::System, Act::Create { birth: Box::new(birth), customer, text: None })?;

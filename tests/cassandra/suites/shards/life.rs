@@ -160,6 +160,7 @@ impl Node {
             identity: None,
             creator: Actor::Party(PartyId(1)),
             data: BTreeMap::new(),
+            reopened: None,
         };
         let act = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
         self.ask(customer(), session, "create", act).await

@@ -66,6 +66,7 @@ fn special_cases() -> Vec<(String, EventKind)> {
         identity: None,
         creator: Actor::System,
         data: [("customer.a".into(), "1".into()), ("staff.b".into(), "2".into())].into(),
+        reopened: None,
     };
     vec![
         ("notice-file-uploaded".into(), EventKind::Notice(uploaded)),

@@ -40,6 +40,7 @@ impl Session {
                     validate::data(&self.data, set, &[])?;
                 }
                 BotAct::Set(_) => return Err(Refusal::WrongNamespace),
+                BotAct::Tags(_) => return Err(Refusal::NotAllowed),
             }
         }
         done.map_or(Ok(()), |done| validate::name("done", done, limits::NICK_CHARS))
@@ -125,6 +126,7 @@ impl DecisionBuilder<'_> {
                     self.push(by.clone(), Audience::All, what);
                 }
                 BotAct::Set(set) => self.keep(set.clone()),
+                BotAct::Tags(_) => {}
             }
         }
         if let Some(done) = done {

@@ -9,7 +9,7 @@ use crate::session::event::{
 };
 use crate::session::{Phase, Present, Receipt, Refusal};
 use crate::text::normalize::fold;
-use crate::types::{AgentId, Audience, PartyId, ReservationId};
+use crate::types::{AgentId, Audience, PartyId, ReservationId, Via};
 
 impl DecisionBuilder<'_> {
     /// The agent accepts the offer and joins in the same decision.
@@ -27,7 +27,7 @@ impl DecisionBuilder<'_> {
             return Ok(());
         }
         self.check_offer(agent, reservation)?;
-        let what = EventKind::Assigned { reservation, agent: agent.clone() };
+        let what = EventKind::Assigned { reservation, agent: agent.clone(), via: Via::Offer };
         self.push(caller.by.clone(), Audience::Staff, what);
         if self.state.phase == Phase::Offline {
             return Ok(());
@@ -168,7 +168,11 @@ impl DecisionBuilder<'_> {
         }
         self.push(caller.by.clone(), Audience::Staff, EventKind::Transferred(target.clone()));
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
-        self.push(caller.by.clone(), Audience::All, EventKind::Queued { queue, priority, since });
+        self.push(
+            caller.by.clone(),
+            Audience::All,
+            EventKind::Queued { queue, priority, since, requirements: None },
+        );
         if let Some(party) = assignee.and_then(|agent| self.state.party_of(&agent)) {
             self.remove_party(caller, party, LeaveReason::Transferred);
         }
@@ -179,6 +183,7 @@ impl DecisionBuilder<'_> {
         let center = self.rules.center;
         let queue = match target {
             Target::Queue(queue) => queue,
+            Target::Step { .. } => return Err(Refusal::NoTarget),
             Target::Agent(agent) => {
                 let agent = center.agents.get(agent).ok_or(Refusal::NoTarget)?;
                 if !agent.roles.contains(&StaffRole::Agent) {

@@ -53,7 +53,10 @@ impl DecisionBuilder<'_> {
         let default = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
         let priority = self.priority(line).unwrap_or(default - 1);
         let since = self.state.closed.map_or(self.now, |closed| closed.at);
-        self.system(Audience::Staff, EventKind::Queued { queue: line.queue.clone(), priority, since });
+        self.system(
+            Audience::Staff,
+            EventKind::Queued { queue: line.queue.clone(), priority, since, requirements: None },
+        );
     }
 
     /// Queues the work again after its agent lost it without concluding.

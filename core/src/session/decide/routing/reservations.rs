@@ -69,8 +69,13 @@ impl DecisionBuilder<'_> {
         if !wanted {
             return ReservationReply::Denied;
         }
-        let what =
-            EventKind::Offered { reservation, agent: agent.clone(), queue: queue.to_owned(), deadline };
+        let what = EventKind::Offered {
+            reservation,
+            agent: agent.clone(),
+            queue: queue.to_owned(),
+            deadline,
+            reasons: None,
+        };
         self.system(Audience::Staff, what);
         ReservationReply::Held
     }

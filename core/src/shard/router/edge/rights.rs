@@ -76,6 +76,12 @@ impl PeerRights {
             identity: None,
             agents: Vec::new(),
             disposition: None,
+            last_agent: None,
+            contact_id: None,
+            contact_verified: false,
+            workbin: None,
+            tags: Vec::new(),
+            missed_deadlines: 0,
             ..head
         };
         let parties = parties.into_iter().map(|party| Party { agent: None, ..party }).collect();
@@ -125,6 +131,12 @@ impl PeerRights {
             | Act::Note { .. }
             | Act::Disposition { .. }
             | Act::RemoveFile { .. }
+            | Act::Identified(_)
+            | Act::Consult(_)
+            | Act::EndConsult { .. }
+            | Act::Pull(_)
+            | Act::Park(_)
+            | Act::Tags(_)
             | Act::Answer { .. }
             | Act::Turn { .. } => Err(Denied("act")),
         }

@@ -137,6 +137,7 @@ async fn talk(node: &Node, id: SessionId, fails: bool) {
         identity: None,
         creator: Actor::Party(PartyId(1)),
         data: BTreeMap::new(),
+        reopened: None,
     };
     let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
     insist(node, id, "create", create).await;

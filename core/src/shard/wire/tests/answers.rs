@@ -133,6 +133,13 @@ fn a_head() -> Head {
         disposition: Some("solved".into()),
         messages: 6,
         queue: None,
+        last_agent: None,
+        contact_id: None,
+        contact_verified: false,
+        thread: None,
+        workbin: None,
+        tags: Vec::new(),
+        missed_deadlines: 0,
     }
 }
 

@@ -89,6 +89,7 @@ pub(super) fn birth() -> impl Strategy<Value = SessionInit> {
             identity,
             creator,
             data,
+            reopened: None,
         },
     )
 }
@@ -165,6 +166,7 @@ pub(super) fn a_birth() -> SessionInit {
         identity: Some("sub-1".into()),
         creator: Actor::Integration("crm".into()),
         data: [("topic".to_owned(), "bill".to_owned())].into(),
+        reopened: None,
     }
 }
 

@@ -194,6 +194,16 @@ impl TranscriptBuilder {
             | EventKind::Stopped { .. }
             | EventKind::FileGone { .. }
             | EventKind::Settled { .. }
+            | EventKind::Identified(_)
+            | EventKind::ConsultRequested(_)
+            | EventKind::ConsultOffered(_)
+            | EventKind::ConsultOfferEnded(_)
+            | EventKind::ConsultAccepted(_)
+            | EventKind::ConsultEnded(_)
+            | EventKind::Parked(_)
+            | EventKind::Unparked(_)
+            | EventKind::TagsChanged(_)
+            | EventKind::ReplyDeadlineMissed(_)
             | EventKind::Unknown(_) => return None,
         };
         let is_visible = match event.audience {

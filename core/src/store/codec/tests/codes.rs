@@ -19,7 +19,7 @@ fn codes_keep_their_numbers() {
     assert_codes::<LeaveReason>("Own=0 Absent=1 Removed=2 Closed=3 Idle=4 Transferred=5");
     assert_codes::<AfterLeave>("Keep=0 CloseIfNoAgent=1 Close=2");
     assert_codes::<OfferEnd>("Declined=0 TimedOut=1 Withdrawn=2 AgentGone=3");
-    assert_codes::<ConcludeWhy>("Done=0 Transferred=1 Left=2 TooLong=3");
+    assert_codes::<ConcludeWhy>("Done=0 Transferred=1 Left=2 TooLong=3 Parked=60");
     assert_codes::<CloseWhy>("Asked=0 AfterLeave=1 Empty=2 LongestWait=3 Idle=4 Flow=5");
     assert_codes::<StopWhy>("Done=0 TooLong=1");
     assert_codes::<GoneWhy>("Sender=0 Staff=1 Rule=2");

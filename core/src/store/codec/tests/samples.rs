@@ -38,6 +38,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         identity: Some("sub-1".into()),
         creator: Actor::Integration("crm".into()),
         data: map("customer.topic", "billing"),
+        reopened: None,
     };
     let party = Party {
         id: PartyId(4),
@@ -56,9 +57,15 @@ fn samples() -> Vec<(&'static str, Event)> {
     let custom = Notice::Custom { name: "cart".into(), data: "{\"total\":3}".into() };
     let left =
         EventKind::Left { party: PartyId(1), reason: LeaveReason::Absent, then: AfterLeave::CloseIfNoAgent };
-    let offered =
-        EventKind::Offered { reservation, agent: agent.clone(), queue: "support".into(), deadline: Time(99) };
-    let queued = EventKind::Queued { queue: "support".into(), priority: -3, since: Time(42) };
+    let offered = EventKind::Offered {
+        reservation,
+        agent: agent.clone(),
+        queue: "support".into(),
+        deadline: Time(99),
+        reasons: None,
+    };
+    let queued =
+        EventKind::Queued { queue: "support".into(), priority: -3, since: Time(42), requirements: None };
     let concluded = EventKind::Concluded { reservation, agent: agent.clone(), why: ConcludeWhy::TooLong };
     let whats = vec![
         ("created", EventKind::Created(birth)),
@@ -78,7 +85,7 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("queued", queued),
         ("offered", offered),
         ("offer-ended", EventKind::OfferEnded { reservation, why: OfferEnd::TimedOut }),
-        ("assigned", EventKind::Assigned { reservation, agent: agent.clone() }),
+        ("assigned", EventKind::Assigned { reservation, agent: agent.clone(), via: Default::default() }),
         ("concluded", concluded),
         ("transferred-agent", EventKind::Transferred(Target::Agent(agent))),
         ("transferred-queue", EventKind::Transferred(Target::Queue("billing".into()))),

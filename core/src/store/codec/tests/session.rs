@@ -77,6 +77,7 @@ fn birth() -> impl Strategy<Value = SessionInit> {
             identity,
             creator,
             data,
+            reopened: None,
         },
     )
 }
@@ -157,15 +158,20 @@ fn line() -> impl Strategy<Value = EventKind> {
     prop_oneof![
         (text(), step).prop_map(|(step, state)| EventKind::Step { step, state }),
         (text(), any::<i32>(), time()).prop_map(|(queue, priority, since)| EventKind::Queued {
+            requirements: None,
             queue,
             priority,
             since
         }),
         (reservation(), agent(), text(), time()).prop_map(|(reservation, agent, queue, deadline)| {
-            EventKind::Offered { reservation, agent, queue, deadline }
+            EventKind::Offered { reservation, agent, queue, deadline, reasons: None }
         }),
         (reservation(), offer).prop_map(|(reservation, why)| EventKind::OfferEnded { reservation, why }),
-        (reservation(), agent()).prop_map(|(reservation, agent)| EventKind::Assigned { reservation, agent }),
+        (reservation(), agent()).prop_map(|(reservation, agent)| EventKind::Assigned {
+            reservation,
+            agent,
+            via: Default::default()
+        }),
         (reservation(), agent(), conclude).prop_map(|(reservation, agent, why)| EventKind::Concluded {
             reservation,
             agent,

@@ -1,5 +1,9 @@
 //! Converts request bodies to acts, for both REST and WebSocket. The session checks limits and permissions.
 
+pub mod consult;
+pub mod park;
+pub mod tags;
+
 use serde::de::DeserializeOwned;
 use utoipa::ToSchema;
 
@@ -111,10 +115,17 @@ impl ActBody for bodies::Conclude {
 
 impl ActBody for bodies::Transfer {
     fn into_write(self) -> Write {
-        let target = match (self.agent, self.queue) {
-            (Some(agent), None) => Ok(Target::Agent(AgentId(agent))),
-            (None, Some(queue)) => Ok(Target::Queue(queue)),
-            _ => Err(Problem::malformed("agent", "A transfer needs exactly one of `agent` and `queue`.")),
+        let target = match (self.agent, self.queue, self.step) {
+            (None, None, Some(step)) => Ok(Target::Step { step, returns: self.r#return.unwrap_or(true) }),
+            (_, _, None) if self.r#return.is_some() => {
+                Err(Problem::malformed("return", "`return` requires `step`."))
+            }
+            (Some(agent), None, None) => Ok(Target::Agent(AgentId(agent))),
+            (None, Some(queue), None) => Ok(Target::Queue(queue)),
+            _ => Err(Problem::malformed(
+                "agent",
+                "A transfer needs exactly one of `agent`, `queue` and `step`.",
+            )),
         };
         Write { id: self.id, after: None, act: target.map(|target| Act::Transfer { target }) }
     }

@@ -4,11 +4,25 @@
 //! that it does not know: a new kind that affects the conversation's behavior needs a `level`. A field number
 //! has one meaning across all kinds.
 
+mod consult;
+mod contact;
+mod deadlines;
+mod park;
+mod pull;
+mod tags;
+
 use std::collections::BTreeMap;
 
 use crate::codec::{Redacted, Row};
 use crate::session::content::Rich;
-use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time};
+use crate::types::routing::{Reasons, Requirements};
+use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time, Via};
+pub use consult::*;
+pub use contact::*;
+pub use deadlines::*;
+pub use park::*;
+pub use pull::*;
+pub use tags::*;
 
 /// One entry of a session's journal.
 #[derive(Clone, Redacted, PartialEq, Eq)]
@@ -76,6 +90,7 @@ pub enum EventKind {
         #[store(27)] priority: i32,
         /// Kept across offers, so that a decline does not cost the queue position.
         #[store(28)] since: Time,
+        #[store(61, level = 3)] requirements: Option<Box<Requirements>>,
     },
     /// The conversation was offered to an agent, whose journal holds the reservation.
     #[store(11)]
@@ -84,13 +99,18 @@ pub enum EventKind {
         #[store(30)] agent: AgentId,
         #[store(26)] #[show] queue: String,
         #[store(31)] deadline: Time,
+        #[store(62, level = 3)] reasons: Option<Box<Reasons>>,
     },
     /// An offer ended without an assignment. The conversation returns to its queue unless it is closed.
     #[store(12)]
     OfferEnded { #[store(29)] reservation: ReservationId, #[store(12)] why: OfferEnd },
-    /// The agent accepted the offer.
+    /// The agent got the conversation.
     #[store(13)]
-    Assigned { #[store(29)] reservation: ReservationId, #[store(30)] agent: AgentId },
+    Assigned {
+        #[store(29)] reservation: ReservationId,
+        #[store(30)] agent: AgentId,
+        #[store(63, level = 3)] via: Via,
+    },
     /// The agent's assignment ended, which frees the reservation.
     #[store(14)]
     Concluded {
@@ -121,6 +141,26 @@ pub enum EventKind {
     /// The content of the file that event `file` shared was deleted. Its notice remains.
     #[store(22, level = 2)]
     FileGone { #[store(45)] file: Seq, #[store(12)] why: GoneWhy },
+    #[store(60, level = 3)]
+    Identified(#[store(60)] Identified),
+    #[store(61, level = 3)]
+    ConsultRequested(#[store(60)] ConsultRequested),
+    #[store(62, level = 3)]
+    ConsultOffered(#[store(60)] ConsultOffered),
+    #[store(63, level = 3)]
+    ConsultOfferEnded(#[store(60)] ConsultOfferEnded),
+    #[store(64, level = 3)]
+    ConsultAccepted(#[store(60)] ConsultAccepted),
+    #[store(65, level = 3)]
+    ConsultEnded(#[store(60)] ConsultEnded),
+    #[store(66, level = 3)]
+    Parked(#[store(60)] Parked),
+    #[store(67, level = 3)]
+    Unparked(#[store(60)] Unparked),
+    #[store(68, level = 3)]
+    TagsChanged(#[store(60)] TagChange),
+    #[store(69, level = 3)]
+    ReplyDeadlineMissed(#[store(60)] ReplyDeadlineMissed),
     /// An event of a newer release. It does not affect the state.
     #[store(0, skip)]
     Unknown(UnknownEvent),
@@ -164,6 +204,10 @@ pub struct SessionInit {
     #[store(9)]
     #[peer(6)]
     pub data: BTreeMap<String, String>,
+    /// Set if it continues a closed conversation.
+    #[store(60, level = 3)]
+    #[peer(60)]
+    pub reopened: Option<Box<Reopened>>,
 }
 
 /// A participant, from joining until leaving.
@@ -309,6 +353,7 @@ pub enum ConcludeWhy {
     #[store(2)] Left,
     /// `wrap_up_max` or `post_max` expired.
     #[store(3)] TooLong,
+    #[store(60, level = 3)] Parked,
 }
 
 /// The destination of a transfer.
@@ -317,6 +362,13 @@ pub enum Target {
     /// This agent gets the first offer, and the agent's queue the next one.
     Agent(AgentId),
     Queue(#[show] String),
+    /// A step of the service's flow.
+    Step {
+        #[show]
+        step: String,
+        /// Whether the next `queue` step prefers the agent who transferred it.
+        returns: bool,
+    },
 }
 
 /// Why the chat ended.

@@ -3,20 +3,26 @@
 
 #![deny(clippy::wildcard_enum_match_arm)]
 
+pub mod center;
+mod notice;
+
 use std::collections::BTreeMap;
 
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use self::center::{Invitee, PreviousJson, ReasonsJson, RequirementsJson};
+use self::notice::NoticeJson;
 use super::content::{AnswerJson, ContentJson};
 use super::enums::{
-    AfterLeaveJson, AudienceJson, CloseReasonJson, ConcludeReasonJson, FileGoneReasonJson, LeaveReasonJson,
-    OfferEndReasonJson, RoleJson, StopReasonJson,
+    AfterLeaveJson, AudienceJson, CloseReasonJson, ConcludeReasonJson, ConsultEndJson, ConsultModeJson,
+    DeadlineKindJson, FileGoneReasonJson, LeaveReasonJson, OfferEndReasonJson, OnDueJson, RoleJson,
+    StopReasonJson, TagScopeJson, UnparkReasonJson, ViaJson,
 };
 use super::time::Moment;
 use crate::session::content::Rich;
-use crate::session::event::{Actor, Event, EventKind, Notice, Party, SessionInit, StepState, Target};
-use crate::types::file::FileId;
+use crate::session::event::{Actor, Event, EventKind, Party, SessionInit, StepState, Target};
+use crate::types::Via;
 
 /// An entry of a session's journal, identified by `type` and, for a notice, by `kind`. Later releases add
 /// types, kinds, fields and enum values: a client must ignore what it does not know, and still advance `seq`.
@@ -68,6 +74,14 @@ enum EventKindJson<'a> {
         #[schema(nullable = false)]
         identity: Option<&'a str>,
         data: BTreeMap<&'a str, &'a str>,
+        /// Staff only: the first session of the thread, if this one continues another.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        thread: Option<String>,
+        /// Staff only: the session that this one continues.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        reopens: Option<String>,
     },
     /// A party joined.
     Joined {
@@ -119,6 +133,10 @@ enum EventKindJson<'a> {
         queue: &'a str,
         priority: i32,
         since: Moment,
+        /// Staff only. Absent if any agent of the queue may get the session, at weight 1.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        requirements: Option<RequirementsJson<'a>>,
     },
     /// The session was offered to an agent.
     Offered {
@@ -126,16 +144,23 @@ enum EventKindJson<'a> {
         agent: &'a str,
         queue: &'a str,
         deadline: Moment,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        reasons: Option<ReasonsJson<'a>>,
     },
     /// An offer ended without an assignment.
     OfferEnded {
         reservation: String,
         why: OfferEndReasonJson,
     },
-    /// An agent accepted the offer.
+    /// An agent got the session.
     Assigned {
         reservation: String,
         agent: &'a str,
+        /// Absent for an accepted offer.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        via: Option<ViaJson>,
     },
     /// An agent's assignment ended.
     Concluded {
@@ -146,6 +171,10 @@ enum EventKindJson<'a> {
     /// The session was transferred.
     Transferred {
         to: TransferTarget<'a>,
+        /// For a step: whether the next `queue` step prefers the agent who transferred the session.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        r#return: Option<bool>,
     },
     /// The disposition was set.
     Disposition {
@@ -172,37 +201,79 @@ enum EventKindJson<'a> {
         of: u64,
         why: FileGoneReasonJson,
     },
+    /// The session was linked to a contact. A later link replaces an earlier one.
+    Identified {
+        contact_id: String,
+        verified: bool,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        previous: Option<PreviousJson<'a>>,
+        /// The contact's tags.
+        tags: &'a [String],
+    },
+    /// A colleague was invited. The `seq` of this event identifies the consult.
+    ConsultRequested {
+        target: Invitee<'a>,
+        mode: ConsultModeJson,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        note: Option<&'a str>,
+    },
+    /// A consult was offered to an agent.
+    ConsultOffered {
+        consult: u64,
+        reservation: String,
+        agent: &'a str,
+        deadline: Moment,
+    },
+    /// The offer of a consult ended without being accepted.
+    ConsultOfferEnded {
+        consult: u64,
+        reservation: String,
+        why: OfferEndReasonJson,
+    },
+    /// An agent accepted a consult.
+    ConsultAccepted {
+        consult: u64,
+        reservation: String,
+        agent: &'a str,
+    },
+    /// A consult, or the request for one, ended.
+    ConsultEnded {
+        consult: u64,
+        why: ConsultEndJson,
+    },
+    /// The session was parked until the customer writes or it is due.
+    Parked {
+        /// `agent:NAME`, or the name of a group workbin.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        workbin: Option<String>,
+        due: Moment,
+        on_due: OnDueJson,
+    },
+    /// The session is no longer parked.
+    Unparked {
+        why: UnparkReasonJson,
+    },
+    /// The tags of the conversation or its contact changed.
+    TagsChanged {
+        of: TagScopeJson,
+        added: &'a [String],
+        removed: &'a [String],
+    },
+    /// The customer has waited too long for a reply.
+    ReplyDeadlineMissed {
+        kind: DeadlineKindJson,
+        /// The assigned agent.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        agent: Option<&'a str>,
+    },
     /// Internal bookkeeping, which is never delivered.
     Settled,
     /// An event written by a later release, which this server cannot read.
     Later,
-}
-
-#[derive(Serialize, ToSchema)]
-#[serde(tag = "kind", rename_all = "snake_case")]
-enum NoticeJson<'a> {
-    /// A page to open.
-    Url { url: &'a str },
-    /// Data for programs.
-    Custom { name: &'a str, data: &'a str },
-    /// A shared file.
-    File {
-        file: &'a str,
-        name: &'a str,
-        bytes: u64,
-        mime: &'a str,
-        /// Present if the server stores the file: `GET /v1/sessions/{session}/files/{seq}` returns a link.
-        #[serde(skip_serializing_if = "std::ops::Not::not")]
-        here: bool,
-        /// With `here`: whether a virus scanner checked the file.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        #[schema(nullable = false)]
-        scanned: Option<bool>,
-    },
-    /// The sender's new nickname.
-    Nick { nick: &'a str },
-    /// The sender has read all events up to the seq `read`.
-    Read { read: u64 },
 }
 
 /// The progress of a flow step.
@@ -213,12 +284,13 @@ enum FlowStepState {
     Done,
 }
 
-/// An agent's sign-in name, or the name of a queue.
+/// An agent's sign-in name, or the name of a queue or flow step.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 enum TransferTarget<'a> {
     Agent(&'a str),
     Queue(&'a str),
+    Step(&'a str),
 }
 
 /// A participant in a session.
@@ -296,45 +368,67 @@ impl<'a> EventKindJson<'a> {
             EventKind::Step { step, state: StepState::Done(result) } => {
                 Self::Flow { step, state: FlowStepState::Done, result: Some(result) }
             }
-            EventKind::Queued { queue, priority, since } => {
-                Self::Queued { queue, priority: *priority, since: Moment(*since) }
+            EventKind::Queued { queue, priority, since, requirements } => {
+                let requirements = requirements.as_deref().filter(|_| staff).map(RequirementsJson::from);
+                Self::Queued { queue, priority: *priority, since: Moment(*since), requirements }
             }
-            EventKind::Offered { reservation, agent, queue, deadline } => {
+            EventKind::Offered { reservation, agent, queue, deadline, reasons } => {
                 let (reservation, deadline) = (reservation.to_string(), Moment(*deadline));
-                Self::Offered { reservation, agent: &agent.0, queue, deadline }
+                let reasons = reasons.as_deref().map(ReasonsJson::from);
+                Self::Offered { reservation, agent: &agent.0, queue, deadline, reasons }
             }
             EventKind::OfferEnded { reservation, why } => {
                 Self::OfferEnded { reservation: reservation.to_string(), why: (*why).into() }
             }
-            EventKind::Assigned { reservation, agent } => {
-                Self::Assigned { reservation: reservation.to_string(), agent: &agent.0 }
+            EventKind::Assigned { reservation, agent, via } => {
+                let via = (*via != Via::Offer).then(|| (*via).into());
+                Self::Assigned { reservation: reservation.to_string(), agent: &agent.0, via }
             }
             EventKind::Concluded { reservation, agent, why } => {
                 Self::Concluded { reservation: reservation.to_string(), agent: &agent.0, why: (*why).into() }
             }
-            EventKind::Transferred(target) => match target {
-                Target::Agent(agent) => Self::Transferred { to: TransferTarget::Agent(&agent.0) },
-                Target::Queue(queue) => Self::Transferred { to: TransferTarget::Queue(queue) },
-            },
+            EventKind::Transferred(target) => Self::transferred(target),
             EventKind::Disposition { code } => Self::Disposition { code },
             EventKind::Note { text } => Self::Note { text },
             EventKind::IdleAlert { closes_at } => Self::IdleAlert { closes_at: Moment(*closes_at) },
             EventKind::Closed { why } => Self::Closed { why: (*why).into() },
             EventKind::Stopped { why } => Self::Stopped { why: (*why).into() },
             EventKind::FileGone { file, why } => Self::FileGone { of: file.0, why: (*why).into() },
+            EventKind::Identified(it) => it.into(),
+            EventKind::ConsultRequested(it) => it.into(),
+            EventKind::ConsultOffered(it) => it.into(),
+            EventKind::ConsultOfferEnded(it) => it.into(),
+            EventKind::ConsultAccepted(it) => it.into(),
+            EventKind::ConsultEnded(it) => it.into(),
+            EventKind::Parked(it) => it.into(),
+            EventKind::Unparked(it) => it.into(),
+            EventKind::TagsChanged(it) => it.into(),
+            EventKind::ReplyDeadlineMissed(it) => it.into(),
             EventKind::Settled { .. } => Self::Settled,
             EventKind::Unknown(_) => Self::Later,
         }
     }
 
+    fn transferred(target: &'a Target) -> Self {
+        let (to, r#return) = match target {
+            Target::Agent(agent) => (TransferTarget::Agent(&agent.0), None),
+            Target::Queue(queue) => (TransferTarget::Queue(queue), None),
+            Target::Step { step, returns } => (TransferTarget::Step(step), Some(*returns)),
+        };
+        Self::Transferred { to, r#return }
+    }
+
     fn created(init: &'a SessionInit, staff: bool) -> Self {
         let data = init.data.iter().filter(|(key, _)| staff || key.starts_with("customer."));
+        let reopened = init.reopened.as_deref().filter(|_| staff);
         Self::Created {
             service: &init.service,
             unit: staff.then_some(init.unit.as_str()),
             contact: staff.then_some(&init.contact),
             identity: init.identity.as_deref().filter(|_| staff),
             data: data.map(|(key, value)| (key.as_str(), value.as_str())).collect(),
+            thread: reopened.map(|reopened| reopened.thread.to_string()),
+            reopens: reopened.map(|reopened| reopened.reopens.to_string()),
         }
     }
 
@@ -346,20 +440,5 @@ impl<'a> EventKindJson<'a> {
             Some(Rich::Attributes(attributes)) => (None, None, Some(attributes)),
         };
         Self::Message { text, content, answer, attributes }
-    }
-}
-
-impl<'a> From<&'a Notice> for NoticeJson<'a> {
-    fn from(notice: &'a Notice) -> Self {
-        match notice {
-            Notice::Url(url) => Self::Url { url },
-            Notice::Custom { name, data } => Self::Custom { name, data },
-            Notice::File { file, name, bytes, mime } => {
-                let scanned = FileId::parse(file).map(|id| id.scanned);
-                Self::File { file, name, bytes: *bytes, mime, here: scanned.is_some(), scanned }
-            }
-            Notice::Nick(nick) => Self::Nick { nick },
-            Notice::Read(seq) => Self::Read { read: seq.0 },
-        }
     }
 }

@@ -4,9 +4,13 @@
 //! are fed one by one, each at its time. WHO is `customer`, `eve` and `adam` (agents), `sam` (supervisor), `crm` (an
 //! integration), `system`, or `clock`, which only lets time pass. `journals answer` settles every errand.
 
+mod render;
+
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+pub use self::render::render;
+use self::render::stamp;
 use crate::center::{self, Center, Queue, Service, StaffRole, Texts, Timers};
 use crate::masking::Masks;
 use crate::session::event::*;
@@ -91,6 +95,7 @@ pub fn birth() -> SessionInit {
         identity: None,
         creator: Actor::System,
         data: BTreeMap::new(),
+        reopened: None,
     }
 }
 
@@ -430,62 +435,5 @@ fn audience(word: &str) -> Audience {
         "staff" => Audience::Staff,
         "supervisors" => Audience::Supervisors,
         _ => Audience::All,
-    }
-}
-
-fn stamp(at: Time) -> String {
-    let seconds = at.since(Time(START)) / 1000;
-    match seconds / 3600 {
-        0 => format!("{}:{:02}", seconds / 60, seconds % 60),
-        hours => format!("{hours}:{:02}:{:02}", seconds / 60 % 60, seconds % 60),
-    }
-}
-
-/// One event as a line; its position is left out, so that scripts stay readable when steps are added.
-pub fn render(event: &Event) -> String {
-    let by = match &event.by {
-        Actor::Party(party) => format!("{}", party.0),
-        Actor::Staff(agent) => agent.0.clone(),
-        Actor::Integration(name) => name.clone(),
-        Actor::System => "-".into(),
-    };
-    let audience = match event.audience {
-        Audience::All => String::new(),
-        Audience::Only(party) => format!(" [only {}]", party.0),
-        other => format!(" [{other:?}]"),
-    };
-    format!("{} {by} {}{audience}\n", stamp(event.at), what(&event.what))
-}
-
-fn what(what: &EventKind) -> String {
-    match what {
-        EventKind::Created(_) => "created".into(),
-        EventKind::Joined(party) => format!("joined {} {:?} {}", party.id.0, party.role, party.nick),
-        EventKind::Left { party, reason, .. } => format!("left {} {reason:?}", party.0),
-        EventKind::Away(party) => format!("away {}", party.0),
-        EventKind::Back(party) => format!("back {}", party.0),
-        EventKind::Message { text, .. } => format!(": {text}"),
-        EventKind::Notice(Notice::Url(url)) => format!("Url({url:?})"),
-        EventKind::Notice(notice) => format!("{notice:?}"),
-        EventKind::Data { set, removed } => format!("data {set:?} {removed:?}"),
-        EventKind::Step { step, state } => format!("step {step} {state:?}"),
-        EventKind::Queued { queue, since, priority } => {
-            format!("queued {queue} {priority} since {}", stamp(*since))
-        }
-        EventKind::Offered { agent, deadline, .. } => {
-            format!("offered {} until {}", agent.0, stamp(*deadline))
-        }
-        EventKind::OfferEnded { why, .. } => format!("offer ended {why:?}"),
-        EventKind::Assigned { agent, .. } => format!("assigned {}", agent.0),
-        EventKind::Concluded { agent, why, .. } => format!("concluded {} {why:?}", agent.0),
-        EventKind::Transferred(target) => format!("transferred {target:?}"),
-        EventKind::Disposition { code } => format!("filed {code}"),
-        EventKind::Note { text } => format!("note {text}"),
-        EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", stamp(*closes_at)),
-        EventKind::Closed { why } => format!("closed {why:?}"),
-        EventKind::Stopped { why } => format!("stopped {why:?}"),
-        EventKind::Settled { errand, .. } => format!("settled {errand:?}"),
-        EventKind::FileGone { file, why } => format!("file {file} gone {why:?}"),
-        EventKind::Unknown(_) => "later".into(),
     }
 }

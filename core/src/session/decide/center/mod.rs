@@ -1,0 +1,8 @@
+//! Decides the acts and timers of the contact-center features, one module each.
+
+pub(super) mod consult;
+pub(super) mod contact;
+pub(super) mod deadlines;
+pub(super) mod park;
+pub(super) mod pull;
+pub(super) mod tags;

@@ -1,0 +1,27 @@
+//! The link between a conversation and its contact.
+
+use crate::codec::{Row, not_redacted};
+use crate::types::{ContactId, Previous, Seq};
+
+/// The contact directory's result for a conversation. A later one replaces an earlier one.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Identified {
+    #[row(1)]
+    pub contact_id: ContactId,
+    /// Whether a verified identifier or a staff member established the link.
+    #[row(2)]
+    pub verified: bool,
+    #[row(3)]
+    pub previous: Option<Previous>,
+    /// The contact's tags.
+    #[row(4)]
+    pub tags: Vec<String>,
+    /// The last event of the conversation that the request to the directory reflected.
+    #[row(5, default)]
+    pub covers: Seq,
+    /// The stamp of the link.
+    #[row(6, default)]
+    pub stamp: i64,
+}
+
+not_redacted!(Identified);

@@ -1,0 +1,26 @@
+//! The event of a missed reply deadline.
+
+use crate::codec::{Row, not_redacted};
+use crate::types::AgentId;
+
+/// A customer has waited too long for a reply.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct ReplyDeadlineMissed {
+    #[store(1)]
+    pub kind: DeadlineKind,
+    /// The assigned agent, if there is one.
+    #[store(2)]
+    pub agent: Option<AgentId>,
+}
+
+/// The deadline that was missed.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum DeadlineKind {
+    #[store(0)] FirstReply,
+    #[store(1)] NextReply,
+    /// The assigned agent sent nothing within `idle_alert_after`.
+    #[store(2)] Idle,
+}
+
+not_redacted!(ReplyDeadlineMissed);

@@ -1,0 +1,79 @@
+//! The events and acts of asynchronous chat: parking, waking and reopening.
+
+use crate::codec::{Redacted, Row, not_redacted};
+use crate::types::{AgentId, ContactId, SessionId, Time, WorkbinId};
+
+/// A request to park a conversation.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct Park {
+    /// The default is the agent's own.
+    #[peer(1)]
+    pub workbin: Option<WorkbinId>,
+    /// The default follows from the service's `park_for`.
+    #[peer(2)]
+    pub due: Option<Time>,
+    #[peer(3, default)]
+    pub on_due: OnDue,
+    /// A staff note, which is stored as its own event.
+    #[peer(4)]
+    pub note: Option<String>,
+}
+
+/// The conversation rests without an agent until the customer writes or it is due.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Parked {
+    #[store(1)]
+    pub workbin: Option<WorkbinId>,
+    #[store(2)]
+    pub due: Time,
+    #[store(3, default)]
+    pub on_due: OnDue,
+}
+
+/// What happens to a parked conversation at its due time.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Row)]
+pub enum OnDue {
+    #[default]
+    #[row(0)] Route,
+    #[row(1)] Close,
+}
+
+/// The conversation is no longer parked.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Unparked {
+    #[store(1)]
+    pub why: UnparkWhy,
+}
+
+/// What woke a parked conversation.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum UnparkWhy {
+    /// The customer wrote.
+    #[store(0)] Message,
+    #[store(1)] Due,
+    #[store(2)] Pull,
+    /// Staff transferred it or joined visibly.
+    #[store(3)] Staff,
+}
+
+/// What a conversation inherits from the closed one that it continues.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Reopened {
+    /// The first conversation of the thread.
+    #[row(1)]
+    pub thread: SessionId,
+    /// The conversation that this one continues.
+    #[row(2)]
+    pub reopens: SessionId,
+    #[row(3)]
+    pub contact_id: Option<ContactId>,
+    /// Whether the link to the contact is verified.
+    #[row(4)]
+    pub verified: bool,
+    #[row(5)]
+    pub last_agent: Option<AgentId>,
+}
+
+not_redacted!(Parked, Unparked, Reopened);

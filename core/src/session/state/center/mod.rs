@@ -1,0 +1,8 @@
+//! The state of the contact-center features, one module each.
+
+pub(crate) mod consult;
+pub(crate) mod contact;
+pub(crate) mod deadlines;
+pub(crate) mod park;
+pub(crate) mod pull;
+pub(crate) mod tags;

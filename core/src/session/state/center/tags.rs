@@ -1,0 +1,10 @@
+//! The tags of a conversation.
+
+use crate::codec::Row;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub(crate) struct TagState {
+    /// In the order in which they were added.
+    #[store(1)]
+    pub(crate) names: Vec<String>,
+}

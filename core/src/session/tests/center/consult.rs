@@ -1,0 +1,1 @@
+//! Consults and conferences.

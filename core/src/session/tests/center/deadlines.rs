@@ -1,0 +1,1 @@
+//! Reply deadlines and unanswered customers.

@@ -1,0 +1,1 @@
+//! Pulls, warm transfers and transfers to a flow step.

@@ -1,0 +1,78 @@
+//! Prints events as the lines that the scripts expect.
+
+use super::START;
+use crate::session::event::*;
+use crate::types::*;
+
+pub(super) fn stamp(at: Time) -> String {
+    let seconds = at.since(Time(START)) / 1000;
+    match seconds / 3600 {
+        0 => format!("{}:{:02}", seconds / 60, seconds % 60),
+        hours => format!("{hours}:{:02}:{:02}", seconds / 60 % 60, seconds % 60),
+    }
+}
+
+/// One event as a line; its position is left out, so that scripts stay readable when steps are added.
+pub fn render(event: &Event) -> String {
+    let by = match &event.by {
+        Actor::Party(party) => format!("{}", party.0),
+        Actor::Staff(agent) => agent.0.clone(),
+        Actor::Integration(name) => name.clone(),
+        Actor::System => "-".into(),
+    };
+    let audience = match event.audience {
+        Audience::All => String::new(),
+        Audience::Only(party) => format!(" [only {}]", party.0),
+        other => format!(" [{other:?}]"),
+    };
+    format!("{} {by} {}{audience}\n", stamp(event.at), what(&event.what))
+}
+
+fn what(what: &EventKind) -> String {
+    match what {
+        EventKind::Created(_) => "created".into(),
+        EventKind::Joined(party) => format!("joined {} {:?} {}", party.id.0, party.role, party.nick),
+        EventKind::Left { party, reason, .. } => format!("left {} {reason:?}", party.0),
+        EventKind::Away(party) => format!("away {}", party.0),
+        EventKind::Back(party) => format!("back {}", party.0),
+        EventKind::Message { text, .. } => format!(": {text}"),
+        EventKind::Notice(Notice::Url(url)) => format!("Url({url:?})"),
+        EventKind::Notice(notice) => format!("{notice:?}"),
+        EventKind::Data { set, removed } => format!("data {set:?} {removed:?}"),
+        EventKind::Step { step, state } => format!("step {step} {state:?}"),
+        EventKind::Queued { queue, since, priority, .. } => {
+            format!("queued {queue} {priority} since {}", stamp(*since))
+        }
+        EventKind::Offered { agent, deadline, .. } => {
+            format!("offered {} until {}", agent.0, stamp(*deadline))
+        }
+        EventKind::OfferEnded { why, .. } => format!("offer ended {why:?}"),
+        EventKind::Assigned { agent, via: Via::Offer, .. } => format!("assigned {}", agent.0),
+        EventKind::Assigned { agent, via, .. } => format!("assigned {} {via:?}", agent.0),
+        EventKind::Concluded { agent, why, .. } => format!("concluded {} {why:?}", agent.0),
+        EventKind::Transferred(target) => format!("transferred {target:?}"),
+        EventKind::Disposition { code } => format!("filed {code}"),
+        EventKind::Note { text } => format!("note {text}"),
+        EventKind::IdleAlert { closes_at } => format!("idle alert, closes {}", stamp(*closes_at)),
+        EventKind::Closed { why } => format!("closed {why:?}"),
+        EventKind::Stopped { why } => format!("stopped {why:?}"),
+        EventKind::Settled { errand, .. } => format!("settled {errand:?}"),
+        EventKind::FileGone { file, why } => format!("file {file} gone {why:?}"),
+        EventKind::Identified(link) => format!("identified, verified {}", link.verified),
+        EventKind::ConsultRequested(it) => format!("consult requested {:?} {:?}", it.target, it.mode),
+        EventKind::ConsultOffered(it) => {
+            format!("consult offered {} until {}", it.agent.0, stamp(it.deadline))
+        }
+        EventKind::ConsultOfferEnded(it) => format!("consult offer ended {:?}", it.why),
+        EventKind::ConsultAccepted(it) => format!("consult accepted {}", it.agent.0),
+        EventKind::ConsultEnded(it) => format!("consult ended {:?}", it.why),
+        EventKind::Parked(it) => {
+            let workbin = it.workbin.as_ref().map_or("-".to_owned(), WorkbinId::to_string);
+            format!("parked {workbin} until {} {:?}", stamp(it.due), it.on_due)
+        }
+        EventKind::Unparked(it) => format!("unparked {:?}", it.why),
+        EventKind::TagsChanged(it) => format!("tags {:?} +{:?} -{:?}", it.of, it.add, it.remove),
+        EventKind::ReplyDeadlineMissed(it) => format!("missed {:?}", it.kind),
+        EventKind::Unknown(_) => "later".into(),
+    }
+}

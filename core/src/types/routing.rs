@@ -1,0 +1,195 @@
+//! The routing vocabulary that sessions, agents' journals and the matchmaker share: what a conversation
+//! requires, what an agent can take, and why an agent was chosen. Durations are milliseconds.
+
+use std::collections::BTreeMap;
+
+use super::{AgentId, Seq, SessionId, Time};
+use crate::codec::{Row, not_redacted};
+
+/// Levels from 1 to 5, by skill name.
+pub type Skills = BTreeMap<String, u8>;
+
+/// What a conversation requires of an agent, besides serving its queue. The default requires nothing more.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Requirements {
+    /// The capacity that it takes. Only a consult may have weight 0.
+    #[row(1)]
+    pub weight: u32,
+    #[row(2)]
+    pub prefer: Option<Preference>,
+    /// In the order in which they open. Empty means one tier: the request's queue, without skills.
+    #[row(3)]
+    pub tiers: Vec<Tier>,
+}
+
+impl Default for Requirements {
+    fn default() -> Self {
+        Self { weight: 1, prefer: None, tiers: Vec::new() }
+    }
+}
+
+/// An agent who alone is offered the conversation at first, regardless of skills.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Preference {
+    #[row(1)]
+    pub agent: AgentId,
+    /// Counted from the start of the wait.
+    #[row(2)]
+    pub duration: u64,
+}
+
+/// The agents of one queue who have certain skill levels. A tier that has opened stays open.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Tier {
+    /// When it opens, counted from the start of the wait.
+    #[row(1)]
+    pub after: u64,
+    #[row(2)]
+    pub queue: String,
+    /// The minimum levels.
+    #[row(3)]
+    pub skills: Skills,
+}
+
+/// Identifies a routing request: a conversation's own, or that of one of its consults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct RequestId {
+    pub session: SessionId,
+    /// The event that requested the consult.
+    pub consult: Option<Seq>,
+}
+
+impl From<SessionId> for RequestId {
+    fn from(session: SessionId) -> Self {
+        Self { session, consult: None }
+    }
+}
+
+/// A session's request for an agent.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct RoutingRequest {
+    #[peer(1)]
+    pub queue: String,
+    /// Higher is served first.
+    #[peer(2)]
+    pub priority: i32,
+    /// When the customer started waiting. Earlier is served first.
+    #[peer(3)]
+    pub since: Time,
+    /// Gets the first offer, and is waited for as long as an offer lasts. [`Requirements::prefer`] overrides it.
+    #[peer(4)]
+    pub prefer: Option<AgentId>,
+    /// Agents who just declined or missed an offer. They are asked last but not excluded, or a lone agent
+    /// would never be asked again.
+    #[peer(5)]
+    pub avoid: Vec<AgentId>,
+    /// Used only if the queue is not configured.
+    #[peer(6)]
+    pub offer_timeout: u64,
+    /// The event that requested a consult; `None` for the conversation's own request.
+    #[peer(160)]
+    pub consult: Option<Seq>,
+    /// The unit that the agent must belong to; `None` for any.
+    #[peer(161)]
+    pub unit: Option<String>,
+    #[peer(162, default)]
+    pub requirements: Requirements,
+    /// The start of the wait in this queue, from which tiers and the preference count; by default `since`.
+    #[peer(163)]
+    pub queued_at: Option<Time>,
+    /// Agents who are never asked, such as those who are already in the conversation.
+    #[peer(164)]
+    pub exclude: Vec<AgentId>,
+}
+
+/// What a signed-in agent can be offered.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Availability {
+    pub queues: Vec<String>,
+    pub ready: bool,
+    /// Unreserved capacity; 0 while the agent is not ready or in a cooldown.
+    pub free: u32,
+    /// How many more consults of weight 0 the agent may take.
+    pub free_consults: u32,
+    pub idle_since: Time,
+}
+
+/// Why the matchmaker chose an agent.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub struct Reasons {
+    /// The first open tier that the agent met, counted from 1; 0 for the preferred agent.
+    #[row(1)]
+    pub tier: u32,
+    /// Requests that were ahead in the queue, and could not be offered to anyone.
+    #[row(2)]
+    pub ahead: u32,
+    /// The number of eligible agents, including the chosen one.
+    #[row(3)]
+    pub eligible: u32,
+    /// How long the agent had been idle.
+    #[row(4)]
+    pub idle: u64,
+    /// The agent's levels in the required skills.
+    #[row(5)]
+    pub levels: Skills,
+    /// Who would have been chosen otherwise.
+    #[row(6)]
+    pub runner_up: Option<AgentId>,
+    /// Up to 8 agents who had been idle for longer.
+    #[row(7)]
+    pub skipped: Vec<Skipped>,
+}
+
+/// An agent who was not chosen.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Skipped {
+    #[row(1)]
+    pub agent: AgentId,
+    #[row(2)]
+    pub cause: Cause,
+}
+
+/// Why an agent is not offered a conversation. Of several causes, the first in this order is reported.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
+pub enum Cause {
+    /// The agent does not belong to the conversation's unit.
+    #[row(0)]
+    OtherUnit,
+    /// The agent is already in the conversation.
+    #[row(1)]
+    Participant,
+    /// A skill is missing, or its level is too low.
+    #[row(2)]
+    Skills,
+    #[row(3)]
+    NotReady,
+    /// The agent's free capacity is less than the weight.
+    #[row(4)]
+    AtCapacity,
+    /// The agent's journal just rejected a reservation.
+    #[row(5)]
+    Paused,
+    /// The conversation waits for its preferred agent.
+    #[row(6)]
+    NotPreferred,
+    /// The agent just declined or missed an offer of this conversation.
+    #[row(7)]
+    Declined,
+    /// The agent is eligible, but `skill_weight` favored higher levels.
+    #[row(8)]
+    LowerLevels,
+}
+
+/// A conversation's queue position and estimated wait.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct Estimate {
+    /// Counted from 1.
+    #[peer(1)]
+    pub position: u32,
+    /// In seconds; `None` if the queue had too few recent answers.
+    #[peer(2)]
+    pub wait_s: Option<u32>,
+}
+
+// They hold configured names only.
+not_redacted!(Requirements, Preference, Tier, Reasons);

@@ -1,0 +1,40 @@
+//! The request body that invites a colleague.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{ActBody, Write};
+use crate::json::enums::ConsultModeJson;
+use crate::json::errors::Problem;
+use crate::session::event::{self, ConsultTarget};
+use crate::session::input::Act;
+use crate::types::{AgentId, ConsultMode};
+
+/// Invite a colleague, by name or from a queue.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Consult {
+    /// The caller's idempotency ID for this request.
+    pub id: Option<String>,
+    /// The colleague's sign-in name.
+    pub agent: Option<String>,
+    /// The queue's name.
+    pub queue: Option<String>,
+    /// `consult` by default.
+    pub mode: Option<ConsultModeJson>,
+    /// A note for the colleague.
+    pub note: Option<String>,
+}
+
+impl ActBody for Consult {
+    fn into_write(self) -> Write {
+        let target = match (self.agent, self.queue) {
+            (Some(agent), None) => Ok(ConsultTarget::Agent(AgentId(agent))),
+            (None, Some(queue)) => Ok(ConsultTarget::Queue(queue)),
+            _ => Err(Problem::malformed("agent", "A consult needs exactly one of `agent` and `queue`.")),
+        };
+        let (mode, note) = (self.mode.map_or(ConsultMode::Consult, Into::into), self.note);
+        let act = target.map(|target| Act::Consult(event::Consult { target, mode, note }));
+        Write { id: self.id, after: None, act }
+    }
+}

@@ -1,0 +1,29 @@
+//! The request body that changes the tags of a conversation.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{ActBody, Write};
+use crate::session::event::{TagChange, TagScope};
+use crate::session::input::Act;
+
+/// Add and remove tags.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Tags {
+    /// The caller's idempotency ID for this request.
+    pub id: Option<String>,
+    /// Names of tags that `GET /v1/choices` lists.
+    #[serde(default)]
+    pub add: Vec<String>,
+    /// Names of tags to remove.
+    #[serde(default)]
+    pub remove: Vec<String>,
+}
+
+impl ActBody for Tags {
+    fn into_write(self) -> Write {
+        let change = TagChange { of: TagScope::Conversation, add: self.add, remove: self.remove };
+        Write { id: self.id, after: None, act: Ok(Act::Tags(change)) }
+    }
+}

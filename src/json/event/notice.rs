@@ -1,0 +1,49 @@
+//! The notices of a session as JSON.
+
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::session::event::Notice;
+use crate::types::file::FileId;
+
+#[derive(Serialize, ToSchema)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub(super) enum NoticeJson<'a> {
+    /// A page to open.
+    Url { url: &'a str },
+    /// Data for programs.
+    Custom { name: &'a str, data: &'a str },
+    /// A shared file.
+    File {
+        file: &'a str,
+        name: &'a str,
+        bytes: u64,
+        mime: &'a str,
+        /// Present if the server stores the file: `GET /v1/sessions/{session}/files/{seq}` returns a link.
+        #[serde(skip_serializing_if = "std::ops::Not::not")]
+        here: bool,
+        /// With `here`: whether a virus scanner checked the file.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[schema(nullable = false)]
+        scanned: Option<bool>,
+    },
+    /// The sender's new nickname.
+    Nick { nick: &'a str },
+    /// The sender has read all events up to the seq `read`.
+    Read { read: u64 },
+}
+
+impl<'a> From<&'a Notice> for NoticeJson<'a> {
+    fn from(notice: &'a Notice) -> Self {
+        match notice {
+            Notice::Url(url) => Self::Url { url },
+            Notice::Custom { name, data } => Self::Custom { name, data },
+            Notice::File { file, name, bytes, mime } => {
+                let scanned = FileId::parse(file).map(|id| id.scanned);
+                Self::File { file, name, bytes: *bytes, mime, here: scanned.is_some(), scanned }
+            }
+            Notice::Nick(nick) => Self::Nick { nick },
+            Notice::Read(seq) => Self::Read { read: seq.0 },
+        }
+    }
+}

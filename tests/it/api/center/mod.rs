@@ -1,0 +1,1 @@
+//! The contact-center features, one module each.
