@@ -10,7 +10,7 @@ mod workbin;
 use std::fmt;
 
 use crate::codec::Row;
-pub use collaboration::{ConsultMode, Purpose, Via};
+pub use collaboration::{ConsultMode, Via};
 pub use contact::{ContactId, Previous};
 pub use workbin::{WorkbinEntry, WorkbinId};
 

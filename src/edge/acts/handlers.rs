@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use axum::extract::{FromRequestParts, Path, State};
+use axum::extract::{FromRequestParts, Path, RawPathParams, State};
 use axum::http::StatusCode;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
@@ -120,10 +120,11 @@ pub async fn remove(
 pub async fn end_consult(
     State(shared): SharedState,
     author: Author<true>,
-    Path((_, consult)): Path<(String, String)>,
+    params: RawPathParams,
     key: Key,
 ) -> Result {
-    let consult = Seq(consult.parse().map_err(|_| Code::NoConsult)?);
+    let text = params.iter().find(|(name, _)| *name == "consult").map(|(_, text)| text);
+    let consult = Seq(text.and_then(|text| text.parse().ok()).ok_or(Code::NoConsult)?);
     let id = key.id(&shared, None)?;
     ops::write(&shared, author.who, author.session, (id, None), Act::EndConsult { consult }).await
 }
