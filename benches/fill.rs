@@ -138,8 +138,13 @@ impl Story {
         let create = Act::Create { birth: Box::new(birth), customer: Some("Customer".into()), text };
         telling.ask(&customer, "create", create)?;
         let deadline = now.plus(30_000);
-        let reserved =
-            FromAgent::Reserved { reservation, agent: agent.clone(), queue: service.queue.clone(), deadline };
+        let reserved = FromAgent::Reserved {
+            reservation,
+            agent: agent.clone(),
+            queue: service.queue.clone(),
+            deadline,
+            terms: Default::default(),
+        };
         telling.input(&Input::Agent(reserved))?;
         telling.ask(&Actor::Staff(agent.clone()), "accept", Act::Accept { reservation })?;
         telling.input(&Input::Agent(FromAgent::Done { reservation, errand: ReservationCommand::Engage }))?;

@@ -3,10 +3,11 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use super::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseWhy, Stage};
+use super::load::Load;
 use crate::codec::{Decoded, Fields, Row, Store, Writer};
 use crate::limits;
-use crate::types::{AgentId, ReservationId, Seq, Time};
+use crate::types::{AgentId, Purpose, ReservationId, Seq, Time};
 
 /// An agent's working day, derived from events. State that a takeover may lose is in `DevicePresence`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,6 +59,30 @@ pub struct SavedAgentDay {
     /// Set when the day has ended: the reservations that carry over.
     #[store(14, put = put_ended, get = get_ended)]
     pub ended: Option<BTreeMap<ReservationId, Held>>,
+    /// External work by name.
+    #[store(180)]
+    pub work: BTreeMap<String, ExternalWork>,
+    /// Offers that were missed since the agent last accepted one or became ready.
+    #[store(181, default)]
+    pub missed: u32,
+    /// The end of the latest cooldown.
+    #[store(182)]
+    pub cooldown_until: Option<Time>,
+}
+
+/// What a day inherits from the previous one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CarriedOver {
+    pub held: BTreeMap<ReservationId, Held>,
+    pub work: BTreeMap<String, ExternalWork>,
+}
+
+impl CarriedOver {
+    /// Whether nothing takes capacity.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.held.is_empty() && self.work.is_empty()
+    }
 }
 
 /// A signed-in device, with the capacity and queues of its sign-in.
@@ -122,6 +147,9 @@ impl AgentDay {
                 past: VecDeque::new(),
                 left: false,
                 ended: None,
+                work: BTreeMap::new(),
+                missed: 0,
+                cooldown_until: None,
             },
         }
     }
@@ -174,6 +202,13 @@ impl AgentDay {
         self.all.ended.as_ref()
     }
 
+    /// What the next day begins with; nothing unless this one has ended.
+    #[must_use]
+    pub fn carried_over(&self) -> CarriedOver {
+        let carried = |held: &BTreeMap<_, _>| CarriedOver { held: held.clone(), work: self.all.work.clone() };
+        self.ended().map(carried).unwrap_or_default()
+    }
+
     /// Whether the day has begun and is not over.
     #[must_use]
     pub const fn is_open(&self) -> bool {
@@ -210,14 +245,25 @@ impl AgentDay {
         &self.all.held
     }
 
+    /// External work by name.
+    #[must_use]
+    pub const fn work(&self) -> &BTreeMap<String, ExternalWork> {
+        &self.all.work
+    }
+
+    /// The weights of all reservations and external work.
+    #[must_use]
+    pub fn load(&self) -> Load {
+        Load::of(self.all.held.values().map(|known| &known.held), &self.all.work)
+    }
+
     /// Unreserved capacity; 0 while no device is signed in.
     #[must_use]
     pub fn free(&self) -> u32 {
         if self.all.devices.is_empty() || !self.is_open() {
             return 0;
         }
-        let taken = u32::try_from(self.all.held.len()).unwrap_or(u32::MAX);
-        self.all.capacity.saturating_sub(taken)
+        self.all.capacity.saturating_sub(self.load().total())
     }
 
     /// Applies an event. Never fails or panics.
@@ -226,26 +272,41 @@ impl AgentDay {
         day.seq = event.seq;
         day.last_at = day.last_at.max(event.at);
         match &event.what {
-            AgentEventKind::Opened { agent, held } => day.begin(agent, held, event),
+            AgentEventKind::Opened { agent, held, work } => {
+                day.begin(agent, held, event);
+                day.work.clone_from(work);
+            }
             AgentEventKind::SignedIn { device, capacity, queues } => {
                 day.sign_in(device, Device { since: event.at, capacity: *capacity, queues: queues.clone() });
             }
             AgentEventKind::SignedOut { device, absent } => day.sign_out(device, *absent),
-            AgentEventKind::State { ready, reason } => {
+            AgentEventKind::State { ready, reason, .. } => {
                 if *ready && !day.ready {
                     day.idle_since = event.at;
+                    day.missed = 0;
                 }
                 day.ready = *ready;
                 day.reason.clone_from(reason);
             }
-            AgentEventKind::Reserved { reservation, session, queue, deadline } => {
+            AgentEventKind::Reserved { reservation, session, queue, deadline, terms } => {
                 let (session, queue, deadline) = (*session, queue.clone(), *deadline);
-                let held = Held { session, queue, deadline, stage: Stage::Reserved };
+                let held = Held { session, queue, deadline, stage: Stage::Reserved, terms: terms.clone() };
                 day.held.insert(*reservation, Reservation { held, by: event.seq });
             }
             AgentEventKind::Offered { reservation } => day.advance(*reservation, Stage::Offered),
-            AgentEventKind::Engaged { reservation } => day.advance(*reservation, Stage::Engaged),
-            AgentEventKind::Released { reservation, why } => day.release(*reservation, *why),
+            AgentEventKind::Engaged { reservation } => day.engage(*reservation),
+            AgentEventKind::Released { reservation, why, missed, cooldown_until } => {
+                day.release(*reservation, *why);
+                day.missed = day.missed.saturating_add(u32::from(*missed));
+                day.cooldown_until = day.cooldown_until.max(*cooldown_until);
+            }
+            AgentEventKind::BusySet { work, details } => {
+                day.work.insert(work.clone(), *details);
+            }
+            AgentEventKind::BusyEnded { work, .. } => {
+                day.work.remove(work);
+                day.idle_since = event.at;
+            }
             AgentEventKind::Ended { held } => day.ended = Some(held.clone()),
             AgentEventKind::Unknown(_) => {}
         }
@@ -294,9 +355,18 @@ impl SavedAgentDay {
         }
     }
 
+    fn engage(&mut self, id: ReservationId) {
+        self.advance(id, Stage::Engaged);
+        let Some(found) = self.held.get_mut(&id) else { return };
+        found.held.terms.reasons = None;
+        if found.held.terms.purpose == Purpose::Offer {
+            self.missed = 0;
+        }
+    }
+
     fn release(&mut self, id: ReservationId, why: ReleaseWhy) {
-        let held = self.held.remove(&id).map(|found| found.held);
-        if held.as_ref().is_some_and(|held| held.stage == Stage::Engaged) {
+        let held = self.held.remove(&id).map(|found| found.held.without_reasons());
+        if held.as_ref().is_some_and(|held| held.stage == Stage::Engaged && held.terms.weight > 0) {
             self.idle_since = self.last_at;
         }
         let past = match (why, held) {

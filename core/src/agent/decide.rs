@@ -1,16 +1,15 @@
-//! What an input makes happen in an agent's day. Here is the one place where capacity is promised (P9): a reservation is
-//! made only while fewer than `capacity` are held. Never changes the state and never repeats a promise.
+//! Decides the events that an input causes in an agent's day. It never changes the state.
 
-use std::collections::BTreeMap;
-
-use super::day::{AgentDay, Past};
+use super::day::{AgentDay, CarriedOver, Past};
 use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput, Held, ReleaseWhy, Stage};
 use super::presence::DevicePresence;
 use super::refusal::AgentRefusal;
+use super::reserve::Source;
+use crate::center::Center;
 use crate::limits;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
-use crate::types::{MessageId, ReservationId, Seq, SessionId, Time};
+use crate::types::{Alert, MessageId, ReservationId, Seq, Time};
 
 /// What an input makes happen.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,20 +40,20 @@ pub enum AgentReceipt {
     Answer(FromAgent),
 }
 
-type Decided = Result<(Vec<AgentEventKind>, AgentReceipt), AgentRefusal>;
+pub(super) type Decided = Result<(Vec<AgentEventKind>, AgentReceipt), AgentRefusal>;
 
 impl AgentDay {
     /// What a new day begins with: what the day before still held.
     #[must_use]
-    pub fn open_event(&self, held: BTreeMap<ReservationId, Held>) -> AgentEventKind {
-        AgentEventKind::Opened { agent: self.all.agent.clone(), held }
+    pub fn open_event(&self, CarriedOver { held, work }: CarriedOver) -> AgentEventKind {
+        AgentEventKind::Opened { agent: self.all.agent.clone(), held, work }
     }
 
     /// How the day after this one begins, when this one has ended: its opening, then the sign-ins and the state of the
     /// devices that are still signed in.
     #[must_use]
     pub fn next_day(&self) -> Vec<AgentEventKind> {
-        let mut what = vec![self.open_event(self.all.ended.clone().unwrap_or_default())];
+        let mut what = vec![self.open_event(self.carried_over())];
         let again = |(device, with): (&String, &super::day::Device)| AgentEventKind::SignedIn {
             device: device.clone(),
             capacity: with.capacity,
@@ -65,7 +64,11 @@ impl AgentDay {
         devices.sort_by_key(|(_, with)| with.since);
         what.extend(devices.into_iter().map(again));
         if !self.all.devices.is_empty() && (self.all.ready || self.all.reason.is_some()) {
-            what.push(AgentEventKind::State { ready: self.all.ready, reason: self.all.reason.clone() });
+            what.push(AgentEventKind::State {
+                ready: self.all.ready,
+                reason: self.all.reason.clone(),
+                by: None,
+            });
         }
         what
     }
@@ -81,6 +84,7 @@ impl AgentDay {
         &self,
         presence: &mut DevicePresence,
         input: &AgentInput,
+        center: &Center,
         now: Time,
     ) -> Result<AgentDecision, AgentRefusal> {
         let now = now.max(self.last_at());
@@ -88,37 +92,49 @@ impl AgentDay {
             AgentInput::Request { id, .. } => Some(id.clone()),
             AgentInput::Reserve { .. }
             | AgentInput::Errand { .. }
+            | AgentInput::Invite { .. }
+            | AgentInput::Alert(_)
             | AgentInput::Told { .. }
             | AgentInput::Clock => None,
         };
-        let (mut what, receipt) = self.answer(presence, input, now)?;
+        let (mut what, receipt) = self.answer(presence, input, center, now)?;
         self.end_if_over(&mut what, now);
         let mut id = id;
         let drafts = what.into_iter().map(|what| AgentDraft { id: id.take(), what }).collect();
         Ok(AgentDecision { drafts, receipt })
     }
 
-    fn answer(&self, presence: &mut DevicePresence, input: &AgentInput, now: Time) -> Decided {
+    fn answer(
+        &self,
+        presence: &mut DevicePresence,
+        input: &AgentInput,
+        center: &Center,
+        now: Time,
+    ) -> Decided {
         if self.all.ended.is_some() && *input != AgentInput::Clock {
             return Err(AgentRefusal::Ended);
         }
         match input {
-            AgentInput::Errand { reservation, errand } => Ok(self.errand(*reservation, *errand)),
+            AgentInput::Errand { reservation, errand, missed } => {
+                Ok(self.errand((*reservation, *errand), *missed, center, now))
+            }
+            AgentInput::Invite { session, invitation } => self.invite(*session, invitation, center, now),
+            AgentInput::Alert(woken) => Ok((Vec::new(), self.alert(woken.alert))),
             AgentInput::Clock => Ok((self.clock(presence, now), AgentReceipt::Done)),
+            // Ending work that does not exist succeeds, even before the day has begun.
+            AgentInput::Request { act: AgentAct::EndBusy { .. }, .. } if self.all.seq == Seq(0) => {
+                Ok((Vec::new(), AgentReceipt::Done))
+            }
             AgentInput::Request { .. } | AgentInput::Reserve { .. } | AgentInput::Told { .. }
                 if self.all.seq == Seq(0) =>
             {
                 Err(AgentRefusal::NotOpen)
             }
-            AgentInput::Request { act, .. } => self.ask(presence, act, now),
-            AgentInput::Reserve { reservation, session, queue, deadline } => {
-                let held = Held {
-                    session: *session,
-                    queue: queue.clone(),
-                    deadline: *deadline,
-                    stage: Stage::Reserved,
-                };
-                self.reserve(*reservation, held, now)
+            AgentInput::Request { act, .. } => self.ask(presence, act, center, now),
+            AgentInput::Reserve { reservation, session, queue, deadline, terms } => {
+                let (session, queue, deadline) = (*session, queue.clone(), *deadline);
+                let held = Held { session, queue, deadline, stage: Stage::Reserved, terms: terms.clone() };
+                self.reserve((*reservation, held), Source::Matchmaker, center, now)
             }
             AgentInput::Told { reservation, answer } => {
                 Ok((self.told(*reservation, *answer), AgentReceipt::Done))
@@ -126,7 +142,7 @@ impl AgentDay {
         }
     }
 
-    fn ask(&self, presence: &mut DevicePresence, act: &AgentAct, now: Time) -> Decided {
+    fn ask(&self, presence: &mut DevicePresence, act: &AgentAct, center: &Center, now: Time) -> Decided {
         let what = match act {
             AgentAct::SignIn { device, capacity, queues } => {
                 check_name("device", device)?;
@@ -144,18 +160,31 @@ impl AgentDay {
                 let known = self.all.devices.contains_key(device);
                 known.then(|| AgentEventKind::SignedOut { device: device.clone(), absent: false })
             }
-            AgentAct::State { ready, reason } => {
-                if let Some(reason) = reason {
-                    check_name("reason", reason)?;
-                }
-                if self.all.devices.is_empty() {
-                    return Err(AgentRefusal::NotSignedIn);
-                }
-                let same = (self.all.ready, &self.all.reason) == (*ready, reason);
-                (!same).then(|| AgentEventKind::State { ready: *ready, reason: reason.clone() })
+            AgentAct::State { ready, reason } => self.set_state(*ready, reason.as_deref(), None)?,
+            AgentAct::ForceState { ready, reason, by } => {
+                self.set_state(*ready, reason.as_deref(), Some(by.clone()))?
             }
+            AgentAct::SetBusy { work, weight, ttl } => Some(self.set_busy(work, *weight, *ttl, now)?),
+            AgentAct::EndBusy { work } => self.end_busy(work),
+            AgentAct::Pull(pull) => return self.pull(pull, center, now),
         };
         Ok((what.into_iter().collect(), AgentReceipt::Done))
+    }
+
+    fn set_state(
+        &self,
+        ready: bool,
+        reason: Option<&str>,
+        by: Option<String>,
+    ) -> Result<Option<AgentEventKind>, AgentRefusal> {
+        if let Some(reason) = reason {
+            check_name("reason", reason)?;
+        }
+        if self.all.devices.is_empty() {
+            return Err(AgentRefusal::NotSignedIn);
+        }
+        let changed = || AgentEventKind::State { ready, reason: reason.map(str::to_owned), by };
+        Ok((self.state() != (ready, reason)).then(changed))
     }
 
     fn check_sign_in(&self, device: &str, capacity: u32, queues: &[String]) -> Result<(), AgentRefusal> {
@@ -175,63 +204,45 @@ impl AgentDay {
         Ok(())
     }
 
-    /// A promise is made once: a known id is answered as before, whatever else has changed since.
-    fn reserve(&self, id: ReservationId, new: Held, now: Time) -> Decided {
-        if let Some(known) = self.all.held.get(&id) {
-            let same = known.held.session == new.session;
-            return if same { Ok((Vec::new(), AgentReceipt::Reserved)) } else { Err(AgentRefusal::Conflict) };
-        }
-        if self.past(id).is_some() {
-            return Err(AgentRefusal::Over);
-        }
-        if new.deadline <= now || new.deadline.since(now) > limits::OFFER_TIMEOUT_MAX {
-            return Err(AgentRefusal::BadDeadline);
-        }
-        if self.all.devices.is_empty() {
-            return Err(AgentRefusal::NotSignedIn);
-        }
-        if !self.all.ready || !self.all.queues.contains(&new.queue) {
-            return Err(AgentRefusal::NotReady);
-        }
-        if self.free() == 0 {
-            return Err(AgentRefusal::AtCapacity);
-        }
-        if self.asked_already(new.session) {
-            return Err(AgentRefusal::Conflict);
-        }
-        let Held { session, queue, deadline, .. } = new;
-        Ok((
-            vec![AgentEventKind::Reserved { reservation: id, session, queue, deadline }],
-            AgentReceipt::Reserved,
-        ))
-    }
-
-    /// Two matchmakers, one of them deposed, may propose the same session; one offer at a time is enough.
-    fn asked_already(&self, session: SessionId) -> bool {
-        self.all
-            .held
-            .values()
-            .any(|known| known.held.session == session && known.held.stage != Stage::Engaged)
-    }
-
-    /// The table of this module's documentation, lower half.
-    fn errand(&self, id: ReservationId, errand: ReservationCommand) -> (Vec<AgentEventKind>, AgentReceipt) {
+    /// The lower half of the table in this module's documentation.
+    fn errand(
+        &self,
+        (id, errand): (ReservationId, ReservationCommand),
+        missed: bool,
+        center: &Center,
+        now: Time,
+    ) -> (Vec<AgentEventKind>, AgentReceipt) {
         let done = AgentReceipt::Answer(FromAgent::Done { reservation: id, errand });
-        let stage = self.all.held.get(&id).map(|known| known.held.stage);
+        let active = self.all.held.get(&id).map(|known| &known.held);
         let engage = || vec![AgentEventKind::Engaged { reservation: id }];
-        let release = || vec![AgentEventKind::Released { reservation: id, why: ReleaseWhy::Session }];
-        match (errand, stage, self.past(id)) {
-            (ReservationCommand::Engage, Some(Stage::Engaged), _) => (Vec::new(), done),
-            (ReservationCommand::Engage, Some(Stage::Reserved | Stage::Offered), _) => (engage(), done),
-            (ReservationCommand::Engage, None, Some(Past::Denied(_))) if self.free() > 0 => (engage(), done),
+        let fits = |held: &Held| {
+            !self.all.devices.is_empty() && self.load().admit_held(self.all.capacity, held).is_ok()
+        };
+        match (errand, active, self.past(id)) {
+            (ReservationCommand::Engage, Some(held), _) if held.stage == Stage::Engaged => (Vec::new(), done),
+            (ReservationCommand::Engage, Some(_), _) => (engage(), done),
+            (ReservationCommand::Engage, None, Some(Past::Denied(held))) if fits(held) => (engage(), done),
             (ReservationCommand::Engage, None, Some(_) | None) => {
                 let agent = self.all.agent.clone();
                 (Vec::new(), AgentReceipt::Answer(FromAgent::GaveUp { reservation: id, agent }))
             }
-            (ReservationCommand::Release, Some(_), _)
-            | (ReservationCommand::Release, None, Some(Past::Denied(_))) => (release(), done),
+            (ReservationCommand::Release, Some(held), _)
+            | (ReservationCommand::Release, None, Some(Past::Denied(held))) => {
+                (self.release((id, held), missed, center, now), done)
+            }
             (ReservationCommand::Release, None, Some(Past::Over) | None) => (Vec::new(), done),
         }
+    }
+
+    /// An alert stores nothing. The worker passes it to the agent's connections.
+    fn alert(&self, alert: Alert) -> AgentReceipt {
+        if self.all.devices.is_empty() {
+            return AgentReceipt::Answer(FromAgent::Absent {
+                agent: self.all.agent.clone(),
+                alert: alert.seq,
+            });
+        }
+        AgentReceipt::Done
     }
 
     /// The table of this module's documentation, upper half. `Noted` frees nothing: whoever gives a reservation back sends the
@@ -241,7 +252,7 @@ impl AgentDay {
         match (answer, known.held.stage) {
             (ReservationReply::Held, Stage::Reserved) => vec![AgentEventKind::Offered { reservation: id }],
             (ReservationReply::Denied, Stage::Reserved | Stage::Offered) | (ReservationReply::NotHeld, _) => {
-                vec![AgentEventKind::Released { reservation: id, why: ReleaseWhy::Denied }]
+                vec![AgentEventKind::released(id, ReleaseWhy::Denied)]
             }
             (ReservationReply::Held, Stage::Offered | Stage::Engaged)
             | (ReservationReply::Denied, Stage::Engaged)
@@ -256,7 +267,9 @@ impl AgentDay {
         }
         let devices = self.all.devices.keys();
         let absent = devices.filter(|device| presence.absent_at(device).is_some_and(|at| at <= now));
-        absent.map(|device| AgentEventKind::SignedOut { device: device.clone(), absent: true }).collect()
+        let signed_out =
+            absent.map(|device| AgentEventKind::SignedOut { device: device.clone(), absent: true });
+        signed_out.chain(self.expire_busy(now)).collect()
     }
 
     /// The day ends with the event that leaves nobody signed in and nothing held, and after 24 h in any case. One that was
@@ -267,18 +280,28 @@ impl AgentDay {
         }
         let due = self.ends_at() <= now;
         let frees = |what: &AgentEventKind| {
-            matches!(what, AgentEventKind::SignedOut { .. } | AgentEventKind::Released { .. })
+            matches!(
+                what,
+                AgentEventKind::SignedOut { .. }
+                    | AgentEventKind::Released { .. }
+                    | AgentEventKind::BusyEnded { .. }
+            )
         };
         let fills = |what: &AgentEventKind| matches!(what, AgentEventKind::SignedIn { .. });
         if what.iter().any(fills) || !(due || what.iter().any(frees)) {
             return;
         }
         let after = self.after(what, now);
-        let empty = after.all.devices.is_empty() && after.all.held.is_empty();
-        if due || empty {
-            let held = after.all.held.into_iter().map(|(id, known)| (id, known.held)).collect();
+        if due || after.is_empty() {
+            let held =
+                after.all.held.into_iter().map(|(id, known)| (id, known.held.without_reasons())).collect();
             what.push(AgentEventKind::Ended { held });
         }
+    }
+
+    /// Whether no device is signed in and nothing takes capacity.
+    pub(super) fn is_empty(&self) -> bool {
+        self.all.devices.is_empty() && self.all.held.is_empty() && self.all.work.is_empty()
     }
 
     fn after(&self, what: &[AgentEventKind], now: Time) -> Self {
@@ -290,12 +313,12 @@ impl AgentDay {
         day
     }
 
-    fn past(&self, id: ReservationId) -> Option<&Past> {
+    pub(super) fn past(&self, id: ReservationId) -> Option<&Past> {
         self.all.past.iter().rev().find(|(past, _)| *past == id).map(|(_, past)| past)
     }
 }
 
-fn check_name(field: &'static str, text: &str) -> Result<(), AgentRefusal> {
+pub(super) fn check_name(field: &'static str, text: &str) -> Result<(), AgentRefusal> {
     let length = text.chars().count();
     if length == 0 || length > limits::AGENT_NAME_MAX || text.chars().any(char::is_control) {
         return Err(AgentRefusal::Malformed { field, wants: "must be one line of 1 to 64 characters" });

@@ -6,7 +6,8 @@ use super::event::Stage;
 use super::presence::DevicePresence;
 use crate::limits;
 use crate::session::input::FromAgent;
-use crate::types::{ReservationId, Seq, SessionId, Time};
+use crate::types::routing::Availability;
+use crate::types::{Purpose, ReservationId, Seq, SessionId, Time};
 
 /// Something wanted, once what it rests on is published.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,14 +23,7 @@ pub struct PendingAgentEffect {
 pub enum AgentEffect {
     /// The matchmakers of these queues know that the agent is signed in. `free` is 0 while not ready: then nothing is
     /// proposed, but the queue has somebody.
-    Announce {
-        /// The queues served.
-        queues: Vec<String>,
-        /// Capacity for new offers now.
-        free: u32,
-        /// Since when the agent has had nothing new to do.
-        idle_since: Time,
-    },
+    Announce(Availability),
     /// The matchmakers know that the agent is not signed in.
     Gone,
     /// A session is told or asked until it answers.
@@ -63,28 +57,44 @@ impl AgentDay {
             return vec![PendingAgentEffect { after, want: AgentEffect::SealDay }];
         }
         let now = now.max(self.last_at());
-        let mut effects: Vec<_> =
-            self.held().iter().filter_map(|(id, known)| self.tell(*id, known, now)).collect();
-        effects.push(PendingAgentEffect { after, want: self.announce() });
+        let displaced = self.displaced();
+        let tell = |(id, known): (&ReservationId, &Reservation)| {
+            self.tell((*id, known), displaced.contains(id), now)
+        };
+        let mut effects: Vec<_> = self.held().iter().filter_map(tell).collect();
+        effects.push(PendingAgentEffect { after, want: self.announce(now) });
         effects
     }
 
-    fn announce(&self) -> AgentEffect {
+    fn announce(&self, now: Time) -> AgentEffect {
         if self.signed_in().is_empty() {
             return AgentEffect::Gone;
         }
-        let free = if self.all.ready { self.free() } else { 0 };
-        AgentEffect::Announce { queues: self.all.queues.clone(), free, idle_since: self.all.idle_since }
+        let (ready, load) = (self.all.ready, self.load());
+        let takes_offers = ready && !self.is_cooling_down(now);
+        AgentEffect::Announce(Availability {
+            queues: self.all.queues.clone(),
+            ready,
+            free: if takes_offers { self.all.capacity.saturating_sub(load.total()) } else { 0 },
+            free_consults: if ready { load.free_consults() } else { 0 },
+            idle_since: self.all.idle_since,
+        })
     }
 
-    /// One question per reservation: past the deadline whether it is still held, before that the news that the agent is
-    /// gone or does not serve the queue any more, or that the reservation is made.
-    fn tell(&self, reservation: ReservationId, known: &Reservation, now: Time) -> Option<PendingAgentEffect> {
+    /// One message per reservation. After the deadline it asks whether the reservation is still used. Before,
+    /// it reports the reservation, or that the agent can no longer accept it.
+    fn tell(
+        &self,
+        (reservation, known): (ReservationId, &Reservation),
+        is_displaced: bool,
+        now: Time,
+    ) -> Option<PendingAgentEffect> {
         let held = &known.held;
         let agent = self.all.agent.clone();
         let (queue, deadline) = (held.queue.clone(), held.deadline);
         let overdue = deadline.plus(limits::AGENT_HOLDS_GRACE) <= now;
-        let is_dropped = self.signed_in().is_empty() || !self.all.queues.contains(&queue);
+        let lost_queue = held.terms.purpose == Purpose::Offer && !self.all.queues.contains(&queue);
+        let is_dropped = self.signed_in().is_empty() || lost_queue || is_displaced;
         let message = match held.stage {
             Stage::Engaged if self.all.left => {
                 let message = FromAgent::Left { reservation, agent };
@@ -100,7 +110,8 @@ impl AgentDay {
             }
             Stage::Engaged => return None,
             Stage::Reserved | Stage::Offered if overdue => FromAgent::Holds { reservation, agent },
-            // The absence, or the loss of the queue, is itself an event; nobody is told before it is published.
+            Stage::Reserved | Stage::Offered if held.terms.purpose == Purpose::Pull => return None,
+            // The cause is itself an event, which must be published before the session is told.
             Stage::Reserved | Stage::Offered if is_dropped => {
                 let want = AgentEffect::Tell {
                     session: held.session,
@@ -108,7 +119,9 @@ impl AgentDay {
                 };
                 return Some(PendingAgentEffect { after: self.seq(), want });
             }
-            Stage::Reserved => FromAgent::Reserved { reservation, agent, queue, deadline },
+            Stage::Reserved => {
+                FromAgent::Reserved { reservation, agent, queue, deadline, terms: held.terms.clone() }
+            }
             Stage::Offered => return None,
         };
         Some(PendingAgentEffect {
@@ -126,12 +139,17 @@ impl AgentDay {
         let absent = self.signed_in().keys().filter_map(|device| presence.absent_at(device));
         // An overdue question is among the effects already and needs no wake-up.
         let overdue = self.held().values().map(|known| known.held.deadline.plus(limits::AGENT_HOLDS_GRACE));
-        absent.chain(overdue.filter(|at| *at > now)).chain([self.ends_at()]).min()
+        let upcoming = overdue.chain(self.all.cooldown_until).filter(|at| *at > now);
+        let expiries = self.work().values().map(|work| work.until);
+        absent.chain(upcoming).chain(expiries).chain([self.ends_at()]).min()
     }
 
     /// When the day is over whatever happens.
     pub(super) fn ends_at(&self) -> Time {
-        let empty = self.signed_in().is_empty() && self.held().is_empty();
-        self.all.opened_at.plus(if empty { limits::AGENT_ABSENT_AFTER } else { limits::AGENT_DAY_MAX })
+        self.all.opened_at.plus(if self.is_empty() {
+            limits::AGENT_ABSENT_AFTER
+        } else {
+            limits::AGENT_DAY_MAX
+        })
     }
 }

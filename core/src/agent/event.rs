@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::codec::{Redacted, Row};
 use crate::session::event::{ReservationCommand, UnknownEvent};
 use crate::session::input::ReservationReply;
-use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
+use crate::types::{AgentId, Alert, Invitation, MessageId, ReservationId, Seq, SessionId, Terms, Time};
 
 /// One entry of an agent's journal, which lasts from the first sign-in to the last sign-out, 24 hours at
 /// most.
@@ -26,9 +26,13 @@ pub struct AgentEvent {
 #[derive(Clone, Redacted, PartialEq, Eq, Row)]
 #[store(tag = 1, reserved(2, 3))]
 pub enum AgentEventKind {
-    /// Always event 1, with the reservations that the previous journal still held.
+    /// Always event 1, with the reservations and external work that the previous journal still had.
     #[store(1)]
-    Opened { #[store(10)] agent: AgentId, #[store(11)] #[show] held: BTreeMap<ReservationId, Held> },
+    Opened {
+        #[store(10)] agent: AgentId,
+        #[store(11)] #[show] held: BTreeMap<ReservationId, Held>,
+        #[store(180, level = 3)] work: BTreeMap<String, ExternalWork>,
+    },
     /// A device signed in, with the agent's configured capacity and queues.
     #[store(2)]
     SignedIn {
@@ -41,7 +45,12 @@ pub enum AgentEventKind {
     SignedOut { #[store(12)] #[show] device: String, #[store(15)] absent: bool },
     /// The agent became ready for offers or not ready, with a reason of up to 64 characters.
     #[store(4)]
-    State { #[store(16)] ready: bool, #[store(17)] reason: Option<String> },
+    State {
+        #[store(16)] ready: bool,
+        #[store(17)] reason: Option<String>,
+        /// Who changed it, if not the agent: `system`, `agent:NAME` or `key:NAME`.
+        #[store(181, level = 3)] #[show] by: Option<String>,
+    },
     /// Capacity was reserved for a session until the offer's deadline.
     #[store(5)]
     Reserved {
@@ -49,6 +58,7 @@ pub enum AgentEventKind {
         #[store(19)] session: SessionId,
         #[store(20)] #[show] queue: String,
         #[store(21)] deadline: Time,
+        #[store(182, level = 3)] terms: Terms,
     },
     /// The session confirmed the reservation and made the offer.
     #[store(6)]
@@ -57,13 +67,34 @@ pub enum AgentEventKind {
     #[store(7)]
     Engaged { #[store(18)] reservation: ReservationId },
     #[store(8)]
-    Released { #[store(18)] reservation: ReservationId, #[store(22)] why: ReleaseWhy },
+    Released {
+        #[store(18)] reservation: ReservationId,
+        #[store(22)] why: ReleaseWhy,
+        /// The agent let the offer time out.
+        #[store(183, level = 3)] missed: bool,
+        /// The agent gets no offers before this time.
+        #[store(184, level = 3)] cooldown_until: Option<Time>,
+    },
     /// The working day ended. The journal is archived, and the next one starts with `held`.
     #[store(9)]
     Ended { #[store(11)] #[show] held: BTreeMap<ReservationId, Held> },
+    /// External work began or was renewed.
+    #[store(180, level = 3)]
+    BusySet { #[store(185)] work: String, #[store(186)] #[show] details: ExternalWork },
+    /// External work was ended or, if `expired`, not renewed in time.
+    #[store(181, level = 3)]
+    BusyEnded { #[store(185)] work: String, #[store(187)] expired: bool },
     /// An event of a newer release. It does not affect the state.
     #[store(0, skip)]
     Unknown(UnknownEvent),
+}
+
+impl AgentEventKind {
+    /// A release without a missed offer or a cooldown.
+    #[must_use]
+    pub const fn released(reservation: ReservationId, why: ReleaseWhy) -> Self {
+        Self::Released { reservation, why, missed: false, cooldown_until: None }
+    }
 }
 
 /// A reservation in an agent's journal. Key 1 holds its id, and checkpoints add key 6.
@@ -78,6 +109,58 @@ pub struct Held {
     pub deadline: Time,
     #[row(5)]
     pub stage: Stage,
+    #[store(180, level = 3)]
+    #[peer(180, default)]
+    pub terms: Terms,
+}
+
+impl Held {
+    /// The reservation without its reasons, which only an open offer needs.
+    #[must_use]
+    pub fn without_reasons(mut self) -> Self {
+        self.terms.reasons = None;
+        self
+    }
+}
+
+/// Work in another system that takes capacity. Key 1 holds its name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct ExternalWork {
+    #[row(2)]
+    pub weight: u32,
+    /// When it expires, unless it is renewed.
+    #[row(3)]
+    pub until: Time,
+}
+
+/// A request to reserve capacity for a pull or a warm transfer. The agent only has to be signed in.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Pull {
+    #[peer(1)]
+    pub session: SessionId,
+    /// The id of the client's request.
+    #[peer(2)]
+    pub request: MessageId,
+    /// The conversation's current or last queue.
+    #[peer(3)]
+    pub queue: String,
+    #[peer(4)]
+    pub weight: u32,
+    /// The number of conversations of this weight by which the agent may exceed their capacity.
+    #[peer(5)]
+    pub allowance: u32,
+}
+
+/// An alert for an agent's connections. It is never stored.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct WorkbinAlert {
+    #[peer(1)]
+    pub session: SessionId,
+    #[peer(2)]
+    pub alert: Alert,
+    /// The customer's nickname.
+    #[peer(3)]
+    pub nick: Option<String>,
 }
 
 /// The stage of a reservation.
@@ -107,9 +190,13 @@ pub enum AgentInput {
     /// A request from the agent or an admin.
     Request { id: MessageId, act: AgentAct },
     /// The matchmaker's proposal. It is rejected if the agent is not ready or has no capacity.
-    Reserve { reservation: ReservationId, session: SessionId, queue: String, deadline: Time },
-    /// A session's command.
-    Errand { reservation: ReservationId, errand: ReservationCommand },
+    Reserve { reservation: ReservationId, session: SessionId, queue: String, deadline: Time, terms: Terms },
+    /// A session's command. `missed` marks the release of an offer that timed out.
+    Errand { reservation: ReservationId, errand: ReservationCommand, missed: bool },
+    /// A session invites this agent by name. A rejection is answered with `GaveUp`.
+    Invite { session: SessionId, invitation: Invitation },
+    /// A session alerts this agent. It is answered with `Absent` if no device is signed in.
+    Alert(WorkbinAlert),
     /// A session's reply.
     Told { reservation: ReservationId, answer: ReservationReply },
     /// The wake-up that `next_wake` requested, or an earlier one.
@@ -129,4 +216,15 @@ pub enum AgentAct {
     /// Sets whether the agent is ready for offers.
     #[peer(3)]
     State { #[peer(5)] ready: bool, #[peer(6)] reason: Option<String> },
+    /// A supervisor or an API key sets the state; `by` is its name in the audit log.
+    #[peer(180)]
+    ForceState { #[peer(5)] ready: bool, #[peer(6)] reason: Option<String>, #[peer(180)] #[show] by: String },
+    /// Sets or renews external work for `ttl` milliseconds. By default it takes all capacity.
+    #[peer(181)]
+    SetBusy { #[peer(181)] work: String, #[peer(182)] weight: Option<u32>, #[peer(183)] ttl: u64 },
+    #[peer(182)]
+    EndBusy { #[peer(181)] work: String },
+    /// The time in its receipt is the reservation's deadline, by the wall clock.
+    #[peer(183)]
+    Pull(#[peer(184)] #[show] Pull),
 }

@@ -23,19 +23,30 @@
 //! An errand to engage what was released is an old one, or the session was asked a second time by an old copy of the question
 //! and offered it again. `GaveUp` is right in both cases: a session that does not hold the reservation ignores it, and one
 //! that does gives the customer back their place in line instead of an agent without capacity.
+//!
+//! The session is not told of a pull's reservation, because the node that handles the pull names it in its
+//! act. If that act never arrives, the check after the deadline frees the capacity.
 
 mod day;
 mod decide;
 mod effects;
 pub mod event;
+mod external;
+mod load;
 mod presence;
 mod refusal;
+mod release;
+mod reserve;
 
 #[cfg(test)]
 mod tests;
 
-pub use day::{AgentDay, Device, Past, Reservation, SavedAgentDay};
+pub use day::{AgentDay, CarriedOver, Device, Past, Reservation, SavedAgentDay};
 pub use decide::{AgentDecision, AgentDraft, AgentReceipt};
 pub use effects::{AgentEffect, PendingAgentEffect};
+pub use external::{EXTERNAL_TTL_MAX, EXTERNAL_WORK_MAX};
+pub use load::{FREE_CONSULTS_MAX, Load};
 pub use presence::DevicePresence;
 pub use refusal::AgentRefusal;
+pub use release::NO_ANSWER;
+pub use reserve::PULL_TIMEOUT;

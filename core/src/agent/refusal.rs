@@ -48,4 +48,7 @@ pub enum AgentRefusal {
     #[error("this requires storage level {required}")]
     #[peer(11)]
     LevelTooLow { #[peer(8)] required: u32 },
+    #[error("the agent has too many entries of external work; the limit is {limit}")]
+    #[peer(180)]
+    TooMuchWork { #[peer(3)] limit: usize },
 }

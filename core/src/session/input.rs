@@ -9,7 +9,7 @@ use crate::session::event::{
     Actor, AfterLeave, Consult, Event, Identified, Notice, Park, Pull, ReservationCommand, SessionInit,
     TagChange, Target,
 };
-use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Time};
+use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, Seq, Terms, Time};
 
 /// An input of the session's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -185,6 +185,7 @@ pub enum FromAgent {
         #[peer(3)] agent: AgentId,
         #[peer(4)] queue: String,
         #[peer(5)] deadline: Time,
+        #[peer(180, default)] terms: Terms,
     },
     /// The agent gave up the reservation or is gone.
     #[peer(2)]
@@ -199,6 +200,24 @@ pub enum FromAgent {
     /// The agent's journal has executed and published a command.
     #[peer(4)]
     Done { #[peer(2)] reservation: ReservationId, #[peer(6)] errand: ReservationCommand },
+    /// The agent is signed out, and did not get the alert for this event. It needs no reply.
+    #[peer(180)]
+    Absent { #[peer(3)] agent: AgentId, #[peer(181)] alert: Seq },
+}
+
+impl FromAgent {
+    /// The reservation that the message is about.
+    #[must_use]
+    pub const fn reservation(&self) -> Option<ReservationId> {
+        match self {
+            Self::Reserved { reservation, .. }
+            | Self::GaveUp { reservation, .. }
+            | Self::Holds { reservation, .. }
+            | Self::Left { reservation, .. }
+            | Self::Done { reservation, .. } => Some(*reservation),
+            Self::Absent { .. } => None,
+        }
+    }
 }
 
 /// A session's reply to an agent's journal, sent only after the events that it depends on are published.

@@ -4,12 +4,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::agent::event::{AgentEvent, AgentEventKind, Held, Stage};
-use crate::json::frames::{AgentState, Availability, OfferDetails, OfferOutcome};
+use crate::agent::event::{AgentEvent, AgentEventKind, Held, Stage, WorkbinAlert};
+use crate::json::frames::{
+    AgentState, Availability, ExternalWorkJson, OfferDetails, OfferOutcome, WorkbinAlertJson,
+};
 use crate::json::time::Moment;
-use crate::session::event::{Actor, EventKind};
+use crate::session::event::{Actor, Event, EventKind};
 use crate::shard::api::{AgentSummary, EventPage, Summary};
-use crate::types::{AgentId, ReservationId, Role, SessionId, Time};
+use crate::types::{AgentId, ConsultMode, Purpose, ReservationId, Role, Seq, SessionId, Time};
+
+/// The most alerts that a socket remembers, to show each only once.
+const ALERTS_MAX: usize = 256;
 
 /// The agent's side of a staff socket.
 #[derive(Debug)]
@@ -25,6 +30,8 @@ pub struct AgentSide {
     early: Vec<Arc<AgentEvent>>,
     /// What was seen to stop while a summary is waited for, which may not know it yet.
     stopped: BTreeSet<SessionId>,
+    /// The alerts that were shown, by the time at which they end.
+    alerts: BTreeSet<(Time, SessionId, Seq)>,
 }
 
 /// What follows from an agent's event, beside a frame that tells the state.
@@ -46,7 +53,15 @@ impl AgentSide {
     /// An agent on a device, before anything is known.
     #[must_use]
     pub const fn new(agent: AgentId, device: String) -> Self {
-        Self { agent, device, view: None, told: BTreeMap::new(), early: Vec::new(), stopped: BTreeSet::new() }
+        Self {
+            agent,
+            device,
+            view: None,
+            told: BTreeMap::new(),
+            early: Vec::new(),
+            stopped: BTreeSet::new(),
+            alerts: BTreeSet::new(),
+        }
     }
 
     /// What comes next waits for a summary that is asked for anew.
@@ -104,6 +119,20 @@ impl AgentSide {
         apply(view, event, &self.device)
     }
 
+    /// The frame for an alert, unless it was shown before. A session repeats its alert while it lasts.
+    pub fn alert<'a>(&mut self, woken: &'a WorkbinAlert) -> Option<WorkbinAlertJson<'a>> {
+        let WorkbinAlert { session, alert, nick } = woken;
+        if self.alerts.iter().any(|(_, known, seq)| (*known, *seq) == (*session, alert.seq)) {
+            return None;
+        }
+        self.alerts.insert((alert.until, *session, alert.seq));
+        if self.alerts.len() > ALERTS_MAX {
+            self.alerts.pop_first();
+        }
+        let (session, workbin) = (session.to_string(), format!("agent:{}", self.agent.0));
+        Some(WorkbinAlertJson { session, workbin, nick: nick.as_deref(), until: Moment(alert.until) })
+    }
+
     /// A reservation that is held now.
     #[must_use]
     pub fn held(&self, reservation: ReservationId) -> Option<&Held> {
@@ -119,7 +148,14 @@ impl AgentSide {
 
 fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follows> {
     match &event.what {
-        AgentEventKind::Opened { held, .. } | AgentEventKind::Ended { held } => view.held.clone_from(held),
+        AgentEventKind::Opened { held, work, .. } => (view.held, view.work) = (held.clone(), work.clone()),
+        AgentEventKind::Ended { held } => view.held.clone_from(held),
+        AgentEventKind::BusySet { work, details } => {
+            view.work.insert(work.clone(), *details);
+        }
+        AgentEventKind::BusyEnded { work, .. } => {
+            view.work.remove(work);
+        }
         AgentEventKind::SignedIn { device, capacity, .. } => {
             view.capacity = *capacity;
             if !view.devices.contains(device) {
@@ -135,13 +171,18 @@ fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follo
                 return vec![Follows::SignedOut];
             }
         }
-        AgentEventKind::State { ready, reason } => {
+        AgentEventKind::State { ready, reason, .. } => {
             view.ready = *ready;
             view.reason.clone_from(reason);
         }
-        AgentEventKind::Reserved { reservation, session, queue, deadline } => {
-            let held =
-                Held { session: *session, queue: queue.clone(), deadline: *deadline, stage: Stage::Reserved };
+        AgentEventKind::Reserved { reservation, session, queue, deadline, terms } => {
+            let held = Held {
+                session: *session,
+                queue: queue.clone(),
+                deadline: *deadline,
+                stage: Stage::Reserved,
+                terms: terms.clone(),
+            };
             view.held.insert(*reservation, held);
         }
         AgentEventKind::Offered { reservation } => {
@@ -149,17 +190,7 @@ fn apply(view: &mut AgentSummary, event: &AgentEvent, device: &str) -> Vec<Follo
                 .map(|session| vec![Follows::Offer(*reservation, session), Follows::State])
                 .unwrap_or_default();
         }
-        AgentEventKind::Engaged { reservation } => {
-            return stage(view, *reservation, Stage::Engaged)
-                .map(|session| {
-                    vec![
-                        Follows::OfferEnded(*reservation, OfferOutcome::Accepted),
-                        Follows::Watch(session),
-                        Follows::State,
-                    ]
-                })
-                .unwrap_or_default();
-        }
+        AgentEventKind::Engaged { reservation } => return engaged(view, *reservation),
         AgentEventKind::Released { reservation, .. } => return released(view, *reservation, event),
         AgentEventKind::Unknown(_) => return Vec::new(),
     }
@@ -170,6 +201,14 @@ fn stage(view: &mut AgentSummary, reservation: ReservationId, stage: Stage) -> O
     let held = view.held.get_mut(&reservation)?;
     held.stage = stage;
     Some(held.session)
+}
+
+/// A pull was never shown as an offer, so no offer ends.
+fn engaged(view: &mut AgentSummary, reservation: ReservationId) -> Vec<Follows> {
+    let Some(session) = stage(view, reservation, Stage::Engaged) else { return Vec::new() };
+    let was_offered = view.held.get(&reservation).is_some_and(|held| held.terms.purpose != Purpose::Pull);
+    let ended = was_offered.then_some(Follows::OfferEnded(reservation, OfferOutcome::Accepted));
+    ended.into_iter().chain([Follows::Watch(session), Follows::State]).collect()
 }
 
 fn released(view: &mut AgentSummary, reservation: ReservationId, event: &AgentEvent) -> Vec<Follows> {
@@ -192,7 +231,22 @@ pub fn state(view: &AgentSummary) -> AgentState {
         (false, false) => Availability::NotReady,
     };
     let (reason, busy) = (view.reason.clone(), view.held.len());
-    AgentState { state, reason, capacity: view.capacity, busy, seq: view.seq.0 }
+    let work = (view.work.iter())
+        .map(|(work, details)| ExternalWorkJson {
+            work: work.clone(),
+            weight: details.weight,
+            until: Moment(details.until),
+        })
+        .collect();
+    AgentState {
+        state,
+        reason,
+        capacity: view.capacity,
+        busy,
+        load: view.load().total(),
+        work,
+        seq: view.seq.0,
+    }
 }
 
 /// Characters of a customer's first words that an offer shows.
@@ -208,12 +262,36 @@ pub struct About {
     first: Option<String>,
     /// What they were called when they came.
     nick: Option<String>,
+    invitation: Option<Invited>,
+}
+
+/// The request behind the offer of a consult or conference.
+#[derive(Debug)]
+struct Invited {
+    mode: ConsultMode,
+    from: Option<AgentId>,
+    note: Option<String>,
+}
+
+impl Invited {
+    fn new(request: &Event, summary: &Summary) -> Option<Self> {
+        let EventKind::ConsultRequested(consult) = &request.what else { return None };
+        let from = match &request.by {
+            Actor::Staff(agent) => Some(agent.clone()),
+            Actor::Party(id) => {
+                summary.parties.iter().find(|party| party.id == *id).and_then(|party| party.agent.clone())
+            }
+            Actor::Integration(_) | Actor::System => None,
+        };
+        Some(Self { mode: consult.mode, from, note: consult.note.clone() })
+    }
 }
 
 impl About {
-    /// From how the session stands, and its first events.
+    /// From how the session stands, its first events and, for a consult, the event that requested it.
     #[must_use]
-    pub fn new(summary: Summary, beginning: Option<&EventPage>) -> Self {
+    pub fn new(summary: Summary, beginning: Option<&EventPage>, request: Option<&Event>) -> Self {
+        let invitation = request.and_then(|request| Invited::new(request, &summary));
         let events = || beginning.into_iter().flat_map(|page| &page.events);
         let since = events().find_map(|event| match &event.what {
             EventKind::Queued { since, .. } => Some(*since),
@@ -232,13 +310,22 @@ impl About {
             _ => None,
         });
         let nick = customer.map(|party| party.nick.clone());
-        Self { summary, since, nick, first: first.map(|text| text.chars().take(FIRST_CHARS).collect()) }
+        Self {
+            summary,
+            since,
+            nick,
+            invitation,
+            first: first.map(|text| text.chars().take(FIRST_CHARS).collect()),
+        }
     }
 }
 
 /// An offer as clients see it. Without `about`, it has only what the agent's own journal knows.
 #[must_use]
-pub fn offer(reservation: ReservationId, held: &Held, about: Option<&About>) -> OfferDetails {
+pub fn offer<'a>(reservation: ReservationId, held: &'a Held, about: Option<&About>) -> OfferDetails<'a> {
+    let invitation = about.and_then(|about| about.invitation.as_ref());
+    // If the request could not be read, the offer must still not look like an assignment.
+    let default_mode = matches!(held.terms.purpose, Purpose::Consult(_)).then_some(ConsultMode::Consult);
     let (summary, head) = about.map(|about| (&about.summary, &about.summary.head)).unzip();
     let customer =
         summary.and_then(|summary| summary.parties.iter().find(|party| party.role == Role::Customer));
@@ -255,5 +342,10 @@ pub fn offer(reservation: ReservationId, held: &Held, about: Option<&About>) -> 
         first: about.and_then(|about| about.first.clone()),
         agents: head.iter().flat_map(|head| &head.agents).map(|agent| agent.0.clone()).collect(),
         contact: head.map(|head| head.contact.clone()),
+        weight: held.terms.weight,
+        reasons: held.terms.reasons.as_deref().map(Into::into),
+        mode: invitation.map(|invited| invited.mode).or(default_mode).map(Into::into),
+        from: invitation.and_then(|invited| invited.from.as_ref()).map(|agent| agent.0.clone()),
+        note: invitation.and_then(|invited| invited.note.clone()),
     }
 }

@@ -49,6 +49,11 @@ impl Connection {
                 let follows = self.peer.agent.as_mut().map(|at| at.side.event(&event)).unwrap_or_default();
                 return self.follow(follows);
             }
+            Delivery::Alert(woken) => {
+                if let Some(alert) = self.peer.agent.as_mut().and_then(|at| at.side.alert(&woken)) {
+                    self.out.push_staff(&StaffServerFrame::Alert { alert });
+                }
+            }
             Delivery::AgentEnded => self.attach_agent(),
         }
         Ok(())
@@ -258,7 +263,15 @@ impl Connection {
         for step in follows {
             match step {
                 Follows::Offer(reservation, session) => {
-                    jobs::offer(&self.jobs, &self.shared, self.peer.who.clone(), session, reservation);
+                    let held = self.peer.agent.as_ref().and_then(|at| at.side.held(reservation));
+                    let purpose = held.map(|held| held.terms.purpose).unwrap_or_default();
+                    jobs::offer(
+                        &self.jobs,
+                        &self.shared,
+                        self.peer.who.clone(),
+                        (session, purpose),
+                        reservation,
+                    );
                 }
                 Follows::OfferEnded(reservation, why) => {
                     let offer_ended = EndedOffer { reservation: reservation.to_string(), why };

@@ -138,6 +138,7 @@ impl Follower {
             Delivery::Answer { .. }
             | Delivery::Original { .. }
             | Delivery::Agent(_)
+            | Delivery::Alert(_)
             | Delivery::AgentEnded => None,
         }
     }

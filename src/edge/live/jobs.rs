@@ -17,7 +17,7 @@ use crate::limits::PAGE_EVENTS;
 use crate::runtime::watch;
 use crate::shard::api::overview::Seen;
 use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter};
-use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId, Time};
+use crate::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
 
 /// Between two questions how a followed agent stands.
 const FOLLOW_EVERY: Duration = Duration::from_secs(1);
@@ -97,18 +97,30 @@ pub fn offer(
     jobs: &Jobs,
     shared: &Arc<ApiState>,
     who: Principal,
-    session: SessionId,
+    (session, purpose): (SessionId, Purpose),
     reservation: ReservationId,
 ) {
-    let about = about(Arc::clone(shared), who, session);
+    let about = about(Arc::clone(shared), who, session, purpose);
     jobs.push(Box::pin(async move { Done::Offer(reservation, about.await.map(Box::new)) }));
 }
 
 /// What somebody should know who is offered a session: how it stands, and how it began.
-pub async fn about(shared: Arc<ApiState>, who: Principal, session: SessionId) -> Option<About> {
+pub async fn about(
+    shared: Arc<ApiState>,
+    who: Principal,
+    session: SessionId,
+    purpose: Purpose,
+) -> Option<About> {
+    let request = match purpose {
+        Purpose::Consult(seq) => {
+            shared.router.page(who.clone(), session, Seq(seq.0.saturating_sub(1)), 1).await.ok()
+        }
+        Purpose::Offer | Purpose::Pull => None,
+    };
+    let request = request.and_then(|page| page.events.into_iter().next());
     let beginning = shared.router.page(who.clone(), session, Seq(0), BEGINNING);
     let summary = shared.router.summary(who, session).await.ok()?;
-    Some(About::new(summary, beginning.await.ok().as_ref()))
+    Some(About::new(summary, beginning.await.ok().as_ref(), request.as_deref()))
 }
 
 /// Waits for something new on the board; the first time what is there may do.

@@ -25,12 +25,21 @@ fn reserved(seq: u64) -> Arc<AgentEvent> {
         session: SESSION,
         queue: "q".into(),
         deadline: Time(100),
+        terms: Default::default(),
     };
     event(seq, 1, what)
 }
 
 fn summary(seq: u64, held: BTreeMap<ReservationId, Held>) -> AgentSummary {
-    AgentSummary { seq: Seq(seq), devices: vec!["desk".into()], ready: true, reason: None, capacity: 2, held }
+    AgentSummary {
+        seq: Seq(seq),
+        devices: vec!["desk".into()],
+        ready: true,
+        reason: None,
+        capacity: 2,
+        held,
+        work: BTreeMap::new(),
+    }
 }
 
 fn side() -> AgentSide {
@@ -50,7 +59,13 @@ fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
     all.extend(early.event(&offered));
     assert_eq!(shown(&all), 1);
 
-    let held = Held { session: SESSION, queue: "q".into(), deadline: Time(100), stage: Stage::Offered };
+    let held = Held {
+        session: SESSION,
+        queue: "q".into(),
+        deadline: Time(100),
+        stage: Stage::Offered,
+        terms: Default::default(),
+    };
     let mut late = side();
     assert!(late.event(&offered).is_empty());
     let all = late.arrived(summary(4, [(RESERVATION, held)].into()));
@@ -60,7 +75,13 @@ fn an_offer_is_shown_once_whether_the_event_or_the_summary_comes_first() {
 /// The agent's journal hears last that a conversation is over.
 #[test]
 fn a_session_that_stopped_before_the_summary_came_is_not_begun_again() {
-    let held = Held { session: SESSION, queue: "q".into(), deadline: Time(100), stage: Stage::Engaged };
+    let held = Held {
+        session: SESSION,
+        queue: "q".into(),
+        deadline: Time(100),
+        stage: Stage::Engaged,
+        terms: Default::default(),
+    };
     for stopped in [false, true] {
         let mut side = side();
         if stopped {
@@ -73,7 +94,7 @@ fn a_session_that_stopped_before_the_summary_came_is_not_begun_again() {
 
 #[test]
 fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
-    let release = AgentEventKind::Released { reservation: RESERVATION, why: ReleaseWhy::Session };
+    let release = AgentEventKind::released(RESERVATION, ReleaseWhy::Session);
     for (last, why) in [
         (event(5, 50, AgentEventKind::Engaged { reservation: RESERVATION }), OfferOutcome::Accepted),
         (event(5, 100, release.clone()), OfferOutcome::TimedOut),
@@ -91,8 +112,18 @@ fn an_offer_ends_as_accepted_timed_out_or_withdrawn() {
 fn a_new_day_counts_from_one_again_with_what_is_held() {
     let mut side = side();
     side.arrived(summary(40, BTreeMap::new()));
-    let held = Held { session: SESSION, queue: "q".into(), deadline: Time(100), stage: Stage::Engaged };
-    let opened = AgentEventKind::Opened { agent: AgentId("ann".into()), held: [(RESERVATION, held)].into() };
+    let held = Held {
+        session: SESSION,
+        queue: "q".into(),
+        deadline: Time(100),
+        stage: Stage::Engaged,
+        terms: Default::default(),
+    };
+    let opened = AgentEventKind::Opened {
+        agent: AgentId("ann".into()),
+        held: [(RESERVATION, held)].into(),
+        work: BTreeMap::new(),
+    };
     side.event(&event(1, 1, opened));
     assert!(side.held(RESERVATION).is_some());
     assert_eq!(side.state().seq, 1);

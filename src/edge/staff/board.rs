@@ -7,6 +7,7 @@ use axum::Json;
 use axum::response::{IntoResponse, Response};
 
 use crate::center::{Agent, Center, StaffRole};
+use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::enums::SessionState;
@@ -15,9 +16,9 @@ use crate::json::responses::Shown;
 use crate::json::responses::board::{AgentRow, AgentRowState, Board, More, OpenRow, QueueRow, WaitingRow};
 use crate::json::time::Moment;
 use crate::session::event::Actor;
-use crate::shard::api::Principal;
 use crate::shard::api::overview::{AgentOverview, Overview, Seen, SessionOverview};
 use crate::shard::api::queues::QueueStatus;
+use crate::shard::api::{Principal, StaffRouter};
 use crate::types::AgentId;
 
 /// Maximum number of agents on a board. Those who are signed in come first.
@@ -37,6 +38,12 @@ pub(super) fn routes() -> Routes {
 /// own conversations. To receive changes on the staff socket, send `{"op":"follow","what":"board"}`.
 #[utoipa::path(get, path = "/v1/board", tag = "board", responses((status = 200, body = Board)))]
 async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
+    let (seen, center) = (recent_overview(&shared, &*router.0).await, router.center());
+    Ok(Json(board(&center, &caller.who, &seen, &router.queues())).into_response())
+}
+
+/// The overview of all nodes, which is refreshed first if it is old.
+pub(super) async fn recent_overview(shared: &ApiState, router: &dyn StaffRouter) -> Seen {
     let mut seen = router.overview();
     let is_stale = shared.runtime.now().since(seen.borrow_and_update().at) > MAX_AGE_MS;
     if is_stale {
@@ -45,8 +52,7 @@ async fn show(shared: SharedState, router: StaffBackend, caller: Staff) -> Resul
             () = shared.runtime.sleep(REFRESH_TIMEOUT) => {}
         }
     }
-    let (seen, center) = (seen.borrow().clone(), router.center());
-    Ok(Json(board(&center, &caller.who, &seen, &router.queues())).into_response())
+    seen.borrow().clone()
 }
 
 /// The board that `who` may see. `queues` has the matchmaker's figures, which are used while a node does not
@@ -138,7 +144,7 @@ impl<'a> View<'a> {
         let row = |(name, _): (&'a String, _)| {
             let known = all.queues.get(name).copied().unwrap_or_default();
             let staff = || all.agents.iter().filter(|line| line.is_here && line.queues.contains(name));
-            let ready = staff().filter(|line| line.is_ready && line.busy < line.capacity).count();
+            let ready = staff().filter(|line| line.is_ready && line.load() < line.capacity).count();
             // The overview is incomplete while a node does not report.
             let fallback = queues.get(name).copied().filter(|_| !all.silent.is_empty()).unwrap_or_default();
             QueueRow {
@@ -169,24 +175,29 @@ impl<'a> View<'a> {
     }
 }
 
+pub(super) fn agent_state(name: &AgentId, line: Option<&AgentOverview>, all: &Overview) -> AgentRowState {
+    match line {
+        Some(line) if line.is_here && line.is_ready => AgentRowState::Ready,
+        Some(line) if line.is_here => AgentRowState::NotReady,
+        None if all.is_silent_about(name) => AgentRowState::Unknown,
+        Some(_) | None => AgentRowState::SignedOut,
+    }
+}
+
 fn agent_row<'a>(
     (name, agent): (&'a AgentId, &'a Agent),
     line: Option<&'a AgentOverview>,
     all: &Overview,
 ) -> AgentRow<'a> {
-    let state = match line {
-        Some(line) if line.is_here && line.is_ready => AgentRowState::Ready,
-        Some(line) if line.is_here => AgentRowState::NotReady,
-        None if all.is_silent_about(name) => AgentRowState::Unknown,
-        Some(_) | None => AgentRowState::SignedOut,
-    };
     AgentRow {
         agent: &name.0,
         nick: &agent.nick,
-        state,
+        state: agent_state(name, line, all),
         reason: line.and_then(|line| line.reason.as_deref()),
         since: line.and_then(|line| line.since).map(Moment),
         capacity: line.map_or(agent.capacity, |line| line.capacity),
         busy: line.map_or(0, |line| line.busy),
+        load: line.map_or(0, AgentOverview::load),
+        skills: &agent.skills,
     }
 }

@@ -29,7 +29,7 @@ pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<
     Ok(act)
 }
 
-fn unknown_agent(center: &Center, who: &Principal, name: &str) -> Problem {
+pub(super) fn unknown_agent(center: &Center, who: &Principal, name: &str) -> Problem {
     let colleague = |units: &[String]| units.iter().any(|unit| who.units.contains(unit));
     let own = center.agents.iter().filter(|(_, agent)| colleague(&agent.units));
     unknown("agent", name, own.map(|(agent, _)| agent.0.as_str()))

@@ -157,13 +157,11 @@ impl From<AgentRefusal> for Problem {
                 return Self::field(Code::Malformed, field, field_messages::malformed(field, wants));
             }
             AgentRefusal::LevelTooLow { .. } => return Code::LevelTooLow.into(),
-            AgentRefusal::TooManyDevices { .. } => Code::TooMany,
+            AgentRefusal::TooManyDevices { .. } | AgentRefusal::TooMuchWork { .. } => Code::TooMany,
+            AgentRefusal::AtCapacity => return Code::AtCapacity.into(),
+            AgentRefusal::Over => return Code::OfferEnded.into(),
             AgentRefusal::NotOpen | AgentRefusal::Ended | AgentRefusal::NotSignedIn => Code::NotSignedIn,
-            AgentRefusal::NotReady
-            | AgentRefusal::AtCapacity
-            | AgentRefusal::BadDeadline
-            | AgentRefusal::Over
-            | AgentRefusal::Conflict => Code::AgentState,
+            AgentRefusal::NotReady | AgentRefusal::BadDeadline | AgentRefusal::Conflict => Code::AgentState,
         };
         if code == Code::NotSignedIn {
             return code.into();

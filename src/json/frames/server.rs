@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::json::enums::ConsultModeJson;
 use crate::json::errors::ProblemJson;
 use crate::json::event::EventJson;
+use crate::json::event::center::ReasonsJson;
 use crate::json::responses::board::Board;
 use crate::json::responses::{Shown, Written};
 use crate::json::time::Moment;
@@ -58,7 +60,11 @@ pub enum StaffServerFrame<'a> {
     },
     /// A session is offered to the agent.
     Offer {
-        offer: OfferDetails,
+        offer: OfferDetails<'a>,
+    },
+    /// A customer wrote in a conversation that is parked in the agent's personal workbin.
+    Alert {
+        alert: WorkbinAlertJson<'a>,
     },
     /// An offer is no longer open.
     OfferEnded {
@@ -148,7 +154,7 @@ pub struct EndedSession {
 
 /// A session that is offered to an agent until `deadline`. Details are null if it could not be read.
 #[derive(Serialize, ToSchema)]
-pub struct OfferDetails {
+pub struct OfferDetails<'a> {
     pub reservation: String,
     pub session: String,
     pub queue: String,
@@ -173,6 +179,32 @@ pub struct OfferDetails {
     pub agents: Vec<String>,
     #[schema(required)]
     pub contact: Option<BTreeMap<String, String>>,
+    /// The capacity that it takes.
+    pub weight: u32,
+    /// Why the agent was chosen. Null for an invitation by name, and below storage level 3.
+    #[schema(required)]
+    pub reasons: Option<ReasonsJson<'a>>,
+    /// Set if this is an invitation to a consult or conference.
+    #[schema(required)]
+    pub mode: Option<ConsultModeJson>,
+    /// The agent or supervisor who sent the invitation.
+    #[schema(required)]
+    pub from: Option<String>,
+    /// Their note for the invitee.
+    #[schema(required)]
+    pub note: Option<String>,
+}
+
+/// A conversation that woke in the agent's workbin. It is routed at `until`, unless the agent resumes it.
+#[derive(Serialize, ToSchema)]
+#[schema(as = WorkbinAlert)]
+pub struct WorkbinAlertJson<'a> {
+    pub session: String,
+    pub workbin: String,
+    /// The customer's nickname.
+    #[schema(required)]
+    pub nick: Option<&'a str>,
+    pub until: Moment,
 }
 
 /// An offer that is no longer open.
@@ -191,7 +223,8 @@ pub enum OfferOutcome {
     Withdrawn,
 }
 
-/// An agent's availability, with the agent's own `reason`. `busy` counts offers and assigned sessions.
+/// An agent's availability, with its `reason`, which is `no_answer` after too many missed offers. `busy`
+/// counts offers and assigned sessions.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AgentState {
     pub state: Availability,
@@ -199,8 +232,21 @@ pub struct AgentState {
     pub reason: Option<String>,
     pub capacity: u32,
     pub busy: usize,
+    /// The capacity in use: the weights of offers, sessions, consults and external work.
+    pub load: u32,
+    /// Work in other systems, such as a phone call.
+    pub work: Vec<ExternalWorkJson>,
     /// Position in the agent's journal, which restarts at 1 with each working day.
     pub seq: u64,
+}
+
+/// Work in another system, which takes capacity until it is ended or expires at `until`.
+#[derive(Debug, Serialize, ToSchema)]
+#[schema(as = ExternalWork)]
+pub struct ExternalWorkJson {
+    pub work: String,
+    pub weight: u32,
+    pub until: Moment,
 }
 
 /// Whether an agent receives offers.

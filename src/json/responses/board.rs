@@ -1,5 +1,7 @@
 //! The supervisor board, as a response and as a WebSocket frame.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -61,7 +63,12 @@ pub struct AgentRow<'a> {
     #[schema(required)]
     pub since: Option<Moment>,
     pub capacity: u32,
+    /// The number of offers and conversations.
     pub busy: u32,
+    /// The capacity in use: the weights of offers, conversations, consults and external work.
+    pub load: u32,
+    /// Levels from 1 to 5, by skill.
+    pub skills: &'a BTreeMap<String, u8>,
 }
 
 /// An agent's state; `unknown` while the owning node does not respond.

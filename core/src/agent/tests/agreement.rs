@@ -148,14 +148,8 @@ impl Side for Stub {
     }
 
     fn hear(&mut self, message: &FromAgent, now: Time) -> ReservationReply {
-        let (id, known) = {
-            let (FromAgent::Reserved { reservation, .. }
-            | FromAgent::GaveUp { reservation, .. }
-            | FromAgent::Left { reservation, .. }
-            | FromAgent::Holds { reservation, .. }
-            | FromAgent::Done { reservation, .. }) = message;
-            (reservation.0, self.uses.get(&reservation.0).copied())
-        };
+        let id = message.reservation().expect("no alert is sent").0;
+        let known = self.uses.get(&id).copied();
         match (message, known) {
             (
                 FromAgent::Reserved { .. } | FromAgent::Holds { .. },
@@ -188,6 +182,7 @@ impl Side for Stub {
                 ReservationReply::Noted
             }
             (FromAgent::Left { .. }, _) => ReservationReply::NotHeld,
+            (FromAgent::Absent { .. }, _) => ReservationReply::Noted,
             (FromAgent::Done { errand, .. }, _) => {
                 self.outbox.remove(&(id, *errand));
                 ReservationReply::Noted
@@ -280,7 +275,7 @@ impl<S: Side> World<S> {
             Step::Wait(millis) => self.wait(*millis),
             Step::SignIn => {
                 if self.play.day.seq().0 == 0 {
-                    let first = self.play.day.open_event(BTreeMap::new());
+                    let first = self.play.day.open_event(Default::default());
                     self.play.write(None, first);
                 }
                 self.play.sign_in("desk", CAPACITY);
@@ -350,15 +345,12 @@ impl<S: Side> World<S> {
         match message {
             Message::ToSession(session, message) => {
                 let answer = self.sessions[session].hear(&message, self.play.now);
-                let (FromAgent::Reserved { reservation, .. }
-                | FromAgent::GaveUp { reservation, .. }
-                | FromAgent::Left { reservation, .. }
-                | FromAgent::Holds { reservation, .. }
-                | FromAgent::Done { reservation, .. }) = message;
+                let reservation = message.reservation().expect("no alert is sent");
                 self.net.push(Message::ToAgent(AgentInput::Told { reservation, answer }, session));
             }
             Message::ToAgent(input, session) => {
-                let receipt = self.play.day.decide(&mut self.play.presence, &input, self.play.now);
+                let receipt =
+                    self.play.day.decide(&mut self.play.presence, &input, &self.play.center, self.play.now);
                 self.play.put(&input);
                 if let Ok(AgentReceipt::Answer(answer)) = receipt.map(|decision| decision.receipt) {
                     self.net.push(Message::ToSession(session, answer));
@@ -380,7 +372,7 @@ impl<S: Side> World<S> {
     fn pump_sessions(&mut self) {
         for (index, session) in self.sessions.iter().enumerate() {
             for (id, errand) in session.outbox() {
-                let input = AgentInput::Errand { reservation: ReservationId(id), errand };
+                let input = AgentInput::Errand { reservation: ReservationId(id), errand, missed: false };
                 self.net.push(Message::ToAgent(input, index));
             }
         }

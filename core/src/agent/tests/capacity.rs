@@ -48,6 +48,7 @@ fn what_a_deposed_matchmaker_proposes_is_refused() {
         session: SessionId([3; 16]),
         queue: "q".into(),
         deadline: play.now,
+        terms: Terms::default(),
     };
     assert_eq!(play.put(&late), "refused: BadDeadline");
     play.ask(AgentAct::State { ready: false, reason: Some("lunch".into()) });

@@ -163,7 +163,7 @@ impl Side for Chat {
     fn outbox(&self) -> Vec<(u128, ReservationCommand)> {
         let errands = self.session.effects().into_iter().filter_map(|effect| match effect.what {
             Effect::Reservation { reservation, errand, .. } => Some((reservation.0, errand)),
-            Effect::Seek { .. } | Effect::Archive | Effect::Outbound(_) => None,
+            _ => None,
         });
         errands.collect()
     }

@@ -9,14 +9,16 @@ use std::fmt::Write as _;
 
 use super::event::{AgentAct, AgentEvent, AgentEventKind, AgentInput};
 use super::{AgentDay, AgentEffect, AgentReceipt, DevicePresence};
+use crate::center::Center;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
-use crate::types::{AgentId, MessageId, ReservationId, SessionId, Time};
+use crate::types::{AgentId, MessageId, ReservationId, SessionId, Terms, Time};
 
 /// A worker for one agent: it gives seq and time, publishes at once and writes down what happened.
 struct Play {
     day: AgentDay,
     presence: DevicePresence,
+    center: Center,
     now: Time,
     events: Vec<AgentEvent>,
     asked: u32,
@@ -26,10 +28,16 @@ impl Play {
     /// A day just opened at second 0 of the test.
     fn opened() -> Self {
         let day = AgentDay::new(AgentId("ann".into()), 1);
-        let mut play =
-            Self { day, presence: DevicePresence::default(), now: Time(0), events: Vec::new(), asked: 0 };
+        let mut play = Self {
+            day,
+            presence: DevicePresence::default(),
+            center: Center::default(),
+            now: Time(0),
+            events: Vec::new(),
+            asked: 0,
+        };
         play.at(0);
-        let first = play.day.open_event(std::collections::BTreeMap::new());
+        let first = play.day.open_event(Default::default());
         play.write(None, first);
         play
     }
@@ -54,7 +62,7 @@ impl Play {
 
     /// Gives an input and returns what it made happen, one word per event, then the answer.
     fn put(&mut self, input: &AgentInput) -> String {
-        let decision = match self.day.decide(&mut self.presence, input, self.now) {
+        let decision = match self.day.decide(&mut self.presence, input, &self.center, self.now) {
             Ok(decision) => decision,
             Err(refusal) => return format!("refused: {refusal:?}"),
         };
@@ -98,6 +106,7 @@ impl Play {
             session,
             queue: "q".into(),
             deadline,
+            terms: Terms::default(),
         })
     }
 
@@ -106,7 +115,7 @@ impl Play {
     }
 
     fn errand(&mut self, reservation: u128, errand: ReservationCommand) -> String {
-        self.put(&AgentInput::Errand { reservation: ReservationId(reservation), errand })
+        self.put(&AgentInput::Errand { reservation: ReservationId(reservation), errand, missed: false })
     }
 
     fn clock(&mut self) -> String {
@@ -118,7 +127,7 @@ impl Play {
         let wants = self.day.effects(self.now).into_iter().map(|effect| {
             assert!(effect.after <= self.day.seq(), "an effect waits for an event that does not exist");
             match effect.want {
-                AgentEffect::Announce { free, idle_since, .. } => {
+                AgentEffect::Announce(crate::types::routing::Availability { free, idle_since, .. }) => {
                     format!("announce free {free} idle since {}", idle_since.since(Time(1_000_000)) / 1_000)
                 }
                 AgentEffect::Gone => "gone".into(),
@@ -146,7 +155,11 @@ fn show(what: &AgentEventKind) -> String {
         AgentEventKind::Reserved { reservation, .. } => format!("Reserved({})", reservation.0),
         AgentEventKind::Offered { reservation } => format!("Offered({})", reservation.0),
         AgentEventKind::Engaged { reservation } => format!("Engaged({})", reservation.0),
-        AgentEventKind::Released { reservation, why } => format!("Released({}, {why:?})", reservation.0),
+        AgentEventKind::BusySet { work, details } => format!("BusySet({work}, {})", details.weight),
+        AgentEventKind::BusyEnded { work, expired } => {
+            format!("BusyEnded({work}{})", if *expired { ", expired" } else { "" })
+        }
+        AgentEventKind::Released { reservation, why, .. } => format!("Released({}, {why:?})", reservation.0),
         AgentEventKind::Ended { held } => format!("Ended(held {})", held.len()),
         AgentEventKind::Unknown(_) => "Later".into(),
     }
@@ -158,6 +171,7 @@ fn told(message: &FromAgent) -> String {
         FromAgent::GaveUp { reservation, .. } => format!("tell gave up {}", reservation.0),
         FromAgent::Left { reservation, .. } => format!("tell left {}", reservation.0),
         FromAgent::Holds { reservation, .. } => format!("ask holds {}", reservation.0),
+        FromAgent::Absent { alert, .. } => format!("tell absent {alert}"),
         FromAgent::Done { reservation, .. } => format!("tell done {}", reservation.0),
     }
 }

@@ -57,6 +57,9 @@ impl Session {
             }
         }
         self.add_to_outbox(event, reservation, offer.agent, ReservationCommand::Release);
+        if let Some(release) = self.line.outbox.last_mut() {
+            release.missed = why == OfferEnd::TimedOut;
+        }
     }
 
     /// A later command for a reservation replaces the earlier one, because a release is final.
@@ -68,7 +71,7 @@ impl Session {
         errand: ReservationCommand,
     ) {
         self.line.outbox.retain(|entry| entry.reservation != reservation);
-        self.line.outbox.push(Entry { reservation, agent, errand, seq: event.seq });
+        self.line.outbox.push(Entry { reservation, agent, errand, seq: event.seq, missed: false });
         if errand == ReservationCommand::Release && !self.line.ended.contains(&reservation) {
             if self.line.ended.len() >= limits::ENDED_RESERVATIONS {
                 self.line.ended.pop_front();

@@ -5,7 +5,7 @@ pub mod outbound;
 
 use crate::session::Session;
 use crate::session::event::ReservationCommand;
-use crate::types::{AgentId, PartyId, ReservationId, Seq, Time};
+use crate::types::{AgentId, Alert, Invitation, PartyId, ReservationId, Seq, Time};
 
 /// An effect, and the event that must be published before it is performed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +31,12 @@ pub enum Effect {
         avoid: Vec<AgentId>,
     },
     /// A command to an agent's journal, which confirms it with [`crate::session::input::FromAgent::Done`].
-    Reservation { agent: AgentId, reservation: ReservationId, errand: ReservationCommand },
+    /// `missed` marks the release of an offer that timed out.
+    Reservation { agent: AgentId, reservation: ReservationId, errand: ReservationCommand, missed: bool },
+    /// Reserve a named colleague for a consult. Their journal replies with `Reserved` or `GaveUp`.
+    Invite { agent: AgentId, invitation: Invitation },
+    /// Alert the agent in whose workbin the session woke. Their journal replies only with `Absent`.
+    Alert { agent: AgentId, alert: Alert },
     /// A request to an external system.
     Outbound(OutboundId),
     /// Archive the session as a record.
@@ -60,6 +65,7 @@ impl Session {
                 agent: entry.agent.clone(),
                 reservation: entry.reservation,
                 errand: entry.errand,
+                missed: entry.missed,
             },
         });
         commands.chain(self.seek()).chain(self.outbound_effect()).collect()

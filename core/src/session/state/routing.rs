@@ -81,4 +81,7 @@ pub(crate) struct Entry {
     pub(crate) errand: ReservationCommand,
     #[store(4)]
     pub(crate) seq: Seq,
+    /// It releases an offer that timed out.
+    #[store(180)]
+    pub(crate) missed: bool,
 }

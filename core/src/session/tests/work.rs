@@ -85,6 +85,7 @@ fn an_old_copy_of_the_question_is_denied_when_its_offer_has_ended() {
         agent: AgentId("eve".into()),
         queue: "support".into(),
         deadline: Time(9_000_000),
+        terms: Default::default(),
     };
     play.script("0:01 eve reserved\n 0:02 eve declines\n 0:03 journals answer");
     play.input(&Input::Agent(question.clone()));
@@ -272,8 +273,12 @@ fn errands_wait_for_their_event_and_end_with_the_answer() {
     play.script("0:01 eve reserved\n 0:02 eve accepts");
     let assigned =
         play.events.iter().find(|event| matches!(event.what, EventKind::Assigned { .. })).unwrap().seq;
-    let errand =
-        |errand| Effect::Reservation { agent: AgentId("eve".into()), reservation: ReservationId(1), errand };
+    let errand = |errand| Effect::Reservation {
+        agent: AgentId("eve".into()),
+        reservation: ReservationId(1),
+        errand,
+        missed: false,
+    };
     assert_eq!(
         play.session.effects(),
         [PendingEffect { after: assigned, what: errand(ReservationCommand::Engage) }]

@@ -181,7 +181,7 @@ pub enum ToMatchmaker {
     /// A session seeks nobody any more.
     Unseek(SessionId),
     /// An agent is signed in.
-    Announce(AgentId, Vec<String>, u32, crate::types::Time),
+    Announce(AgentId, crate::types::routing::Availability),
     /// An agent is not signed in any more.
     Gone(AgentId),
     /// An agent's journal answered a proposal.

@@ -3,6 +3,7 @@
 //! owner.
 
 pub mod access;
+mod agent_summary;
 pub mod messages;
 pub mod nodes;
 pub mod outbound;
@@ -18,7 +19,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use futures_util::future::join;
 
-use crate::agent::event::{AgentAct, AgentEvent};
+use crate::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
 use crate::center::{Center, FilesSent, Person, StaffRole};
 use crate::codec::{Redacted, Row};
 use crate::runtime::{mpsc, watch};
@@ -27,6 +28,7 @@ use crate::session::event::{Actor, Event};
 use crate::session::input::ActRequest;
 use crate::session::refusal::Refusal;
 use crate::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
+pub use agent_summary::AgentSummary;
 use request::{Request, Response};
 
 /// The result of an act, returned only after it is published (promise P1).
@@ -119,6 +121,8 @@ pub enum Delivery {
     Ended { session: SessionId, resume: bool },
     /// A published event of the agent's own journal.
     Agent(#[show] Arc<AgentEvent>),
+    /// A conversation woke in the agent's workbin. It is repeated for as long as the alert lasts.
+    Alert(Box<WorkbinAlert>),
     /// The stream of the agent's journal ended because its owner stopped. The caller must attach again.
     AgentEnded,
 }
@@ -242,25 +246,6 @@ pub struct Summary {
     pub asks: bool,
 }
 
-/// The state of an agent.
-#[derive(Clone, Debug, Default, PartialEq, Row)]
-pub struct AgentSummary {
-    /// The last published event of the current day; 0 before the first sign-in.
-    #[peer(1)]
-    pub seq: Seq,
-    /// The signed-in devices.
-    #[peer(2)]
-    pub devices: Vec<String>,
-    #[peer(3)]
-    pub ready: bool,
-    #[peer(4)]
-    pub reason: Option<String>,
-    #[peer(5)]
-    pub capacity: u32,
-    #[peer(6)]
-    pub held: BTreeMap<ReservationId, crate::agent::event::Held>,
-}
-
 /// The filters and paging of a record list.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecordQuery {
@@ -375,6 +360,14 @@ pub trait StaffRouter: SessionRouter + access::Accounts {
     fn ask_agent(&self, agent: AgentId, id: MessageId, act: AgentAct) -> Wait<Result<Receipt, RequestError>> {
         let sent = self.send(Request::ChangeAgent { agent, id, act });
         Box::pin(async move { sent.await?.into_receipt() })
+    }
+
+    /// Reserves an agent's capacity for a pull. Returns the reservation and its deadline by the wall clock,
+    /// which are the same in every retry.
+    fn reserve_pull(&self, agent: AgentId, pull: Pull) -> Wait<Result<(ReservationId, Time), RequestError>> {
+        let reservation = pull.reservation(&agent);
+        let asked = self.ask_agent(agent, MessageId(reservation.to_string()), AgentAct::Pull(pull));
+        Box::pin(async move { Ok((reservation, asked.await?.at)) })
     }
 
     /// Streams the new events of an agent's journal to the mailbox. The caller reads the current state with

@@ -73,6 +73,9 @@ pub struct AgentOverview {
     pub busy: u32,
     #[peer(8)]
     pub queues: Vec<String>,
+    /// The weights of reservations and external work, if they differ from `busy`.
+    #[peer(180)]
+    pub weighted: Option<u32>,
 }
 
 /// The conversations that wait in a queue.
@@ -335,6 +338,12 @@ fn customer(session: &Session) -> Option<&str> {
 }
 
 impl AgentOverview {
+    /// The capacity in use.
+    #[must_use]
+    pub fn load(&self) -> u32 {
+        self.weighted.unwrap_or(self.busy)
+    }
+
     fn of(day: &AgentDay, before: Option<&Self>) -> Self {
         let (is_ready, reason) = day.state();
         let is_here = !day.signed_in().is_empty();
@@ -349,6 +358,7 @@ impl AgentOverview {
                 day.signed_in().values().map(|device| device.since).min().filter(|at| *at == day.last_at())
             }
         };
+        let busy = u32::try_from(day.held().len()).unwrap_or(u32::MAX);
         Self {
             agent: day.agent().clone(),
             is_here,
@@ -356,7 +366,8 @@ impl AgentOverview {
             reason: reason.map(str::to_owned),
             since,
             capacity: day.capacity(),
-            busy: u32::try_from(day.held().len()).unwrap_or(u32::MAX),
+            busy,
+            weighted: Some(day.load().total()).filter(|load| *load != busy),
             queues: day.queues().to_vec(),
         }
     }

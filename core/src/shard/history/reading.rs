@@ -1,7 +1,6 @@
 //! What a journal or record holds, as events: opening, pages of the past, searches for a message id.
 //! Only what an owner's chain names is ever returned; never decides what may be shown.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bytes::Bytes;
@@ -16,7 +15,7 @@ use crate::store::journal::record::{RecordHead, part_key, read_part};
 use crate::store::journal::{Unreadable, keys};
 use crate::store::reading;
 use crate::store::rows::{ReadError, Rows, Slice, Table};
-use crate::types::{AgentId, JournalId, ReservationId, Seq};
+use crate::types::{AgentId, JournalId, Seq};
 
 /// An input, and the names under which its sender may have authored an event.
 pub struct Wanted<'a> {
@@ -38,8 +37,8 @@ impl Wanted<'_> {
     }
 }
 
-/// Reservations that the day before still held.
-pub type HeldBefore = BTreeMap<ReservationId, crate::agent::event::Held>;
+/// The reservations and external work that an agent's previous day still had.
+pub type HeldBefore = crate::agent::CarriedOver;
 
 /// What a reading of a journal found.
 pub enum Opened {
@@ -58,13 +57,13 @@ pub async fn day(rows: &dyn Rows, agent: &AgentId) -> Result<Opened, ReadError> 
     let noted = reading::partition(rows, Table::RecordHeads, note.into(), Bytes::new()).await?;
     let noted = noted.first().and_then(|row| <[u8; 4]>::try_from(&row.value[..]).ok());
     let mut run = noted.map_or(1, u32::from_be_bytes);
-    let mut held = BTreeMap::new();
+    let mut held = HeldBefore::default();
     let mut is_ahead = run > 1;
     loop {
         match journal(rows, JournalId::Agent(agent.clone(), run), std::mem::take(&mut held)).await? {
             Opened::Record(_, proof, _) => {
                 let day = codec::decode_agent(&proof.state).map_err(|e| ReadError(e.to_string()))?;
-                held = day.ended().cloned().unwrap_or_default();
+                held = day.carried_over();
                 run += 1;
             }
             // It was noted, and its first event was lost with its owner: what it begins with stands in the record before it.

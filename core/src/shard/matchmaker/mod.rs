@@ -80,8 +80,8 @@ impl MatchmakerTask {
                 }
             }
             ToMatchmaker::Unseek(session) => self.matchmaker.withdraw(session),
-            ToMatchmaker::Announce(agent, queues, free, idle_since) => {
-                self.matchmaker.announce(&agent, &queues, free, idle_since);
+            ToMatchmaker::Announce(agent, available) => {
+                self.matchmaker.announce(&agent, &available.queues, available.free, available.idle_since);
             }
             ToMatchmaker::Gone(agent) => self.matchmaker.gone(&agent),
             ToMatchmaker::Answered(reservation, Ok(())) => self.matchmaker.reserved(reservation),
@@ -111,7 +111,7 @@ impl MatchmakerTask {
     fn ask(&mut self, proposal: Proposal, now: Time) {
         let Proposal { reservation, session, agent, queue, deadline } = proposal;
         let deadline = deadline.moved(self.runtime.now().ahead_of(self.steady.now()));
-        let input = AgentInput::Reserve { reservation, session, queue, deadline };
+        let input = AgentInput::Reserve { reservation, session, queue, deadline, terms: Default::default() };
         if !self.local_shards.tell_agent(&agent, ToAgent::Reserve(reservation, input)) {
             self.matchmaker.denied(reservation, now);
         }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 
 use super::frame::{Chunks, chunk, get_event, message, put_event};
 use super::{Fields, KIND, PeerError, Writer};
-use crate::agent::event::AgentEvent;
+use crate::agent::event::{AgentEvent, WorkbinAlert};
 use crate::codec::{Decoded, Keys, Peer, Redacted, Row};
 use crate::session::event::Event;
 use crate::session::input::ActRequest;
@@ -76,6 +76,8 @@ pub enum Down {
     AgentEnded,
     #[peer(10)]
     Original(#[peer(flatten)] Original),
+    #[peer(180)]
+    Alert(#[peer(180)] Box<WorkbinAlert>),
 }
 
 impl Down {
@@ -123,6 +125,7 @@ impl Down {
             Self::Ended { resume } => Delivery::Ended { session, resume },
             Self::Agent(event) => Delivery::Agent(Arc::new(event)),
             Self::AgentEnded => Delivery::AgentEnded,
+            Self::Alert(alert) => Delivery::Alert(alert),
             Self::Attached(_) | Self::Refused(_) | Self::Opened => return Ok(None),
         }))
     }
@@ -140,6 +143,7 @@ impl From<Delivery> for Down {
             Delivery::Ended { resume, .. } => Self::Ended { resume },
             Delivery::Agent(event) => Self::Agent(Arc::unwrap_or_clone(event)),
             Delivery::AgentEnded => Self::AgentEnded,
+            Delivery::Alert(alert) => Self::Alert(alert),
         }
     }
 }

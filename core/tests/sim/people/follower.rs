@@ -94,6 +94,7 @@ impl Follower {
                 | Delivery::Typing { .. }
                 | Delivery::Original { .. }
                 | Delivery::Agent(_)
+                | Delivery::Alert(_)
                 | Delivery::AgentEnded => {}
             }
         }

@@ -7,10 +7,13 @@ use axum::response::{IntoResponse, Response};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::colleagues::ColleagueStatus;
 use crate::center::Center;
 use crate::edge::auth::Staff;
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::staff::board::recent_overview;
 use crate::json::errors::Problem;
+use crate::shard::api::overview::Overview;
 
 pub(super) fn routes() -> Routes {
     handlers![list]
@@ -53,6 +56,8 @@ struct AgentChoice<'a> {
     nick: &'a str,
     units: &'a [String],
     queues: &'a [String],
+    #[serde(flatten)]
+    status: ColleagueStatus<'a>,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -69,12 +74,13 @@ struct ServiceChoice<'a> {
 ///
 /// Units, queues, agents, services with their dispositions, and not-ready reasons, within the caller's units.
 #[utoipa::path(get, path = "/v1/choices", tag = "agents", responses((status = 200, body = Choices)))]
-async fn list(shared: SharedState, caller: Staff) -> Result<Response, Problem> {
+async fn list(shared: SharedState, router: StaffBackend, caller: Staff) -> Result<Response, Problem> {
+    let seen = recent_overview(&shared, &*router.0).await;
     let center = shared.router.center();
-    Ok(Json(choices(&center, &caller.who.units)).into_response())
+    Ok(Json(choices(&center, &caller.who.units, &seen.overview)).into_response())
 }
 
-fn choices<'a>(center: &'a Center, units: &[String]) -> Choices<'a> {
+fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> Choices<'a> {
     let is_own_unit = |unit: &String| units.contains(unit);
     let of_units = || center.units.iter().filter(|(name, _)| is_own_unit(name));
     let queues = center.queues.iter().filter(|(_, queue)| is_own_unit(&queue.unit));
@@ -98,6 +104,7 @@ fn choices<'a>(center: &'a Center, units: &[String]) -> Choices<'a> {
                 nick: &known.nick,
                 units: &known.units,
                 queues: &known.queues,
+                status: ColleagueStatus::new(agent, known, overview),
             })
             .collect(),
         services: services

@@ -1,6 +1,8 @@
 //! The signed-in agent: status, availability, and a long poll for clients without a WebSocket.
 
 mod choices;
+mod colleagues;
+mod control;
 mod socket;
 
 use std::sync::Arc;
@@ -22,20 +24,21 @@ use crate::json::frames::{AgentState, OfferDetails};
 use crate::json::responses::Written;
 use crate::json::{acts, bodies};
 use crate::limits::{MAILBOX_PLACES, POLL_SECONDS};
-use crate::shard::api::{AgentSummary, Mailbox, StaffRouter};
+use crate::runtime::mpsc;
+use crate::shard::api::{AgentSummary, Delivery, Mailbox, StaffRouter};
 use crate::text::normalize::line;
 use crate::types::AgentId;
 
 pub(super) fn routes() -> Routes {
-    handlers![show, state, events].merge(choices::routes()).merge(socket::routes())
+    handlers![show, state, events].merge(choices::routes()).merge(control::routes()).merge(socket::routes())
 }
 
 /// An agent's state, offers and sessions.
 #[derive(Serialize, ToSchema)]
-struct AgentStatus {
+struct AgentStatus<'a> {
     #[serde(flatten)]
     state: AgentState,
-    offers: Vec<OfferDetails>,
+    offers: Vec<OfferDetails<'a>>,
     /// The sessions that the agent handles.
     sessions: Vec<String>,
 }
@@ -90,13 +93,18 @@ async fn events(
     // The seq restarts at 1 with each working day, so any other value is a change.
     if summary.seq == from && wait > 0 {
         tokio::select! {
-            _ = inbox.recv() => {}
+            () = next_change(&mut inbox) => {}
             () = shared.streams.ended() => {}
             () = shared.runtime.sleep(Duration::from_secs(wait)) => {}
         }
         summary = router.agent(agent.clone()).await?;
     }
     Ok(Json(snapshot(&shared, &caller, &summary).await).into_response())
+}
+
+/// Alerts are repeated, and do not change the status.
+async fn next_change(inbox: &mut mpsc::Receiver<Delivery>) {
+    while let Some(Delivery::Alert(_)) = inbox.recv().await {}
 }
 
 /// Detaches the device when the poll ends, also if the client disconnects.
@@ -112,14 +120,16 @@ impl Drop for Attached {
     }
 }
 
-async fn snapshot(shared: &Arc<ApiState>, caller: &Staff, summary: &AgentSummary) -> AgentStatus {
+async fn snapshot<'a>(shared: &Arc<ApiState>, caller: &Staff, summary: &'a AgentSummary) -> AgentStatus<'a> {
     let mut offers = Vec::new();
     let mut sessions = Vec::new();
     for (reservation, held) in &summary.held {
         match held.stage {
             Stage::Engaged => sessions.push(held.session.to_string()),
             Stage::Offered => {
-                let about = jobs::about(Arc::clone(shared), caller.who.clone(), held.session).await;
+                let about =
+                    jobs::about(Arc::clone(shared), caller.who.clone(), held.session, held.terms.purpose)
+                        .await;
                 offers.push(agent_side::offer(*reservation, held, about.as_ref()));
             }
             Stage::Reserved => {}

@@ -329,7 +329,8 @@ impl<'a> Play<'a> {
                 let queue = self.session.queue().ok_or("the customer is not in a queue")?.to_owned();
                 let reservation = ReservationId(u128::from(self.asked) + 1);
                 let deadline = self.now.plus(30_000);
-                let reserved = FromAgent::Reserved { reservation, agent, queue, deadline };
+                let reserved =
+                    FromAgent::Reserved { reservation, agent, queue, deadline, terms: Default::default() };
                 self.input(&Input::Agent(reserved))?;
                 self.ask(by, Act::Accept { reservation })
             }

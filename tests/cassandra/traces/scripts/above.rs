@@ -265,10 +265,11 @@ fn reserves(owner: &Owner<'_, '_>, reservation: u128) -> bool {
         session: SessionId(reservation.to_be_bytes()),
         queue: "support".to_owned(),
         deadline: Time(30_000),
+        terms: Default::default(),
     };
     let day = day(&owner.all());
     let mut presence = DevicePresence::opened(Time(0), &day);
-    day.decide(&mut presence, &proposal, Time(100)).is_ok()
+    day.decide(&mut presence, &proposal, &holdfast::center::Center::default(), Time(100)).is_ok()
 }
 
 /// The day that these events make.
@@ -277,9 +278,9 @@ fn day(events: &[String]) -> AgentDay {
     for (at, event) in (1..).zip(events) {
         let (device, queues) = ("desk".to_owned(), vec!["support".to_owned()]);
         let what = match event.as_str() {
-            "opened" => day.open_event(std::collections::BTreeMap::new()),
+            "opened" => day.open_event(Default::default()),
             "signed in" => AgentEventKind::SignedIn { device, capacity: 1, queues },
-            "ready" => AgentEventKind::State { ready: true, reason: None },
+            "ready" => AgentEventKind::State { ready: true, reason: None, by: None },
             reserved => {
                 let number = reserved.rsplit(' ').next().and_then(|number| number.parse::<u128>().ok());
                 let number = number.expect("a reservation's number");
@@ -288,6 +289,7 @@ fn day(events: &[String]) -> AgentDay {
                     session: SessionId(number.to_be_bytes()),
                     queue: "support".to_owned(),
                     deadline: Time(30_000),
+                    terms: Default::default(),
                 }
             }
         };

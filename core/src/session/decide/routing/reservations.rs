@@ -18,7 +18,7 @@ impl Session {
     ) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
         let reply = match from {
-            FromAgent::Reserved { reservation, agent, queue, deadline } => {
+            FromAgent::Reserved { reservation, agent, queue, deadline, .. } => {
                 builder.reserved(*reservation, agent, queue, *deadline)
             }
             FromAgent::GaveUp { reservation, agent } => builder.gave_up(*reservation, agent),
@@ -28,6 +28,7 @@ impl Session {
             }
             FromAgent::Holds { .. } => ReservationReply::NotHeld,
             FromAgent::Done { reservation, errand } => builder.done(*reservation, *errand),
+            FromAgent::Absent { .. } => ReservationReply::Noted,
         };
         let decision = if builder.drafts.is_empty() { Decision::default() } else { builder.finish() };
         Decision { told: Some(reply), ..decision }

@@ -377,7 +377,13 @@ impl Play {
                 let queue = if first.is_empty() { "support" } else { first }.to_owned();
                 let reservation = ReservationId(self.reservations);
                 let deadline = self.now.plus(self.queue.offer_timeout);
-                self.input(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline }));
+                self.input(&Input::Agent(FromAgent::Reserved {
+                    reservation,
+                    agent,
+                    queue,
+                    deadline,
+                    terms: Default::default(),
+                }));
             }
             "gives" => self.input(&Input::Agent(FromAgent::GaveUp { reservation, agent })),
             "signs" => self.input(&Input::Agent(FromAgent::Left { reservation, agent })),

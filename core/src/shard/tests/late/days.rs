@@ -88,10 +88,19 @@ const PROMISE: ReservationId = ReservationId(7);
 /// The record of a day that ended while a chat went on.
 fn ended_in_a_chat() -> Mutation {
     let session = SessionId([3; 16]);
-    let held = Held { session, queue: "support".into(), deadline: Time(1), stage: Stage::Engaged };
+    let held = Held {
+        session,
+        queue: "support".into(),
+        deadline: Time(1),
+        stage: Stage::Engaged,
+        terms: Default::default(),
+    };
     let held = BTreeMap::from([(PROMISE, held)]);
     let mut ended = AgentDay::new(ann(), 1);
-    let whats = [AgentEventKind::Opened { agent: ann(), held: held.clone() }, AgentEventKind::Ended { held }];
+    let whats = [
+        AgentEventKind::Opened { agent: ann(), held: held.clone(), work: BTreeMap::new() },
+        AgentEventKind::Ended { held },
+    ];
     for (seq, what) in (1..).zip(whats) {
         ended.apply(&AgentEvent { seq: Seq(seq), at: Time(1), id: None, what });
     }

@@ -90,6 +90,7 @@ impl<'f> Connection<'f> {
                 Delivery::Typing { .. }
                 | Delivery::Original { .. }
                 | Delivery::Agent(_)
+                | Delivery::Alert(_)
                 | Delivery::AgentEnded => {}
             }
         }

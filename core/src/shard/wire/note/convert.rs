@@ -4,6 +4,7 @@
 use super::{AgentNote, MatchmakerNote, PeerNote};
 use crate::agent::event::AgentInput;
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
+use crate::types::routing::Availability;
 use crate::types::{AgentId, SessionId};
 
 impl PeerNote {
@@ -25,13 +26,17 @@ impl PeerNote {
     /// Returns the message if it is not a note.
     pub fn for_agent(agent: AgentId, what: ToAgent) -> Result<Self, ToAgent> {
         let note = match what {
-            ToAgent::Errand(session, AgentInput::Errand { reservation, errand }) => {
-                AgentNote::Errand { session, reservation, errand }
+            ToAgent::Errand(session, AgentInput::Errand { reservation, errand, missed }) => {
+                AgentNote::Errand { session, reservation, errand, missed }
             }
-            ToAgent::Reserve(id, AgentInput::Reserve { reservation, session, queue, deadline })
+            ToAgent::Errand(_, AgentInput::Invite { session, invitation }) => {
+                AgentNote::Invite { session, invitation }
+            }
+            ToAgent::Errand(_, AgentInput::Alert(alert)) => AgentNote::Alert(alert),
+            ToAgent::Reserve(id, AgentInput::Reserve { reservation, session, queue, deadline, terms })
                 if id == reservation =>
             {
-                AgentNote::Reserve { reservation, session, queue, deadline }
+                AgentNote::Reserve { reservation, session, queue, deadline, terms }
             }
             ToAgent::Told(reservation, answer) => AgentNote::Told { reservation, answer },
             // Workers and the matchmaker never send a command or a proposal with another input.
@@ -53,8 +58,12 @@ impl PeerNote {
         Ok(Self::Matchmaker(match what {
             ToMatchmaker::Seek(session, seek) => MatchmakerNote::Seek(session, seek),
             ToMatchmaker::Unseek(session) => MatchmakerNote::Unseek(session),
-            ToMatchmaker::Announce(agent, queues, free, idle_since) => {
-                MatchmakerNote::Announce { agent, queues, free, idle_since }
+            ToMatchmaker::Announce(
+                agent,
+                Availability { queues, ready, free, free_consults, idle_since },
+            ) => {
+                let is_full = ready && free == 0;
+                MatchmakerNote::Announce { agent, queues, free, idle_since, is_full, free_consults }
             }
             ToMatchmaker::Gone(agent) => MatchmakerNote::Gone(agent),
             ToMatchmaker::Answered(reservation, result) => MatchmakerNote::Answered(reservation, result),
@@ -66,12 +75,17 @@ impl PeerNote {
 impl From<AgentNote> for ToAgent {
     fn from(note: AgentNote) -> Self {
         match note {
-            AgentNote::Errand { session, reservation, errand } => {
-                Self::Errand(session, AgentInput::Errand { reservation, errand })
+            AgentNote::Errand { session, reservation, errand, missed } => {
+                Self::Errand(session, AgentInput::Errand { reservation, errand, missed })
             }
-            AgentNote::Reserve { reservation, session, queue, deadline } => {
-                Self::Reserve(reservation, AgentInput::Reserve { reservation, session, queue, deadline })
+            AgentNote::Reserve { reservation, session, queue, deadline, terms } => Self::Reserve(
+                reservation,
+                AgentInput::Reserve { reservation, session, queue, deadline, terms },
+            ),
+            AgentNote::Invite { session, invitation } => {
+                Self::Errand(session, AgentInput::Invite { session, invitation })
             }
+            AgentNote::Alert(alert) => Self::Errand(alert.session, AgentInput::Alert(alert)),
             AgentNote::Told { reservation, answer } => Self::Told(reservation, answer),
         }
     }
@@ -82,8 +96,9 @@ impl From<MatchmakerNote> for ToMatchmaker {
         match note {
             MatchmakerNote::Seek(session, seek) => Self::Seek(session, seek),
             MatchmakerNote::Unseek(session) => Self::Unseek(session),
-            MatchmakerNote::Announce { agent, queues, free, idle_since } => {
-                Self::Announce(agent, queues, free, idle_since)
+            MatchmakerNote::Announce { agent, queues, free, idle_since, is_full, free_consults } => {
+                let ready = is_full || free > 0;
+                Self::Announce(agent, Availability { queues, ready, free, free_consults, idle_since })
             }
             MatchmakerNote::Gone(agent) => Self::Gone(agent),
             MatchmakerNote::Answered(reservation, result) => Self::Answered(reservation, result),

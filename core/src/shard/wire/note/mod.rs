@@ -8,11 +8,12 @@ use bytes::Bytes;
 use super::frame::{Chunks, message};
 use super::{Fields, KIND, Writer};
 use crate::agent::AgentRefusal;
+use crate::agent::event::WorkbinAlert;
 use crate::codec::{Decoded, Keys, Kinds, Peer, Row};
 use crate::routing::Seek;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
-use crate::types::{AgentId, ReservationId, SessionId, Time};
+use crate::types::{AgentId, Invitation, ReservationId, SessionId, Terms, Time};
 
 /// The key of the sender's time.
 const SENT: u64 = 15;
@@ -37,6 +38,7 @@ pub enum AgentNote {
         #[peer(2)] session: SessionId,
         #[peer(4)] reservation: ReservationId,
         #[peer(6)] errand: ReservationCommand,
+        #[peer(180)] missed: bool,
     },
     /// The matchmaker's proposal.
     #[peer(3)]
@@ -45,10 +47,16 @@ pub enum AgentNote {
         #[peer(2)] session: SessionId,
         #[peer(7)] queue: String,
         #[peer(8)] deadline: Time,
+        #[peer(181, default)] terms: Terms,
     },
     /// A session's reply.
     #[peer(4)]
     Told { #[peer(4)] reservation: ReservationId, #[peer(9)] answer: ReservationReply },
+    /// A session invites the agent to a consult.
+    #[peer(180)]
+    Invite { #[peer(2)] session: SessionId, #[peer(182)] invitation: Invitation },
+    #[peer(181)]
+    Alert(#[peer(183)] WorkbinAlert),
 }
 
 /// A note to the matchmaker.
@@ -69,6 +77,9 @@ pub enum MatchmakerNote {
         #[peer(11)] queues: Vec<String>,
         #[peer(12)] free: u32,
         #[peer(13)] idle_since: Time,
+        /// The agent is ready although `free` is 0.
+        #[peer(184)] is_full: bool,
+        #[peer(185, default)] free_consults: u32,
     },
     /// An agent is no longer signed in.
     #[peer(8)]
@@ -147,6 +158,7 @@ impl PeerNote {
         let time = match &mut self {
             Self::Session(_, _, FromAgent::Reserved { deadline, .. }) => deadline,
             Self::Agent(_, AgentNote::Reserve { deadline, .. }) => deadline,
+            Self::Agent(_, AgentNote::Invite { invitation, .. }) => &mut invitation.deadline,
             Self::Matchmaker(MatchmakerNote::Seek(_, seek)) => &mut seek.since,
             Self::Matchmaker(MatchmakerNote::Announce { idle_since, .. }) => idle_since,
             Self::Session(..) | Self::Agent(..) | Self::Matchmaker(_) => return self,

@@ -11,7 +11,7 @@ use proptest::sample::select;
 use super::leaves::*;
 use super::refusals::*;
 use super::{covers, kinds, round_trips};
-use crate::agent::event::{Held, Stage};
+use crate::agent::event::{ExternalWork, Held, Stage};
 use crate::center::FilesSent;
 use crate::codec::Peer;
 use crate::codec::tests::assert_covers;
@@ -83,6 +83,7 @@ fn agent_summary() -> impl Strategy<Value = AgentSummary> {
             reason,
             capacity,
             held,
+            work: BTreeMap::from([("call".into(), ExternalWork { weight: capacity, until: Time(5) })]),
         },
     )
 }
@@ -179,7 +180,13 @@ fn a_summary() -> Summary {
 }
 
 fn an_agent_summary() -> AgentSummary {
-    let one = |stage| Held { session: SESSION, queue: "shop".into(), deadline: Time(99), stage };
+    let one = |stage| Held {
+        session: SESSION,
+        queue: "shop".into(),
+        deadline: Time(99),
+        stage,
+        terms: Default::default(),
+    };
     AgentSummary {
         seq: Seq(6),
         devices: vec!["desk".into(), "phone".into()],
@@ -191,6 +198,7 @@ fn an_agent_summary() -> AgentSummary {
             (ReservationId(2), one(Stage::Offered)),
             (ReservationId(3), one(Stage::Engaged)),
         ]),
+        work: BTreeMap::new(),
     }
 }
 
@@ -223,6 +231,7 @@ fn an_overview() -> Overview {
         since: Some(Time(900)),
         capacity: 3,
         busy: 1,
+        weighted: None,
         queues: vec!["shop".into()],
     };
     Overview {

@@ -43,10 +43,22 @@ fn call() -> impl Strategy<Value = Request> {
 
 fn agent_acts() -> Vec<(&'static str, AgentAct)> {
     let device = || "desk Zo\u{eb}".to_owned();
+    let request = MessageId("p-1".into());
+    let pull = crate::agent::event::Pull {
+        session: SESSION,
+        request,
+        queue: "shop".into(),
+        weight: 2,
+        allowance: 1,
+    };
     vec![
         ("agent-sign-in", AgentAct::SignIn { device: device(), capacity: 3, queues: vec!["support".into()] }),
         ("agent-sign-out", AgentAct::SignOut { device: device() }),
         ("agent-state", AgentAct::State { ready: true, reason: Some("back".into()) }),
+        ("agent-force-state", AgentAct::ForceState { ready: false, reason: None, by: "key:pbx".into() }),
+        ("agent-set-busy", AgentAct::SetBusy { work: "call-1".into(), weight: Some(2), ttl: 60_000 }),
+        ("agent-end-busy", AgentAct::EndBusy { work: "call-1".into() }),
+        ("agent-pull", AgentAct::Pull(pull)),
     ]
 }
 

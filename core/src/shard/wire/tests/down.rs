@@ -25,6 +25,7 @@ kinds!(kind, KINDS, Down, {
     Down::AgentEnded => "agent-ended",
     Down::Refused(_) => "refused",
     Down::Original(_) => "original",
+    Down::Alert(_) => "alert",
 });
 
 kinds!(delivery_kind, DELIVERIES, Delivery, {
@@ -36,6 +37,7 @@ kinds!(delivery_kind, DELIVERIES, Delivery, {
     Delivery::Agent(_) => "agent",
     Delivery::AgentEnded => "agent-ended",
     Delivery::Original { .. } => "original",
+    Delivery::Alert(_) => "alert",
 });
 
 fn down() -> impl Strategy<Value = Down> {
@@ -82,6 +84,7 @@ pub(super) fn samples() -> Vec<(String, Down)> {
         Down::AgentEnded,
         Down::Refused(refused()),
         Down::Original(an_original()),
+        Down::Alert(an_alert().into()),
     ];
     samples.map(|down| (kind(&down).to_owned(), down)).into()
 }
@@ -95,6 +98,7 @@ fn deliveries() -> Vec<Delivery> {
         Delivery::Ended { session: SESSION, resume: false },
         Delivery::Agent(Arc::new(an_agent_event())),
         Delivery::AgentEnded,
+        Delivery::Alert(an_alert().into()),
         Delivery::Original { session: SESSION, original: an_original() },
     ]
 }

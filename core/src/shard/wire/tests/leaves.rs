@@ -5,7 +5,7 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage, WorkbinAlert};
 use crate::center::StaffRole;
 use crate::session::event::*;
 use crate::shard::api::{Principal, Receipt};
@@ -104,9 +104,23 @@ pub(super) fn receipt() -> impl Strategy<Value = Receipt> {
         .prop_map(|(seq, at, repeated, party, masked)| Receipt { masked, seq, at, repeated, party })
 }
 
+pub(super) fn terms() -> impl Strategy<Value = Terms> {
+    let purpose = prop_oneof![Just(Purpose::Offer), seq().prop_map(Purpose::Consult), Just(Purpose::Pull)];
+    (0..3_u32, purpose).prop_map(|(weight, purpose)| Terms::new(weight, purpose))
+}
+
+pub(super) fn an_alert() -> WorkbinAlert {
+    WorkbinAlert {
+        session: SESSION,
+        alert: Alert { seq: Seq(12), until: Time(99) },
+        nick: Some("Cora".into()),
+    }
+}
+
 pub(super) fn held() -> impl Strategy<Value = Held> {
     let stage = select(vec![Stage::Reserved, Stage::Offered, Stage::Engaged]);
-    (session(), text(), time(), stage).prop_map(|(session, queue, deadline, stage)| Held {
+    (session(), text(), time(), stage, terms()).prop_map(|(session, queue, deadline, stage, terms)| Held {
+        terms,
         session,
         queue,
         deadline,
@@ -132,10 +146,12 @@ pub(super) fn agent_event() -> impl Strategy<Value = AgentEvent> {
     let what = prop_oneof![
         (text(), any::<u32>(), vec(text(), 0..3))
             .prop_map(|(device, capacity, queues)| AgentEventKind::SignedIn { device, capacity, queues }),
-        (any::<bool>(), option::of(text()))
-            .prop_map(|(ready, reason)| AgentEventKind::State { ready, reason }),
-        reservation()
-            .prop_map(|reservation| AgentEventKind::Released { reservation, why: ReleaseWhy::Denied }),
+        (any::<bool>(), option::of(text())).prop_map(|(ready, reason)| AgentEventKind::State {
+            ready,
+            reason,
+            by: None
+        }),
+        reservation().prop_map(|reservation| AgentEventKind::released(reservation, ReleaseWhy::Denied)),
     ];
     (seq(), time(), option::of(id()), what).prop_map(|(seq, at, id, what)| AgentEvent { seq, at, id, what })
 }
@@ -183,6 +199,6 @@ pub(super) fn an_event() -> Event {
 }
 
 pub(super) fn an_agent_event() -> AgentEvent {
-    let what = AgentEventKind::State { ready: false, reason: Some("lunch".into()) };
+    let what = AgentEventKind::State { ready: false, reason: Some("lunch".into()), by: None };
     AgentEvent { seq: Seq(4), at: Time(1_700_000_000_123), id: Some(MessageId("s-1".into())), what }
 }

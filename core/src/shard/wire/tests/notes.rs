@@ -16,9 +16,16 @@ use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::shard::wire::note::{AgentNote, MatchmakerNote, PeerNote};
-use crate::types::{AgentId, ReservationId, Time};
+use crate::types::{AgentId, Invitation, Purpose, ReservationId, Seq, Terms, Time};
 
 kinds!(kind, KINDS, PeerNote, {
+    PeerNote::Session(_, _, FromAgent::Reserved { terms: Terms { weight: 2, .. }, .. }) => "session-reserved-terms",
+    PeerNote::Session(_, _, FromAgent::Absent { .. }) => "session-absent",
+    PeerNote::Agent(_, AgentNote::Errand { missed: true, .. }) => "agent-release-missed",
+    PeerNote::Agent(_, AgentNote::Reserve { terms: Terms { weight: 2, .. }, .. }) => "agent-reserve-terms",
+    PeerNote::Agent(_, AgentNote::Invite { .. }) => "agent-invite",
+    PeerNote::Agent(_, AgentNote::Alert(_)) => "agent-alert",
+    PeerNote::Matchmaker(MatchmakerNote::Announce { is_full: true, .. }) => "desk-announce-full",
     PeerNote::Session(_, _, FromAgent::Reserved { .. }) => "session-reserved",
     PeerNote::Session(_, _, FromAgent::GaveUp { .. }) => "session-gave-up",
     PeerNote::Session(_, _, FromAgent::Holds { .. }) => "session-holds",
@@ -41,9 +48,11 @@ kinds!(kind, KINDS, PeerNote, {
 
 fn from_agent() -> impl Strategy<Value = FromAgent> {
     prop_oneof![
-        (reservation(), agent(), text(), time()).prop_map(|(reservation, agent, queue, deadline)| {
-            FromAgent::Reserved { reservation, agent, queue, deadline }
-        }),
+        (reservation(), agent(), text(), time(), terms()).prop_map(
+            |(reservation, agent, queue, deadline, terms)| {
+                FromAgent::Reserved { reservation, agent, queue, deadline, terms }
+            }
+        ),
         (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::GaveUp { reservation, agent }),
         (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::Holds { reservation, agent }),
         (reservation(), agent()).prop_map(|(reservation, agent)| FromAgent::Left { reservation, agent }),
@@ -59,14 +68,19 @@ fn agent_note() -> impl Strategy<Value = AgentNote> {
         ReservationReply::Noted,
     ]);
     prop_oneof![
-        (session(), reservation(), errand()).prop_map(|(session, reservation, errand)| AgentNote::Errand {
-            session,
-            reservation,
-            errand
-        }),
-        (reservation(), session(), text(), time()).prop_map(|(reservation, session, queue, deadline)| {
-            AgentNote::Reserve { reservation, session, queue, deadline }
-        }),
+        (session(), reservation(), errand(), any::<bool>()).prop_map(
+            |(session, reservation, errand, missed)| AgentNote::Errand {
+                missed,
+                session,
+                reservation,
+                errand
+            }
+        ),
+        (reservation(), session(), text(), time(), terms()).prop_map(
+            |(reservation, session, queue, deadline, terms)| {
+                AgentNote::Reserve { reservation, session, queue, deadline, terms }
+            }
+        ),
         (reservation(), told).prop_map(|(reservation, answer)| AgentNote::Told { reservation, answer }),
     ]
 }
@@ -90,7 +104,14 @@ fn desk_note() -> impl Strategy<Value = MatchmakerNote> {
         (session(), seek()).prop_map(|(session, seek)| MatchmakerNote::Seek(session, seek)),
         session().prop_map(MatchmakerNote::Unseek),
         (agent(), vec(text(), 0..3), any::<u32>(), time()).prop_map(|(agent, queues, free, idle_since)| {
-            MatchmakerNote::Announce { agent, queues, free, idle_since }
+            MatchmakerNote::Announce {
+                agent,
+                queues,
+                free,
+                idle_since,
+                is_full: free == 0,
+                free_consults: free % 5,
+            }
         }),
         agent().prop_map(MatchmakerNote::Gone),
         (reservation(), result)
@@ -107,10 +128,28 @@ fn note() -> impl Strategy<Value = PeerNote> {
     ]
 }
 
-fn for_sessions() -> [FromAgent; 5] {
+fn some_terms() -> Terms {
+    Terms::new(2, Purpose::Consult(Seq(7)))
+}
+
+fn for_sessions() -> [FromAgent; 7] {
     let (reservation, agent) = (RESERVATION, ann());
     [
-        FromAgent::Reserved { reservation, agent: ann(), queue: "shop".into(), deadline: Time(99) },
+        FromAgent::Reserved {
+            reservation,
+            agent: ann(),
+            queue: "shop".into(),
+            deadline: Time(99),
+            terms: Terms::default(),
+        },
+        FromAgent::Reserved {
+            reservation,
+            agent: ann(),
+            queue: "shop".into(),
+            deadline: Time(99),
+            terms: some_terms(),
+        },
+        FromAgent::Absent { agent: ann(), alert: Seq(12) },
         FromAgent::GaveUp { reservation, agent: ann() },
         FromAgent::Holds { reservation, agent },
         FromAgent::Left { reservation, agent: ann() },
@@ -118,13 +157,31 @@ fn for_sessions() -> [FromAgent; 5] {
     ]
 }
 
-fn for_agents() -> [AgentNote; 7] {
+fn for_agents() -> [AgentNote; 11] {
     let (session, reservation) = (SESSION, RESERVATION);
+    let invitation =
+        Invitation { reservation, queue: "shop".into(), deadline: Time(99), weight: 0, consult: Seq(7) };
     let told = |answer| AgentNote::Told { reservation, answer };
     [
-        AgentNote::Errand { session, reservation, errand: ReservationCommand::Engage },
-        AgentNote::Errand { session, reservation, errand: ReservationCommand::Release },
-        AgentNote::Reserve { reservation, session, queue: "shop".into(), deadline: Time(99) },
+        AgentNote::Errand { session, reservation, errand: ReservationCommand::Engage, missed: false },
+        AgentNote::Errand { session, reservation, errand: ReservationCommand::Release, missed: false },
+        AgentNote::Errand { session, reservation, errand: ReservationCommand::Release, missed: true },
+        AgentNote::Reserve {
+            reservation,
+            session,
+            queue: "shop".into(),
+            deadline: Time(99),
+            terms: Terms::default(),
+        },
+        AgentNote::Reserve {
+            reservation,
+            session,
+            queue: "shop".into(),
+            deadline: Time(99),
+            terms: some_terms(),
+        },
+        AgentNote::Invite { session, invitation },
+        AgentNote::Alert(an_alert()),
         told(ReservationReply::Held),
         told(ReservationReply::Denied),
         told(ReservationReply::NotHeld),
@@ -132,7 +189,7 @@ fn for_agents() -> [AgentNote; 7] {
     ]
 }
 
-fn for_the_desk() -> [MatchmakerNote; 6] {
+fn for_the_desk() -> [MatchmakerNote; 7] {
     let seek = Seek {
         queue: "shop".into(),
         priority: -3,
@@ -141,11 +198,20 @@ fn for_the_desk() -> [MatchmakerNote; 6] {
         avoid: vec![AgentId("eve".into()), AgentId("sam".into())],
         offer_timeout: 30_000,
     };
+    let announce = |free, is_full, free_consults| MatchmakerNote::Announce {
+        agent: ann(),
+        queues: vec!["shop".into()],
+        free,
+        idle_since: Time(77),
+        is_full,
+        free_consults,
+    };
     let refusal = AgentRefusal::Malformed { field: known()[1], wants: known()[3] };
     [
         MatchmakerNote::Seek(SESSION, seek),
         MatchmakerNote::Unseek(SESSION),
-        MatchmakerNote::Announce { agent: ann(), queues: vec!["shop".into()], free: 2, idle_since: Time(77) },
+        announce(2, false, 0),
+        announce(0, true, 3),
         MatchmakerNote::Gone(ann()),
         MatchmakerNote::Answered(RESERVATION, Ok(())),
         MatchmakerNote::Answered(RESERVATION, Err(refusal)),
@@ -199,7 +265,13 @@ fn a_message_that_is_not_a_note_is_returned() {
     let clock = ToAgent::Errand(SESSION, AgentInput::Clock);
     assert!(matches!(PeerNote::for_agent(ann(), clock), Err(ToAgent::Errand(..))));
     let (session, queue, deadline) = (SESSION, "shop".to_owned(), Time(1));
-    let other = AgentInput::Reserve { reservation: ReservationId(2), session, queue, deadline };
+    let other = AgentInput::Reserve {
+        reservation: ReservationId(2),
+        session,
+        queue,
+        deadline,
+        terms: Terms::default(),
+    };
     let contradiction = ToAgent::Reserve(ReservationId(1), other);
     assert!(matches!(PeerNote::for_agent(ann(), contradiction), Err(ToAgent::Reserve(..))));
 }
@@ -218,7 +290,13 @@ fn times_are_converted_to_the_receivers_clock() {
     let (sent, read) = (Time(10 * HOUR), Time(9 * HOUR + 30));
     let (reservation, agent) = (RESERVATION, ann());
     let note = |deadline| {
-        let said = FromAgent::Reserved { reservation, agent: agent.clone(), queue: "shop".into(), deadline };
+        let said = FromAgent::Reserved {
+            reservation,
+            agent: agent.clone(),
+            queue: "shop".into(),
+            deadline,
+            terms: Terms::default(),
+        };
         PeerNote::Session(crate::types::SessionId([7; 16]), ann(), said)
     };
     let (theirs, ours) = (note(sent.plus(20_000)), note(Time(9 * HOUR + 21_000)));

@@ -95,6 +95,7 @@ pub(super) fn agent_refusals() -> Vec<AgentRefusal> {
         AgentRefusal::TooManyDevices { limit: 8 },
         AgentRefusal::Malformed { field, wants },
         AgentRefusal::LevelTooLow { required: 3 },
+        AgentRefusal::TooMuchWork { limit: 16 },
     ]
 }
 

@@ -135,8 +135,9 @@ impl Worker {
             return self.open_day(journals, key);
         };
         let next_day = match &journal.machine {
-            Machine::Agent(day, _) => Some(day.next_day())
-                .filter(|_| day.ended().is_some_and(|held| !held.is_empty()) || !day.signed_in().is_empty()),
+            Machine::Agent(day, _) => {
+                Some(day.next_day()).filter(|_| !day.carried_over().is_empty() || !day.signed_in().is_empty())
+            }
             Machine::Session(..) => None,
         };
         let followers = match &journal.machine {
@@ -186,7 +187,7 @@ impl Worker {
                 AgentEventKind::SignedIn { device, capacity, queues } => {
                     AgentAct::SignIn { device, capacity, queues }
                 }
-                AgentEventKind::State { ready, reason } => AgentAct::State { ready, reason },
+                AgentEventKind::State { ready, reason, .. } => AgentAct::State { ready, reason },
                 // Opening the new day writes its first event, from the reservations in the record.
                 _ => continue,
             };
@@ -197,14 +198,15 @@ impl Worker {
 
     /// Replies to an agent's journal for an archived session, which holds no reservation and needs no update.
     pub(super) fn deny_archived(&self, agent: &AgentId, message: &FromAgent) {
-        let (reservation, told) = denial(message);
+        let Some((reservation, told)) = denial(message) else { return };
         self.shared.local_shards.tell_agent(agent, ToAgent::Told(reservation, told));
     }
 }
 
 /// The reply to an agent's journal for a session that has ended or never existed.
-pub(super) const fn denial(message: &FromAgent) -> (ReservationId, ReservationReply) {
-    match message {
+pub(super) const fn denial(message: &FromAgent) -> Option<(ReservationId, ReservationReply)> {
+    Some(match message {
+        FromAgent::Absent { .. } => return None,
         FromAgent::Reserved { reservation, .. } => (*reservation, ReservationReply::Denied),
         FromAgent::Holds { reservation, .. } | FromAgent::Left { reservation, .. } => {
             (*reservation, ReservationReply::NotHeld)
@@ -212,7 +214,7 @@ pub(super) const fn denial(message: &FromAgent) -> (ReservationId, ReservationRe
         FromAgent::GaveUp { reservation, .. } | FromAgent::Done { reservation, .. } => {
             (*reservation, ReservationReply::Noted)
         }
-    }
+    })
 }
 
 impl Archiver {

@@ -1,6 +1,7 @@
 //! Performs the state machines' effects once the events behind them are published, and resends them until
 //! they are answered. Effects are always derived from the state, so a takeover loses none.
 
+mod agents;
 mod outbound;
 
 use super::Worker;
@@ -56,12 +57,14 @@ impl Worker {
                     let seek = Seek { queue, priority, since, prefer, avoid, offer_timeout: 0 };
                     self.announce(journal, NoteContent::Seek(seek.clone()), ToMatchmaker::Seek(id, seek));
                 }
-                Effect::Reservation { agent, reservation, errand } => {
+                Effect::Reservation { agent, reservation, errand, missed } => {
                     if self.should_send(journal, NoteTopic::Command(reservation, errand), NoteContent::Once) {
-                        let input = AgentInput::Errand { reservation, errand };
+                        let input = AgentInput::Errand { reservation, errand, missed };
                         self.shared.local_shards.tell_agent(&agent, ToAgent::Errand(id, input));
                     }
                 }
+                Effect::Invite { agent, invitation } => self.invite(journal, &agent, invitation),
+                Effect::Alert { agent, alert } => self.alert(journal, &agent, alert),
                 Effect::Outbound(outbound) => {
                     has_outbound = true;
                     self.send_outbound(journal, outbound);
@@ -95,14 +98,11 @@ impl Worker {
                 continue;
             }
             match effect.want {
-                AgentEffect::Announce { queues, free, idle_since } => {
-                    let idle_since = idle_since.moved(self.clock_offset - journal.clock_offset);
-                    let content = NoteContent::Announce(queues.clone(), free, idle_since);
-                    self.announce(
-                        journal,
-                        content,
-                        ToMatchmaker::Announce(agent.clone(), queues, free, idle_since),
-                    );
+                AgentEffect::Announce(mut available) => {
+                    available.idle_since =
+                        available.idle_since.moved(self.clock_offset - journal.clock_offset);
+                    let content = NoteContent::Announce(available.clone());
+                    self.announce(journal, content, ToMatchmaker::Announce(agent.clone(), available));
                 }
                 AgentEffect::Gone => {
                     if journal.announced {
@@ -114,7 +114,7 @@ impl Worker {
                     let message = shift_deadline(message, self.clock_offset - journal.clock_offset);
                     if self.should_send(
                         journal,
-                        NoteTopic::Tell(session),
+                        NoteTopic::Tell(session, message.reservation()),
                         NoteContent::ToSession(message.clone()),
                     ) {
                         self.shared
@@ -123,7 +123,7 @@ impl Worker {
                     }
                 }
                 AgentEffect::Check { session, message } => {
-                    if self.should_send_check(journal, NoteTopic::Check(session)) {
+                    if self.should_send_check(journal, NoteTopic::Check(session, message.reservation())) {
                         self.shared
                             .local_shards
                             .tell_session(session, ToSession::Agent(agent.clone(), message));
@@ -150,7 +150,11 @@ impl Worker {
             // The matchmaker never replies. It only loses its state with its node, and then its successor is
             // notified.
             NoteTopic::Matchmaker => limits::ANNOUNCE_AFTER,
-            NoteTopic::Command(..) | NoteTopic::Tell(_) | NoteTopic::Check(_) => limits::REPEAT_AFTER,
+            // An alert is answered only if the agent is signed out, and may last an hour.
+            NoteTopic::Alert(_) => limits::ANNOUNCE_AFTER,
+            NoteTopic::Command(..) | NoteTopic::Invite(_) | NoteTopic::Tell(..) | NoteTopic::Check(..) => {
+                limits::REPEAT_AFTER
+            }
         };
         if journal.sent.get(&topic).is_some_and(|(at, before)| *before == content && now < at.plus(again)) {
             return false;
@@ -207,6 +211,7 @@ pub(super) fn shift_deadline(mut message: FromAgent, millis: i64) -> FromAgent {
         FromAgent::GaveUp { .. }
         | FromAgent::Holds { .. }
         | FromAgent::Left { .. }
+        | FromAgent::Absent { .. }
         | FromAgent::Done { .. } => {}
     }
     message
@@ -217,12 +222,12 @@ fn resend_at(journal: &OpenJournal, effect: &PendingAgentEffect, now: Time) -> O
     let soon = || now.plus(limits::REPEAT_AFTER);
     match &effect.want {
         AgentEffect::Tell { .. } | AgentEffect::SealDay => Some(soon()),
-        AgentEffect::Check { session, .. } => {
-            let last = journal.sent.get(&NoteTopic::Check(*session));
+        AgentEffect::Check { session, message } => {
+            let last = journal.sent.get(&NoteTopic::Check(*session, message.reservation()));
             Some(last.map_or_else(soon, |(at, _)| at.plus(limits::AGENT_ENGAGED_CHECK)))
         }
         // It may have been lost, and nothing else tells the matchmaker that the agent is available.
-        AgentEffect::Announce { .. } => {
+        AgentEffect::Announce(_) => {
             let last = journal.sent.get(&NoteTopic::Matchmaker);
             Some(last.map_or_else(soon, |(at, _)| at.plus(limits::ANNOUNCE_AFTER)))
         }

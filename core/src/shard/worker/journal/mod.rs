@@ -31,6 +31,7 @@ use crate::store::journal::ids::Ids;
 use crate::store::journal::lists::ListPosition;
 use crate::store::journal::window::{Part, Window};
 use crate::store::rows::Batch;
+use crate::types::routing::Availability;
 use crate::types::{AgentId, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
 
 /// The state machine of a journal.
@@ -173,10 +174,14 @@ pub enum NoteTopic {
     Matchmaker,
     /// To an agent's journal.
     Command(ReservationId, ReservationCommand),
-    /// To a session.
-    Tell(SessionId),
+    /// To the journal of an agent who is invited to a consult.
+    Invite(ReservationId),
+    /// To the journal of an agent whose workbin holds the session, about the event that woke it.
+    Alert(Seq),
+    /// To a session, about one reservation.
+    Tell(SessionId, Option<ReservationId>),
     /// To a session from which the agent's journal has not heard for a long time.
-    Check(SessionId),
+    Check(SessionId, Option<ReservationId>),
 }
 
 /// The last message on a topic.
@@ -185,8 +190,7 @@ pub enum NoteContent {
     /// The topic has only one possible message.
     Once,
     Seek(Seek),
-    /// An agent's queues, free capacity, and since when they are idle.
-    Announce(Vec<String>, u32, Time),
+    Announce(Availability),
     ToSession(FromAgent),
 }
 

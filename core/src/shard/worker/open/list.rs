@@ -1,8 +1,6 @@
 //! The shard's active list (rule 20): its journals, the positions of their rows, and the mark where reading
 //! starts. A row is never deleted before its replacement is stored and checked.
 
-use std::collections::BTreeMap;
-
 use futures_util::future::OptionFuture;
 
 use crate::limits;
@@ -106,7 +104,7 @@ impl Worker {
         let (rows, recovery) = (self.shared.rows.clone(), self.shared.recovery.clone());
         self.wait(async move {
             let _again = if is_retry { recovery.again().await } else { None };
-            let read = history::journal(&*rows, id.clone(), BTreeMap::new()).await;
+            let read = history::journal(&*rows, id.clone(), Default::default()).await;
             Completion::EarlierDay(id, read)
         });
     }

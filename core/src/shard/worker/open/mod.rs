@@ -6,8 +6,6 @@ mod replay;
 
 pub(super) use list::Relisting;
 
-use std::collections::BTreeMap;
-
 use super::journal::{JournalState, Journals, Machine, OpenJournal, PendingInput, WriteInFlight};
 use super::{BUSY, Completion, Key, Worker};
 use crate::limits;
@@ -235,8 +233,8 @@ fn name(id: &JournalId) -> String {
 
 async fn read(rows: &dyn Rows, key: &Key, listed: Option<JournalId>) -> Result<Opened, ReadError> {
     match (key, listed) {
-        (Key::Session(id), _) => reading::journal(rows, JournalId::Session(*id), BTreeMap::new()).await,
-        (Key::Agent(agent), Some(id)) => match reading::journal(rows, id, BTreeMap::new()).await? {
+        (Key::Session(id), _) => reading::journal(rows, JournalId::Session(*id), Default::default()).await,
+        (Key::Agent(agent), Some(id)) => match reading::journal(rows, id, Default::default()).await? {
             // Its list row was stored but its first event was not. Starting the day requires the previous
             // day's reservations.
             Opened::Journal(_, read, _) if reading::never_began(&read) => reading::day(rows, agent).await,

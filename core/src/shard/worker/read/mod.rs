@@ -259,6 +259,7 @@ impl Worker {
             reason: reason.map(str::to_owned),
             capacity: day.capacity(),
             held: day.held().iter().map(|(id, known)| (*id, known.held.clone())).collect(),
+            work: day.work().clone(),
         };
         if journal.window.published() < journal.window.last() && !journal.gauge.is_quarantined() {
             return self.reply_when_published(journal, AfterPublish::AgentSummary(reply, summary));

@@ -1,17 +1,16 @@
 //! Passes inputs to the state machine of an agent's day, and appends the resulting events.
 
-use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use crate::agent::event::{AgentAct, AgentInput};
+use crate::agent::event::{AgentAct, AgentEventKind, AgentInput, Pull};
 use crate::agent::{AgentDraft, AgentReceipt, AgentRefusal};
 use crate::shard::api::messages::{Reply, ToAgent, ToMatchmaker};
-use crate::shard::api::{Receipt, RequestError};
+use crate::shard::api::{Delivery, Receipt, RequestError};
 use crate::shard::history::reading::HeldBefore;
 use crate::shard::worker::Worker;
 use crate::shard::worker::journal::{AfterPublish, Machine, OpenJournal};
 use crate::store::journal::ids::{IdLookup, hash};
-use crate::types::Seq;
+use crate::types::{Invitation, Seq, SessionId};
 
 impl Worker {
     pub(super) fn agent_input(&mut self, journal: &mut OpenJournal, input: ToAgent) {
@@ -19,13 +18,8 @@ impl Worker {
             ToAgent::Act(id, act, reply) => {
                 self.on_agent_request(journal, AgentInput::Request { id, act }, reply)
             }
-            ToAgent::Errand(session, input) => {
-                let answer = self.decide_agent(journal, &input);
-                if let Ok(AgentReceipt::Answer(message)) = answer {
-                    self.reply_when_published(journal, AfterPublish::ToSession(session, message));
-                }
-            }
-            ToAgent::Reserve(reservation, input) => match self.reserve(journal, input) {
+            ToAgent::Errand(session, input) => self.on_session_message(journal, session, input),
+            ToAgent::Reserve(reservation, input) => match self.decide_with_deadline(journal, input) {
                 Ok(_) => self.reply_when_published(journal, AfterPublish::Reserved(reservation)),
                 Err(refusal) => {
                     self.tell_matchmaker(ToMatchmaker::Answered(reservation, Err(refusal)));
@@ -40,15 +34,45 @@ impl Worker {
         }
     }
 
+    fn on_session_message(&mut self, journal: &mut OpenJournal, session: SessionId, input: AgentInput) {
+        let alert = if let AgentInput::Alert(alert) = &input { Some(Box::new(alert.clone())) } else { None };
+        match (self.decide_with_deadline(journal, input), alert) {
+            (Ok(AgentReceipt::Answer(message)), _) => {
+                self.reply_when_published(journal, AfterPublish::ToSession(session, message));
+            }
+            (Ok(_), Some(alert)) => {
+                for follower in &journal.followers {
+                    follower.to.put(Delivery::Alert(alert.clone()));
+                }
+            }
+            (Ok(_) | Err(_), _) => {}
+        }
+    }
+
+    /// The reservation's id makes a pull idempotent, and tells a retry that the reservation has ended.
+    fn on_pull(&mut self, journal: &mut OpenJournal, input: &AgentInput, pull: &Pull, reply: Reply) {
+        let before = journal.window.last();
+        let result = self.decide_agent(journal, input).and_then(|_| {
+            let Machine::Agent(day, _) = &journal.machine else { return Err(AgentRefusal::Ended) };
+            let known = day.held().get(&pull.reservation(day.agent())).ok_or(AgentRefusal::Over)?;
+            let at = known.held.deadline.moved(self.clock_offset - journal.clock_offset);
+            Ok(Receipt { seq: known.by, at, repeated: known.by <= before, party: None, masked: 0 })
+        });
+        self.reply_when_published(journal, AfterPublish::Reply(reply, result.map_err(RequestError::from)));
+    }
+
     fn on_agent_request(&mut self, journal: &mut OpenJournal, input: AgentInput, reply: Reply) {
         let AgentInput::Request { id, act } = &input else { return };
+        if let AgentAct::Pull(pull) = act {
+            return self.on_pull(journal, &input, pull, reply);
+        }
         if let IdLookup::Perhaps(seq) = journal.ids.look_up(hash("", &id.0), None) {
             // Callers generate a new id for each request, so the same id is the same request.
             let receipt = Receipt { seq, at: self.time_of(journal), repeated: true, party: None, masked: 0 };
             return self.reply_when_published(journal, AfterPublish::Reply(reply, Ok(receipt)));
         }
         if journal.window.last() == Seq(0) && matches!(act, AgentAct::SignIn { .. }) {
-            self.begin_day(journal, BTreeMap::new());
+            self.begin_day(journal, HeldBefore::default());
         }
         let before = journal.window.last();
         let result = self.decide_agent(journal, &input);
@@ -68,26 +92,33 @@ impl Worker {
         if journal.gauge.is_quarantined() {
             return Err(AgentRefusal::Ended);
         }
-        let decided = catch_unwind(AssertUnwindSafe(|| day.decide(presence, input, now)));
+        let center = self.shared.centers.current();
+        let decided = catch_unwind(AssertUnwindSafe(|| day.decide(presence, input, &center, now)));
         let Ok(decision) = decided else {
             self.quarantine(journal, &"the agent state machine panicked on an input");
             return Err(AgentRefusal::Ended);
         };
         let decision = decision?;
-        let events = decision.drafts.iter().map(|draft| &draft.what);
+        // These only end or carry over what is stored, even if this node has yet to learn of its level.
+        let adds = |what: &&AgentEventKind| {
+            !matches!(what, AgentEventKind::Ended { .. } | AgentEventKind::BusyEnded { .. })
+        };
+        let events = decision.drafts.iter().map(|draft| &draft.what).filter(adds);
         self.check_level(journal, events, matches!(input, AgentInput::Request { .. }))
             .map_err(|required| AgentRefusal::LevelTooLow { required })?;
         self.append_agent(journal, decision.drafts, now);
         Ok(decision.receipt)
     }
 
-    /// A proposal's deadline is in wall-clock time, like every time that journals exchange.
-    fn reserve(
+    /// The deadline of a proposal or invitation is in wall-clock time, like every time that journals exchange.
+    fn decide_with_deadline(
         &mut self,
         journal: &mut OpenJournal,
         mut input: AgentInput,
     ) -> Result<AgentReceipt, AgentRefusal> {
-        if let AgentInput::Reserve { deadline, .. } = &mut input {
+        if let AgentInput::Reserve { deadline, .. }
+        | AgentInput::Invite { invitation: Invitation { deadline, .. }, .. } = &mut input
+        {
             *deadline = deadline.moved(journal.clock_offset - self.clock_offset);
         }
         self.decide_agent(journal, &input)

@@ -334,18 +334,19 @@ impl Worker {
 
     fn on_agent_message(&mut self, journal: &mut OpenJournal, agent: AgentId, message: FromAgent) {
         let now = self.time_of(journal);
-        let (reservation, told) = super::archive::denial(&message);
+        let denial = super::archive::denial(&message);
         let message = shift_deadline(message, journal.clock_offset - self.clock_offset);
         if journal.gauge.is_quarantined() {
             return;
         }
         if journal.window.last() == Seq(0) {
             // Nothing was ever stored under this id, so the request is denied after a fence check.
+            let Some((reservation, told)) = denial else { return };
             return self.reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, told));
         }
         if let Ok(decision) = self.decide(journal, &Input::Agent(message), now) {
             self.append_session(journal, decision.drafts, now);
-            if let Some(told) = decision.told {
+            if let (Some((reservation, _)), Some(told)) = (denial, decision.told) {
                 self.reply_when_published(journal, AfterPublish::ToAgent(agent, reservation, told));
             }
         }

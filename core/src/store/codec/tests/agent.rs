@@ -5,11 +5,12 @@ use proptest::option;
 use proptest::prelude::*;
 
 use crate::agent::AgentDay;
-use crate::agent::event::{AgentEvent, AgentEventKind, Held, ReleaseWhy, Stage};
+use crate::agent::event::{AgentEvent, AgentEventKind, ExternalWork, Held, ReleaseWhy, Stage};
 use crate::codec::tests::assert_covers;
 use crate::codec::{DecodeError, Store};
 use crate::session::event::UnknownEvent;
 use crate::store::codec::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};
+use crate::types::routing::Reasons;
 use crate::types::*;
 
 use super::assert_golden;
@@ -32,13 +33,18 @@ fn reservation() -> impl Strategy<Value = ReservationId> {
 }
 
 fn held() -> impl Strategy<Value = Held> {
+    let purpose = prop::sample::select(vec![Purpose::Offer, Purpose::Consult(Seq(4)), Purpose::Pull]);
+    let terms = (0..3_u32, purpose).prop_map(|(weight, purpose)| Terms::new(weight, purpose));
     let stage = prop::sample::select(vec![Stage::Reserved, Stage::Offered, Stage::Engaged]);
-    (any::<[u8; 16]>(), "\\PC{0,8}", any::<u64>(), stage).prop_map(|(session, queue, deadline, stage)| Held {
-        session: SessionId(session),
-        queue,
-        deadline: Time(deadline),
-        stage,
-    })
+    (any::<[u8; 16]>(), "\\PC{0,8}", any::<u64>(), stage, terms).prop_map(
+        |(session, queue, deadline, stage, terms)| Held {
+            terms,
+            session: SessionId(session),
+            queue,
+            deadline: Time(deadline),
+            stage,
+        },
+    )
 }
 
 fn what() -> impl Strategy<Value = AgentEventKind> {
@@ -46,20 +52,28 @@ fn what() -> impl Strategy<Value = AgentEventKind> {
     let device = || "[a-c]|\\PC{0,8}";
     let why = prop::sample::select(vec![ReleaseWhy::Session, ReleaseWhy::Denied]);
     prop_oneof![
-        1 => ("[a-z]{1,4}", all()).prop_map(|(agent, held)| AgentEventKind::Opened { agent: AgentId(agent), held }),
+        1 => ("[a-z]{1,4}", all()).prop_map(|(agent, held)| AgentEventKind::Opened { agent: AgentId(agent), held, work: Default::default() }),
         1 => (device(), any::<u32>(), vec("\\PC{0,8}", 0..3))
             .prop_map(|(device, capacity, queues)| AgentEventKind::SignedIn { device, capacity, queues }),
         1 => (device(), any::<bool>()).prop_map(|(device, absent)| AgentEventKind::SignedOut { device, absent }),
-        1 => (any::<bool>(), option::of("\\PC{0,8}")).prop_map(|(ready, reason)| AgentEventKind::State { ready, reason }),
+        1 => (any::<bool>(), option::of("\\PC{0,8}")).prop_map(|(ready, reason)| AgentEventKind::State { ready, reason, by: None }),
         4 => (reservation(), held()).prop_map(|(reservation, held)| AgentEventKind::Reserved {
             reservation,
             session: held.session,
             queue: held.queue,
             deadline: held.deadline,
+            terms: held.terms,
         }),
         2 => reservation().prop_map(|reservation| AgentEventKind::Offered { reservation }),
         2 => reservation().prop_map(|reservation| AgentEventKind::Engaged { reservation }),
-        3 => (reservation(), why).prop_map(|(reservation, why)| AgentEventKind::Released { reservation, why }),
+        3 => (reservation(), why, any::<bool>(), option::of(any::<u64>().prop_map(Time))).prop_map(
+            |(reservation, why, missed, cooldown_until)| AgentEventKind::Released { reservation, why, missed, cooldown_until }
+        ),
+        1 => (device(), any::<u32>(), any::<u64>()).prop_map(|(work, weight, until)| AgentEventKind::BusySet {
+            work,
+            details: ExternalWork { weight, until: Time(until) },
+        }),
+        1 => (device(), any::<bool>()).prop_map(|(work, expired)| AgentEventKind::BusyEnded { work, expired }),
         1 => all().prop_map(|held| AgentEventKind::Ended { held }),
     ]
 }
@@ -140,11 +154,62 @@ fn sample(what: AgentEventKind) -> AgentEvent {
     AgentEvent { seq: Seq(3), at: Time(1_700_000_000_123), id: Some(MessageId("m-1".into())), what }
 }
 
+/// Events that require storage level 3.
+fn level_3_samples() -> Vec<(&'static str, AgentEventKind)> {
+    let (reservation, session) = (ReservationId(0xfeed_beef), SessionId([9; 16]));
+    let details = ExternalWork { weight: 2, until: Time(77) };
+    let reserved = |terms| AgentEventKind::Reserved {
+        reservation,
+        session,
+        queue: "shop".into(),
+        deadline: Time(42),
+        terms,
+    };
+    let reasons = Some(Box::new(Reasons { tier: 1, eligible: 2, ..Reasons::default() }));
+    let released = |missed, cooldown_until| AgentEventKind::Released {
+        reservation,
+        why: ReleaseWhy::Session,
+        missed,
+        cooldown_until,
+    };
+    let terms = Terms::new(2, Purpose::Pull);
+    let pulled = Held { session, queue: "shop".into(), deadline: Time(42), stage: Stage::Engaged, terms };
+    let work = [("call-1".to_owned(), details)].into();
+    vec![
+        (
+            "opened-with-work",
+            AgentEventKind::Opened { agent: AgentId("ann".into()), held: Default::default(), work },
+        ),
+        ("state-by", AgentEventKind::State { ready: false, reason: None, by: Some("agent:sam".into()) }),
+        ("reserved-with-reasons", reserved(Terms { reasons, ..Terms::default() })),
+        ("reserved-consult", reserved(Terms::new(0, Purpose::Consult(Seq(7))))),
+        ("released-missed", released(true, None)),
+        ("released-cooldown", released(false, Some(Time(88)))),
+        ("busy-set", AgentEventKind::BusySet { work: "call-1".into(), details }),
+        ("busy-ended", AgentEventKind::BusyEnded { work: "call-1".into(), expired: true }),
+        ("ended-with-pull", AgentEventKind::Ended { held: [(reservation, pulled)].into() }),
+    ]
+}
+
+#[test]
+fn only_the_level_3_samples_require_level_3() {
+    let new = level_3_samples();
+    for (name, event) in samples() {
+        let is_new = new.iter().any(|(known, _)| *known == name);
+        assert_eq!(crate::codec::Row::<Store>::level(&event.what) == 3, is_new, "{name}");
+    }
+}
+
 /// At least one of each kind. Samples are added but never changed.
 fn samples() -> Vec<(&'static str, AgentEvent)> {
     let reservation = ReservationId(0xfeed_beef);
-    let one =
-        |stage| Held { session: SessionId([7; 16]), queue: "support".into(), deadline: Time(99), stage };
+    let one = |stage| Held {
+        session: SessionId([7; 16]),
+        queue: "support".into(),
+        deadline: Time(99),
+        stage,
+        terms: Terms::default(),
+    };
     let held = [
         (ReservationId(1), one(Stage::Reserved)),
         (ReservationId(2), one(Stage::Offered)),
@@ -160,23 +225,32 @@ fn samples() -> Vec<(&'static str, AgentEvent)> {
         session: SessionId([9; 16]),
         queue: "shop".into(),
         deadline: Time(42),
+        terms: Terms::default(),
     };
     let whats = vec![
-        ("opened", AgentEventKind::Opened { agent: AgentId("ann".into()), held: held.clone().into() }),
+        (
+            "opened",
+            AgentEventKind::Opened {
+                agent: AgentId("ann".into()),
+                held: held.clone().into(),
+                work: Default::default(),
+            },
+        ),
         ("signed-in", signed_in),
         ("signed-out", AgentEventKind::SignedOut { device: "desk Zoë".into(), absent: false }),
         ("signed-out-absent", AgentEventKind::SignedOut { device: "phone".into(), absent: true }),
-        ("ready", AgentEventKind::State { ready: true, reason: None }),
-        ("not-ready", AgentEventKind::State { ready: false, reason: Some("lunch".into()) }),
+        ("ready", AgentEventKind::State { ready: true, reason: None, by: None }),
+        ("not-ready", AgentEventKind::State { ready: false, reason: Some("lunch".into()), by: None }),
         ("reserved", reserved),
         ("offered", AgentEventKind::Offered { reservation }),
         ("engaged", AgentEventKind::Engaged { reservation }),
-        ("released", AgentEventKind::Released { reservation, why: ReleaseWhy::Session }),
-        ("released-denied", AgentEventKind::Released { reservation, why: ReleaseWhy::Denied }),
+        ("released", AgentEventKind::released(reservation, ReleaseWhy::Session)),
+        ("released-denied", AgentEventKind::released(reservation, ReleaseWhy::Denied)),
         ("ended", AgentEventKind::Ended { held: held.into() }),
     ];
-    let mut events: Vec<_> = whats.into_iter().map(|(name, what)| (name, sample(what))).collect();
-    let bare = AgentEventKind::State { ready: true, reason: None };
+    let mut events: Vec<_> =
+        whats.into_iter().chain(level_3_samples()).map(|(name, what)| (name, sample(what))).collect();
+    let bare = AgentEventKind::State { ready: true, reason: None, by: None };
     events.push(("without-id", AgentEvent { id: None, ..sample(bare) }));
     events
 }
@@ -196,9 +270,17 @@ fn full_day() -> AgentDay {
     put(what("opened"));
     put(what("signed-in"));
     put(what("not-ready"));
-    put(AgentEventKind::Released { reservation: ReservationId(1), why: ReleaseWhy::Denied });
-    put(AgentEventKind::Released { reservation: ReservationId(2), why: ReleaseWhy::Session });
+    put(AgentEventKind::released(ReservationId(1), ReleaseWhy::Denied));
+    put(AgentEventKind::released(ReservationId(2), ReleaseWhy::Session));
     put(what("ended"));
+    day
+}
+
+fn level_3_day() -> AgentDay {
+    let mut day = AgentDay::new(AgentId("ann".into()), 5);
+    for (seq, (_, what)) in (1..).zip(level_3_samples()).take(7) {
+        day.apply(&AgentEvent { seq: Seq(seq), ..sample(what) });
+    }
     day
 }
 
@@ -211,5 +293,10 @@ fn every_kind_of_event_matches_its_golden_line() {
 
 #[test]
 fn the_checkpoint_matches_its_golden_line() {
-    assert_golden("agent_state_v1.hex", &[("full", full_day())], state_bytes, decode_agent);
+    assert_golden(
+        "agent_state_v1.hex",
+        &[("full", full_day()), ("level-3", level_3_day())],
+        state_bytes,
+        decode_agent,
+    );
 }

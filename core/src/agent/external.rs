@@ -1,0 +1,75 @@
+//! External work, such as a phone call, which takes capacity until another system ends it or it expires.
+
+use std::collections::BTreeSet;
+
+use super::day::AgentDay;
+use super::decide::check_name;
+use super::event::{AgentEventKind, ExternalWork, Stage};
+use super::load::Load;
+use super::refusal::AgentRefusal;
+use crate::limits;
+use crate::types::{Purpose, ReservationId, Time};
+
+/// The most entries of external work per agent.
+pub const EXTERNAL_WORK_MAX: usize = 16;
+/// The longest time for which external work is set or renewed, in milliseconds.
+pub const EXTERNAL_TTL_MAX: u64 = 3_600_000;
+
+impl AgentDay {
+    /// The work is already happening, so it is recorded even above the agent's capacity.
+    pub(super) fn set_busy(
+        &self,
+        work: &str,
+        weight: Option<u32>,
+        ttl: u64,
+        now: Time,
+    ) -> Result<AgentEventKind, AgentRefusal> {
+        check_name("work", work)?;
+        if weight.is_some_and(|weight| !(1..=limits::AGENT_CAPACITY_MAX).contains(&weight)) {
+            return Err(AgentRefusal::Malformed { field: "weight", wants: "must be from 1 to 1000" });
+        }
+        if !(1..=EXTERNAL_TTL_MAX).contains(&ttl) {
+            return Err(AgentRefusal::Malformed { field: "ttl_s", wants: "must be from 1 to 3600" });
+        }
+        if self.all.devices.is_empty() {
+            return Err(AgentRefusal::NotSignedIn);
+        }
+        if self.all.work.len() >= EXTERNAL_WORK_MAX && !self.all.work.contains_key(work) {
+            return Err(AgentRefusal::TooMuchWork { limit: EXTERNAL_WORK_MAX });
+        }
+        let details =
+            ExternalWork { weight: weight.unwrap_or(self.all.capacity.max(1)), until: now.plus(ttl) };
+        Ok(AgentEventKind::BusySet { work: work.to_owned(), details })
+    }
+
+    pub(super) fn end_busy(&self, work: &str) -> Option<AgentEventKind> {
+        let ended = || AgentEventKind::BusyEnded { work: work.to_owned(), expired: false };
+        self.all.work.contains_key(work).then(ended)
+    }
+
+    pub(super) fn expire_busy(&self, now: Time) -> impl Iterator<Item = AgentEventKind> {
+        let due = self.all.work.iter().filter(move |(_, details)| details.until <= now);
+        due.map(|(work, _)| AgentEventKind::BusyEnded { work: work.clone(), expired: true })
+    }
+
+    /// The open offers that no longer fit beside the external work. Those with the earliest deadline stay.
+    pub(super) fn displaced(&self) -> BTreeSet<ReservationId> {
+        if self.all.work.is_empty() {
+            return BTreeSet::new();
+        }
+        let (mut open, taken): (Vec<_>, Vec<_>) = (self.all.held.iter())
+            .map(|(id, known)| (*id, &known.held))
+            .partition(|(_, held)| held.stage != Stage::Engaged && held.terms.purpose != Purpose::Pull);
+        open.sort_by_key(|(_, held)| held.deadline);
+        let mut load = Load::of(taken.into_iter().map(|(_, held)| held), &self.all.work);
+        let mut displaced = BTreeSet::new();
+        for (id, held) in open {
+            if load.admit_held(self.all.capacity, held).is_ok() {
+                load.add(held);
+            } else {
+                displaced.insert(id);
+            }
+        }
+        displaced
+    }
+}

@@ -1,0 +1,100 @@
+//! How much of an agent's capacity is in use, and whether another reservation fits (promise P9).
+
+use std::collections::BTreeMap;
+
+use super::event::{ExternalWork, Held};
+use super::refusal::AgentRefusal;
+use crate::types::{Purpose, SessionId};
+
+/// The most consults of weight 0 that an agent may have at once.
+pub const FREE_CONSULTS_MAX: u32 = 4;
+
+/// The weights of an agent's reservations and external work.
+///
+/// A consult or a pull overlaps with the other reservations for its session, and only the larger weight
+/// counts: the session ends one of them when it accepts the other.
+#[derive(Clone, Debug, Default)]
+pub struct Load {
+    sessions: BTreeMap<SessionId, SessionLoad>,
+    total: u32,
+    weightless: u32,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct SessionLoad {
+    offers: u32,
+    others: u32,
+}
+
+impl SessionLoad {
+    fn weight(self) -> u32 {
+        self.offers.max(self.others)
+    }
+
+    fn with(self, weight: u32, purpose: Purpose) -> Self {
+        match purpose {
+            Purpose::Offer => Self { offers: self.offers.saturating_add(weight), ..self },
+            Purpose::Consult(_) | Purpose::Pull => Self { others: self.others.max(weight), ..self },
+        }
+    }
+}
+
+impl Load {
+    /// The load of these reservations and this external work.
+    pub fn of<'a>(held: impl IntoIterator<Item = &'a Held>, work: &BTreeMap<String, ExternalWork>) -> Self {
+        let total = work.values().fold(0_u32, |sum, work| sum.saturating_add(work.weight));
+        let mut load = Self { total, ..Self::default() };
+        held.into_iter().for_each(|held| load.add(held));
+        load
+    }
+
+    /// The capacity in use.
+    #[must_use]
+    pub const fn total(&self) -> u32 {
+        self.total
+    }
+
+    /// How many more consults of weight 0 are allowed.
+    #[must_use]
+    pub const fn free_consults(&self) -> u32 {
+        FREE_CONSULTS_MAX.saturating_sub(self.weightless)
+    }
+
+    pub(super) fn add(&mut self, held: &Held) {
+        let (weight, purpose) = (held.terms.weight, held.terms.purpose);
+        self.total = self.total_with(held.session, weight, purpose);
+        self.weightless += u32::from(weight == 0);
+        let known = self.sessions.entry(held.session).or_default();
+        *known = known.with(weight, purpose);
+    }
+
+    fn total_with(&self, session: SessionId, weight: u32, purpose: Purpose) -> u32 {
+        let known = self.sessions.get(&session).copied().unwrap_or_default();
+        self.total.saturating_add(known.with(weight, purpose).weight() - known.weight())
+    }
+
+    /// Checks that a new reservation keeps the load within `capacity`. A consult or pull that adds no load
+    /// also fits an agent who is above their capacity.
+    ///
+    /// # Errors
+    /// [`AgentRefusal::AtCapacity`] if it does not fit.
+    pub fn admit(
+        &self,
+        capacity: u32,
+        session: SessionId,
+        weight: u32,
+        purpose: Purpose,
+    ) -> Result<(), AgentRefusal> {
+        let total = self.total_with(session, weight, purpose);
+        let fits = match purpose {
+            _ if weight == 0 => self.free_consults() > 0,
+            Purpose::Offer => total <= capacity,
+            Purpose::Consult(_) | Purpose::Pull => total <= capacity.max(self.total),
+        };
+        if fits { Ok(()) } else { Err(AgentRefusal::AtCapacity) }
+    }
+
+    pub(super) fn admit_held(&self, capacity: u32, held: &Held) -> Result<(), AgentRefusal> {
+        self.admit(capacity, held.session, held.terms.weight, held.terms.purpose)
+    }
+}

@@ -1,0 +1,51 @@
+//! What follows when a session releases a reservation: a cooldown after a conversation, or the state
+//! `not_ready` after too many missed offers.
+
+use super::day::AgentDay;
+use super::event::{AgentEventKind, Held, ReleaseWhy, Stage};
+use super::reserve::TERMS_LEVEL;
+use crate::center::Center;
+use crate::types::{Purpose, ReservationId, Time};
+
+/// The reason of the state `not_ready` after too many missed offers.
+pub const NO_ANSWER: &str = "no_answer";
+
+impl AgentDay {
+    /// `timed_out` means that the agent neither accepted nor declined the offer.
+    pub(super) fn release(
+        &self,
+        (id, held): (ReservationId, &Held),
+        timed_out: bool,
+        center: &Center,
+        now: Time,
+    ) -> Vec<AgentEventKind> {
+        let queue = center.queues.get(&held.queue).filter(|_| center.level >= TERMS_LEVEL);
+        let (pause, missed_max) = queue.map_or((0, 0), |queue| (queue.cooldown, queue.missed_max));
+        let is_bot = center.agents.get(&self.all.agent).is_some_and(|agent| agent.is_bot);
+        let missed = timed_out && queue.is_some() && held.terms.purpose == Purpose::Offer && !is_bot;
+        let cooldown_until = (pause > 0 && self.is_conclusion(id, held)).then(|| now.plus(pause));
+        let released =
+            AgentEventKind::Released { reservation: id, why: ReleaseWhy::Session, missed, cooldown_until };
+        let is_away =
+            missed && self.all.ready && (1..=self.all.missed.saturating_add(1)).contains(&missed_max);
+        let not_ready = || AgentEventKind::State {
+            ready: false,
+            reason: Some(NO_ANSWER.to_owned()),
+            by: Some("system".to_owned()),
+        };
+        [released].into_iter().chain(is_away.then(not_ready)).collect()
+    }
+
+    /// Whether the release ends work that took capacity. A consult that a transfer replaces does not.
+    fn is_conclusion(&self, id: ReservationId, held: &Held) -> bool {
+        let is_replaced = held.terms.purpose != Purpose::Offer
+            && self.all.held.iter().any(|(other, known)| *other != id && known.held.session == held.session);
+        held.stage == Stage::Engaged && held.terms.weight > 0 && !is_replaced
+    }
+
+    /// Whether offers are paused after a conclusion.
+    #[must_use]
+    pub fn is_cooling_down(&self, now: Time) -> bool {
+        self.all.cooldown_until.is_some_and(|until| now < until)
+    }
+}

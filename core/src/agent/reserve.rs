@@ -1,0 +1,128 @@
+//! Grants reservations: for the matchmaker's proposals, for invitations to a consult, and for pulls. This is
+//! the only place where capacity is granted (promise P9). A known reservation id gets its original result.
+
+use super::day::AgentDay;
+use super::decide::{AgentReceipt, Decided};
+use super::event::{AgentEventKind, Held, Pull, Stage};
+use super::refusal::AgentRefusal;
+use crate::center::Center;
+use crate::limits;
+use crate::session::input::FromAgent;
+use crate::types::{AgentId, Invitation, Purpose, ReservationId, SessionId, Terms, Time};
+
+/// How long a pull's reservation waits for the session to assign the conversation, in milliseconds.
+pub const PULL_TIMEOUT: u64 = 10_000;
+/// The storage level of weights, purposes, reasons and missed offers.
+pub(super) const TERMS_LEVEL: u32 = 3;
+
+/// Who asks for a reservation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Source {
+    /// The agent must be ready and serve the queue.
+    Matchmaker,
+    /// The agent was named and only has to be signed in. They may exceed their capacity by `extra`.
+    Named { extra: u32 },
+}
+
+impl Pull {
+    /// The id of this pull's reservation, which is the same in every retry.
+    #[must_use]
+    pub fn reservation(&self, agent: &AgentId) -> ReservationId {
+        let name = format!("pull\0{}\0{}\0{}", agent.0, self.session, self.request.0);
+        ReservationId(xxhash_rust::xxh3::xxh3_128(name.as_bytes()))
+    }
+}
+
+impl AgentDay {
+    pub(super) fn reserve(
+        &self,
+        (id, mut new): (ReservationId, Held),
+        source: Source,
+        center: &Center,
+        now: Time,
+    ) -> Decided {
+        if let Some(known) = self.all.held.get(&id) {
+            let same = known.held.session == new.session;
+            return if same { Ok((Vec::new(), AgentReceipt::Reserved)) } else { Err(AgentRefusal::Conflict) };
+        }
+        if self.past(id).is_some() {
+            return Err(AgentRefusal::Over);
+        }
+        if center.level < TERMS_LEVEL {
+            new.terms.reasons = None;
+            if new.terms != Terms::default() {
+                return Err(AgentRefusal::LevelTooLow { required: TERMS_LEVEL });
+            }
+        }
+        self.check_reservation(&new, source, now)?;
+        let Held { session, queue, deadline, terms, .. } = new;
+        let reserved = AgentEventKind::Reserved { reservation: id, session, queue, deadline, terms };
+        Ok((vec![reserved], AgentReceipt::Reserved))
+    }
+
+    fn check_reservation(&self, new: &Held, source: Source, now: Time) -> Result<(), AgentRefusal> {
+        if new.deadline <= now || new.deadline.since(now) > limits::OFFER_TIMEOUT_MAX {
+            return Err(AgentRefusal::BadDeadline);
+        }
+        if self.all.devices.is_empty() {
+            return Err(AgentRefusal::NotSignedIn);
+        }
+        let extra = match source {
+            Source::Named { extra } => extra,
+            Source::Matchmaker if !self.all.ready || !self.all.queues.contains(&new.queue) => {
+                return Err(AgentRefusal::NotReady);
+            }
+            Source::Matchmaker if new.terms.weight > 0 && self.is_cooling_down(now) => {
+                return Err(AgentRefusal::NotReady);
+            }
+            Source::Matchmaker => 0,
+        };
+        self.load().admit_held(self.all.capacity.saturating_add(extra), new)?;
+        if source == Source::Matchmaker && self.is_asked_already(new) {
+            return Err(AgentRefusal::Conflict);
+        }
+        Ok(())
+    }
+
+    /// An evicted matchmaker and its successor may both propose the same request.
+    fn is_asked_already(&self, new: &Held) -> bool {
+        self.all.held.values().map(|known| &known.held).any(|held| {
+            (held.session, held.terms.purpose) == (new.session, new.terms.purpose)
+                && held.stage != Stage::Engaged
+        })
+    }
+
+    /// The session learns of the reservation through [`AgentDay::effects`], and of a rejection at once.
+    pub(super) fn invite(
+        &self,
+        session: SessionId,
+        invitation: &Invitation,
+        center: &Center,
+        now: Time,
+    ) -> Decided {
+        let Invitation { reservation, ref queue, deadline, weight, consult } = *invitation;
+        let terms = Terms::new(weight, Purpose::Consult(consult));
+        let held = Held { session, queue: queue.clone(), deadline, stage: Stage::Reserved, terms };
+        match self.reserve((reservation, held), Source::Named { extra: 0 }, center, now) {
+            Ok((events, _)) => Ok((events, AgentReceipt::Done)),
+            // This node has yet to load the configuration that raised the level, and the session retries.
+            Err(behind @ AgentRefusal::LevelTooLow { .. }) => Err(behind),
+            Err(_) => {
+                let rejected = FromAgent::GaveUp { reservation, agent: self.all.agent.clone() };
+                Ok((Vec::new(), AgentReceipt::Answer(rejected)))
+            }
+        }
+    }
+
+    pub(super) fn pull(&self, pull: &Pull, center: &Center, now: Time) -> Decided {
+        let held = Held {
+            session: pull.session,
+            queue: pull.queue.clone(),
+            deadline: now.plus(PULL_TIMEOUT),
+            stage: Stage::Reserved,
+            terms: Terms::new(pull.weight, Purpose::Pull),
+        };
+        let source = Source::Named { extra: pull.allowance.saturating_mul(pull.weight) };
+        self.reserve((pull.reservation(&self.all.agent), held), source, center, now)
+    }
+}

@@ -1,0 +1,31 @@
+//! A session's invitations and alerts, which go straight to one agent's journal. Their times are converted
+//! to the wall clock.
+
+use crate::agent::event::{AgentInput, WorkbinAlert};
+use crate::shard::api::messages::ToAgent;
+use crate::shard::worker::Worker;
+use crate::shard::worker::journal::{NoteContent, NoteTopic, OpenJournal};
+use crate::types::{AgentId, Alert, Invitation, Role};
+
+impl Worker {
+    pub(super) fn invite(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut invitation: Invitation) {
+        let Some(session) = journal.session().map(|session| session.id()) else { return };
+        if self.should_send(journal, NoteTopic::Invite(invitation.reservation), NoteContent::Once) {
+            invitation.deadline = invitation.deadline.moved(self.clock_offset - journal.clock_offset);
+            let input = AgentInput::Invite { session, invitation };
+            self.shared.local_shards.tell_agent(agent, ToAgent::Errand(session, input));
+        }
+    }
+
+    pub(super) fn alert(&mut self, journal: &mut OpenJournal, agent: &AgentId, mut alert: Alert) {
+        if !self.should_send(journal, NoteTopic::Alert(alert.seq), NoteContent::Once) {
+            return;
+        }
+        let Some(session) = journal.session() else { return };
+        alert.until = alert.until.moved(self.clock_offset - journal.clock_offset);
+        let customer = session.parties().find(|(party, _)| party.role == Role::Customer);
+        let nick = customer.map(|(party, _)| party.nick.clone());
+        let input = AgentInput::Alert(WorkbinAlert { session: session.id(), alert, nick });
+        self.shared.local_shards.tell_agent(agent, ToAgent::Errand(session.id(), input));
+    }
+}

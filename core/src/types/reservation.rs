@@ -1,0 +1,79 @@
+//! What sessions, agents' journals and the matchmaker tell each other about a reservation of capacity.
+
+use super::routing::Reasons;
+use super::{ReservationId, Seq, Time};
+use crate::codec::{Row, not_redacted};
+
+/// How much capacity a reservation takes, and why. The default is an offer of weight 1, which is the only
+/// kind below storage level 3.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Terms {
+    /// Only a consult may have weight 0.
+    #[row(1)]
+    pub weight: u32,
+    #[row(2, default)]
+    pub purpose: Purpose,
+    /// Why the matchmaker chose the agent. Kept only while the offer is open.
+    #[row(3)]
+    pub reasons: Option<Box<Reasons>>,
+}
+
+impl Default for Terms {
+    fn default() -> Self {
+        Self::new(1, Purpose::Offer)
+    }
+}
+
+impl Terms {
+    /// Terms without reasons.
+    #[must_use]
+    pub const fn new(weight: u32, purpose: Purpose) -> Self {
+        Self { weight, purpose, reasons: None }
+    }
+}
+
+/// What a reservation is for.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Row)]
+#[row(tag = 1)]
+pub enum Purpose {
+    /// The conversation itself, as routed by the matchmaker.
+    #[default]
+    #[row(1)] Offer,
+    /// The consult or conference that this event requested.
+    #[row(2)] Consult(#[row(2)] Seq),
+    /// A pull or a warm transfer, which needs no offer.
+    #[row(3)] Pull,
+}
+
+/// A session's request to reserve a named colleague for a consult or conference.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Invitation {
+    /// The same in every retry.
+    #[peer(1)]
+    pub reservation: ReservationId,
+    /// The conversation's queue, which the offer shows. The colleague need not serve it.
+    #[peer(2)]
+    pub queue: String,
+    /// When the offer expires.
+    #[peer(3)]
+    pub deadline: Time,
+    #[peer(4)]
+    pub weight: u32,
+    /// The event that requested the consult.
+    #[peer(5)]
+    pub consult: Seq,
+}
+
+/// A customer's message woke a conversation in an agent's personal workbin.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct Alert {
+    /// The event that unparked the conversation.
+    #[peer(1)]
+    pub seq: Seq,
+    /// When the conversation is routed, unless the agent resumes it.
+    #[peer(2)]
+    pub until: Time,
+}
+
+not_redacted!(Terms, Alert);

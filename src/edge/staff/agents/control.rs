@@ -1,0 +1,159 @@
+//! Changes to another agent's day: a supervisor sets their state, and an integration reports external work.
+
+use std::sync::Arc;
+
+use axum::Json;
+use axum::extract::Path;
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use crate::agent::AgentRefusal;
+use crate::agent::event::AgentAct;
+use crate::center::StaffRole;
+use crate::edge::auth::Staff;
+use crate::edge::http::ids::hashed;
+use crate::edge::http::{Body, Key};
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
+use crate::edge::staff::lookup::unknown_agent;
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::Written;
+use crate::json::{acts, bodies};
+use crate::session::event::Actor;
+use crate::shard::api::{Receipt, RequestError, StaffRouter};
+use crate::text::normalize::line;
+use crate::types::{AgentId, MessageId};
+
+/// The storage level of external work, and of a state's author.
+const LEVEL: u32 = 3;
+
+pub(super) fn routes() -> Routes {
+    handlers![set_agent_state, set_busy, end_busy]
+}
+
+/// Report or renew external work.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct SetBusy {
+    /// The caller's idempotency ID. A request with a new ID renews the work.
+    id: Option<String>,
+    /// The capacity that it takes, 1 to 1,000. By default all of the agent's capacity.
+    weight: Option<u32>,
+    /// Seconds after which it ends unless it is renewed, 1 to 3,600.
+    ttl_s: u32,
+}
+
+/// Set another agent's availability
+///
+/// For supervisors, and API keys with that role, in one of the agent's units. Requires storage level 3.
+#[utoipa::path(post, path = "/v1/agents/{agent}/state", tag = "agents", request_body = bodies::State,
+    responses((status = 200, body = Written)))]
+async fn set_agent_state(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Path(name): Path<String>,
+    key: Key,
+    Body(body): Body<bodies::State>,
+) -> Result<Response, Problem> {
+    let id = key.id(&shared, body.id.as_deref())?;
+    let ready = acts::state(Some(&body.state))?;
+    let reason = body.reason.map(|reason| line(&reason).into_owned());
+    let result = async {
+        if !caller.is(StaffRole::Supervisor) {
+            return Err(not_allowed("Only supervisors can set another agent's state."));
+        }
+        let agent = find(&router, &caller, &name)?;
+        let act = AgentAct::ForceState { ready, reason, by: caller.name() };
+        ask(&router, agent, scoped(&caller, "state", &id), act).await
+    }
+    .await;
+    let whom: String = name.chars().take(crate::limits::AGENT_NAME_MAX).collect();
+    shared.audit(caller.name(), "agent_state", format!("{whom} {}", body.state), result.is_ok());
+    Ok(Json(Written::new(&id, None, &result?)).into_response())
+}
+
+/// Report external work
+///
+/// For API keys. A call or an email takes the agent's capacity until it is deleted or `ttl_s` passes. Open
+/// offers that no longer fit are withdrawn. `work` is the caller's name for it, of up to 64 characters.
+/// Requires storage level 3.
+#[utoipa::path(put, path = "/v1/agents/{agent}/busy/{work}", tag = "agents", request_body = SetBusy,
+    responses((status = 200, body = Written)))]
+async fn set_busy(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Path((name, work)): Path<(String, String)>,
+    key: Key,
+    Body(body): Body<SetBusy>,
+) -> Result<Response, Problem> {
+    require_key(&caller)?;
+    let agent = find(&router, &caller, &name)?;
+    let id = key.id(&shared, body.id.as_deref())?;
+    let scoped = scoped(&caller, &format!("busy/{work}"), &id);
+    let act = AgentAct::SetBusy { work, weight: body.weight, ttl: u64::from(body.ttl_s) * 1_000 };
+    let receipt = ask(&router, agent, scoped, act).await?;
+    Ok(Json(Written::new(&id, None, &receipt)).into_response())
+}
+
+/// End external work
+///
+/// For API keys. It also succeeds if the work has already ended. Requires storage level 3.
+#[utoipa::path(delete, path = "/v1/agents/{agent}/busy/{work}", tag = "agents", responses((status = 204)))]
+async fn end_busy(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Path((name, work)): Path<(String, String)>,
+) -> Result<Response, Problem> {
+    require_key(&caller)?;
+    let agent = find(&router, &caller, &name)?;
+    ask(&router, agent, shared.draw_id(), AgentAct::EndBusy { work }).await?;
+    Ok(StatusCode::NO_CONTENT.into_response())
+}
+
+fn not_allowed(detail: &'static str) -> Problem {
+    Problem { detail: detail.into(), ..Code::NotAllowed.into() }
+}
+
+fn require_key(caller: &Staff) -> Result<(), Problem> {
+    match caller.who.by {
+        Actor::Integration(_) => Ok(()),
+        Actor::Staff(_) | Actor::Party(_) | Actor::System => {
+            Err(not_allowed("External work is reported with an API key."))
+        }
+    }
+}
+
+/// An agent of another unit is treated as unknown.
+fn find(router: &Arc<dyn StaffRouter>, caller: &Staff, name: &str) -> Result<AgentId, Problem> {
+    let center = router.center();
+    if center.level < LEVEL {
+        return Err(Code::LevelTooLow.into());
+    }
+    let found = center
+        .agent(name)
+        .filter(|(_, agent)| agent.units.iter().any(|unit| caller.who.units.contains(unit)));
+    found.map(|(agent, _)| agent.clone()).ok_or_else(|| unknown_agent(&center, &caller.who, name))
+}
+
+/// An agent's journal has one space of ids, which the agent and all other callers share.
+fn scoped(caller: &Staff, subject: &str, id: &MessageId) -> MessageId {
+    hashed("c-", &format!("{}\n{subject}\n{}", caller.name(), id.0))
+}
+
+async fn ask(
+    router: &Arc<dyn StaffRouter>,
+    agent: AgentId,
+    id: MessageId,
+    act: AgentAct,
+) -> Result<Receipt, Problem> {
+    router.ask_agent(agent, id, act).await.map_err(|error| match error {
+        RequestError::AgentRefused(AgentRefusal::NotOpen | AgentRefusal::NotSignedIn) => {
+            Problem { detail: "The agent is not signed in.".into(), ..Code::NotSignedIn.into() }
+        }
+        other => other.into(),
+    })
+}
