@@ -29,6 +29,7 @@ enum Step {
     SignIn,
     SignOut,
     Ready(bool),
+    Busy(u32),
     Restart,
 }
 
@@ -51,6 +52,7 @@ fn step() -> impl Strategy<Value = Step> {
         2 => Just(Step::SignIn),
         1 => Just(Step::SignOut),
         1 => any::<bool>().prop_map(Step::Ready),
+        1 => (1..3_u32).prop_map(Step::Busy),
         1 => Just(Step::Restart),
     ]
 }
@@ -220,7 +222,7 @@ struct World<S> {
 impl<S: Side> World<S> {
     fn new(forgets: bool) -> Self {
         let sessions = [0, 1, 2].map(|index| S::new(index, forgets));
-        Self { play: Play::ready(CAPACITY), sessions, net: Vec::new(), drawn: 0 }
+        Self { play: Play::at_level_3(CAPACITY), sessions, net: Vec::new(), drawn: 0 }
     }
 
     /// Everything, from the steps to the healed end.
@@ -287,6 +289,9 @@ impl<S: Side> World<S> {
             Step::Ready(ready) => {
                 self.play.ask(AgentAct::State { ready: *ready, reason: None });
             }
+            Step::Busy(weight) => {
+                self.play.ask(AgentAct::SetBusy { work: "call".into(), weight: Some(*weight), ttl: 10_000 });
+            }
             Step::Restart => self.restart(),
         }
         self.next_day();
@@ -294,7 +299,8 @@ impl<S: Side> World<S> {
     }
 
     fn propose(&mut self, id: u128, session: u8) {
-        self.play.reserve(id, session);
+        let weight = if session == 2 { 2 } else { 1 };
+        self.play.propose(id, session, Terms::new(weight, crate::types::Purpose::Offer));
     }
 
     fn wait(&mut self, millis: u64) {
@@ -319,7 +325,7 @@ impl<S: Side> World<S> {
             return;
         }
         let begins = self.play.day.next_day();
-        let goes_on = begins.len() > 1 || self.play.day.ended().is_some_and(|held| !held.is_empty());
+        let goes_on = begins.len() > 1 || !self.play.day.carried_over().is_empty();
         self.play.day = AgentDay::new(self.play.day.agent().clone(), self.play.day.run() + 1);
         self.play.events.clear();
         for what in begins.into_iter().filter(|_| goes_on) {
@@ -380,7 +386,8 @@ impl<S: Side> World<S> {
 
     fn check(&self) {
         let held = self.play.day.held();
-        assert!(held.len() <= usize::try_from(CAPACITY).unwrap(), "over capacity: {held:?}");
+        let weights: u32 = held.values().map(|known| known.held.terms.weight).sum();
+        assert!(weights <= CAPACITY, "over capacity: {held:?}");
         for session in &self.sessions {
             let Some((id, assigned)) = session.current() else { continue };
             let settled = assigned && !session.outbox().contains(&(id, ReservationCommand::Engage));

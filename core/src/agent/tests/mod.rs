@@ -3,7 +3,9 @@
 mod agreement;
 mod capacity;
 mod chat;
+mod pauses;
 mod presence;
+mod weights;
 
 use std::fmt::Write as _;
 
@@ -48,6 +50,11 @@ impl Play {
         play.sign_in("desk", capacity);
         play.ask(AgentAct::State { ready: true, reason: None });
         play
+    }
+
+    /// The same, with a configuration of storage level 3.
+    fn at_level_3(capacity: u32) -> Self {
+        Self { center: Center { level: 3, ..Center::default() }, ..Self::ready(capacity) }
     }
 
     fn at(&mut self, seconds: u64) {
@@ -100,13 +107,17 @@ impl Play {
 
     /// A proposal for a session, with an offer of 30 s.
     fn reserve(&mut self, reservation: u128, session: u8) -> String {
+        self.propose(reservation, session, Terms::default())
+    }
+
+    fn propose(&mut self, reservation: u128, session: u8, terms: Terms) -> String {
         let (session, deadline) = (SessionId([session; 16]), self.now.plus(30_000));
         self.put(&AgentInput::Reserve {
             reservation: ReservationId(reservation),
             session,
             queue: "q".into(),
             deadline,
-            terms: Terms::default(),
+            terms,
         })
     }
 

@@ -1,13 +1,14 @@
-//! P9: an agent never has more than their capacity, whoever asks and at every event of the agent's own journals.
+//! Promise P9: at every event of an agent's journals, the weights of their offers and of the conversations that
+//! came from offers are within their capacity. Consults, pulls and external work may exceed it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use holdfast_core::agent::event::AgentEventKind;
 use holdfast_core::shard::api::AgentSummary;
 use holdfast_core::store::codec;
 use holdfast_core::store::journal::keys;
 use holdfast_core::store::rows::Table;
-use holdfast_core::types::{AgentId, JournalId, ReservationId};
+use holdfast_core::types::{AgentId, JournalId, Purpose, ReservationId, Terms};
 
 use super::replay;
 use crate::people::words::AGENTS;
@@ -15,15 +16,19 @@ use crate::store::Store;
 
 /// An agent as the owner of the agent's journal says.
 pub(super) fn stands(name: &str, capacity: u32, summary: &AgentSummary) -> Option<String> {
-    let held = summary.held.len();
-    (held > capacity as usize).then(|| format!("P9: {name} holds {held} of {capacity}"))
+    let held: u32 = summary.held.values().map(|held| offered(&held.terms)).sum();
+    (held > capacity).then(|| format!("P9: {name} holds {held} of {capacity}"))
+}
+
+fn offered(terms: &Terms) -> u32 {
+    if terms.purpose == Purpose::Offer { terms.weight } else { 0 }
 }
 
 /// What the record of a day tells.
 #[derive(Default)]
 struct Day {
-    /// The most reservations that were held at once.
-    most: usize,
+    /// The highest sum of offered weights.
+    most: u32,
     /// What it began with, and what went on when it ended.
     began: BTreeSet<ReservationId>,
     ended: BTreeSet<ReservationId>,
@@ -46,7 +51,7 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
                     break;
                 }
             };
-            if day.most > capacity as usize {
+            if day.most > capacity {
                 found.push(format!("P9: {name} held {} of {capacity} on day {run}", day.most));
             }
             if day.began != before.ended {
@@ -60,16 +65,16 @@ pub(super) fn audit(store: &Store) -> Vec<String> {
 }
 
 fn day(store: &Store, id: &JournalId) -> Result<Day, String> {
-    let (mut held, mut day) = (BTreeSet::new(), Day::default());
+    let (mut held, mut day) = (BTreeMap::new(), Day::default());
     for (seq, body) in replay::parts(store, id)?.1 {
         let event = codec::decode_agent_event(seq, &body).map_err(|error| error.to_string())?;
         match event.what {
             AgentEventKind::Opened { held: before, .. } => {
-                held.extend(before.into_keys());
-                day.began.clone_from(&held);
+                held.extend(before.iter().map(|(id, held)| (*id, offered(&held.terms))));
+                day.began = before.into_keys().collect();
             }
-            AgentEventKind::Reserved { reservation, .. } => {
-                held.insert(reservation);
+            AgentEventKind::Reserved { reservation, terms, .. } => {
+                held.insert(reservation, offered(&terms));
             }
             AgentEventKind::Released { reservation, .. } => {
                 held.remove(&reservation);
@@ -77,7 +82,7 @@ fn day(store: &Store, id: &JournalId) -> Result<Day, String> {
             AgentEventKind::Ended { held } => day.ended = held.into_keys().collect(),
             _ => {}
         }
-        day.most = day.most.max(held.len());
+        day.most = day.most.max(held.values().sum());
     }
     Ok(day)
 }

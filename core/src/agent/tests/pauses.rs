@@ -1,0 +1,85 @@
+//! Missed offers, the cooldown after a conclusion, and states that others set.
+
+use super::*;
+use crate::center::{Agent, Queue};
+use crate::types::{Purpose, Seq};
+
+fn play(missed_max: u32, cooldown: u64) -> Play {
+    let mut play = Play::at_level_3(2);
+    play.center.queues.insert("q".into(), Queue { missed_max, cooldown, ..Queue::default() });
+    play
+}
+
+fn time_out(play: &mut Play, reservation: u128) -> String {
+    let (reservation, errand) = (ReservationId(reservation), ReservationCommand::Release);
+    play.put(&AgentInput::Errand { reservation, errand, missed: true })
+}
+
+fn miss(play: &mut Play, reservation: u128) -> String {
+    play.reserve(reservation, 1);
+    time_out(play, reservation)
+}
+
+#[test]
+fn consecutive_missed_offers_make_the_agent_not_ready() {
+    let mut play = play(2, 0);
+    miss(&mut play, 1);
+    assert_eq!(time_out(&mut play, 1), "-> done Release", "a duplicate does not count");
+    play.reserve(2, 1);
+    play.errand(2, ReservationCommand::Release);
+    assert_eq!(play.day.state(), (true, None), "a decline neither counts nor resets");
+    assert_eq!(miss(&mut play, 3), "Released(3, Session) NotReady -> done Release");
+    assert_eq!(play.day.state(), (false, Some("no_answer")));
+}
+
+#[test]
+fn accepting_or_becoming_ready_resets_the_count() {
+    let mut play = play(2, 0);
+    miss(&mut play, 1);
+    play.reserve(2, 2);
+    play.errand(2, ReservationCommand::Engage);
+    miss(&mut play, 3);
+    assert!(play.day.state().0);
+    miss(&mut play, 4);
+    assert_eq!(play.ask(AgentAct::State { ready: true, reason: None }), "Ready");
+    miss(&mut play, 5);
+    assert!(play.day.state().0);
+}
+
+#[test]
+fn consults_bots_and_queues_without_a_limit_never_make_an_agent_not_ready() {
+    let mut consulted = play(1, 0);
+    consulted.propose(1, 1, Terms::new(1, Purpose::Consult(Seq(4))));
+    time_out(&mut consulted, 1);
+    let mut bot = play(1, 0);
+    bot.center.agents.insert(AgentId("ann".into()), Agent { is_bot: true, ..Agent::default() });
+    miss(&mut bot, 1);
+    let mut unlimited = play(0, 0);
+    miss(&mut unlimited, 1);
+    assert!([consulted, bot, unlimited].iter().all(|play| play.day.state().0));
+}
+
+#[test]
+fn a_conclusion_pauses_offers_for_the_cooldown() {
+    let mut play = play(0, 10_000);
+    play.reserve(1, 1);
+    play.errand(1, ReservationCommand::Release);
+    assert_eq!(play.wants(), "announce free 2 idle since 0", "a decline starts none");
+    play.reserve(2, 1);
+    play.errand(2, ReservationCommand::Engage);
+    play.at(5);
+    play.errand(2, ReservationCommand::Release);
+    assert_eq!(play.wants(), "announce free 0 idle since 5");
+    assert_eq!(play.reserve(3, 2), "refused: NotReady");
+    assert_eq!(play.next_wake_second(), Some(15));
+    play.at(15);
+    assert_eq!(play.wants(), "announce free 2 idle since 5");
+}
+
+#[test]
+fn a_state_that_a_supervisor_sets_names_them() {
+    let mut play = play(0, 0);
+    play.ask(AgentAct::ForceState { ready: false, reason: None, by: "agent:sam".into() });
+    let state = AgentEventKind::State { ready: false, reason: None, by: Some("agent:sam".into()) };
+    assert_eq!(play.events.last().map(|event| &event.what), Some(&state));
+}
