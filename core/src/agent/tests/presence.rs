@@ -5,8 +5,14 @@ use super::*;
 #[test]
 fn nothing_is_asked_of_a_day_that_has_not_begun_but_errands_are_answered() {
     let day = AgentDay::new(AgentId("ann".into()), 2);
-    let mut play =
-        Play { day, presence: DevicePresence::default(), now: Time(0), events: Vec::new(), asked: 0 };
+    let mut play = Play {
+        day,
+        presence: DevicePresence::default(),
+        center: Center::default(),
+        now: Time(0),
+        events: Vec::new(),
+        asked: 0,
+    };
     assert_eq!(play.sign_in("desk", 1), "refused: NotOpen");
     assert_eq!(play.reserve(1, 1), "refused: NotOpen");
     assert_eq!(play.errand(1, ReservationCommand::Release), "-> done Release");

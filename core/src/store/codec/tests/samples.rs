@@ -220,7 +220,13 @@ fn session_with_optional_fields() -> Session {
     let (id, role, audience) = (PartyId(6), Role::Agent, Audience::Only(PartyId(4)));
     session.past.push_back(Past { id, role, agent: Some(agent.clone()), audience, until: Some(Seq(21)) });
     let (reservation, errand) = (ReservationId(22), ReservationCommand::Engage);
-    session.line.outbox.push(Entry { reservation, agent: agent.clone(), errand, seq: Seq(23) });
+    session.line.outbox.push(Entry {
+        reservation,
+        agent: agent.clone(),
+        errand,
+        seq: Seq(23),
+        missed: false,
+    });
     session.line.offer = Some(Offer { reservation, agent: agent.clone(), deadline: Time(24) });
     session.line.work = Some(Work { reservation: ReservationId(25), agent: AgentId("sam".into()) });
     (session.line.prefer, session.line.avoid) = (Some(agent), vec![AgentId("ann".into())]);
