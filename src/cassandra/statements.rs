@@ -30,6 +30,8 @@ pub const fn columns(table: Table) -> (&'static str, &'static str, &'static str)
         Table::Records => ("records", "journal", "part"),
         Table::RecordIndex => ("record_index", "list", "position"),
         Table::Config => ("config", "kind", "version"),
+        Table::Contacts => ("contacts", "subject", "item"),
+        Table::Workbins => ("workbins", "workbin", "due"),
     }
 }
 

@@ -31,7 +31,13 @@ impl Shape {
             Table::Heads | Table::Journal => slice.from.is_empty() && slice.to.is_none(),
             Table::Records => slice.limit == 1,
             Table::ActiveSessions | Table::Wakeups => slice.limit == 1 && slice.to.is_some(),
-            Table::Cluster | Table::Fences | Table::RecordHeads | Table::RecordIndex | Table::Config => false,
+            Table::Cluster
+            | Table::Fences
+            | Table::RecordHeads
+            | Table::RecordIndex
+            | Table::Config
+            | Table::Contacts
+            | Table::Workbins => false,
         };
         let shape = || Self { table: slice.table, from: slice.from.clone(), to: slice.to.clone() };
         (is_common && !slice.reverse).then(shape)

@@ -127,10 +127,13 @@ impl Gather {
         let guess = match slice.table {
             Table::Records => 1 << 20,
             Table::Heads => 2 << 10,
-            Table::Journal | Table::Config | Table::RecordHeads => 1 << 10,
-            Table::Cluster | Table::Fences | Table::ActiveSessions | Table::Wakeups | Table::RecordIndex => {
-                128
-            }
+            Table::Journal | Table::Config | Table::RecordHeads | Table::Contacts => 1 << 10,
+            Table::Cluster
+            | Table::Fences
+            | Table::ActiveSessions
+            | Table::Wakeups
+            | Table::RecordIndex
+            | Table::Workbins => 128,
         };
         Self {
             rows: Vec::new(),

@@ -29,10 +29,15 @@ pub struct Step {
 /// Every step, in order.
 pub const STEPS: &[Step] = &[
     Step { number: 1, name: "first_tables", text: include_str!("../../../cql/steps/0001_first_tables.cql") },
+    Step {
+        number: 2,
+        name: "contacts_and_workbins",
+        text: include_str!("../../../cql/steps/0002_contacts_and_workbins.cql"),
+    },
     // What a later release might add, so that an upgrade and the way back can be tried.
     #[cfg(feature = "next")]
     Step {
-        number: 2,
+        number: 3,
         name: "of_a_later_release",
         text: "CREATE TABLE IF NOT EXISTS ${keyspace}.later (id blob PRIMARY KEY);",
     },

@@ -40,11 +40,15 @@ pub enum Table {
     RecordIndex,
     /// `(kind) / version`: versioned configuration.
     Config,
+    /// `(kind of row, id) / depends on the kind`: the rows of the contact directory.
+    Contacts,
+    /// `(workbin) / due, session, seq`: the conversations that are parked in a workbin.
+    Workbins,
 }
 
 impl Table {
     /// Every table, in the order of the schema.
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 12] = [
         Self::Cluster,
         Self::Fences,
         Self::Heads,
@@ -55,6 +59,8 @@ impl Table {
         Self::Records,
         Self::RecordIndex,
         Self::Config,
+        Self::Contacts,
+        Self::Workbins,
     ];
 
     /// Whether rows of this table may be written again with other content, so that timestamps decide.

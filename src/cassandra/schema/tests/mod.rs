@@ -22,12 +22,9 @@ fn a_text_is_cut_at_its_semicolons() {
 }
 
 #[test]
-fn the_first_step_is_the_whole_while_it_is_the_only_one() {
-    let whole = Step { text: steps::WHOLE, ..STEPS[0] };
-    assert!(
-        STEPS.len() > 1 || whole.digest() == STEPS[0].digest(),
-        "cp cql/schema.cql cql/steps/0001_first_tables.cql"
-    );
+fn the_steps_create_exactly_the_tables_of_the_whole_schema() {
+    let of_steps: Vec<String> = STEPS.iter().flat_map(Step::statements).collect();
+    assert_eq!(of_steps, statements(steps::WHOLE));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! How rows lie in the file: one ordered map of bytes for all tables. It knows no database.
 //!
 //! Key: table tag, length of the partition key (2 bytes), partition key, clustering key. So a partition is one range and
-//! its rows lie in clustering order. One map instead of ten, because each map that a commit touches costs it pages.
+//! its rows lie in clustering order. One map instead of many, because each map that a commit touches costs it pages.
 //! Value: the row; behind it, for tables that are written again, the write timestamp (8 bytes).
 
 use crate::store::rows::Table;
@@ -24,6 +24,8 @@ pub(super) const fn tag(table: Table) -> u8 {
         Table::Records => 8,
         Table::RecordIndex => 9,
         Table::Config => 10,
+        Table::Contacts => 11,
+        Table::Workbins => 12,
     }
 }
 
