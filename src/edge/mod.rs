@@ -50,7 +50,7 @@ pub fn public(shared: Arc<ApiState>) -> Router {
         }
         None => routes,
     };
-    let routes = routes.merge(pages::routes(Surface::Public)).fallback(gms::serve);
+    let routes = routes.merge(pages::public()).fallback(gms::serve);
     let cross_origin = middleware::from_fn_with_state(Arc::clone(&shared), gms::cross_origin);
     around(routes, Surface::Public, shared).layer(cross_origin)
 }
@@ -61,12 +61,12 @@ pub fn files_of_edges(shared: Arc<ApiState>) -> Router {
     around(routes.fallback(gms::serve_files), Surface::Public, shared)
 }
 
-/// The staff listener: agents, supervisors, integrations. It needs the `StaffRouter` too.
-pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>) -> Router {
+/// The staff listener: agents, supervisors, integrations. `frame_ancestors` may embed the desk.
+pub fn staff(shared: Arc<ApiState>, router: Arc<dyn StaffRouter>, frame_ancestors: &[String]) -> Router {
     let routes = openapi::documented(Surface::Staff);
     let enforce = middleware::from_fn_with_state(Arc::clone(&shared), auth::access::guard::enforce);
     let routes = routes.route_layer(enforce);
-    let routes = routes.merge(pages::routes(Surface::Staff)).fallback(no_route);
+    let routes = routes.merge(pages::staff(frame_ancestors)).fallback(no_route);
     around(routes, Surface::Staff, shared).layer(Extension(router))
 }
 

@@ -35,6 +35,10 @@ struct ServiceJson<'a> {
     opens_at: Option<Moment>,
     #[schema(required)]
     greeting: Option<String>,
+    /// Present if the client should report its current page as the userdata `customer.page`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    track_page: Option<bool>,
     /// Whether a signed identity is required.
     identity: bool,
 }
@@ -82,6 +86,7 @@ async fn show(
         fields: service.fields.iter().map(|field| field_json(field, &languages)).collect(),
         open,
         opens_at: hours.filter(|_| !open).and_then(|hours| hours.next_open(now)).map(Moment),
+        track_page: service.track_page.then_some(true),
         greeting: service.public_greeting(&languages),
         identity: !service.anonymous,
     };

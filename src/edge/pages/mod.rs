@@ -15,30 +15,40 @@ use axum::routing::get;
 
 use self::files::File;
 use super::ApiState;
-use super::http::layers::Surface;
 
 /// Any site may frame the customer's page: that is what `chat.js` does. Scripts and connections are its own only; pictures of structured
 /// messages may be anybody's.
 const PUBLIC_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                              img-src 'self' data: https:; form-action 'self'; base-uri 'none'; frame-ancestors *";
-/// Nobody may frame a page on which staff are signed in.
+/// Followed by the origins that may frame the page.
 const STAFF_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
-                            img-src 'self' data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+                            img-src 'self' data:; form-action 'self'; base-uri 'none'; frame-ancestors";
 
-/// The pages of a listener.
-pub fn routes(surface: Surface) -> Router<Arc<ApiState>> {
-    let (folder, policy) = match surface {
-        Surface::Public => ("public", PUBLIC_POLICY),
-        Surface::Staff => ("staff", STAFF_POLICY),
-    };
+/// The pages of the public listener.
+pub fn public() -> Router<Arc<ApiState>> {
+    routes("public", |_| HeaderValue::from_static(PUBLIC_POLICY))
+}
+
+/// The pages of the staff listener. Only the desk can be framed, and only by these origins.
+pub fn staff(frame_ancestors: &[String]) -> Router<Arc<ApiState>> {
+    routes("staff", |address| {
+        let can_be_framed = matches!(address, "/" | "/desk") && !frame_ancestors.is_empty();
+        let origins = if can_be_framed { frame_ancestors.join(" ") } else { "'none'".to_owned() };
+        HeaderValue::try_from(format!("{STAFF_POLICY} {origins}"))
+            .expect("the settings allow only ASCII origins")
+    })
+}
+
+fn routes(folder: &'static str, policy: impl Fn(&str) -> HeaderValue) -> Router<Arc<ApiState>> {
     files::of(folder).fold(Router::new(), |router, (address, file)| {
+        let policy = policy(&address);
         let handler = move |headers: HeaderMap| async move { answer(file, &headers, policy) };
         router.route(&address, get(handler))
     })
 }
 
-fn answer(file: &'static File, asked: &HeaderMap, policy: &'static str) -> Response {
+fn answer(file: &'static File, asked: &HeaderMap, policy: HeaderValue) -> Response {
     let mut response = file.answer(asked);
-    response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy));
+    response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
     response
 }

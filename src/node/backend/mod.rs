@@ -102,7 +102,7 @@ fn built(settings: &Settings, runtime: Arc<dyn Runtime>, running: Running) -> an
     Ok(Built {
         public: edge::public(shared.clone()),
         within: Some(Within {
-            staff: edge::staff(shared.clone(), router.clone()),
+            staff: edge::staff(shared.clone(), router.clone(), &settings.listen.staff.frame_ancestors.0),
             ops: ops::Inside {
                 router,
                 files: shared.files.clone(),

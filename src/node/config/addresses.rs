@@ -60,6 +60,34 @@ impl<'de> Deserialize<'de> for Networks {
     }
 }
 
+/// A list of web origins, each valid as a source in a content security policy.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Origins(pub Vec<String>);
+
+impl Origins {
+    /// Whether the list is empty.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl<'de> Deserialize<'de> for Origins {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let parse = |written: &String| {
+            let origin = written.trim_end_matches('/').to_ascii_lowercase();
+            let host = origin.strip_prefix("https://").or_else(|| origin.strip_prefix("http://"));
+            if host.is_some_and(|host| is_host_port(&with_port(host.strip_prefix("*.").unwrap_or(host), 1))) {
+                return Ok(origin);
+            }
+            Err(de::Error::custom(format!(
+                "{written:?} is not an origin such as \"https://crm.example.com\""
+            )))
+        };
+        string_list(deserializer)?.iter().map(parse).collect::<Result<_, _>>().map(Self)
+    }
+}
+
 /// Deserializes an array or a comma-separated string, trimming items and dropping empty ones.
 pub(super) fn string_list<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
     // Serde prints this name in the error for a value of another type.

@@ -27,7 +27,7 @@ const PEM: &str = "path of a PEM file; certificate and key are set together";
 const FOR_CASSANDRA: &str = "path of a PEM file";
 
 /// Every key.
-pub const KEYS: [Key; 66] = [
+pub const KEYS: [Key; 67] = [
     key(
         "node.name",
         "\"holdfast\"",
@@ -163,6 +163,12 @@ pub const KEYS: [Key; 66] = [
     key("listen.public.tls_key", "", PEM, "Private key of the certificate."),
     key("listen.staff.address", "\"127.0.0.1:7081\"", ADDRESS, "Listener for agents and supervisors."),
     key("listen.staff.connections", "5000", COUNT, "As for the public listener."),
+    key(
+        "listen.staff.frame_ancestors",
+        "",
+        "origins such as https://crm.example.com or https://*.example.com, comma-separated or a list",
+        "Sites that may embed the agent desk in a frame.",
+    ),
     key("listen.staff.tls_certificate", "", PEM, "As for the public listener."),
     key("listen.staff.tls_key", "", PEM, "As for the public listener."),
     key(

@@ -20,7 +20,7 @@ use std::path::PathBuf;
 use secrecy::SecretString;
 use serde::{Deserialize, Serialize};
 
-pub use addresses::{AddressList, Networks};
+pub use addresses::{AddressList, Networks, Origins};
 pub use cassandra::Cassandra;
 pub use environment::{OTHERS, UnknownVariable, unknown_variables};
 pub use files::{Files, FilesAt};
@@ -159,6 +159,9 @@ pub struct ListenerConfig {
     /// Of the peer listener alone: the name that every node's certificate is issued for, where it is not the node's host.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tls_name: Option<String>,
+    /// Staff listener only: the origins that may show the desk in a frame.
+    #[serde(default, skip_serializing_if = "Origins::is_empty")]
+    pub frame_ancestors: Origins,
 }
 
 /// What mutual TLS between nodes needs.
@@ -296,6 +299,7 @@ impl Listen {
             tls_key: None,
             tls_ca: None,
             tls_name: None,
+            frame_ancestors: Origins::default(),
         };
         Self {
             host,

@@ -49,6 +49,16 @@ fn later_layers_win() {
 }
 
 #[test]
+fn frame_ancestors_are_origins() {
+    let listed = given("[listen.staff]\nframe_ancestors = [\"https://*.Example.com/\"]\n", &[]).unwrap();
+    assert_eq!(listed.listen.staff.frame_ancestors.0, ["https://*.example.com"]);
+    for value in ["*", "crm.example.com", "https://crm.example.com/desk", "https://a.com; script-src *"] {
+        let findings = wrong(&format!("[listen.staff]\nframe_ancestors = \"{value}\"\n"));
+        assert!(findings[0].contains("is not an origin such as"), "{findings:?}");
+    }
+}
+
+#[test]
 fn proxies_are_addresses_and_networks() {
     let given = |text, environment| load_given(&Given { text, environment, flags: &[] });
     let written = given("", &[("HOLDFAST_LISTEN__PROXIES", "10.0.0.0/8, 2001:db8::7")]).expect("it is right");

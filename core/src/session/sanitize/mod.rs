@@ -3,6 +3,7 @@
 
 pub(super) mod mask;
 mod normalize;
+mod page;
 pub(super) mod validate;
 
 use std::collections::BTreeMap;

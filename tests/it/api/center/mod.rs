@@ -1,1 +1,3 @@
 //! The contact-center features, one module each.
+
+mod embedding;

@@ -130,7 +130,12 @@ impl Worker {
         if request.after.is_some_and(|after| after > journal.window.last()) {
             return self.reject_caller_ahead(journal, CallerAhead::Request(reply));
         }
-        let request = ActRequest { act: request.act.normalized(), ..request };
+        let mut request = ActRequest { act: request.act.normalized(), ..request };
+        request.act.trim_page(|created| {
+            let place =
+                self.shared.centers.place(created.unwrap_or(session.service()), false, self.wall_clock());
+            place.is_some_and(|place| place.service().track_page)
+        });
         match known(journal, session, &request, request.after) {
             IdLookup::New => self.decide_new(journal, request, reply),
             IdLookup::Perhaps(seq) => match Self::event_at(journal, seq) {
