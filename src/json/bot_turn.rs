@@ -7,6 +7,8 @@ use utoipa::ToSchema;
 
 use super::Malformed;
 use super::content::{ContentJson, rich};
+use super::enums::TagScopeJson;
+use crate::session::event::{TagChange, TagScope};
 use crate::session::input;
 
 /// A bot's response to a turn.
@@ -29,6 +31,12 @@ pub struct BotAct {
     pub content: Option<ContentJson>,
     /// Sets userdata; an empty value removes the key.
     pub set: Option<BTreeMap<String, serde_json::Value>>,
+    /// Names of configured tags to add.
+    pub add_tags: Option<Vec<String>>,
+    /// Names of tags to remove.
+    pub remove_tags: Option<Vec<String>>,
+    /// What is tagged; `conversation` by default. `contact` has an effect only if the link is verified.
+    pub of: Option<TagScopeJson>,
 }
 
 impl BotTurn {
@@ -38,7 +46,7 @@ impl BotTurn {
     /// The content is invalid or has no text.
     pub fn acts(self) -> Result<(Vec<input::BotAct>, Option<String>), Malformed> {
         let mut acts = Vec::new();
-        for BotAct { say, content, set } in self.acts.into_iter().flatten() {
+        for BotAct { say, content, set, add_tags, remove_tags, of } in self.acts.into_iter().flatten() {
             match (say, rich(content, None)?) {
                 (Some(text), Some(rich)) => acts.push(input::BotAct::Show(text, rich)),
                 (None, Some(_)) => {
@@ -51,6 +59,11 @@ impl BotTurn {
             }
             let values = set.map(|set| set.into_iter().map(|(key, value)| (key, plain(&value))).collect());
             acts.extend(values.map(input::BotAct::Set));
+            if add_tags.is_some() || remove_tags.is_some() {
+                let (add, remove) = (add_tags.unwrap_or_default(), remove_tags.unwrap_or_default());
+                let of = of.map_or(TagScope::Conversation, Into::into);
+                acts.push(input::BotAct::Tags(TagChange { of, add, remove }));
+            }
         }
         Ok((acts, self.done))
     }

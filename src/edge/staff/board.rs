@@ -96,6 +96,7 @@ fn waiting_row(line: &SessionOverview) -> WaitingRow<'_> {
         service: &line.service,
         nick: line.nick.as_deref(),
         since: Moment(line.waits.unwrap_or(line.since)),
+        overdue: line.overdue.map(Into::into),
     }
 }
 
@@ -108,6 +109,7 @@ fn open_row(line: &SessionOverview) -> OpenRow<'_> {
         nick: line.nick.as_deref(),
         since: Moment(line.since),
         state: if line.is_offline { SessionState::Offline } else { SessionState::Online },
+        overdue: line.overdue.map(Into::into),
     }
 }
 

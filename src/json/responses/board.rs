@@ -6,7 +6,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::Shown;
-use crate::json::enums::SessionState;
+use crate::json::enums::{DeadlineKindJson, SessionState};
 use crate::json::time::Moment;
 use crate::types::SessionId;
 
@@ -49,6 +49,9 @@ pub struct WaitingRow<'a> {
     #[schema(required)]
     pub nick: Option<&'a str>,
     pub since: Moment,
+    /// The reply deadline that was missed, until the customer gets a reply.
+    #[schema(required)]
+    pub overdue: Option<DeadlineKindJson>,
 }
 
 /// An agent.
@@ -96,6 +99,9 @@ pub struct OpenRow<'a> {
     pub since: Moment,
     /// `online`, or `offline` during wrap-up.
     pub state: SessionState,
+    /// The reply deadline that was missed, until the customer gets a reply.
+    #[schema(required)]
+    pub overdue: Option<DeadlineKindJson>,
 }
 
 /// Number of omitted rows.

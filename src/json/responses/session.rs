@@ -128,6 +128,10 @@ pub struct RecordHead<'a> {
     last_activity: Moment,
     #[schema(required)]
     disposition: Option<&'a str>,
+    /// The conversation's tags.
+    tags: &'a [String],
+    /// Number of missed reply deadlines.
+    missed_deadlines: u32,
     /// Number of messages.
     messages: u64,
     /// The queue in which it waits, or last waited.
@@ -150,6 +154,8 @@ impl<'a> RecordHead<'a> {
             ended: head.ended.map(Moment),
             last_activity: Moment(head.last_at),
             disposition: head.disposition.as_deref(),
+            tags: &head.tags,
+            missed_deadlines: head.missed_deadlines,
             messages: head.messages,
             queue: head.queue.as_deref(),
         }

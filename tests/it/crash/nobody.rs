@@ -38,6 +38,7 @@ async fn everything_happens_at_its_time_though_nobody_sends() {
     let mut quiet_desk = lee.ready().await;
     let quiet = Customer::create(&node, "quiet").await;
     lee.accept(&mut quiet_desk, &quiet.session).await;
+    lee.say(&mut quiet_desk, &quiet.session, ("hello", "Hello")).await;
     let mut desk = kim.ready().await;
     let offered = Customer::create(&node, "quick").await;
     desk.find(|frame| (frame["offer"]["session"] == offered.session.as_str()).then_some(())).await;

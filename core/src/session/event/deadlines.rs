@@ -17,10 +17,10 @@ pub struct ReplyDeadlineMissed {
 #[rustfmt::skip]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
 pub enum DeadlineKind {
-    #[store(0)] FirstReply,
-    #[store(1)] NextReply,
+    #[row(0)] FirstReply,
+    #[row(1)] NextReply,
     /// The assigned agent sent nothing within `idle_alert_after`.
-    #[store(2)] Idle,
+    #[row(2)] Idle,
 }
 
 not_redacted!(ReplyDeadlineMissed);

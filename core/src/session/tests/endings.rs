@@ -276,11 +276,13 @@ fn invitation_is_taken() {
 fn idle_alert_and_calm() {
     check(
         Start::Served,
-        "5:00 customer says still here
+        "4:00 eve says hello
+         5:00 customer says still here
          15:30 customer reads 5
          16:00 eve says and you
          17:30 clock",
-        "5:00 1 : still here
+        "4:00 2 : hello
+         5:00 1 : still here
          15:00 - idle alert, closes 17:00
          15:00 - joined 3 Flow Service
          15:00 3 : Are you still there? This chat will be closed soon unless someone writes.
@@ -293,8 +295,10 @@ fn idle_alert_and_calm() {
 fn idle_close() {
     check(
         Start::Served,
-        "12:30 clock",
-        "10:02 - idle alert, closes 12:02
+        "0:02 eve says hello
+         12:30 clock",
+        "0:02 2 : hello
+         10:02 - idle alert, closes 12:02
          10:02 - joined 3 Flow Service
          10:02 3 : Are you still there? This chat will be closed soon unless someone writes.
          12:02 - closed Idle
@@ -422,10 +426,12 @@ fn deadlines_survive_a_restart() {
 #[test]
 fn overdue_deadlines_fire_at_once() {
     let mut play = Play::at(Start::Served);
+    play.script("0:02 eve says hello");
     play.now = play.now.plus(1_000_000);
     play.take_over();
     play.script("17:00 clock").assert(
-        "16:42 - idle alert, closes 18:42
+        "0:02 2 : hello
+         16:42 - idle alert, closes 18:42
          16:42 - joined 3 Flow Service
          16:42 3 : Are you still there? This chat will be closed soon unless someone writes.",
     );
@@ -445,7 +451,7 @@ fn a_clock_that_goes_back_stands_still() {
 fn two_idle_alerts() {
     let mut play = super::Play::at(Start::Served);
     play.service.timers.idle_alert2_after = Some(300_000);
-    play.script("1:00 customer says hm\n1:00:00 clock");
+    play.script("1:00 eve says hm\n1:00:00 clock");
     let transcript = play.transcript();
     let idle: Vec<_> =
         transcript.lines().filter(|line| line.contains(" close") && !line.contains(" : ")).collect();

@@ -132,7 +132,7 @@ fn exactly_the_control_characters_are_refused() {
 fn typing_defers_the_idle_close_within_a_bound() {
     let closes_after_typing = |who: &str, seconds: u64| {
         let mut play = Play::at(Start::Served);
-        play.script("0:02 sam joins supervisors");
+        play.script("0:02 eve says hello\n0:02 sam joins supervisors");
         let start = play.now;
         while play.now.since(start) < seconds * 1000 && play.session.closed.is_none() {
             play.script(&format!("+10s {who} types more"));

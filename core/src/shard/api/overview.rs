@@ -11,6 +11,7 @@ use tokio::sync::Notify;
 use crate::agent::AgentDay;
 use crate::codec::{Redacted, Row};
 use crate::runtime::watch;
+use crate::session::event::DeadlineKind;
 use crate::session::{Phase, Session};
 use crate::shard::api::place;
 use crate::store::journal::Epoch;
@@ -49,6 +50,9 @@ pub struct SessionOverview {
     /// Whether the chat has ended and wrap-up continues.
     #[peer(9)]
     pub is_offline: bool,
+    /// The reply deadline that the customer's current wait has missed.
+    #[peer(60)]
+    pub overdue: Option<DeadlineKind>,
 }
 
 /// An agent whose working day is open.
@@ -264,10 +268,14 @@ impl Overview {
         self
     }
 
-    /// Sorts by longest wait, removes duplicates and applies the limit per unit.
+    /// Sorts by longest wait, removes duplicates and applies the limit per unit. Of the conversations that
+    /// are not waiting, the overdue ones come first.
     #[must_use]
     pub fn in_order(mut self) -> Self {
-        self.sessions.sort_by_key(|line| (line.waits.is_none(), line.waits.unwrap_or(line.since), line.id));
+        self.sessions.sort_by_key(|line| {
+            let is_open = line.waits.is_none();
+            (is_open, is_open && line.overdue.is_none(), line.waits.unwrap_or(line.since), line.id)
+        });
         let mut told: HashMap<(String, bool), usize> = HashMap::new();
         let mut known = std::collections::HashSet::new();
         self.sessions.retain(|line| {
@@ -320,6 +328,7 @@ impl SessionOverview {
             since: session.born_at(),
             waits: session.waits_since().map(|(_, since)| since),
             is_offline: session.phase() == Phase::Offline,
+            overdue: session.overdue(),
         }
     }
 
@@ -329,6 +338,7 @@ impl SessionOverview {
             && self.queue.as_deref() == session.place()
             && self.nick.as_deref() == customer(session)
             && self.waits == session.waits_since().map(|(_, since)| since)
+            && self.overdue == session.overdue()
             && self.is_offline == (session.phase() == Phase::Offline)
     }
 }

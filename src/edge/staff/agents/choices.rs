@@ -30,6 +30,8 @@ struct Choices<'a> {
     queues: Vec<QueueChoice<'a>>,
     /// Agents of those units.
     agents: Vec<AgentChoice<'a>>,
+    /// The tags that they may set.
+    tags: Vec<TagChoice<'a>>,
     /// Their services.
     services: Vec<ServiceChoice<'a>>,
     /// Default not-ready reasons.
@@ -47,6 +49,14 @@ struct QueueChoice<'a> {
     queue: &'a str,
     title: &'a str,
     unit: &'a str,
+}
+
+#[derive(Serialize, ToSchema)]
+struct TagChoice<'a> {
+    tag: &'a str,
+    title: &'a str,
+    /// The caller's units that may set it.
+    units: Vec<&'a str>,
 }
 
 /// An agent or supervisor.
@@ -80,6 +90,18 @@ async fn list(shared: SharedState, router: StaffBackend, caller: Staff) -> Resul
     Ok(Json(choices(&center, &caller.who.units, &seen.overview)).into_response())
 }
 
+fn tags<'a>(center: &'a Center, units: &[String]) -> Vec<TagChoice<'a>> {
+    let choices = center.tags.iter().map(|(tag, known)| {
+        let own = center.units.keys().filter(|unit| units.contains(unit) && known.is_for(unit));
+        TagChoice {
+            tag,
+            title: known.title.as_deref().unwrap_or(tag),
+            units: own.map(String::as_str).collect(),
+        }
+    });
+    choices.filter(|choice| !choice.units.is_empty()).collect()
+}
+
 fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> Choices<'a> {
     let is_own_unit = |unit: &String| units.contains(unit);
     let of_units = || center.units.iter().filter(|(name, _)| is_own_unit(name));
@@ -90,6 +112,7 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
         of_units().flat_map(|(_, unit)| unit.reasons.iter().map(String::as_str)).collect();
     Choices {
         version: center.version,
+        tags: tags(center, units),
         units: of_units().map(|(unit, known)| UnitChoice { unit, title: &known.title }).collect(),
         queues: queues
             .map(|(queue, known)| QueueChoice {

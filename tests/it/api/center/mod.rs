@@ -1,3 +1,4 @@
 //! The contact-center features, one module each.
 
 mod embedding;
+mod tags;

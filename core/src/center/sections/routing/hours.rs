@@ -53,6 +53,36 @@ impl Hours {
         None
     }
 
+    /// The moment at which it has been open for `millis` since `from`; `None` if that is over a year later.
+    #[must_use]
+    pub fn after_open_time(&self, from: Time, millis: u64) -> Option<Time> {
+        let (mut date, mut counted_to, mut left) = (self.local(from)?.date(), from, millis);
+        for _ in 0..SEARCH_DAYS {
+            for (start, end) in self.ranges_on(date) {
+                // Ranges may overlap.
+                let start = start.max(counted_to);
+                if end.since(start) >= left {
+                    return Some(start.plus(left));
+                }
+                left -= end.since(start);
+                counted_to = counted_to.max(end);
+            }
+            date = date.tomorrow().ok()?;
+        }
+        None
+    }
+
+    /// The start and end of each range of this day, in the order of their starts.
+    fn ranges_on(&self, date: Date) -> impl Iterator<Item = (Time, Time)> {
+        let (weekday, is_closed) = (number(date.weekday()), self.closed.contains(&date.to_string()));
+        let ranges = self.open.iter().filter(move |(day, _, _)| *day == weekday && !is_closed);
+        ranges.filter_map(move |(_, from, to)| {
+            let end =
+                if *to < 24 * 60 { self.moment(date, *to) } else { self.moment(date.tomorrow().ok()?, 0) };
+            Some((self.moment(date, *from)?, end?))
+        })
+    }
+
     /// The first opening of this day that is not before `now`.
     fn first_opening(&self, date: Date, now: Time) -> Option<Time> {
         let weekday = number(date.weekday());

@@ -1,16 +1,110 @@
-//! Reply deadlines.
+//! Reply deadlines, and the requeueing of a customer whose agent does not reply.
 
+use crate::center::{OnMissed, OnUnanswered, Timers};
 use crate::session::decide::DecisionBuilder;
-
+use crate::session::event::{AfterLeave, DeadlineKind, EventKind, LeaveReason, ReplyDeadlineMissed};
 use crate::session::{DecisionContext, Session};
-use crate::types::Time;
+use crate::types::{Audience, PartyId, Time};
+
+/// How often one conversation is taken from an agent who does not reply.
+const REQUEUES_MAX: u32 = 3;
+/// The storage level of [`EventKind::ReplyDeadlineMissed`].
+const LEVEL: u32 = 3;
+
+/// What a reply timer does.
+#[derive(Clone, Copy)]
+enum ReplyTimer {
+    /// A configured deadline is missed.
+    Missed(DeadlineKind),
+    /// The agent has had an overdue conversation for the deadline's length.
+    Requeue,
+    /// The agent has sent nothing since the assignment.
+    Unanswered,
+}
 
 impl Session {
-    pub(crate) fn reply_due(&self, _rules: &DecisionContext<'_>) -> Option<Time> {
-        None
+    pub(crate) fn reply_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+        self.reply_timer(rules).map(|(at, _)| at)
+    }
+
+    fn reply_timer(&self, rules: &DecisionContext<'_>) -> Option<(Time, ReplyTimer)> {
+        let unanswered = self.unanswered_due(rules).map(|at| (at, ReplyTimer::Unanswered));
+        let first = self.configured_timer(rules).into_iter().chain(unanswered).min_by_key(|(at, _)| *at);
+        first.filter(|_| self.expects_agent())
+    }
+
+    /// The timer of `first_reply` or `next_reply`.
+    fn configured_timer(&self, rules: &DecisionContext<'_>) -> Option<(Time, ReplyTimer)> {
+        let state = &self.deadlines;
+        let wait_from = state.wait_from.filter(|_| rules.has_level(LEVEL))?;
+        let deadlines = rules.center.reply_deadlines(rules.service, self.place().unwrap_or_default());
+        let (kind, length) = if state.replied {
+            (DeadlineKind::NextReply, deadlines.next_reply?)
+        } else {
+            (DeadlineKind::FirstReply, deadlines.first_reply?)
+        };
+        if !state.reported {
+            return Some((after_open_time(rules, wait_from, length)?, ReplyTimer::Missed(kind)));
+        }
+        // A bot cannot meet the deadline, so it keeps the conversation until it hands over.
+        let is_bot = self.assigned().is_some_and(|(agent, _)| rules.is_bot(agent));
+        if deadlines.on_missed != Some(OnMissed::Requeue) || is_bot || self.removable_agent().is_none() {
+            return None;
+        }
+        Some((after_open_time(rules, state.assigned_at?, length)?, ReplyTimer::Requeue))
+    }
+
+    /// This is never later than the idle alert, because an assignment restarts the idle timer.
+    fn unanswered_due(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+        let timers = &rules.service.timers;
+        let assigned_at = self.deadlines.assigned_at.filter(|_| self.deadlines.unanswered)?;
+        let after = self.idle.alert_after.unwrap_or(timers.idle_alert_after);
+        let is_on = timers.on_unanswered == OnUnanswered::Requeue && after != Timers::OFF;
+        let has_effect =
+            self.assigned().is_some() && (rules.has_level(LEVEL) || self.removable_agent().is_some());
+        (is_on && has_effect).then(|| assigned_at.plus(after))
+    }
+
+    /// The party of the assigned agent, unless the conversation was requeued too often.
+    fn removable_agent(&self) -> Option<PartyId> {
+        let (agent, _) = self.assigned().filter(|_| self.deadlines.requeues < REQUEUES_MAX)?;
+        self.party_of(agent)
+    }
+}
+
+/// The time at which the service has been open for `length` milliseconds since `from`.
+fn after_open_time(rules: &DecisionContext<'_>, from: Time, length: u64) -> Option<Time> {
+    match rules.service.hours.as_ref().and_then(|name| rules.center.hours.get(name)) {
+        Some(hours) => hours.after_open_time(from, length),
+        None => Some(from.plus(length)),
     }
 }
 
 impl DecisionBuilder<'_> {
-    pub(crate) fn on_reply_due(&mut self) {}
+    pub(crate) fn on_reply_due(&mut self) {
+        match self.state.reply_timer(self.rules) {
+            Some((_, ReplyTimer::Missed(kind))) => self.report_missed(kind),
+            Some((_, ReplyTimer::Requeue)) => self.remove_silent_agent(),
+            Some((_, ReplyTimer::Unanswered)) => {
+                if self.rules.has_level(LEVEL) {
+                    self.report_missed(DeadlineKind::Idle);
+                }
+                self.remove_silent_agent();
+            }
+            None => {}
+        }
+    }
+
+    fn report_missed(&mut self, kind: DeadlineKind) {
+        let agent = self.state.assigned().map(|(agent, _)| agent.clone());
+        self.system(Audience::Staff, EventKind::ReplyDeadlineMissed(ReplyDeadlineMissed { kind, agent }));
+    }
+
+    /// `settle` then concludes the assignment and queues the customer, as for any agent who is lost.
+    fn remove_silent_agent(&mut self) {
+        if let Some(party) = self.state.removable_agent() {
+            let (reason, then) = (LeaveReason::Removed, AfterLeave::Keep);
+            self.party_event(party, EventKind::Left { party, reason, then });
+        }
+    }
 }

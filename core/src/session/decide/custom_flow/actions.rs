@@ -6,7 +6,7 @@ use super::FlowPosition;
 use crate::center::flow::steps::{Call, Mail, QueueStep, Say, Set, Step, StepAction};
 use crate::session::Phase;
 use crate::session::decide::{DecisionBuilder, validate};
-use crate::session::event::{CloseWhy, Entered, EventKind, Notice};
+use crate::session::event::{Actor, CloseWhy, Entered, EventKind, Notice, TagChange, TagScope};
 use crate::session::outbound::{self, DATA};
 use crate::text::email::find_address;
 use crate::types::{AgentId, Audience, Role};
@@ -99,6 +99,9 @@ impl<'a> DecisionBuilder<'a> {
         let values = set.values.data.iter().map(|(key, value)| (key.clone(), self.text(value)));
         let values: BTreeMap<String, String> = values.collect();
         self.keep(values);
+        let of = if set.of_contact { TagScope::Contact } else { TagScope::Conversation };
+        let change = TagChange { of, add: set.add_tags.clone(), remove: set.remove_tags.clone() };
+        self.tag_automatically(Actor::System, &change);
         if let Some(code) = &set.values.disposition {
             let code = self.text(code);
             if validate::name("disposition", &code, crate::limits::NAME_CHARS).is_ok() {

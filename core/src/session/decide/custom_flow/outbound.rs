@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::center::Center;
 use crate::center::flow::steps::StepAction;
 use crate::limits;
 use crate::session::decide::messages::may_write;
@@ -28,7 +29,12 @@ impl Session {
     }
 
     /// Whether a bot's response is acceptable.
-    pub(crate) fn check_turn(&self, acts: &[BotAct], done: Option<&str>) -> Result<(), Refusal> {
+    pub(crate) fn check_turn(
+        &self,
+        acts: &[BotAct],
+        done: Option<&str>,
+        center: &Center,
+    ) -> Result<(), Refusal> {
         if acts.len() > BOT_ACTS {
             return Err(Refusal::TooLarge { field: "acts", limit: BOT_ACTS as u64 });
         }
@@ -40,7 +46,7 @@ impl Session {
                     validate::data(&self.data, set, &[])?;
                 }
                 BotAct::Set(_) => return Err(Refusal::WrongNamespace),
-                BotAct::Tags(_) => return Err(Refusal::NotAllowed),
+                BotAct::Tags(change) => self.check_tags(change, center)?,
             }
         }
         done.map_or(Ok(()), |done| validate::name("done", done, limits::NICK_CHARS))
@@ -108,7 +114,7 @@ impl DecisionBuilder<'_> {
         if !bot.is_some_and(|bot| bot.party == party && bot.turns.front() == Some(&seq)) {
             return Ok(());
         }
-        let checked = self.state.check_turn(acts, done);
+        let checked = self.state.check_turn(acts, done, self.rules.center);
         // If the node fetched the response itself, nobody would receive a rejection, and the customer would
         // wait in vain.
         if done == Some(FAILED) || (checked.is_err() && caller.by == Actor::System) {
@@ -126,7 +132,7 @@ impl DecisionBuilder<'_> {
                     self.push(by.clone(), Audience::All, what);
                 }
                 BotAct::Set(set) => self.keep(set.clone()),
-                BotAct::Tags(_) => {}
+                BotAct::Tags(change) => self.tag_automatically(by.clone(), change),
             }
         }
         if let Some(done) = done {

@@ -1,10 +1,51 @@
 //! The state from which a session computes its reply deadlines.
 
 use crate::codec::Row;
+use crate::session::Session;
+use crate::session::event::DeadlineKind;
+use crate::types::{AgentId, Time};
 
+/// The default starts no timer, so a checkpoint of an earlier release never causes a requeue.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct DeadlineState {
     /// The number of missed deadlines.
     #[store(1, default)]
     pub(crate) missed: u32,
+    /// How often an agent was removed for not replying.
+    #[store(2, default)]
+    pub(crate) requeues: u32,
+    /// Whether the customer has had a first reply.
+    #[store(3)]
+    pub(crate) replied: bool,
+    /// Since when the customer has been waiting for a reply.
+    #[store(4)]
+    pub(crate) wait_from: Option<Time>,
+    /// Whether this wait has missed its configured deadline.
+    #[store(5)]
+    pub(crate) reported: bool,
+    /// The deadline that was missed last, until the customer gets a reply.
+    #[store(6)]
+    pub(crate) overdue: Option<DeadlineKind>,
+    /// The start of the latest assignment.
+    #[store(7)]
+    pub(crate) assigned_at: Option<Time>,
+    /// Whether the customer has received nothing since then.
+    #[store(8)]
+    pub(crate) unanswered: bool,
+    /// An agent who was just removed for not replying, until the conversation is queued again.
+    #[store(9)]
+    pub(crate) removed: Option<AgentId>,
+}
+
+impl Session {
+    /// The reply deadline that the customer's current wait has missed.
+    #[must_use]
+    pub fn overdue(&self) -> Option<DeadlineKind> {
+        self.deadlines.overdue.filter(|_| self.expects_agent())
+    }
+
+    /// Whether a customer is queued for an agent or has one. A flow's own steps have no reply deadlines.
+    pub(crate) fn expects_agent(&self) -> bool {
+        self.has_customer() && (self.line.waiting || self.served_but(None))
+    }
 }

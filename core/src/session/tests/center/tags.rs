@@ -1,1 +1,127 @@
-//! Tags.
+//! Tags set by staff, API keys, flows and bots.
+
+use crate::center::Tag;
+use crate::session::event::{Actor, TAGS_MAX, TagChange, TagScope};
+use crate::session::input::{Act, BotAct};
+use crate::session::tests::flows::with;
+use crate::session::tests::{Play, Start};
+use crate::session::{Effect, OutboundId};
+
+const FLOW: &str = r#"
+[tag.refund]
+[tag.vip]
+[tag.foreign]
+[bot.faq]
+url = "https://example.com/faq"
+secret = "whsec_AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+nick = "Robin"
+[flow]
+main = [
+  { step = "mark", add_tags = ["refund", "foreign"] },
+  { step = "robin", if = "'refund' in tags and 'vip' not in tags", bot = "faq" },
+  { step = "agent", queue = "support" },
+]
+"#;
+
+fn configured(mut play: Play) -> Play {
+    play.center.level = 3;
+    let numbered = (0..TAGS_MAX).map(|number| format!("t{number}"));
+    for name in numbered.chain(["refund".into(), "vip".into()]) {
+        play.center.tags.insert(name, Tag { title: None, units: Vec::new() });
+    }
+    play.center.tags.insert("foreign".into(), Tag { title: None, units: vec!["other".into()] });
+    play
+}
+
+fn change(add: &str, remove: &str) -> TagChange {
+    let names = |list: &str| list.split_whitespace().map(str::to_owned).collect();
+    TagChange { of: TagScope::Conversation, add: names(add), remove: names(remove) }
+}
+
+fn tag(play: &mut Play, who: &str, add: &str, remove: &str) {
+    play.ask(play.by(who), Act::Tags(change(add, remove)));
+}
+
+fn bot_tags(play: &mut Play, change: TagChange) {
+    let turn = play.session.effects().into_iter().find_map(|effect| match effect.what {
+        Effect::Outbound(OutboundId::Turn(party, seq)) => Some((party, seq)),
+        _ => None,
+    });
+    let (party, seq) = turn.expect("the bot has a turn");
+    play.ask(Actor::System, Act::Turn { party, seq, acts: vec![BotAct::Tags(change)], done: None });
+}
+
+#[test]
+fn an_event_lists_only_the_tags_that_changed() {
+    let mut play = configured(Play::at(Start::Served));
+    tag(&mut play, "eve", "refund refund", "vip");
+    tag(&mut play, "eve", "refund", "");
+    tag(&mut play, "crm", "vip", "refund");
+    play.assert(
+        r#"0:02 2 tags Conversation +["refund"] -[] [Staff]
+           0:02 crm tags Conversation +["vip"] -["refund"] [Staff]"#,
+    );
+    assert_eq!(play.session.head().tags, ["vip"]);
+    assert_eq!(play.view("customer"), "");
+}
+
+#[test]
+fn invalid_changes_are_rejected_whole() {
+    let mut play = configured(Play::at(Start::Served));
+    tag(&mut play, "customer", "vip", "");
+    tag(&mut play, "adam", "vip", "");
+    tag(&mut play, "eve", "vip unknown", "");
+    tag(&mut play, "eve", "foreign", "");
+    tag(&mut play, "eve", "vip", "vip");
+    play.ask(play.by("eve"), Act::Tags(TagChange { of: TagScope::Contact, ..change("vip", "") }));
+    play.center.level = 2;
+    tag(&mut play, "eve", "vip", "");
+    play.assert(
+        "0:02 refused: this role may not do that
+         0:02 refused: the caller is not in this session
+         0:02 refused: there is no such tag
+         0:02 refused: there is no such tag
+         0:02 refused: tag: cannot be both added and removed
+         0:02 refused: this role may not do that
+         0:02 refused: this requires storage level 3",
+    );
+}
+
+#[test]
+fn a_conversation_has_at_most_sixteen_tags() {
+    let mut play = configured(Play::at(Start::Served));
+    let all: Vec<_> = (0..TAGS_MAX).map(|number| format!("t{number}")).collect();
+    tag(&mut play, "eve", &all.join(" "), "");
+    tag(&mut play, "eve", "vip", "");
+    tag(&mut play, "eve", "refund", "t0");
+    assert_eq!(play.said, "0:02 refused: tags is over its limit of 16\n");
+    assert_eq!(play.session.head().tags, [&all[1..], &["refund".to_owned()]].concat());
+}
+
+#[test]
+fn a_tag_outlives_its_configuration_and_can_change_until_the_stop() {
+    let mut play = configured(Play::at(Start::Served));
+    tag(&mut play, "eve", "vip refund", "");
+    play.center.tags.clear();
+    play.script("1:00 customer closes");
+    tag(&mut play, "eve", "", "vip");
+    play.script("1:10 eve concludes\n1:10 journals answer");
+    tag(&mut play, "crm", "", "refund");
+    assert_eq!(play.said, "1:10 refused: the interaction is over\n");
+    assert_eq!(play.session.head().tags, ["refund"]);
+}
+
+#[test]
+fn flows_and_bots_set_and_read_tags() {
+    let mut play = configured(with(FLOW));
+    play.script("0:00 customer creates hi");
+    assert_eq!(play.session.head().tags, ["refund"], "a tag of another unit is dropped");
+    bot_tags(&mut play, change("vip", "refund"));
+    assert_eq!(play.session.head().tags, ["vip"]);
+    play.script("0:01 customer says more");
+    bot_tags(&mut play, TagChange { of: TagScope::Contact, ..change("vip", "") });
+    assert!(!play.transcript().contains("tags Contact"), "the customer is anonymous");
+    play.script("0:02 customer says more");
+    bot_tags(&mut play, change("unknown", ""));
+    assert_eq!(play.session.queue(), Some("support"), "an invalid turn fails the bot");
+}

@@ -218,6 +218,7 @@ every = "1m"
          1:30 adam reserved
          1:31 adam accepts
          1:31 journals answer
+         1:31 adam says hello
          1:01:31 clock",
         "0:00 1 created [Staff]
          0:00 1 joined 1 Customer Ann
@@ -232,6 +233,7 @@ every = "1m"
          1:30 - offered adam until 1:50 [Staff]
          1:31 adam assigned adam [Staff]
          1:31 adam joined 3 Agent ADAM
+         1:31 3 : hello
          1:01:31 - idle alert, closes 1:31:31
          1:01:31 2 : Are you still there? This chat will be closed soon unless someone writes.
          1:30 told Held",

@@ -94,6 +94,7 @@ fn a_conversation_lives_by_the_new_timers_texts_and_codes() {
         let id = session(1);
         accepted(&node.create(id).await);
         node.serve("ann", id).await;
+        accepted(&node.say(&staff("ann"), id, ("a", None, "hello")).await);
         apply(&node, |text| {
             let more = "dispositions = [\"sold\"]\ntimers = { idle_alert_after = \"1s\" }\ntexts = { idle = \"Hello?\" }\n";
             let service = "[service.support]\n";

@@ -106,6 +106,7 @@ fn answer() -> impl Strategy<Value = Answer> {
         (session(), text(), time(), option::of(time())).prop_map(|(id, unit, since, waits)| {
             let mut overview = an_overview();
             overview.sessions.push(SessionOverview {
+                overdue: None,
                 id,
                 unit,
                 since,
@@ -211,6 +212,7 @@ fn a_board() -> BTreeMap<String, QueueStatus> {
 
 fn an_overview() -> Overview {
     let waits = SessionOverview {
+        overdue: None,
         id: SESSION,
         unit: "main".into(),
         service: "chat".into(),

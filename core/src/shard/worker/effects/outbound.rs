@@ -126,7 +126,7 @@ impl Worker {
         };
         let act = act.normalized();
         if let (Act::Turn { acts, done, .. }, Some(session)) = (&act, journal.session())
-            && let Err(refusal) = session.check_turn(acts, done.as_deref())
+            && let Err(refusal) = session.check_turn(acts, done.as_deref(), &self.center)
         {
             log_failure(session, &format!("invalid response: {refusal}"));
         }

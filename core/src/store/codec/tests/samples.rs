@@ -154,6 +154,8 @@ fn full_session() -> Session {
         }
     }
     assert_eq!(session.phase(), Phase::Online);
+    // The golden lines predate reply deadlines.
+    session.deadlines = Default::default();
     session
 }
 
