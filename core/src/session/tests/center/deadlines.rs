@@ -1,6 +1,6 @@
 //! Reply deadlines, and customers whose agent never replies.
 
-use crate::center::{Hours, OnMissed, OnUnanswered, ReplyDeadlines, Timers};
+use crate::center::{Hours, OnMissed, OnUnanswered, ReplyDeadlines, ServiceText, Timers};
 use crate::session::event::{DeadlineKind, EventKind};
 use crate::session::tests::flows::with;
 use crate::session::tests::{Play, Start};
@@ -33,6 +33,7 @@ fn an_unanswered_customer_is_requeued_at_every_level() {
     for level in [1, 2, 3] {
         let mut play = Play::at(Start::Served);
         play.center.level = level;
+        let again = play.service.text(ServiceText::Again).unwrap().text([]).to_owned();
         let missed = if level == 3 { "10:02 - missed Idle [Staff]" } else { "" };
         play.script("9:00 customer says hello?\n9:30 eve tells staff any idea?\n20:00 clock").assert(
             &format!(
@@ -42,9 +43,8 @@ fn an_unanswered_customer_is_requeued_at_every_level() {
              10:02 - left 2 Removed
              10:02 - concluded eve Left [Staff]
              10:02 - joined 3 Flow Service
-             10:02 3 : {}
-             10:02 - queued support 0 since 0:00",
-                play.service.text(crate::center::ServiceText::Again).unwrap().text([])
+             10:02 3 : {again}
+             10:02 - queued support 0 since 0:00"
             ),
         );
         assert_eq!(play.session.line.avoid, [AgentId("eve".into())], "that agent is asked last");
