@@ -223,12 +223,12 @@ fn longest_wait_lets_an_open_offer_run_out() {
 fn longest_wait_counts_from_the_last_time_without_an_agent() {
     check(
         Start::Served,
-        "10:00 customer says a
+        "10:00 eve says a
          19:00 eve says b
          28:00 customer says c
          37:00 eve leaves
          1:07:05 clock",
-        "10:00 1 : a
+        "10:00 2 : a
          19:00 2 : b
          28:00 1 : c
          37:00 2 left 2 Own
