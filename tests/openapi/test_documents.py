@@ -8,6 +8,7 @@ import unittest
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
 from openapi_spec_validator import OpenAPIV31SpecValidator
 from openapi_spec_validator.validation.exceptions import DuplicateOperationIDError
+from tags import tags_and_deadlines
 
 CONFIGURATION = """
 [service.form]
@@ -187,6 +188,7 @@ class Documents(unittest.TestCase):
             tour.files()
             tour.administration()
             tour.ending()
+        tags_and_deadlines(all_documents)
         for name, document in all_documents.items():
             untested = document.operations.keys() - document.succeeded
             self.assertEqual(untested, set(), f"add these {name} routes to the tour")

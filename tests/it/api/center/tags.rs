@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::support::http::{Answer, ask};
 use crate::support::node::{KEY, Plan, center};
 use crate::support::wait::until;
-use crate::support::{Agent, Customer, Node};
+use crate::support::{Agent, Customer, Desk, Node};
 
 const TAGS: &str = r#"
 [unit.tagging]
@@ -155,4 +155,15 @@ async fn a_colleague_is_offered_the_customer_of_an_agent_who_never_replies() {
     assert_eq!((&missed["kind"], &missed["agent"]), (&json!("idle"), &json!("tia")));
     colleague.find(|frame| (frame["offer"]["session"] == customer.session).then_some(())).await;
     assert!(customer.events().await.iter().all(|event| event["type"] != "idle_alert"));
+}
+
+#[tokio::test]
+async fn the_example_of_the_manual_works() {
+    let node = start().await;
+    let session = Customer::create(&node, "tagging").await.session;
+    let shell = Desk::new().set("STAFF", &node.staff()).set("TOKEN", KEY).set("SESSION", &session);
+    let manual = include_str!("../../../../docs/contact-center/tags-and-deadlines.md");
+    shell.follows(manual, &[("refund", "damaged")]).await;
+    let status = get(&Agent::with_token(&node, KEY), &format!("/v1/sessions/{session}")).await;
+    assert_eq!(status["head"]["tags"], json!(["damaged"]));
 }
