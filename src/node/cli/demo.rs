@@ -2,9 +2,12 @@
 
 use crate::node::addresses::Addresses;
 
-/// Units, services, queues and agents of the demo, and a service with a flow of its own.
-pub const CENTER: &str =
-    concat!(include_str!("../../../config/demo.toml"), include_str!("../../../config/demo-flow.toml"));
+/// The demo's configuration: queues and agents, a custom flow, and the features of storage level 3.
+pub const CENTER: &str = concat!(
+    include_str!("../../../config/demo.toml"),
+    include_str!("../../../config/demo-flow.toml"),
+    include_str!("../../../config/demo-routing.toml"),
+);
 
 /// Standard responses of the demo.
 pub const RESPONSES: &str = include_str!("../../../config/demo-responses.toml");
@@ -13,11 +16,19 @@ pub const RESPONSES: &str = include_str!("../../../config/demo-responses.toml");
 #[must_use]
 pub fn greeting(addresses: &Addresses) -> String {
     format!(
-        "\nHoldfast is ready. This is a demo: its passwords are public.\n\n\x20 Chat as a customer   \
-         {public}/?service=support\n\x20 Chat with a flow     {public}/?service=webshop\n\x20 Answer as \
-         an agent   {staff}/   ann, ben or sue, password holdfast-demo\n\x20 Metrics and probes   \
-         {ops}/metrics  {ops}/readyz\n\x20 API documentation    {public}/docs  {staff}/docs\n\nPress \
-         Ctrl-C to stop. Conversations are kept across restarts.\n",
+        "
+Holdfast is ready. This is a demo: its passwords are public.
+
+  Chat as a customer   {public}/?service=support
+  Chat with a flow     {public}/?service=webshop
+  Routing by skill     {public}/?service=contracts   enter an email address to be recognized next time
+  Asynchronous chat    {public}/?service=messages    agents can park it
+  Answer as an agent   {staff}/   ann, ben, eva (contracts) or sue (supervisor), password holdfast-demo
+  Metrics and probes   {ops}/metrics  {ops}/readyz
+  API documentation    {public}/docs  {staff}/docs
+
+Press Ctrl-C to stop. Conversations are kept across restarts.
+",
         public = addresses.public,
         staff = addresses.staff,
         ops = addresses.ops,

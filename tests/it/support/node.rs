@@ -13,13 +13,13 @@ use super::wait::until;
 /// The API key of the tests: supervisor and admin.
 pub const KEY: &str = "hk_0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
 
-/// The contact center of the tests: the demo's, with a key for programs.
+/// The contact center of the tests: the demo's up to storage level 2, with a key for programs.
 pub fn center() -> String {
     let hash = aws_lc_rs::digest::digest(&aws_lc_rs::digest::SHA256, KEY.as_bytes());
     let hash: String = hash.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
     format!(
         "{}\n[key.tests]\nkey_sha256 = \"{hash}\"\nroles = [\"supervisor\", \"admin\"]\nunits = [\"demo\"]\n",
-        holdfast::node::cli::demo::CENTER
+        concat!(include_str!("../../../config/demo.toml"), include_str!("../../../config/demo-flow.toml"))
     )
 }
 
