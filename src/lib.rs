@@ -14,6 +14,7 @@
 //! | [`types`], [`text`], [`limits`], [`metrics`] | Shared types, limits and metrics |
 //! | [`masking`] | Finds sensitive values in text |
 //! | [`center`] | The contact center's configuration: units, services, queues, agents, hours |
+//! | [`contact`] | Identifiers and profiles of returning customers, and the rules that match and merge them |
 //! | [`flow`] | The steps that a service runs for a conversation |
 //! | [`session`] | The conversation's state machine: `decide` and `apply` |
 //! | [`agent`] | An agent's working day, as its own journal |
@@ -49,6 +50,6 @@ pub mod outbound;
 pub mod tools;
 
 pub use holdfast_core::{
-    agent, center, codec, flow, limits, masking, metrics, routing, runtime, session, shard, store, text,
-    types,
+    agent, center, codec, contact, flow, limits, masking, metrics, routing, runtime, session, shard, store,
+    text, types,
 };

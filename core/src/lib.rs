@@ -9,6 +9,7 @@
 pub mod agent;
 pub mod center;
 pub mod codec;
+pub mod contact;
 pub mod flow;
 pub mod limits;
 pub mod masking;

@@ -3,7 +3,7 @@
 use super::tree::{File, Tree, expect_none};
 
 /// The map, top to bottom; a module may use what stands above it.
-const MAP: [&str; 21] = [
+const MAP: [&str; 22] = [
     "codec",
     "limits",
     "metrics",
@@ -11,6 +11,7 @@ const MAP: [&str; 21] = [
     "text",
     "masking",
     "center",
+    "contact",
     "flow",
     "session",
     "agent",
@@ -28,7 +29,7 @@ const MAP: [&str; 21] = [
 ];
 
 /// The folders of `shard`, in the same way.
-const SHARD: [&str; 13] = [
+const SHARD: [&str; 14] = [
     "api",
     "wire",
     "config",
@@ -38,6 +39,7 @@ const SHARD: [&str; 13] = [
     "takeovers",
     "services",
     "matchmaker",
+    "directory",
     "worker",
     "membership",
     "router",
@@ -45,7 +47,7 @@ const SHARD: [&str; 13] = [
 ];
 
 /// Modules that may use less than what stands above them, by path.
-const NARROW: [(&str, &[&str]); 11] = [
+const NARROW: [(&str, &[&str]); 12] = [
     // Nouns have no behaviour of others in them.
     ("src/types/", &["codec"]),
     ("src/text/", &[]),
@@ -57,8 +59,9 @@ const NARROW: [(&str, &[&str]); 11] = [
     ("src/store/journal/", &["types", "limits", "store"]),
     // Pure modules count nothing: what they decide is counted by whoever performs it.
     ("src/center/", &["types", "text", "limits", "masking"]),
+    ("src/contact/", &["codec", "types", "text", "center"]),
     ("src/flow/", &["types", "limits", "center"]),
-    ("src/session/", &["codec", "types", "text", "limits", "masking", "center", "flow"]),
+    ("src/session/", &["codec", "types", "text", "limits", "masking", "center", "contact", "flow"]),
     // The proof that people run goes through the public API; clock and tasks it shares.
     ("src/tools/", &["limits", "types", "text", "masking", "runtime"]),
     ("src/metrics/", &[]),

@@ -3,6 +3,7 @@
 
 mod cassandra;
 mod cluster;
+mod contacts;
 mod copied;
 mod files;
 mod held;
@@ -18,6 +19,7 @@ use prometheus::{Encoder, Registry, TextEncoder};
 
 pub use cassandra::Cassandra;
 pub use cluster::Cluster;
+pub use contacts::Contacts;
 pub use copied::Copied;
 pub use files::Files;
 pub use held::{Edge, Listeners, Offers, Process, Shard, Store};
@@ -35,6 +37,7 @@ struct All {
     cluster: Cluster,
     listeners: Listeners,
     files: Files,
+    contacts: Contacts,
     process: Process,
 }
 
@@ -52,6 +55,7 @@ static ALL: LazyLock<All> = LazyLock::new(|| {
         cluster: Cluster::register(&registry),
         listeners: Listeners::register(&registry),
         files: Files::register(&registry),
+        contacts: Contacts::register(&registry),
         process: Process::register(&registry),
         registry,
     }
@@ -116,6 +120,12 @@ pub fn cluster() -> &'static Cluster {
 #[must_use]
 pub fn listeners() -> &'static Listeners {
     &ALL.listeners
+}
+
+/// The metrics of the contact directory.
+#[must_use]
+pub fn contacts() -> &'static Contacts {
+    &ALL.contacts
 }
 
 /// What is counted of files.

@@ -151,6 +151,11 @@ metrics! {
         "Offers to agents by outcome: accepted, declined, expired, withdrawn.";
     TIMERS_FIRED = Counter "holdfast_timers_fired_total" [] "timers"
         "Timers that fired; each produces one event.";
+    CONTACTS = Counter "holdfast_contacts_total" ["result"] "requests"
+        "Work of the contact directory, by result: `created` or `matched` (a lookup by identifiers), \
+         `repeated` (the conversation was already linked), `backfilled` (an earlier record was processed).";
+    IDENTIFY_SECONDS = Histogram "holdfast_identify_seconds" [] "seconds"
+        "Time that the contact directory took to identify a conversation, including the fence check.";
     FILES = Counter "holdfast_files_total" ["result"] "files"
         "File uploads by result: taken (accepted), or the error code (docs/reference/errors.md).";
     FILES_SWEPT = Counter "holdfast_files_swept_total" ["why"] "files"

@@ -14,6 +14,7 @@
 //! | [`takeovers`] | what operators see of takeovers |
 //! | `services` | what a node has whatever it owns |
 //! | [`matchmaker`] | the task around [`crate::routing`] |
+//! | `directory` | the only writer of contacts |
 //! | `worker` | one task a shard |
 //! | [`membership`] | joins the map, starts and releases workers |
 //! | [`router`] | to the owner and back; `edge` for processes that serve customers alone |
@@ -21,6 +22,7 @@
 
 pub mod api;
 mod config;
+mod directory;
 pub mod fence;
 pub mod generation;
 pub(crate) mod history;

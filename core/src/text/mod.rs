@@ -7,3 +7,4 @@ pub mod matching;
 #[cfg(test)]
 mod matching_tests;
 pub mod normalize;
+pub mod phone;

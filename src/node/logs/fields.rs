@@ -27,6 +27,7 @@ pub const FIELDS: &[Field] = &[
     field("status", "HTTP status of the response."),
     field("session", "Session id."),
     field("agent", "Sign-in name of an agent."),
+    field("contact", "Contact id."),
     field("shard", "Shard number."),
     field("error", "Error message."),
     field("who", "Audit: the person, key or node that acted."),

@@ -4,6 +4,7 @@
 
 pub mod access;
 mod agent_summary;
+pub mod contacts;
 pub mod messages;
 pub mod nodes;
 pub mod outbound;
@@ -22,11 +23,13 @@ use futures_util::future::join;
 use crate::agent::event::{AgentAct, AgentEvent, Pull, WorkbinAlert};
 use crate::center::{Center, FilesSent, Person, StaffRole};
 use crate::codec::{Redacted, Row};
+use crate::contact::{ChangeRequest, ContactRequest, Written};
 use crate::runtime::{mpsc, watch};
 use crate::session::RecordState;
 use crate::session::event::{Actor, Event};
 use crate::session::input::ActRequest;
 use crate::session::refusal::Refusal;
+use crate::store::contacts::ContactReader;
 use crate::types::{AgentId, MessageId, PartyId, ReservationId, Role, Seq, SessionId, Time};
 pub use agent_summary::AgentSummary;
 use request::{Request, Response};
@@ -385,6 +388,15 @@ pub trait StaffRouter: SessionRouter + access::Accounts {
 
     /// Lists the records of the caller's units, including open ones.
     fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>>;
+
+    /// Reads contacts from the store. The caller checks access.
+    fn contacts(&self) -> ContactReader;
+
+    /// Has the contact directory make a change, and waits until it is stored.
+    fn change_contact(&self, request: ChangeRequest) -> Wait<Result<Written, contacts::DirectoryError>> {
+        let sent = self.send(Request::Contact(Box::new(ContactRequest::Change(request))));
+        Box::pin(async move { contacts::written(sent.await?.into_contact()?) })
+    }
 
     /// Checks and stores a new version of the configuration; `base` is the version it was made from.
     fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>>;

@@ -22,6 +22,12 @@ pub fn shard_of_matchmaker(shards: u16) -> u16 {
     place(b"desk", shards)
 }
 
+/// The shard whose owner runs the contact directory.
+#[must_use]
+pub fn shard_of_directory(shards: u16) -> u16 {
+    place(b"contacts", shards)
+}
+
 fn place(key: &[u8], shards: u16) -> u16 {
     u16::try_from(xxh3_64(key) % u64::from(shards.max(1))).unwrap_or(0)
 }

@@ -7,6 +7,7 @@ use super::queues::QueueStatus;
 use super::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, place};
 use crate::agent::event::AgentAct;
 use crate::codec::{Peer, Row, Writer};
+use crate::contact::{ContactRequest, Outcome};
 use crate::session::input::ActRequest;
 use crate::store::journal::Epoch;
 use crate::types::{AgentId, MessageId, Seq, SessionId};
@@ -48,6 +49,9 @@ pub enum Request {
     /// Waits until the next owner of a shard that was released in `epoch` has loaded its active journals.
     #[peer(8)]
     Recovered { #[peer(11)] shard: u16, #[peer(12)] epoch: Epoch },
+    /// Sent to the contact directory.
+    #[peer(120)]
+    Contact(#[peer(120)] Box<ContactRequest>),
     /// Whether the store responds; sent by a node that cannot reach it.
     #[peer(9)]
     StoreAnswers,
@@ -76,6 +80,7 @@ impl Request {
             Self::QueuePosition { .. } | Self::QueueStats | Self::StoreAnswers | Self::Overview => {
                 place::shard_of_matchmaker(shards)
             }
+            Self::Contact(_) => place::shard_of_directory(shards),
             Self::Recovered { shard, .. } => (*shard).min(shards.saturating_sub(1)),
         }
     }
@@ -100,6 +105,8 @@ pub enum Response {
     Position(#[peer(10)] Option<u32>),
     #[peer(6)]
     Queues(#[peer(12)] BTreeMap<String, QueueStatus>),
+    #[peer(120)]
+    Contact(#[peer(120)] Box<Outcome>),
     /// Success, for a request without a result.
     #[peer(8)]
     Yes,
@@ -137,6 +144,8 @@ of_kind! {
     into_agent -> AgentSummary: Self::Agent(summary) => summary;
     /// The queue position.
     into_position -> Option<u32>: Self::Position(position) => position;
+    /// The contact directory's response.
+    into_contact -> Outcome: Self::Contact(outcome) => *outcome;
     /// All queues.
     into_queues -> BTreeMap<String, QueueStatus>: Self::Queues(queues) => queues;
     /// Conversations and agents.

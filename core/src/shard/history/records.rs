@@ -9,8 +9,7 @@ use crate::limits;
 use crate::session::Head;
 use crate::session::event::Actor;
 use crate::shard::api::{Principal, RecordPage, RecordQuery};
-use crate::store::codec;
-use crate::store::journal::keys;
+use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::journal::record::{index_key, index_partition, parse_index_key};
 use crate::store::rows::{ReadError, Row, Rows, Slice, Table};
 use crate::text::normalize::fold;
@@ -20,13 +19,34 @@ use crate::types::{JournalId, SessionId, Time};
 /// months.
 const FIRST_MONTH: Date = jiff::civil::date(2020, 1, 1);
 
-/// The indexes under which a record is found.
+/// The start of that month.
+pub const FIRST_RECORD: Time = Time(1_577_836_800_000);
+
+/// The indexes under which a record is found. From level 3 on, attributes are hashed.
 #[must_use]
-pub fn index_names(head: &Head) -> Vec<String> {
+pub fn index_names(head: &Head, hasher: Option<&Hasher>) -> Vec<String> {
     let mut names = vec!["all".to_owned(), format!("service:{}", head.service)];
     names.extend(head.agents.iter().map(|agent| format!("agent:{}", agent.0)));
-    names.extend(head.contact.iter().map(|(key, value)| format!("contact:{key}={value}")));
+    names.extend(head.contact.iter().map(|(key, value)| match hasher {
+        Some(hasher) => hasher.record_list(key, value),
+        None => clear_list(key, value),
+    }));
     names
+}
+
+/// The index of an attribute value below level 3.
+#[must_use]
+pub fn clear_list(key: &str, value: &str) -> String {
+    format!("contact:{key}={value}")
+}
+
+/// The start of the month after that of `at`, in UTC.
+#[must_use]
+pub fn next_month(at: Time) -> Time {
+    const DAY: u64 = 86_400_000;
+    let date = date(at);
+    let days_left = (date.days_in_month() - date.day() + 1).unsigned_abs();
+    Time(at.0 - at.0 % DAY).plus(DAY * u64::from(days_left))
 }
 
 /// The month of a moment, `YYYY-MM`, UTC.
@@ -40,12 +60,15 @@ pub fn month(at: Time) -> String {
 /// # Errors
 /// When the store gives no answer.
 pub async fn list(
-    rows: &dyn Rows,
+    (rows, contacts): (&dyn Rows, &ContactReader),
     who: &Principal,
     query: &RecordQuery,
     now: Time,
 ) -> Result<RecordPage, ReadError> {
     let mut walk = Walk::begin(query, now);
+    if let Some((key, value)) = query.contact.first() {
+        walk.indexes = contacts.record_lists(clear_list(key, value), (key, value)).await?;
+    }
     let mut page = RecordPage::default();
     let limit = query.limit.clamp(1, limits::RECORDS_PAGE);
     let mut looked = 0;
@@ -57,7 +80,7 @@ pub async fn list(
             if query.from.is_some_and(|from| started < from) {
                 return Ok(page);
             }
-            if let Some(head) = head(rows, id).await?
+            if let Some(head) = contacts.head(id).await?
                 && matches(query, who, &head)
             {
                 page.heads.push((id, head));
@@ -69,24 +92,6 @@ pub async fn list(
         }
     }
     Ok(page)
-}
-
-async fn head(rows: &dyn Rows, id: SessionId) -> Result<Option<Head>, ReadError> {
-    let slice = Slice {
-        table: Table::RecordHeads,
-        partition: keys::journal(&JournalId::Session(id)).into(),
-        from: Bytes::new(),
-        to: None,
-        limit: 1,
-        bytes: usize::MAX,
-        reverse: false,
-    };
-    let page = rows.read(slice).await?;
-    page.rows
-        .first()
-        .map(|row| codec::decode_head(id, &row.value))
-        .transpose()
-        .map_err(|e| ReadError(e.to_string()))
 }
 
 fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
@@ -107,7 +112,8 @@ fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
 
 /// A walk backward through the months of one index.
 struct Walk {
-    index: String,
+    /// One index, or its clear-text and hashed forms while the backfill runs.
+    indexes: Vec<String>,
     month: Date,
     last: Date,
     from: Bytes,
@@ -123,7 +129,7 @@ impl Walk {
             .to
             .map_or_else(Bytes::new, |to| index_key(Time(to.0), &JournalId::Session(SessionId([0; 16]))));
         let mut walk = Self {
-            index: best_index(query),
+            indexes: vec![best_index(query)],
             month: first(date(newest)),
             last: first(oldest),
             from: start,
@@ -141,9 +147,24 @@ impl Walk {
     /// The next rows; `None` when the oldest month has been read.
     async fn next(&mut self, rows: &dyn Rows) -> Result<Option<Vec<Row>>, ReadError> {
         while !self.ended {
+            let found = self.read(rows).await?;
+            if !found.is_empty() {
+                return Ok(Some(found));
+            }
+            self.ended = self.month <= self.last;
+            self.month = months_back(self.month, 1);
+            self.from = Bytes::new();
+        }
+        Ok(None)
+    }
+
+    /// The next rows of this month, from all indexes in one order.
+    async fn read(&self, rows: &dyn Rows) -> Result<Vec<Row>, ReadError> {
+        let (mut found, mut end) = (Vec::new(), None::<Bytes>);
+        for index in &self.indexes {
             let slice = Slice {
                 table: Table::RecordIndex,
-                partition: index_partition(&self.index, &self.month.strftime("%Y-%m").to_string()),
+                partition: index_partition(index, &self.month.strftime("%Y-%m").to_string()),
                 from: self.from.clone(),
                 to: None,
                 limit: limits::RECORDS_PAGE,
@@ -151,14 +172,14 @@ impl Walk {
                 reverse: false,
             };
             let page = rows.read(slice).await?;
-            if !page.rows.is_empty() {
-                return Ok(Some(page.rows));
-            }
-            self.ended = self.month <= self.last;
-            self.month = months_back(self.month, 1);
-            self.from = Bytes::new();
+            let last = page.rows.last().filter(|_| page.more).map(|row| row.clustering.clone());
+            end = end.into_iter().chain(last).min();
+            found.extend(page.rows);
         }
-        Ok(None)
+        found.retain(|row| end.as_ref().is_none_or(|end| row.clustering <= *end));
+        found.sort_by(|one, other| one.clustering.cmp(&other.clustering));
+        found.dedup_by(|one, other| one.clustering == other.clustering);
+        Ok(found)
     }
 
     fn passed(&mut self, row: &Row) {
@@ -174,7 +195,7 @@ impl Walk {
 /// The index with the fewest rows for this query.
 fn best_index(query: &RecordQuery) -> String {
     match (query.contact.first(), &query.agent, &query.service) {
-        (Some((key, value)), _, _) => format!("contact:{key}={value}"),
+        (Some((key, value)), _, _) => clear_list(key, value),
         (None, Some(agent), _) => format!("agent:{}", agent.0),
         (None, None, Some(service)) => format!("service:{service}"),
         (None, None, None) => "all".to_owned(),
@@ -216,6 +237,16 @@ fn months_back(date: Date, months: usize) -> Date {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn months_follow_each_other_from_the_first() {
+        let starts = std::iter::successors(Some(FIRST_RECORD), |at| Some(next_month(at.plus(1_234_567_890))));
+        for (at, back) in starts.take(30).zip((0..30).rev()) {
+            assert_eq!(date(at), months_back(jiff::civil::date(2022, 6, 1), back));
+            assert_ne!(month(at), month(at.moved(-1)));
+        }
+        assert_eq!(date(FIRST_RECORD), FIRST_MONTH);
+    }
 
     #[test]
     fn no_query_walks_more_months_than_the_default() {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use crate::limits;
 use crate::runtime::oneshot;
 use crate::session::input::ActRequest;
+use crate::shard::api::contacts::ToDirectory;
 use crate::shard::api::messages::{PendingReply, Query, Reply, ReplySink, ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{Mailbox, Principal, RequestError, Wait};
@@ -55,6 +56,11 @@ impl LocalCalls {
                 self.to_agent(&agent, Response::Receipt, |reply| ToAgent::Act(id, act, Reply::Once(reply)))
             }
             Request::AgentSummary { agent } => self.to_agent(&agent, Response::Agent, ToAgent::Summary),
+            Request::Contact(request) => {
+                let (reply, answer) = oneshot::channel();
+                let sent = self.local_shards.directory(ToDirectory { request: *request, reply });
+                answered(sent, answer, |outcome| Response::Contact(Box::new(outcome)))
+            }
             Request::Recovered { shard, .. } => self.recovered(shard),
             // No worker knows these: `server` says them for its node.
             Request::QueueStats | Request::StoreAnswers | Request::Overview => {

@@ -4,13 +4,17 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::{Either, select};
+
+use crate::contact::{ContactRequest, Outcome};
 use crate::limits;
 use crate::runtime::Runtime;
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::nodes::{Method, Owner, Owners, Peers};
-use crate::shard::api::place;
+use crate::shard::api::request::Request;
+use crate::shard::api::{RequestError, Wait, place};
 use crate::shard::services::local::RemoteShards;
-use crate::shard::wire::PeerNote;
+use crate::shard::wire::{Answer, PeerError, PeerNote};
 use crate::types::{AgentId, SessionId};
 
 /// The way to workers of other nodes.
@@ -60,6 +64,30 @@ impl RemoteShards for PeerShards {
         if let Ok(note) = PeerNote::for_agent(id.clone(), what) {
             self.send(place::shard_of_agent(id, self.shards), &note);
         }
+    }
+
+    fn directory(&self, request: ContactRequest) -> Wait<Result<Outcome, RequestError>> {
+        let shard = place::shard_of_directory(self.shards);
+        let owner = self.owners.owner(shard);
+        let Owner::There(node, _) = &owner else {
+            return Box::pin(std::future::ready(Err(RequestError::Unknown)));
+        };
+        let within = Duration::from_millis(limits::REQUEST_WAIT);
+        let answer =
+            self.peers.call(node, Method::Call, Request::Contact(Box::new(request)).encode(), within);
+        let moved = self.owners.changed(shard, owner);
+        Box::pin(async move {
+            let Either::Left((Ok(answer), _)) = select(answer, moved).await else {
+                return Err(RequestError::Unknown);
+            };
+            match Answer::decode(&answer) {
+                Ok(Answer(Ok(response))) => response.into_contact(),
+                Ok(Answer(Err(PeerError::Refused(error)))) => Err(error),
+                Ok(Answer(Err(PeerError::NotOwner { .. } | PeerError::Stale { .. }))) | Err(_) => {
+                    Err(RequestError::Unknown)
+                }
+            }
+        })
     }
 
     fn matchmaker(&self, what: ToMatchmaker) -> bool {

@@ -12,6 +12,7 @@ use crate::shard::api::{
     StaffRouter, Wait,
 };
 use crate::shard::services::NodeServices;
+use crate::store::contacts::ContactReader;
 use crate::types::AgentId;
 
 /// The router of a process that has a node's services. It is one for staff.
@@ -42,6 +43,10 @@ impl<R: NodeRouter> StaffRouter for R {
 
     fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
         self.services().records(who, query)
+    }
+
+    fn contacts(&self) -> ContactReader {
+        self.services().contacts()
     }
 
     fn apply_center(&self, base: u64, text: String) -> Wait<Result<u64, ApplyError>> {

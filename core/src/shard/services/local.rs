@@ -5,10 +5,12 @@ use std::sync::Arc;
 
 use parking_lot::RwLock;
 
+use crate::contact::{ContactRequest, Identification, Identify, Outcome};
 use crate::limits;
 use crate::runtime::{mpsc, oneshot, watch};
+use crate::shard::api::contacts::{DirectoryError, ToDirectory, identification};
 use crate::shard::api::messages::{Msg, ToAgent, ToMatchmaker, ToSession};
-use crate::shard::api::place;
+use crate::shard::api::{RequestError, Wait, place};
 use crate::types::{AgentId, SessionId};
 
 /// Senders to the workers of this node, by shard, and to the matchmaker, if it is here.
@@ -16,6 +18,7 @@ use crate::types::{AgentId, SessionId};
 pub struct LocalShards {
     shards: Arc<[RwLock<Option<mpsc::Sender<Msg>>>]>,
     matchmaker: Arc<RwLock<Option<mpsc::Sender<ToMatchmaker>>>>,
+    directory: Arc<RwLock<Option<mpsc::Sender<ToDirectory>>>>,
     away: Arc<dyn RemoteShards>,
     /// Counts the workers that came.
     came: Arc<watch::Sender<u64>>,
@@ -29,6 +32,9 @@ pub trait RemoteShards: Send + Sync + 'static {
     /// To the owner of an agent's journal.
     fn agent(&self, id: &AgentId, what: ToAgent);
 
+    /// Asks the contact directory once, with a deadline.
+    fn directory(&self, request: ContactRequest) -> Wait<Result<Outcome, RequestError>>;
+
     /// To the matchmaker; whether it was sent.
     fn matchmaker(&self, what: ToMatchmaker) -> bool;
 }
@@ -41,6 +47,10 @@ impl RemoteShards for NoRemoteShards {
     fn session(&self, _: SessionId, _: ToSession) {}
 
     fn agent(&self, _: &AgentId, _: ToAgent) {}
+
+    fn directory(&self, _: ContactRequest) -> Wait<Result<Outcome, RequestError>> {
+        Box::pin(std::future::ready(Err(RequestError::Closing)))
+    }
 
     fn matchmaker(&self, _: ToMatchmaker) -> bool {
         false
@@ -61,7 +71,13 @@ impl LocalShards {
     #[must_use]
     pub fn open(shards: u16, away: Arc<dyn RemoteShards>) -> Self {
         let shards = (0..shards).map(|_| RwLock::new(None)).collect();
-        Self { shards, matchmaker: Arc::default(), away, came: Arc::new(watch::channel(0).0) }
+        Self {
+            shards,
+            matchmaker: Arc::default(),
+            directory: Arc::default(),
+            away,
+            came: Arc::new(watch::channel(0).0),
+        }
     }
 
     /// Whether a worker of this shard is here.
@@ -99,6 +115,38 @@ impl LocalShards {
         let (reply, recovered) = oneshot::channel();
         self.send(shard, Msg::Recovered(reply)).map_err(|unsent| unsent.map(drop))?;
         Ok(recovered)
+    }
+
+    /// Creates the inbox of a contact directory that starts on this node. It is gone when the inbox is dropped.
+    #[must_use]
+    pub fn enter_directory(&self) -> mpsc::Receiver<ToDirectory> {
+        let (to, from) = mpsc::channel(limits::SHARD_QUEUE);
+        *self.directory.write() = Some(to);
+        from
+    }
+
+    /// Sends to the contact directory of this node, or returns the request if it is full or not here.
+    pub fn directory(&self, request: ToDirectory) -> Result<(), Unsent<Box<ContactRequest>>> {
+        let sent = match &*self.directory.read() {
+            Some(directory) => directory.try_send(request).map_err(unsent),
+            None => Err(Unsent::NotHere(request)),
+        };
+        sent.map_err(|unsent| unsent.map(|returned| Box::new(returned.request)))
+    }
+
+    /// Asks the contact directory once, wherever it is. The caller retries after an error.
+    pub fn identify(&self, request: Identify) -> Wait<Result<Identification, DirectoryError>> {
+        let (reply, answer) = oneshot::channel();
+        let request = ToDirectory { request: ContactRequest::Identify(request), reply };
+        let outcome: Wait<Result<Outcome, RequestError>> = match self.directory(request) {
+            Ok(()) => Box::pin(async move { answer.await.unwrap_or(Err(RequestError::Unknown)) }),
+            Err(Unsent::Full(_)) => {
+                crate::metrics::shed("shard_queue");
+                Box::pin(std::future::ready(Err(RequestError::Busy { retry_ms: limits::REPEAT_AFTER })))
+            }
+            Err(Unsent::NotHere(request)) => self.away.directory(*request),
+        };
+        Box::pin(async move { identification(outcome.await?) })
     }
 
     /// The matchmaker is here from now on; it reads this end.

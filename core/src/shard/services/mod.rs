@@ -22,6 +22,7 @@ use crate::shard::history::records;
 use crate::shard::services::local::LocalShards;
 use crate::shard::services::recovery::RecoveryQueue;
 use crate::shard::takeovers::TakeoverLog;
+use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::rows::{ReadError, Rows};
 use crate::types::AgentId;
 
@@ -52,12 +53,14 @@ pub struct NodeServices {
     pub outside: Arc<dyn OutboundPort>,
     /// The cluster's secret, from which tokens are signed.
     pub secret: [u8; 32],
+    /// Keyed hashes, with a key that is derived from the secret.
+    pub hasher: Hasher,
 }
 
 impl NodeServices {
     /// Records, from the store: any node has them.
     pub fn records(&self, who: Principal, query: RecordQuery) -> Wait<Result<RecordPage, RequestError>> {
-        let (rows, now) = (self.rows.clone(), self.runtime.now());
+        let (rows, contacts, now) = (self.rows.clone(), self.contacts(), self.runtime.now());
         if query.cursor.as_deref().is_some_and(|cursor| !records::is_cursor(cursor)) {
             let refusal = Refusal::Malformed {
                 field: "cursor",
@@ -65,9 +68,15 @@ impl NodeServices {
             };
             return Box::pin(std::future::ready(Err(refusal.into())));
         }
-        Box::pin(
-            async move { records::list(&*rows, &who, &query, now).await.map_err(|_| RequestError::Unknown) },
-        )
+        Box::pin(async move {
+            records::list((&*rows, &contacts), &who, &query, now).await.map_err(|_| RequestError::Unknown)
+        })
+    }
+
+    /// Reads contacts under the active configuration.
+    #[must_use]
+    pub fn contacts(&self) -> ContactReader {
+        ContactReader::new(self.rows.clone(), self.centers.current(), self.hasher.clone())
     }
 
     /// A new version of the configuration.

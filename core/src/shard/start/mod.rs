@@ -32,6 +32,7 @@ use crate::shard::start::gather::keep_overview;
 use crate::shard::takeovers::TakeoverLog;
 use crate::shard::worker::End;
 use crate::shard::worker::workers::ShardWorkers;
+use crate::store::contacts::Hasher;
 use crate::store::journal::Epoch;
 use crate::store::rows::{FenceKey, ReadError, Rows};
 
@@ -169,6 +170,7 @@ pub async fn services(
         takeover_log,
         recovery,
         outside: Arc::new(NoOutbound),
+        hasher: Hasher::new(&secret),
         secret,
     })
 }

@@ -1,20 +1,24 @@
-//! Starts and stops the workers of one incarnation, and the matchmaker with its shard. Never decides
-//! ownership.
+//! Starts and stops the workers of one incarnation, and the matchmaker and the contact directory with their
+//! shards. Never decides ownership.
 
+use std::convert::Infallible;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::FutureExt;
+use futures_util::future::{Either, select};
 
 use crate::runtime::{mpsc, oneshot};
 use crate::shard::api::messages::Msg;
 use crate::shard::api::place;
+use crate::shard::directory::Directory;
 use crate::shard::fence::FenceChecks;
 use crate::shard::matchmaker::MatchmakerTask;
 use crate::shard::services::NodeServices;
 use crate::shard::worker::{End, Worker, WorkerServices};
 use crate::store::journal::Epoch;
+use crate::store::rows::Pending;
 
 /// A worker has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,13 +45,19 @@ impl ShardWorkers {
 
     /// Starts the worker of a newly granted shard. It keeps nothing from an earlier epoch.
     pub fn start(&self, shard: u16, epoch: Epoch) {
+        let directory = self.directory(shard, epoch);
         let inbox = self.shared.local_shards.enter(shard);
         if shard == place::shard_of_matchmaker(self.shared.local_shards.count()) {
             self.start_matchmaker();
         }
         let overviews = self.shared.overviews.clone();
         overviews.enter(shard, epoch);
-        let worker = AssertUnwindSafe(Worker::new(self.shared.clone(), shard, epoch, inbox).run());
+        let worker = Box::pin(Worker::new(self.shared.clone(), shard, epoch, inbox).run());
+        // The directory is dropped when the worker ends, so it never responds after a release (rule 13).
+        let worker = AssertUnwindSafe(select(worker, directory).map(|ended| match ended {
+            Either::Left((end, _)) => end,
+            Either::Right((never, _)) => match never {},
+        }));
         let ended = self.ended.clone();
         self.shared.runtime.spawn(Box::pin(async move {
             // A worker that lost its memory must never continue in the same epoch.
@@ -79,6 +89,16 @@ impl ShardWorkers {
         for shard in 0..self.shared.local_shards.count() {
             drop(self.shared.local_shards.leave(shard));
         }
+    }
+
+    /// The contact directory, if this is its shard.
+    fn directory(&self, shard: u16, epoch: Epoch) -> Pending<Infallible> {
+        let WorkerServices { services, fence_checks } = &self.shared;
+        if shard != place::shard_of_directory(services.local_shards.count()) {
+            return Box::pin(std::future::pending());
+        }
+        let directory = Directory::new(services.clone(), fence_checks.clone(), epoch);
+        Box::pin(directory.run(services.local_shards.enter_directory()))
     }
 
     fn start_matchmaker(&self) {

@@ -44,6 +44,7 @@ impl PeerRights {
             Request::QueuePosition { .. } => Ok(()),
             Request::ChangeAgent { .. } | Request::AgentSummary { .. } => Err(Denied("agent")),
             Request::QueueStats => Err(Denied("queues")),
+            Request::Contact(_) => Err(Denied("contact")),
             Request::Recovered { .. } => Err(Denied("recovered")),
             Request::StoreAnswers => Err(Denied("store")),
             Request::Overview => Err(Denied("overview")),

@@ -31,6 +31,7 @@ kinds!(kind, KINDS, Answer, {
     Answer(Ok(Response::Agent(_))) => "agent",
     Answer(Ok(Response::Position(_))) => "position",
     Answer(Ok(Response::Queues(_))) => "queues",
+    Answer(Ok(Response::Contact(_))) => "contact",
     Answer(Err(_)) => "refused",
     Answer(Ok(Response::Yes)) => "yes",
     Answer(Ok(Response::Overview(_))) => "overview",

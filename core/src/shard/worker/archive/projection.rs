@@ -71,7 +71,8 @@ impl Worker {
         let stamp = lists::stamp(self.epoch, u32::try_from(head.seq.0).unwrap_or(lists::K_MAX));
         let mut rows = vec![record::put_head(&journal.id, encode_head(&head), stamp)];
         let month = month(head.started);
-        for name in index_names(&head) {
+        let is_hashed = self.shared.centers.current().level >= crate::contact::LEVEL;
+        for name in index_names(&head, is_hashed.then_some(&self.shared.hasher)) {
             rows.push(record::index(&name, &month, head.started, &journal.id, 1));
         }
         journal.projection.write(journal.window.published());

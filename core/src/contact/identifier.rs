@@ -1,0 +1,160 @@
+//! An identifier is a kind and a normalized value by which a customer is recognized.
+
+use super::limits;
+use crate::center::IdentifyBy;
+use crate::codec::{Redacted, Row};
+use crate::text::normalize::fold;
+use crate::text::phone;
+
+/// The kind of an identifier, in the default order: strongest first.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
+pub enum IdentifierKind {
+    /// The subject of a signed identity.
+    #[row(0)] Identity,
+    /// The customer's address at a messaging provider.
+    #[row(1)] Channel,
+    /// A customer number.
+    #[row(2)] Customer,
+    #[row(3)] Email,
+    #[row(4)] Phone,
+}
+
+impl IdentifierKind {
+    /// The kind's name in the configuration and the API. Stored keys are derived from it.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Identity => "identity",
+            Self::Channel => "channel",
+            Self::Customer => "customer",
+            Self::Email => "email",
+            Self::Phone => "phone",
+        }
+    }
+}
+
+impl From<IdentifyBy> for IdentifierKind {
+    fn from(kind: IdentifyBy) -> Self {
+        match kind {
+            IdentifyBy::Identity => Self::Identity,
+            IdentifyBy::Channel => Self::Channel,
+            IdentifyBy::Customer => Self::Customer,
+            IdentifyBy::Email => Self::Email,
+            IdentifyBy::Phone => Self::Phone,
+        }
+    }
+}
+
+/// Why a value identifies nobody. The messages complete a sentence that begins with the field's name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum InvalidIdentifier {
+    #[error("must have a value of 1 to 320 bytes without control characters")]
+    Length,
+    #[error("must be an email address, such as ann@example.com")]
+    Email,
+    #[error("must be a phone number that starts with + and the country code, or a number of `phone_region`")]
+    Phone,
+    #[error("must not be a masked value")]
+    Masked,
+    #[error("must not be a value that `contacts.ignore` lists")]
+    Ignored,
+    #[error("must be of a kind that `contacts.identify` lists")]
+    Unused,
+    #[error("must be of the kind customer, email or phone")]
+    NotTyped,
+}
+
+/// A normalized value that identifies a customer.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Identifier {
+    #[row(1)]
+    pub kind: IdentifierKind,
+    /// The identity realm or channel account in which the value is unique; empty for other kinds.
+    #[row(2, default)]
+    #[show]
+    pub scope: String,
+    #[row(3)]
+    pub value: String,
+    /// Whether a login system or a provider confirmed it.
+    #[row(4)]
+    pub verified: bool,
+}
+
+impl Identifier {
+    /// The verified subject of a signed identity.
+    #[must_use]
+    pub fn identity(realm: &str, subject: &str) -> Self {
+        Self { kind: IdentifierKind::Identity, scope: realm.into(), value: subject.into(), verified: true }
+    }
+
+    /// A verified address at a channel account.
+    #[must_use]
+    pub fn channel(account: &str, address: &str) -> Self {
+        Self { kind: IdentifierKind::Channel, scope: account.into(), value: address.into(), verified: true }
+    }
+
+    /// A verified phone number that a provider supplied with its country code. It is never invalid.
+    #[must_use]
+    pub fn provider_phone(number: &str) -> Self {
+        let value = std::iter::once('+').chain(number.chars().filter(char::is_ascii_digit)).collect();
+        Self { kind: IdentifierKind::Phone, scope: String::new(), value, verified: true }
+    }
+
+    /// Normalizes a value that somebody typed. The result is unverified and has no scope.
+    pub fn normalize(
+        kind: IdentifierKind,
+        typed: &str,
+        phone_region: Option<&str>,
+    ) -> Result<Self, InvalidIdentifier> {
+        let fits = |text: &str| (1..=limits::IDENTIFIER_BYTES).contains(&text.len());
+        if !fits(typed) {
+            return Err(InvalidIdentifier::Length);
+        }
+        let value = match kind {
+            IdentifierKind::Identity | IdentifierKind::Channel => typed.to_owned(),
+            IdentifierKind::Customer => fold(typed),
+            IdentifierKind::Email => {
+                Some(fold(typed)).filter(|text| is_email(text)).ok_or(InvalidIdentifier::Email)?
+            }
+            IdentifierKind::Phone => {
+                phone::e164(&fold(typed), phone_region).ok_or(InvalidIdentifier::Phone)?
+            }
+        };
+        if !fits(&value) || value.contains(char::is_control) {
+            return Err(InvalidIdentifier::Length);
+        }
+        Ok(Self { kind, scope: String::new(), value, verified: false })
+    }
+
+    /// Whether both have the same kind and scope, so that their values can be compared.
+    #[must_use]
+    pub fn is_comparable(&self, other: &Self) -> bool {
+        self.kind == other.kind && self.scope == other.scope
+    }
+
+    /// Whether both are equal apart from the `verified` flag.
+    #[must_use]
+    pub fn is_same(&self, other: &Self) -> bool {
+        self.is_comparable(other) && self.value == other.value
+    }
+
+    /// The other form in which a provider's phone number is also looked up.
+    #[must_use]
+    pub fn alternative(&self) -> Option<Self> {
+        let is_from_provider = self.kind == IdentifierKind::Phone && self.verified;
+        let value = is_from_provider.then(|| phone::alternative(&self.value))??;
+        Some(Self { value, ..self.clone() })
+    }
+
+    /// Whether a lookup of this identifier finds a profile that holds `held`.
+    #[must_use]
+    pub fn finds(&self, held: &Self) -> bool {
+        self.is_same(held) || self.alternative().is_some_and(|other| other.is_same(held))
+    }
+}
+
+fn is_email(text: &str) -> bool {
+    text.split_once('@')
+        .is_some_and(|(local, domain)| !local.is_empty() && !domain.is_empty() && !domain.contains('@'))
+}

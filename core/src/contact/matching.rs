@@ -1,0 +1,79 @@
+//! Selects the contact for a set of identifiers, and adds the new identifiers to it. Contacts never merge here.
+
+use super::{Contact, Identifier, Profile, limits};
+use crate::types::ContactId;
+
+/// An existing contact that the identifiers select.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Match<'a> {
+    pub contact: &'a Contact,
+    /// The survivor or member whose identifier matched. The link names it, and so follows it in a split.
+    pub profile: ContactId,
+    /// Whether the deciding identifier is verified in both the request and the profile.
+    pub verified: bool,
+}
+
+/// Selects one of the candidates, or `None` if a new contact is needed. `identifiers` are strongest first, and
+/// each contact is listed once.
+#[must_use]
+pub fn select<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Option<Match<'a>> {
+    let (deciding, found) = identifiers.iter().enumerate().find_map(|(rank, identifier)| {
+        let stronger: Vec<&Identifier> =
+            identifiers[..rank].iter().filter(|other| other.kind != identifier.kind).collect();
+        let is_eligible = |contact: &&Contact| contact.holds(identifier) && !contradicts(contact, &stronger);
+        let found: Vec<&Contact> = candidates.iter().filter(is_eligible).collect();
+        (!found.is_empty()).then_some((identifier, found))
+    })?;
+    let is_origin = |profile: &Profile| profile.origin.as_ref().is_some_and(|origin| deciding.finds(origin));
+    let contact = match found[..] {
+        [single] => single,
+        _ => {
+            let created = found.into_iter().filter(|contact| contact.profiles().iter().any(is_origin));
+            created.min_by_key(|contact| contact.id())?
+        }
+    };
+    let holders = contact.profiles().iter().flat_map(|profile| {
+        let held = profile.identifiers.iter().filter(|held| deciding.finds(held));
+        held.map(move |held| (profile, deciding.verified && held.verified))
+    });
+    let (profile, verified) = holders.min_by_key(|(profile, verified)| (!verified, !is_origin(profile)))?;
+    Some(Match { contact, profile: profile.id, verified })
+}
+
+/// Whether the contact holds only other values of a stronger kind and scope.
+fn contradicts(contact: &Contact, stronger: &[&Identifier]) -> bool {
+    stronger.iter().any(|identifier| {
+        let mut same_kind = stronger.iter().filter(|other| other.is_comparable(identifier));
+        contact.held().any(|held| held.is_comparable(identifier))
+            && !same_kind.any(|other| contact.holds(other))
+    })
+}
+
+/// A new contact that is created from the strongest identifier.
+#[must_use]
+pub fn create(id: ContactId, strongest: &Identifier) -> Contact {
+    Contact::single(Profile { origin: Some(strongest.clone()), ..Profile::new(id) })
+}
+
+/// Adds the identifiers that the contact lacks to one of its profiles, as far as there is room. Only a
+/// verified link makes an identifier verified.
+pub fn absorb(contact: &mut Contact, profile: ContactId, identifiers: &[Identifier], is_verified: bool) {
+    for identifier in identifiers {
+        let is_new = !contact.held().any(|held| held.is_same(identifier));
+        contact.update(profile, |profile| {
+            if is_new && profile.identifiers.len() < limits::IDENTIFIERS {
+                profile.identifiers.push(Identifier { verified: false, ..identifier.clone() });
+            }
+        });
+    }
+    if is_verified {
+        contact.update(profile, |profile| confirm(profile, identifiers));
+    }
+}
+
+/// Marks the profile's identifiers as verified if they are verified in a conversation with a verified link.
+pub fn confirm(profile: &mut Profile, identifiers: &[Identifier]) {
+    for held in &mut profile.identifiers {
+        held.verified |= identifiers.iter().any(|identifier| identifier.verified && identifier.is_same(held));
+    }
+}

@@ -1,0 +1,55 @@
+//! Merges and splits. Nothing is copied: the survivor lists the member, the member names the survivor, and the
+//! merge counts only while both rows agree. One write therefore makes or ends it.
+
+use std::collections::BTreeMap;
+
+use super::validate::too_large;
+use super::{Applied, Contact, ContactError, Member, Profile, limits};
+use crate::types::ContactId;
+
+/// The profiles that merge `source` into `survivor`, in the order of writing. The last one completes the
+/// merge, and remembers the request.
+pub fn merge(
+    survivor: &Contact,
+    source: &Contact,
+    values: &BTreeMap<String, String>,
+    request: Applied,
+) -> Result<Vec<Profile>, ContactError> {
+    if survivor.id() == source.id() {
+        return Err(ContactError::SameContact);
+    }
+    if survivor.members().len() + source.profiles().len() > limits::MEMBERS {
+        return Err(too_large("members", limits::MEMBERS));
+    }
+    let mut parent = survivor.survivor().clone();
+    // Entries of merges that were never completed would otherwise accumulate.
+    parent.members.retain(|member| survivor.profile(member.contact).is_some());
+    parent.members.push(Member { contact: source.id(), values: values.clone() });
+    let chosen = parent.members.iter().flat_map(|member| &member.values);
+    if chosen.map(|(key, value)| key.len() + value.len()).sum::<usize>() > limits::ATTRIBUTE_BYTES {
+        return Err(too_large("values", limits::ATTRIBUTE_BYTES));
+    }
+    parent.merged_into = None;
+    // The source's id now stands for the survivor, so no version that the source had may be valid for it.
+    parent.version = parent.version.max(source.version()) + 1;
+    let mut member = source.survivor().clone();
+    member.merged_into = Some(parent.id);
+    member.remember(request);
+    Ok(vec![parent, member])
+}
+
+/// The profiles that split `member` from the contact, in the order of writing. The second one ends the merge,
+/// and remembers the request.
+pub fn split(contact: &Contact, member: ContactId, request: Applied) -> Result<Vec<Profile>, ContactError> {
+    let merged = contact.members().iter().find(|profile| profile.id == member);
+    let mut leaving = merged.ok_or(ContactError::NotMerged)?.clone();
+    let mut remaining = contact.clone();
+    remaining.survivor_mut().version += 1;
+    let survivor = remaining.survivor().clone();
+    let parent = leaving.merged_into.take().and_then(|id| remaining.profile(id));
+    let mut parent = parent.ok_or(ContactError::NotMerged)?.clone();
+    parent.members.retain(|listed| listed.contact != member);
+    leaving.version = survivor.version;
+    leaving.remember(request);
+    Ok(vec![survivor, leaving, parent])
+}

@@ -1,0 +1,41 @@
+//! Contacts: which values identify a customer, which contact they select, and how staff edit, merge and split
+//! contacts. Pure. `shard::directory` applies these rules, and `store::contacts` holds the rows.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `identifier`, `policy` | Normalized identifiers; which attributes yield them under a configuration |
+//! | `names` | The words by which staff find a contact |
+//! | `profile` | The stored values: profile, link, note and item |
+//! | `view` | A [`Contact`]: a profile together with the profiles that were merged into it |
+//! | [`matching`] | Selects the contact for a set of identifiers |
+//! | [`edit`], [`merge`] | Changes to profiles |
+//! | `request`, `validate` | What the directory is asked, with its results and errors; the checks of input |
+
+pub mod edit;
+mod identifier;
+pub mod limits;
+pub mod matching;
+pub mod merge;
+pub mod names;
+mod policy;
+mod profile;
+mod request;
+#[cfg(test)]
+mod tests;
+mod validate;
+mod view;
+
+pub use identifier::{Identifier, IdentifierKind, InvalidIdentifier};
+pub use policy::{Policy, search_identifiers};
+pub use profile::{Applied, Decision, EntryId, Item, Link, Member, Note, Profile, Year};
+pub use request::{
+    Change, ChangeRequest, ContactError, ContactRequest, ContactTags, Conversation, Edit, Identification,
+    Identify, NewItem, Outcome, Written,
+};
+pub use view::Contact;
+
+/// The storage level that contacts require.
+pub const LEVEL: u32 = 3;
+
+/// The attribute that holds a customer's name.
+pub const NAME_ATTRIBUTE: &str = "name";

@@ -1,0 +1,38 @@
+//! Names never identify a customer. Staff find a contact by its full name or by whole words of it.
+
+use super::limits;
+use crate::text::normalize::{fold, line};
+
+/// The folded words of a name or a search term.
+#[must_use]
+pub fn words(name: &str) -> Vec<String> {
+    let is_separator = |c: char| c.is_whitespace() || matches!(c, ',' | '-' | '.' | '(' | ')' | '"');
+    let folded = fold(name);
+    let words = folded.split(is_separator).filter(|word| !word.is_empty());
+    words.take(limits::NAME_WORDS).map(str::to_owned).collect()
+}
+
+/// The terms under which a name is indexed: all its words together, then each word.
+#[must_use]
+pub fn terms(name: &str) -> Vec<String> {
+    let mut terms = words(name);
+    if terms.len() > 1 {
+        terms.insert(0, terms.join(" "));
+    }
+    terms
+}
+
+/// Whether a name has every word of a search term.
+#[must_use]
+pub fn matches(name: &str, search: &str) -> bool {
+    let (held, wanted) = (words(name), words(search));
+    !wanted.is_empty() && wanted.iter().all(|word| held.contains(word))
+}
+
+/// The form in which a profile stores a name, or `None` if it is empty, masked or too long.
+#[must_use]
+pub fn stored(name: &str) -> Option<String> {
+    let name = line(name).trim().to_owned();
+    let is_usable = name.len() <= limits::NAME_BYTES && !name.contains('*') && !words(&name).is_empty();
+    is_usable.then_some(name)
+}

@@ -1,0 +1,151 @@
+//! Which values identify a customer under a configuration.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Conversation, Identifier, IdentifierKind, InvalidIdentifier, NAME_ATTRIBUTE, limits};
+use crate::center::{Center, Contacts};
+use crate::text::normalize::fold;
+use crate::types::{SessionId, Time};
+
+/// The rules of `[contacts]` as they apply to one service, or to values that staff enter.
+pub struct Policy<'a> {
+    center: &'a Center,
+    rules: &'a Contacts,
+    realm: &'a str,
+    phone_region: Option<&'a str>,
+}
+
+impl<'a> Policy<'a> {
+    /// The policy of a service. Without one, only the settings of `[contacts]` apply.
+    #[must_use]
+    pub fn new(center: &'a Center, service: Option<&'a str>) -> Self {
+        let rules = center.contact_rules();
+        let configured = service.and_then(|name| center.services.get(name));
+        let realm = configured.and_then(|service| service.identity_realm.as_deref()).or(service);
+        let phone_region = configured.and_then(|service| service.phone_region.as_deref());
+        Self {
+            center,
+            rules,
+            realm: realm.unwrap_or_default(),
+            phone_region: phone_region.or(rules.phone_region.as_deref()),
+        }
+    }
+
+    /// The identifiers in a conversation's attributes and signed identity, strongest first. A value that
+    /// identifies nobody is skipped.
+    #[must_use]
+    pub fn identifiers(
+        &self,
+        attributes: &BTreeMap<String, String>,
+        identity: Option<&str>,
+    ) -> Vec<Identifier> {
+        let attribute = |kind, name: &str| self.parse(kind, attributes.get(name)?).ok();
+        let identifier = |kind| match kind {
+            IdentifierKind::Identity => identity
+                .filter(|subject| (1..=limits::IDENTIFIER_BYTES).contains(&subject.len()))
+                .filter(|subject| !self.rules.ignore.iter().any(|ignored| ignored == subject))
+                .map(|subject| Identifier::identity(self.realm, subject)),
+            IdentifierKind::Channel => None,
+            IdentifierKind::Customer => attribute(kind, "customer"),
+            IdentifierKind::Email => attribute(kind, "email").or_else(|| attribute(kind, "mail")),
+            IdentifierKind::Phone => attribute(kind, "phone"),
+        };
+        self.kinds().filter_map(identifier).collect()
+    }
+
+    /// What the directory needs to know of a conversation.
+    #[must_use]
+    pub fn conversation(
+        &self,
+        (session, unit, started): (SessionId, &str, Time),
+        attributes: &BTreeMap<String, String>,
+        identity: Option<&str>,
+    ) -> Conversation {
+        Conversation {
+            session,
+            unit: unit.to_owned(),
+            started,
+            identifiers: self.identifiers(attributes, identity),
+            name: attributes.get(NAME_ATTRIBUTE).cloned(),
+        }
+    }
+
+    /// Normalizes a typed customer number, email address or phone number.
+    pub fn parse(&self, kind: IdentifierKind, typed: &str) -> Result<Identifier, InvalidIdentifier> {
+        if matches!(kind, IdentifierKind::Identity | IdentifierKind::Channel) {
+            return Err(InvalidIdentifier::NotTyped);
+        }
+        if !self.kinds().any(|used| used == kind) {
+            return Err(InvalidIdentifier::Unused);
+        }
+        if self.is_masked(typed) {
+            return Err(InvalidIdentifier::Masked);
+        }
+        let identifier = Identifier::normalize(kind, typed, self.phone_region)?;
+        if self.is_ignored(&identifier) { Err(InvalidIdentifier::Ignored) } else { Ok(identifier) }
+    }
+
+    /// Parses the identifiers of a request, removes duplicates, and sorts the rest strongest first.
+    pub fn parse_all<'t>(
+        &self,
+        typed: impl IntoIterator<Item = (IdentifierKind, &'t str)>,
+    ) -> Result<Vec<Identifier>, InvalidIdentifier> {
+        let mut identifiers = Vec::new();
+        for (kind, value) in typed {
+            let identifier = self.parse(kind, value)?;
+            if !identifiers.contains(&identifier) {
+                identifiers.push(identifier);
+            }
+        }
+        identifiers.sort_by_key(|identifier| self.kinds().position(|kind| kind == identifier.kind));
+        Ok(identifiers)
+    }
+
+    /// Normalizes an entry of [`super::Edit::remove_identifiers`], which may be of any kind, or ignored.
+    pub fn parse_removal(&self, kind: IdentifierKind, typed: &str) -> Result<Identifier, InvalidIdentifier> {
+        Identifier::normalize(kind, typed, self.phone_region)
+    }
+
+    fn kinds(&self) -> impl Iterator<Item = IdentifierKind> {
+        self.rules.identify.iter().copied().map(IdentifierKind::from)
+    }
+
+    fn is_masked(&self, typed: &str) -> bool {
+        let mut replacements = self.center.masks.values().filter_map(|mask| mask.replace.as_deref());
+        typed.contains('*') || replacements.any(|text| !text.is_empty() && typed.contains(text))
+    }
+
+    fn is_ignored(&self, identifier: &Identifier) -> bool {
+        self.rules.ignore.iter().any(|ignored| match identifier.kind {
+            // Parsing a phone number is slow, so entries that cannot be one are skipped.
+            IdentifierKind::Phone => {
+                !ignored.contains(char::is_alphabetic)
+                    && Identifier::normalize(identifier.kind, ignored, self.phone_region)
+                        .is_ok_and(|ignored| ignored.is_same(identifier))
+            }
+            IdentifierKind::Identity | IdentifierKind::Channel => *ignored == identifier.value,
+            IdentifierKind::Customer | IdentifierKind::Email => fold(ignored) == identifier.value,
+        })
+    }
+}
+
+/// Every identifier that a search term may stand for: of one kind, or else of each typed kind. A national
+/// phone number is read in every configured `phone_region`.
+#[must_use]
+pub fn search_identifiers(center: &Center, kind: Option<IdentifierKind>, typed: &str) -> Vec<Identifier> {
+    let mut regions: BTreeSet<Option<&str>> =
+        center.services.values().map(|service| service.phone_region.as_deref()).collect();
+    regions.insert(center.contact_rules().phone_region.as_deref());
+    let texts = [(IdentifierKind::Customer, None), (IdentifierKind::Email, None)];
+    let phones = regions.into_iter().map(|region| (IdentifierKind::Phone, region));
+    let mut identifiers = Vec::new();
+    for (tried, region) in texts.into_iter().chain(phones) {
+        if kind.is_none_or(|kind| kind == tried)
+            && let Ok(identifier) = Identifier::normalize(tried, typed, region)
+            && !identifiers.contains(&identifier)
+        {
+            identifiers.push(identifier);
+        }
+    }
+    identifiers
+}

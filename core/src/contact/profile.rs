@@ -1,0 +1,278 @@
+//! The values that the contact directory stores.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use super::{Conversation, Identifier, limits, names};
+use crate::codec::{Redacted, Row, newtypes, not_redacted};
+use crate::types::{ContactId, Time};
+
+/// The id of a note or an item, derived from the request that added it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct EntryId(pub u128);
+
+newtypes!(EntryId);
+not_redacted!(EntryId, Applied, Year);
+
+impl EntryId {
+    /// Parses 32 hexadecimal digits, the form that clients see.
+    #[must_use]
+    pub fn parse(text: &str) -> Option<Self> {
+        let is_hex = text.len() == 32 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
+        u128::from_str_radix(text, 16).ok().filter(|_| is_hex).map(Self)
+    }
+}
+
+impl fmt::Display for EntryId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:032x}", self.0)
+    }
+}
+
+/// A request that changed a row, so that its retry is recognized.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct Applied {
+    /// A hash of the author and the request's id.
+    #[store(1)]
+    pub id: u128,
+    /// A hash of the request's content.
+    #[store(2)]
+    pub content: u64,
+    /// Set if the request selected this profile by identifiers.
+    #[store(3)]
+    pub decision: Option<Decision>,
+}
+
+/// How a profile was selected. A retry completes this decision instead of making another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub struct Decision {
+    /// Its position in the order of decisions; see [`Link::decided`].
+    #[store(1)]
+    pub position: u128,
+    #[store(2)]
+    pub verified: bool,
+    #[store(3)]
+    pub created: bool,
+}
+
+/// A calendar year in UTC; history is partitioned by it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Row)]
+pub struct Year {
+    #[store(1)]
+    pub number: u16,
+}
+
+impl Year {
+    /// The year of a time, at most 9999.
+    #[must_use]
+    pub fn of(at: Time) -> Self {
+        let at = i64::try_from(at.0).ok().and_then(|millis| jiff::Timestamp::from_millisecond(millis).ok());
+        let year = at.map_or(9999, |at| at.to_zoned(jiff::tz::TimeZone::UTC).year());
+        Self { number: year.unsigned_abs() }
+    }
+}
+
+/// A contact that was merged into another.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Member {
+    #[store(1)]
+    pub contact: ContactId,
+    /// The attribute values that staff chose in the merge.
+    #[store(2)]
+    pub values: BTreeMap<String, String>,
+}
+
+/// What is stored about one contact, without the contacts that were merged into it.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Profile {
+    #[store(1)]
+    pub id: ContactId,
+    /// The stamp of the last write; 0 if the profile is not stored.
+    #[store(2)]
+    pub stamp: u64,
+    /// Counts edits, merges and splits. Identification does not change it.
+    #[store(3)]
+    pub version: u64,
+    #[store(4)]
+    pub identifiers: Vec<Identifier>,
+    /// The identifier from which the contact was created, while the profile holds it.
+    #[store(5)]
+    pub origin: Option<Identifier>,
+    #[store(6)]
+    pub names: Vec<String>,
+    /// Attributes that staff set.
+    #[store(7)]
+    pub attributes: BTreeMap<String, String>,
+    #[store(8)]
+    #[show]
+    pub tags: Vec<String>,
+    /// The units in which the contact was created or has history.
+    #[store(9)]
+    #[show]
+    pub units: Vec<String>,
+    /// The years with history.
+    #[store(10)]
+    pub years: Vec<Year>,
+    /// An entry counts only if that contact's `merged_into` agrees.
+    #[store(11)]
+    pub members: Vec<Member>,
+    /// Counts only if that contact's `members` agree.
+    #[store(12)]
+    pub merged_into: Option<ContactId>,
+    /// The latest requests that changed it, oldest first.
+    #[store(13)]
+    pub requests: Vec<Applied>,
+}
+
+impl Profile {
+    /// An empty profile that is not stored yet.
+    #[must_use]
+    pub fn new(id: ContactId) -> Self {
+        Self {
+            id,
+            stamp: 0,
+            version: 1,
+            identifiers: Vec::new(),
+            origin: None,
+            names: Vec::new(),
+            attributes: BTreeMap::new(),
+            tags: Vec::new(),
+            units: Vec::new(),
+            years: Vec::new(),
+            members: Vec::new(),
+            merged_into: None,
+            requests: Vec::new(),
+        }
+    }
+
+    /// The profile of a conversation that is its own contact.
+    #[must_use]
+    pub fn of_conversation(conversation: &Conversation) -> Self {
+        let mut profile = Self::new(conversation.session.into());
+        let unverified = |identifier: &Identifier| Identifier { verified: false, ..identifier.clone() };
+        profile.identifiers = conversation.identifiers.iter().map(unverified).collect();
+        profile.add_name(conversation.name.as_deref());
+        profile.add_history(&conversation.unit, conversation.started);
+        profile
+    }
+
+    /// Whether the profile has a row.
+    #[must_use]
+    pub const fn is_stored(&self) -> bool {
+        self.stamp > 0
+    }
+
+    /// Adds a name, unless the profile has it already or has no room.
+    pub fn add_name(&mut self, name: Option<&str>) {
+        if let Some(name) = name.and_then(names::stored)
+            && self.names.len() < limits::NAMES
+            && !self.names.iter().any(|known| names::words(known) == names::words(&name))
+        {
+            self.names.push(name);
+        }
+    }
+
+    /// Makes the contact visible in a unit.
+    pub fn add_unit(&mut self, unit: &str) {
+        if self.units.len() < limits::UNITS && !self.units.iter().any(|known| known == unit) {
+            self.units.push(unit.to_owned());
+        }
+    }
+
+    /// Records that the contact has a history entry in this unit and year.
+    pub fn add_history(&mut self, unit: &str, at: Time) {
+        self.add_unit(unit);
+        let year = Year::of(at);
+        if !self.years.contains(&year) {
+            self.years.push(year);
+        }
+    }
+
+    /// The request with this id, if it is among the latest that changed the profile.
+    #[must_use]
+    pub fn applied(&self, id: u128) -> Option<&Applied> {
+        self.requests.iter().find(|request| request.id == id)
+    }
+
+    /// Records a request, and forgets the oldest one beyond the limit.
+    pub fn remember(&mut self, request: Applied) {
+        remember(&mut self.requests, request, limits::PROFILE_REQUESTS);
+    }
+}
+
+fn remember(requests: &mut Vec<Applied>, request: Applied, limit: usize) {
+    requests.retain(|known| known.id != request.id);
+    requests.push(request);
+    requests.drain(..requests.len().saturating_sub(limit));
+}
+
+/// The link from a conversation to its contact, stored beside the record's head.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Link {
+    /// The profile that was selected, which may since have been merged into another.
+    #[store(1)]
+    pub contact: ContactId,
+    #[store(2)]
+    pub verified: bool,
+    /// The directory's epoch in the upper half, and a count of its decisions in the lower. Decisions that
+    /// share an identifier or a contact were made in this order.
+    #[store(3)]
+    pub decided: u128,
+    /// The stamp of the last write.
+    #[store(4)]
+    pub stamp: u64,
+    /// The latest requests by which staff set the link.
+    #[store(5)]
+    pub requests: Vec<Applied>,
+}
+
+impl Link {
+    /// Records a request, and forgets the oldest one beyond the limit.
+    pub fn remember(&mut self, request: Applied) {
+        remember(&mut self.requests, request, limits::LINK_REQUESTS);
+    }
+}
+
+/// A staff member's note about a contact.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Note {
+    #[store(1)]
+    pub id: EntryId,
+    /// The `author` of the request that added it.
+    #[store(2)]
+    #[show]
+    pub author: String,
+    #[store(3)]
+    #[show]
+    pub unit: String,
+    #[store(4)]
+    pub at: Time,
+    #[store(5)]
+    pub text: String,
+}
+
+/// An interaction in another system, such as a call or an order.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Item {
+    #[store(1)]
+    pub id: EntryId,
+    /// The profile that was selected, which may since have been merged into another.
+    #[store(2)]
+    pub contact: ContactId,
+    #[store(3)]
+    #[show]
+    pub unit: String,
+    #[store(4)]
+    pub kind: String,
+    #[store(5)]
+    pub at: Time,
+    #[store(6)]
+    pub title: String,
+    #[store(7)]
+    pub text: Option<String>,
+    #[store(8)]
+    pub url: Option<String>,
+    /// A hash of the request's content, to recognize a reused id.
+    #[store(9)]
+    pub content: u64,
+}

@@ -1,0 +1,246 @@
+//! The requests to the contact directory, with their results and errors. The directory checks limits and
+//! versions. The caller checks access, applies masks, and verifies that tags and units are configured.
+
+use std::collections::BTreeMap;
+
+use super::{Contact, EntryId, Identifier};
+use crate::codec::interned::get_field_name;
+use crate::codec::{Redacted, Row, not_redacted};
+use crate::types::{ContactId, MessageId, Previous, Seq, SessionId, Time};
+
+/// What the directory needs to know of a conversation; see [`super::Policy::conversation`].
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Conversation {
+    #[peer(1)]
+    pub session: SessionId,
+    #[peer(2)]
+    #[show]
+    pub unit: String,
+    /// The `started` of its head.
+    #[peer(3)]
+    pub started: Time,
+    /// Strongest first.
+    #[peer(4)]
+    pub identifiers: Vec<Identifier>,
+    /// The customer's name, for search.
+    #[peer(5)]
+    pub name: Option<String>,
+}
+
+/// Asks for a conversation's contact, and links the conversation if it has no link yet. A conversation
+/// without identifiers remains its own contact, and nothing is stored.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Identify {
+    #[peer(1)]
+    pub conversation: Conversation,
+    /// The conversation that this one reopens. If that one has a link, this one gets the same.
+    #[peer(2)]
+    pub inherits: Option<SessionId>,
+    #[peer(3)]
+    pub tags: Option<ContactTags>,
+}
+
+/// A flow's or bot's change to the contact's tags. It is applied once, and only if the link is verified. Tags
+/// beyond the limit are dropped.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct ContactTags {
+    /// The latest event that the change includes; it identifies the change.
+    #[peer(1)]
+    pub seq: Seq,
+    #[peer(2)]
+    pub add: Vec<String>,
+    #[peer(3)]
+    pub remove: Vec<String>,
+}
+
+/// The result of [`Identify`].
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Identification {
+    /// The survivor, if the linked contact was merged into another.
+    #[peer(1)]
+    pub contact: ContactId,
+    #[peer(2)]
+    pub verified: bool,
+    #[peer(3)]
+    pub previous: Option<Previous>,
+    #[peer(4)]
+    pub tags: Vec<String>,
+    /// The stamp of the link row, which grows whenever the row is written; 0 without a link.
+    #[peer(5)]
+    pub stamp: u64,
+}
+
+/// Changes to a contact's profile. Removals are applied first.
+#[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
+pub struct Edit {
+    #[peer(1)]
+    pub set: BTreeMap<String, String>,
+    #[peer(2)]
+    pub remove: Vec<String>,
+    #[peer(3)]
+    pub add_identifiers: Vec<Identifier>,
+    /// An entry without a scope removes its value from every scope.
+    #[peer(4)]
+    pub remove_identifiers: Vec<Identifier>,
+    #[peer(5)]
+    pub add_tags: Vec<String>,
+    #[peer(6)]
+    pub remove_tags: Vec<String>,
+}
+
+/// An item to add to a contact's history.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct NewItem {
+    #[peer(1)]
+    pub unit: String,
+    #[peer(2)]
+    pub kind: String,
+    /// `None` stands for the time of the first attempt.
+    #[peer(3)]
+    pub at: Option<Time>,
+    #[peer(4)]
+    pub title: String,
+    #[peer(5)]
+    pub text: Option<String>,
+    #[peer(6)]
+    pub url: Option<String>,
+}
+
+/// A change by staff or an integration. A contact that was merged stands for its survivor, and the id of an
+/// unlinked conversation for that conversation's own contact. Identifiers are listed strongest first.
+#[rustfmt::skip]
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
+pub enum Change {
+    /// Finds or creates a contact, and makes it visible in the unit. Only a new one gets the attributes.
+    #[peer(1)]
+    FindOrCreate {
+        #[peer(2)] identifiers: Vec<Identifier>,
+        #[peer(3)] attributes: BTreeMap<String, String>,
+        #[peer(4)] unit: String,
+    },
+    /// `version` must be the contact's current one.
+    #[peer(2)]
+    Edit { #[peer(5)] contact: ContactId, #[peer(6)] version: u64, #[peer(7)] edit: Edit },
+    #[peer(3)]
+    AddNote { #[peer(5)] contact: ContactId, #[peer(4)] unit: String, #[peer(8)] text: String },
+    /// Succeeds if the note does not exist.
+    #[peer(4)]
+    DeleteNote { #[peer(5)] contact: ContactId, #[peer(9)] note: EntryId },
+    /// Merges `from` into `contact`. Where attributes conflict, `values` wins, and then `contact`.
+    #[peer(5)]
+    Merge {
+        #[peer(5)] contact: ContactId,
+        #[peer(10)] from: ContactId,
+        #[peer(3)] values: BTreeMap<String, String>,
+    },
+    /// Undoes the merge of `member`, which takes its own members along.
+    #[peer(6)]
+    Split { #[peer(5)] contact: ContactId, #[peer(10)] member: ContactId },
+    /// Sets a verified link to `contact`, or else to the contact that `identifiers` find or create.
+    #[peer(7)]
+    Relink {
+        #[peer(11)] conversation: Conversation,
+        #[peer(5)] contact: Option<ContactId>,
+        #[peer(2)] identifiers: Vec<Identifier>,
+    },
+    /// Adds an item to the contact that `identifiers` find or create.
+    #[peer(8)]
+    AddItem { #[peer(2)] identifiers: Vec<Identifier>, #[peer(12)] item: NewItem },
+}
+
+/// A change with its idempotency id.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct ChangeRequest {
+    /// The caller, such as `agent:ann` or `key:crm`. It scopes the id, and is stored in notes.
+    #[peer(1)]
+    pub author: String,
+    #[peer(2)]
+    pub id: MessageId,
+    #[peer(3)]
+    pub change: Change,
+}
+
+/// The result of a [`Change`].
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Written {
+    /// The contact that was changed, found or created; the survivor if it was merged.
+    #[peer(1)]
+    pub contact: ContactId,
+    /// Its version after the change.
+    #[peer(2)]
+    pub version: u64,
+    /// Whether this request, or its first attempt, created the contact.
+    #[peer(3)]
+    pub created: bool,
+    /// The note or item that was added.
+    #[peer(4)]
+    pub entry: Option<EntryId>,
+    /// After a [`Change::Relink`], what [`Identify`] now returns for the conversation.
+    #[peer(5)]
+    pub link: Option<Identification>,
+}
+
+impl Written {
+    /// The result of a change to an existing contact.
+    #[must_use]
+    pub fn of(contact: &Contact) -> Self {
+        Self { contact: contact.id(), version: contact.version(), created: false, entry: None, link: None }
+    }
+}
+
+/// Why the directory rejected a request. Nothing was changed.
+#[rustfmt::skip]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error, Row)]
+#[peer(tag = 1)]
+pub enum ContactError {
+    #[error("there is no such contact")]
+    #[peer(1)]
+    NoContact,
+    #[error("both ids name the same contact")]
+    #[peer(2)]
+    SameContact,
+    #[error("that contact was not merged into this one")]
+    #[peer(3)]
+    NotMerged,
+    #[error("the contact has changed; its version is now {current}")]
+    #[peer(4)]
+    VersionConflict { #[peer(5)] current: u64 },
+    /// `field` is the name that the API uses.
+    #[error("{field} is over its limit of {limit}")]
+    #[peer(5)]
+    TooLarge { #[peer(2, get = get_field_name)] field: &'static str, #[peer(3)] limit: u64 },
+    #[error("{field} {wants}")]
+    #[peer(6)]
+    Malformed { #[peer(2, get = get_field_name)] field: &'static str, #[peer(4)] wants: &'static str },
+    #[error("this id was used before with other content")]
+    #[peer(7)]
+    IdReused,
+    #[error("contacts require storage level 3")]
+    #[peer(8)]
+    LevelTooLow,
+}
+
+/// A request to the directory, as it is sent between nodes.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
+pub enum ContactRequest {
+    #[peer(1)]
+    Identify(#[peer(2)] Identify),
+    #[peer(2)]
+    Change(#[peer(3)] ChangeRequest),
+}
+
+/// The directory's response, as it is sent between nodes.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+#[peer(tag = 1)]
+pub enum Outcome {
+    #[peer(1)]
+    Identified(#[peer(2)] Identification),
+    #[peer(2)]
+    Written(#[peer(3)] Written),
+    #[peer(3)]
+    Rejected(#[peer(4)] ContactError),
+}
+
+not_redacted!(Identify, Identification);

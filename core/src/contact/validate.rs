@@ -1,0 +1,108 @@
+//! The checks of a change that need no stored data.
+
+use std::collections::BTreeMap;
+
+use super::{Change, ContactError, Edit, Identifier, NewItem, limits};
+use crate::types::Time;
+
+/// Milliseconds by which an item's time may be ahead of the directory's clock.
+const ITEM_AHEAD: u64 = 24 * 3_600_000;
+
+impl Change {
+    /// Checks sizes and forms.
+    pub fn validate(&self, now: Time) -> Result<(), ContactError> {
+        match self {
+            Self::FindOrCreate { identifiers, attributes, .. } => {
+                check_identifiers(identifiers)?;
+                check_attributes("attributes", attributes)
+            }
+            Self::Edit { edit, .. } => check_edit(edit),
+            Self::AddNote { text, .. } => {
+                check_text("text", text)?;
+                check_size("text", text.len(), limits::NOTE_BYTES)
+            }
+            Self::Merge { values, .. } => check_attributes("values", values),
+            Self::Relink { contact: None, identifiers, .. } => check_identifiers(identifiers),
+            Self::Relink { contact: Some(_), identifiers, .. } if !identifiers.is_empty() => {
+                Err(malformed("identifiers", "cannot be combined with `contact_id`"))
+            }
+            Self::AddItem { identifiers, item } => {
+                check_identifiers(identifiers)?;
+                check_item(item, now)
+            }
+            Self::Relink { .. } | Self::DeleteNote { .. } | Self::Split { .. } => Ok(()),
+        }
+    }
+}
+
+pub(super) const fn too_large(field: &'static str, limit: usize) -> ContactError {
+    ContactError::TooLarge { field, limit: limit as u64 }
+}
+
+const fn malformed(field: &'static str, wants: &'static str) -> ContactError {
+    ContactError::Malformed { field, wants }
+}
+
+fn check_size(field: &'static str, size: usize, limit: usize) -> Result<(), ContactError> {
+    if size > limit { Err(too_large(field, limit)) } else { Ok(()) }
+}
+
+fn check_text(field: &'static str, text: &str) -> Result<(), ContactError> {
+    if text.trim().is_empty() { Err(malformed(field, "must not be empty")) } else { Ok(()) }
+}
+
+fn is_key(key: &str) -> bool {
+    !key.trim().is_empty() && key.chars().count() <= limits::KEY_CHARS && !key.contains(char::is_control)
+}
+
+fn check_identifiers(identifiers: &[Identifier]) -> Result<(), ContactError> {
+    if identifiers.is_empty() {
+        return Err(malformed("identifiers", "must list at least one identifier"));
+    }
+    check_size("identifiers", identifiers.len(), limits::IDENTIFIERS)
+}
+
+pub(super) fn check_attributes(
+    field: &'static str,
+    attributes: &BTreeMap<String, String>,
+) -> Result<(), ContactError> {
+    if !attributes.keys().all(|key| is_key(key)) {
+        return Err(malformed(field, "must have names of 1 to 64 characters without control characters"));
+    }
+    check_size(field, attributes.len(), limits::ATTRIBUTES)?;
+    let bytes = attributes.iter().map(|(key, value)| key.len() + value.len()).sum();
+    check_size(field, bytes, limits::ATTRIBUTE_BYTES)
+}
+
+fn check_edit(edit: &Edit) -> Result<(), ContactError> {
+    check_attributes("set", &edit.set)?;
+    check_size("remove", edit.remove.len(), limits::ATTRIBUTES)?;
+    check_size("add_identifiers", edit.add_identifiers.len(), limits::IDENTIFIERS)?;
+    check_size("remove_identifiers", edit.remove_identifiers.len(), limits::IDENTIFIERS)?;
+    check_size("add_tags", edit.add_tags.len(), limits::TAGS)?;
+    check_size("remove_tags", edit.remove_tags.len(), limits::TAGS)?;
+    if edit.add_tags.iter().all(|tag| is_key(tag)) {
+        Ok(())
+    } else {
+        Err(malformed("add_tags", "must have names of 1 to 64 characters without control characters"))
+    }
+}
+
+fn check_item(item: &NewItem, now: Time) -> Result<(), ContactError> {
+    if !is_key(&item.kind) {
+        return Err(malformed("kind", "must be 1 to 64 characters without control characters"));
+    }
+    check_text("title", &item.title)?;
+    let is_web_url = |url: &String| {
+        let has_scheme = url.starts_with("https://") || url.starts_with("http://");
+        has_scheme && !url.contains(|c: char| c.is_whitespace() || c.is_control())
+    };
+    if !item.url.iter().all(is_web_url) {
+        return Err(malformed("url", "must be an HTTP or HTTPS URL"));
+    }
+    if item.at.is_some_and(|at| at > now.plus(ITEM_AHEAD)) {
+        return Err(malformed("at", "must not be more than a day in the future"));
+    }
+    let bytes = item.title.len() + item.text.iter().chain(&item.url).map(String::len).sum::<usize>();
+    check_size("text", bytes, limits::ITEM_BYTES)
+}

@@ -1,0 +1,33 @@
+//! The metrics of the contact directory.
+
+use prometheus::{Histogram, IntCounter, Registry};
+
+use super::held::{counters, histogram};
+use super::table;
+
+/// The handles of the contact directory's metrics.
+#[derive(Debug)]
+pub struct Contacts {
+    /// Lookups that created a contact.
+    pub created: IntCounter,
+    /// Lookups that found a contact.
+    pub matched: IntCounter,
+    /// Identifications of a conversation that was already linked.
+    pub repeated: IntCounter,
+    /// Records that the backfill processed.
+    pub backfilled: IntCounter,
+    pub identify_seconds: Histogram,
+}
+
+impl Contacts {
+    pub(super) fn register(registry: &Registry) -> Self {
+        let results = counters(registry, table::CONTACTS);
+        Self {
+            created: results.with_label_values(&["created"]),
+            matched: results.with_label_values(&["matched"]),
+            repeated: results.with_label_values(&["repeated"]),
+            backfilled: results.with_label_values(&["backfilled"]),
+            identify_seconds: histogram(registry, table::IDENTIFY_SECONDS),
+        }
+    }
+}

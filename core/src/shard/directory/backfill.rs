@@ -1,0 +1,162 @@
+//! Links the records that were created below level 3, oldest first, and replaces their clear-text rows in
+//! `record_index` with hashed ones. It stores its progress, so the next directory continues where this one ends.
+
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+
+use bytes::Bytes;
+use futures_util::future::try_join_all;
+
+use super::{Attempt, Directory, IN_FLIGHT};
+use crate::limits;
+use crate::shard::history::records::{FIRST_RECORD, clear_list, month, next_month};
+use crate::store::contacts::{Backfill, rows};
+use crate::store::journal::record::{self, index_key, index_partition, parse_index_key};
+use crate::store::rows::{Mutation, Slice, Table};
+use crate::types::{JournalId, SessionId, Time};
+
+/// Milliseconds for which other nodes may still create records below level 3 after this one has seen the raise.
+const RAISE_SPREADS: u64 = 5_000;
+/// Records between two writes of the progress.
+const PAGE: usize = 128;
+/// Records that are processed at once.
+const AT_ONCE: usize = 8;
+/// The backfill pauses while this many live requests are in flight.
+const BUSY: usize = IN_FLIGHT / 8;
+const PAUSE: Duration = Duration::from_millis(20);
+/// Clear-text rows were written with timestamp 1.
+const CLEAR_ROW_DELETED: i64 = 2;
+
+impl Directory {
+    /// Waits for level 3, and then runs the backfill to its end.
+    pub(super) async fn backfill(&self) {
+        loop {
+            let version = self.services.centers.current().version;
+            if self.has_level() {
+                break;
+            }
+            self.services.centers.renewed(version).await;
+        }
+        while let Err(error) = self.resume_backfill().await {
+            tracing::warn!(error = %error, "the contact backfill failed; retrying");
+            self.services.runtime.sleep(Duration::from_millis(limits::REWRITE_MAX)).await;
+        }
+    }
+
+    async fn resume_backfill(&self) -> Attempt<()> {
+        let runtime = &self.services.runtime;
+        let mut progress = match self.services.contacts().backfill().await? {
+            Some(progress) => progress,
+            None => {
+                let config = self.services.centers.current().version;
+                let until = runtime.now().plus(RAISE_SPREADS);
+                // A store whose first configuration has level 3 holds no earlier records.
+                let is_finished = config <= 1;
+                let mut progress = Backfill {
+                    stamp: 0,
+                    config,
+                    until,
+                    reached: FIRST_RECORD,
+                    last: None,
+                    records: 0,
+                    is_finished,
+                };
+                self.store_progress(&mut progress).await?;
+                progress
+            }
+        };
+        if progress.is_finished {
+            return Ok(());
+        }
+        tracing::info!(count = progress.records, "the contact backfill is linking earlier records");
+        while self.backfill_page(&mut progress).await? {}
+        let left = progress.until.since(runtime.now()).min(RAISE_SPREADS);
+        runtime.sleep(Duration::from_millis(left)).await;
+        while self.backfill_page(&mut progress).await? {}
+        progress.is_finished = true;
+        self.store_progress(&mut progress).await?;
+        tracing::info!(count = progress.records, "the contact backfill has finished");
+        Ok(())
+    }
+
+    async fn store_progress(&self, progress: &mut Backfill) -> Attempt<()> {
+        progress.stamp = self.next_stamp(progress.stamp)?;
+        self.write(vec![rows::put_backfill(progress)]).await;
+        Ok(())
+    }
+
+    /// Processes the next page, or moves on to the next month. Returns `false` if nothing is left for now.
+    async fn backfill_page(&self, progress: &mut Backfill) -> Attempt<bool> {
+        let page = self.next_records(progress).await?;
+        let Some(&(reached, last)) = page.last() else {
+            let next = next_month(progress.reached);
+            // The present month may still grow.
+            let has_begun = next <= progress.until.min(self.services.runtime.now());
+            if has_begun {
+                (progress.reached, progress.last) = (next, None);
+            }
+            return Ok(has_begun);
+        };
+        for records in page.chunks(AT_ONCE) {
+            while self.in_flight.load(Ordering::Relaxed) >= BUSY || self.services.rows.admits().is_some() {
+                self.services.runtime.sleep(PAUSE).await;
+            }
+            let config = progress.config;
+            try_join_all(records.iter().map(|record| self.backfill_record(record.1, config))).await?;
+        }
+        (progress.reached, progress.last) = (reached, Some(last));
+        progress.records += page.len() as u64;
+        self.store_progress(progress).await?;
+        Ok(true)
+    }
+
+    /// The next records of the month that the backfill has reached, oldest first.
+    async fn next_records(&self, progress: &Backfill) -> Attempt<Vec<(Time, SessionId)>> {
+        let key = |at: Time, session: SessionId| index_key(at, &JournalId::Session(session));
+        let slice = Slice {
+            table: Table::RecordIndex,
+            partition: index_partition("all", &month(progress.reached)),
+            from: key(progress.until, SessionId([0; 16])),
+            to: progress.last.map(|last| key(progress.reached, last)),
+            limit: PAGE,
+            bytes: limits::PAGE_BYTES,
+            reverse: true,
+        };
+        if slice.to.as_ref().is_some_and(|to: &Bytes| *to <= slice.from) {
+            return Ok(Vec::new());
+        }
+        let page = self.services.rows.read(slice).await?;
+        let records = page.rows.iter().filter_map(|row| match parse_index_key(&row.clustering) {
+            Ok((started, JournalId::Session(session))) => Some((started, session)),
+            Ok((_, JournalId::Agent(..))) | Err(_) => None,
+        });
+        Ok(records.collect())
+    }
+
+    async fn backfill_record(&self, session: SessionId, config: u64) -> Attempt<()> {
+        let reader = self.services.contacts();
+        let Some(head) = reader.head(session).await?.filter(|head| head.config < config) else {
+            return Ok(());
+        };
+        let conversation = reader.conversation(&head);
+        let guard = self.lock_subjects(&[session.0], &conversation.identifiers).await;
+        self.ensure_link(&conversation, None).await?;
+        drop(guard);
+        let (id, month) = (JournalId::Session(session), month(head.started));
+        let (mut hashed, mut clear) = (Vec::new(), Vec::new());
+        for (key, value) in &head.contact {
+            let list = self.services.hasher.record_list(key, value);
+            hashed.push(record::index(&list, &month, head.started, &id, 1));
+            clear.push(Mutation::Delete {
+                table: Table::RecordIndex,
+                partition: index_partition(&clear_list(key, value), &month),
+                clustering: index_key(head.started, &id),
+                timestamp: CLEAR_ROW_DELETED,
+            });
+        }
+        self.write(hashed).await;
+        self.write(clear).await;
+        crate::metrics::contacts().backfilled.inc();
+        Ok(())
+    }
+}

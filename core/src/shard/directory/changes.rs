@@ -1,0 +1,204 @@
+//! The changes that staff and integrations request. Each is validated before its first write, and the write that
+//! completes it also records its id, so a retry either finishes it or is recognized.
+
+use std::collections::BTreeMap;
+
+use super::locks::Guard;
+use super::selection::Selection;
+use super::{Attempt, Directory};
+use crate::codec::{Peer, Writer};
+use crate::contact::{
+    Applied, Change, ChangeRequest, Contact, ContactError, Edit, EntryId, Identifier, Item, NewItem, Note,
+    Profile, Written, edit, limits, merge,
+};
+use crate::store::contacts::rows;
+use crate::types::ContactId;
+
+impl Directory {
+    pub(super) async fn change(&self, request: &ChangeRequest) -> Attempt<Written> {
+        let now = self.services.runtime.now();
+        request.change.validate(now)?;
+        let applied = self.applied(request);
+        match &request.change {
+            Change::FindOrCreate { identifiers, attributes, unit } => {
+                self.find_or_create(identifiers, (attributes, unit), applied).await
+            }
+            Change::Edit { contact, version, edit } => self.edit(*contact, (*version, edit), applied).await,
+            Change::AddNote { contact, unit, text } => {
+                let (author, unit, text) = (request.author.clone(), unit.clone(), text.clone());
+                let note = Note { id: EntryId(applied.id), author, unit, at: now, text };
+                self.add_note(*contact, note, applied).await
+            }
+            Change::DeleteNote { contact, note } => self.delete_note(*contact, *note).await,
+            Change::Merge { contact, from, values } => self.merge([*contact, *from], values, applied).await,
+            Change::Split { contact, member } => self.split([*contact, *member], applied).await,
+            Change::Relink { conversation, contact, identifiers } => {
+                self.relink(conversation, (*contact, identifiers), applied).await
+            }
+            Change::AddItem { identifiers, item } => self.add_item(identifiers, item, applied).await,
+        }
+    }
+
+    /// The hashes by which a retry is recognized.
+    fn applied(&self, request: &ChangeRequest) -> Applied {
+        let mut change = request.change.clone();
+        // These depend on the configuration and on the conversation's state, which may differ in a retry.
+        if let Change::Relink { conversation, .. } = &mut change {
+            (conversation.identifiers, conversation.name) = (Vec::new(), None);
+        }
+        let mut content = Vec::new();
+        Writer::<Peer>::row(1, &mut content, |row| row.flatten(&change));
+        let hasher = &self.services.hasher;
+        Applied {
+            id: hasher.hash("request", &[request.author.as_bytes(), request.id.0.as_bytes()]),
+            content: (hasher.hash("content", &[&content]) >> 64) as u64,
+            decision: None,
+        }
+    }
+
+    async fn find_or_create(
+        &self,
+        identifiers: &[Identifier],
+        (attributes, unit): (&BTreeMap<String, String>, &str),
+        request: Applied,
+    ) -> Attempt<Written> {
+        let _subjects = self.lock_subjects(&[], identifiers).await;
+        let fill = |profile: &mut Profile, is_new: bool| {
+            profile.add_unit(unit);
+            if is_new {
+                edit::set_attributes(profile, attributes);
+            }
+        };
+        let Selection { contact, decision, .. } = self.select(identifiers, request, fill).await?;
+        Ok(Written { created: decision.created, ..Written::of(&contact) })
+    }
+
+    async fn edit(&self, id: ContactId, (version, edit): (u64, &Edit), request: Applied) -> Attempt<Written> {
+        let identifiers = [&edit.add_identifiers[..], &edit.remove_identifiers].concat();
+        let _subjects = self.lock_subjects(&[id.0], &identifiers).await;
+        let (_guard, [before]) = self.lock_contacts([id]).await?;
+        if is_retry(&before, request)? {
+            return Ok(Written::of(&self.confirm(&before).await?));
+        }
+        let mut after = edit::apply(&before, version, edit)?;
+        after.update(before.id(), |survivor| survivor.remember(request));
+        Ok(Written::of(&self.store(Some(&before), after).await?))
+    }
+
+    async fn add_note(&self, id: ContactId, note: Note, request: Applied) -> Attempt<Written> {
+        let _subjects = self.lock_subjects(&[id.0], &[]).await;
+        let (_guard, [before]) = self.lock_contacts([id]).await?;
+        let mut after = before.clone();
+        if !is_retry(&before, request)? {
+            let notes = self.services.contacts().notes(&before).await?;
+            match notes.iter().find(|known| known.id == note.id) {
+                Some(known) if known.text != note.text => return Err(ContactError::IdReused.into()),
+                Some(_) => {}
+                None if notes.len() >= limits::NOTES => {
+                    return Err(ContactError::TooLarge { field: "notes", limit: limits::NOTES as u64 }.into());
+                }
+                None => self.write(vec![rows::put_note(before.id(), &note)]).await,
+            }
+            after.update(before.id(), |survivor| survivor.remember(request));
+        }
+        Ok(Written { entry: Some(note.id), ..Written::of(&self.store(Some(&before), after).await?) })
+    }
+
+    async fn delete_note(&self, id: ContactId, note: EntryId) -> Attempt<Written> {
+        let (_guard, [contact]) = self.lock_contacts([id]).await?;
+        let deletes = contact.profiles().iter().map(|profile| rows::delete_note(profile.id, note)).collect();
+        self.write(deletes).await;
+        Ok(Written::of(&contact))
+    }
+
+    async fn merge(
+        &self,
+        ids: [ContactId; 2],
+        values: &BTreeMap<String, String>,
+        request: Applied,
+    ) -> Attempt<Written> {
+        let _subjects = self.lock_subjects(&ids.map(|id| id.0), &[]).await;
+        let (_guard, contacts) = self.lock_contacts(ids).await?;
+        let [survivor, source] = &contacts;
+        let is_done = is_retry(source, request)? || is_retry(survivor, request)?;
+        let writes = if is_done { Vec::new() } else { merge::merge(survivor, source, values, request)? };
+        self.regroup(&contacts, writes).await
+    }
+
+    async fn split(&self, ids: [ContactId; 2], request: Applied) -> Attempt<Written> {
+        let (_guard, contacts) = self.lock_pair(ids).await?;
+        let [contact, member] = &contacts;
+        let is_done = is_retry(member, request)? || is_retry(contact, request)?;
+        let writes = if is_done { Vec::new() } else { merge::split(contact, ids[1], request)? };
+        self.regroup(&contacts, writes).await
+    }
+
+    /// Locks a contact and a supposed member. A member that does not exist is not merged.
+    async fn lock_pair(&self, ids: [ContactId; 2]) -> Attempt<(Guard<'_>, [Contact; 2])> {
+        let reader = self.services.contacts();
+        if reader.contact(ids[0]).await?.is_some() && reader.profile(ids[1]).await?.is_none() {
+            return Err(ContactError::NotMerged.into());
+        }
+        self.lock_contacts(ids).await
+    }
+
+    /// Stores the profiles of a merge or split in order, and returns the first contact as it then is.
+    async fn regroup(&self, contacts: &[Contact; 2], writes: Vec<Profile>) -> Attempt<Written> {
+        let mut current: BTreeMap<ContactId, Profile> = BTreeMap::new();
+        for contact in contacts {
+            if !current.contains_key(&contact.id()) {
+                let confirmed = self.confirm(contact).await?;
+                current.extend(confirmed.profiles().iter().map(|profile| (profile.id, profile.clone())));
+            }
+        }
+        for profile in writes {
+            let stored = self.store_profile(current.get(&profile.id), profile).await?;
+            current.insert(stored.id, stored);
+        }
+        let version =
+            current.get(&contacts[0].id()).map_or(contacts[0].version(), |survivor| survivor.version);
+        Ok(Written { version, ..Written::of(&contacts[0]) })
+    }
+
+    async fn add_item(
+        &self,
+        identifiers: &[Identifier],
+        new: &NewItem,
+        request: Applied,
+    ) -> Attempt<Written> {
+        let id = EntryId(request.id);
+        let _subjects = self.lock_subjects(&[id.0.to_be_bytes()], identifiers).await;
+        let (item, contact) = match self.services.contacts().item(id).await? {
+            Some(item) if item.content != request.content => return Err(ContactError::IdReused.into()),
+            Some(item) => {
+                let (_guard, [contact]) = self.lock_contacts([item.contact]).await?;
+                (item, self.confirm(&contact).await?)
+            }
+            None => {
+                let NewItem { unit, kind, at, title, text, url } = new.clone();
+                let at = at.unwrap_or_else(|| self.services.runtime.now());
+                let fill = |profile: &mut Profile, _: bool| profile.add_history(&unit, at);
+                let Selection { contact, profile, .. } = self.select(identifiers, request, fill).await?;
+                (
+                    Item { id, contact: profile, unit, kind, at, title, text, url, content: request.content },
+                    contact,
+                )
+            }
+        };
+        // An item never changes, so one stamp for each epoch is enough.
+        for mutation in rows::put_item(&item, self.next_stamp(0)?) {
+            self.write(vec![mutation]).await;
+        }
+        let decision = contact.applied(request.id).and_then(|(_, applied)| applied.decision);
+        let created = decision.is_some_and(|decision| decision.created);
+        Ok(Written { created, entry: Some(id), ..Written::of(&contact) })
+    }
+}
+
+/// Whether the contact remembers this request.
+fn is_retry(contact: &Contact, request: Applied) -> Result<bool, ContactError> {
+    match contact.applied(request.id) {
+        Some((_, known)) if known.content != request.content => Err(ContactError::IdReused),
+        known => Ok(known.is_some()),
+    }
+}

@@ -1,0 +1,85 @@
+//! Locks on 128-bit keys. Keys share a fixed number of fair mutexes, so memory is bounded, and a set of keys is
+//! locked in ascending order, so two requests never deadlock.
+
+use std::collections::BTreeSet;
+
+use futures_util::future::try_join_all;
+use tokio::sync::{Mutex, MutexGuard};
+
+use super::{Attempt, Directory};
+use crate::contact::{Contact, ContactError, Identifier};
+use crate::types::ContactId;
+
+const STRIPES: u64 = 1_024;
+
+pub(super) struct Locks(Box<[Mutex<()>]>);
+
+/// Releases its locks when it is dropped.
+pub(super) struct Guard<'a>(#[expect(dead_code, reason = "held for its drop")] Vec<MutexGuard<'a, ()>>);
+
+impl Locks {
+    pub(super) fn new() -> Self {
+        Self((0..STRIPES).map(|_| Mutex::new(())).collect())
+    }
+
+    async fn lock(&self, keys: &BTreeSet<[u8; 16]>) -> Guard<'_> {
+        let stripe = |key: &[u8; 16]| (xxhash_rust::xxh3::xxh3_64(key) % STRIPES) as usize;
+        let stripes: BTreeSet<usize> = keys.iter().map(stripe).collect();
+        let mut guards = Vec::with_capacity(stripes.len());
+        for stripe in stripes {
+            guards.push(self.0[stripe].lock().await);
+        }
+        Guard(guards)
+    }
+}
+
+impl Directory {
+    /// Locks identifiers and the ids that a request names. A contact's id is among them because it may be a
+    /// session's, whose link is written when its own contact gets rows.
+    pub(super) async fn lock_subjects(&self, ids: &[[u8; 16]], identifiers: &[Identifier]) -> Guard<'_> {
+        let terms = identifiers.iter().flat_map(|identifier| self.services.hasher.lookups(identifier));
+        let keys: BTreeSet<[u8; 16]> = terms.map(u128::to_be_bytes).chain(ids.iter().copied()).collect();
+        self.subjects.lock(&keys).await
+    }
+
+    /// Locks and reads the contacts that these ids stand for, in their order. Survivors and members are known
+    /// only after a read, so it reads again if it found any that were not locked.
+    async fn lock_and_read(
+        &self,
+        ids: &[ContactId],
+        only_stored: bool,
+    ) -> Attempt<(Guard<'_>, Vec<Option<Contact>>)> {
+        let reader = self.services.contacts();
+        let read = |id: ContactId| {
+            let reader = &reader;
+            async move { if only_stored { reader.stored_contact(id).await } else { reader.contact(id).await } }
+        };
+        let mut locked: BTreeSet<[u8; 16]> = ids.iter().map(|id| id.0).collect();
+        loop {
+            let guard = self.contacts.lock(&locked).await;
+            let contacts = try_join_all(ids.iter().copied().map(&read)).await?;
+            let count = locked.len();
+            locked.extend(contacts.iter().flatten().flat_map(Contact::profiles).map(|profile| profile.id.0));
+            if locked.len() == count {
+                return Ok((guard, contacts));
+            }
+        }
+    }
+
+    /// Locks and reads the stored contacts among these ids, each once.
+    pub(super) async fn lock_candidates(&self, ids: &[ContactId]) -> Attempt<(Guard<'_>, Vec<Contact>)> {
+        let (guard, contacts) = self.lock_and_read(ids, true).await?;
+        let mut seen = BTreeSet::new();
+        Ok((guard, contacts.into_iter().flatten().filter(|contact| seen.insert(contact.id())).collect()))
+    }
+
+    /// Locks and reads contacts that must exist.
+    pub(super) async fn lock_contacts<const N: usize>(
+        &self,
+        ids: [ContactId; N],
+    ) -> Attempt<(Guard<'_>, [Contact; N])> {
+        let (guard, contacts) = self.lock_and_read(&ids, false).await?;
+        let found: Vec<Contact> = contacts.into_iter().flatten().collect();
+        Ok((guard, found.try_into().map_err(|_| ContactError::NoContact)?))
+    }
+}

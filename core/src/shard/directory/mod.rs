@@ -1,0 +1,171 @@
+//! The contact directory: the only writer of contact rows. It runs beside the worker of a fixed shard, in the
+//! same task, so it starts after the fences are stored and ends before the shard is released. It keeps nothing
+//! in memory that the store lacks. `docs/protocol.md` gives its rules.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | `locks` | Makes requests that share an identifier, a session or a contact run in turn |
+//! | `writing` | Stamps, and the order in which rows are stored |
+//! | `selection` | Finds or creates the contact for a set of identifiers |
+//! | `links` | Identifies a conversation, or moves it to another contact |
+//! | `changes` | Edits, notes, merges, splits and items |
+//! | `backfill` | Links the records that were created below level 3 |
+
+mod backfill;
+mod changes;
+mod links;
+mod locks;
+mod selection;
+mod writing;
+
+use std::collections::VecDeque;
+use std::convert::Infallible;
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
+use std::task::Poll;
+
+use futures_util::future::join;
+use futures_util::stream::{FuturesUnordered, StreamExt};
+use parking_lot::Mutex;
+
+use self::locks::Locks;
+use crate::contact::{ContactError, ContactRequest, LEVEL, Outcome};
+use crate::runtime::mpsc;
+use crate::shard::api::RequestError;
+use crate::shard::api::contacts::ToDirectory;
+use crate::shard::fence::FenceChecks;
+use crate::shard::services::NodeServices;
+use crate::store::journal::Epoch;
+use crate::store::rows::{FenceState, ReadError, Refused};
+use crate::types::ContactId;
+
+/// Requests that run or wait for a lock. Further ones wait in the inbox.
+const IN_FLIGHT: usize = 128;
+
+/// Why a request did not succeed.
+#[derive(Debug, thiserror::Error)]
+enum Failure {
+    #[error(transparent)]
+    Rejected(#[from] ContactError),
+    #[error(transparent)]
+    Read(#[from] ReadError),
+    /// A row was written in a later epoch, or too often in this one.
+    #[error("a contact row has a stamp that this directory cannot exceed")]
+    Superseded,
+}
+
+type Attempt<T> = Result<T, Failure>;
+
+/// The directory of one epoch.
+pub struct Directory {
+    services: NodeServices,
+    fence_checks: FenceChecks,
+    epoch: Epoch,
+    /// Locks on sessions and identifiers. A request takes them before any lock on contacts.
+    subjects: Locks,
+    contacts: Locks,
+    decisions: AtomicU64,
+    in_flight: AtomicUsize,
+    /// The latest contacts that were logged as likely placeholders.
+    placeholders: Mutex<VecDeque<ContactId>>,
+}
+
+impl Directory {
+    /// The directory of a shard that was just granted.
+    #[must_use]
+    pub fn new(services: NodeServices, fence_checks: FenceChecks, epoch: Epoch) -> Self {
+        Self {
+            services,
+            fence_checks,
+            epoch,
+            subjects: Locks::new(),
+            contacts: Locks::new(),
+            decisions: AtomicU64::new(0),
+            in_flight: AtomicUsize::new(0),
+            placeholders: Mutex::default(),
+        }
+    }
+
+    /// Serves requests and runs the backfill until it is dropped. Dropping it ends every request without a
+    /// response, and the callers retry at the next owner.
+    pub async fn run(self, inbox: mpsc::Receiver<ToDirectory>) -> Infallible {
+        join(self.serve(inbox), self.backfill()).await;
+        std::future::pending().await
+    }
+
+    async fn serve(&self, mut inbox: mpsc::Receiver<ToDirectory>) {
+        let mut running = FuturesUnordered::new();
+        std::future::poll_fn(|cx| {
+            loop {
+                while running.len() < IN_FLIGHT
+                    && let Poll::Ready(Some(request)) = inbox.poll_recv(cx)
+                {
+                    running.push(self.respond(request));
+                }
+                self.in_flight.store(running.len(), Ordering::Relaxed);
+                if !matches!(running.poll_next_unpin(cx), Poll::Ready(Some(()))) {
+                    return Poll::<()>::Pending;
+                }
+            }
+        })
+        .await;
+    }
+
+    async fn respond(&self, ToDirectory { request, reply }: ToDirectory) {
+        if reply.is_closed() {
+            return;
+        }
+        let result = match self.services.rows.admits() {
+            Some(Refused::Full) => Err(RequestError::Full),
+            Some(Refused::Busy) => Err(RequestError::Busy { retry_ms: crate::limits::REPEAT_AFTER }),
+            Some(Refused::Closing) => Err(RequestError::Closing),
+            None => self.outcome(&request).await,
+        };
+        // The caller may have stopped waiting.
+        let _ = reply.send(result);
+    }
+
+    /// Performs a request. Even a rejection is disclosed only after a clean fence check.
+    async fn outcome(&self, request: &ContactRequest) -> Result<Outcome, RequestError> {
+        let began = self.services.runtime.monotonic();
+        let outcome = match self.perform(request).await {
+            Ok(outcome) => outcome,
+            Err(Failure::Rejected(error)) => Outcome::Rejected(error),
+            Err(error @ (Failure::Read(_) | Failure::Superseded)) => {
+                tracing::debug!(error = %error, "a request to the contact directory failed");
+                return Err(RequestError::Unknown);
+            }
+        };
+        if self.fence_checks.now() != Some(FenceState::Clean) {
+            self.fence_checks.answered(self.fence_checks.request()).await;
+        }
+        if matches!(outcome, Outcome::Identified(_)) {
+            let took =
+                std::time::Duration::from_nanos(self.services.runtime.monotonic().saturating_sub(began));
+            crate::metrics::contacts().identify_seconds.observe(took.as_secs_f64());
+        }
+        Ok(outcome)
+    }
+
+    async fn perform(&self, request: &ContactRequest) -> Attempt<Outcome> {
+        if !self.has_level() {
+            // The caller's node may have loaded the configuration that raised the level before this one.
+            self.services.look_for_center().await;
+            if !self.has_level() {
+                return Err(ContactError::LevelTooLow.into());
+            }
+        }
+        match request {
+            ContactRequest::Identify(identify) => self.identify(identify).await.map(Outcome::Identified),
+            ContactRequest::Change(change) => self.change(change).await.map(Outcome::Written),
+        }
+    }
+
+    fn has_level(&self) -> bool {
+        self.services.centers.current().level >= LEVEL
+    }
+
+    /// The next position in the order of decisions. The caller holds the locks of its decision.
+    fn next_decision(&self) -> u128 {
+        (u128::from(self.epoch.0) << 64) | u128::from(self.decisions.fetch_add(1, Ordering::Relaxed))
+    }
+}

@@ -1,0 +1,109 @@
+//! Finds or creates the contact for a set of identifiers.
+
+use futures_util::future::try_join_all;
+
+use super::{Attempt, Directory};
+use crate::contact::{Applied, Contact, ContactError, Decision, Identifier, Profile, limits, matching};
+use crate::types::ContactId;
+
+/// Contacts that are tried for a free id, among those created from one identifier.
+const ORIGINS: u128 = 8;
+
+/// The contact that a request selected, as it is now stored.
+pub(super) struct Selection {
+    pub(super) contact: Contact,
+    /// The survivor or member that was selected.
+    pub(super) profile: ContactId,
+    pub(super) decision: Decision,
+}
+
+impl Directory {
+    /// Selects or creates a contact, and stores it with the identifiers and with what `fill` adds. `fill` is
+    /// told whether the profile is new. The caller has locked the identifiers.
+    pub(super) async fn select(
+        &self,
+        identifiers: &[Identifier],
+        request: Applied,
+        fill: impl FnOnce(&mut Profile, bool) + Send,
+    ) -> Attempt<Selection> {
+        let (_guard, candidates) = self.lock_candidates(&self.candidates(identifiers).await?).await?;
+        if let Some((before, profile, decision)) = earlier_attempt(&candidates, request)? {
+            let mut after = before.clone();
+            after.update(profile, |profile| fill(profile, false));
+            return Ok(Selection { contact: self.store(Some(before), after).await?, profile, decision });
+        }
+        let found = matching::select(identifiers, &candidates);
+        let (mut after, profile, verified) = match (found, identifiers.first()) {
+            (Some(found), _) => (found.contact.clone(), found.profile, found.verified),
+            (None, Some(strongest)) => {
+                let id = self.free_id(strongest, request).await?;
+                (matching::create(id, strongest), id, strongest.verified)
+            }
+            (None, None) => return Err(ContactError::NoContact.into()),
+        };
+        let before = found.map(|found| found.contact);
+        let decision = Decision { position: self.next_decision(), verified, created: before.is_none() };
+        matching::absorb(&mut after, profile, identifiers, verified);
+        after.update(profile, |profile| fill(profile, decision.created));
+        // A decision that changes nothing cannot influence another, so its retry may decide anew.
+        if before != Some(&after) {
+            after
+                .update(profile, |profile| profile.remember(Applied { decision: Some(decision), ..request }));
+        }
+        let contact = self.store(before, after).await?;
+        let metrics = crate::metrics::contacts();
+        if decision.created { &metrics.created } else { &metrics.matched }.inc();
+        Ok(Selection { contact, profile, decision })
+    }
+
+    /// The contacts that are listed under the identifiers. If an identifier has more than are read, those
+    /// created from it are added, because one of them wins.
+    async fn candidates(&self, identifiers: &[Identifier]) -> Attempt<Vec<ContactId>> {
+        let (reader, hasher) = (self.services.contacts(), &self.services.hasher);
+        let (mut reads, mut owners) = (Vec::new(), Vec::new());
+        for identifier in identifiers {
+            for term in hasher.lookups(identifier) {
+                reads.push(reader.listed(term, limits::CANDIDATES));
+                owners.push(identifier);
+            }
+        }
+        let mut ids = Vec::new();
+        for (listed, identifier) in try_join_all(reads).await?.into_iter().zip(owners) {
+            if listed.len() >= limits::CANDIDATES {
+                ids.extend((0..ORIGINS).map(|n| hasher.contact(identifier, n)));
+            }
+            ids.extend(listed);
+        }
+        ids.sort_unstable();
+        ids.dedup();
+        Ok(ids)
+    }
+
+    /// The first id for this origin that has no profile. A retry, and an evicted directory's late write, thus
+    /// target the same row.
+    async fn free_id(&self, origin: &Identifier, request: Applied) -> Attempt<ContactId> {
+        let reader = self.services.contacts();
+        for n in 0..ORIGINS {
+            let id = self.services.hasher.contact(origin, n);
+            if reader.profile(id).await?.is_none() {
+                return Ok(id);
+            }
+        }
+        // Random, so that it never replaces a profile that no longer holds the identifier.
+        Ok(self.services.hasher.contact(origin, request.id ^ self.services.runtime.random()))
+    }
+}
+
+/// The decision of an earlier attempt of this request, if it changed one of the candidates.
+fn earlier_attempt(
+    candidates: &[Contact],
+    request: Applied,
+) -> Result<Option<(&Contact, ContactId, Decision)>, ContactError> {
+    for contact in candidates {
+        if let Some((profile, applied)) = contact.applied(request.id) {
+            let decision = applied.decision.filter(|_| applied.content == request.content);
+            return Ok(Some((contact, profile.id, decision.ok_or(ContactError::IdReused)?)));
+        }
+    }
+    Ok(None)
+}

@@ -1,0 +1,110 @@
+//! Stores contact rows. Profiles and links hold their own write timestamp, the *stamp*: the epoch, and a count
+//! of that row's writes in the epoch. Rows that depend on a profile or a link take its stamp.
+
+use std::time::Duration;
+
+use super::{Attempt, Directory, Failure};
+use crate::contact::{Contact, Conversation, Link, Profile};
+use crate::limits;
+use crate::store::contacts::rows;
+use crate::store::journal::lists::{K_MAX, stamp};
+use crate::store::rows::{Batch, Mutation};
+use crate::types::SessionId;
+
+impl Directory {
+    /// Whether a stamp is of an earlier epoch, so that an evicted directory could still overwrite its row.
+    pub(super) fn is_earlier(&self, written: u64) -> bool {
+        written < stamp(self.epoch, 0).cast_unsigned()
+    }
+
+    /// The stamp of the next write of a row; `written` is 0 for a new one.
+    pub(super) fn next_stamp(&self, written: u64) -> Attempt<u64> {
+        let next = written.max(stamp(self.epoch, 0).cast_unsigned()) + 1;
+        if next > stamp(self.epoch, K_MAX).cast_unsigned() { Err(Failure::Superseded) } else { Ok(next) }
+    }
+
+    /// Stores the mutations, retrying with the same bytes. The caller keeps its locks meanwhile, so no write of
+    /// this epoch with an unknown outcome is ever overtaken by a different one.
+    pub(super) async fn write(&self, mutations: Vec<Mutation>) {
+        if mutations.is_empty() {
+            return;
+        }
+        let mut backoff = limits::REWRITE_AFTER;
+        while self.services.rows.write(Batch { mutations: mutations.clone() }).await.is_err() {
+            self.services.runtime.sleep(Duration::from_millis(backoff)).await;
+            backoff = (backoff * 2).min(limits::REWRITE_MAX);
+        }
+    }
+
+    /// Stores the profiles of `after` that differ from `before`, or that are of an earlier epoch. The survivor
+    /// goes last, because it remembers the request.
+    pub(super) async fn store(&self, before: Option<&Contact>, mut after: Contact) -> Attempt<Contact> {
+        for profile in after.profiles().to_vec().into_iter().rev() {
+            let known = before.and_then(|before| before.profile(profile.id));
+            let stored = self.store_profile(known, profile).await?;
+            after.update(stored.id, |profile| *profile = stored);
+        }
+        Ok(after)
+    }
+
+    /// Stores a contact's profiles again if they are of an earlier epoch.
+    pub(super) async fn confirm(&self, contact: &Contact) -> Attempt<Contact> {
+        self.store(Some(contact), contact.clone()).await
+    }
+
+    /// Stores one profile: its new search terms first, and the deletion of old ones last. A profile is thus
+    /// listed under every term that it holds, wherever the writes stop.
+    pub(super) async fn store_profile(
+        &self,
+        before: Option<&Profile>,
+        mut after: Profile,
+    ) -> Attempt<Profile> {
+        let stored = before.filter(|before| before.is_stored());
+        let is_earlier = stored.is_some_and(|stored| self.is_earlier(stored.stamp));
+        after.stamp = stored.map_or(0, |stored| stored.stamp);
+        let is_changed = before != Some(&after);
+        if !is_changed && !is_earlier {
+            return Ok(after);
+        }
+        after.stamp = self.next_stamp(after.stamp)?;
+        if before.is_some() && stored.is_none() {
+            self.link_to_itself(SessionId(after.id.0)).await?;
+        }
+        let hasher = &self.services.hasher;
+        let (old, new) =
+            (stored.map(|stored| hasher.terms(stored)).unwrap_or_default(), hasher.terms(&after));
+        let added = new.iter().filter(|term| is_earlier || !old.contains(term));
+        let added: Vec<Mutation> = added.map(|term| rows::put_term(*term, &after)).collect();
+        let removed: Vec<Mutation> =
+            old.difference(&new).map(|term| rows::delete_term(*term, &after)).collect();
+        let listed = is_changed.then(|| rows::put_listed(&after, self.services.runtime.now()));
+        self.write(added.into_iter().chain(listed).collect()).await;
+        self.write(vec![rows::put_profile(&after)]).await;
+        self.write(removed).await;
+        Ok(after)
+    }
+
+    /// Links a conversation to its own contact, before that contact's profile is first stored.
+    async fn link_to_itself(&self, session: SessionId) -> Attempt<()> {
+        let reader = self.services.contacts();
+        if let (Some(head), link) = reader.head_and_link(session).await? {
+            let own = || Link {
+                contact: session.into(),
+                verified: false,
+                decided: self.next_decision(),
+                stamp: 0,
+                requests: Vec::new(),
+            };
+            self.store_link(&reader.conversation(&head), link.unwrap_or_else(own)).await?;
+        }
+        Ok(())
+    }
+
+    /// Stores a conversation's history row and then its link. `link.stamp` is that of the row that it replaces.
+    pub(super) async fn store_link(&self, conversation: &Conversation, mut link: Link) -> Attempt<Link> {
+        link.stamp = self.next_stamp(link.stamp)?;
+        self.write(vec![rows::put_conversation(conversation, &link)]).await;
+        self.write(vec![rows::put_link(conversation.session, &link)]).await;
+        Ok(link)
+    }
+}

@@ -1,0 +1,13 @@
+//! The rows of contacts: their keys and mutations, and a reader that any node can use. Only the contact
+//! directory (`shard::directory`) writes them. `docs/protocol.md` lists the rows and their rules.
+
+mod history;
+pub mod keys;
+mod reader;
+pub mod rows;
+mod search;
+
+pub use history::{HistoryCursor, HistoryEntry, HistoryPage, HistoryQuery};
+pub use keys::Hasher;
+pub use reader::ContactReader;
+pub use rows::Backfill;

@@ -1,0 +1,172 @@
+//! Reads contacts, links and notes on any node. Rows that an unfinished write left behind are ignored.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use bytes::Bytes;
+use futures_util::future::try_join_all;
+
+use super::rows::{Backfill, decode};
+use super::{Hasher, keys};
+use crate::center::Center;
+use crate::codec::{self, Store};
+use crate::contact::{Contact, Conversation, EntryId, Item, LEVEL, Link, Note, Policy, Profile, limits};
+use crate::session::Head;
+use crate::store::codec::decode_head;
+use crate::store::journal::keys::journal;
+use crate::store::reading;
+use crate::store::rows::{Page, ReadError, Rows, Slice, Table};
+use crate::types::{ContactId, JournalId, SessionId};
+
+/// Reads contacts from the store. It checks no access rights.
+#[derive(Clone)]
+pub struct ContactReader {
+    rows: Arc<dyn Rows>,
+    center: Arc<Center>,
+    pub(super) hasher: Hasher,
+}
+
+impl ContactReader {
+    /// A reader under one version of the configuration.
+    #[must_use]
+    pub fn new(rows: Arc<dyn Rows>, center: Arc<Center>, hasher: Hasher) -> Self {
+        Self { rows, center, hasher }
+    }
+
+    /// The contact that an id stands for: the survivor if it was merged, or the own contact of a conversation
+    /// that is linked to no other.
+    pub async fn contact(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
+        if let Some(contact) = self.stored_contact(id).await? {
+            return Ok(Some(contact));
+        }
+        let (head, link) = self.head_and_link(SessionId(id.0)).await?;
+        let head = head.filter(|_| link.is_none_or(|link| link.contact == id));
+        Ok(head.map(|head| Contact::single(Profile::of_conversation(&self.conversation(&head)))))
+    }
+
+    /// Like [`Self::contact`], but only for an id that has a profile.
+    pub async fn stored_contact(&self, id: ContactId) -> Result<Option<Contact>, ReadError> {
+        let Some(survivor) = self.survivor(id).await? else { return Ok(None) };
+        let mut contact = Contact::single(survivor);
+        let mut next = 0;
+        while let Some(parent) = contact.profiles().get(next) {
+            let members =
+                try_join_all(parent.members.iter().map(|member| self.profile(member.contact))).await?;
+            members.into_iter().flatten().for_each(|member| contact.admit(member));
+            next += 1;
+        }
+        Ok(Some(contact))
+    }
+
+    /// Follows `merged_into` as long as both rows agree.
+    async fn survivor(&self, id: ContactId) -> Result<Option<Profile>, ReadError> {
+        let Some(mut profile) = self.profile(id).await? else { return Ok(None) };
+        for _ in 0..2 * limits::MEMBERS {
+            let Some(named) = profile.merged_into else { break };
+            match self.profile(named).await? {
+                Some(parent) if parent.has_member(profile.id) => profile = parent,
+                Some(_) | None => break,
+            }
+        }
+        Ok(Some(profile))
+    }
+
+    /// One profile row.
+    pub async fn profile(&self, id: ContactId) -> Result<Option<Profile>, ReadError> {
+        self.single(keys::profile(id)).await
+    }
+
+    /// A conversation's link row, which names the profile that was selected.
+    pub async fn link(&self, session: SessionId) -> Result<Option<Link>, ReadError> {
+        Ok(self.head_and_link(session).await?.1)
+    }
+
+    /// A conversation's link, with the survivor as its contact.
+    pub async fn contact_of(&self, session: SessionId) -> Result<Option<Link>, ReadError> {
+        let Some(link) = self.link(session).await? else { return Ok(None) };
+        let contact = self.survivor(link.contact).await?.map_or(link.contact, |survivor| survivor.id);
+        Ok(Some(Link { contact, ..link }))
+    }
+
+    /// A record's head.
+    pub async fn head(&self, session: SessionId) -> Result<Option<Head>, ReadError> {
+        Ok(self.head_and_link(session).await?.0)
+    }
+
+    /// A record's head and its link row, in one read. Either may be stored before the other.
+    pub async fn head_and_link(&self, session: SessionId) -> Result<(Option<Head>, Option<Link>), ReadError> {
+        let partition = journal(&JournalId::Session(session)).into();
+        let page = self.page(Table::RecordHeads, partition, Bytes::new(), 2).await?;
+        let value = |key: &[u8]| page.rows.iter().find(|row| row.clustering == key).map(|row| &row.value[..]);
+        let head = value(b"").map(|value| decode_head(session, value)).transpose();
+        Ok((head.map_err(|error| ReadError(error.to_string()))?, value(&keys::LINK).map(decode).transpose()?))
+    }
+
+    /// What the directory needs to know of a recorded conversation.
+    #[must_use]
+    pub fn conversation(&self, head: &Head) -> Conversation {
+        let policy = Policy::new(&self.center, Some(&head.service));
+        policy.conversation((head.id, &head.unit, head.started), &head.contact, head.identity.as_deref())
+    }
+
+    /// The newest [`limits::NOTES`] notes of a contact and its members, newest first.
+    pub async fn notes(&self, contact: &Contact) -> Result<Vec<Note>, ReadError> {
+        let mut notes: Vec<Note> = Vec::new();
+        for profile in contact.profiles() {
+            let partition = keys::notes(profile.id);
+            for row in reading::partition(&*self.rows, Table::Contacts, partition, Bytes::new()).await? {
+                notes.push(decode(&row.value)?);
+            }
+            notes.sort_by_key(|note| Reverse((note.at, note.id)));
+            notes.dedup_by_key(|note| note.id);
+            notes.truncate(limits::NOTES);
+        }
+        Ok(notes)
+    }
+
+    /// An item.
+    pub async fn item(&self, id: EntryId) -> Result<Option<Item>, ReadError> {
+        self.single(keys::item(id)).await
+    }
+
+    /// The backfill's progress; `None` before it has begun.
+    pub async fn backfill(&self) -> Result<Option<Backfill>, ReadError> {
+        self.single(keys::BACKFILL).await
+    }
+
+    /// The lists of `record_index` that hold the records with an attribute value. The backfill moves rows from
+    /// the first to the second, so they must be read in this order.
+    pub async fn record_lists(
+        &self,
+        clear: String,
+        (key, value): (&str, &str),
+    ) -> Result<Vec<String>, ReadError> {
+        if self.center.level < LEVEL {
+            return Ok(vec![clear]);
+        }
+        let is_running = self.backfill().await?.is_none_or(|backfill| !backfill.is_finished);
+        Ok(is_running.then_some(clear).into_iter().chain([self.hasher.record_list(key, value)]).collect())
+    }
+
+    /// The first contacts that are listed under a search term. Their profiles may lack it.
+    pub async fn listed(&self, term: u128, limit: usize) -> Result<Vec<ContactId>, ReadError> {
+        let page = self.page(Table::Contacts, keys::term(term), Bytes::new(), limit).await?;
+        Ok(page.rows.iter().filter_map(|row| row.clustering[..].try_into().ok()).map(ContactId).collect())
+    }
+
+    async fn single<T: codec::Row<Store>>(&self, partition: Bytes) -> Result<Option<T>, ReadError> {
+        let page = self.page(Table::Contacts, partition, Bytes::new(), 1).await?;
+        page.rows.first().map(|row| decode(&row.value)).transpose()
+    }
+
+    pub(super) async fn page(
+        &self,
+        table: Table,
+        partition: Bytes,
+        from: Bytes,
+        limit: usize,
+    ) -> Result<Page, ReadError> {
+        let bytes = crate::limits::PAGE_BYTES;
+        self.rows.read(Slice { table, partition, from, to: None, limit, bytes, reverse: false }).await
+    }
+}
