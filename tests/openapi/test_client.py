@@ -13,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from pathlib import Path
 
+import collaboration
 from harness import OPENAPI, PASSWORD, ROOT, TIMEOUT, documents, node, until
 from openapi_python_client.strings import PythonIdentifier
 
@@ -188,3 +189,18 @@ class GeneratedClient(unittest.TestCase):
         page = customer("reading.events", session, from_=ack.seq - 1)
         texts = [event.text for event in page.events if isinstance(event, public.MessageEvent)]
         self.assertEqual(texts, ["My order is late", "Refund or resend?", "Resend"])
+
+    def test_a_consult(self):
+        listeners = self.enterContext(node(DOCUMENTS, collaboration.CONFIGURATION))
+        customer, sue = Api(listeners, "public"), Api(listeners, "staff")
+        staff = sue.models
+        session = customer("sessions.create", body=customer.models.Create(service="support")).session
+        sue("agents.sign_in", body=staff.SignIn(agent="ben", password=PASSWORD))
+        sue.token = sue("agents.sign_in", body=staff.SignIn(agent="sue", password=PASSWORD)).token
+        sue("work.pull", session, body=staff.Pull())
+        invitation = staff.Consult(agent="ben", mode=staff.ConsultMode.CONFERENCE)
+        consult = sue("work.consult", session, body=invitation).seq
+        status = sue("sessions.show", session)
+        self.assertEqual((status.assigned, status.consults[0].consult), ("sue", consult))
+        sue("work.end_consult", session, consult)
+        self.assertEqual(sue("sessions.show", session).consults, [])

@@ -5,6 +5,7 @@ import re
 import socket
 import unittest
 
+import collaboration
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
 from openapi_spec_validator import OpenAPIV31SpecValidator
 from openapi_spec_validator.validation.exceptions import DuplicateOperationIDError
@@ -189,6 +190,8 @@ class Documents(unittest.TestCase):
             tour.administration()
             tour.ending()
         tags_and_deadlines(all_documents)
+        with node(all_documents, collaboration.CONFIGURATION) as listeners:
+            collaboration.tour(listeners)
         for name, document in all_documents.items():
             untested = document.operations.keys() - document.succeeded
             self.assertEqual(untested, set(), f"add these {name} routes to the tour")

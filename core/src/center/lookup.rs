@@ -23,6 +23,13 @@ pub fn meant<'a, T>(all: &'a BTreeMap<String, T>, typed: &str) -> Option<(&'a St
 }
 
 impl Center {
+    /// Whether an agent who is no supervisor may pull conversations from a queue.
+    #[must_use]
+    pub fn allows_pull(&self, agent: &AgentId, queue: &str) -> bool {
+        self.queues.get(queue).is_some_and(|queue| queue.pull)
+            && self.agents.get(agent).is_some_and(|known| known.serves().iter().any(|own| own == queue))
+    }
+
     /// Finds an agent by a name that a user typed, as [`meant`] does.
     #[must_use]
     pub fn agent(&self, typed: &str) -> Option<(&AgentId, &Agent)> {

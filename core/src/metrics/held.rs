@@ -52,6 +52,8 @@ pub struct Shard {
     pub timers_fired_total: IntCounter,
     /// Offers by outcome.
     pub offers_total: Offers,
+    /// Invitations of colleagues, by mode and result.
+    pub consults_total: IntCounterVec,
     /// Sessions that wait, by queue.
     pub queue_waiting: IntGaugeVec,
     /// How long they waited, by queue and outcome.
@@ -213,6 +215,7 @@ impl Shard {
             looks_shared: counter(registry, table::LOOKS_SHARED),
             timers_fired_total: counter(registry, table::TIMERS_FIRED),
             offers_total: Offers::register(registry),
+            consults_total: counters(registry, table::CONSULTS),
             queue_waiting: gauges(registry, table::QUEUE_WAITING),
             queue_wait: histograms(registry, table::QUEUE_WAIT),
             outside_seconds: histograms(registry, table::OUTSIDE_SECONDS),

@@ -149,6 +149,9 @@ metrics! {
         "Templates and conditions that failed at run time, by source: flow (including service texts), response.";
     OFFERS = Counter "holdfast_offers_total" ["outcome"] "offers"
         "Offers to agents by outcome: accepted, declined, expired, withdrawn.";
+    CONSULTS = Counter "holdfast_consults_total" ["mode", "result"] "invitations"
+        "Invitations of colleagues by mode (consult, conference) and result: accepted, declined, expired, \
+         unavailable, withdrawn.";
     TIMERS_FIRED = Counter "holdfast_timers_fired_total" [] "timers"
         "Timers that fired; each produces one event.";
     CONTACTS = Counter "holdfast_contacts_total" ["result"] "requests"

@@ -43,7 +43,7 @@ impl Act {
             Self::Send { .. } | Self::Notice { .. } => (AfterClose::Rejected, Some(RateBucket::Events)),
             Self::Typing { .. } => (AfterClose::Rejected, Some(RateBucket::Typing)),
             Self::Data { .. } | Self::Tags(_) => (AfterClose::Allowed, Some(RateBucket::Events)),
-            Self::Accept { .. } | Self::Decline { .. } => (AfterClose::DuringFollowUp, None),
+            Self::Accept { .. } | Self::Decline { .. } | Self::Pull(_) => (AfterClose::DuringFollowUp, None),
             Self::Note { .. }
             | Self::Disposition { .. }
             | Self::Conclude { .. }
@@ -58,7 +58,6 @@ impl Act {
             | Self::Close
             | Self::Consult(_)
             | Self::EndConsult { .. }
-            | Self::Pull(_)
             | Self::Park(_)
             | Self::Transfer { .. } => (AfterClose::Rejected, None),
         };

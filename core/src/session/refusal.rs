@@ -3,6 +3,7 @@
 use crate::center::FileRefusal;
 use crate::codec::Row;
 use crate::codec::interned::get_field_name;
+use crate::session::event::Demand;
 use crate::types::Seq;
 
 /// A rejection. Nothing was stored, and a retry is rejected again unless the state changes.
@@ -88,6 +89,10 @@ pub enum Refusal {
     #[error("this colleague or queue is already invited")]
     #[peer(61)]
     AlreadyInvited,
+    /// The request is valid, and must be sent again with capacity. Clients never get this.
+    #[error("the agent's capacity must be reserved first")]
+    #[peer(200)]
+    NeedsCapacity(#[peer(200)] Box<Demand>),
     #[error("there is no such consult")]
     #[peer(62)]
     NoConsult,

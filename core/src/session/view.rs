@@ -138,7 +138,8 @@ impl Session {
         let concerned = !stays.is_empty()
             || self.tally.agents.contains(agent)
             || line.work.as_ref().is_some_and(|work| work.agent == *agent)
-            || line.offer.as_ref().is_some_and(|offer| offer.agent == *agent);
+            || line.offer.as_ref().is_some_and(|offer| offer.agent == *agent)
+            || self.colleagues().any(|colleague| colleague.agent == *agent);
         if !concerned && !supervisor {
             return Err(Refusal::NotInSession);
         }

@@ -19,7 +19,7 @@ use super::ApiState;
 use super::http::body;
 use super::http::layers::Surface;
 use super::resource::Routes;
-use crate::json::acts::{ActBody, consult, park, tags};
+use crate::json::acts::{ActBody, consult, park, pull, tags};
 use crate::json::bodies;
 use crate::json::errors::Problem;
 use crate::json::schema::{self, Schemas};
@@ -53,9 +53,18 @@ pub const ACTS: &[ActRoute] = &[
         "consults",
         "Invite a colleague to a consult or conference\n\nThe `seq` in the response identifies the consult.",
     ),
+    for_staff::<pull::Pull>(
+        "pull",
+        "pull",
+        "Take a conversation without an offer\n\nFrom a queue that allows it, from a workbin or, for a \
+         supervisor, from another agent. The caller must be signed in and have free capacity.",
+    ),
     for_staff::<park::Park>("park", "park", "Park the conversation in a workbin"),
     for_staff::<tags::Tags>("tags", "tags", "Add and remove tags"),
 ];
+
+/// Socket operations whose REST route takes its parameters from the path.
+const SOCKET_ACTS: &[ActRoute] = &[for_staff::<consult::EndConsult>("end_consult", "", "")];
 
 /// The routes of a listener that perform acts: those of the table, and those with other parameters.
 pub fn routes(surface: Surface) -> Routes {

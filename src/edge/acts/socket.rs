@@ -11,7 +11,7 @@ use utoipa::openapi::{
     AllOfBuilder, Content, ObjectBuilder, OneOfBuilder, OpenApi, Ref, RefOr, Schema, Type,
 };
 
-use super::{ACTS, ActRoute};
+use super::{ACTS, ActRoute, SOCKET_ACTS};
 use crate::edge::http::layers::Surface;
 use crate::json::bodies;
 use crate::json::errors::Problem;
@@ -37,7 +37,7 @@ pub fn parse_frame<'a>(
     text: &'a str,
 ) -> Option<(Frame<'a>, Result<Act, Problem>)> {
     let Envelope { op, id, session, after } = serde_json::from_str(text).ok()?;
-    let route = acts.iter().find(|act| act.op == op && act.is_on(surface))?;
+    let route = acts.iter().chain(SOCKET_ACTS).find(|act| act.op == op && act.is_on(surface))?;
     let mut fields: BTreeMap<String, &RawValue> = serde_json::from_str(text).ok()?;
     fields.retain(|name, _| !["op", "id", "session", "after"].contains(&name.as_str()));
     let act = match (route.parse)(&serde_json::to_vec(&fields).ok()?) {
@@ -93,7 +93,7 @@ fn client_frames(schemas: &mut Schemas, surface: Surface) -> RefOr<Schema> {
         ))
         .item(frame("ping", ping.into(), false))
         .item(frame("typing", bodies::Typing::schema(), staff));
-    for act in ACTS.iter().filter(|act| act.is_on(surface)) {
+    for act in ACTS.iter().chain(SOCKET_ACTS).filter(|act| act.is_on(surface)) {
         let body = (act.register)(schemas);
         union = union.item(frame(act.op, schemas[&body].clone(), staff));
     }

@@ -10,7 +10,7 @@ use crate::edge::http::meter::Sent;
 use crate::json::errors::Problem;
 use crate::json::responses::Written;
 use crate::session::input::{Act, ActRequest};
-use crate::shard::api::Principal;
+use crate::shard::api::{Principal, capacity};
 use crate::types::{MessageId, Seq, SessionId};
 
 /// Submits an act, and responds with its receipt once it is published.
@@ -24,7 +24,7 @@ pub async fn write(
     let (id, after) = id;
     let request = ActRequest { by: who.by.clone(), id: id.clone(), after: after.map(Seq), act };
     let sent = Sent::begin(&shared.runtime);
-    let result = shared.router.ask(who, session, request).await.map_err(Problem::from);
+    let result = capacity::ask(&*shared.router, who, session, request).await.map_err(Problem::from);
     sent.answered(result.as_ref().map_or_else(|problem| problem.code.spec().status, |_| 200));
     let receipt = result?;
     Ok(Json(Written::new(&id, None, &receipt)).into_response())

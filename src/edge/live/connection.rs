@@ -25,6 +25,7 @@ use crate::limits::{
     SILENT_AFTER,
 };
 use crate::runtime::mpsc;
+use crate::session::input::ActRequest;
 use crate::shard::api::{Delivery, Mailbox, Principal, StaffRouter, Wait};
 use crate::types::{AgentId, MessageId, Seq, SessionId, Time};
 
@@ -80,6 +81,8 @@ pub struct Asked {
     pub watch: bool,
     /// The agent who is followed, when the server joined for the follower; nobody is answered then.
     pub follows: Option<AgentId>,
+    /// The request, if the session may ask for an agent's capacity first.
+    pub pending: Option<Box<ActRequest>>,
     /// For the metrics.
     pub sent: Sent,
 }

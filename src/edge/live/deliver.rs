@@ -63,6 +63,18 @@ impl Connection {
         let Some(at) = self.asked.iter().position(|asked| asked.tag == tag) else {
             return;
         };
+        if let Err(RequestError::Refused(Refusal::NeedsCapacity(demand))) = &result
+            && let Some(request) = self.asked[at].pending.take()
+        {
+            let asked = (tag, self.asked[at].session, *request);
+            return jobs::meet_demand(
+                &self.jobs,
+                &self.shared,
+                self.peer.who.clone(),
+                asked,
+                (**demand).clone(),
+            );
+        }
         let Some(asked) = self.asked.remove(at) else {
             return;
         };
@@ -154,6 +166,7 @@ impl Connection {
             Done::Page(session, result) => self.page(session, result)?,
             Done::Rested(session) => self.rested(session),
             Done::Hurried => {}
+            Done::Completed(tag, result) => self.answer(tag, result),
             Done::Board(number, seen) => self.board_seen(number, seen),
             Done::Followed(followed, summary) => self.agent_seen(followed, summary),
             Done::Offer(reservation, about) => self.offer(reservation, about.as_deref()),

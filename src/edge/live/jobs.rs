@@ -15,8 +15,12 @@ use crate::agent::event::AgentAct;
 use crate::edge::ApiState;
 use crate::limits::PAGE_EVENTS;
 use crate::runtime::watch;
+use crate::session::event::Demand;
+use crate::session::input::ActRequest;
 use crate::shard::api::overview::Seen;
-use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter};
+use crate::shard::api::{
+    AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, StaffRouter, capacity,
+};
 use crate::types::{AgentId, MessageId, Purpose, ReservationId, Seq, SessionId, Time};
 
 /// Between two questions how a followed agent stands.
@@ -38,6 +42,8 @@ pub enum Done {
     Rested(SessionId),
     /// A session's owner was asked something, which is all that was wanted.
     Hurried,
+    /// The result of the request with this tag, which needed an agent's capacity.
+    Completed(u64, Result<Receipt, RequestError>),
     /// What an offer is about.
     Offer(ReservationId, Option<Box<About>>),
     /// There may be something new on the board that is followed under this number.
@@ -89,6 +95,20 @@ pub fn prioritize(jobs: &Jobs, shared: &Arc<ApiState>, who: Principal, session: 
     jobs.push(Box::pin(async move {
         let _ = asked.await;
         Done::Hurried
+    }));
+}
+
+/// Completes a request for which the session has asked for an agent's capacity.
+pub fn meet_demand(
+    jobs: &Jobs,
+    shared: &ApiState,
+    who: Principal,
+    (tag, session, request): (u64, SessionId, ActRequest),
+    demand: Demand,
+) {
+    let router = Arc::clone(&shared.router);
+    jobs.push(Box::pin(async move {
+        Done::Completed(tag, capacity::complete(&*router, who, session, request, demand).await)
     }));
 }
 

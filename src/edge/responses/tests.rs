@@ -69,6 +69,7 @@ fn summary() -> Summary {
         head: crate::session::Session::new(SessionId([1; 16])).head(),
         parties: vec![party],
         seq: Seq(2),
+        staffing: Default::default(),
         position: None,
         data: BTreeMap::from([("customer.order".to_owned(), "4711".to_owned())]),
         files: crate::center::FilesSent::default(),

@@ -130,7 +130,15 @@ impl<'a> View<'a> {
 
     fn sees(&self, line: &SessionOverview) -> bool {
         let is_own = line.agent.as_ref().is_some_and(|agent| self.is_self(agent));
-        self.who.units.contains(&line.unit) && (self.supervises() || is_own)
+        self.who.units.contains(&line.unit) && (self.supervises() || is_own || self.may_pull(line))
+    }
+
+    /// Whether the conversation waits in a queue from which this agent may pull.
+    fn may_pull(&self, line: &SessionOverview) -> bool {
+        let (Actor::Staff(agent), Some(queue), Some(_)) = (&self.who.by, &line.queue, line.waits) else {
+            return false;
+        };
+        self.center.allows_pull(agent, queue)
     }
 
     /// The queues that an agent serves; for other callers, all queues of their units.

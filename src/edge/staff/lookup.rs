@@ -3,7 +3,7 @@
 
 use crate::center::{Center, meant};
 use crate::json::errors::{Code, Problem};
-use crate::session::event::{Consult, ConsultTarget, Target};
+use crate::session::event::{Consult, ConsultTarget, Pull, Target};
 use crate::session::input::Act;
 use crate::shard::api::Principal;
 use crate::text::normalize::hint;
@@ -15,6 +15,10 @@ pub fn resolve_target(center: &Center, who: &Principal, mut act: Act) -> Result<
         | Act::Consult(Consult { target: ConsultTarget::Agent(agent), .. }) => {
             let found = center.agent(&agent.0).map(|(agent, _)| agent.clone());
             *agent = found.ok_or_else(|| unknown_agent(center, who, &agent.0))?;
+        }
+        // An agent who is no longer configured may still have the conversation.
+        Act::Pull(Pull { from: Some(from), .. }) => {
+            *from = center.agent(&from.0).map_or_else(|| from.clone(), |(agent, _)| agent.clone());
         }
         Act::Transfer { target: Target::Queue(name) }
         | Act::Consult(Consult { target: ConsultTarget::Queue(name), .. }) => {

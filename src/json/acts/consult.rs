@@ -1,4 +1,4 @@
-//! The request body that invites a colleague.
+//! The request bodies that start and end a consult.
 
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -8,7 +8,7 @@ use crate::json::enums::ConsultModeJson;
 use crate::json::errors::Problem;
 use crate::session::event::{self, ConsultTarget};
 use crate::session::input::Act;
-use crate::types::{AgentId, ConsultMode};
+use crate::types::{AgentId, ConsultMode, Seq};
 
 /// Invite a colleague, by name or from a queue.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -34,7 +34,23 @@ impl ActBody for Consult {
             _ => Err(Problem::malformed("agent", "A consult needs exactly one of `agent` and `queue`.")),
         };
         let (mode, note) = (self.mode.map_or(ConsultMode::Consult, Into::into), self.note);
-        let act = target.map(|target| Act::Consult(event::Consult { target, mode, note }));
+        let act = target.map(|target| Act::Consult(event::Consult { target, mode, note, checked: false }));
         Write { id: self.id, after: None, act }
+    }
+}
+
+/// Cancel or end a consult or conference.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct EndConsult {
+    /// The caller's idempotency ID for this request.
+    pub id: Option<String>,
+    /// The `seq` of the `consult_requested` event.
+    pub consult: u64,
+}
+
+impl ActBody for EndConsult {
+    fn into_write(self) -> Write {
+        Write { id: self.id, after: None, act: Ok(Act::EndConsult { consult: Seq(self.consult) }) }
     }
 }

@@ -2,6 +2,7 @@
 
 pub mod consult;
 pub mod park;
+pub mod pull;
 pub mod tags;
 
 use serde::de::DeserializeOwned;

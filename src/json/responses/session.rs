@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::consult::ConsultStatus;
 use crate::json::enums::{RecordStateJson, SessionState, session_state};
 use crate::json::event::{EventJson, PartyJson};
 use crate::json::frames::Resume;
@@ -57,6 +58,14 @@ pub struct SessionStatus<'a> {
     /// The parties that are present and visible to the caller.
     parties: Vec<PartyJson<'a>>,
     queue: QueueStatus,
+    /// The assigned agent; for staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    assigned: Option<&'a str>,
+    /// The open consults and conferences; for staff only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    consults: Option<Vec<ConsultStatus<'a>>>,
     /// Present while a flow waits for the customer's answer.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     asks: bool,
@@ -92,6 +101,8 @@ impl<'a> SessionStatus<'a> {
             None if summary.parties.iter().any(|party| party.role == Role::Agent) => QueueState::Served,
             None => QueueState::None,
         };
+        let staffing = staff.then_some(&summary.staffing);
+        let consult = |consult| ConsultStatus::new(consult, &summary.parties);
         Self {
             session: session.to_string(),
             state: session_state(summary.head.state).into(),
@@ -99,6 +110,8 @@ impl<'a> SessionStatus<'a> {
             service: &summary.head.service,
             parties: summary.parties.iter().map(|party| PartyJson::new(party, staff)).collect(),
             queue: QueueStatus { state, position: summary.position },
+            assigned: staffing.and_then(|staffing| staffing.assigned.as_ref()).map(|agent| agent.0.as_str()),
+            consults: staffing.map(|staffing| staffing.consults.iter().map(consult).collect()),
             asks: summary.asks,
             head: staff.then(|| RecordHead::new(session, &summary.head)),
         }

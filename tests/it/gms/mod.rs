@@ -4,6 +4,7 @@
 mod beside;
 mod codes;
 mod comet;
+mod consults;
 mod limits;
 mod many;
 mod masking;

@@ -3,6 +3,7 @@
 mod agreement;
 mod capacity;
 mod chat;
+mod colleagues;
 mod pauses;
 mod presence;
 mod weights;

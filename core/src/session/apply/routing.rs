@@ -63,7 +63,7 @@ impl Session {
     }
 
     /// A later command for a reservation replaces the earlier one, because a release is final.
-    fn add_to_outbox(
+    pub(super) fn add_to_outbox(
         &mut self,
         event: &Event,
         reservation: ReservationId,

@@ -210,7 +210,7 @@ impl Session {
             Act::RemoveFile { file } => builder.remove_file(caller, *file)?,
             Act::Identified(link) => builder.identified(caller, link)?,
             Act::Consult(consult) => builder.consult(caller, consult)?,
-            Act::EndConsult { consult } => builder.end_consult(caller, *consult)?,
+            Act::EndConsult { consult } => builder.cancel_consult(caller, *consult)?,
             Act::Pull(pull) => builder.pull(caller, pull)?,
             Act::Park(park) => builder.park(caller, park, request.after)?,
             Act::Tags(change) => builder.change_tags(caller, change)?,

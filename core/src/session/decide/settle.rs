@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use super::center::consult::ConsultMove;
 use super::{DecisionBuilder, custom_flow};
 use crate::center::{Monitoring, ServiceText};
 use crate::flow::{self, Command};
@@ -25,6 +26,7 @@ pub(super) enum Next<'a> {
     /// The agent is not here and so does not have the work.
     Lose(Work),
     Withdraw,
+    Consult(ConsultMove),
     Leave(PartyId),
     /// It waits in another line, or with another priority, than the configuration says now.
     Move {
@@ -43,8 +45,8 @@ impl Session {
     pub(super) fn next_move<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         let rule = match self.phase {
             Phase::Unborn | Phase::Stopped => return None,
-            Phase::Online => self.keep_alive(rules),
-            Phase::Offline => self.wind_up(rules),
+            Phase::Online => self.keep_alive(rules).or_else(|| self.consult_move().map(Next::Consult)),
+            Phase::Offline => self.consult_move().map(Next::Consult).or_else(|| self.wind_up(rules)),
         };
         rule.or_else(|| self.watched(rules)).or_else(|| self.step(rules))
     }
@@ -151,6 +153,7 @@ impl DecisionBuilder<'_> {
                     self.system(Audience::Staff, EventKind::Concluded { reservation, agent, why });
                 }
                 Next::Withdraw => self.withdraw(OfferEnd::Withdrawn),
+                Next::Consult(next) => self.move_consult(next),
                 Next::Leave(party) => self.end_stay(party),
                 Next::Move { queue, priority } => self.wait_in(queue, priority),
                 Next::Watched(is_watched) => self.tell_watched(is_watched),

@@ -131,7 +131,7 @@ impl Session {
         if let Some(at) = self.announce_due(rules) {
             each(at, Due::Announce);
         }
-        if let Some(at) = self.consult_due(rules) {
+        if let Some(at) = self.consult_due() {
             each(at, Due::Consult);
         }
         if let Some(at) = self.park_due(rules) {

@@ -1,6 +1,7 @@
 //! What a session needs from others. Effects are derived from the state after every change and takeover, so
 //! nothing about earlier requests must be remembered. The worker performs them.
 
+mod consults;
 pub mod outbound;
 
 use crate::session::Session;
@@ -68,7 +69,7 @@ impl Session {
                 missed: entry.missed,
             },
         });
-        commands.chain(self.seek()).chain(self.outbound_effect()).collect()
+        commands.chain(self.seek()).chain(self.consult_effects()).chain(self.outbound_effect()).collect()
     }
 
     fn outbound_effect(&self) -> Option<PendingEffect> {

@@ -23,6 +23,9 @@ pub struct Consult {
     pub mode: ConsultMode,
     #[peer(3)]
     pub note: Option<String>,
+    /// Whether a named agent was found to be signed in, with enough capacity.
+    #[peer(4)]
+    pub checked: bool,
 }
 
 /// A colleague was invited.
@@ -38,6 +41,12 @@ pub struct ConsultRequested {
     /// The capacity that it takes, which may be 0.
     #[store(4)]
     pub weight: u32,
+    /// The priority of a request to a queue.
+    #[store(5, default)]
+    pub priority: i32,
+    /// When the request ends, unless an offer is open.
+    #[store(6)]
+    pub deadline: Time,
 }
 
 /// A consult was offered to an agent, whose journal holds the reservation.

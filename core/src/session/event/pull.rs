@@ -1,6 +1,8 @@
 //! The act of taking a conversation without an offer.
 
 use crate::codec::{Row, not_redacted};
+use crate::session::event::{Consult, Target};
+use crate::session::input::Act;
 use crate::types::{AgentId, ReservationId, Time};
 
 /// A request to assign a conversation at once: a pull, a takeover or a warm transfer.
@@ -27,4 +29,40 @@ pub struct PullReservation {
     pub deadline: Time,
 }
 
+/// The capacity that a valid request needs from an agent's journal.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Demand {
+    #[peer(1)]
+    pub agent: AgentId,
+    /// The conversation's queue, which the agent need not serve.
+    #[peer(2)]
+    pub queue: String,
+    #[peer(3)]
+    pub weight: u32,
+    /// By how many conversations the agent's capacity may be exceeded.
+    #[peer(4)]
+    pub allowance: u32,
+}
+
 not_redacted!(Pull);
+
+impl Act {
+    /// Whether the session may reply to this act with a [`Demand`].
+    #[must_use]
+    pub const fn may_need_capacity(&self) -> bool {
+        matches!(self, Self::Pull(_) | Self::Consult(_) | Self::Transfer { target: Target::Agent(_) })
+    }
+
+    /// The act to send once its [`Demand`] is met. A consult needs no reservation.
+    #[must_use]
+    pub fn with_capacity(self, reservation: Option<PullReservation>) -> Self {
+        match self {
+            Self::Pull(pull) => Self::Pull(Pull { reservation, ..pull }),
+            Self::Transfer { target: Target::Agent(to) } => {
+                Self::Pull(Pull { from: None, to: Some(to), reservation })
+            }
+            Self::Consult(consult) => Self::Consult(Consult { checked: true, ..consult }),
+            other => other,
+        }
+    }
+}

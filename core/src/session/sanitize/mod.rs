@@ -104,7 +104,7 @@ impl Act {
                 BotAct::Set(set) => visit(TextField::Userdata, Text::Userdata(set)),
                 BotAct::Tags(_) => {}
             }),
-            Self::Consult(Consult { note, target: _, mode: _ })
+            Self::Consult(Consult { note, target: _, mode: _, checked: _ })
             | Self::Park(Park { note, workbin: _, due: _, on_due: _ }) => {
                 note.iter_mut().for_each(|text| visit(TextField::Note, Text::Lines(text)));
             }

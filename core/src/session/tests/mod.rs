@@ -9,7 +9,7 @@ mod files;
 mod flows;
 mod follow_up;
 mod masked;
-mod play;
+pub(crate) mod play;
 mod property;
 mod refusals;
 mod talk;

@@ -3,6 +3,7 @@
 use proptest::prelude::*;
 
 use super::Play;
+use super::center::collaboration::{COLLABORATION, consults_are_sound};
 use super::play::replay;
 use crate::center::Timers;
 use crate::session::event::{Actor, EventKind};
@@ -75,7 +76,7 @@ const DELAYS: [u64; 8] = [0, 1, 100, 3_000, 15_000, 30_000, 310_000, 1_000_000];
 
 fn script() -> impl Strategy<Value = Vec<(usize, usize)>> {
     let first = (0..DELAYS.len(), 0..4_usize);
-    let then = prop::collection::vec((0..DELAYS.len(), 0..ACTS.len()), 0..60);
+    let then = prop::collection::vec((0..DELAYS.len(), 0..ACTS.len() + COLLABORATION.len()), 0..60);
     // Most sessions are a customer's who is served: otherwise chance would rarely get beyond the queue.
     let served = prop::collection::vec(Just(()), 0..2).prop_map(|coin| match coin.len() {
         0 => Vec::new(),
@@ -108,7 +109,7 @@ fn played(script: &[(usize, usize)], timers: Timers) -> Play {
     let mut play = Play::new();
     play.service.timers = timers;
     for (delay, act) in script {
-        match ACTS[*act] {
+        match ACTS.iter().chain(COLLABORATION).nth(*act).copied().unwrap() {
             "everybody fails" => {
                 play.pass(play.now.plus(DELAYS[*delay]));
                 play.take_over();
@@ -126,6 +127,7 @@ fn sound(play: &Play) {
     for effect in session.effects() {
         assert!(effect.after > Seq(0) && effect.after <= session.seq(), "{effect:?}");
     }
+    consults_are_sound(play);
     let online = session.phase() == Phase::Online;
     let customer = session.parties().any(|(party, _)| party.role == Role::Customer);
     let serves = session.parties().any(|(party, _)| {

@@ -4,6 +4,7 @@
 
 pub mod access;
 mod agent_summary;
+pub mod capacity;
 pub mod contacts;
 pub mod messages;
 pub mod nodes;
@@ -13,6 +14,7 @@ pub mod ownership;
 pub mod place;
 pub mod queues;
 pub mod request;
+pub mod staffing;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -238,6 +240,9 @@ pub struct Summary {
     pub parties: Vec<crate::session::event::Party>,
     /// The last published event.
     pub seq: Seq,
+    /// For staff. Earlier releases send none.
+    #[show]
+    pub staffing: staffing::Staffing,
     /// The queue position, counted from 1, while it is waiting.
     pub position: Option<u32>,
     /// Userdata, for staff. The first release sends none.
@@ -310,6 +315,15 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move { sent.await?.into_receipt() })
     }
 
+    /// Reserves an agent's capacity for a pull. Returns the reservation and its deadline by the wall clock,
+    /// which are the same in every retry.
+    fn reserve_pull(&self, agent: AgentId, pull: Pull) -> Wait<Result<(ReservationId, Time), RequestError>> {
+        let reservation = pull.reservation(&agent);
+        let (id, act) = (MessageId(reservation.to_string()), AgentAct::Pull(pull));
+        let sent = self.send(Request::ChangeAgent { agent, id, act });
+        Box::pin(async move { Ok((reservation, sent.await?.into_receipt()?.at)) })
+    }
+
     /// Performs an act. The result arrives in the mailbox under the tag, in request order per session.
     fn submit(&self, who: Principal, session: SessionId, ask: ActRequest, reply: (Mailbox, u64));
 
@@ -363,14 +377,6 @@ pub trait StaffRouter: SessionRouter + access::Accounts {
     fn ask_agent(&self, agent: AgentId, id: MessageId, act: AgentAct) -> Wait<Result<Receipt, RequestError>> {
         let sent = self.send(Request::ChangeAgent { agent, id, act });
         Box::pin(async move { sent.await?.into_receipt() })
-    }
-
-    /// Reserves an agent's capacity for a pull. Returns the reservation and its deadline by the wall clock,
-    /// which are the same in every retry.
-    fn reserve_pull(&self, agent: AgentId, pull: Pull) -> Wait<Result<(ReservationId, Time), RequestError>> {
-        let reservation = pull.reservation(&agent);
-        let asked = self.ask_agent(agent, MessageId(reservation.to_string()), AgentAct::Pull(pull));
-        Box::pin(async move { Ok((reservation, asked.await?.at)) })
     }
 
     /// Streams the new events of an agent's journal to the mailbox. The caller reads the current state with

@@ -89,7 +89,7 @@ impl Request {
 /// The response to a [`Request`]. `shard::wire::Answer` uses kind 7 for errors, and the reserved keys for
 /// errors, pages and summaries.
 #[derive(Clone, Debug, PartialEq, Row)]
-#[peer(tag = 1, reserved(3, 4, 5, 6, 7, 8, 9, 13, 15, 16, 19, 20, 24))]
+#[peer(tag = 1, reserved(3, 4, 5, 6, 7, 8, 9, 13, 15, 16, 19, 20, 24, 200))]
 pub enum Response {
     #[peer(1)]
     Receipt(#[peer(2)] Receipt),

@@ -11,7 +11,7 @@ use crate::session::refusal::Refusal;
 use crate::shard::api::Receipt;
 use crate::text::normalize::{fold, line, lines};
 use crate::types::file::FileId;
-use crate::types::{Audience, PartyId, ReservationId, Seq};
+use crate::types::{Audience, PartyId, ReservationId, Seq, Via};
 
 /// The original result, or an error if the content differs.
 ///
@@ -126,7 +126,9 @@ fn same_content(act: &Act, event: &Event) -> bool {
         }
         Act::Transfer { target } => {
             !masked
-                && (matches!(kind, Kind::Transferred(stored) if target == stored) || starts_handover(kind))
+                && (matches!(kind, Kind::Transferred(stored) if target == stored)
+                    || matches!(kind, Kind::Assigned { via: Via::Warm, .. })
+                    || starts_handover(kind))
         }
         Act::Accept { reservation } => !masked && accepts(*reservation, kind),
         Act::Decline { reservation } => !masked && declines(*reservation, kind),
@@ -184,7 +186,8 @@ fn declines(id: ReservationId, kind: &EventKind) -> bool {
 
 fn same_consult(consult: &Consult, kind: &EventKind, masked: bool) -> bool {
     let EventKind::ConsultRequested(stored) = kind else { return false };
-    consult.target == stored.target && consult.mode == stored.mode && (masked || consult.note == stored.note)
+    let note = consult.note.as_ref().filter(|note| !note.trim().is_empty());
+    consult.target == stored.target && consult.mode == stored.mode && (masked || note == stored.note.as_ref())
 }
 
 fn ends_consult(consult: Seq, kind: &EventKind) -> bool {

@@ -7,6 +7,7 @@ use super::{Fields, KIND, PeerError};
 use crate::center::FilesSent;
 use crate::codec::Decoded;
 use crate::shard::api::request::Response;
+use crate::shard::api::staffing::Staffing;
 use crate::shard::api::{EventPage, Summary};
 use crate::store::codec::{decode_event, decode_head, encode_event, encode_head};
 
@@ -86,6 +87,9 @@ fn encode_summary(summary: &Summary) -> Vec<u8> {
         head.put(9, &summary.seq);
         head.put(10, &summary.position);
         head.put(15, &summary.data);
+        if summary.staffing != Staffing::default() {
+            head.put(200, &summary.staffing);
+        }
         if summary.files.count > 0 {
             head.put(19, &summary.files.count);
             head.put(20, &summary.files.bytes);
@@ -101,6 +105,7 @@ fn decode_summary(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<Summary>
         head: decode_head(head.get(7)?, bodies.take()?)?,
         parties: head.get(8)?,
         seq: head.get(9)?,
+        staffing: head.get_or_default(200)?,
         position: head.get(10)?,
         data: head.get(15)?,
         files: FilesSent { count: head.get_or_default(19)?, bytes: head.get_or_default(20)? },

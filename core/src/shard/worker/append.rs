@@ -22,7 +22,7 @@ use crate::store::journal::lists::ListPosition;
 use crate::store::journal::row::{Stored, WriterState};
 use crate::store::journal::window::Part;
 use crate::store::rows::{Batch, Mutation, WriteError};
-use crate::types::{Seq, Time};
+use crate::types::{Seq, Time, Via};
 
 /// The write of one decision, under construction.
 struct WriteBuilder {
@@ -252,9 +252,13 @@ fn record_metrics(session: &Session, event: &Event) {
         EventKind::Step { step, state: StepState::Entered(entered) } => {
             return shard.flow_steps.with_label_values(&[entered.flow.as_str(), step]).inc();
         }
-        EventKind::Assigned { .. } => {
+        EventKind::Assigned { via: Via::Offer, .. } => {
             offers.accepted.inc();
             "answered"
+        }
+        EventKind::Assigned { .. } => "answered",
+        EventKind::ConsultAccepted(_) | EventKind::ConsultEnded(_) => {
+            return super::consult_metrics::record(session, &event.what);
         }
         EventKind::Closed { .. } => "abandoned",
         EventKind::OfferEnded { why: OfferEnd::Declined, .. } => return offers.declined.inc(),

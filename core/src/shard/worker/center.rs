@@ -87,7 +87,8 @@ impl Worker {
                 requests.push(PendingInput::internal(Actor::Staff(agent.clone()), self.random_id(), act));
             }
         }
-        if let Some((agent, reservation)) = session.assigned() {
+        let colleagues = session.colleagues().map(|colleague| (&colleague.agent, colleague.reservation));
+        for (agent, reservation) in session.assigned().into_iter().chain(colleagues) {
             let may = |center: &Center| {
                 let known = center.agents.get(agent);
                 known.is_some_and(|known| known.units.iter().any(|unit| unit == session.unit()))

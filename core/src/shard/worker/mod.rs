@@ -17,6 +17,7 @@
 mod append;
 mod archive;
 mod center;
+mod consult_metrics;
 mod dormant;
 mod effects;
 mod journal;

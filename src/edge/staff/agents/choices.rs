@@ -8,7 +8,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::colleagues::ColleagueStatus;
-use crate::center::Center;
+use crate::center::{Center, Service};
 use crate::edge::auth::Staff;
 use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::edge::staff::board::recent_overview;
@@ -49,6 +49,8 @@ struct QueueChoice<'a> {
     queue: &'a str,
     title: &'a str,
     unit: &'a str,
+    /// Whether its agents may pull conversations from it.
+    pull: bool,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -78,6 +80,20 @@ struct ServiceChoice<'a> {
     queue: &'a str,
     /// Allowed disposition codes; empty allows any.
     dispositions: &'a [String],
+    /// The flow steps to which its conversations can be transferred.
+    steps: Vec<StepChoice<'a>>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct StepChoice<'a> {
+    step: &'a str,
+    title: &'a str,
+}
+
+fn steps<'a>(center: &'a Center, service: &Service) -> Vec<StepChoice<'a>> {
+    let flow = service.flow.as_ref().and_then(|name| center.flows.get(name));
+    let steps = flow.into_iter().flat_map(|flow| &flow.steps);
+    steps.filter_map(|step| Some(StepChoice { step: &step.name, title: step.title.as_deref()? })).collect()
 }
 
 /// List options for transfers, dispositions and status
@@ -119,6 +135,7 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
                 queue,
                 title: known.title.as_deref().unwrap_or(queue),
                 unit: &known.unit,
+                pull: known.pull,
             })
             .collect(),
         agents: agents
@@ -137,6 +154,7 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
                 unit: &known.unit,
                 queue: &known.queue,
                 dispositions: &known.dispositions,
+                steps: steps(center, known),
             })
             .collect(),
         reasons: reasons.into_iter().collect(),

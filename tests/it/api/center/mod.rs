@@ -1,4 +1,5 @@
 //! The contact-center features, one module each.
 
+mod collaboration;
 mod embedding;
 mod tags;

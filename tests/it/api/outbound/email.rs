@@ -7,7 +7,7 @@ use serde_json::json;
 use super::smtp_server::{Behavior, SmtpServer};
 use super::{Mock, SECRET, assert_logged_once, chat, plan, post_as_key, reply, result, service, upload};
 use crate::support::wait::until;
-use crate::support::{Customer, Node};
+use crate::support::{Agent, Customer, Node};
 
 const MAIL_STEP: &str = "mail = \"cleo@example.com\"";
 
@@ -69,6 +69,39 @@ async fn the_email_has_everything_the_customer_saw_in_their_language() {
     let expected = "Danke. (UTC) Fertig? Cleo: =F0=9F=93=8E lid.png Vom CRM Nur an Sie Hier Retoure \
                     https://a.example/r https://a.example/label Cleo: Ja";
     assert_eq!(words.join(" "), expected);
+}
+
+#[tokio::test]
+async fn the_email_has_nothing_of_a_consult() {
+    let server = SmtpServer::start(Behavior::PlainOnly).await;
+    let flow = format!(
+        "[contacts]\n[service.help]\nunit = \"demo\"\nqueue = \"support\"\nflow = \"help\"\n\
+         [[flow.help]]\nstep = \"agent\"\nqueue = \"support\"\n[[flow.help]]\nstep = \"closed\"\n{MAIL_STEP}"
+    );
+    let node = start(&server, "smtp://HOST", &flow).await;
+    let (sue, ben) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "ben").await);
+    let mut desk = ben.socket().await.expect("a socket");
+    let session = chat(&node, "help", "Hi").await.session;
+    let post = |agent: &Agent, resource: &str, body| {
+        agent.ask("POST", &format!("/v1/sessions/{session}/{resource}")).json(&body).send()
+    };
+    post(&sue, "pull", json!({})).await.good();
+    post(&sue, "consults", json!({ "agent": "ben", "note": "Internal question" })).await.good();
+    let reservation = desk.find(|frame| frame["offer"].get("reservation").cloned()).await;
+    assert!(
+        desk.send(&json!({ "op": "accept", "id": "a", "session": session, "reservation": reservation }))
+            .await
+    );
+    desk.ack("a").await;
+    post(&ben, "messages", json!({ "text": "Internal advice" })).await.good();
+    post(&sue, "messages", json!({ "text": "Refunded" })).await.good();
+    post(&sue, "conclude", json!({})).await.good();
+
+    let email = server.first_message().await;
+    assert!(
+        email.contains("Sue: Refunded") && !email.contains("Internal") && !email.contains("Ben"),
+        "{email}"
+    );
 }
 
 #[tokio::test]

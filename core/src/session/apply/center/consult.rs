@@ -1,14 +1,99 @@
 //! Applies the events of consults and conferences.
 
-use crate::session::Session;
-use crate::session::event::{Event, EventKind};
+use crate::limits;
+use crate::session::event::{
+    Actor, ConsultAccepted, ConsultEnded, ConsultOfferEnded, ConsultOffered, ConsultRequested, Event,
+    EventKind, OfferEnd, ReservationCommand,
+};
+use crate::session::{Colleague, OpenConsult, Session};
+use crate::types::Seq;
 
 impl Session {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other events do not concern consults")]
     pub(super) fn apply_consult(&mut self, event: &Event) {
-        if let EventKind::ConsultRequested(_) = &event.what {
-            self.consults.open.push_back(event.seq);
-        } else if let EventKind::ConsultEnded(ended) = &event.what {
-            self.consults.open.retain(|seq| *seq != ended.consult);
+        match &event.what {
+            EventKind::ConsultRequested(request) => self.apply_consult_requested(event, request),
+            EventKind::ConsultOffered(offered) => self.apply_consult_offered(offered),
+            EventKind::ConsultOfferEnded(ended) => self.apply_consult_offer_ended(event, ended),
+            EventKind::ConsultAccepted(accepted) => self.apply_consult_accepted(event, accepted),
+            EventKind::ConsultEnded(ended) => self.apply_consult_ended(event, ended),
+            EventKind::Concluded { .. } => self.orphan_consults(true),
+            EventKind::Assigned { .. } => self.orphan_consults(false),
+            _ => {}
         }
+    }
+
+    fn apply_consult_requested(&mut self, event: &Event, request: &ConsultRequested) {
+        let from = match &event.by {
+            Actor::Staff(agent) => Some(agent.clone()),
+            Actor::Party(_) | Actor::Integration(_) | Actor::System => None,
+        };
+        self.consults.open.push(OpenConsult {
+            seq: event.seq,
+            mode: request.mode,
+            target: request.target.clone(),
+            from,
+            colleague: None,
+            weight: request.weight,
+            priority: request.priority,
+            since: event.at,
+            deadline: request.deadline,
+            changed: event.seq,
+            avoid: Vec::new(),
+            is_orphaned: false,
+        });
+    }
+
+    fn apply_consult_offered(&mut self, offered: &ConsultOffered) {
+        if let Some(consult) = self.consult_mut(offered.consult) {
+            let (agent, reservation) = (offered.agent.clone(), offered.reservation);
+            consult.colleague = Some(Colleague { agent, reservation, deadline: Some(offered.deadline) });
+        }
+    }
+
+    fn apply_consult_offer_ended(&mut self, event: &Event, ended: &ConsultOfferEnded) {
+        let Some(consult) = self.consult_mut(ended.consult) else { return };
+        let Some(colleague) = consult.colleague.take_if(|known| known.reservation == ended.reservation)
+        else {
+            return;
+        };
+        consult.changed = event.seq;
+        if matches!(ended.why, OfferEnd::Declined | OfferEnd::TimedOut) {
+            consult.avoid.retain(|agent| *agent != colleague.agent);
+            consult.avoid.push(colleague.agent.clone());
+            if consult.avoid.len() > limits::AVOIDED_AGENTS {
+                consult.avoid.remove(0);
+            }
+        }
+        self.add_to_outbox(event, colleague.reservation, colleague.agent, ReservationCommand::Release);
+    }
+
+    fn apply_consult_accepted(&mut self, event: &Event, accepted: &ConsultAccepted) {
+        let Some(consult) = self.consult_mut(accepted.consult) else { return };
+        let (agent, reservation) = (accepted.agent.clone(), accepted.reservation);
+        consult.colleague = Some(Colleague { agent: agent.clone(), reservation, deadline: None });
+        self.add_to_outbox(event, reservation, agent, ReservationCommand::Engage);
+    }
+
+    fn apply_consult_ended(&mut self, event: &Event, ended: &ConsultEnded) {
+        let Some(at) = self.consults.open.iter().position(|consult| consult.seq == ended.consult) else {
+            return;
+        };
+        let Some(Colleague { agent, reservation, .. }) = self.consults.open.remove(at).colleague else {
+            return;
+        };
+        // A promoted conference participant keeps the reservation as their assignment.
+        if self.line.work.as_ref().is_none_or(|work| work.reservation != reservation) {
+            self.add_to_outbox(event, reservation, agent, ReservationCommand::Release);
+        }
+    }
+
+    /// Records that the session has lost its assigned agent, or has a new one.
+    fn orphan_consults(&mut self, is_orphaned: bool) {
+        self.consults.open.iter_mut().for_each(|consult| consult.is_orphaned = is_orphaned);
+    }
+
+    fn consult_mut(&mut self, seq: Seq) -> Option<&mut OpenConsult> {
+        self.consults.open.iter_mut().find(|consult| consult.seq == seq)
     }
 }

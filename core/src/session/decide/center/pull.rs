@@ -1,20 +1,181 @@
-//! Pulls, warm transfers and transfers to a flow step.
+//! Assigning a conversation without an offer: a pull, a supervisor's takeover and a warm transfer.
+//!
+//! Each is decided twice. A valid request without a reservation is rejected with [`Refusal::NeedsCapacity`];
+//! the node that handles it then reserves the capacity and sends it again under the same id.
 
-use crate::session::Refusal;
-use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::Pull;
+use crate::center::StaffRole;
+use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::event::{
+    Actor, AfterLeave, ConcludeWhy, Demand, EventKind, LeaveReason, OfferEnd, Pull, PullReservation,
+};
+use crate::session::{Phase, Receipt, Refusal, Work};
+use crate::types::{AgentId, Audience, PartyId, Role, Via};
+
+/// The storage level of consults, pulls and their events.
+const LEVEL: u32 = 3;
+
+/// A valid request to assign the conversation.
+struct Handover {
+    to: AgentId,
+    /// The agent who leaves.
+    from: Option<AgentId>,
+    via: Via,
+    /// By how many conversations the new agent's capacity may be exceeded.
+    allowance: u32,
+}
 
 impl DecisionBuilder<'_> {
-    pub(crate) fn pull(&mut self, _caller: &Caller<'_>, _request: &Pull) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
+    pub(in crate::session::decide) fn pull(
+        &mut self,
+        caller: &Caller<'_>,
+        pull: &Pull,
+    ) -> Result<(), Refusal> {
+        self.require_collaboration_level()?;
+        let handover = match &pull.to {
+            Some(colleague) => self.check_warm_transfer(caller, colleague)?,
+            None => {
+                let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
+                if self.state.assigned().is_some_and(|(assigned, _)| assigned == agent) {
+                    let party = self.state.party_of(agent);
+                    self.receipt = party.map_or(Receipt::None, |party| Receipt::Joined { party });
+                    return Ok(());
+                }
+                self.check_pull(caller, agent, pull.from.as_ref())?
+            }
+        };
+        let Some(reservation) = pull.reservation else {
+            let Handover { to: agent, allowance, .. } = handover;
+            let (queue, weight) = (self.queue_name(), self.conversation_weight());
+            return Err(Refusal::NeedsCapacity(Box::new(Demand { agent, queue, weight, allowance })));
+        };
+        self.assign_directly(&caller.by_name(), handover, reservation)
     }
 
-    pub(crate) fn transfer_to_step(
+    fn check_pull(
+        &self,
+        caller: &Caller<'_>,
+        agent: &AgentId,
+        from: Option<&AgentId>,
+    ) -> Result<Handover, Refusal> {
+        if self.state.phase == Phase::Offline && !self.state.is_follow_up_queued(self.rules) {
+            return Err(Refusal::Closed);
+        }
+        let is_supervisor = caller.rank == Rank::Supervisor || self.has_role(agent, StaffRole::Supervisor);
+        let allowance = match self.state.assigned() {
+            Some((assigned, _)) if from != Some(assigned) => return Err(Refusal::AlreadyAssigned),
+            Some(_) if is_supervisor => 0,
+            Some(_) => return Err(Refusal::NotAllowed),
+            None => self.check_pull_source(agent, is_supervisor)?,
+        };
+        // An agent who started the conversation has it without an assignment.
+        let from = from.filter(|from| is_supervisor && *from != agent && self.state.has_served(from));
+        Ok(Handover { to: agent.clone(), from: from.cloned(), via: Via::Pull, allowance })
+    }
+
+    /// Whether the agent may take a conversation that nobody is assigned. Returns by how many conversations
+    /// their capacity may be exceeded.
+    fn check_pull_source(&self, agent: &AgentId, is_supervisor: bool) -> Result<u32, Refusal> {
+        let is_open_to_agent = |queue| self.rules.center.allows_pull(agent, queue);
+        if is_supervisor || self.state.queue().is_some_and(is_open_to_agent) {
+            Ok(0)
+        } else {
+            Err(Refusal::NotAllowed)
+        }
+    }
+
+    fn check_warm_transfer(&self, caller: &Caller<'_>, colleague: &AgentId) -> Result<Handover, Refusal> {
+        let assigned = self.assignment_for(caller)?.map(|(agent, _)| agent);
+        self.state.active_consult(colleague).ok_or(Refusal::NoTarget)?;
+        let own = caller.agent.filter(|agent| caller.rank == Rank::Agent && *agent != colleague).cloned();
+        Ok(Handover { to: colleague.clone(), from: assigned.or(own), via: Via::Warm, allowance: 0 })
+    }
+
+    /// The new agent joins before the previous one leaves, so the customer is never without one.
+    fn assign_directly(
         &mut self,
-        _caller: &Caller<'_>,
-        _step: &str,
-        _returns: bool,
+        by: &Actor,
+        handover: Handover,
+        reserved: PullReservation,
     ) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
+        let Handover { to: agent, from, via, .. } = handover;
+        if self.now >= reserved.deadline || self.state.was_used(reserved.id) {
+            return Err(Refusal::NoOffer);
+        }
+        let leaving = self.state.assigned().map(|(agent, _)| agent.clone()).or(from);
+        if let Some(reservation) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
+            self.push(
+                by.clone(),
+                Audience::Staff,
+                EventKind::OfferEnded { reservation, why: OfferEnd::Withdrawn },
+            );
+        }
+        if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
+            let why = ConcludeWhy::Transferred;
+            self.push(by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, why });
+        }
+        let assigned = EventKind::Assigned { reservation: reserved.id, agent: agent.clone(), via };
+        self.push(by.clone(), Audience::Staff, assigned);
+        if self.state.phase == Phase::Online {
+            self.join_as_staff(&agent, Audience::All);
+        }
+        if via == Via::Warm {
+            // The receipt goes to the agent who transfers.
+            self.receipt = Receipt::None;
+        }
+        if let Some(party) = leaving.and_then(|agent| self.state.party_of(&agent)) {
+            self.leave_transferred(party);
+        }
+        Ok(())
+    }
+
+    pub(in crate::session::decide) fn leave_transferred(&mut self, party: PartyId) {
+        let (reason, then) = (LeaveReason::Transferred, AfterLeave::Keep);
+        self.party_event(party, EventKind::Left { party, reason, then });
+    }
+
+    /// Gives the agent a party with this audience, in place of one with another.
+    pub(in crate::session::decide) fn join_as_staff(&mut self, agent: &AgentId, audience: Audience) {
+        let by = Actor::Staff(agent.clone());
+        let here = self.state.party_of(agent).and_then(|party| self.state.find(party));
+        match here.map(|here| (here.party.id, here.party.audience)) {
+            Some((party, own)) if own == audience => {
+                self.receipt = Receipt::Joined { party };
+                return;
+            }
+            Some((party, own)) => {
+                let left = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
+                self.push(by.clone(), own, left);
+            }
+            None => {}
+        }
+        let is_agent = self.has_role(agent, StaffRole::Agent);
+        let role = if is_agent { self.rules.role_of(agent) } else { Role::Supervisor };
+        let party = self.new_party(role, self.nick_of(agent), Some(agent), audience);
+        self.add_party(&by, party);
+    }
+
+    fn has_role(&self, agent: &AgentId, role: StaffRole) -> bool {
+        self.rules.center.agents.get(agent).is_some_and(|known| known.roles.contains(&role))
+    }
+
+    /// Checked first, so that no capacity is reserved for a request that cannot be stored.
+    pub(in crate::session::decide) fn require_collaboration_level(&self) -> Result<(), Refusal> {
+        if self.rules.has_level(LEVEL) { Ok(()) } else { Err(Refusal::LevelTooLow { required: LEVEL }) }
+    }
+
+    /// The current or last queue, or else the service's.
+    pub(in crate::session::decide) fn queue_name(&self) -> String {
+        self.state.place().unwrap_or(&self.rules.service.queue).to_owned()
+    }
+
+    pub(in crate::session::decide) fn conversation_weight(&self) -> u32 {
+        self.rules.service.weight.unwrap_or(1)
+    }
+}
+
+impl Caller<'_> {
+    /// The author for events whose audience may be wider than that of the caller's party.
+    pub(in crate::session::decide) fn by_name(&self) -> Actor {
+        self.agent.map_or_else(|| self.by.clone(), |agent| Actor::Staff(agent.clone()))
     }
 }

@@ -54,6 +54,10 @@ impl DecisionBuilder<'_> {
             Rank::Agent | Rank::Supervisor | Rank::Program => GoneWhy::Staff,
         };
         let audience = shared.audience;
+        // The event would name the consultant to the customer.
+        if !caller.is_visible() && self.state.is_colleague(caller) && why != GoneWhy::Sender {
+            return Err(Refusal::NotAllowed);
+        }
         if why != GoneWhy::Rule {
             self.state.may_edit(caller)?;
         }

@@ -146,8 +146,9 @@ impl DecisionBuilder<'_> {
     pub(crate) fn leave(&mut self, caller: &Caller<'_>, then: AfterLeave) -> Result<(), Refusal> {
         let here = caller.here.ok_or(Refusal::NotInSession)?;
         let (party, audience) = (here.party.id, here.party.audience);
-        // A party that is hidden from the customer cannot end the chat by leaving.
-        let then = if caller.is_visible() { then } else { AfterLeave::Keep };
+        // Neither a hidden party nor an invited colleague can end the chat by leaving.
+        let then =
+            if caller.is_visible() && !self.state.is_colleague(caller) { then } else { AfterLeave::Keep };
         self.push(caller.by.clone(), audience, EventKind::Left { party, reason: LeaveReason::Own, then });
         Ok(())
     }

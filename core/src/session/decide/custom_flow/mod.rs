@@ -5,6 +5,7 @@ mod actions;
 mod outbound;
 mod questions;
 mod render;
+mod step_transfer;
 mod template_context;
 
 use super::DecisionBuilder;

@@ -6,7 +6,7 @@ use jiff::tz::TimeZone;
 use crate::center::flow::templates::{self, Context, Value};
 use crate::session::event::CloseWhy;
 use crate::session::{DecisionContext, Session};
-use crate::types::{AgentId, Role, Time};
+use crate::types::{AgentId, Audience, Role, Time};
 
 impl Session {
     /// The variables for conditions and texts.
@@ -82,7 +82,8 @@ impl Session {
     /// The current or most recent agent.
     fn last_agent(&self) -> Option<&AgentId> {
         let work = self.line.work.as_ref().map(|work| &work.agent);
-        let past = self.past.iter().rev().filter(|past| past.role == Role::Agent);
+        let past =
+            self.past.iter().rev().filter(|past| past.role == Role::Agent && past.audience == Audience::All);
         work.or_else(|| past.filter_map(|past| past.agent.as_ref()).next()).or(self.tally.agents.last())
     }
 }

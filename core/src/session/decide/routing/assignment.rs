@@ -5,7 +5,7 @@ use crate::center::StaffRole;
 use crate::limits;
 use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
 use crate::session::event::{
-    Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Target,
+    Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Pull, Target,
 };
 use crate::session::{Phase, Present, Receipt, Refusal};
 use crate::text::normalize::fold;
@@ -25,6 +25,9 @@ impl DecisionBuilder<'_> {
             self.receipt =
                 self.state.party_of(agent).map_or(Receipt::None, |party| Receipt::Joined { party });
             return Ok(());
+        }
+        if self.state.consult_of(reservation, agent).is_some() {
+            return self.accept_consult(agent, reservation);
         }
         self.check_offer(agent, reservation)?;
         let what = EventKind::Assigned { reservation, agent: agent.clone(), via: Via::Offer };
@@ -50,6 +53,9 @@ impl DecisionBuilder<'_> {
 
     pub(crate) fn decline(&mut self, caller: &Caller<'_>, reservation: ReservationId) -> Result<(), Refusal> {
         let agent = caller.agent.ok_or(Refusal::NotAllowed)?;
+        if self.state.consult_of(reservation, agent).is_some() {
+            return self.decline_consult(agent, reservation);
+        }
         self.check_offer(agent, reservation)?;
         let what = EventKind::OfferEnded { reservation, why: OfferEnd::Declined };
         self.push(caller.by.clone(), Audience::Staff, what);
@@ -69,7 +75,10 @@ impl DecisionBuilder<'_> {
 
     /// The assignment that the caller may conclude or transfer: their own, or any for programs and
     /// supervisors. A visible agent may also do so in a session that has no assignment.
-    fn assignment_for(&self, caller: &Caller<'_>) -> Result<Option<(AgentId, ReservationId)>, Refusal> {
+    pub(crate) fn assignment_for(
+        &self,
+        caller: &Caller<'_>,
+    ) -> Result<Option<(AgentId, ReservationId)>, Refusal> {
         let work = self.state.line.work.as_ref();
         let is_callers = work.is_some_and(|work| Some(&work.agent) == caller.agent);
         let unassigned = work.is_none()
@@ -95,6 +104,9 @@ impl DecisionBuilder<'_> {
         disposition: Option<&str>,
         note: Option<&str>,
     ) -> Result<(), Refusal> {
+        if self.state.is_colleague(caller) {
+            return self.conclude_consult(caller, disposition, note);
+        }
         let work = self.assignment_for(caller)?;
         let bot =
             caller.here.filter(|here| here.is_bot_agent() && self.state.custom_step(self.rules).is_some());
@@ -155,6 +167,11 @@ impl DecisionBuilder<'_> {
     /// Transfers the interaction. The customer's waiting time so far still counts in the new queue.
     pub(crate) fn transfer(&mut self, caller: &Caller<'_>, target: &Target) -> Result<(), Refusal> {
         let work = self.assignment_for(caller)?;
+        if let Target::Agent(agent) = target
+            && self.state.active_consult(agent).is_some()
+        {
+            return self.pull(caller, &Pull { to: Some(agent.clone()), ..Pull::default() });
+        }
         let (queue, priority) = self.destination(target)?;
         if let Some(offer) = self.state.line.offer.as_ref().map(|offer| offer.reservation) {
             let what = EventKind::OfferEnded { reservation: offer, why: OfferEnd::Withdrawn };
@@ -167,6 +184,7 @@ impl DecisionBuilder<'_> {
             self.push(caller.by.clone(), Audience::Staff, what);
         }
         self.push(caller.by.clone(), Audience::Staff, EventKind::Transferred(target.clone()));
+        self.end_consults();
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
         self.push(
             caller.by.clone(),

@@ -7,7 +7,7 @@ use crate::session::event::{
 };
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::session::{Decision, DecisionContext, Phase, Session};
-use crate::types::{AgentId, Audience, ReservationId, Time};
+use crate::types::{AgentId, Audience, Purpose, ReservationId, Terms, Time};
 
 impl Session {
     pub(crate) fn on_agent_message(
@@ -18,6 +18,13 @@ impl Session {
     ) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
         let reply = match from {
+            FromAgent::Reserved {
+                reservation,
+                agent,
+                deadline,
+                terms: Terms { purpose: Purpose::Consult(consult), .. },
+                ..
+            } => builder.offer_consult(*consult, (*reservation, agent), *deadline),
             FromAgent::Reserved { reservation, agent, queue, deadline, .. } => {
                 builder.reserved(*reservation, agent, queue, *deadline)
             }
@@ -39,11 +46,19 @@ impl Session {
         let offer = self.line.offer.as_ref().map(|offer| (offer.reservation, &offer.agent));
         let work = self.line.work.as_ref().map(|work| (work.reservation, &work.agent));
         self.phase != Phase::Stopped
-            && (offer == Some((reservation, agent)) || work == Some((reservation, agent)))
+            && (offer == Some((reservation, agent))
+                || work == Some((reservation, agent))
+                || self.consult_of(reservation, agent).is_some())
+    }
+
+    /// Whether the reservation was used here before. A delayed duplicate must not bring it back.
+    pub(crate) fn was_used(&self, reservation: ReservationId) -> bool {
+        self.line.ended.contains(&reservation)
+            || self.line.outbox.iter().any(|entry| entry.reservation == reservation)
     }
 
     /// Whether the agent's journal has yet to confirm this command.
-    fn is_in_outbox(&self, reservation: ReservationId, errand: ReservationCommand) -> bool {
+    pub(crate) fn is_in_outbox(&self, reservation: ReservationId, errand: ReservationCommand) -> bool {
         self.line.outbox.iter().any(|entry| (entry.reservation, entry.errand) == (reservation, errand))
     }
 }
@@ -63,9 +78,7 @@ impl DecisionBuilder<'_> {
         let wanted = (state.phase == Phase::Online || state.follows_up(self.rules))
             && state.queue() == Some(queue)
             && state.line.offer.is_none()
-            // A delayed duplicate: a reservation is never offered twice.
-            && !state.line.ended.contains(&reservation)
-            && !state.line.outbox.iter().any(|entry| entry.reservation == reservation)
+            && !state.was_used(reservation)
             && self.now < deadline;
         if !wanted {
             return ReservationReply::Denied;
@@ -82,6 +95,9 @@ impl DecisionBuilder<'_> {
     }
 
     fn gave_up(&mut self, reservation: ReservationId, agent: &AgentId) -> ReservationReply {
+        if let Some(reply) = self.give_up_consult(reservation, agent) {
+            return reply;
+        }
         if !self.state.holds(reservation, agent) {
             return ReservationReply::Noted;
         }
@@ -117,6 +133,7 @@ impl DecisionBuilder<'_> {
             let left = EventKind::Left { party, reason: LeaveReason::Own, then: AfterLeave::Keep };
             self.push(Actor::Party(party), audience, left);
         }
+        self.lose_colleague(reservation, agent);
         ReservationReply::Noted
     }
 

@@ -1,11 +1,125 @@
-//! The consults and conferences of a session.
+//! The consults and conferences of a session, from their request until their end.
 
 use crate::codec::Row;
-use crate::types::Seq;
+use crate::session::Session;
+use crate::session::event::ConsultTarget;
+use crate::types::{AgentId, ConsultMode, ReservationId, Seq, SessionId, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct ConsultState {
-    /// The requests that have not ended.
+    /// Oldest first.
     #[store(1)]
-    pub(crate) open: std::collections::VecDeque<Seq>,
+    pub(crate) open: Vec<OpenConsult>,
+}
+
+/// A consult or conference that has not ended.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct OpenConsult {
+    /// The event that requested it.
+    #[row(1)]
+    pub seq: Seq,
+    #[row(2)]
+    pub mode: ConsultMode,
+    #[row(3)]
+    pub target: ConsultTarget,
+    /// Who sent the invitation; `None` for an API key.
+    #[row(4)]
+    pub from: Option<AgentId>,
+    /// The agent to whom it is offered, or who accepted it.
+    #[row(5)]
+    pub colleague: Option<Colleague>,
+    #[row(6, default)]
+    pub(crate) weight: u32,
+    #[row(7, default)]
+    pub(crate) priority: i32,
+    /// When it was requested.
+    #[row(8)]
+    pub(crate) since: Time,
+    /// When the request ends, unless an offer is open.
+    #[row(9)]
+    pub(crate) deadline: Time,
+    /// The event that last changed the request.
+    #[row(10)]
+    pub(crate) changed: Seq,
+    /// Agents who declined or missed its offer.
+    #[row(11)]
+    pub(crate) avoid: Vec<AgentId>,
+    /// Whether the session has lost its assigned agent, and has no new one yet.
+    #[row(12)]
+    pub(crate) is_orphaned: bool,
+}
+
+/// An invited agent with their reservation.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct Colleague {
+    #[row(1)]
+    pub agent: AgentId,
+    #[row(2)]
+    pub reservation: ReservationId,
+    /// When the offer expires; `None` once it is accepted.
+    #[row(3)]
+    pub deadline: Option<Time>,
+}
+
+impl OpenConsult {
+    /// The colleague, if they have accepted.
+    #[must_use]
+    pub fn active(&self) -> Option<&Colleague> {
+        self.colleague.as_ref().filter(|colleague| colleague.deadline.is_none())
+    }
+
+    /// The agent whom it concerns; `None` while a queue is searched.
+    #[must_use]
+    pub fn agent(&self) -> Option<&AgentId> {
+        match &self.target {
+            ConsultTarget::Agent(agent) => Some(agent),
+            ConsultTarget::Queue(_) => self.colleague.as_ref().map(|colleague| &colleague.agent),
+        }
+    }
+
+    /// The reservation of a named invitation. It is derived, so that every owner requests the same one.
+    pub(crate) fn named_reservation(&self, session: SessionId) -> ReservationId {
+        const SPREAD: u128 = 0x9e37_79b9_7f4a_7c15_f39c_c060_5ced_c835;
+        ReservationId(u128::from_be_bytes(session.0) ^ u128::from(self.seq.0).wrapping_mul(SPREAD))
+    }
+}
+
+impl Session {
+    /// The consults and conferences that have not ended, oldest first.
+    #[must_use]
+    pub fn consults(&self) -> &[OpenConsult] {
+        &self.consults.open
+    }
+
+    pub(crate) fn find_consult(&self, seq: Seq) -> Option<&OpenConsult> {
+        self.consults.open.iter().find(|consult| consult.seq == seq)
+    }
+
+    /// The consult or conference in which this agent takes part.
+    pub(crate) fn active_consult(&self, agent: &AgentId) -> Option<&OpenConsult> {
+        let is_theirs = |colleague: &Colleague| colleague.agent == *agent;
+        self.consults.open.iter().find(|consult| consult.active().is_some_and(is_theirs))
+    }
+
+    /// The consult that is offered or active under this reservation.
+    pub(crate) fn consult_of(&self, reservation: ReservationId, agent: &AgentId) -> Option<&OpenConsult> {
+        let is_theirs = |known: &Colleague| known.reservation == reservation && known.agent == *agent;
+        self.consults.open.iter().find(|consult| consult.colleague.as_ref().is_some_and(is_theirs))
+    }
+
+    /// The agents to whom a consult is offered or who take part in one, with their reservations.
+    pub(crate) fn colleagues(&self) -> impl Iterator<Item = &Colleague> {
+        self.consults.open.iter().filter_map(|consult| consult.colleague.as_ref())
+    }
+
+    /// The agents who cannot answer a request to a queue, because they are involved already.
+    pub(crate) fn involved_agents(&self, consult: &OpenConsult) -> Vec<AgentId> {
+        let serving = self.present.iter().filter(|here| here.serves());
+        let serving = serving.filter_map(|here| here.party.agent.as_ref());
+        let invited = self.consults.open.iter().filter_map(OpenConsult::agent);
+        let mut agents: Vec<AgentId> = serving.chain(invited).chain(&consult.from).cloned().collect();
+        agents.sort();
+        agents.dedup();
+        agents
+    }
 }

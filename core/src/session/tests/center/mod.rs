@@ -1,5 +1,6 @@
 //! The contact-center features, one module each.
 
+pub(super) mod collaboration;
 mod consult;
 mod contact;
 mod deadlines;

@@ -355,6 +355,7 @@ impl Play {
             }
             "notes" => self.ask(by, Act::Note { text: rest.into() }),
             "files" => self.ask(by, Act::Disposition { code: rest.into() }),
+            _ if self.collaborate(who, verb, first) => {}
             _ => self.world(who, verb, first),
         }
     }

@@ -8,6 +8,7 @@ use crate::session::Head;
 use crate::session::event::{Actor, Notice, Party};
 use crate::session::input::{Act, ActRequest};
 use crate::shard::api::request::Request;
+use crate::shard::api::staffing::Staffing;
 use crate::shard::api::{Principal, Summary};
 use crate::shard::wire::Open;
 use crate::types::file::FileId;
@@ -86,7 +87,16 @@ impl PeerRights {
             ..head
         };
         let parties = parties.into_iter().map(|party| Party { agent: None, ..party }).collect();
-        Summary { head, parties, seq, position, data: BTreeMap::new(), files, asks }
+        Summary {
+            head,
+            parties,
+            seq,
+            staffing: Staffing::default(),
+            position,
+            data: BTreeMap::new(),
+            files,
+            asks,
+        }
     }
 
     /// Authorizes an act, from a call or a stream. Only the session's owner knows whether the party is a

@@ -1,6 +1,7 @@
 //! Nodes that take over from each other: what was acknowledged by one is there at the next, once, in order; whoever waits is
 //! answered by the next owner; whoever follows goes on.
 
+mod collaboration;
 mod configuration;
 mod cuts;
 mod edges;

@@ -21,6 +21,7 @@ use crate::runtime::oneshot;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::{Level, Phase, Reader, Refusal, Session};
 use crate::shard::api::messages::{Query, ToSession};
+use crate::shard::api::staffing::Staffing;
 use crate::shard::api::{
     AgentSummary, Delivery, EventPage, Mailbox, PartyInfo, Principal, RequestError, Summary,
 };
@@ -300,8 +301,16 @@ impl Worker {
                     (Query::Summary(reply), Ok(reader)) => {
                         let (head, seq, files) = (session.head(), session.seq(), session.files_sent());
                         let (parties, data) = (Vec::new(), shown_data(&session, &reader));
-                        let summary =
-                            Summary { head, parties, seq, position: None, data, files, asks: false };
+                        let summary = Summary {
+                            head,
+                            parties,
+                            seq,
+                            staffing: Staffing::default(),
+                            position: None,
+                            data,
+                            files,
+                            asks: false,
+                        };
                         let _ = reply.send(Ok(summary));
                     }
                     (Query::Page { from, limit, reply }, Ok(reader)) => self.wait(async move {
@@ -431,6 +440,7 @@ fn summary(journal: &OpenJournal, reader: &Reader, center: &Center) -> Result<Su
         head: session.head(),
         parties,
         seq,
+        staffing: Staffing::of(session, reader),
         position: None,
         data,
         files,

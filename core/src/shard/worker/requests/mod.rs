@@ -16,7 +16,7 @@ use super::publish::CallerAhead;
 use super::{BUSY, Completion, Key, Worker};
 use crate::agent::event::AgentInput;
 use crate::limits;
-use crate::session::event::{Actor, Event, EventKind};
+use crate::session::event::{Actor, Event, EventKind, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::{Decision, Phase, Refusal, Session};
 use crate::shard::api::messages::{Reply, ToAgent, ToSession};
@@ -247,6 +247,9 @@ impl Worker {
         }
         if let Act::Create { birth, .. } = &mut request.act {
             birth.config = self.shared.centers.current().version;
+        }
+        if let Act::Pull(Pull { reservation: Some(reservation), .. }) = &mut request.act {
+            reservation.deadline = reservation.deadline.moved(journal.clock_offset - self.clock_offset);
         }
         match self.decide(journal, &Input::Request(request), now) {
             Err(error) => self.reply_when_published(journal, AfterPublish::Reply(reply, Err(error))),

@@ -1,0 +1,229 @@
+//! Two agents' journals and one session agree about pulls, consults and warm transfers, over a network that
+//! loses, repeats and reorders. Capacity holds at every step, and all of it returns in the end.
+
+use std::collections::BTreeSet;
+
+use proptest::prelude::*;
+
+use super::*;
+use crate::agent::event::{Pull, Stage};
+use crate::session::event::{self, Consult, ConsultTarget, PullReservation, Target};
+use crate::session::input::{Act, ActRequest, Input};
+use crate::session::tests::play::{Play as SessionPlay, Start};
+use crate::session::{Decision, Effect, Refusal};
+use crate::types::ConsultMode;
+
+const AGENTS: [&str; 2] = ["eve", "adam"];
+
+#[derive(Clone, Debug)]
+enum Step {
+    /// A message is delivered, repeated or lost.
+    Network {
+        at: u8,
+        delivers: bool,
+        removes: bool,
+    },
+    /// Everything pending is sent and delivered.
+    Flush,
+    Resend,
+    Wait(u64),
+    Act(usize, Verb),
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Verb {
+    Pull,
+    Invite(ConsultMode),
+    Accept,
+    Decline,
+    Transfer,
+    Leave,
+}
+
+fn step() -> impl Strategy<Value = Step> {
+    let invitations = [Verb::Invite(ConsultMode::Consult), Verb::Invite(ConsultMode::Conference)];
+    let verb = prop_oneof![
+        3 => Just(Verb::Pull),
+        4 => prop::sample::select(invitations.to_vec()),
+        5 => Just(Verb::Accept),
+        4 => prop::sample::select(vec![Verb::Decline, Verb::Transfer, Verb::Transfer, Verb::Leave]),
+    ];
+    prop_oneof![
+        4 => any::<(u8, bool, bool)>().prop_map(|(at, delivers, removes)| Step::Network { at, delivers, removes }),
+        5 => Just(Step::Flush),
+        2 => Just(Step::Resend),
+        1 => prop::sample::select(vec![1_000, 9_000, 16_000]).prop_map(Step::Wait),
+        8 => (0..2_usize, verb).prop_map(|(agent, verb)| Step::Act(agent, verb)),
+    ]
+}
+
+#[derive(Clone, Debug)]
+enum Message {
+    ToSession(usize, FromAgent),
+    ToAgent(usize, AgentInput),
+    /// The third step of a request.
+    Request(ActRequest),
+}
+
+struct World {
+    session: SessionPlay,
+    journals: [Play; 2],
+    net: Vec<Message>,
+    requests: u32,
+}
+
+fn index(agent: &AgentId) -> usize {
+    usize::from(agent.0 == AGENTS[1])
+}
+
+impl World {
+    fn new() -> Self {
+        let mut session = SessionPlay::at(Start::Waiting);
+        (session.center.level, session.service.consult_weight) = (3, 1);
+        session.center.queues.get_mut("support").unwrap().pull = true;
+        let journals = AGENTS.map(|name| {
+            let mut journal = Play::at_level_3(1);
+            journal.day.all.agent = AgentId(name.into());
+            journal.presence.connected("desk", journal.now);
+            journal
+        });
+        Self { session, journals, net: Vec::new(), requests: 0 }
+    }
+
+    fn step(&mut self, step: &Step) {
+        match *step {
+            Step::Network { .. } if self.net.is_empty() => {}
+            Step::Network { at, delivers, removes } => {
+                let at = usize::from(at) % self.net.len();
+                let message = if removes { self.net.remove(at) } else { self.net[at].clone() };
+                if delivers {
+                    self.deliver(message);
+                }
+            }
+            Step::Flush => self.flush(),
+            Step::Resend => self.resend(),
+            Step::Wait(millis) => {
+                self.session.pass(self.session.now.plus(millis));
+                self.journals.iter_mut().for_each(|journal| journal.now = self.session.now);
+            }
+            Step::Act(agent, verb) => self.act(agent, verb),
+        }
+        assert!(self.journals.iter().all(|journal| journal.day.load().total() <= 1), "over capacity");
+    }
+
+    fn preview(&self, input: &Input) -> Result<Decision, Refusal> {
+        let play = &self.session;
+        play.session.decide(&mut play.presence.clone(), input, &play.rules(), play.now)
+    }
+
+    fn act(&mut self, agent: usize, verb: Verb) {
+        let other = AgentId(AGENTS[1 - agent].into());
+        let offer = self.session.session.colleagues().filter(|known| index(&known.agent) == agent).last();
+        let reservation = offer.map_or(ReservationId(0), |known| known.reservation);
+        let act = match verb {
+            Verb::Pull => Act::Pull(event::Pull::default()),
+            Verb::Invite(mode) => {
+                Act::Consult(Consult { target: ConsultTarget::Agent(other), mode, note: None, checked: true })
+            }
+            Verb::Accept => Act::Accept { reservation },
+            Verb::Decline => Act::Decline { reservation },
+            Verb::Transfer => Act::Transfer { target: Target::Agent(other) },
+            Verb::Leave => Act::Leave { then: event::AfterLeave::Keep },
+        };
+        self.requests += 1;
+        let id = MessageId(format!("request-{}", self.requests));
+        let request = ActRequest { by: self.session.by(AGENTS[agent]), id: id.clone(), after: None, act };
+        let Err(Refusal::NeedsCapacity(demand)) = self.preview(&Input::Request(request.clone())) else {
+            return self.deliver(Message::Request(request));
+        };
+        let (session, queue) = (self.session.session.id(), demand.queue);
+        let pull = Pull { session, request: id, queue, weight: demand.weight, allowance: 0 };
+        let (id, journal) = (pull.reservation(&demand.agent), &mut self.journals[index(&demand.agent)]);
+        journal.ask(AgentAct::Pull(pull));
+        if let Some(known) = journal.day.held().get(&id) {
+            let act = request.act.with_capacity(Some(PullReservation { id, deadline: known.held.deadline }));
+            self.net.push(Message::Request(ActRequest { act, ..request }));
+        }
+    }
+
+    fn deliver(&mut self, message: Message) {
+        match message {
+            Message::Request(request) if self.session.events.iter().any(|event| request.is_of(event)) => {}
+            Message::Request(request) => self.session.input(&Input::Request(request)),
+            Message::ToSession(agent, message) => {
+                let (reservation, input) = (message.reservation().unwrap(), Input::Agent(message));
+                let answer = self.preview(&input).unwrap().told.unwrap();
+                self.session.input(&input);
+                self.net.push(Message::ToAgent(agent, AgentInput::Told { reservation, answer }));
+            }
+            Message::ToAgent(agent, input) => {
+                let journal = &mut self.journals[agent];
+                let decided = journal.day.decide(&mut journal.presence, &input, &journal.center, journal.now);
+                journal.put(&input);
+                if let Ok(AgentReceipt::Answer(answer)) = decided.map(|decision| decision.receipt) {
+                    self.net.push(Message::ToSession(agent, answer));
+                }
+            }
+        }
+    }
+
+    fn resend(&mut self) {
+        let session = self.session.session.id();
+        for effect in self.session.session.effects() {
+            let (agent, input) = match effect.what {
+                Effect::Reservation { agent, reservation, errand, missed } => {
+                    (agent, AgentInput::Errand { reservation, errand, missed })
+                }
+                Effect::Invite { agent, invitation } => (agent, AgentInput::Invite { session, invitation }),
+                _ => continue,
+            };
+            self.net.push(Message::ToAgent(index(&agent), input));
+        }
+        for (agent, journal) in self.journals.iter().enumerate() {
+            let messages =
+                journal.day.effects(journal.now).into_iter().filter_map(|effect| match effect.want {
+                    AgentEffect::Tell { message, .. } | AgentEffect::Check { message, .. } => Some(message),
+                    _ => None,
+                });
+            self.net.extend(messages.map(|message| Message::ToSession(agent, message)));
+        }
+    }
+
+    fn flush(&mut self) {
+        for _ in 0..2 {
+            self.resend();
+            while !self.net.is_empty() {
+                let message = self.net.remove(0);
+                self.deliver(message);
+            }
+        }
+    }
+
+    /// Lets all offers and unused reservations expire, and returns what the journals then hold.
+    fn settled(&mut self) -> BTreeSet<(ReservationId, Stage)> {
+        for _ in 0..4 {
+            self.flush();
+            self.step(&Step::Wait(15_000));
+        }
+        self.flush();
+        let held = self.journals.iter().flat_map(|journal| journal.day.held());
+        held.map(|(id, known)| (*id, known.held.stage)).collect()
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(150))]
+
+    #[test]
+    fn both_sides_agree_about_pulls_consults_and_warm_transfers(steps in prop::collection::vec(step(), 1..80)) {
+        let mut world = World::new();
+        steps.iter().for_each(|step| world.step(step));
+        let held = world.settled();
+        let session = &world.session.session;
+        let used = session.colleagues().map(|known| known.reservation).chain(session.assigned().map(|it| it.1));
+        let used: BTreeSet<_> = used.map(|id| (id, Stage::Engaged)).collect();
+        prop_assert_eq!(held, used, "{}", world.session.transcript());
+        world.session.script("+0s sam closes\n+0s sam concludes");
+        prop_assert_eq!(world.settled(), BTreeSet::new(), "capacity did not return");
+    }
+}

@@ -1,0 +1,192 @@
+//! How consults and conferences end: on request, by a deadline, or because the conversation has moved on.
+
+use crate::session::decide::{Caller, DecisionBuilder, Rank};
+use crate::session::event::{
+    Actor, AfterLeave, ConsultEnd, ConsultEnded, EventKind, LeaveReason, OfferEnd, ReservationCommand,
+};
+use crate::session::input::ReservationReply;
+use crate::session::{Colleague, OpenConsult, Phase, Present, Refusal, Session};
+use crate::types::{AgentId, Audience, ConsultMode, ReservationId, Seq, Time, Via};
+
+/// A consequence of the state for one consult.
+pub(in crate::session::decide) enum ConsultMove {
+    End(Seq, ConsultEnd),
+    /// A conference participant becomes the assigned agent.
+    Promote(Colleague),
+}
+
+impl Session {
+    /// What must follow for the consults; `None` if they are at rest.
+    pub(in crate::session::decide) fn consult_move(&self) -> Option<ConsultMove> {
+        let consults = self.consults();
+        let is_orphaned = consults.first()?.is_orphaned || !self.has_host();
+        let ending = |consult: &OpenConsult| Some((consult.seq, self.consult_ending(consult, is_orphaned)?));
+        if let Some((seq, why)) = consults.iter().find_map(ending) {
+            return Some(ConsultMove::End(seq, why));
+        }
+        if !is_orphaned {
+            return None;
+        }
+        // Only conference participants remain, and parties are in the order in which they joined.
+        let mut agents = self.present.iter().filter_map(|here| here.party.agent.as_ref());
+        agents.find_map(|agent| self.active_consult(agent)?.active().cloned()).map(ConsultMove::Promote)
+    }
+
+    fn consult_ending(&self, consult: &OpenConsult, is_orphaned: bool) -> Option<ConsultEnd> {
+        let is_conference = consult.active().is_some() && consult.mode == ConsultMode::Conference;
+        if self.phase != Phase::Online {
+            Some(ConsultEnd::Withdrawn)
+        } else if self.assigned().is_some_and(|(agent, _)| consult.agent() == Some(agent)) {
+            Some(ConsultEnd::Assigned)
+        } else if consult.active().is_some_and(|colleague| self.party_of(&colleague.agent).is_none()) {
+            Some(ConsultEnd::Left)
+        } else {
+            (is_orphaned && !is_conference).then_some(ConsultEnd::Withdrawn)
+        }
+    }
+
+    /// Whether somebody has the conversation whom colleagues can help.
+    pub(in crate::session::decide) fn has_host(&self) -> bool {
+        let is_host = |here: &Present| {
+            here.serves()
+                && here.party.agent.as_ref().is_none_or(|agent| self.active_consult(agent).is_none())
+        };
+        self.line.work.is_some() || self.present.iter().any(is_host)
+    }
+
+    /// Whether the caller takes part as a consultant or conference participant.
+    pub(in crate::session::decide) fn is_colleague(&self, caller: &Caller<'_>) -> bool {
+        caller.agent.is_some_and(|agent| self.active_consult(agent).is_some())
+    }
+
+    pub(in crate::session::decide) fn consult_due(&self) -> Option<Time> {
+        self.earliest_consult_deadline().map(|(at, _)| at)
+    }
+
+    /// An open offer may outlast the deadline of its request, and an accepted one has none.
+    fn earliest_consult_deadline(&self) -> Option<(Time, Seq)> {
+        let deadline = |consult: &OpenConsult| {
+            let at = consult.colleague.as_ref().map_or(Some(consult.deadline), |known| known.deadline)?;
+            Some((at, consult.seq))
+        };
+        self.consults().iter().filter_map(deadline).min()
+    }
+}
+
+impl DecisionBuilder<'_> {
+    pub(in crate::session::decide) fn move_consult(&mut self, next: ConsultMove) {
+        match next {
+            ConsultMove::End(seq, why) => self.end_consult(&Actor::System, seq, why),
+            ConsultMove::Promote(Colleague { agent, reservation, .. }) => {
+                self.withdraw(OfferEnd::Withdrawn);
+                self.system(Audience::Staff, EventKind::Assigned { reservation, agent, via: Via::Promoted });
+            }
+        }
+    }
+
+    pub(in crate::session::decide) fn on_consult_due(&mut self) {
+        let Some((_, seq)) = self.state.earliest_consult_deadline() else { return };
+        if self.state.find_consult(seq).is_some_and(|consult| consult.colleague.is_some()) {
+            self.end_consult_offer(&Actor::System, seq, OfferEnd::TimedOut);
+        } else {
+            self.end_consult(&Actor::System, seq, ConsultEnd::TimedOut);
+        }
+    }
+
+    /// Cancels a request or removes a colleague, who may also end their own part.
+    pub(in crate::session::decide) fn cancel_consult(
+        &mut self,
+        caller: &Caller<'_>,
+        seq: Seq,
+    ) -> Result<(), Refusal> {
+        self.require_collaboration_level()?;
+        if matches!(caller.rank, Rank::Customer | Rank::Bot) {
+            return Err(Refusal::NotAllowed);
+        }
+        let colleague = self.state.find_consult(seq).and_then(OpenConsult::active);
+        let is_own = colleague.is_some_and(|colleague| Some(&colleague.agent) == caller.agent);
+        if !is_own {
+            self.assignment_for(caller)?;
+        }
+        self.state.find_consult(seq).ok_or(Refusal::NoConsult)?;
+        self.end_consult(
+            &caller.by_name(),
+            seq,
+            if is_own { ConsultEnd::Left } else { ConsultEnd::Cancelled },
+        );
+        Ok(())
+    }
+
+    /// A colleague's `conclude` ends only their own part.
+    pub(in crate::session::decide) fn conclude_consult(
+        &mut self,
+        caller: &Caller<'_>,
+        disposition: Option<&str>,
+        note: Option<&str>,
+    ) -> Result<(), Refusal> {
+        disposition.map_or(Ok(()), |code| self.disposition(caller, code))?;
+        note.map_or(Ok(()), |note| self.note(caller, note))?;
+        self.leave(caller, AfterLeave::Keep)
+    }
+
+    /// Ends all consults and conferences, because the conversation is handed over or parked.
+    pub(in crate::session::decide) fn end_consults(&mut self) {
+        while let Some(seq) = self.state.consults().first().map(|consult| consult.seq) {
+            self.end_consult(&Actor::System, seq, ConsultEnd::Withdrawn);
+        }
+    }
+
+    /// Ends a consult with its offer, if any. The colleague leaves unless they stay in another capacity.
+    pub(in crate::session::decide) fn end_consult(&mut self, by: &Actor, seq: Seq, why: ConsultEnd) {
+        let colleague = self.state.find_consult(seq).and_then(OpenConsult::active);
+        let party = colleague.and_then(|colleague| self.state.party_of(&colleague.agent));
+        self.push(by.clone(), Audience::Staff, EventKind::ConsultEnded(ConsultEnded { consult: seq, why }));
+        let reason = match why {
+            ConsultEnd::Assigned | ConsultEnd::Replaced => return,
+            ConsultEnd::Left => LeaveReason::Own,
+            ConsultEnd::Withdrawn if self.state.phase != Phase::Online => LeaveReason::Closed,
+            ConsultEnd::Withdrawn
+            | ConsultEnd::Cancelled
+            | ConsultEnd::Declined
+            | ConsultEnd::TimedOut
+            | ConsultEnd::Unavailable => LeaveReason::Removed,
+        };
+        if let Some(party) = party {
+            self.party_event(party, EventKind::Left { party, reason, then: AfterLeave::Keep });
+        }
+    }
+
+    /// An agent's journal rejected an invitation or gave up its reservation; `None` if it is no consult's.
+    pub(in crate::session::decide) fn give_up_consult(
+        &mut self,
+        reservation: ReservationId,
+        agent: &AgentId,
+    ) -> Option<ReservationReply> {
+        let is_rejected = |consult: &&OpenConsult| {
+            consult.agent() == Some(agent) && consult.named_reservation(self.state.id) == reservation
+        };
+        let consult = self.state.consult_of(reservation, agent);
+        let consult = consult.or_else(|| self.state.consults().iter().find(is_rejected))?;
+        let (seq, deadline) = (consult.seq, consult.colleague.as_ref().map(|known| known.deadline));
+        match deadline {
+            Some(Some(_)) => self.end_consult_offer(&Actor::System, seq, OfferEnd::AgentGone),
+            // The agent's journal has confirmed the engagement, so this message is outdated.
+            Some(None) if !self.state.is_in_outbox(reservation, ReservationCommand::Engage) => {
+                return Some(ReservationReply::Held);
+            }
+            Some(None) | None => self.end_consult(&Actor::System, seq, ConsultEnd::Unavailable),
+        }
+        Some(ReservationReply::Noted)
+    }
+
+    /// A colleague who signs out or loses the unit leaves, or loses the offer.
+    pub(in crate::session::decide) fn lose_colleague(&mut self, reservation: ReservationId, agent: &AgentId) {
+        let Some(consult) = self.state.consult_of(reservation, agent) else { return };
+        let seq = consult.seq;
+        if consult.active().is_some() {
+            self.end_consult(&Actor::System, seq, ConsultEnd::Left);
+        } else {
+            self.end_consult_offer(&Actor::System, seq, OfferEnd::AgentGone);
+        }
+    }
+}

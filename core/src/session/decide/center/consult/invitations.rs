@@ -1,0 +1,189 @@
+//! Inviting a colleague to a consult or conference: the request, its offers and the invitee's response.
+
+use crate::center::StaffRole;
+use crate::session::decide::{Caller, DecisionBuilder, validate};
+use crate::session::event::{
+    Actor, Consult, ConsultAccepted, ConsultEnd, ConsultOfferEnded, ConsultOffered, ConsultRequested,
+    ConsultTarget, Demand, EventKind, OfferEnd,
+};
+use crate::session::input::ReservationReply;
+use crate::session::{OpenConsult, Phase, Receipt, Refusal};
+use crate::types::{AgentId, Audience, ConsultMode, ReservationId, Seq, Time};
+
+/// Consults and conferences in one conversation, including those that are only requested.
+const CONSULTS_MAX: usize = 4;
+/// How long a request to a queue waits for a colleague, in milliseconds.
+const QUEUE_WAIT: u64 = 120_000;
+
+impl DecisionBuilder<'_> {
+    /// Invites an agent or a queue. A named agent's journal is checked first, so that the caller learns at
+    /// once if the agent is signed out or has no capacity.
+    pub(in crate::session::decide) fn consult(
+        &mut self,
+        caller: &Caller<'_>,
+        consult: &Consult,
+    ) -> Result<(), Refusal> {
+        self.require_collaboration_level()?;
+        self.assignment_for(caller)?;
+        if !self.state.has_host() {
+            return Err(Refusal::NotAssigned);
+        }
+        let note = consult.note.as_ref().filter(|note| !note.trim().is_empty());
+        note.map_or(Ok(()), |note| validate::text("note", note))?;
+        let replaces = self.check_invitee(caller, consult)?;
+        if self.state.consults().len() >= CONSULTS_MAX && !replaces {
+            return Err(Refusal::TooLarge { field: "consults", limit: CONSULTS_MAX as u64 });
+        }
+        let weight = match consult.mode {
+            ConsultMode::Consult => self.rules.service.consult_weight,
+            ConsultMode::Conference => self.conversation_weight(),
+        };
+        let queues = &self.rules.center.queues;
+        let (priority, wait) = match &consult.target {
+            ConsultTarget::Agent(agent) if !consult.checked => {
+                let demand = Demand { agent: agent.clone(), queue: self.queue_name(), weight, allowance: 0 };
+                return Err(Refusal::NeedsCapacity(Box::new(demand)));
+            }
+            ConsultTarget::Agent(_) => {
+                (0, queues.get(&self.queue_name()).unwrap_or(self.rules.queue).offer_timeout)
+            }
+            ConsultTarget::Queue(queue) => (queues.get(queue).map_or(0, |queue| queue.priority), QUEUE_WAIT),
+        };
+        let request = ConsultRequested {
+            target: consult.target.clone(),
+            mode: consult.mode,
+            note: note.cloned(),
+            weight,
+            priority,
+            deadline: self.now.plus(wait),
+        };
+        self.push(caller.by_name(), Audience::Staff, EventKind::ConsultRequested(request));
+        Ok(())
+    }
+
+    /// Checks the target, and returns whether the invitation would replace the invitee's consult.
+    fn check_invitee(&self, caller: &Caller<'_>, consult: &Consult) -> Result<bool, Refusal> {
+        let (center, unit, open) = (self.rules.center, self.state.unit(), self.state.consults());
+        let agent = match &consult.target {
+            ConsultTarget::Queue(queue) => {
+                center.queues.get(queue).filter(|queue| queue.unit == unit).ok_or(Refusal::NoTarget)?;
+                let is_pending =
+                    |known: &OpenConsult| known.target == consult.target && known.active().is_none();
+                return if open.iter().any(is_pending) { Err(Refusal::AlreadyInvited) } else { Ok(false) };
+            }
+            ConsultTarget::Agent(agent) => agent,
+        };
+        let known = center.agents.get(agent).ok_or(Refusal::NoTarget)?;
+        let is_staff =
+            known.roles.iter().any(|role| matches!(role, StaffRole::Agent | StaffRole::Supervisor));
+        if !is_staff || known.is_bot || !known.units.iter().any(|own| own == unit) {
+            return Err(Refusal::NoTarget);
+        }
+        let replaced = self
+            .state
+            .active_consult(agent)
+            .filter(|known| known.mode == ConsultMode::Consult && consult.mode == ConsultMode::Conference);
+        let is_invited = |known: &OpenConsult| known.agent() == Some(agent) && Some(known) != replaced;
+        let serves =
+            self.state.present.iter().any(|here| here.serves() && here.party.agent.as_ref() == Some(agent));
+        if serves || caller.agent == Some(agent) || open.iter().any(is_invited) {
+            return Err(Refusal::AlreadyInvited);
+        }
+        Ok(replaced.is_some())
+    }
+
+    /// An agent's journal has reserved capacity for a consult.
+    pub(in crate::session::decide) fn offer_consult(
+        &mut self,
+        consult: Seq,
+        (reservation, agent): (ReservationId, &AgentId),
+        deadline: Time,
+    ) -> ReservationReply {
+        let state = &self.state;
+        if state.consult_of(reservation, agent).is_some() {
+            return ReservationReply::Held;
+        }
+        let is_wanted = |known: &OpenConsult| {
+            let is_invitee = match &known.target {
+                ConsultTarget::Agent(named) => named == agent,
+                ConsultTarget::Queue(_) => !state.involved_agents(known).contains(agent),
+            };
+            is_invitee && known.colleague.is_none() && self.now < known.deadline.min(deadline)
+        };
+        if state.phase != Phase::Online
+            || state.was_used(reservation)
+            || !state.find_consult(consult).is_some_and(is_wanted)
+        {
+            return ReservationReply::Denied;
+        }
+        let offered = ConsultOffered { consult, reservation, agent: agent.clone(), deadline };
+        self.system(Audience::Staff, EventKind::ConsultOffered(offered));
+        ReservationReply::Held
+    }
+
+    /// The invitee accepts, and joins in the same decision.
+    pub(in crate::session::decide) fn accept_consult(
+        &mut self,
+        agent: &AgentId,
+        reservation: ReservationId,
+    ) -> Result<(), Refusal> {
+        let consult = self.state.consult_of(reservation, agent).ok_or(Refusal::NoOffer)?;
+        if consult.active().is_some() {
+            self.receipt =
+                self.state.party_of(agent).map_or(Receipt::None, |party| Receipt::Joined { party });
+            return Ok(());
+        }
+        let (seq, mode) = (self.open_offer(consult)?, consult.mode);
+        let replaced = self.state.active_consult(agent).map(|consult| consult.seq);
+        let by = Actor::Staff(agent.clone());
+        let accepted = ConsultAccepted { consult: seq, reservation, agent: agent.clone() };
+        self.push(by.clone(), Audience::Staff, EventKind::ConsultAccepted(accepted));
+        if let Some(replaced) = replaced {
+            self.end_consult(&by, replaced, ConsultEnd::Replaced);
+        }
+        let audience = match mode {
+            ConsultMode::Consult => Audience::Staff,
+            ConsultMode::Conference => Audience::All,
+        };
+        self.join_as_staff(agent, audience);
+        Ok(())
+    }
+
+    pub(in crate::session::decide) fn decline_consult(
+        &mut self,
+        agent: &AgentId,
+        reservation: ReservationId,
+    ) -> Result<(), Refusal> {
+        let seq = self.open_offer(self.state.consult_of(reservation, agent).ok_or(Refusal::NoOffer)?)?;
+        self.end_consult_offer(&Actor::Staff(agent.clone()), seq, OfferEnd::Declined);
+        Ok(())
+    }
+
+    /// The consult's number, if its offer can still be answered.
+    fn open_offer(&self, consult: &OpenConsult) -> Result<Seq, Refusal> {
+        let deadline = consult.colleague.as_ref().and_then(|colleague| colleague.deadline);
+        if deadline.is_some_and(|deadline| self.now < deadline) {
+            Ok(consult.seq)
+        } else {
+            Err(Refusal::NoOffer)
+        }
+    }
+
+    /// Ends an offer, and with it a named invitation. A request to a queue goes on to the next agent.
+    pub(in crate::session::decide) fn end_consult_offer(&mut self, by: &Actor, seq: Seq, why: OfferEnd) {
+        let Some(consult) = self.state.find_consult(seq) else { return };
+        let Some(reservation) = consult.colleague.as_ref().map(|known| known.reservation) else { return };
+        let is_named = matches!(consult.target, ConsultTarget::Agent(_));
+        let ended = ConsultOfferEnded { consult: seq, reservation, why };
+        self.push(by.clone(), Audience::Staff, EventKind::ConsultOfferEnded(ended));
+        if is_named {
+            let why = match why {
+                OfferEnd::Declined => ConsultEnd::Declined,
+                OfferEnd::TimedOut => ConsultEnd::TimedOut,
+                OfferEnd::Withdrawn => ConsultEnd::Withdrawn,
+                OfferEnd::AgentGone => ConsultEnd::Unavailable,
+            };
+            self.end_consult(by, seq, why);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+//! A transfer to a flow step, such as a bot, and the customer's return to the agent afterwards.
+
+use super::FlowPosition;
+use crate::session::decide::{Caller, DecisionBuilder};
+use crate::session::event::{ConcludeWhy, EventKind, OfferEnd, Target};
+use crate::session::{Refusal, Session, Work};
+use crate::types::routing::Preference;
+use crate::types::{Audience, PartyId};
+
+/// How long the next wait is reserved for the agent who transferred the customer, in milliseconds.
+const RETURN_FOR: u64 = 120_000;
+
+impl Session {
+    /// The preference for the agent to whom the customer returns from a step.
+    pub(in crate::session::decide) fn return_preference(&self) -> Option<Preference> {
+        self.pull.return_to.clone().map(|agent| Preference { agent, duration: RETURN_FOR })
+    }
+}
+
+impl<'a> DecisionBuilder<'a> {
+    /// Enters the step, whatever its condition. All visible staff leave, because a flow rests while they stay.
+    pub(in crate::session::decide) fn transfer_to_step(
+        &mut self,
+        caller: &Caller<'_>,
+        step: &str,
+        returns: bool,
+    ) -> Result<(), Refusal> {
+        self.require_collaboration_level()?;
+        self.assignment_for(caller)?;
+        let (position, place) = self.find_target_step(step).ok_or(Refusal::NoTarget)?;
+        if !self.state.has_customer() {
+            return Err(Refusal::NoParty);
+        }
+        let (by, target) = (caller.by_name(), Target::Step { step: step.to_owned(), returns });
+        self.push(by.clone(), Audience::Staff, EventKind::Transferred(target));
+        self.withdraw(OfferEnd::Withdrawn);
+        self.end_consults();
+        if let Some(Work { reservation, agent }) = self.state.line.work.clone() {
+            let why = ConcludeWhy::Transferred;
+            self.push(by, Audience::Staff, EventKind::Concluded { reservation, agent, why });
+        }
+        let serving = self.state.present.iter().filter(|here| here.serves());
+        let serving: Vec<PartyId> = serving.map(|here| here.party.id).collect();
+        serving.into_iter().for_each(|party| self.leave_transferred(party));
+        if self.state.custom_step(self.rules).is_some() {
+            self.end_step("transferred");
+        }
+        self.enter_step(position, place);
+        Ok(())
+    }
+
+    /// A step of the service's flow that is listed as a transfer target.
+    fn find_target_step(&self, step: &str) -> Option<(FlowPosition<'a>, usize)> {
+        let (name, flow) = self.rules.center.flows.get_key_value(self.rules.service.flow.as_ref()?)?;
+        let place = flow.find(step).filter(|place| flow.steps[*place].title.is_some())?;
+        Some((FlowPosition { name, flow, place: Some(place) }, place))
+    }
+}

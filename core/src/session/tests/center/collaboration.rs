@@ -1,0 +1,161 @@
+//! The script verbs of consults and pulls, and the invariants that the property test checks for them.
+
+use std::collections::BTreeSet;
+
+use crate::session::event::{
+    Actor, Consult, ConsultTarget, EventKind, Pull, PullReservation, ReservationCommand, Target,
+};
+use crate::session::input::{Act, ActRequest, FromAgent, Input};
+use crate::session::tests::{Play, expect_retry_is_recognized};
+use crate::session::{OpenConsult, Phase, Refusal};
+use crate::types::{AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Seq, Terms};
+
+/// What the property test adds to its scripts. Some lines take several steps, which chance would rarely find.
+pub const COLLABORATION: &[&str] = &[
+    "eve consults adam",
+    "eve confers adam",
+    "eve consults support",
+    "sam confers billing",
+    "eve consults adam\n+0ms adam invited\n+0ms adam helps",
+    "eve confers adam\n+0ms adam invited\n+0ms adam helps",
+    "eve confers sam\n+0ms sam invited\n+0ms sam helps",
+    "adam consults eve\n+0ms eve invited\n+0ms eve helps",
+    "adam invited",
+    "adam helps",
+    "adam refuses",
+    "adam unavailable",
+    "adam quits",
+    "adam says hm",
+    "adam transfers billing",
+    "eve dismisses",
+    "eve hands adam",
+    "sam hands adam",
+    "adam pulls",
+    "sam pulls",
+    "sam pulls eve",
+];
+
+impl Play {
+    /// Sends an act as the handling node does: again with capacity, if the session demands it.
+    pub fn ask_with_capacity(&mut self, by: Actor, act: Act) {
+        let id = MessageId(format!("capacity-{}", self.session.seq()));
+        let first =
+            Input::Request(ActRequest { by: by.clone(), id: id.clone(), after: None, act: act.clone() });
+        let decided = self.session.decide(&mut self.presence.clone(), &first, &self.rules(), self.now);
+        if !matches!(decided, Err(Refusal::NeedsCapacity(_))) {
+            return self.input(&first);
+        }
+        let reservation = PullReservation { id: self.fresh_reservation(), deadline: self.now.plus(10_000) };
+        let (before, act) = (self.events.len(), act.with_capacity(Some(reservation)));
+        self.input(&Input::Request(ActRequest { by, id, after: None, act }));
+        expect_retry_is_recognized(&first, &self.events[before]);
+    }
+
+    fn fresh_reservation(&self) -> ReservationId {
+        ReservationId(1_000_000 + u128::from(self.session.seq().0))
+    }
+
+    /// Runs a line of a script if it has one of these verbs. They raise the storage level.
+    pub fn collaborate(&mut self, who: &str, verb: &str, word: &str) -> bool {
+        let (by, agent, other) = (self.by(who), AgentId(who.into()), AgentId(word.into()));
+        let own = self.session.colleagues().filter(|colleague| colleague.agent == agent).last();
+        let reservation = own.map_or(ReservationId(0), |colleague| colleague.reservation);
+        let act = match verb {
+            "consults" => self.invitation(other, ConsultMode::Consult),
+            "confers" => self.invitation(other, ConsultMode::Conference),
+            "helps" => Act::Accept { reservation },
+            "refuses" => Act::Decline { reservation },
+            "dismisses" => {
+                Act::EndConsult { consult: self.session.consults().first().map_or(Seq(0), |it| it.seq) }
+            }
+            "pulls" => Act::Pull(Pull { from: (!word.is_empty()).then_some(other), ..Pull::default() }),
+            "hands" => Act::Transfer { target: Target::Agent(other) },
+            "sends" => Act::Transfer { target: Target::Step { step: word.into(), returns: true } },
+            "invited" | "unavailable" | "quits" => {
+                let message = self.from_journal(verb, agent, reservation);
+                message.into_iter().for_each(|message| self.input(&Input::Agent(message)));
+                return true;
+            }
+            _ => return false,
+        };
+        self.center.level = 3;
+        self.ask_with_capacity(by, act);
+        true
+    }
+
+    fn invitation(&self, name: AgentId, mode: ConsultMode) -> Act {
+        let is_agent = self.center.agents.contains_key(&name);
+        let target = if is_agent { ConsultTarget::Agent(name) } else { ConsultTarget::Queue(name.0) };
+        Act::Consult(Consult { target, mode, note: None, checked: false })
+    }
+
+    /// What the agent's journal says about its reservation, or about the oldest request that it could answer.
+    fn from_journal(&self, verb: &str, agent: AgentId, held: ReservationId) -> Option<FromAgent> {
+        let fits =
+            |it: &&OpenConsult| it.colleague.is_none() && it.agent().is_none_or(|named| *named == agent);
+        let waiting = self.session.consults().iter().find(fits);
+        let named =
+            waiting.filter(|it| it.agent().is_some()).map(|it| it.named_reservation(self.session.id()));
+        Some(match verb {
+            "quits" => FromAgent::Left { reservation: held, agent },
+            "unavailable" => FromAgent::GaveUp { reservation: named.unwrap_or(held), agent },
+            _ => FromAgent::Reserved {
+                reservation: named.unwrap_or_else(|| self.fresh_reservation()),
+                agent,
+                queue: "support".into(),
+                deadline: self.now.plus(self.queue.offer_timeout),
+                terms: Terms::new(waiting?.weight, Purpose::Consult(waiting?.seq)),
+            },
+        })
+    }
+}
+
+/// What holds for consults after every input.
+pub fn consults_are_sound(play: &Play) {
+    let session = &play.session;
+    assert!(session.phase() == Phase::Online || session.consults().is_empty(), "{}", play.transcript());
+    for consult in session.consults() {
+        let Some(colleague) = consult.active() else { continue };
+        let party = session.parties().find(|(party, _)| party.agent.as_ref() == Some(&colleague.agent));
+        let audience = if consult.mode == ConsultMode::Consult { Audience::Staff } else { Audience::All };
+        assert_eq!(party.map(|(party, _)| party.audience), Some(audience), "{}", play.transcript());
+        assert_ne!(session.assigned().map(|(agent, _)| agent), Some(&colleague.agent));
+    }
+    assert_eq!(unreleased(play), in_use(play), "a reservation leaks\n{}", play.transcript());
+    let hidden = consultants(play);
+    let leaks = play.events.iter().find(|event| {
+        event.audience == Audience::All && matches!(event.by, Actor::Party(party) if hidden.contains(&party))
+    });
+    assert_eq!(leaks, None, "the customer sees a consultant");
+}
+
+fn in_use(play: &Play) -> BTreeSet<ReservationId> {
+    let session = &play.session;
+    let colleagues = session.colleagues().map(|colleague| colleague.reservation);
+    colleagues.chain(session.assigned().map(|it| it.1)).chain(session.offered().map(|it| it.1)).collect()
+}
+
+/// The reservations that the session has taken, and for which it has never issued a release.
+fn unreleased(play: &Play) -> BTreeSet<ReservationId> {
+    let (mut session, mut held) = (super::super::play::replay(&[]), BTreeSet::new());
+    for event in &play.events {
+        session.apply(event);
+        if let EventKind::Offered { reservation, .. } | EventKind::Assigned { reservation, .. } = &event.what
+        {
+            held.insert(*reservation);
+        } else if let EventKind::ConsultOffered(offered) = &event.what {
+            held.insert(offered.reservation);
+        }
+        held.retain(|reservation| !session.is_in_outbox(*reservation, ReservationCommand::Release));
+    }
+    held
+}
+
+/// The parties of agents who joined hidden.
+fn consultants(play: &Play) -> BTreeSet<PartyId> {
+    let joined = play.events.iter().filter_map(|event| match &event.what {
+        EventKind::Joined(party) if party.audience == Audience::Staff => Some(party),
+        _ => None,
+    });
+    joined.filter(|party| party.nick == "ADAM").map(|party| party.id).collect()
+}

@@ -1,0 +1,61 @@
+//! Acts that need an agent's capacity: a pull, a warm transfer, and a consult with a named agent.
+//!
+//! The session checks the request and replies with [`Refusal::NeedsCapacity`]. The node that handles the
+//! request then asks the agent's journal, and sends the act again under the same id. Every step is
+//! idempotent, so a client's retry may start over on any node.
+//!
+//! A reservation that the session does not use is left to the journal's overdue check. It cannot be released
+//! here, because a retry of the same request may be about to use it.
+
+use super::request::Request;
+use super::{Principal, Receipt, RequestError, SessionRouter};
+use crate::agent::event::Pull;
+use crate::session::Refusal;
+use crate::session::event::{Demand, PullReservation};
+use crate::session::input::{Act, ActRequest};
+use crate::types::SessionId;
+
+/// Performs any act, with all three steps if it needs them.
+///
+/// # Errors
+/// The rejection of the session or of the agent's journal, or an unknown outcome.
+pub async fn ask(
+    router: &dyn SessionRouter,
+    who: Principal,
+    session: SessionId,
+    request: ActRequest,
+) -> Result<Receipt, RequestError> {
+    if !request.act.may_need_capacity() {
+        return router.ask(who, session, request).await;
+    }
+    match router.ask(who.clone(), session, request.clone()).await {
+        Err(RequestError::Refused(Refusal::NeedsCapacity(demand))) => {
+            Box::pin(complete(router, who, session, request, *demand)).await
+        }
+        result => result,
+    }
+}
+
+/// The second and third step of a request for which the session has stated its demand.
+///
+/// # Errors
+/// As for [`ask`].
+pub async fn complete(
+    router: &dyn SessionRouter,
+    who: Principal,
+    session: SessionId,
+    request: ActRequest,
+    demand: Demand,
+) -> Result<Receipt, RequestError> {
+    let Demand { agent, queue, weight, allowance } = demand;
+    let reservation = if matches!(request.act, Act::Consult(_)) {
+        // The session makes the reservation itself, once it has stored the request.
+        router.send(Request::AgentSummary { agent }).await?.into_agent()?.admits(session, weight)?;
+        None
+    } else {
+        let pull = Pull { session, request: request.id.clone(), queue, weight, allowance };
+        let (id, deadline) = router.reserve_pull(agent, pull).await?;
+        Some(PullReservation { id, deadline })
+    };
+    router.ask(who, session, ActRequest { act: request.act.with_capacity(reservation), ..request }).await
+}

@@ -1,0 +1,182 @@
+//! Consults, pulls and warm transfers whose session changes its owner halfway.
+
+use futures_util::future::join;
+
+use super::super::life::{Answer, Clock, Node, accepted, center, session, staff};
+use super::fleet::{Fleet, Ship};
+use super::{fleet, node, play};
+use crate::agent::PULL_TIMEOUT;
+use crate::agent::event::{AgentAct, Stage};
+use crate::limits;
+use crate::session::Refusal;
+use crate::session::event::{Consult, ConsultTarget, EventKind, Pull, Target};
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::{RequestError, capacity};
+use crate::store::rows::embedded::tests::disk::Disk;
+use crate::types::{AgentId, ConsultMode, MessageId, ReservationId, SessionId, Via};
+
+/// Lets agents pull from the queue, and signs in two of them.
+async fn allow_pulls(node: &Node) {
+    let text = center().replace("[queue.support]\n", "[queue.support]\npull = true\n");
+    node.router.apply_center(1, text).await.expect("applied");
+    for agent in ["ann", "ben"] {
+        let act = AgentAct::SignIn { device: "d".into(), capacity: 2, queues: vec!["support".into()] };
+        node.router.ask_agent(AgentId(agent.into()), MessageId("in".into()), act).await.unwrap();
+    }
+}
+
+/// Three nodes, and a waiting customer on node `c`.
+async fn start() -> (Fleet, Vec<Ship>, Node, SessionId) {
+    let (fleet, store, ships) = fleet(&["a", "b", "c"]).await;
+    let here = node(&ships[0], &store);
+    allow_pulls(&here).await;
+    while ships.iter().any(|ship| ship.router.center().level < 3) {
+        tokio::task::yield_now().await;
+    }
+    let id = (0..).map(session).find(|id| fleet.has("c", *id)).expect("some session is");
+    accepted(&here.create(id).await);
+    (fleet, ships, here, id)
+}
+
+/// Performs an act as the API does, and retries as a client does.
+async fn perform(node: &Node, agent: &str, session: SessionId, (id, act): (&str, Act)) -> Answer {
+    let who = staff(agent);
+    let request = ActRequest { by: who.by.clone(), id: MessageId(id.into()), after: None, act };
+    loop {
+        match capacity::ask(&*node.router, who.clone(), session, request.clone()).await {
+            Err(RequestError::Unknown | RequestError::Busy { .. }) => {}
+            answer => return answer,
+        }
+    }
+}
+
+/// Kills node `c` once it has stored the session's next decision, and before it has published it.
+async fn with_failover(
+    fleet: &Fleet,
+    owner: &Ship,
+    id: SessionId,
+    act: impl Future<Output = Answer>,
+) -> Answer {
+    owner.strait().hold_answers(Some(id));
+    let dies = async {
+        owner.strait().unanswered(1).await;
+        owner.kill();
+        fleet.depose(&owner.name);
+    };
+    join(act, dies).await.0
+}
+
+/// Waits until the agent's reservations are exactly in these stages.
+async fn holds(node: &Node, agent: &str, stages: &[Stage]) -> Option<ReservationId> {
+    loop {
+        let held = node.agent(agent).await.held;
+        if held.values().map(|held| held.stage).eq(stages.iter().copied()) {
+            return held.keys().next().copied();
+        }
+        tokio::task::yield_now().await;
+    }
+}
+
+/// Waits until the session has recorded this many confirmations, after which it writes nothing by itself.
+async fn settled(node: &Node, id: SessionId, count: usize) {
+    let is_settled = |what: &EventKind| matches!(what, EventKind::Settled { .. });
+    while node.all(id).await.unwrap().iter().filter(|event| is_settled(&event.what)).count() < count {
+        tokio::task::yield_now().await;
+    }
+}
+
+async fn assignments(node: &Node, id: SessionId) -> Vec<(String, Via)> {
+    let events = node.all(id).await.unwrap();
+    let assigned = events.iter().filter_map(|event| match &event.what {
+        EventKind::Assigned { agent, via, .. } => Some((agent.0.clone(), *via)),
+        _ => None,
+    });
+    assigned.collect()
+}
+
+fn pull() -> (&'static str, Act) {
+    ("pull", Act::Pull(Pull::default()))
+}
+
+fn consult_ben() -> (&'static str, Act) {
+    let target = ConsultTarget::Agent(AgentId("ben".into()));
+    ("consult", Act::Consult(Consult { target, mode: ConsultMode::Consult, note: None, checked: false }))
+}
+
+async fn ben_accepts(node: &Node, id: SessionId) {
+    let reservation = holds(node, "ben", &[Stage::Offered]).await.unwrap();
+    accepted(&perform(node, "ben", id, ("accept", Act::Accept { reservation })).await);
+    holds(node, "ben", &[Stage::Engaged]).await;
+}
+
+#[test]
+fn a_pull_whose_owner_dies_assigns_once() {
+    play(async {
+        let (fleet, ships, here, id) = start().await;
+        accepted(&with_failover(&fleet, &ships[2], id, perform(&here, "ann", id, pull())).await);
+        holds(&here, "ann", &[Stage::Engaged]).await;
+        assert_eq!(assignments(&here, id).await, [("ann".to_owned(), Via::Pull)]);
+    });
+}
+
+#[test]
+fn a_consult_whose_owner_dies_is_offered_by_the_next_one() {
+    play(async {
+        let (fleet, ships, here, id) = start().await;
+        accepted(&perform(&here, "ann", id, pull()).await);
+        settled(&here, id, 1).await;
+        let invited = with_failover(&fleet, &ships[2], id, perform(&here, "ann", id, consult_ben())).await;
+        ben_accepts(&here, id).await;
+        let consults = here.router.summary(staff("ann"), id).await.unwrap().staffing.consults;
+        assert_eq!(consults.iter().map(|consult| consult.seq.0).collect::<Vec<_>>(), [accepted(&invited).0]);
+    });
+}
+
+#[test]
+fn a_warm_transfer_whose_owner_dies_moves_the_capacity() {
+    play(async {
+        let (fleet, ships, here, id) = start().await;
+        accepted(&perform(&here, "ann", id, pull()).await);
+        accepted(&perform(&here, "ann", id, consult_ben()).await);
+        ben_accepts(&here, id).await;
+        settled(&here, id, 2).await;
+        let transfer = ("transfer", Act::Transfer { target: Target::Agent(AgentId("ben".into())) });
+        accepted(&with_failover(&fleet, &ships[2], id, perform(&here, "ann", id, transfer)).await);
+        holds(&here, "ann", &[]).await;
+        holds(&here, "ben", &[Stage::Engaged]).await;
+        assert_eq!(
+            assignments(&here, id).await,
+            [("ann".to_owned(), Via::Pull), ("ben".to_owned(), Via::Warm)]
+        );
+    });
+}
+
+#[test]
+fn of_two_concurrent_pulls_one_wins_and_the_capacity_of_the_other_returns() {
+    play(async {
+        let (clock, id) = (Clock::new(), session(0));
+        let here = Node::start(&Disk::new(), &clock).await.unwrap();
+        allow_pulls(&here).await;
+        accepted(&here.create(id).await);
+        // Both have passed the session's check before either reserves.
+        let mut checked = Vec::new();
+        for who in [staff("ann"), staff("ben")] {
+            let request =
+                ActRequest { by: who.by.clone(), id: MessageId("pull".into()), after: None, act: pull().1 };
+            let Err(RequestError::Refused(Refusal::NeedsCapacity(demand))) =
+                here.router.ask(who.clone(), id, request.clone()).await
+            else {
+                panic!("a valid pull asks for capacity");
+            };
+            checked.push(capacity::complete(&*here.router, who, id, request, *demand));
+        }
+        let results = futures_util::future::join_all(checked).await;
+        let lost = results.iter().position(Result::is_err).expect("one loses");
+        assert_eq!(results[lost], Err(Refusal::AlreadyAssigned.into()));
+        assert_eq!(assignments(&here, id).await, [(["ben", "ann"][lost].to_owned(), Via::Pull)]);
+        holds(&here, ["ben", "ann"][lost], &[Stage::Engaged]).await;
+        holds(&here, ["ann", "ben"][lost], &[Stage::Reserved]).await;
+        clock.advance(PULL_TIMEOUT + limits::AGENT_HOLDS_GRACE);
+        holds(&here, ["ann", "ben"][lost], &[]).await;
+    });
+}

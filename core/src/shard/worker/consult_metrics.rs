@@ -1,0 +1,35 @@
+//! Counts the results of invitations to consults and conferences.
+
+use crate::session::Session;
+use crate::session::event::{ConsultEnd, EventKind};
+use crate::types::ConsultMode;
+
+/// Counts an event that settles an invitation. Call it before the event is applied.
+pub(super) fn record(session: &Session, event: &EventKind) {
+    let (seq, result) = match event {
+        EventKind::ConsultAccepted(accepted) => (accepted.consult, "accepted"),
+        EventKind::ConsultEnded(ended) => (ended.consult, result(ended.why)),
+        _ => return,
+    };
+    let Some(consult) = session.find_consult(seq).filter(|consult| consult.active().is_none()) else {
+        return;
+    };
+    let mode = match consult.mode {
+        ConsultMode::Consult => "consult",
+        ConsultMode::Conference => "conference",
+    };
+    crate::metrics::shard().consults_total.with_label_values(&[mode, result]).inc();
+}
+
+const fn result(why: ConsultEnd) -> &'static str {
+    match why {
+        ConsultEnd::Declined => "declined",
+        ConsultEnd::TimedOut => "expired",
+        ConsultEnd::Unavailable => "unavailable",
+        ConsultEnd::Cancelled
+        | ConsultEnd::Left
+        | ConsultEnd::Withdrawn
+        | ConsultEnd::Replaced
+        | ConsultEnd::Assigned => "withdrawn",
+    }
+}

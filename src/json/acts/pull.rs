@@ -1,0 +1,26 @@
+//! The request body that takes a conversation without an offer.
+
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::{ActBody, Write};
+use crate::session::event;
+use crate::session::input::Act;
+use crate::types::AgentId;
+
+/// Take a conversation from a queue, a workbin or another agent.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Pull {
+    /// The caller's idempotency ID for this request.
+    pub id: Option<String>,
+    /// The agent who has the conversation. A supervisor must name them to take it over.
+    pub from: Option<String>,
+}
+
+impl ActBody for Pull {
+    fn into_write(self) -> Write {
+        let pull = event::Pull { from: self.from.map(AgentId), ..event::Pull::default() };
+        Write { id: self.id, after: None, act: Ok(Act::Pull(pull)) }
+    }
+}

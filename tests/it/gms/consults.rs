@@ -1,0 +1,37 @@
+//! A GMS client sees nothing of a consult.
+
+use serde_json::json;
+
+use super::super::support::Agent;
+use super::super::support::node::{Plan, center};
+use super::{Chat, said, types};
+
+#[tokio::test]
+async fn a_consultant_is_neither_named_nor_heard_nor_seen_typing() {
+    let sections = "[gms]\n[queue.pool]\nunit = \"demo\"\npull = true\n";
+    let node = Plan::new().center(&format!("{}\n{sections}", center())).start().await;
+    let (ann, ben) = (Agent::sign_in(&node, "ann").await, Agent::sign_in(&node, "ben").await);
+    let (mut desk, mut bens_desk) = (ann.ready().await, ben.socket().await.expect("a socket"));
+    let (mut chat, _) = Chat::begin(&node).await;
+    let session = chat.id.clone();
+    ann.accept(&mut desk, &session).await;
+    chat.hears("ParticipantJoined").await;
+
+    assert!(desk.send(&json!({"op": "consult", "session": session, "agent": "ben"})).await);
+    let reservation = bens_desk.find(|frame| frame["offer"].get("reservation").cloned()).await;
+    assert!(bens_desk.send(&json!({"op": "accept", "session": session, "reservation": reservation})).await);
+    bens_desk.find(|frame| (frame["event"]["type"] == "consult_accepted").then_some(())).await;
+    ben.say(&mut bens_desk, &session, ("b1", "Offer a refund.")).await;
+    assert!(bens_desk.send(&json!({"op": "typing", "session": session, "on": true})).await);
+    desk.find(|frame| frame.get("typing").map(drop)).await;
+    let answer = chat.does("refresh", &[]).await;
+    assert!(types(&answer).is_empty(), "{answer}");
+
+    assert!(bens_desk.send(&json!({"op": "leave", "id": "bye", "session": session})).await);
+    bens_desk.ack("bye").await;
+    ann.say(&mut desk, &session, ("a1", "You get a refund.")).await;
+    let answer = chat.does("refresh", &[]).await;
+    assert_eq!((types(&answer), said(&answer)), (vec!["Message"], vec!["You get a refund."]));
+    let all = chat.raw("refresh", &[("transcriptPosition", "1")]).await.text;
+    assert!(!all.contains("\"Ben\"") && !all.contains("Offer a refund"), "{all}");
+}
