@@ -14,7 +14,8 @@ from datetime import datetime
 from pathlib import Path
 
 import collaboration
-from harness import OPENAPI, PASSWORD, ROOT, TIMEOUT, documents, node, until
+import contacts
+from harness import KEY, OPENAPI, PASSWORD, ROOT, TIMEOUT, documents, node, until
 from openapi_python_client.strings import PythonIdentifier
 
 DOCUMENTS = documents()
@@ -204,3 +205,9 @@ class GeneratedClient(unittest.TestCase):
         self.assertEqual((status.assigned, status.consults[0].consult), ("sue", consult))
         sue("work.end_consult", session, consult)
         self.assertEqual(sue("sessions.show", session).consults, [])
+
+
+class Contacts(unittest.TestCase):
+    def test_a_generated_client_edits_a_contact(self):
+        with node(DOCUMENTS, contacts.CONFIGURATION) as listeners:
+            contacts.use_generated_client(Api(listeners, "staff", KEY))

@@ -6,6 +6,7 @@ import socket
 import unittest
 
 import collaboration
+import contacts
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
 from openapi_spec_validator import OpenAPIV31SpecValidator
 from openapi_spec_validator.validation.exceptions import DuplicateOperationIDError
@@ -192,6 +193,8 @@ class Documents(unittest.TestCase):
         tags_and_deadlines(all_documents)
         with node(all_documents, collaboration.CONFIGURATION) as listeners:
             collaboration.tour(listeners)
+        with node(all_documents, contacts.CONFIGURATION) as listeners:
+            contacts.tour(listeners)
         for name, document in all_documents.items():
             untested = document.operations.keys() - document.succeeded
             self.assertEqual(untested, set(), f"add these {name} routes to the tour")

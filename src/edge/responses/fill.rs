@@ -37,6 +37,12 @@ impl Known {
         Self { context, languages: languages.into_iter().flatten().cloned().collect() }
     }
 
+    /// The variables, for another kind of template.
+    #[must_use]
+    pub fn into_context(self) -> Context {
+        self.context
+    }
+
     pub(super) fn render(&self, template: &str, budget: &mut Budget) -> Result<String, TemplateError> {
         self.context.render_within(template, budget)
     }

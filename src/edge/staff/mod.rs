@@ -3,6 +3,7 @@
 
 mod agents;
 pub mod board;
+mod contacts;
 pub mod lookup;
 pub mod records;
 mod responses;
@@ -26,6 +27,7 @@ pub fn routes() -> Routes {
         .merge(agents::routes())
         .merge(board::routes())
         .merge(sessions::routes())
+        .merge(contacts::routes())
         .merge(records::routes())
         .merge(responses::routes())
         .merge(super::acts::routes(Surface::Staff))

@@ -8,7 +8,7 @@ use crate::json::time::Moment;
 use crate::session::Head;
 use crate::types::SessionId;
 
-const COLUMNS: [&str; 12] = [
+const COLUMNS: [&str; 13] = [
     "session",
     "state",
     "service",
@@ -21,6 +21,7 @@ const COLUMNS: [&str; 12] = [
     "messages",
     "identity",
     "contact",
+    "contact_id",
 ];
 
 /// The mark by which spreadsheets know UTF-8: without it they show `JÃ¼rgen`.
@@ -43,7 +44,7 @@ pub fn write(heads: &[(SessionId, Head)], separator: u8, first: bool) -> Vec<u8>
     out.into_inner().unwrap_or_default()
 }
 
-fn cells(session: SessionId, head: &Head) -> [String; 12] {
+fn cells(session: SessionId, head: &Head) -> Vec<String> {
     let agents: Vec<_> = head.agents.iter().map(|agent| agent.0.as_str()).collect();
     let cells = [
         session.to_string(),
@@ -59,10 +60,8 @@ fn cells(session: SessionId, head: &Head) -> [String; 12] {
         head.identity.clone().unwrap_or_default(),
     ]
     .map(|cell| guard(&cell).into_owned());
-    let [session, state, service, unit, started, ended, last, agents, disposition, messages, identity] =
-        cells;
-    let contact = contact(head);
-    [session, state, service, unit, started, ended, last, agents, disposition, messages, identity, contact]
+    let contact_id = head.contact_id.unwrap_or_else(|| session.into());
+    cells.into_iter().chain([contact(head), contact_id.to_string()]).collect()
 }
 
 /// The person's attributes as JSON, which has a way to write any character without showing it to the spreadsheet.

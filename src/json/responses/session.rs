@@ -128,11 +128,22 @@ pub struct RecordHead<'a> {
     unit: &'a str,
     /// The customer's contact attributes.
     contact: &'a BTreeMap<String, String>,
+    /// The customer's contact. A conversation that is not linked is its own contact, with the session's ID.
+    contact_id: String,
+    /// Whether a verified identifier or a staff member established the link to the contact.
+    contact_verified: bool,
+    /// A decimal number that orders the decisions on a contact's links. Only linked records have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    contact_stamp: Option<String>,
     /// The verified subject of a signed identity.
     #[schema(required)]
     identity: Option<&'a str>,
     /// The agents who took part.
     agents: Vec<&'a str>,
+    /// The human agent who served it last.
+    #[schema(required)]
+    last_agent: Option<&'a str>,
     started: Moment,
     /// When the chat closed.
     #[schema(required)]
@@ -153,6 +164,12 @@ pub struct RecordHead<'a> {
 }
 
 impl<'a> RecordHead<'a> {
+    /// Adds the stamp of the record's link.
+    #[must_use]
+    pub fn with_stamp(self, stamp: Option<u128>) -> Self {
+        Self { contact_stamp: stamp.map(|stamp| stamp.to_string()), ..self }
+    }
+
     /// The record of a session.
     pub fn new(session: SessionId, head: &'a Head) -> Self {
         Self {
@@ -161,8 +178,12 @@ impl<'a> RecordHead<'a> {
             service: &head.service,
             unit: &head.unit,
             contact: &head.contact,
+            contact_id: head.contact_id.unwrap_or_else(|| session.into()).to_string(),
+            contact_verified: head.contact_verified,
+            contact_stamp: None,
             identity: head.identity.as_deref(),
             agents: head.agents.iter().map(|agent| agent.0.as_str()).collect(),
+            last_agent: head.last_agent.as_ref().map(|agent| agent.0.as_str()),
             started: Moment(head.started),
             ended: head.ended.map(Moment),
             last_activity: Moment(head.last_at),

@@ -4,6 +4,7 @@
 
 mod check;
 mod guards;
+mod link;
 mod program;
 mod syntax;
 #[cfg(test)]

@@ -48,7 +48,8 @@ impl Session {
             Phase::Online => self.keep_alive(rules).or_else(|| self.consult_move().map(Next::Consult)),
             Phase::Offline => self.consult_move().map(Next::Consult).or_else(|| self.wind_up(rules)),
         };
-        rule.or_else(|| self.watched(rules)).or_else(|| self.step(rules))
+        rule.or_else(|| self.watched(rules))
+            .or_else(|| self.step(rules).filter(|next| !self.waits_for_contact(next, rules)))
     }
 
     /// The rules of an open chat.
@@ -121,7 +122,7 @@ impl Session {
     }
 
     /// The flow's next command, if it has one.
-    fn step<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
+    pub(super) fn step<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
         if let Some(position) = self.flow_position(rules) {
             return self.custom_move(position, rules).map(Next::Own);
         }
@@ -266,7 +267,8 @@ impl Session {
             resumed: self.line.place.is_some(),
             served: self.served_but(None),
             assigned: self.line.work.is_some(),
-            settled: self.line.outbox.is_empty(),
+            settled: self.line.outbox.is_empty()
+                && (self.phase == Phase::Online || !self.awaits_directory(rules)),
         }
     }
 }

@@ -30,6 +30,8 @@ enum Due {
     PostMax,
     /// A custom flow's step ends with this result.
     Step(&'static str),
+    /// The flow stops waiting for the contact directory.
+    Contact,
     /// The queue announcement is repeated.
     Announce,
     /// The flow's bot did not respond in time.
@@ -128,6 +130,9 @@ impl Session {
         if let Some(at) = self.bot_due(rules) {
             each(at, Due::Bot);
         }
+        if let Some(at) = self.contact_deadline(rules) {
+            each(at, Due::Contact);
+        }
         if let Some(at) = self.announce_due(rules) {
             each(at, Due::Announce);
         }
@@ -185,7 +190,7 @@ impl Session {
         if let Some((at, result)) = self.step_deadline(rules) {
             each(at, Due::Step(result));
         }
-        if !self.follows_up(rules) {
+        if !self.follows_up(rules) && (self.line.work.is_some() || !self.awaits_directory(rules)) {
             each(closed.max(self.last_talk).plus(timers.post_max).plus(grace), Due::PostMax);
         }
     }
@@ -217,6 +222,7 @@ impl DecisionBuilder<'_> {
             Due::IdleClose => self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle }),
             Due::WrapUp => self.conclude_late(),
             Due::Step(result) => self.end_step(result),
+            Due::Contact => self.end_contact_wait(),
             Due::Announce => self.announce_again(),
             Due::Bot => self.fail_bot(),
             Due::Consult => self.on_consult_due(),

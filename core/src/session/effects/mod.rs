@@ -2,6 +2,7 @@
 //! nothing about earlier requests must be remembered. The worker performs them.
 
 mod consults;
+mod identify;
 pub mod outbound;
 
 use crate::session::Session;

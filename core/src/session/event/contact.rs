@@ -1,7 +1,7 @@
 //! The link between a conversation and its contact.
 
 use crate::codec::{Row, not_redacted};
-use crate::types::{ContactId, Previous, Seq};
+use crate::types::{ContactId, Previous, Seq, SessionId};
 
 /// The contact directory's result for a conversation. A later one replaces an earlier one.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
@@ -19,9 +19,30 @@ pub struct Identified {
     /// The last event of the conversation that the request to the directory reflected.
     #[row(5, default)]
     pub covers: Seq,
-    /// The stamp of the link.
+    /// The stamp of the link, which grows when staff change it; 0 without a link.
     #[row(6, default)]
-    pub stamp: i64,
+    pub stamp: u64,
 }
 
 not_redacted!(Identified);
+
+impl Identified {
+    /// The result for a conversation whose values identify nobody. It is its own contact.
+    #[must_use]
+    pub fn unlinked(session: SessionId, covers: Seq) -> Self {
+        Self {
+            contact_id: session.into(),
+            verified: false,
+            previous: None,
+            tags: Vec::new(),
+            covers,
+            stamp: 0,
+        }
+    }
+
+    /// Whether the directory has stored a link, which only staff can change.
+    #[must_use]
+    pub const fn is_linked(&self) -> bool {
+        self.stamp > 0
+    }
+}

@@ -94,7 +94,9 @@ pub async fn list(
     Ok(page)
 }
 
-fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
+/// Whether the caller may list the record and it passes the filters.
+#[must_use]
+pub fn matches(query: &RecordQuery, who: &Principal, head: &Head) -> bool {
     let in_unit = matches!(who.by, Actor::System) || who.units.contains(&head.unit);
     in_unit
         && query.from.is_none_or(|from| head.started >= from)

@@ -43,6 +43,7 @@ use crate::center::Center;
 use crate::limits;
 use crate::runtime::{Steady, mpsc, oneshot};
 use crate::session::OutboundId;
+use crate::session::event::Identified;
 use crate::shard::api::messages::{Msg, ToMatchmaker, ToSession};
 use crate::shard::api::outbound::Answer;
 use crate::shard::api::{Delivery, RequestError};
@@ -119,6 +120,8 @@ enum Completion {
     Archived(JournalId),
     /// An outbound request ended, with or without a response.
     Outbound(Key, OutboundId, Answer),
+    /// A request to the contact directory ended, with or without a result.
+    Identified(Key, Option<Identified>),
 
     IdSearch(requests::IdSearch),
     /// The record's head is stored as of this event.
@@ -375,6 +378,7 @@ impl Worker {
                 self.on_outbound_response(journals, key, outbound, answer)
             }
 
+            Completion::Identified(key, result) => self.on_identified(journals, key, result),
             Completion::IdSearch(search) => self.on_id_search(journals, search),
             Completion::Projected(key, written) => {
                 journals.get_open(&key).into_iter().for_each(|journal| journal.projection.stored(written));

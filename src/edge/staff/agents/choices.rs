@@ -24,6 +24,8 @@ pub(super) fn routes() -> Routes {
 struct Choices<'a> {
     /// Version of the configuration.
     version: u64,
+    /// Whether the contact routes are available, which requires storage level 3.
+    contacts: bool,
     /// The caller's units.
     units: Vec<UnitChoice<'a>>,
     /// Their queues.
@@ -129,6 +131,7 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
     Choices {
         version: center.version,
         tags: tags(center, units),
+        contacts: center.level >= crate::contact::LEVEL,
         units: of_units().map(|(unit, known)| UnitChoice { unit, title: &known.title }).collect(),
         queues: queues
             .map(|(queue, known)| QueueChoice {

@@ -1,8 +1,10 @@
 //! Records of conversations, including open ones. Agents see the records that they took part in, and
 //! supervisors all records of their units.
 
+pub mod contact_links;
 pub mod related_sessions;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use axum::Json;
@@ -13,7 +15,8 @@ use futures_util::stream::{self, StreamExt as _};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use self::related_sessions::{RelatedAccess, requested_access};
+use self::contact_links::{link_head, link_page, listed_contact, records_of};
+use self::related_sessions::{RelatedAccess, related_record, requested_access};
 use crate::center::{Center, StaffRole};
 use crate::edge::ApiState;
 use crate::edge::api::stream::Reader;
@@ -28,10 +31,11 @@ use crate::json::responses::session::{RecordHead, Transcript};
 use crate::limits::PAGE_RECORDS;
 use crate::session::event::Actor;
 use crate::session::{Head, RecordState};
-use crate::shard::api::{Principal, RecordPage, RecordQuery, RequestError, StaffRouter};
+use crate::shard::api::{Principal, RecordPage, RecordQuery, StaffRouter};
 use crate::shard::is_cursor;
+use crate::store::contacts::HistoryCursor;
 use crate::text::normalize::fold;
-use crate::types::{AgentId, SessionId};
+use crate::types::{AgentId, ContactId, SessionId};
 
 /// Values of the `state` filter. Session states are accepted too.
 const STATES: [(&str, &[RecordState]); 6] = [
@@ -61,21 +65,22 @@ struct RecordList<'a> {
 /// List records, newest first
 ///
 /// A record must match all filters: `from` and `to` (start time; a date means the whole day), `agent`,
-/// `service`, `queue`, `disposition`, `state` (`new`, `open`, `offline`, `closed`; comma-separated) and
-/// `contact.KEY=VALUE`. An empty `agent`, `service` or `contact.KEY` is still a filter. `cursor` continues
-/// after a page.
+/// `service`, `queue`, `disposition`, `state` (`new`, `open`, `offline`, `closed`; comma-separated),
+/// `contact_id` and `contact.KEY=VALUE`. An empty `agent`, `service` or `contact.KEY` is still a filter.
+/// `cursor` continues after a page.
 ///
 /// `format=csv` returns the whole list, or one page if `limit` or `cursor` is given; the next cursor is then
 /// in the `x-next-cursor` header. `separator` is `comma`, `semicolon` or `tab`. `bom=true` adds the byte
 /// order mark that spreadsheets need to recognize UTF-8.
 ///
-/// `through` names a conversation that the caller holds or is offered, and lists the same customer's others.
+/// `through` names a conversation that the caller holds or is offered, and lists the same customer's others:
+/// those with the same identifying attribute, or with `contact_id` those of its contact.
 #[utoipa::path(get, path = "/v1/records", tag = "records",
     params(("from" = Option<String>, Query), ("to" = Option<String>, Query), ("agent" = Option<String>, Query),
         ("service" = Option<String>, Query), ("queue" = Option<String>, Query), ("disposition" = Option<String>, Query),
         ("state" = Option<String>, Query), ("contact.KEY" = Option<String>, Query), ("through" = Option<String>, Query),
         ("limit" = Option<usize>, Query), ("cursor" = Option<String>, Query), ("format" = Option<String>, Query),
-        ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query)),
+        ("separator" = Option<String>, Query), ("bom" = Option<bool>, Query), ("contact_id" = Option<String>, Query)),
     responses((status = 200, content((RecordList = "application/json"), (String = "text/csv")),
         headers(("x-next-cursor" = String, description = "The next cursor of a CSV page")))))]
 async fn list(
@@ -85,27 +90,29 @@ async fn list(
     params: Params,
 ) -> Result<Response, Problem> {
     let contact = params.below("contact.").find(|(_, given)| !given.typed.is_empty());
-    let related = requested_access(&shared, &caller, &params, contact).await?;
-    let query = query(&shared.router.center(), &caller, &params)?;
+    let related = requested_access(&shared, &*router.0, &caller, &params, contact).await?;
+    let contact = listed_contact(&*router.0, &params, related.as_ref()).await?;
+    let query = query(&shared.router.center(), &caller, &params, contact.is_some())?;
     let as_csv = params.choice("format", &[("json", false), ("csv", true)])?.unwrap_or(false);
     let separator = params.choice("separator", &csv::SEPARATORS)?.unwrap_or(b',');
     let bom = if params.choice("bom", &FLAG)? == Some(true) { csv::MARK } else { &[] };
     let is_paged = params.text("limit").or(params.text("cursor")).is_some();
     let query = if as_csv && !is_paged { RecordQuery { limit: PAGE_RECORDS.0, ..query } } else { query };
-    let mut list = List { router: router.0, who: caller.who, query, excluded: None };
-    let page = match related {
+    let mut list = List { router: router.0, who: caller.who, query, contact, excluded: None };
+    let mut page = match related {
         Some(access) => list.first_related(access, &params).await?,
         None => list.first(&params).await?,
     };
+    let stamps = link_page(&*list.router, &mut page).await?;
     Ok(match (as_csv, is_paged) {
-        (false, _) => json_page(&page),
+        (false, _) => json_page(&page, &stamps),
         (true, true) => csv_page(&page, bom, separator),
         (true, false) => csv_whole(list, page, bom, separator),
     })
 }
 
 /// Filters are not checked against the configuration: records outlive the agents and services in them.
-fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery, Problem> {
+fn query(center: &Center, caller: &Staff, params: &Params, by_contact: bool) -> Result<RecordQuery, Problem> {
     let (max, default) = PAGE_RECORDS;
     let named = |Given { typed, .. }: &Given| {
         center.agent(typed).map_or_else(|| AgentId(fold(typed)), |(id, _)| id.clone())
@@ -119,7 +126,9 @@ fn query(center: &Center, caller: &Staff, params: &Params) -> Result<RecordQuery
         _ => return Err(Code::NotAllowed.into()),
     };
     // Clients send `null` or `0` for the first page.
-    let cursor = params.text("cursor").filter(|cursor| is_cursor(cursor));
+    let is_valid =
+        |cursor: &&str| if by_contact { HistoryCursor::parse(cursor).is_some() } else { is_cursor(cursor) };
+    let cursor = params.text("cursor").filter(is_valid);
     if cursor != params.text("cursor") {
         params.ignore("cursor");
     }
@@ -144,13 +153,18 @@ struct List {
     router: Arc<dyn StaffRouter>,
     who: Principal,
     query: RecordQuery,
+    /// The contact whose history is listed, instead of an index of records.
+    contact: Option<ContactId>,
     /// The `through` session, which is not listed.
     excluded: Option<SessionId>,
 }
 
 impl List {
-    async fn page(&self) -> Result<RecordPage, RequestError> {
-        let mut page = self.router.records(self.who.clone(), self.query.clone()).await?;
+    async fn page(&self) -> Result<RecordPage, Problem> {
+        let mut page = match self.contact {
+            Some(contact) => records_of(&*self.router, contact, &self.who, &self.query).await?,
+            None => self.router.records(self.who.clone(), self.query.clone()).await?,
+        };
         page.heads.retain(|(session, _)| Some(*session) != self.excluded);
         Ok(page)
     }
@@ -183,15 +197,28 @@ impl List {
         if params.text("agent").is_none() {
             self.query.agent = None;
         }
-        self.query.contact.retain(|(key, _)| *key != access.contact.0);
-        self.query.contact.push(access.contact);
         (self.who, self.excluded) = (access.who, Some(access.session));
-        Ok(self.page().await?)
+        if let Some(attribute) = access.attribute.filter(|_| self.contact.is_none()) {
+            self.query.contact.retain(|(key, _)| *key != attribute.0);
+            self.query.contact.push(attribute);
+            self.who.units = access.units;
+        }
+        self.page().await
+    }
+
+    /// A later page with its contacts, for a response that has already started.
+    async fn streamed_page(&self) -> Result<RecordPage, StreamError> {
+        let failed = |problem: Problem| StreamError::from(problem.detail.into_owned());
+        let mut page = self.page().await.map_err(failed)?;
+        link_page(&*self.router, &mut page).await.map_err(failed)?;
+        Ok(page)
     }
 }
 
-fn json_page(page: &RecordPage) -> Response {
-    let records = page.heads.iter().map(|(session, head)| RecordHead::new(*session, head)).collect();
+fn json_page(page: &RecordPage, stamps: &BTreeMap<SessionId, u128>) -> Response {
+    let records =
+        page.heads.iter().map(|(id, head)| RecordHead::new(*id, head).with_stamp(stamps.get(id).copied()));
+    let records = records.collect();
     Json(RecordList { records, cursor: page.cursor.as_deref() }).into_response()
 }
 
@@ -216,7 +243,7 @@ fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -
     let pages = stream::try_unfold((list, Some(first), true), move |(mut list, next, is_first)| async move {
         let page = match (next, &list.query.cursor) {
             (Some(page), _) => page,
-            (None, Some(_)) => list.page().await?,
+            (None, Some(_)) => list.streamed_page().await?,
             (None, None) => return Ok(None),
         };
         let lines = csv::write(&page.heads, separator, is_first);
@@ -232,12 +259,14 @@ fn csv_whole(list: List, first: RecordPage, bom: &'static [u8], separator: u8) -
     responses((status = 200, body = RecordHead), (status = 404, description = "no_session")))]
 async fn show(
     shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     Session(session): Session,
     params: Params,
 ) -> Result<Response, Problem> {
-    let (head, _) = authorize(&shared, &params, &caller, session).await?;
-    Ok(Json(RecordHead::new(session, &head)).into_response())
+    let (mut head, _) = authorize(&shared, &*router.0, &params, &caller, session).await?;
+    let stamp = link_head(&*router.0, &mut head).await?;
+    Ok(Json(RecordHead::new(session, &head).with_stamp(stamp)).into_response())
 }
 
 /// Get a record's transcript as JSON or XML
@@ -246,13 +275,14 @@ async fn show(
     responses((status = 200, content((Transcript = "application/json"), (String = "application/xml")))))]
 async fn transcript(
     shared: SharedState,
+    router: StaffBackend,
     caller: Staff,
     Session(session): Session,
     headers: HeaderMap,
     params: Params,
 ) -> Result<Response, Problem> {
     let format = transcripts::format(&headers, &params)?;
-    let allowed = authorize(&shared, &params, &caller, session).await;
+    let allowed = authorize(&shared, &*router.0, &params, &caller, session).await;
     shared.audit(caller.name(), "transcript_read", session.to_string(), allowed.is_ok());
     let (_, who) = allowed?;
     let reader = Reader { who, session, until: caller.expires, staff: true };
@@ -261,14 +291,14 @@ async fn transcript(
 
 /// The record and the identity for reading it. A caller without access gets `no_session`, as for an unknown id.
 async fn authorize(
-    shared: &Arc<ApiState>,
+    shared: &ApiState,
+    router: &dyn StaffRouter,
     params: &Params,
     caller: &Staff,
     session: SessionId,
 ) -> Result<(Head, Principal), Problem> {
-    if let Some(access) = requested_access(shared, caller, params, None).await? {
-        let head = shared.router.summary(access.who.clone(), session).await?.head;
-        return if access.covers(&head) { Ok((head, access.who)) } else { Err(Code::NoSession.into()) };
+    if let Some(related) = related_record(shared, router, caller, params, session).await? {
+        return Ok(related);
     }
     let head = shared.router.summary(caller.who.clone(), session).await?.head;
     let own = matches!(&caller.who.by, Actor::Staff(agent) if head.agents.contains(agent));

@@ -1,21 +1,22 @@
-//! Access to a customer's other conversations by `through=SESSION`. An agent may read them, within their own
-//! units, while they hold or are offered a conversation with that customer that was routed to them. Access is
-//! checked and audited at every request.
-
-use std::sync::Arc;
+//! Access to a customer's other conversations by `through=SESSION`. An agent may read them while they hold or
+//! are offered a conversation with that customer that was routed to them: those of the same contact, and in
+//! their own units those with the same attribute or thread. Access is checked and audited at every request.
 
 use crate::agent::event::Stage;
-use crate::center::StaffRole;
+use crate::center::{Center, StaffRole};
+use crate::contact::LEVEL;
 use crate::edge::ApiState;
 use crate::edge::auth::Staff;
 use crate::edge::http::Params;
 use crate::edge::http::params::Given;
+use crate::edge::staff::contacts::access::{contact_id_of, readable_units};
+use crate::edge::staff::contacts::errors::unavailable;
 use crate::json::errors::{Code, Problem};
 use crate::session::event::{Actor, EventKind};
 use crate::session::{Head, RecordState};
 use crate::shard::api::request::Request;
-use crate::shard::api::{Principal, Summary};
-use crate::types::{Seq, SessionId};
+use crate::shard::api::{Principal, StaffRouter, Summary};
+use crate::types::{ContactId, Seq, SessionId};
 
 /// Contact attributes that identify a customer, strongest first. Another one must be named by `contact.KEY`.
 const IDENTIFYING_KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
@@ -25,46 +26,68 @@ const IDENTIFYING_KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
 pub struct RelatedAccess {
     /// The conversation that grants it.
     pub session: SessionId,
-    /// The attribute that the conversations have in common.
-    pub contact: (String, String),
-    /// The identity for reading them: the caller's units without any role.
+    /// The first conversation of its thread.
+    thread: SessionId,
+    /// An attribute that the conversations have in common.
+    pub attribute: Option<(String, String)>,
+    /// The conversation's contact; `None` below the level of contacts.
+    pub contact: Option<ContactId>,
+    /// The caller's own units.
+    pub units: Vec<String>,
+    /// The identity for reading the contact's conversations.
     pub who: Principal,
+}
+
+/// The session that the `through` parameter names.
+pub fn through_session(params: &Params) -> Result<Option<SessionId>, Problem> {
+    let invalid = || Problem::field(Code::MalformedQuery, "through", "`through` must be a session ID.");
+    params.text("through").map(|text| SessionId::parse(text).ok_or_else(invalid)).transpose()
 }
 
 /// The access that `through=SESSION` grants, or `None` without that parameter. `filter` is the request's
 /// `contact.KEY` filter.
 pub async fn requested_access(
-    shared: &Arc<ApiState>,
+    shared: &ApiState,
+    router: &dyn StaffRouter,
     caller: &Staff,
     params: &Params,
     filter: Option<(&str, &Given)>,
 ) -> Result<Option<RelatedAccess>, Problem> {
-    let Some(text) = params.text("through") else { return Ok(None) };
-    let invalid = |why| Problem::field(Code::MalformedQuery, "through", why);
-    let session = SessionId::parse(text).ok_or_else(|| invalid("`through` must be a session ID."))?;
-    let found = contact(shared, caller, session, filter).await;
-    shared.audit(caller.name(), "history_read", session.to_string(), found.is_ok());
-    let contact = found?.ok_or_else(|| {
-        invalid("That conversation has no `customer`, `email` or `phone` attribute to search by.")
-    })?;
-    let who = Principal {
-        by: Actor::Integration("through".into()),
-        roles: Vec::new(),
-        units: caller.who.units.clone(),
+    let Some(session) = through_session(params)? else { return Ok(None) };
+    let held = held_summary(shared, caller, session).await;
+    shared.audit(caller.name(), "history_read", session.to_string(), held.is_ok());
+    let (head, center) = (held?.head, shared.router.center());
+    let known = |key: &&str| head.contact.get(*key).map(|value| ((*key).to_owned(), value.clone()));
+    let attribute = match filter {
+        Some((key, given)) => known(&key).filter(|(_, known)| [&given.typed, &given.form].contains(&known)),
+        None => IDENTIFYING_KEYS.iter().find_map(known),
     };
-    Ok(Some(RelatedAccess { session, contact, who }))
+    let contact = if center.level >= LEVEL { Some(contact_id_of(router, session).await?) } else { None };
+    if attribute.is_none() && (filter.is_some() || contact.is_none()) {
+        let detail = "That conversation has no `customer`, `email` or `phone` attribute to search by.";
+        return Err(Problem::field(Code::MalformedQuery, "through", detail));
+    }
+    let (thread, units) = (head.thread.unwrap_or(session), caller.who.units.clone());
+    Ok(Some(RelatedAccess {
+        session,
+        thread,
+        attribute,
+        contact,
+        units,
+        who: history_reader(&center, caller),
+    }))
 }
 
-/// The attribute that identifies the session's customer. Fails unless the caller may search by it.
-async fn contact(
-    shared: &Arc<ApiState>,
-    caller: &Staff,
-    session: SessionId,
-    filter: Option<(&str, &Given)>,
-) -> Result<Option<(String, String)>, Problem> {
+/// An identity without any role, in the units whose contact history the caller may read.
+fn history_reader(center: &Center, caller: &Staff) -> Principal {
+    let units = readable_units(center, &caller.who.units);
+    Principal { by: Actor::Integration("through".into()), roles: Vec::new(), units }
+}
+
+/// The state of a conversation that the caller may pass as `through`.
+pub async fn held_summary(shared: &ApiState, caller: &Staff, session: SessionId) -> Result<Summary, Problem> {
     let summary = shared.router.summary(caller.who.clone(), session).await?;
-    let head = &summary.head;
-    if head.state == RecordState::Closed {
+    if summary.head.state == RecordState::Closed {
         return Err(Code::SessionStopped.into());
     }
     // Supervisors can read all records of their units anyway.
@@ -72,11 +95,7 @@ async fn contact(
         let detail = "`through` must name a conversation that was routed to you and that you still hold.";
         return Err(Problem::field(Code::NotAllowed, "through", detail));
     }
-    let known = |key: &&str| head.contact.get(*key).map(|value| ((*key).to_owned(), value.clone()));
-    Ok(match filter {
-        Some((key, given)) => known(&key).filter(|(_, known)| [&given.typed, &given.form].contains(&known)),
-        None => IDENTIFYING_KEYS.iter().find_map(known),
-    })
+    Ok(summary)
 }
 
 /// Whether `through=session` still grants an agent access.
@@ -106,25 +125,43 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
         .any(|event| matches!(&event.what, EventKind::Created(init) if init.creator != who.by)))
 }
 
-/// The identity with which the caller reads `session`: the one that `through=` grants, or else their own.
-pub async fn reader_of(
-    shared: &Arc<ApiState>,
+/// A record that the caller reads as part of a customer's history, and the identity for reading it. `None`
+/// means that the caller's own rights apply.
+pub async fn related_record(
+    shared: &ApiState,
+    router: &dyn StaffRouter,
     caller: &Staff,
     params: &Params,
     session: SessionId,
-) -> Result<Principal, Problem> {
-    let Some(access) = requested_access(shared, caller, params, None).await? else {
-        return Ok(caller.who.clone());
-    };
-    let head = shared.router.summary(access.who.clone(), session).await?.head;
-    if access.covers(&head) { Ok(access.who) } else { Err(Code::NoSession.into()) }
+) -> Result<Option<(Head, Principal)>, Problem> {
+    if let Some(access) = requested_access(shared, router, caller, params, None).await? {
+        let head = shared.router.summary(access.who.clone(), session).await?.head;
+        let is_covered = access.covers(router, &head).await?;
+        return if is_covered { Ok(Some((head, access.who))) } else { Err(Code::NoSession.into()) };
+    }
+    // A supervisor also reads the linked conversations of units that `reads` lists.
+    let (who, own) = (history_reader(&shared.router.center(), caller), &caller.who.units);
+    if !caller.is(StaffRole::Supervisor) || who.units.iter().all(|unit| own.contains(unit)) {
+        return Ok(None);
+    }
+    let head = shared.router.summary(who.clone(), session).await?.head;
+    let is_shared =
+        !own.contains(&head.unit) && router.contacts().link(session).await.map_err(unavailable)?.is_some();
+    Ok(is_shared.then_some((head, who)))
 }
 
 impl RelatedAccess {
-    /// Whether a record belongs to the same customer and to one of the caller's units.
-    #[must_use]
-    pub fn covers(&self, head: &Head) -> bool {
-        let (key, value) = &self.contact;
-        self.who.units.contains(&head.unit) && head.contact.get(key) == Some(value)
+    /// Whether a record belongs to the same customer, and to a unit that the caller may read.
+    async fn covers(&self, router: &dyn StaffRouter, head: &Head) -> Result<bool, Problem> {
+        let has_attribute =
+            self.attribute.as_ref().is_some_and(|(key, value)| head.contact.get(key) == Some(value));
+        if self.units.contains(&head.unit) && (has_attribute || head.thread.unwrap_or(head.id) == self.thread)
+        {
+            return Ok(true);
+        }
+        let Some(contact) = self.contact.filter(|_| self.who.units.contains(&head.unit)) else {
+            return Ok(false);
+        };
+        Ok(contact_id_of(router, head.id).await? == contact)
     }
 }

@@ -11,7 +11,7 @@ use crate::edge::auth::{Event, Session, Staff};
 use crate::edge::files::{self, FileLimits, Link};
 use crate::edge::http::{Key, Params};
 use crate::edge::resource::{Binary, Routes, SharedState, StaffBackend, handlers};
-use crate::edge::staff::records::related_sessions::reader_of;
+use crate::edge::staff::records::related_sessions::related_record;
 use crate::edge::staff::require_writer;
 use crate::json::errors::Problem;
 use crate::json::responses::Written;
@@ -73,7 +73,9 @@ async fn link(
 ) -> Result<Json<Link>, Problem> {
     let (who, through) = match params {
         Ok(params) => (
-            reader_of(&shared, &caller, &params, session).await?,
+            related_record(&shared, &*router.0, &caller, &params, session)
+                .await?
+                .map_or_else(|| caller.who.clone(), |(_, who)| who),
             params.text("through").and_then(SessionId::parse),
         ),
         // Earlier releases ignore the query of this route, so an invalid one must not fail the request.

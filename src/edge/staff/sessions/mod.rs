@@ -8,6 +8,7 @@ use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
 
 use super::join_act;
+use super::records::contact_links::link_head;
 use crate::center::{StaffRole, meant};
 use crate::edge::ApiState;
 use crate::edge::api::ops;
@@ -15,7 +16,7 @@ use crate::edge::api::sessions::{begin, no_service, normalized};
 use crate::edge::auth::{Session, Staff};
 use crate::edge::http::ids::Caller;
 use crate::edge::http::{Body, Key};
-use crate::edge::resource::{Routes, SharedState, handlers};
+use crate::edge::resource::{Routes, SharedState, StaffBackend, handlers};
 use crate::json::bodies;
 use crate::json::enums::session_state;
 use crate::json::errors::{Code, Problem};
@@ -124,7 +125,16 @@ async fn join(
 /// Get a session's status
 #[utoipa::path(get, path = "/v1/sessions/{session}", tag = "sessions",
     responses((status = 200, body = SessionStatus)))]
-async fn show(shared: SharedState, caller: Staff, Session(session): Session) -> Result<Response, Problem> {
-    let summary = shared.router.summary(caller.who.clone(), session).await?;
+async fn show(
+    shared: SharedState,
+    router: StaffBackend,
+    caller: Staff,
+    Session(session): Session,
+) -> Result<Response, Problem> {
+    let mut summary = shared.router.summary(caller.who.clone(), session).await?;
+    // An open session knows its contact, so its status does not depend on the store.
+    if session_state(summary.head.state) == Phase::Stopped {
+        link_head(&*router.0, &mut summary.head).await?;
+    }
     Ok(Json(SessionStatus::new(session, &summary, true)).into_response())
 }

@@ -212,6 +212,11 @@ impl<'a> Play<'a> {
 
     /// Agents' journals answer at once.
     fn settle(&mut self) -> Result<(), String> {
+        // A scene has no contact directory, so its customer is always new.
+        if let Some(covers) = self.session.pending_identification().filter(|_| self.rules().has_level(3)) {
+            let result = crate::session::event::Identified::unlinked(self.session.id(), covers);
+            return self.ask(Actor::System, Act::Identified(result));
+        }
         for effect in self.session.effects() {
             match effect.what {
                 Effect::Reservation { reservation, errand, .. } => {

@@ -1,12 +1,42 @@
-//! Applies the link to a contact.
+//! Applies the link to a contact, and tracks what the contact directory has yet to learn.
 
 use crate::session::Session;
-use crate::session::event::{Event, EventKind};
+use crate::session::event::{Event, EventKind, Identified, TagChange, TagScope};
+use crate::session::state::center::contact::{ContactState, IDENTIFYING};
+use crate::types::Seq;
 
 impl Session {
     pub(super) fn apply_contact(&mut self, event: &Event) {
+        let contact = &mut self.contact;
         if let EventKind::Identified(link) = &event.what {
-            self.contact.link = Some(Box::new(link.clone()));
+            contact.confirm(link);
+        } else if let EventKind::TagsChanged(change) = &event.what
+            && change.of == TagScope::Contact
+        {
+            contact.change_tags(event.seq, change);
+        } else if let EventKind::Data { set, .. } = &event.what
+            && !contact.link.as_ref().is_some_and(|link| link.is_linked())
+            && IDENTIFYING.iter().any(|(_, key)| set.contains_key(*key))
+        {
+            contact.late_identifier = Some((event.at, event.seq));
         }
+    }
+}
+
+impl ContactState {
+    fn confirm(&mut self, link: &Identified) {
+        self.late_identifier.take_if(|(_, seq)| link.is_linked() || *seq <= link.covers);
+        self.pending_tags.take_if(|tags| tags.seq <= link.covers);
+        self.link = Some(Box::new(link.clone()));
+    }
+
+    fn change_tags(&mut self, seq: Seq, change: &TagChange) {
+        let pending = self.pending_tags.get_or_insert_default();
+        let is_untouched = |tag: &String| !change.add.contains(tag) && !change.remove.contains(tag);
+        pending.seq = seq;
+        pending.add.retain(is_untouched);
+        pending.add.extend_from_slice(&change.add);
+        pending.remove.retain(is_untouched);
+        pending.remove.extend_from_slice(&change.remove);
     }
 }

@@ -1,11 +1,131 @@
-//! Links a conversation to its contact.
+//! Links a conversation to its contact, and holds back a flow that depends on the result.
 
-use crate::session::Refusal;
+use jiff::Timestamp;
+
+use crate::center::ServiceText;
+use crate::center::flow::steps::{Step, StepAction};
+use crate::center::flow::templates::{Context, is_template};
+use crate::session::decide::custom_flow::Move;
+use crate::session::decide::settle::Next;
 use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::Identified;
+use crate::session::event::{Actor, EventKind, Identified};
+use crate::session::{DecisionContext, Phase, Refusal, Session};
+use crate::types::{Audience, Time};
+
+/// Milliseconds for which a flow waits for the contact directory.
+const WAIT_MAX: u64 = 500;
+
+/// The template variables that come from the contact.
+const VARIABLES: [&str; 3] = ["contact_id", "contact_tags", "previous"];
+
+/// The texts that the default flow can send before the customer is queued.
+const FIRST_TEXTS: [ServiceText; 4] =
+    [ServiceText::Greeting, ServiceText::Closed, ServiceText::Full, ServiceText::Nobody];
 
 impl DecisionBuilder<'_> {
-    pub(crate) fn identified(&mut self, _caller: &Caller<'_>, _link: &Identified) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
+    /// Stores a result of the contact directory, unless it changes nothing.
+    pub(crate) fn identified(&mut self, caller: &Caller<'_>, result: &Identified) -> Result<(), Refusal> {
+        if caller.by != Actor::System {
+            return Err(Refusal::NotAllowed);
+        }
+        let known = self.state.contact.link.as_deref();
+        // Staff changed the link while this result was on its way.
+        let newer = known.filter(|known| known.stamp > result.stamp);
+        let link = Identified { covers: result.covers, ..newer.unwrap_or(result).clone() };
+        let is_awaited = self.state.pending_identification().is_some_and(|seq| seq <= link.covers);
+        if is_awaited || known.is_none_or(|known| known.stamp < link.stamp) {
+            self.system(Audience::Staff, EventKind::Identified(link));
+        }
+        Ok(())
     }
+
+    /// Lets the flow continue without the directory's result. Its next event stores the time.
+    pub(in crate::session::decide) fn end_contact_wait(&mut self) {
+        self.state.to_mut().last_at = self.now;
+    }
+}
+
+impl Session {
+    /// Whether the session needs a result of the directory. It must not stop before, or an erasure of the
+    /// contact could miss it.
+    pub(in crate::session::decide) fn awaits_directory(&self, rules: &DecisionContext<'_>) -> bool {
+        rules.has_level(3) && self.pending_identification().is_some()
+    }
+
+    /// When the flow stops waiting for the directory, if it is waiting.
+    pub(in crate::session::decide) fn contact_deadline(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+        let until = self.link_expected_until(rules)?;
+        self.depends_on_contact(&self.step(rules)?, rules).then_some(until)
+    }
+
+    /// Whether this move of the flow must wait for the directory.
+    pub(in crate::session::decide) fn waits_for_contact(
+        &self,
+        next: &Next<'_>,
+        rules: &DecisionContext<'_>,
+    ) -> bool {
+        self.link_expected_until(rules).is_some() && self.depends_on_contact(next, rules)
+    }
+
+    fn link_expected_until(&self, rules: &DecisionContext<'_>) -> Option<Time> {
+        if !rules.has_level(3) || self.phase != Phase::Online {
+            return None;
+        }
+        let (since, _) = self.pending_link()?;
+        Some(since.plus(WAIT_MAX)).filter(|until| self.last_at < *until)
+    }
+
+    /// Whether the move enters a step of a flow that uses the contact or prefers the previous agent.
+    fn depends_on_contact(&self, next: &Next<'_>, rules: &DecisionContext<'_>) -> bool {
+        if let Some(position) = self.flow_position(rules) {
+            let uses_contact = |step| step_uses_contact(step, rules);
+            return matches!(next, Next::Own(Move::On)) && position.flow.steps.iter().any(uses_contact);
+        }
+        let labels = FIRST_TEXTS.iter().filter_map(|text| rules.service.text(*text));
+        let mut texts = labels.flat_map(|label| label.0.values()).filter(|text| is_template(text));
+        self.flow.is_none() && (rules.queue.prefer_for.is_some() || texts.any(|text| mentions_contact(text)))
+    }
+
+    /// Adds the contact's variables. They are empty for an unverified link, so that typing another
+    /// person's address reveals nothing.
+    pub(in crate::session::decide) fn put_contact(&self, context: &mut Context, rules: &DecisionContext<'_>) {
+        put_link(context, self.contact.link.as_deref().filter(|link| link.verified), rules);
+        context.put("contact_tags", self.contact_tags());
+    }
+
+    /// Fills in the variables of an unverified link too. Only a step's `prefer` may see them.
+    pub(in crate::session::decide) fn put_unverified_contact(
+        &self,
+        context: &mut Context,
+        rules: &DecisionContext<'_>,
+    ) {
+        put_link(context, self.contact.link.as_deref(), rules);
+    }
+}
+
+fn put_link(context: &mut Context, link: Option<&Identified>, rules: &DecisionContext<'_>) {
+    context.put("contact_id", link.map(|link| link.contact_id.to_string()).unwrap_or_default());
+    let fields = link.and_then(|link| link.previous.as_ref()).map(|previous| {
+        let nick = rules.center.agents.get(&previous.agent).map(|agent| agent.nick.clone());
+        let at = Timestamp::from_second((previous.at.0 / 1_000).cast_signed()).map(|at| at.to_string());
+        [
+            ("agent", previous.agent.0.clone()),
+            ("nick", nick.unwrap_or_default()),
+            ("at", at.unwrap_or_default()),
+        ]
+    });
+    context.put_all("previous", fields.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)));
+}
+
+fn step_uses_contact(step: &Step, rules: &DecisionContext<'_>) -> bool {
+    let prefers_previous = matches!(&step.verb, StepAction::Queue(step)
+        if step.prefer_for.or_else(|| rules.center.queues.get(&step.queue)?.prefer_for).is_some());
+    prefers_previous
+        || matches!(&step.verb, StepAction::Set(set) if set.of_contact)
+        || step.templates().any(|source| mentions_contact(source))
+}
+
+/// This also matches plain text, which only costs a short wait.
+fn mentions_contact(source: &str) -> bool {
+    VARIABLES.iter().any(|name| source.contains(name))
 }

@@ -66,7 +66,7 @@ impl DecisionBuilder<'_> {
     /// Tags for a flow or a bot, where nobody would receive a rejection. Tags of another unit and those
     /// beyond the limit are dropped, and a contact is tagged only through a verified link.
     pub(crate) fn tag_automatically(&mut self, by: Actor, change: &TagChange) {
-        let is_verified = self.state.contact.link.as_ref().is_some_and(|link| link.verified);
+        let is_verified = self.state.has_verified_contact();
         if !self.rules.has_level(LEVEL) || change.of == TagScope::Contact && !is_verified {
             return;
         }

@@ -134,7 +134,7 @@ impl<'a> DecisionBuilder<'a> {
     }
 
     fn preferred(&mut self, step: &str, line: &QueueStep) -> Option<AgentId> {
-        let name = self.text_in(step, line.prefer.as_deref()?);
+        let name = self.preference_in(step, line.prefer.as_deref()?);
         self.rules.center.agent(name.trim()).map(|(agent, _)| agent.clone())
     }
 

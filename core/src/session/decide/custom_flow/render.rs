@@ -24,6 +24,13 @@ impl DecisionBuilder<'_> {
         self.or_report(step, result)
     }
 
+    /// Renders the `prefer` of the named step, which may also use an unverified contact.
+    pub(super) fn preference_in(&mut self, step: &str, template: &str) -> String {
+        let mut context = self.context();
+        self.state.put_unverified_contact(&mut context, self.rules);
+        self.or_report(step, context.render(template))
+    }
+
     /// Renders a template of the current step.
     pub(super) fn text(&mut self, template: &str) -> String {
         self.text_in(&self.step_name(), template)

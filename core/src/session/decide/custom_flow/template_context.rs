@@ -24,6 +24,7 @@ impl Session {
             context.put_all(namespace, self.data.iter().filter_map(of));
         }
         context.put("tags", self.tags.names.clone());
+        self.put_contact(&mut context, rules);
         context.put("service", self.service());
         context.put("session", self.id.to_string());
         context.put("language", self.language());

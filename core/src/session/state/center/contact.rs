@@ -1,15 +1,109 @@
-//! What a session knows about its contact.
+//! What a session knows about its contact, and what it still needs from the contact directory.
+
+use std::collections::BTreeMap;
 
 use crate::codec::Row;
+use crate::session::Session;
 use crate::session::event::Identified;
-use crate::types::AgentId;
+use crate::types::{AgentId, Audience, Role, Seq, Time};
+
+/// The attributes that can identify a customer, each with the userdata key that supplies it later.
+pub(crate) const IDENTIFYING: [(&str, &str); 4] = [
+    ("customer", "customer.customer"),
+    ("email", "customer.email"),
+    ("mail", "customer.mail"),
+    ("phone", "customer.phone"),
+];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct ContactState {
     /// The contact directory's latest result.
     #[store(1)]
     pub(crate) link: Option<Box<Identified>>,
-    /// The human agent who was assigned last.
+    /// The latest event that supplied an identifier which the directory has not seen.
     #[store(2)]
-    pub(crate) last_agent: Option<AgentId>,
+    pub(crate) late_identifier: Option<(Time, Seq)>,
+    #[store(4)]
+    pub(crate) pending_tags: Option<Box<PendingTags>>,
+}
+
+/// Changes to the contact's tags that the directory has not confirmed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
+pub(crate) struct PendingTags {
+    /// The latest of their events.
+    #[store(1)]
+    pub(crate) seq: Seq,
+    #[store(2)]
+    pub(crate) add: Vec<String>,
+    #[store(3)]
+    pub(crate) remove: Vec<String>,
+}
+
+impl Session {
+    /// The event that a result of the contact directory must cover, if the session needs one. The caller
+    /// checks the storage level.
+    #[must_use]
+    pub fn pending_identification(&self) -> Option<Seq> {
+        let tags = self.contact.pending_tags.as_ref().map(|tags| tags.seq);
+        self.pending_link().map(|(_, seq)| seq).max(tags).filter(|_| self.stopped.is_none())
+    }
+
+    /// The time and event from which the session has had identifiers that the directory has not seen. This
+    /// only looks at keys: a value may still turn out to identify nobody.
+    pub(crate) fn pending_link(&self) -> Option<(Time, Seq)> {
+        if self.contact.link.is_some() || self.contact.late_identifier.is_some() {
+            return self.contact.late_identifier;
+        }
+        let birth = self.birth.as_deref()?;
+        let is_given =
+            |(name, key): &(&str, &str)| birth.contact.contains_key(*name) || self.data.contains_key(*key);
+        let has_identifiers = birth.identity.is_some() || IDENTIFYING.iter().any(is_given);
+        (has_identifiers || birth.reopened.is_some()).then_some((self.born_at, Seq(1)))
+    }
+
+    /// The customer's attributes, with identifiers from the userdata in place of earlier ones.
+    pub(crate) fn identifying_attributes(&self) -> BTreeMap<String, String> {
+        let mut attributes = self.birth.as_ref().map(|birth| birth.contact.clone()).unwrap_or_default();
+        let later = |(name, key): &(&str, &str)| Some(((*name).to_owned(), self.data.get(*key)?.clone()));
+        attributes.extend(IDENTIFYING.iter().filter_map(later));
+        attributes
+    }
+
+    /// Whether a verified identifier or a staff member established the link.
+    #[must_use]
+    pub fn has_verified_contact(&self) -> bool {
+        self.contact.link.as_ref().is_some_and(|link| link.verified)
+    }
+
+    /// The tags of a verified contact, including this conversation's unconfirmed changes.
+    #[must_use]
+    pub fn contact_tags(&self) -> Vec<String> {
+        let Some(link) = self.contact.link.as_ref().filter(|link| link.verified) else { return Vec::new() };
+        let mut tags = link.tags.clone();
+        if let Some(pending) = &self.contact.pending_tags {
+            tags.retain(|tag| !pending.remove.contains(tag) && !pending.add.contains(tag));
+            tags.extend_from_slice(&pending.add);
+            tags.sort();
+        }
+        tags
+    }
+
+    /// The agent of the contact's previous conversation. The link may be unverified, so this is for routing
+    /// only and must not reach the customer.
+    #[must_use]
+    pub fn previous_agent(&self) -> Option<&AgentId> {
+        Some(&self.contact.link.as_ref()?.previous.as_ref()?.agent)
+    }
+
+    /// The human agent who is assigned, or else the one who left last after an assignment.
+    pub(crate) fn last_human_agent(&self) -> Option<&AgentId> {
+        let assigned = self.line.work.as_ref().map(|work| &work.agent);
+        let present = self.present.iter().map(|here| &here.party).filter(|party| party.role == Role::Agent);
+        let mut present = present.filter_map(|party| party.agent.as_ref());
+        let past = self.past.iter().filter(|past| past.role == Role::Agent && past.audience == Audience::All);
+        let mut past = past.filter_map(|past| past.agent.as_ref());
+        present
+            .find(|agent| Some(*agent) == assigned)
+            .or_else(|| past.rfind(|agent| self.tally.agents.contains(agent)))
+    }
 }

@@ -67,7 +67,8 @@ impl Worker {
     pub(crate) fn head_rows(&mut self, journal: &mut OpenJournal) -> Vec<Mutation> {
         let JournalId::Session(_) = journal.id else { return Vec::new() };
         let Some(session) = journal.session() else { return Vec::new() };
-        let head = session.head();
+        let mut head = session.head();
+        head.last_agent.take_if(|_| self.center.level < crate::contact::LEVEL);
         let stamp = lists::stamp(self.epoch, u32::try_from(head.seq.0).unwrap_or(lists::K_MAX));
         let mut rows = vec![record::put_head(&journal.id, encode_head(&head), stamp)];
         let month = month(head.started);

@@ -38,7 +38,9 @@ impl Worker {
         let soon = wake.is_some_and(|at| at < now.plus(limits::DORMANT_AHEAD));
         let is_unused = now >= journal.used.plus(limits::DORMANT_AFTER);
         let is_needed = match &journal.machine {
-            Machine::Session(session, _) => !session.effects().is_empty(),
+            Machine::Session(session, _) => {
+                !session.effects().is_empty() || self.pending_identification(session).is_some()
+            }
             // A day stays in memory while the agent is signed in, because it updates the matchmaker.
             Machine::Agent(day, _) => day.is_open(),
         };

@@ -2,6 +2,7 @@
 //! they are answered. Effects are always derived from the state, so a takeover loses none.
 
 mod agents;
+mod identify;
 mod outbound;
 
 use super::Worker;
@@ -24,7 +25,10 @@ impl Worker {
         }
         self.update_overview(journal);
         match &journal.machine {
-            Machine::Session(..) => self.session_effects(journal),
+            Machine::Session(..) => {
+                self.identify(journal);
+                self.session_effects(journal);
+            }
             Machine::Agent(..) => self.agent_effects(journal),
         }
     }
@@ -185,7 +189,9 @@ impl Worker {
         }
         match &journal.machine {
             Machine::Session(session, _) => {
-                let pending = journal.announced || !session.effects().is_empty();
+                let pending = journal.announced
+                    || !session.effects().is_empty()
+                    || self.pending_identification(session).is_some();
                 pending.then(|| now.plus(limits::REPEAT_AFTER))
             }
             Machine::Agent(day, _) => {

@@ -242,6 +242,8 @@ pub struct OpenJournal {
     pub sent: BTreeMap<NoteTopic, (Time, NoteContent)>,
     /// Whether the matchmaker may have it listed as waiting or available.
     pub announced: bool,
+    /// Whether a request to the contact directory is in flight.
+    pub is_identifying: bool,
     /// The outbound request in flight.
     pub outbound: Option<OutboundId>,
     /// The last turn that a bot accepted with status 202.
@@ -289,6 +291,7 @@ impl OpenJournal {
             stage: Stage::Active,
             sent: BTreeMap::new(),
             announced: false,
+            is_identifying: false,
             outbound: None,
             deferred: None,
         }

@@ -1,0 +1,42 @@
+//! A session's request to the contact directory, and the result as an event.
+
+use crate::center::Center;
+use crate::contact::{ContactTags, Identification, Identify, NAME_ATTRIBUTE, Policy};
+use crate::session::Session;
+use crate::session::event::Identified;
+use crate::types::Seq;
+
+/// The nickname of a customer who gave none.
+const DEFAULT_NICK: &str = "Customer";
+
+impl Session {
+    /// The request that resolves [`Session::pending_identification`]. Normalizing identifiers is slow, so
+    /// call this only to send the request.
+    #[must_use]
+    pub fn identify_request(&self, center: &Center) -> Identify {
+        let (birth, mut attributes) = (self.birth.as_deref(), self.identifying_attributes());
+        if !matches!(self.customer_nick(), "" | DEFAULT_NICK) {
+            attributes.entry(NAME_ATTRIBUTE.to_owned()).or_insert_with(|| self.customer_nick().to_owned());
+        }
+        let identity = birth.and_then(|birth| birth.identity.as_deref());
+        let policy = Policy::new(center, Some(self.service()));
+        Identify {
+            conversation: policy.conversation((self.id, self.unit(), self.born_at), &attributes, identity),
+            inherits: birth.and_then(|birth| birth.reopened.as_ref()).map(|reopened| reopened.reopens),
+            tags: self.contact.pending_tags.as_ref().map(|tags| ContactTags {
+                seq: tags.seq,
+                add: tags.add.clone(),
+                remove: tags.remove.clone(),
+            }),
+        }
+    }
+}
+
+impl Identified {
+    /// The directory's result for a request that reflected the events up to `covers`.
+    #[must_use]
+    pub fn new(result: Identification, covers: Seq) -> Self {
+        let Identification { contact, verified, previous, tags, stamp } = result;
+        Self { contact_id: contact, verified, previous, tags, covers, stamp }
+    }
+}

@@ -1,0 +1,58 @@
+//! Asks the contact directory for a session's contact until the session has stored a result.
+
+use std::time::Duration;
+
+use crate::contact::{self, ContactError};
+use crate::limits;
+use crate::session::Session;
+use crate::session::event::{Actor, Identified};
+use crate::session::input::Act;
+use crate::shard::api::contacts::DirectoryError;
+use crate::shard::worker::journal::{Journals, OpenJournal, PendingInput};
+use crate::shard::worker::{Completion, Key, Worker};
+use crate::types::{MessageId, Seq};
+
+impl Worker {
+    /// The event that the directory's next result must cover, if the session needs one.
+    pub(crate) fn pending_identification(&self, session: &Session) -> Option<Seq> {
+        if self.center.level >= contact::LEVEL { session.pending_identification() } else { None }
+    }
+
+    /// Sends the request once its events are published, unless one is in flight.
+    pub(super) fn identify(&mut self, journal: &mut OpenJournal) {
+        let Some(covers) = journal.session().and_then(|session| self.pending_identification(session)) else {
+            return;
+        };
+        if journal.is_identifying || !self.check_published(journal, covers) {
+            return;
+        }
+        journal.is_identifying = true;
+        let Some(session) = journal.session() else { return };
+        let sent = self.shared.local_shards.identify(session.identify_request(&self.center));
+        let (id, key, runtime) = (session.id(), journal.key(), self.shared.runtime.clone());
+        self.wait(async move {
+            let result = match sent.await {
+                Ok(result) => Some(Identified::new(result, covers)),
+                // The directory's node may not have loaded the new level yet.
+                Err(DirectoryError::Request(_) | DirectoryError::Rejected(ContactError::LevelTooLow)) => {
+                    runtime.sleep(Duration::from_millis(limits::REPEAT_AFTER)).await;
+                    None
+                }
+                Err(DirectoryError::Rejected(error)) => {
+                    tracing::warn!(session = %id, %error, "the contact directory rejected a conversation");
+                    Some(Identified::unlinked(id, covers))
+                }
+            };
+            Completion::Identified(key, result)
+        });
+    }
+
+    /// Passes a result to the session, or retries a request that had none.
+    pub(crate) fn on_identified(&mut self, journals: &mut Journals, key: Key, result: Option<Identified>) {
+        let Some(journal) = journals.get_open(&key) else { return };
+        journal.is_identifying = false;
+        let Some(result) = result else { return self.effects(journal) };
+        let id = MessageId(format!("contact-{:032x}", self.shared.runtime.random()));
+        self.deliver(journals, key, PendingInput::internal(Actor::System, id, Act::Identified(result)));
+    }
+}

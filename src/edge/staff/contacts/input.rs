@@ -1,0 +1,160 @@
+//! Normalizes, masks and validates what staff and integrations write to a contact. The directory checks
+//! sizes and forms.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::bodies::{AddItem, EditContact, IdentifierInput, IdentifierKind};
+use super::errors::too_large;
+use crate::center::{Center, Service, meant};
+use crate::contact::{self, Edit, Identifier, InvalidIdentifier, NewItem, Policy, limits};
+use crate::json::errors::{Code, Problem};
+use crate::json::time;
+use crate::masking::Masks;
+use crate::text::normalize::{fold, hint, line, lines};
+use crate::types::ContactId;
+
+/// The rules for input in some units.
+pub struct Sanitizer<'a> {
+    center: &'a Center,
+    units: &'a [String],
+    /// The masks of the units' services.
+    masks: Vec<Masks>,
+}
+
+impl<'a> Sanitizer<'a> {
+    pub(super) fn new(center: &'a Center, units: &'a [String]) -> Self {
+        let mut seen = BTreeSet::new();
+        let services = center.services.values().filter(|service| units.contains(&service.unit));
+        let distinct = services.filter(|service| seen.insert(service.masks.clone()));
+        let mut masks: Vec<Masks> = distinct.map(|service| center.masks_of(service)).collect();
+        if masks.is_empty() {
+            masks.push(center.masks_of(&Service::default()));
+        }
+        Self { center, units, masks }
+    }
+
+    /// Masks a value. Its key can tell a mask what the value is.
+    fn mask(&self, key: &str, text: &str) -> String {
+        self.masks.iter().fold(text.to_owned(), |text, masks| masks.hide_value(key, &text).text.into_owned())
+    }
+
+    /// A text that may have several lines.
+    pub(super) fn text(&self, text: &str) -> String {
+        self.mask("", lines(text).trim())
+    }
+
+    pub(super) fn attributes(
+        &self,
+        attributes: Option<BTreeMap<String, String>>,
+    ) -> BTreeMap<String, String> {
+        let sanitize =
+            |(key, value): (String, String)| (self.mask("", &line(&key)), self.mask(&key, &lines(&value)));
+        attributes.into_iter().flatten().map(sanitize).collect()
+    }
+
+    /// The identifiers by which a contact is found: at least one, strongest first.
+    pub(super) fn required_identifiers(&self, typed: &[IdentifierInput]) -> Result<Vec<Identifier>, Problem> {
+        if typed.is_empty() {
+            return Err(Problem::malformed(
+                "identifiers",
+                "`identifiers` must list at least one identifier.",
+            ));
+        }
+        self.identifiers("identifiers", typed)
+    }
+
+    fn identifiers(
+        &self,
+        field: &'static str,
+        typed: &[IdentifierInput],
+    ) -> Result<Vec<Identifier>, Problem> {
+        bounded(field, typed.len(), limits::IDENTIFIERS)?;
+        let mask = |input: &IdentifierInput| {
+            let kind = contact::IdentifierKind::from(input.kind);
+            (kind, self.mask(kind.name(), &input.value))
+        };
+        let masked: Vec<_> = typed.iter().map(mask).collect();
+        let parsed = Policy::new(self.center, None)
+            .parse_all(masked.iter().map(|(kind, value)| (*kind, value.as_str())));
+        parsed.map_err(|why| invalid_identifier(field, why))
+    }
+
+    pub(super) fn edit(&self, body: EditContact) -> Result<Edit, Problem> {
+        let (policy, removed) = (Policy::new(self.center, None), body.remove_identifiers.unwrap_or_default());
+        bounded("remove_identifiers", removed.len(), limits::IDENTIFIERS)?;
+        let removed = removed.iter().map(|input| policy.parse_removal(input.kind.into(), &input.value));
+        let (add_tags, remove_tags) =
+            (body.add_tags.unwrap_or_default(), body.remove_tags.unwrap_or_default());
+        bounded("add_tags", add_tags.len(), limits::TAGS)?;
+        Ok(Edit {
+            set: self.attributes(body.set),
+            remove: body.remove.unwrap_or_default(),
+            add_identifiers: self
+                .identifiers("add_identifiers", &body.add_identifiers.unwrap_or_default())?,
+            remove_identifiers: removed
+                .collect::<Result<_, _>>()
+                .map_err(|why| invalid_identifier("remove_identifiers", why))?,
+            add_tags: add_tags.iter().map(|tag| self.tag("add_tags", tag)).collect::<Result<_, _>>()?,
+            remove_tags: remove_tags.iter().map(|tag| self.removed_tag(tag)).collect::<Result<_, _>>()?,
+        })
+    }
+
+    fn tag(&self, field: &'static str, typed: &str) -> Result<String, Problem> {
+        let is_own = |name: &str| self.units.iter().any(|unit| self.center.tags[name].is_for(unit));
+        let found = meant(&self.center.tags, typed).map(|(name, _)| name).filter(|name| is_own(name));
+        found.cloned().ok_or_else(|| {
+            let shown: String = typed.chars().take(limits::KEY_CHARS).collect();
+            let hint = hint(&shown, self.center.tags.keys().map(String::as_str).filter(|name| is_own(name)));
+            let stop = if hint.is_empty() { "." } else { "" };
+            Problem::field(Code::NoTag, field, format!("Unknown tag `{shown}`{hint}{stop}"))
+        })
+    }
+
+    /// A tag that has left the configuration can still be removed, but another unit's cannot.
+    fn removed_tag(&self, typed: &str) -> Result<String, Problem> {
+        if meant(&self.center.tags, typed).is_some() {
+            self.tag("remove_tags", typed)
+        } else {
+            Ok(fold(typed))
+        }
+    }
+
+    pub(super) fn item(&self, body: &AddItem, unit: &str) -> Result<NewItem, Problem> {
+        let invalid = || Problem::malformed("at", "`at` must be a time such as 2026-11-24T13:00:00Z.");
+        let at = body.at.as_deref().map(|text| time::parse(text).ok_or_else(invalid));
+        Ok(NewItem {
+            unit: unit.to_owned(),
+            kind: self.mask("", line(&body.kind).trim()),
+            at: at.transpose()?,
+            title: self.mask("", line(&body.title).trim()),
+            text: body.text.as_deref().map(|text| self.text(text)).filter(|text| !text.is_empty()),
+            url: body.url.as_deref().map(|url| self.mask("", url.trim())),
+        })
+    }
+}
+
+/// Parses a field that holds a contact's id.
+pub(super) fn contact_id(field: &'static str, text: &str) -> Result<ContactId, Problem> {
+    let invalid = || Problem::field(Code::Malformed, field, format!("`{field}` must be a contact ID."));
+    ContactId::parse(text.trim()).ok_or_else(invalid)
+}
+
+fn bounded(field: &'static str, count: usize, limit: usize) -> Result<(), Problem> {
+    if count > limit { Err(too_large(field, limit as u64)) } else { Ok(()) }
+}
+
+fn invalid_identifier(field: &'static str, why: InvalidIdentifier) -> Problem {
+    Problem::field(Code::Malformed, field, format!("An entry of `{field}` {why}."))
+}
+
+impl From<IdentifierKind> for contact::IdentifierKind {
+    fn from(kind: IdentifierKind) -> Self {
+        match kind {
+            IdentifierKind::Identity => Self::Identity,
+            IdentifierKind::Channel => Self::Channel,
+            IdentifierKind::Customer => Self::Customer,
+            IdentifierKind::Email => Self::Email,
+            IdentifierKind::Phone => Self::Phone,
+        }
+    }
+}

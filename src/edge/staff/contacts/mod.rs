@@ -1,0 +1,23 @@
+//! Contacts: customers across conversations. These routes check access, apply masks and write audit lines;
+//! the contact directory stores every change.
+
+pub mod access;
+mod bodies;
+pub mod errors;
+mod history;
+mod input;
+mod merge;
+mod notes;
+mod profile;
+mod responses;
+mod sessions;
+
+use crate::edge::resource::Routes;
+
+pub(super) fn routes() -> Routes {
+    profile::routes()
+        .merge(history::routes())
+        .merge(notes::routes())
+        .merge(merge::routes())
+        .merge(sessions::routes())
+}

@@ -1,0 +1,136 @@
+//! Searching, creating, reading and editing contacts.
+
+use axum::Json;
+use axum::http::{HeaderMap, header};
+use axum::response::{IntoResponse, Response};
+
+use super::access::{ContactPath, ContactUser};
+use super::bodies::{CreateContact, EditContact};
+use super::errors::unavailable;
+use super::history::newest_attributes;
+use super::input::Sanitizer;
+use super::responses::{Contact, ContactList, ContactSummary, ContactWritten};
+use crate::contact::{Change, IdentifierKind, limits, search_identifiers};
+use crate::edge::http::params::Given;
+use crate::edge::http::{Body, Key, Params};
+use crate::edge::resource::{Routes, handlers};
+use crate::json::errors::{Code, Problem};
+
+/// The search parameters, and the kind of identifier that each one finds.
+const TERMS: [(&str, Option<IdentifierKind>); 4] = [
+    ("q", None),
+    ("email", Some(IdentifierKind::Email)),
+    ("phone", Some(IdentifierKind::Phone)),
+    ("customer", Some(IdentifierKind::Customer)),
+];
+
+pub(super) fn routes() -> Routes {
+    handlers![search_contacts, create_contact, get_contact, edit_contact]
+}
+
+/// Search contacts
+///
+/// Exactly one parameter is required. `q` tries all kinds of identifier, full names and whole words of names.
+#[utoipa::path(get, path = "/v1/contacts", tag = "contacts",
+    params(("q" = Option<String>, Query), ("email" = Option<String>, Query), ("phone" = Option<String>, Query),
+        ("customer" = Option<String>, Query)),
+    responses((status = 200, body = ContactList), (status = 409, description = "level_too_low")))]
+async fn search_contacts(user: ContactUser, params: Params) -> Result<Json<ContactList>, Problem> {
+    let (kind, term) = search_term(&params)?;
+    // A plus is literal in a phone number or an email address, and otherwise a form-encoded space.
+    let mut identifiers = search_identifiers(&user.center, kind, &term.typed);
+    let spaced = term
+        .typed
+        .strip_prefix('+')
+        .map_or_else(|| term.form.clone(), |rest| format!("+{}", rest.replace('+', " ")));
+    let mut others = search_identifiers(&user.center, kind, &spaced);
+    others.retain(|other| !identifiers.contains(other));
+    identifiers.extend(others);
+    let name = kind.is_none().then_some(term.form.as_str());
+    let found =
+        user.router.contacts().search(&identifiers, name, &user.readable).await.map_err(unavailable)?;
+    user.shared.audit(user.staff.name(), "contact_search", format!("{} found", found.len()), true);
+    let contacts = found.iter().map(|contact| ContactSummary::new(contact, user.is_supervisor())).collect();
+    Ok(Json(ContactList { contacts }))
+}
+
+fn search_term(params: &Params) -> Result<(Option<IdentifierKind>, &Given), Problem> {
+    let given = TERMS.iter().filter_map(|(name, kind)| Some((*name, *kind, params.given(name)?)));
+    let mut given = given.filter(|(_, _, term)| !term.typed.trim().is_empty());
+    let (Some((name, kind, term)), None) = (given.next(), given.next()) else {
+        let detail = "Exactly one of `q`, `email`, `phone` and `customer` is required.";
+        return Err(Problem::field(Code::MalformedQuery, "q", detail));
+    };
+    if term.typed.len() > limits::IDENTIFIER_BYTES {
+        let detail = format!("`{name}` must have at most {} bytes.", limits::IDENTIFIER_BYTES);
+        return Err(Problem::field(Code::MalformedQuery, name, detail));
+    }
+    Ok((kind, term))
+}
+
+/// Find or create a contact
+///
+/// The contact becomes visible in the unit. Only a new contact gets the attributes.
+#[utoipa::path(post, path = "/v1/contacts", tag = "contacts", request_body = CreateContact,
+    responses((status = 200, body = ContactWritten), (status = 422, description = "malformed_field")))]
+async fn create_contact(
+    user: ContactUser,
+    key: Key,
+    Body(body): Body<CreateContact>,
+) -> Result<Json<ContactWritten>, Problem> {
+    let (id, unit) = (key.id(&user.shared, body.id.as_deref())?, user.unit(body.unit.as_deref())?);
+    let input = Sanitizer::new(&user.center, std::slice::from_ref(&unit));
+    let (identifiers, attributes) =
+        (input.required_identifiers(&body.identifiers)?, input.attributes(body.attributes));
+    let written = user.change(id, Change::FindOrCreate { identifiers, attributes, unit }).await?;
+    user.audited("contact_create", written.contact, Ok(Json(written.into())))
+}
+
+/// Get a contact's profile
+///
+/// Agents must pass `through`: a conversation of this contact that they hold or are offered.
+#[utoipa::path(get, path = "/v1/contacts/{contact}", tag = "contacts",
+    params(("through" = Option<String>, Query)),
+    responses((status = 200, body = Contact, headers(("ETag" = String))),
+        (status = 403, description = "not_allowed"), (status = 404, description = "no_contact")))]
+async fn get_contact(
+    user: ContactUser,
+    ContactPath(id): ContactPath,
+    params: Params,
+) -> Result<Response, Problem> {
+    let contact = user.read(id, &params).await?;
+    let duplicates =
+        user.router.contacts().duplicates(&contact, &user.readable).await.map_err(unavailable)?;
+    let profile = Contact::new(&contact, newest_attributes(&user, &contact).await?, &duplicates);
+    Ok(([(header::ETAG, format!("\"{}\"", profile.version))], Json(profile)).into_response())
+}
+
+/// Change a contact's attributes, identifiers and tags
+///
+/// `If-Match` is the version that was read.
+#[utoipa::path(patch, path = "/v1/contacts/{contact}", tag = "contacts", request_body = EditContact,
+    params(("through" = Option<String>, Query), ("If-Match" = String, Header)),
+    responses((status = 200, body = ContactWritten), (status = 404, description = "no_contact"),
+        (status = 412, description = "version_conflict"), (status = 422, description = "malformed_field, no_tag")))]
+async fn edit_contact(
+    user: ContactUser,
+    ContactPath(contact): ContactPath,
+    key: Key,
+    params: Params,
+    headers: HeaderMap,
+    Body(body): Body<EditContact>,
+) -> Result<Json<ContactWritten>, Problem> {
+    let id = key.id(&user.shared, body.id.as_deref())?;
+    let outcome = async {
+        let target = user.editable(contact, &params).await?;
+        let version = if_match(&headers).ok_or(Code::IfMatchRequired)?;
+        let edit = Sanitizer::new(&user.center, &target.units).edit(body)?;
+        user.change(id, Change::Edit { contact: target.id, version, edit }).await
+    };
+    Ok(Json(user.audited("contact_edit", contact, outcome.await)?.into()))
+}
+
+/// A proxy that compresses responses makes their `ETag` weak.
+fn if_match(headers: &HeaderMap) -> Option<u64> {
+    headers.get(header::IF_MATCH)?.to_str().ok()?.trim_start_matches("W/").trim_matches('"').parse().ok()
+}
