@@ -30,7 +30,7 @@ async fn start() -> (Fleet, Vec<Ship>, Node, SessionId) {
     let (fleet, store, ships) = fleet(&["a", "b", "c"]).await;
     let here = node(&ships[0], &store);
     allow_pulls(&here).await;
-    while ships.iter().any(|ship| ship.router.center().level < 3) {
+    while ships.iter().any(|ship| ship.router.center().version < 2) {
         tokio::task::yield_now().await;
     }
     let id = (0..).map(session).find(|id| fleet.has("c", *id)).expect("some session is");
