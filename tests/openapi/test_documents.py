@@ -5,6 +5,7 @@ import re
 import socket
 import unittest
 
+import capacity
 import collaboration
 import contacts
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
@@ -181,6 +182,7 @@ class Documents(unittest.TestCase):
         all_documents = documents()
         with node(all_documents) as listeners:
             replay(listeners)
+        capacity.tour(all_documents)
         # A port that refuses connections stands for an identity provider that is unavailable.
         provider = self.enterContext(socket.socket())
         provider.bind(("127.0.0.1", 0))

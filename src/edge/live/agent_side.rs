@@ -288,12 +288,12 @@ impl Invited {
 }
 
 impl About {
-    /// From how the session stands, its first events and, for a consult, the event that requested it.
+    /// From the session's state, its first and latest events and, for a consult, the event that requested it.
     #[must_use]
-    pub fn new(summary: Summary, beginning: Option<&EventPage>, request: Option<&Event>) -> Self {
+    pub fn new(summary: Summary, pages: &[EventPage], request: Option<&Event>) -> Self {
         let invitation = request.and_then(|request| Invited::new(request, &summary));
-        let events = || beginning.into_iter().flat_map(|page| &page.events);
-        let since = events().find_map(|event| match &event.what {
+        let events = || pages.iter().flat_map(|page| &page.events);
+        let since = events().rev().find_map(|event| match &event.what {
             EventKind::Queued { since, .. } => Some(*since),
             _ => None,
         });
@@ -301,14 +301,15 @@ impl About {
             EventKind::Joined(party) if party.role == Role::Customer => Some(party),
             _ => None,
         });
-        let first = events().find_map(|event| match &event.what {
-            EventKind::Message { text, .. }
-                if customer.is_some_and(|party| event.by == Actor::Party(party.id)) =>
-            {
-                Some(text)
-            }
-            _ => None,
-        });
+        let parked = events().rfind(|event| matches!(event.what, EventKind::Parked(_)));
+        let first_after = |seq: Seq| {
+            let is_customer = |by: &Actor| customer.is_some_and(|party| *by == Actor::Party(party.id));
+            events().find_map(|event| match &event.what {
+                EventKind::Message { text, .. } if event.seq > seq && is_customer(&event.by) => Some(text),
+                _ => None,
+            })
+        };
+        let first = parked.and_then(|parked| first_after(parked.seq)).or_else(|| first_after(Seq(0)));
         let nick = customer.map(|party| party.nick.clone());
         Self {
             summary,

@@ -139,8 +139,14 @@ pub async fn about(
     };
     let request = request.and_then(|page| page.events.into_iter().next());
     let beginning = shared.router.page(who.clone(), session, Seq(0), BEGINNING);
-    let summary = shared.router.summary(who, session).await.ok()?;
-    Some(About::new(summary, beginning.await.ok().as_ref(), request.as_deref()))
+    let summary = shared.router.summary(who.clone(), session).await.ok()?;
+    let mut pages = Vec::from_iter(beginning.await.ok());
+    // A conversation that was parked began its current wait long after its first events.
+    if let Some(read) = pages.first().filter(|page| page.more).map(|page| page.next) {
+        let from = read.max(Seq(summary.seq.0.saturating_sub(BEGINNING as u64)));
+        pages.extend(shared.router.page(who, session, from, BEGINNING).await.ok());
+    }
+    Some(About::new(summary, &pages, request.as_deref()))
 }
 
 /// Waits for something new on the board; the first time what is there may do.

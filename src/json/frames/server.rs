@@ -172,7 +172,7 @@ pub struct OfferDetails<'a> {
     /// When the customer started waiting.
     #[schema(required)]
     pub since: Option<Moment>,
-    /// The beginning of the customer's first message.
+    /// The beginning of the customer's first message, or of their first since the conversation was parked.
     #[schema(required)]
     pub first: Option<String>,
     /// The previous agents.

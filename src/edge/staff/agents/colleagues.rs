@@ -11,12 +11,10 @@ use crate::json::responses::board::AgentRowState;
 use crate::shard::api::overview::{AgentOverview, Overview};
 use crate::types::AgentId;
 
-/// A colleague's availability, which may be two seconds old.
+/// A colleague's availability, which may be two seconds old. Only the board has the reason for a state.
 #[derive(Serialize, ToSchema)]
 pub(super) struct ColleagueStatus<'a> {
     state: AgentRowState,
-    #[schema(required)]
-    reason: Option<&'a str>,
     /// The capacity in use: the weights of offers, conversations, consults and external work.
     load: u32,
     capacity: u32,
@@ -29,7 +27,6 @@ impl<'a> ColleagueStatus<'a> {
         let line = all.agents.binary_search_by(|line| line.agent.cmp(name)).ok().map(|at| &all.agents[at]);
         Self {
             state: agent_state(name, line, all),
-            reason: line.and_then(|line| line.reason.as_deref()),
             load: line.map_or(0, AgentOverview::load),
             capacity: agent.capacity,
             skills: &agent.skills,

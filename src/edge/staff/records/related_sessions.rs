@@ -16,7 +16,7 @@ use crate::session::event::{Actor, EventKind};
 use crate::session::{Head, RecordState};
 use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, StaffRouter, Summary};
-use crate::types::{ContactId, Seq, SessionId};
+use crate::types::{ContactId, Purpose, Seq, SessionId};
 
 /// Contact attributes that identify a customer, strongest first. Another one must be named by `contact.KEY`.
 const IDENTIFYING_KEYS: [&str; 4] = ["customer", "email", "phone", "mail"];
@@ -111,6 +111,8 @@ async fn is_routed_to(shared: &ApiState, who: &Principal, summary: &Summary) -> 
     // The agent's journal learns of a transfer a moment after the session does.
     let is_present = summary.parties.iter().any(|party| party.agent.as_ref() == Some(agent));
     let holds = status.held.values().filter(|held| held.session == session).any(|held| match held.stage {
+        // A pull reserves capacity before the session has agreed to it.
+        Stage::Reserved if held.terms.purpose == Purpose::Pull => is_present,
         Stage::Reserved | Stage::Offered => true,
         Stage::Engaged => is_present || summary.head.state == RecordState::Offline,
     });
