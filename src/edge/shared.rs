@@ -25,6 +25,9 @@ use crate::runtime::{Runtime, watch};
 use crate::shard::api::SessionRouter;
 use crate::types::{MessageId, PartyId, SessionId, Time};
 
+/// The lifetime of a customer's token in an asynchronous service, in milliseconds.
+const ASYNC_CUSTOMER_TOKEN: u64 = 30 * 24 * 3_600_000;
+
 /// Something that an auditor wants to know of: who, what, whom; never text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AuditLine {
@@ -119,8 +122,8 @@ impl ApiState {
 
     /// A customer's token, and when it expires.
     #[must_use]
-    pub fn customer_token(&self, session: SessionId, party: PartyId) -> (String, Time) {
-        let expires = self.runtime.now().plus(CUSTOMER_TOKEN);
+    pub fn customer_token(&self, session: SessionId, party: PartyId, is_async: bool) -> (String, Time) {
+        let expires = self.runtime.now().plus(if is_async { ASYNC_CUSTOMER_TOKEN } else { CUSTOMER_TOKEN });
         (self.signer.seal(&Claim::Customer { session, party }, expires), expires)
     }
 

@@ -13,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from pathlib import Path
 
+import asynchronous
 import collaboration
 import contacts
 from harness import KEY, OPENAPI, PASSWORD, ROOT, TIMEOUT, documents, node, until
@@ -110,6 +111,19 @@ class GeneratedClient(unittest.TestCase):
             kinds.add(f"#/components/schemas/{type(parsed).__name__}")
         documented = DOCUMENTS["staff"].json["components"]["schemas"]["Event"]["oneOf"]
         self.assertEqual(kinds, {member["$ref"] for member in documented})
+
+    def test_a_conversation_is_parked_listed_and_reopened(self):
+        listeners = self.enterContext(node(DOCUMENTS, asynchronous.CONFIGURATION))
+        customer, program = Api(listeners, "public"), Api(listeners, "staff", asynchronous.KEY)
+        entered = customer("sessions.create", body=customer.models.Create(service="messages"))
+        session, customer.token = entered.session, entered.token
+        program("work.park", session, body=program.models.Park(workbin="returns"))
+        self.assertEqual(program("workbins.list_workbins").workbins[0].workbin, "returns")
+        [entry] = until("the entry", lambda: program("workbins.show_workbin", "returns").entries)
+        self.assertEqual((entry.session, entry.head.parked.workbin), (session, "returns"))
+        customer.listener.request(f"POST /v1/sessions/{session}/close", customer.token, json={})
+        reopened = customer("sessions.reopen", session)
+        self.assertEqual(program("records.show_thread", reopened.session).thread, session)
 
     def test_a_customer_and_an_agent_hold_a_whole_chat(self):
         listeners = self.enterContext(node(DOCUMENTS))

@@ -5,6 +5,7 @@ import re
 import socket
 import unittest
 
+import asynchronous
 import capacity
 import collaboration
 import contacts
@@ -197,6 +198,7 @@ class Documents(unittest.TestCase):
             collaboration.tour(listeners)
         with node(all_documents, contacts.CONFIGURATION) as listeners:
             contacts.tour(listeners)
+        asynchronous.tour(all_documents)
         for name, document in all_documents.items():
             untested = document.operations.keys() - document.succeeded
             self.assertEqual(untested, set(), f"add these {name} routes to the tour")

@@ -130,7 +130,8 @@ fn online<'a>(
 
 fn greet<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Command<'a> {
     if !world.open && !facts.served {
-        return say_once(at, ServiceText::Closed, world).unwrap_or(Command::Close);
+        let then = if world.service.asynchronous.enabled { Command::Done("greeted") } else { Command::Close };
+        return say_once(at, ServiceText::Closed, world).unwrap_or(then);
     }
     say_once(at, ServiceText::Greeting, world).unwrap_or(Command::Done("greeted"))
 }
@@ -141,6 +142,12 @@ fn queue<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Option<Command<'a>>
     }
     if world.gone && !facts.offered {
         return Some(Command::LetGo(ServiceText::Closed));
+    }
+    let enter = Command::Queue { queue: &world.service.queue, priority: world.queue.priority };
+    let is_async = world.service.asynchronous.enabled;
+    if !world.open && is_async {
+        let tells = !facts.told && has_text(ServiceText::Closed, world);
+        return if facts.queued { tells.then_some(Command::Say(ServiceText::Closed)) } else { Some(enter) };
     }
     if !world.open && (facts.queued || facts.resumed) {
         match world.service.at_closing {
@@ -156,10 +163,9 @@ fn queue<'a>(at: At<'_>, facts: Facts, world: &World<'a>) -> Option<Command<'a>>
     if facts.queued {
         return None;
     }
-    if !facts.resumed && world.waiting >= world.queue.limit {
+    if !facts.resumed && !is_async && world.waiting >= world.queue.limit {
         return Some(say_once(at, ServiceText::Full, world).unwrap_or(Command::Close));
     }
-    let enter = Command::Queue { queue: &world.service.queue, priority: world.queue.priority };
     let told = match (world.staffed, facts.resumed) {
         (false, _) => say_once(at, ServiceText::Nobody, world),
         (true, true) => say_once(at, ServiceText::Again, world),

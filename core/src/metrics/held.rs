@@ -50,6 +50,8 @@ pub struct Shard {
     pub looks_shared: IntCounter,
     /// Timers that fired.
     pub timers_fired_total: IntCounter,
+    pub parked: IntCounter,
+    pub unparked: IntCounterVec,
     /// Offers by outcome.
     pub offers_total: Offers,
     /// Invitations of colleagues, by mode and result.
@@ -195,6 +197,10 @@ impl Shard {
         for source in ["flow", "response"] {
             template_failures.with_label_values(&[source]);
         }
+        let unparked = counters(registry, table::UNPARKED);
+        for why in ["message", "due", "pull", "staff"] {
+            unparked.with_label_values(&[why]);
+        }
         let lives_ended = counters(registry, table::LIVES_ENDED);
         for why in ["cut", "deposed", "fenced", "failed", "stopped"] {
             lives_ended.with_label_values(&[why]);
@@ -214,6 +220,8 @@ impl Shard {
             look_seconds: histogram(registry, table::LOOK_SECONDS),
             looks_shared: counter(registry, table::LOOKS_SHARED),
             timers_fired_total: counter(registry, table::TIMERS_FIRED),
+            parked: counter(registry, table::PARKED),
+            unparked,
             offers_total: Offers::register(registry),
             consults_total: counters(registry, table::CONSULTS),
             queue_waiting: gauges(registry, table::QUEUE_WAITING),

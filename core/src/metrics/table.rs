@@ -159,6 +159,10 @@ metrics! {
          `repeated` (the conversation was already linked), `backfilled` (an earlier record was processed).";
     IDENTIFY_SECONDS = Histogram "holdfast_identify_seconds" [] "seconds"
         "Time that the contact directory took to identify a conversation, including the fence check.";
+    PARKED = Counter "holdfast_parked_total" [] "conversations"
+        "Times that a conversation was parked.";
+    UNPARKED = Counter "holdfast_unparked_total" ["why"] "conversations"
+        "Parked conversations that woke, by cause: message, due, pull, staff.";
     FILES = Counter "holdfast_files_total" ["result"] "files"
         "File uploads by result: taken (accepted), or the error code (docs/reference/errors.md).";
     FILES_SWEPT = Counter "holdfast_files_swept_total" ["why"] "files"

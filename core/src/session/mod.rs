@@ -42,6 +42,7 @@ pub use effects::{Effect, OutboundId, PendingEffect, outbound};
 pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;
 pub use state::center::consult::{Colleague, OpenConsult};
+pub use state::center::park::{ParkStage, Parking};
 pub(crate) use state::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Present, QueueEntry, SharedFile,
     Work,

@@ -137,6 +137,7 @@ impl Session {
         let line = &self.line;
         let concerned = !stays.is_empty()
             || self.tally.agents.contains(agent)
+            || self.paused().is_some_and(|parking| parking.is_open_to(agent))
             || line.work.as_ref().is_some_and(|work| work.agent == *agent)
             || line.offer.as_ref().is_some_and(|offer| offer.agent == *agent)
             || self.colleagues().any(|colleague| colleague.agent == *agent);

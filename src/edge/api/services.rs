@@ -41,6 +41,12 @@ struct ServiceJson<'a> {
     track_page: Option<bool>,
     /// Whether a signed identity is required.
     identity: bool,
+    /// Present if conversations stay open while the customer is away.
+    #[serde(rename = "async", skip_serializing_if = "std::ops::Not::not")]
+    is_async: bool,
+    /// Present if the customer can reopen a closed conversation.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    reopen: bool,
 }
 
 /// One field of the form.
@@ -89,6 +95,8 @@ async fn show(
         track_page: service.track_page.then_some(true),
         greeting: service.public_greeting(&languages),
         identity: !service.anonymous,
+        is_async: service.asynchronous.enabled,
+        reopen: service.asynchronous.reopens(),
     };
     Ok(Json(body).into_response())
 }

@@ -22,12 +22,13 @@ use crate::json::time::Moment;
 use crate::session::event::{Actor, SessionInit};
 use crate::session::input::{Act, ActRequest};
 use crate::session::refusal::Refusal;
+use crate::shard::api::request::Request;
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::text::normalize::{line, lines};
 use crate::types::{Audience, MessageId, PartyId, Role, Seq, SessionId};
 
 pub(super) fn routes() -> Routes {
-    handlers![create, join, show, renew]
+    handlers![create, join, show, renew, reopen]
 }
 
 /// Create a session and join it as the customer
@@ -71,7 +72,7 @@ async fn create(
     let act = Act::Create { birth: Box::new(init), customer: Some(customer), text: body.text }.normalized();
     let who = Principal { by, roles: Vec::new(), units: Vec::new() };
     let receipt = begin(&shared, &who, session, (id, legacy_id), act).await?;
-    Ok(entered(&shared, session, &receipt))
+    Ok(entered(&shared, session, &receipt, service.asynchronous.enabled))
 }
 
 /// Values in the form from which the id of a creation is derived. It must not change between releases, or a
@@ -126,9 +127,9 @@ fn subject(shared: &ApiState, service: &Service, jwt: Option<&str>) -> Result<Op
     }
 }
 
-fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt) -> Response {
+fn entered(shared: &ApiState, session: SessionId, receipt: &Receipt, is_async: bool) -> Response {
     let party = receipt.party.unwrap_or(PartyId(1));
-    let (token, expires) = shared.customer_token(session, party);
+    let (token, expires) = shared.customer_token(session, party, is_async);
     let entered = Entered {
         session: session.to_string(),
         party: party.0,
@@ -182,7 +183,20 @@ async fn join(
     if receipt.repeated && key.0.is_none() && !has_nick(&shared, session, party, &nick).await? {
         return Err(Code::InvitationUsed.into());
     }
-    Ok(entered(&shared, session, &receipt))
+    Ok(entered(&shared, session, &receipt, joined_async(&shared, session, party).await?))
+}
+
+/// Whether the session that a customer has joined is asynchronous. Asks its owner only if it can be.
+async fn joined_async(shared: &ApiState, session: SessionId, party: PartyId) -> Result<bool, Problem> {
+    if !shared.router.center().services.values().any(|service| service.asynchronous.enabled) {
+        return Ok(false);
+    }
+    let who = Principal { by: Actor::Party(party), roles: Vec::new(), units: Vec::new() };
+    Ok(is_async(shared, &shared.router.summary(who, session).await?.head.service))
+}
+
+fn is_async(shared: &ApiState, service: &str) -> bool {
+    shared.router.center().services.get(service).is_some_and(|service| service.asynchronous.enabled)
 }
 
 /// A node of an earlier release reports a second use of an invitation as a reused id.
@@ -211,7 +225,8 @@ async fn has_nick(
     responses((status = 200, body = SessionStatus)))]
 async fn show(shared: SharedState, caller: Customer) -> Result<Response, Problem> {
     let summary = shared.router.summary(caller.who(), caller.session).await?;
-    Ok(Json(SessionStatus::new(caller.session, &summary, false)).into_response())
+    Ok(Json(SessionStatus::new(caller.session, &summary, false).of_service(&shared.router.center()))
+        .into_response())
 }
 
 /// Renew the customer token
@@ -228,5 +243,25 @@ async fn renew(shared: SharedState, caller: Customer) -> Result<Response, Proble
         party: Some(caller.party),
         masked: 0,
     };
-    Ok(entered(&shared, caller.session, &receipt))
+    Ok(entered(&shared, caller.session, &receipt, is_async(&shared, &summary.head.service)))
+}
+
+/// Continue a closed conversation in a new session
+///
+/// For asynchronous services. The new session belongs to the same thread, and inherits the nickname, contact
+/// attributes and identity. A retry, or a request from another device, returns the same session. Send the
+/// message afterwards, with the new token.
+#[utoipa::path(post, path = "/v1/sessions/{session}/reopen", tag = "sessions",
+    responses((status = 201, body = Entered), (status = 403, description = "not_allowed"),
+        (status = 409, description = "session_open, not_async, level_too_low"),
+        (status = 410, description = "reopen_expired"), (status = 429, description = "too_many_sessions")))]
+async fn reopen(
+    shared: SharedState,
+    Address(address): Address,
+    caller: Customer,
+) -> Result<Response, Problem> {
+    shared.creations.count(address)?;
+    let request = Request::Reopen { session: caller.session, party: caller.party };
+    let (session, receipt) = shared.router.send(request).await?.into_reopened()?;
+    Ok(entered(&shared, session, &receipt, true))
 }

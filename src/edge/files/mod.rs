@@ -60,7 +60,8 @@ impl Ground {
         if let Some(files) = &shared.files {
             rules.largest = rules.largest.min(files.backend.max_file_size());
         }
-        let served = summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
+        let served = summary.head.parking.is_some()
+            || summary.parties.iter().any(|party| matches!(party.role, Role::Agent | Role::Supervisor));
         Self { rules, sent: summary.files, served, repeats: false }
     }
 }

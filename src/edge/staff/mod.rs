@@ -9,6 +9,8 @@ pub mod records;
 mod responses;
 mod sessions;
 pub mod sign_in;
+mod threads;
+mod workbins;
 
 use super::ApiState;
 use super::http::layers::Surface;
@@ -29,6 +31,8 @@ pub fn routes() -> Routes {
         .merge(sessions::routes())
         .merge(contacts::routes())
         .merge(records::routes())
+        .merge(threads::routes())
+        .merge(workbins::routes())
         .merge(responses::routes())
         .merge(super::acts::routes(Surface::Staff))
 }

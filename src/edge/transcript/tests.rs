@@ -147,7 +147,7 @@ fn head(identity: &str, disposition: &str, contact: &str) -> Head {
         contact_id: None,
         contact_verified: false,
         thread: None,
-        workbin: None,
+        parking: None,
         tags: Vec::new(),
         missed_deadlines: 0,
     }

@@ -6,7 +6,8 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::consult::ConsultStatus;
-use crate::json::enums::{RecordStateJson, SessionState, session_state};
+use crate::center::Center;
+use crate::json::enums::{OnDueJson, RecordStateJson, SessionState, session_state};
 use crate::json::event::{EventJson, PartyJson};
 use crate::json::frames::Resume;
 use crate::json::time::Moment;
@@ -69,6 +70,12 @@ pub struct SessionStatus<'a> {
     /// Present while a flow waits for the customer's answer.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     asks: bool,
+    /// Present if the conversation stays open while the customer is away.
+    #[serde(rename = "async", skip_serializing_if = "std::ops::Not::not")]
+    is_async: bool,
+    /// Present if the service lets the customer reopen it after the close.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    reopen: bool,
     /// The session's record; for staff only.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -113,8 +120,45 @@ impl<'a> SessionStatus<'a> {
             assigned: staffing.and_then(|staffing| staffing.assigned.as_ref()).map(|agent| agent.0.as_str()),
             consults: staffing.map(|staffing| staffing.consults.iter().map(consult).collect()),
             asks: summary.asks,
+            is_async: false,
+            reopen: false,
             head: staff.then(|| RecordHead::new(session, &summary.head)),
         }
+    }
+}
+
+impl SessionStatus<'_> {
+    /// Adds what follows from the configuration of its service.
+    #[must_use]
+    pub fn of_service(self, center: &Center) -> Self {
+        let Some(service) = center.services.get(self.service) else { return self };
+        Self { is_async: service.asynchronous.enabled, reopen: service.asynchronous.reopens(), ..self }
+    }
+}
+
+/// Where a parked conversation is listed, and until when.
+#[derive(Serialize, ToSchema)]
+struct ParkedState {
+    /// `agent:NAME`, or the name of a group workbin.
+    #[schema(required)]
+    workbin: Option<String>,
+    /// The due time, or when the customer wrote if it is unread.
+    due: Moment,
+    on_due: OnDueJson,
+    /// Whether the customer has written and the agent is being alerted.
+    unread: bool,
+}
+
+impl ParkedState {
+    fn of(head: &Head) -> Option<Self> {
+        let parking = head.parking.as_deref().filter(|parking| parking.is_paused())?;
+        let workbin = parking.workbin.as_ref().map(ToString::to_string);
+        Some(Self {
+            workbin,
+            due: Moment(parking.due),
+            on_due: parking.on_due.into(),
+            unread: parking.unread,
+        })
     }
 }
 
@@ -161,6 +205,14 @@ pub struct RecordHead<'a> {
     /// The queue in which it waits, or last waited.
     #[schema(required)]
     queue: Option<&'a str>,
+    /// Present while it is parked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    parked: Option<ParkedState>,
+    /// The first conversation of its thread; present if it reopened another.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    thread: Option<String>,
 }
 
 impl<'a> RecordHead<'a> {
@@ -192,6 +244,8 @@ impl<'a> RecordHead<'a> {
             missed_deadlines: head.missed_deadlines,
             messages: head.messages,
             queue: head.queue.as_deref(),
+            parked: ParkedState::of(head),
+            thread: head.thread.map(|thread| thread.to_string()),
         }
     }
 }

@@ -9,6 +9,7 @@ mod limits;
 mod many;
 mod masking;
 mod migration;
+mod parked;
 mod requests;
 mod talk;
 

@@ -9,6 +9,7 @@ mod idle;
 mod long;
 pub mod machine;
 mod pace;
+mod parked;
 pub mod report;
 mod sends;
 pub mod server;
@@ -32,6 +33,7 @@ Examples:
   cargo xtask bench sends --rounds 5 --seconds 20 --outstanding 4 --verbose
   cargo xtask bench sockets --count 9000
   cargo xtask bench dormant --count 1000000    # fills several GB in a few minutes; --again reuses them
+  cargo xtask bench parked --count 100000
   cargo xtask bench long --count 50 --events 100000
   cargo xtask bench floor --rounds 5
   cargo xtask bench pace --minutes 10 --sessions 2000"
@@ -56,6 +58,8 @@ enum What {
     Sockets(sockets::Args),
     /// Memory and startup time with a million dormant sessions
     Dormant(dormant::Args),
+    /// Memory of 100,000 parked conversations, and the time from a message to the offer
+    Parked(parked::Args),
     /// Open time and memory of sessions with 100,000 events
     Long(long::Args),
     /// Sends on Cassandra, compared with a baseline server that does one prepared insert per send
@@ -74,6 +78,7 @@ pub fn run(args: &Args) -> anyhow::Result<()> {
         What::Sends(args) => sends::run(args),
         What::Sockets(args) => sockets::run(args),
         What::Dormant(args) => dormant::run(args),
+        What::Parked(args) => parked::run(args),
         What::Long(args) => long::run(args),
         What::Floor(args) => floor::run(args),
         What::Pace(args) => pace::run(args),

@@ -16,7 +16,7 @@ use std::borrow::Cow;
 
 use self::chat::messages;
 use crate::center::StaffRole;
-use crate::session::event::{Actor, Event, EventKind, Target};
+use crate::session::event::{Actor, Event, EventKind, Target, UnparkWhy};
 use crate::session::input::{Act, ActRequest, Input};
 use crate::session::properties::AfterClose;
 use crate::session::sanitize::{mask, validate};
@@ -123,6 +123,23 @@ impl Session {
             && self.custom_step(rules).is_some()
     }
 
+    /// Leaves the fast path if the decision wakes the conversation or answers the flow's question.
+    fn with_consequences(
+        &self,
+        decision: Decision,
+        request: &ActRequest,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Decision {
+        if self.is_woken_by(&decision) {
+            self.with_wake(decision, rules, now)
+        } else if self.may_answer(request, rules) && self.paused().is_none() {
+            self.with_answer(decision, rules, now)
+        } else {
+            decision
+        }
+    }
+
     /// Extends the decision on a customer's message with its effect as an answer.
     fn with_answer(&self, decision: Decision, rules: &DecisionContext<'_>, now: Time) -> Decision {
         let mut builder = DecisionBuilder::new(self, rules, now);
@@ -169,13 +186,17 @@ impl Session {
         now: Time,
     ) -> Result<Decision, Refusal> {
         // For acts that change neither parties nor routing. They skip `settle` and the copy of the state, unless
-        // they answer the flow's question.
+        // they wake the conversation or answer the flow's question.
         let direct = |decision: Decision| {
             #[cfg(feature = "next")]
             let decision = next::beside(decision);
-            if self.may_answer(request, rules) { self.with_answer(decision, rules, now) } else { decision }
+            self.with_consequences(decision, request, rules, now)
         };
         let mut builder = DecisionBuilder::new(self, rules, now);
+        if matches!(request.act, Act::Transfer { .. }) {
+            // First, so that the wait in the new queue starts now.
+            builder.unpark(&caller.by, UnparkWhy::Staff);
+        }
         match &request.act {
             Act::Send { text, rich, audience } => {
                 return self.message(caller, text, rich.as_deref(), *audience, rules).map(direct);

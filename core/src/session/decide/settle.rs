@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::center::consult::ConsultMove;
+use super::center::wake::WakeMove;
 use super::{DecisionBuilder, custom_flow};
 use crate::center::{Monitoring, ServiceText};
 use crate::flow::{self, Command};
@@ -12,6 +13,7 @@ use crate::session::event::{
     Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Party, StepState, StopWhy,
 };
 use crate::session::{DecisionContext, Phase, Present, Session, Work};
+use crate::types::routing::Requirements;
 use crate::types::{Audience, PartyId, Role, Time};
 
 /// The userdata that says that a supervisor watches silently.
@@ -38,6 +40,7 @@ pub(super) enum Next<'a> {
     Flow(Command<'a>),
     /// The same in a flow of one's own.
     Own(custom_flow::Move),
+    Wake(WakeMove),
 }
 
 impl Session {
@@ -123,6 +126,9 @@ impl Session {
 
     /// The flow's next command, if it has one.
     pub(super) fn step<'a>(&self, rules: &DecisionContext<'a>) -> Option<Next<'a>> {
+        if self.paused().is_some() {
+            return self.wake_move().map(Next::Wake);
+        }
         if let Some(position) = self.flow_position(rules) {
             return self.custom_move(position, rules).map(Next::Own);
         }
@@ -160,6 +166,7 @@ impl DecisionBuilder<'_> {
                 Next::Watched(is_watched) => self.tell_watched(is_watched),
                 Next::Flow(command) => self.perform(command),
                 Next::Own(next) => self.go_on(next),
+                Next::Wake(next) => self.perform_wake(next),
             }
         }
     }
@@ -247,7 +254,10 @@ impl DecisionBuilder<'_> {
     /// The time waited counts on, whichever line it is.
     pub(super) fn wait_in(&mut self, queue: String, priority: i32) {
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
-        self.system(Audience::All, EventKind::Queued { queue, priority, since, requirements: None });
+        let prefer = self.state.returning_preference(self.rules);
+        let requirements =
+            prefer.map(|prefer| Requirements { prefer: Some(prefer), ..Requirements::default() }.into());
+        self.system(Audience::All, EventKind::Queued { queue, priority, since, requirements });
     }
 }
 
@@ -263,7 +273,7 @@ impl Session {
             customer: self.has_customer(),
             queued: self.line.waiting,
             offered: self.line.offer.is_some(),
-            told: said_at.plus(limits::CLOSING_TOLD) >= rules.closed_at,
+            told: said_at.plus(limits::CLOSING_TOLD) >= rules.closed_at || self.is_back_by_due_time(),
             resumed: self.line.place.is_some(),
             served: self.served_but(None),
             assigned: self.line.work.is_some(),

@@ -79,7 +79,10 @@ impl Session {
             Phase::Unborn | Phase::Stopped => {}
             Phase::Online => {
                 self.present.iter().for_each(|here| self.presence_deadline(here, presence, rules, &mut each));
-                self.online_deadlines(presence, rules, &mut each);
+                match self.park_due() {
+                    Some(at) => each(at, Due::Park),
+                    None => self.online_deadlines(presence, rules, &mut each),
+                }
             }
             Phase::Offline => self.offline_deadlines(rules, &mut each),
         }
@@ -106,10 +109,10 @@ impl Session {
         if here.is_bot_agent() {
             // A bot gets no grace period as away.
             each(quiet.plus(timers.absent_after), Due::Absent(party));
-        } else if here.away.is_some() {
-            each(quiet.plus(timers.leave_after), Due::Absent(party));
-        } else {
+        } else if here.away.is_none() {
             each(quiet.plus(timers.absent_after), Due::Away(party));
+        } else if !self.never_leaves(here, rules) {
+            each(quiet.plus(timers.leave_after), Due::Absent(party));
         }
     }
 
@@ -139,9 +142,6 @@ impl Session {
         if let Some(at) = self.consult_due() {
             each(at, Due::Consult);
         }
-        if let Some(at) = self.park_due(rules) {
-            each(at, Due::Park);
-        }
         if let Some(at) = self.reply_due(rules) {
             each(at, Due::Reply);
         }
@@ -149,7 +149,7 @@ impl Session {
             each(self.born_at.plus(timers.longest_wait), Due::Invitation);
         } else if self.line.waiting && !self.served_but(None) {
             // A queued customer is not idle. An open offer may expire first.
-            if self.line.offer.is_none() && step.is_none() {
+            if self.line.offer.is_none() && step.is_none() && !rules.service.asynchronous.enabled {
                 each(self.line.wait_from.plus(timers.longest_wait), Due::LongestWait);
             }
         } else {

@@ -70,7 +70,17 @@ impl Session {
                 missed: entry.missed,
             },
         });
-        commands.chain(self.seek()).chain(self.consult_effects()).chain(self.outbound_effect()).collect()
+        let routing = commands.chain(self.seek()).chain(self.consult_effects()).chain(self.alert());
+        routing.chain(self.outbound_effect()).collect()
+    }
+
+    fn alert(&self) -> Option<PendingEffect> {
+        let parking = self.paused()?;
+        let alert = Alert { seq: parking.seq, until: parking.alert_until? };
+        Some(PendingEffect {
+            after: alert.seq,
+            what: Effect::Alert { agent: parking.agent()?.clone(), alert },
+        })
     }
 
     fn outbound_effect(&self) -> Option<PendingEffect> {

@@ -1,7 +1,7 @@
 //! The events and acts of asynchronous chat: parking, waking and reopening.
 
 use crate::codec::{Redacted, Row, not_redacted};
-use crate::types::{AgentId, ContactId, SessionId, Time, WorkbinId};
+use crate::types::{AgentId, SessionId, Time, WorkbinId};
 
 /// A request to park a conversation.
 #[derive(Clone, Redacted, Default, PartialEq, Eq, Row)]
@@ -44,6 +44,9 @@ pub enum OnDue {
 pub struct Unparked {
     #[store(1)]
     pub why: UnparkWhy,
+    /// Until when the workbin's agent may resume it before it is routed.
+    #[store(2)]
+    pub alert_until: Option<Time>,
 }
 
 /// What woke a parked conversation.
@@ -58,6 +61,19 @@ pub enum UnparkWhy {
     #[store(3)] Staff,
 }
 
+impl UnparkWhy {
+    /// The metric's label.
+    #[must_use]
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::Message => "message",
+            Self::Due => "due",
+            Self::Pull => "pull",
+            Self::Staff => "staff",
+        }
+    }
+}
+
 /// What a conversation inherits from the closed one that it continues.
 #[derive(Clone, Debug, PartialEq, Eq, Row)]
 pub struct Reopened {
@@ -67,11 +83,6 @@ pub struct Reopened {
     /// The conversation that this one continues.
     #[row(2)]
     pub reopens: SessionId,
-    #[row(3)]
-    pub contact_id: Option<ContactId>,
-    /// Whether the link to the contact is verified.
-    #[row(4)]
-    pub verified: bool,
     #[row(5)]
     pub last_agent: Option<AgentId>,
 }

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use super::center::park::Parking;
 use super::{Phase, Session};
 use crate::codec::{Redacted, Row};
-use crate::types::{AgentId, ContactId, Seq, SessionId, Time, WorkbinEntry};
+use crate::types::{AgentId, ContactId, Seq, SessionId, Time};
 
 /// The state of a record.
 #[rustfmt::skip]
@@ -76,9 +77,9 @@ pub struct Head {
     /// The first conversation of the thread, if this one continues another.
     #[store(63)]
     pub thread: Option<SessionId>,
-    /// The current workbin entry.
+    /// Set from parking until an agent has it again.
     #[store(64)]
-    pub workbin: Option<WorkbinEntry>,
+    pub parking: Option<Box<Parking>>,
     #[store(65)]
     #[show]
     pub tags: Vec<String>,
@@ -117,7 +118,7 @@ impl Session {
             contact_id: self.contact.link.as_ref().map(|link| link.contact_id),
             contact_verified: self.has_verified_contact(),
             thread: birth.and_then(|birth| birth.reopened.as_ref()).map(|reopened| reopened.thread),
-            workbin: self.park.entry.clone(),
+            parking: self.park.current.clone(),
             tags: self.tags.names.clone(),
             missed_deadlines: self.deadlines.missed,
         }

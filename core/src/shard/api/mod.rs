@@ -11,6 +11,7 @@ pub mod nodes;
 pub mod outbound;
 pub mod overview;
 pub mod ownership;
+pub mod parking;
 pub mod place;
 pub mod queues;
 pub mod request;
@@ -372,7 +373,7 @@ pub trait SessionRouter: Send + Sync + 'static {
 }
 
 /// The router's additional operations for staff. An edge process has no such router.
-pub trait StaffRouter: SessionRouter + access::Accounts {
+pub trait StaffRouter: SessionRouter + access::Accounts + parking::ParkingLists {
     /// Performs an agent's act and waits until it is published.
     fn ask_agent(&self, agent: AgentId, id: MessageId, act: AgentAct) -> Wait<Result<Receipt, RequestError>> {
         let sent = self.send(Request::ChangeAgent { agent, id, act });

@@ -10,7 +10,7 @@ use crate::codec::{Peer, Row, Writer};
 use crate::contact::{ContactRequest, Outcome};
 use crate::session::input::ActRequest;
 use crate::store::journal::Epoch;
-use crate::types::{AgentId, MessageId, Seq, SessionId};
+use crate::types::{AgentId, MessageId, PartyId, Seq, SessionId};
 
 /// A request to an owner.
 #[rustfmt::skip]
@@ -58,6 +58,9 @@ pub enum Request {
     /// The conversations and agents of one node, for supervisors.
     #[peer(10)]
     Overview,
+    /// Continues a closed conversation in a new one, for its customer. Any node serves it.
+    #[peer(220)]
+    Reopen { #[peer(2)] session: SessionId, #[peer(220)] party: PartyId },
 }
 
 /// Also writes the unused field `known`, without which the first release rejects the request.
@@ -71,9 +74,10 @@ impl Request {
     #[must_use]
     pub fn shard(&self, shards: u16) -> u16 {
         match self {
-            Self::Change { session, .. } | Self::Page { session, .. } | Self::Summary { session, .. } => {
-                place::shard_of_session(*session, shards)
-            }
+            Self::Change { session, .. }
+            | Self::Page { session, .. }
+            | Self::Summary { session, .. }
+            | Self::Reopen { session, .. } => place::shard_of_session(*session, shards),
             Self::ChangeAgent { agent, .. } | Self::AgentSummary { agent } => {
                 place::shard_of_agent(agent, shards)
             }
@@ -112,6 +116,14 @@ pub enum Response {
     Yes,
     #[peer(9)]
     Overview(#[peer(14)] Box<Overview>),
+    /// The conversation that continues the thread.
+    #[peer(220)]
+    Reopened {
+        #[peer(220)]
+        session: SessionId,
+        #[peer(2)]
+        receipt: Receipt,
+    },
 }
 
 /// A response of the wrong kind is the other node's bug. The outcome is then reported as unknown, which is
@@ -146,6 +158,8 @@ of_kind! {
     into_position -> Option<u32>: Self::Position(position) => position;
     /// The contact directory's response.
     into_contact -> Outcome: Self::Contact(outcome) => *outcome;
+    /// The reopened conversation.
+    into_reopened -> (SessionId, Receipt): Self::Reopened { session, receipt } => (session, receipt);
     /// All queues.
     into_queues -> BTreeMap<String, QueueStatus>: Self::Queues(queues) => queues;
     /// Conversations and agents.

@@ -21,6 +21,11 @@ pub trait CenterSource: Send + Sync + 'static {
     /// The configuration in force now, as far as the process may know it.
     fn center(&self) -> Arc<Center>;
 
+    /// The node's services; `None` on an edge.
+    fn node(&self) -> Option<&NodeServices> {
+        None
+    }
+
     /// [`SessionRouter::access`].
     fn access(&self) -> Option<&Access> {
         None
@@ -35,6 +40,10 @@ pub trait CenterSource: Send + Sync + 'static {
 impl CenterSource for NodeServices {
     fn center(&self) -> Arc<Center> {
         self.centers.current()
+    }
+
+    fn node(&self) -> Option<&NodeServices> {
+        Some(self)
     }
 
     fn access(&self) -> Option<&Access> {
@@ -75,6 +84,12 @@ impl<B: CenterSource> SessionRouter for ClusterRouter<B> {
     }
 
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
+        if let Request::Reopen { session, party } = request
+            && let Some(services) = self.behind.node()
+        {
+            let search = self.search.clone();
+            return services.reopen((session, party), move |request| search.send(request));
+        }
         self.search.send(request)
     }
 

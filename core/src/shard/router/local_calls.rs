@@ -63,7 +63,7 @@ impl LocalCalls {
             }
             Request::Recovered { shard, .. } => self.recovered(shard),
             // No worker knows these: `server` says them for its node.
-            Request::QueueStats | Request::StoreAnswers | Request::Overview => {
+            Request::QueueStats | Request::StoreAnswers | Request::Overview | Request::Reopen { .. } => {
                 Box::pin(std::future::ready(Err(Missed::NotOwner)))
             }
         }

@@ -107,6 +107,11 @@ impl PeerServer {
             Request::Overview => {
                 return Answer(Ok(Response::Overview(Box::new(self.services.overviews.here()))));
             }
+            Request::Reopen { session, party } => {
+                let search = self.search.clone();
+                let reopened = self.services.reopen((*session, *party), move |request| search.send(request));
+                return Answer(reopened.await.map_err(PeerError::Refused));
+            }
             Request::Recovered { epoch, .. } => self.wait_for_worker(shard, epoch.0 + 1).await,
             _ => self.wait_for_worker(shard, 0).await,
         }

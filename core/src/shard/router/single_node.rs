@@ -67,6 +67,12 @@ impl SessionRouter for SingleNodeRouter {
     }
 
     fn send(&self, request: Request) -> Wait<Result<Response, RequestError>> {
+        if let Request::Reopen { session, party } = request {
+            let (runtime, local) = (self.services.runtime.clone(), self.local.clone());
+            return self
+                .services
+                .reopen((session, party), move |request| answer(&runtime, local.send(request)));
+        }
         self.answer(self.local.send(request))
     }
 

@@ -6,14 +6,16 @@ use std::sync::Arc;
 use crate::center::Person;
 use crate::runtime::watch;
 use crate::shard::api::overview::Seen;
+use crate::shard::api::parking::{Paging, ParkingLists};
 use crate::shard::api::queues::QueueStatus;
 use crate::shard::api::{
     ApplyError, Document, Mailbox, Principal, RecordPage, RecordQuery, RequestError, SessionRouter,
     StaffRouter, Wait,
 };
+use crate::shard::history::{threads, workbins};
 use crate::shard::services::NodeServices;
 use crate::store::contacts::ContactReader;
-use crate::types::AgentId;
+use crate::types::{AgentId, SessionId, WorkbinId};
 
 /// The router of a process that has a node's services. It is one for staff.
 pub trait NodeRouter: SessionRouter {
@@ -95,5 +97,23 @@ impl<R: NodeRouter> StaffRouter for R {
 
     fn keeps_house(&self) -> bool {
         self.has_matchmaker()
+    }
+}
+
+impl<R: NodeRouter> ParkingLists for R {
+    fn workbin(
+        &self,
+        workbin: WorkbinId,
+        units: Vec<String>,
+        paging: Paging,
+    ) -> Wait<Result<RecordPage, RequestError>> {
+        let (rows, now) = (self.services().rows.clone(), self.services().runtime.now());
+        let reader = self.services().contacts();
+        Box::pin(async move { workbins::list((&*rows, &reader), (&workbin, &units), &paging, now).await })
+    }
+
+    fn thread(&self, first: SessionId, paging: Paging) -> Wait<Result<RecordPage, RequestError>> {
+        let (heads, hasher) = (self.services().contacts(), self.services().hasher.clone());
+        Box::pin(async move { threads::list(&heads, &hasher, first, &paging).await })
     }
 }

@@ -13,18 +13,20 @@ use crate::shard::api::access::Access;
 use crate::shard::api::outbound::OutboundPort;
 use crate::shard::api::overview::Overviews;
 use crate::shard::api::queues::QueueStats;
+use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{ApplyError, Principal, RecordPage, RecordQuery, RequestError, Wait};
 use crate::shard::config::centers::Centers;
 use crate::shard::config::former::Wanted;
 use crate::shard::config::levels::Levels;
 use crate::shard::config::{people, responses, versions};
 use crate::shard::history::records;
+use crate::shard::history::threads::Reopener;
 use crate::shard::services::local::LocalShards;
 use crate::shard::services::recovery::RecoveryQueue;
 use crate::shard::takeovers::TakeoverLog;
 use crate::store::contacts::{ContactReader, Hasher};
 use crate::store::rows::{ReadError, Rows};
-use crate::types::AgentId;
+use crate::types::{AgentId, PartyId, SessionId};
 
 /// What a node has whatever it owns.
 #[derive(Clone)]
@@ -77,6 +79,16 @@ impl NodeServices {
     #[must_use]
     pub fn contacts(&self) -> ContactReader {
         ContactReader::new(self.rows.clone(), self.centers.current(), self.hasher.clone())
+    }
+
+    /// Serves [`Request::Reopen`]. `send` takes a request to its owner.
+    pub fn reopen(
+        &self,
+        (session, party): (SessionId, PartyId),
+        send: impl Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync + 'static,
+    ) -> Wait<Result<Response, RequestError>> {
+        let (center, hasher, now) = (self.centers.current(), self.hasher.clone(), self.runtime.now());
+        Box::pin(Reopener { send, center, hasher, now }.reopen(session, party))
     }
 
     /// A new version of the configuration.

@@ -32,13 +32,15 @@ pub struct PublicService {
     pub fields: Vec<FormField>,
     /// The Genesys Mobile Services server that runs beside this one.
     pub gms: Option<Upstream>,
+    /// For an asynchronous service, how long a closed conversation can be reopened, in milliseconds.
+    pub reopen_within: Option<u64>,
 }
 
 nested!(Peer: Gms, Hours, Upstream);
 
 /// Older releases read only the default greeting (6), so translations have their own key (16).
 impl Row<Peer> for PublicService {
-    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16]);
+    const KEYS: Keys = Keys::of(&[1, 3, 4, 5, 6, 7, 8, 9, 16, 220]);
 
     fn write(&self, row: &mut Writer<'_>) {
         row.put(1, &self.name);
@@ -53,6 +55,7 @@ impl Row<Peer> for PublicService {
         {
             row.put(16, &label.0);
         }
+        row.put(220, &self.reopen_within);
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
@@ -66,6 +69,7 @@ impl Row<Peer> for PublicService {
             hours: row.get(7)?,
             fields: row.get(8)?,
             gms: row.get(9)?,
+            reopen_within: row.get(220)?,
         })
     }
 }

@@ -260,6 +260,10 @@ fn record_metrics(session: &Session, event: &Event) {
         EventKind::ConsultAccepted(_) | EventKind::ConsultEnded(_) => {
             return super::consult_metrics::record(session, &event.what);
         }
+        EventKind::Parked(_) => return shard.parked.inc(),
+        EventKind::Unparked(unparked) => {
+            return shard.unparked.with_label_values(&[unparked.why.label()]).inc();
+        }
         EventKind::Closed { .. } => "abandoned",
         EventKind::OfferEnded { why: OfferEnd::Declined, .. } => return offers.declined.inc(),
         EventKind::OfferEnded { why: OfferEnd::TimedOut, .. } => return offers.expired.inc(),

@@ -84,6 +84,11 @@ struct ServiceChoice<'a> {
     dispositions: &'a [String],
     /// The flow steps to which its conversations can be transferred.
     steps: Vec<StepChoice<'a>>,
+    /// Whether its conversations can be parked.
+    #[serde(rename = "async")]
+    is_async: bool,
+    /// The default time until a parked conversation is due, in seconds.
+    park_for_s: u64,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -158,6 +163,8 @@ fn choices<'a>(center: &'a Center, units: &[String], overview: &'a Overview) -> 
                 queue: &known.queue,
                 dispositions: &known.dispositions,
                 steps: steps(center, known),
+                is_async: known.asynchronous.enabled,
+                park_for_s: known.asynchronous.park_for / 1_000,
             })
             .collect(),
         reasons: reasons.into_iter().collect(),

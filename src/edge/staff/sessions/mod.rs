@@ -136,5 +136,5 @@ async fn show(
     if session_state(summary.head.state) == Phase::Stopped {
         link_head(&*router.0, &mut summary.head).await?;
     }
-    Ok(Json(SessionStatus::new(session, &summary, true)).into_response())
+    Ok(Json(SessionStatus::new(session, &summary, true).of_service(&shared.router.center())).into_response())
 }

@@ -1,5 +1,6 @@
 //! The contact-center features, one module each.
 
+mod asynchronous;
 mod capacity;
 mod collaboration;
 mod contacts;

@@ -34,3 +34,11 @@ pub struct Asynchronous {
     #[key(Duration(0..=366 * DAY), default = 30 * DAY)]
     pub reopen_within: u64,
 }
+
+impl Asynchronous {
+    /// Whether customers can reopen closed conversations.
+    #[must_use]
+    pub const fn reopens(&self) -> bool {
+        self.enabled && self.reopen_within > 0
+    }
+}

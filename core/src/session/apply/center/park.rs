@@ -1,12 +1,81 @@
-//! Applies parking and waking.
+//! Applies parking and waking, and follows a woken conversation until an agent has it.
 
-use crate::session::Session;
-use crate::session::event::{Event, EventKind};
+use crate::session::event::{Actor, Event, EventKind, Notice, Parked, StepState, UnparkWhy, Unparked};
+use crate::session::{ParkStage, Parking, Present, Session};
+use crate::types::Role;
 
 impl Session {
     pub(super) fn apply_park(&mut self, event: &Event) {
-        if let EventKind::Unparked(_) = &event.what {
-            self.park.entry = None;
+        if let EventKind::Parked(parked) = &event.what {
+            self.apply_parked(event, parked);
+        } else if let EventKind::Unparked(unparked) = &event.what {
+            self.apply_unparked(event, unparked);
+        } else if self.is_customer_writing(&event.by, &event.what) {
+            self.park.customer_wrote = event.seq;
         }
+        self.advance_parking(event);
+    }
+
+    fn apply_parked(&mut self, event: &Event, parked: &Parked) {
+        self.park.current = Some(Box::new(Parking {
+            stage: ParkStage::Parked,
+            workbin: parked.workbin.clone(),
+            due: parked.due,
+            on_due: parked.on_due,
+            seq: event.seq,
+            nick: self.customer_nick().to_owned(),
+            unread: false,
+            alert_until: None,
+        }));
+        self.line.waiting = false;
+        self.line.prefer = None;
+        self.line.changed = event.seq;
+        self.reset_idle(event);
+    }
+
+    fn apply_unparked(&mut self, event: &Event, unparked: &Unparked) {
+        // With its old time, the conversation would overtake every queue.
+        if let Some(place) = &mut self.line.place {
+            place.since = event.at;
+        }
+        self.reset_idle(event);
+        let Some(parking) = &mut self.park.current else { return };
+        match unparked.why {
+            UnparkWhy::Pull | UnparkWhy::Staff => self.park.current = None,
+            UnparkWhy::Message | UnparkWhy::Due => {
+                (parking.stage, parking.due, parking.seq) = (ParkStage::Woken, event.at, event.seq);
+                parking.unread = unparked.why == UnparkWhy::Message;
+                parking.alert_until = unparked.alert_until;
+            }
+        }
+    }
+
+    /// Only `Unparked` and the close end the stage `Parked`.
+    fn advance_parking(&mut self, event: &Event) {
+        let Some(stage) = self.park.current.as_ref().map(|parking| parking.stage) else { return };
+        let is_taken = self.line.work.is_some()
+            || self.present.iter().any(Present::serves)
+            || matches!(event.what, EventKind::Transferred(_));
+        if self.closed.is_some() || stage != ParkStage::Parked && is_taken {
+            self.park.current = None;
+        } else if let Some(parking) = self.park.current.as_mut().filter(|_| stage != ParkStage::Parked) {
+            if matches!(event.what, EventKind::Queued { .. }) {
+                parking.stage = ParkStage::Queued;
+            } else if stage == ParkStage::Woken
+                && matches!(event.what, EventKind::Step { state: StepState::Entered(_), .. })
+            {
+                parking.stage = ParkStage::InFlow;
+            }
+        }
+    }
+
+    /// Whether the event is something that a customer wants an answer to. This is what wakes a conversation.
+    pub(in crate::session) fn is_customer_writing(&self, by: &Actor, what: &EventKind) -> bool {
+        let is_content = matches!(
+            what,
+            EventKind::Message { .. } | EventKind::Notice(Notice::Url(_) | Notice::File { .. })
+        );
+        let Actor::Party(party) = by else { return false };
+        is_content && self.find(*party).is_some_and(|here| here.party.role == Role::Customer)
     }
 }

@@ -6,3 +6,4 @@ pub(super) mod deadlines;
 pub(super) mod park;
 pub(super) mod pull;
 pub(super) mod tags;
+pub(super) mod wake;

@@ -1,26 +1,127 @@
-//! Parks and wakes conversations.
+//! Parking a conversation, and who may resume it. `wake` brings it back.
 
-use crate::session::decide::{Caller, DecisionBuilder};
-use crate::session::event::Park;
-use crate::session::{DecisionContext, Refusal, Session};
-use crate::types::Seq;
-use crate::types::Time;
+use crate::center::{PARK_FOR_MAX, StaffRole};
+use crate::session::decide::{Caller, DecisionBuilder, Rank, validate};
+use crate::session::event::{Actor, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Park, Parked};
+use crate::session::{DecisionContext, Present, Refusal, Session};
+use crate::types::{AgentId, Audience, PartyId, Role, Seq, Time, WorkbinId};
 
 impl Session {
-    pub(crate) fn park_due(&self, _rules: &DecisionContext<'_>) -> Option<Time> {
-        None
+    /// By how many conversations an agent may exceed their capacity to resume this one. `None` unless it is
+    /// parked.
+    pub(in crate::session::decide) fn resume_allowance(
+        &self,
+        agent: &AgentId,
+        is_supervisor: bool,
+        rules: &DecisionContext<'_>,
+    ) -> Option<Result<u32, Refusal>> {
+        let parking = self.paused()?;
+        if !parking.is_open_to(agent) && !is_supervisor {
+            return Some(Err(Refusal::NotAllowed));
+        }
+        let own = rules.center.agents.get(agent).filter(|_| parking.agent() == Some(agent));
+        Some(Ok(own.map_or(0, |own| own.resume_allowance)))
+    }
+
+    /// Whether this party stays in the conversation however long it is away.
+    pub(in crate::session::decide) fn never_leaves(
+        &self,
+        here: &Present,
+        rules: &DecisionContext<'_>,
+    ) -> bool {
+        here.party.role == Role::Customer
+            && (rules.service.asynchronous.enabled || self.park.current.is_some())
     }
 }
 
 impl DecisionBuilder<'_> {
-    pub(crate) fn park(
+    /// Decides a request to park. `after` is the last event that the caller has seen.
+    pub(in crate::session::decide) fn park(
         &mut self,
-        _caller: &Caller<'_>,
-        _request: &Park,
-        _after: Option<Seq>,
+        caller: &Caller<'_>,
+        park: &Park,
+        after: Option<Seq>,
     ) -> Result<(), Refusal> {
-        Err(Refusal::NotAllowed)
+        self.require_collaboration_level()?;
+        let has_access = |agent| self.state.paused().is_some_and(|parking| parking.is_open_to(agent));
+        if !caller.agent.is_some_and(has_access) {
+            self.assignment_for(caller)?;
+        }
+        if !self.rules.service.asynchronous.enabled {
+            return Err(Refusal::NotAsync);
+        }
+        if !self.state.has_customer() {
+            return Err(Refusal::NoParty);
+        }
+        let (workbin, due) = (self.workbin_for(caller, park)?, self.due_of(park)?);
+        park.note.as_deref().map_or(Ok(()), |note| validate::text("note", note))?;
+        if after.is_some_and(|after| self.state.park.customer_wrote > after) {
+            return Err(Refusal::UnreadMessages);
+        }
+        self.park_as(&caller.by, Parked { workbin, due, on_due: park.on_due });
+        if let Some(text) = park.note.clone() {
+            self.push(caller.by.clone(), caller.staff_audience(), EventKind::Note { text });
+        }
+        self.release_staff(caller);
+        Ok(())
     }
 
-    pub(crate) fn on_park_due(&mut self) {}
+    /// Parks the conversation in any service, with or without a workbin, and takes it out of routing.
+    pub(in crate::session::decide) fn park_as(&mut self, by: &Actor, parked: Parked) {
+        self.push(by.clone(), Audience::Staff, EventKind::Parked(parked));
+        self.withdraw(OfferEnd::Withdrawn);
+        self.remove_bot();
+    }
+
+    /// Ends the assignment, and removes everyone who serves the customer.
+    fn release_staff(&mut self, caller: &Caller<'_>) {
+        self.end_consults();
+        if let Some(work) = self.state.line.work.clone() {
+            let (reservation, agent, why) = (work.reservation, work.agent, ConcludeWhy::Parked);
+            self.push(caller.by.clone(), Audience::Staff, EventKind::Concluded { reservation, agent, why });
+        }
+        let serving = self.state.present.iter().filter(|here| here.serves());
+        for party in serving.map(|here| here.party.id).collect::<Vec<PartyId>>() {
+            self.remove_party(caller, party, LeaveReason::Own);
+        }
+    }
+
+    /// The requested workbin. The default is the current one, else the assigned agent's, else the caller's.
+    fn workbin_for(&self, caller: &Caller<'_>, park: &Park) -> Result<Option<WorkbinId>, Refusal> {
+        if let Some(workbin) = &park.workbin {
+            return if self.is_usable(workbin) { Ok(Some(workbin.clone())) } else { Err(Refusal::NoTarget) };
+        }
+        let current = self.state.paused().and_then(|parking| parking.workbin.clone());
+        let assignee = self.state.line.work.as_ref().map(|work| &work.agent);
+        let personal = assignee.into_iter().chain(caller.agent).cloned().map(WorkbinId::Agent);
+        match current.into_iter().chain(personal).find(|workbin| self.is_usable(workbin)) {
+            None if caller.rank != Rank::Program => Err(Refusal::Malformed {
+                field: "workbin",
+                wants: "is required, because you have no personal workbin",
+            }),
+            workbin => Ok(workbin),
+        }
+    }
+
+    /// Whether the workbin exists in the conversation's unit.
+    fn is_usable(&self, workbin: &WorkbinId) -> bool {
+        let (center, unit) = (self.rules.center, self.state.unit());
+        match workbin {
+            WorkbinId::Group(name) => center.workbins.get(name).is_some_and(|workbin| workbin.unit == unit),
+            WorkbinId::Agent(agent) => center.agents.get(agent).is_some_and(|agent| {
+                agent.roles.contains(&StaffRole::Agent) && agent.units.iter().any(|own| own == unit)
+            }),
+        }
+    }
+
+    fn due_of(&self, park: &Park) -> Result<Time, Refusal> {
+        match park.due {
+            None => Ok(self.now.plus(self.rules.service.asynchronous.park_for)),
+            Some(due) if due > self.now && due <= self.now.plus(PARK_FOR_MAX) => Ok(due),
+            Some(_) => Err(Refusal::Malformed {
+                field: "due",
+                wants: "must be in the future, at most 30 days ahead",
+            }),
+        }
+    }
 }

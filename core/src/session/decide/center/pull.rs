@@ -75,6 +75,9 @@ impl DecisionBuilder<'_> {
     /// Whether the agent may take a conversation that nobody is assigned. Returns by how many conversations
     /// their capacity may be exceeded.
     fn check_pull_source(&self, agent: &AgentId, is_supervisor: bool) -> Result<u32, Refusal> {
+        if let Some(allowance) = self.state.resume_allowance(agent, is_supervisor, self.rules) {
+            return allowance;
+        }
         let is_open_to_agent = |queue| self.rules.center.allows_pull(agent, queue);
         if is_supervisor || self.state.queue().is_some_and(is_open_to_agent) {
             Ok(0)

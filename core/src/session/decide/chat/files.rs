@@ -35,7 +35,7 @@ impl Session {
         };
         files.admit_type(mime)?;
         if caller.rank == Rank::Customer {
-            files.admit(self.files_sent(), self.served_but(None), *bytes)?;
+            files.admit(self.files_sent(), self.served_but(None) || self.park.current.is_some(), *bytes)?;
         }
         Ok(files.admit_size(*bytes)?)
     }

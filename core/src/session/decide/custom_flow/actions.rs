@@ -141,7 +141,9 @@ impl<'a> DecisionBuilder<'a> {
     /// Waits in line, unless the queue is full: who has waited before is never turned away.
     fn queue_up(&mut self, line: &QueueStep) {
         let full = self.rules.center.queues.get(&line.queue).is_none_or(|queue| {
-            self.state.line.place.is_none() && self.rules.queues.queue(&line.queue).0 >= queue.limit
+            self.state.line.place.is_none()
+                && !self.rules.service.asynchronous.enabled
+                && self.rules.queues.queue(&line.queue).0 >= queue.limit
         });
         if full {
             return self.end_step("full");

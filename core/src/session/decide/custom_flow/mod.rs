@@ -158,7 +158,9 @@ impl Session {
             // An open offer is let run out first.
             StepAction::Queue(_) => {
                 let waits = self.line.waiting && self.line.offer.is_none() && !self.served_but(None);
-                let within = step.within.unwrap_or(rules.service.timers.longest_wait);
+                let default =
+                    (!rules.service.asynchronous.enabled).then_some(rules.service.timers.longest_wait);
+                let within = step.within.or(default)?;
                 waits.then(|| (self.line.wait_from.plus(within), "timeout"))
             }
             StepAction::Bot(_) => step.within.map(|millis| (since.plus(millis), "timeout")),
@@ -220,7 +222,7 @@ impl<'a> DecisionBuilder<'a> {
     fn advance(&mut self) {
         let Some(position) = self.state.flow_position(self.rules) else { return };
         let (flow, is_online) = (position.flow, self.state.phase == Phase::Online);
-        let mut next = match position.place {
+        let next = match position.place {
             place if !is_online && !place.is_some_and(|place| flow.is_after(place)) => flow.find(CLOSED),
             None => Some(0),
             Some(place) => {
@@ -233,6 +235,26 @@ impl<'a> DecisionBuilder<'a> {
                 }
             }
         };
+        self.enter_from(position, next);
+    }
+
+    /// Ends the current step with `result`, and continues at the service's `wake_step`. Returns false if the
+    /// active configuration has no such step.
+    pub(super) fn enter_wake_step(&mut self, result: &str) -> bool {
+        let (service, flows) = (self.rules.service, &self.rules.center.flows);
+        let Some((name, flow)) = service.flow.as_ref().and_then(|name| flows.get_key_value(name)) else {
+            return false;
+        };
+        let step = service.asynchronous.wake_step.as_ref().and_then(|step| flow.find(step));
+        let Some(place) = step.filter(|place| !flow.is_after(*place)) else { return false };
+        self.end_step(result);
+        self.enter_from(FlowPosition { name, flow, place: None }, Some(place));
+        true
+    }
+
+    /// Enters the first step from `next` on whose condition holds.
+    fn enter_from(&mut self, position: FlowPosition<'a>, mut next: Option<usize>) {
+        let (flow, is_online) = (position.flow, self.state.phase == Phase::Online);
         while let Some(place) = next {
             if is_online && flow.is_after(place) {
                 next = None;

@@ -68,7 +68,7 @@ impl DecisionBuilder<'_> {
         if is_callers && self.now < offer.deadline { Ok(()) } else { Err(Refusal::NoOffer) }
     }
 
-    fn remove_party(&mut self, caller: &Caller<'_>, party: PartyId, reason: LeaveReason) {
+    pub(crate) fn remove_party(&mut self, caller: &Caller<'_>, party: PartyId, reason: LeaveReason) {
         let Some(audience) = self.state.find(party).map(|here| here.party.audience) else { return };
         self.push(caller.by.clone(), audience, EventKind::Left { party, reason, then: AfterLeave::Keep });
     }

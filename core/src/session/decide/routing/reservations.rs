@@ -35,7 +35,10 @@ impl Session {
             }
             FromAgent::Holds { .. } => ReservationReply::NotHeld,
             FromAgent::Done { reservation, errand } => builder.done(*reservation, *errand),
-            FromAgent::Absent { .. } => ReservationReply::Noted,
+            FromAgent::Absent { agent, alert } => {
+                builder.on_alert_missed(agent, *alert);
+                ReservationReply::Noted
+            }
         };
         let decision = if builder.drafts.is_empty() { Decision::default() } else { builder.finish() };
         Decision { told: Some(reply), ..decision }

@@ -1,10 +1,99 @@
-//! The state of a parked conversation.
+//! The state of a conversation from being parked until an agent has it again.
 
-use crate::codec::Row;
-use crate::types::WorkbinEntry;
+use crate::codec::{Redacted, Row};
+use crate::session::event::OnDue;
+use crate::session::{Phase, Session};
+use crate::types::{AgentId, Seq, Time, WorkbinEntry, WorkbinId};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Row)]
 pub(crate) struct ParkState {
     #[store(1)]
-    pub(crate) entry: Option<WorkbinEntry>,
+    pub(crate) current: Option<Box<Parking>>,
+    /// The last event in which a customer wrote.
+    #[store(2, default)]
+    pub(crate) customer_wrote: Seq,
+}
+
+/// A conversation that is parked, or that has woken and has no agent yet.
+#[derive(Clone, Redacted, PartialEq, Eq, Row)]
+pub struct Parking {
+    #[store(1)]
+    #[show]
+    pub stage: ParkStage,
+    #[store(2)]
+    pub workbin: Option<WorkbinId>,
+    /// The due time; once it has woken, the time at which it did.
+    #[store(3)]
+    pub due: Time,
+    #[store(4, default)]
+    #[show]
+    pub on_due: OnDue,
+    /// The event that parked or woke it.
+    #[store(5)]
+    pub seq: Seq,
+    /// The customer's nickname when it was parked.
+    #[store(6)]
+    pub nick: String,
+    /// Whether the customer woke it.
+    #[store(7)]
+    pub unread: bool,
+    /// Until when the workbin's agent may resume it before it is routed.
+    #[store(8)]
+    pub alert_until: Option<Time>,
+}
+
+/// How far a parked conversation is on its way back to an agent.
+#[rustfmt::skip]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Row)]
+pub enum ParkStage {
+    #[store(0)] Parked,
+    /// The flow has not continued yet. A conversation stays in this stage only during an alert.
+    #[store(1)] Woken,
+    /// The flow has continued at `wake_step`.
+    #[store(2)] InFlow,
+    /// It has entered a queue.
+    #[store(3)] Queued,
+}
+
+impl Parking {
+    /// Whether the flow and the idle timers are paused.
+    #[must_use]
+    pub const fn is_paused(&self) -> bool {
+        matches!(self.stage, ParkStage::Parked | ParkStage::Woken)
+    }
+
+    /// The row that lists the conversation in its workbin.
+    #[must_use]
+    pub fn entry(&self) -> Option<WorkbinEntry> {
+        let workbin = self.workbin.clone().filter(|_| self.is_paused())?;
+        Some(WorkbinEntry { workbin, due: self.due, seq: self.seq, unread: self.unread })
+    }
+
+    /// The agent whose personal workbin it was parked in.
+    #[must_use]
+    pub const fn agent(&self) -> Option<&AgentId> {
+        match &self.workbin {
+            Some(WorkbinId::Agent(agent)) => Some(agent),
+            Some(WorkbinId::Group(_)) | None => None,
+        }
+    }
+
+    /// Whether an agent of the conversation's unit may read and resume it.
+    pub(crate) fn is_open_to(&self, agent: &AgentId) -> bool {
+        matches!(self.workbin, Some(WorkbinId::Group(_))) || self.agent() == Some(agent)
+    }
+}
+
+impl Session {
+    /// Whether it is parked and has not woken.
+    #[must_use]
+    pub fn is_parked(&self) -> bool {
+        self.park.current.as_ref().is_some_and(|parking| parking.stage == ParkStage::Parked)
+    }
+
+    /// The parking of a conversation that is parked, or whose agent is being alerted.
+    #[must_use]
+    pub fn paused(&self) -> Option<&Parking> {
+        self.park.current.as_deref().filter(|parking| parking.is_paused() && self.phase == Phase::Online)
+    }
 }

@@ -1,1 +1,349 @@
-//! Parking and waking.
+//! Asynchronous services: their rules, parking and waking.
+
+use crate::center::{Files, Workbin};
+use crate::session::event::{EventKind, Notice, OnDue, Park, Pull};
+use crate::session::input::{Act, ActRequest, FromAgent, Input};
+use crate::session::tests::flows::with;
+use crate::session::tests::{Play, Start};
+use crate::session::{Effect, Phase, Refusal};
+use crate::types::file::FileId;
+use crate::types::{AgentId, Audience, MessageId, Seq, WorkbinId};
+
+const HOUR: u64 = 3_600_000;
+
+fn asynchronous(mut play: Play) -> Play {
+    play.center.level = 3;
+    play.center.workbins.insert("returns".into(), Workbin { unit: "main".into(), title: None });
+    play.center.workbins.insert("foreign".into(), Workbin { unit: "other".into(), title: None });
+    play.service.asynchronous.enabled = true;
+    play.service.texts.closed = "Closed.".into();
+    play
+}
+
+fn served() -> Play {
+    asynchronous(Play::at(Start::Served))
+}
+
+fn in_workbin(workbin: &str) -> Park {
+    Park { workbin: Some(WorkbinId::parse(workbin)), ..Park::default() }
+}
+
+fn park(play: &mut Play, who: &str, park: Park) {
+    play.ask(play.by(who), Act::Park(park));
+}
+
+/// Eve has parked the conversation in her own workbin at 0:02, for a day.
+fn parked() -> Play {
+    let mut play = served();
+    park(&mut play, "eve", Park::default());
+    play.answer();
+    play
+}
+
+/// What a script adds to the transcript.
+fn added(play: &mut Play, script: &str) -> Vec<String> {
+    let before = play.transcript().lines().count();
+    play.script(script).transcript().lines().skip(before).map(str::to_owned).collect()
+}
+
+fn workbin(play: &Play) -> Option<(String, bool)> {
+    let entry = play.session.head().parking?.entry()?;
+    Some((entry.workbin.to_string(), entry.unread))
+}
+
+/// The agent whom the latest `Queued` prefers, and for how long.
+fn preferred(play: &Play) -> Option<(String, u64)> {
+    let mut latest_first = play.events.iter().rev();
+    let requirements = latest_first.find_map(|event| match &event.what {
+        EventKind::Queued { requirements, .. } => Some(requirements.clone()),
+        _ => None,
+    });
+    requirements??.prefer.map(|prefer| (prefer.agent.0, prefer.duration))
+}
+
+#[test]
+fn parking_frees_the_agent_and_tells_the_customer_only_that_they_left() {
+    let mut play = served();
+    park(&mut play, "eve", Park { note: Some("Ask the carrier".into()), ..Park::default() });
+    play.script("0:02 journals answer\n23:00:00 clock").assert(
+        "0:02 2 parked agent:eve until 24:00:02 Route [Staff]
+         0:02 2 note Ask the carrier [Staff]
+         0:02 2 concluded eve Parked [Staff]
+         0:02 2 left 2 Own",
+    );
+    assert_eq!(play.view("customer"), "0:02 2 left 2 Own\n");
+    assert_eq!((workbin(&play), play.session.effects()), (Some(("agent:eve".into(), false)), Vec::new()));
+}
+
+#[test]
+fn a_message_wakes_it_with_a_new_place_in_the_queue() {
+    let mut play = parked();
+    play.take_over();
+    let woken = added(&mut play, "0:10 customer says Any news?");
+    assert_eq!(
+        woken,
+        ["0:10 1 : Any news?", "0:10 - unparked Message [Staff]", "0:10 - queued support 0 since 0:10"]
+    );
+    assert_eq!((workbin(&play), preferred(&play)), (None, Some(("eve".into(), 120_000))));
+    play.script("0:11 adam reserved\n0:12 adam accepts\n0:13 adam leaves");
+    assert_eq!((play.session.head().parking, preferred(&play)), (None, None), "an ordinary chat again");
+}
+
+#[test]
+fn only_what_needs_an_answer_wakes_it() {
+    let file = Notice::File { file: "x".into(), name: "a.pdf".into(), bytes: 1, mime: "text/plain".into() };
+    let custom = Notice::Custom { name: "cart".into(), data: "{}".into() };
+    let notices = [
+        (file, true),
+        (Notice::Url("https://example.com/".into()), true),
+        (custom, false),
+        (Notice::Nick("Annie".into()), false),
+        (Notice::Read(Seq(3)), false),
+    ];
+    for (notice, wakes) in notices {
+        let mut play = parked();
+        play.ask(play.by("customer"), Act::Notice { notice: notice.clone(), audience: Audience::All });
+        assert_eq!((play.session.is_parked(), play.said.as_str()), (!wakes, ""), "{notice:?}");
+    }
+    let mut play = parked();
+    play.script("1:00 customer types Hel\n1:01 customer sets customer.cart 3\n1:02 crm says It has shipped");
+    play.script("1:03 customer disconnects\n2:00 customer connects\n2:01 sam joins supervisors\n2:02 clock");
+    assert!(play.session.is_parked());
+}
+
+#[test]
+fn at_the_due_time_it_is_routed_or_closed() {
+    let routed = added(&mut parked(), "24:00:02 clock");
+    assert_eq!(routed, ["24:00:02 - unparked Due [Staff]", "24:00:02 - queued support 0 since 24:00:02"]);
+    let mut play = served();
+    let due = Some(play.now.plus(HOUR));
+    park(&mut play, "eve", Park { due, on_due: OnDue::Close, ..Park::default() });
+    assert_eq!(added(&mut play, "1:00:02 clock")[0], "1:00:02 - closed Idle");
+    assert_eq!(play.session.head().parking, None);
+}
+
+#[test]
+fn an_alert_holds_it_in_the_personal_workbin_until_it_expires() {
+    let mut play = parked();
+    play.service.asynchronous.alert_for = 900_000;
+    play.script("1:00 customer says Hello?\n2:00 customer says Anyone?");
+    play.take_over();
+    assert_eq!((workbin(&play), play.session.queue()), (Some(("agent:eve".into(), true)), None));
+    let effects = play.session.effects();
+    assert!(
+        matches!(&effects[..], [only] if matches!(&only.what, Effect::Alert { agent, .. } if agent.0 == "eve"))
+    );
+    play.script("2:00 customer connects");
+    assert_eq!(added(&mut play, "16:00 clock"), ["16:00 - queued support 0 since 1:00"]);
+    assert_eq!(workbin(&play), None);
+}
+
+#[test]
+fn an_alert_ends_at_once_if_the_agent_is_signed_out() {
+    let mut play = parked();
+    play.service.asynchronous.alert_for = 900_000;
+    play.script("1:00 customer says Hello?");
+    let (agent, alert) = (AgentId("eve".into()), play.session.seq());
+    play.input(&Input::Agent(FromAgent::Absent { agent: agent.clone(), alert: Seq(1) }));
+    assert_eq!(play.session.queue(), None, "the reply to an earlier alert");
+    play.input(&Input::Agent(FromAgent::Absent { agent, alert }));
+    assert_eq!(play.session.queue(), Some("support"));
+}
+
+#[test]
+fn a_group_workbin_and_a_removed_agent_get_no_alert() {
+    let mut group = served();
+    park(&mut group, "eve", in_workbin("returns"));
+    group.center.workbins.clear();
+    let mut removed = parked();
+    removed.center.agents.remove(&AgentId("eve".into()));
+    for (mut play, prefers) in [(group, Some("eve".to_owned())), (removed, None)] {
+        play.service.asynchronous.alert_for = 900_000;
+        play.script("1:00 customer says Hello?");
+        assert_eq!(
+            (play.session.queue(), preferred(&play).map(|(agent, _)| agent)),
+            (Some("support"), prefers)
+        );
+    }
+}
+
+#[test]
+fn it_returns_to_its_last_queue_or_else_the_services() {
+    for (is_removed, queue) in [(false, "billing"), (true, "support")] {
+        let mut play = served();
+        play.script("0:03 eve transfers billing");
+        park(&mut play, "sam", in_workbin("returns"));
+        assert_eq!(play.session.queue(), None);
+        play.center.queues.retain(|name, _| !is_removed || name != "billing");
+        assert_eq!(play.script("1:00 customer says Hello?").session.queue(), Some(queue));
+    }
+}
+
+#[test]
+fn a_transfer_or_a_visible_supervisor_unparks_it() {
+    let transferred = added(&mut parked(), "9:00 sam transfers billing");
+    assert_eq!(transferred[0], "9:00 sam unparked Staff [Staff]");
+    assert_eq!(transferred[2], "9:00 sam queued billing 5 since 9:00");
+    let mut play = parked();
+    assert_eq!(added(&mut play, "9:00 sam joins")[1..], ["9:00 - unparked Staff [Staff]"]);
+    assert_eq!(play.session.head().parking, None);
+}
+
+#[test]
+fn parking_fails_if_the_customer_has_written_since() {
+    let mut play = served();
+    let read = play.session.seq();
+    play.script("0:03 customer says One more thing\n0:04 eve says Bye");
+    for (after, is_parked) in [(read, false), (read.next(), true)] {
+        let (by, id, act) = (play.by("eve"), MessageId(after.to_string()), Act::Park(Park::default()));
+        play.input(&Input::Request(ActRequest { by, id, after: Some(after), act }));
+        assert_eq!(play.session.is_parked(), is_parked);
+    }
+    assert!(play.said.contains(&Refusal::UnreadMessages.to_string()), "{}", play.said);
+}
+
+#[test]
+fn invalid_requests_change_nothing() {
+    let due = |millis| Park { due: Some(served().now.plus(millis)), ..Park::default() };
+    let requests = [
+        ("customer", Park::default(), "may not"),
+        ("adam", Park::default(), "no assignment"),
+        ("eve", in_workbin("nowhere"), "no such"),
+        ("eve", in_workbin("foreign"), "no such"),
+        ("eve", in_workbin("agent:sam"), "no such"),
+        ("eve", due(0), "due"),
+        ("eve", due(30 * 24 * HOUR + 1), "due"),
+        ("eve", Park { note: Some(String::new()), ..Park::default() }, "note"),
+    ];
+    for (who, request, error) in requests {
+        let mut play = served();
+        park(&mut play, who, request);
+        assert!(play.said.contains(error) && play.transcript().is_empty(), "{who}, {error}: {}", play.said);
+    }
+    let mut play = served();
+    play.service.asynchronous.enabled = false;
+    park(&mut play, "eve", Park::default());
+    assert!(play.said.contains(&Refusal::NotAsync.to_string()), "{}", play.said);
+}
+
+#[test]
+fn whoever_may_open_the_workbin_reads_it_and_parks_it_again() {
+    let mut play = parked();
+    let adam_reads = |play: &Play| play.session.reader(&play.by("adam"), false).is_ok();
+    park(&mut play, "adam", in_workbin("agent:adam"));
+    assert_eq!((workbin(&play), adam_reads(&play)), (Some(("agent:eve".into(), false)), false));
+    park(&mut play, "eve", in_workbin("returns"));
+    let due = play.now.plus(HOUR);
+    park(&mut play, "adam", Park { due: Some(due), ..Park::default() });
+    assert_eq!((workbin(&play), adam_reads(&play)), (Some(("returns".into(), false)), true));
+    assert_eq!(play.session.paused().map(|parking| parking.due), Some(due));
+}
+
+#[test]
+fn a_pull_resumes_it_for_those_who_may_open_the_workbin() {
+    let cases = [
+        ("agent:eve", "eve", true),
+        ("agent:eve", "sam", true),
+        ("agent:eve", "adam", false),
+        ("returns", "adam", true),
+    ];
+    for (bin, who, may) in cases {
+        let mut play = served();
+        park(&mut play, "eve", in_workbin(bin));
+        play.ask_with_capacity(play.by(who), Act::Pull(Pull::default()));
+        assert_eq!(play.session.assigned().map(|(agent, _)| agent.0.as_str()), may.then_some(who));
+        assert_eq!((play.transcript().contains("unparked Pull"), workbin(&play).is_none()), (may, may));
+    }
+}
+
+#[test]
+fn a_program_parks_a_queued_conversation_without_a_workbin() {
+    let mut play = asynchronous(Play::at(Start::Waiting));
+    play.script("0:01 eve reserved");
+    park(&mut play, "sam", Park::default());
+    assert!(play.said.contains("workbin: is required"), "{}", play.said);
+    park(&mut play, "crm", Park::default());
+    play.answer();
+    assert_eq!((play.session.is_parked(), workbin(&play), play.session.effects()), (true, None, Vec::new()));
+    // Parking outlasts a change of the service.
+    play.service.asynchronous.enabled = false;
+    play.script("0:02 customer disconnects\n9:00:00 customer says Hello?");
+    assert_eq!(play.session.queue(), Some("support"));
+}
+
+#[test]
+fn the_customer_neither_leaves_by_absence_nor_waits_too_long() {
+    let mut play = asynchronous(Play::at(Start::Unborn));
+    play.waiting = play.queue.limit;
+    play.script("0:00 customer creates hi\n0:00 customer disconnects");
+    assert_eq!(added(&mut play, "500:00:00 clock"), ["0:20 - away 1"]);
+    assert_eq!((play.session.phase(), play.session.queue()), (Phase::Online, Some("support")));
+}
+
+#[test]
+fn outside_opening_hours_the_customer_is_told_once_and_queued() {
+    let told = |play: &Play| play.transcript().matches("Closed.").count();
+    let mut new = asynchronous(Play::at(Start::Unborn));
+    let (mut written, mut due) = (parked(), parked());
+    for play in [&mut new, &mut written, &mut due] {
+        (play.open, play.staffed, play.closed_at) = (false, false, play.now);
+    }
+    new.script("0:05 customer creates hi\n0:06 customer says Hello?\n9:00:00 clock");
+    written.script("1:00 customer says Hello?\n2:00 customer says Anyone?\n9:00:00 clock");
+    due.script("30:00:00 clock");
+    for (play, count) in [(new, 1), (written, 1), (due, 0)] {
+        assert_eq!((told(&play), play.session.queue()), (count, Some("support")), "{}", play.transcript());
+    }
+}
+
+#[test]
+fn a_parked_or_woken_customer_may_send_files_that_need_an_agent() {
+    let mut play = parked();
+    play.service.files = Some(Files { with_agent: true, ..Files::default() });
+    for key in [1, 2] {
+        let file = FileId { key, sha256: [1; 32], scanned: true }.to_string();
+        let notice = Notice::File { file, name: "photo".into(), bytes: 1, mime: "image/jpeg".into() };
+        play.ask(play.by("customer"), Act::Notice { notice, audience: Audience::All });
+    }
+    assert_eq!((play.session.files_sent().count, play.said.as_str()), (2, ""));
+}
+
+const FLOW: &str = r#"
+[flow]
+main = [
+  { step = "agent", queue = "support" },
+  { step = "back", if = "result == 'message'", say = "Welcome back." },
+  { step = "again", queue = "billing" },
+]
+"#;
+
+fn parked_in_flow(wake_step: Option<&str>) -> Play {
+    let mut play = asynchronous(with(FLOW));
+    play.service.asynchronous.wake_step = wake_step.map(str::to_owned);
+    play.script("0:00 customer creates hi\n0:01 eve reserved\n0:02 eve accepts");
+    park(&mut play, "eve", Park::default());
+    play.answer();
+    play
+}
+
+#[test]
+fn a_custom_flow_continues_at_the_wake_step() {
+    let (message, due) = ("1:00 customer says Hello?\n99:00:00 clock", "99:00:00 clock");
+    let cases = [
+        (Some("back"), message, "billing", true),
+        (Some("back"), due, "billing", false),
+        (Some("removed"), message, "support", false),
+        (None, message, "support", false),
+    ];
+    for (step, script, queue, is_greeted) in cases {
+        let mut play = parked_in_flow(step);
+        let texts = added(&mut play, script).join("\n");
+        assert_eq!(
+            (play.session.queue(), texts.contains("Welcome back.")),
+            (Some(queue), is_greeted),
+            "{texts}"
+        );
+        assert_eq!(texts.matches(" : ").count(), usize::from(script == message) + usize::from(is_greeted));
+        assert_eq!(preferred(&play), Some(("eve".into(), 120_000)));
+    }
+}

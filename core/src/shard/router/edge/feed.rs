@@ -96,6 +96,7 @@ fn public_center(center: &Center) -> PublicCenter {
         hours: service.hours.as_ref().and_then(|hours| center.hours.get(hours)).cloned(),
         fields: service.fields.clone(),
         gms: service.gms.clone(),
+        reopen_within: service.asynchronous.enabled.then_some(service.asynchronous.reopen_within),
     });
     PublicCenter { version: center.version, services: services.collect(), gms: center.gms.clone() }
 }

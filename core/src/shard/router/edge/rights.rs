@@ -42,7 +42,7 @@ impl PeerRights {
                 Ok(())
             }
             Request::Page { who, .. } | Request::Summary { who, .. } => customer(who),
-            Request::QueuePosition { .. } => Ok(()),
+            Request::QueuePosition { .. } | Request::Reopen { .. } => Ok(()),
             Request::ChangeAgent { .. } | Request::AgentSummary { .. } => Err(Denied("agent")),
             Request::QueueStats => Err(Denied("queues")),
             Request::Contact(_) => Err(Denied("contact")),
@@ -81,7 +81,7 @@ impl PeerRights {
             last_agent: None,
             contact_id: None,
             contact_verified: false,
-            workbin: None,
+            parking: None,
             tags: Vec::new(),
             missed_deadlines: 0,
             ..head
@@ -113,7 +113,11 @@ impl PeerRights {
             Act::Join { role: Role::Customer, agent: None, audience: Audience::All, .. } => {
                 if who.by == Actor::System && is_unprivileged(who) { Ok(()) } else { Err(Denied("who")) }
             }
-            Act::Create { birth, customer: Some(_), .. } if birth.creator == ask.by => customer(who),
+            Act::Create { birth, customer: Some(_), .. }
+                if birth.creator == ask.by && birth.reopened.is_none() =>
+            {
+                customer(who)
+            }
             // Only the node that received an upload may announce it.
             Act::Notice { notice: Notice::File { file, .. }, .. } if FileId::is_claimed(file) => {
                 Err(Denied("file"))

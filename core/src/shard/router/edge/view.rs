@@ -13,7 +13,7 @@ use futures_util::future::{Either, select};
 use futures_util::stream::BoxStream;
 use parking_lot::Mutex;
 
-use crate::center::{Center, Service};
+use crate::center::{Asynchronous, Center, Service};
 use crate::limits;
 use crate::runtime::{Runtime, watch};
 use crate::shard::api::Wait;
@@ -289,6 +289,11 @@ fn center(public: &PublicCenter) -> Center {
             identity_key: known.identity_key.clone(),
             fields: known.fields.clone(),
             gms: known.gms.clone(),
+            asynchronous: Asynchronous {
+                enabled: known.reopen_within.is_some(),
+                reopen_within: known.reopen_within.unwrap_or(0),
+                ..Asynchronous::default()
+            },
             ..Service::default()
         };
         center.services.insert(known.name.clone(), service);

@@ -3,6 +3,7 @@
 
 mod days;
 mod slow;
+mod weeks;
 
 use std::sync::Arc;
 

@@ -379,3 +379,38 @@ fn what_goes_up_a_lane_of_an_edge_is_looked_at_too() {
         }
     });
 }
+
+#[test]
+fn devices_reopen_into_one_session_through_an_edge_and_any_node() {
+    play(async {
+        let (fleet, _store, ships) = fleet(&["a", "b"]).await;
+        let text = super::center().replace("[service.support]\n", "[service.support]\nasync = true\n");
+        ships[0].router.apply_center(1, text).await.expect("applied");
+        ships[1].router.look_for_center().await;
+        let (edge, first) = (fleet.edge("dmz").await, owned_by(&fleet, "b"));
+        assert!(edge.router.center().services["support"].asynchronous.reopens());
+        accepted(&ask(&edge, customer(), first, ("create", birth())).await);
+        let reopen = || Request::Reopen { session: first, party: PartyId(1) };
+        assert_eq!(edge.router.send(reopen()).await, Err(Refusal::SessionOpen.into()));
+        let mut last = first;
+        for _ in 0..3 {
+            accepted(&ask(&edge, customer(), last, ("bye", Act::Close)).await);
+            let sent =
+                [edge.router.send(reopen()), ships[0].router.send(reopen()), ships[1].router.send(reopen())];
+            let responses = futures_util::future::join_all(sent).await.into_iter();
+            let all: Vec<_> = responses.map(|it| it.and_then(|it| it.into_reopened()).unwrap()).collect();
+            assert!(all.iter().all(|(session, _)| *session == all[0].0 && *session != last), "{all:?}");
+            assert_eq!(all.iter().filter(|(_, receipt)| !receipt.repeated).count(), 1, "{all:?}");
+            last = all[0].0;
+        }
+        let summary = edge.router.summary(customer(), last).await.unwrap();
+        assert_eq!((summary.head.thread, summary.parties[0].nick.as_str()), (Some(first), "Cleo"));
+
+        // Only a node may name a thread, or the contact that a session inherits.
+        let created = ships[0].router.page(super::life::auditor(), last, Seq(0), 1).await.unwrap().events;
+        let EventKind::Created(init) = created[0].what.clone() else { panic!("{created:?}") };
+        let create = Act::Create { birth: Box::new(init), customer: Some("Cleo".into()), text: None };
+        let denied = ask(&edge, customer(), session(77_777), ("create", create)).await;
+        assert_eq!(denied, Err(Refusal::NotAllowed.into()));
+    });
+}

@@ -35,6 +35,7 @@ kinds!(kind, KINDS, Answer, {
     Answer(Err(_)) => "refused",
     Answer(Ok(Response::Yes)) => "yes",
     Answer(Ok(Response::Overview(_))) => "overview",
+    Answer(Ok(Response::Reopened { .. })) => "reopened",
 });
 
 fn page() -> impl Strategy<Value = EventPage> {
@@ -141,7 +142,7 @@ fn a_head() -> Head {
         contact_id: None,
         contact_verified: false,
         thread: None,
-        workbin: None,
+        parking: None,
         tags: Vec::new(),
         missed_deadlines: 0,
     }
@@ -269,6 +270,7 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ("position-none", Response::Position(None)),
         ("queues", Response::Queues(a_board())),
         ("yes", Response::Yes),
+        ("reopened", Response::Reopened { session: SESSION, receipt: a_receipt() }),
         ("overview", Response::Overview(an_overview().into())),
         ("overview-bare", Response::Overview(Box::default())),
         ("summary-data", Response::Summary(Summary { data, ..a_summary() }.into())),

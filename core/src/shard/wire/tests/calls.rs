@@ -75,6 +75,7 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("recovered", Request::Recovered { shard: 171, epoch: Epoch(806) }),
         ("store", Request::StoreAnswers),
         ("overview", Request::Overview),
+        ("reopen", Request::Reopen { session: SESSION, party: crate::types::PartyId(1) }),
     ];
     let calls = calls.into_iter().chain(agent_acts().into_iter().map(|(name, act)| (name, agent(act))));
     let asks = asks().into_iter().map(|(name, ask)| (name, asked(ask)));

@@ -4,6 +4,7 @@
 use futures_util::future::OptionFuture;
 
 use crate::shard::history::records::{index_names, month};
+use crate::shard::history::workbins;
 use crate::shard::worker::journal::{Item, OpenJournal};
 use crate::shard::worker::{Completion, Worker};
 use crate::store::codec::encode_head;
@@ -12,10 +13,10 @@ use crate::store::journal::adopt::Adopted;
 use crate::store::journal::row::Stored;
 use crate::store::journal::{lists, record};
 use crate::store::rows::{Batch, Mutation};
-use crate::types::{JournalId, Seq};
+use crate::types::{JournalId, Seq, WorkbinEntry};
 
 /// How current a session's head and index rows are.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Projection {
     /// No change to them up to this event is unwritten.
     upto: Seq,
@@ -25,6 +26,8 @@ pub struct Projection {
     written: Seq,
     /// Whether that write is known to be stored.
     is_stored: bool,
+    /// The workbin entry that was last written or adopted. Its row is deleted when it is replaced.
+    entry: Option<Box<WorkbinEntry>>,
 }
 
 impl Projection {
@@ -36,9 +39,10 @@ impl Projection {
             row.is_listed && epoch.generation() == mine.generation()
         };
         let confirmed = adopted.rows.iter().rev().find(vouches).map(|(_, _, row)| row.last_final);
+        let entry = workbin_entry(journal).map(Box::new);
         match confirmed.filter(|upto| journal.recent_covers(*upto)) {
-            Some(upto) => Self { upto, is_due: false, written: upto, is_stored: true },
-            None => Self { upto: journal.checkpoint, is_due: true, ..Self::default() },
+            Some(upto) => Self { upto, is_due: false, written: upto, is_stored: true, entry },
+            None => Self { upto: journal.checkpoint, is_due: true, entry, ..Self::default() },
         }
     }
 
@@ -52,8 +56,9 @@ impl Projection {
         self.is_stored && self.upto == published
     }
 
-    fn write(&mut self, published: Seq) {
-        *self = Self { upto: published, is_due: false, written: published, is_stored: false };
+    fn write(&mut self, published: Seq, entry: Option<WorkbinEntry>) {
+        let entry = entry.map(Box::new);
+        *self = Self { upto: published, is_due: false, written: published, is_stored: false, entry };
     }
 
     /// Records that the write as of this event is stored.
@@ -63,7 +68,7 @@ impl Projection {
 }
 
 impl Worker {
-    /// The record's head and index rows for the published state.
+    /// The record's head, index rows and workbin row for the published state.
     pub(crate) fn head_rows(&mut self, journal: &mut OpenJournal) -> Vec<Mutation> {
         let JournalId::Session(_) = journal.id else { return Vec::new() };
         let Some(session) = journal.session() else { return Vec::new() };
@@ -76,22 +81,24 @@ impl Worker {
         for name in index_names(&head, is_hashed.then_some(&self.shared.hasher)) {
             rows.push(record::index(&name, &month, head.started, &journal.id, 1));
         }
-        journal.projection.write(journal.window.published());
+        let entry = workbin_entry(journal);
+        rows.extend(workbins::rows(head.id, journal.projection.entry.as_deref(), entry.as_ref()));
+        journal.projection.write(journal.window.published(), entry);
         rows
     }
 
     /// Writes the head and index rows if their content has changed and all events are published.
     pub(crate) fn project(&mut self, journal: &mut OpenJournal) {
         let published = journal.window.published();
-        let known = journal.projection;
-        if published != journal.window.last() || known.upto == published || journal.stage.is_leaving() {
+        let Projection { upto, is_due, .. } = journal.projection;
+        if published != journal.window.last() || upto == published || journal.stage.is_leaving() {
             return;
         }
-        if !known.is_due && !has_changed(journal) {
+        if !is_due && !has_changed(journal) {
             journal.projection.upto = published;
             return;
         }
-        let permit = OptionFuture::from(known.is_due.then(|| self.recovery_permit()));
+        let permit = OptionFuture::from(is_due.then(|| self.recovery_permit()));
         let mutations = self.head_rows(journal);
         if mutations.is_empty() {
             return;
@@ -111,9 +118,16 @@ impl Worker {
 
 /// Whether more than the last activity has changed since the head was written.
 fn has_changed(journal: &OpenJournal) -> bool {
+    if workbin_entry(journal).as_ref() != journal.projection.entry.as_deref() {
+        return true;
+    }
     let since = journal.projection.upto;
     journal.recent.iter().rev().take_while(|recent| recent.seq > since).any(|recent| match &recent.item {
         Item::Session(event) => event.what.properties().changes_head,
         Item::Agent(_) => false,
     })
+}
+
+fn workbin_entry(journal: &OpenJournal) -> Option<WorkbinEntry> {
+    journal.session()?.paused()?.entry()
 }

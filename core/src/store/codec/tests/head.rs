@@ -28,7 +28,7 @@ fn full() -> Head {
         contact_id: None,
         contact_verified: false,
         thread: None,
-        workbin: None,
+        parking: None,
         tags: Vec::new(),
         missed_deadlines: 0,
     }

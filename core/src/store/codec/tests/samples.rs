@@ -154,8 +154,9 @@ fn full_session() -> Session {
         }
     }
     assert_eq!(session.phase(), Phase::Online);
-    // The golden lines predate reply deadlines.
+    // The golden lines predate reply deadlines and parking.
     session.deadlines = Default::default();
+    session.park = Default::default();
     session
 }
 

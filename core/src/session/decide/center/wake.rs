@@ -1,0 +1,136 @@
+//! Wakes a parked conversation, alerts its agent, and sends it back to its flow or queue.
+
+use crate::center::ServiceText;
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::{Actor, CloseWhy, EventKind, OnDue, UnparkWhy, Unparked};
+use crate::session::{Decision, DecisionContext, Draft, ParkStage, Parking, Session};
+use crate::types::routing::Preference;
+use crate::types::{AgentId, Audience, Seq, Time};
+
+/// What must follow from the state of a parked or woken conversation.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::session::decide) enum WakeMove {
+    /// Staff have it again.
+    Unpark(UnparkWhy),
+    /// It has woken without an alert.
+    Route,
+}
+
+impl Session {
+    pub(in crate::session::decide) fn wake_move(&self) -> Option<WakeMove> {
+        let parking = self.paused()?;
+        if parking.stage == ParkStage::Woken {
+            parking.alert_until.is_none().then_some(WakeMove::Route)
+        } else if self.line.work.is_some() {
+            Some(WakeMove::Unpark(UnparkWhy::Pull))
+        } else {
+            (self.line.waiting || self.served_but(None)).then_some(WakeMove::Unpark(UnparkWhy::Staff))
+        }
+    }
+
+    /// When it is due, or when its alert ends. No other deadline of the chat runs until then.
+    pub(in crate::session::decide) fn park_due(&self) -> Option<Time> {
+        self.paused().map(|parking| parking.alert_until.unwrap_or(parking.due))
+    }
+
+    /// Whether it waits for an agent although the customer has not written, and so expects no message.
+    pub(in crate::session::decide) fn is_back_by_due_time(&self) -> bool {
+        self.park.current.as_ref().is_some_and(|parking| !parking.unread)
+    }
+
+    /// Whether a decision of the fast path holds something that wakes this conversation.
+    pub(in crate::session::decide) fn is_woken_by(&self, decision: &Decision) -> bool {
+        self.is_parked()
+            && decision.drafts.iter().any(|draft| self.is_customer_writing(&draft.by, &draft.what))
+    }
+
+    /// Extends the decision on a customer's message with the wake and its consequences.
+    pub(in crate::session::decide) fn with_wake(
+        &self,
+        decision: Decision,
+        rules: &DecisionContext<'_>,
+        now: Time,
+    ) -> Decision {
+        let mut builder = DecisionBuilder::new(self, rules, now);
+        for Draft { by, audience, what, .. } in decision.drafts {
+            builder.push(by, audience, what);
+        }
+        let alert_for = rules.service.asynchronous.alert_for;
+        let agent = self.paused().and_then(Parking::agent);
+        let alerts = alert_for > 0 && agent.is_some_and(|agent| rules.center.agents.contains_key(agent));
+        let unparked = Unparked { why: UnparkWhy::Message, alert_until: alerts.then(|| now.plus(alert_for)) };
+        builder.system(Audience::Staff, EventKind::Unparked(unparked));
+        builder.finish()
+    }
+
+    /// The agent whom a woken or reopened conversation waits for in its first queue.
+    pub(in crate::session::decide) fn returning_preference(
+        &self,
+        rules: &DecisionContext<'_>,
+    ) -> Option<Preference> {
+        let agent = match self.park.current.as_deref() {
+            Some(parking) if parking.stage == ParkStage::Queued => None,
+            Some(parking) => parking.agent().or_else(|| self.last_human_agent()),
+            None if self.line.place.is_some() || self.line.sent => None,
+            None => self.birth.as_ref()?.reopened.as_ref()?.last_agent.as_ref(),
+        }?;
+        let duration = rules.service.asynchronous.wake_prefer_for;
+        let applies = duration > 0 && rules.center.agents.contains_key(agent);
+        applies.then(|| Preference { agent: agent.clone(), duration })
+    }
+}
+
+impl DecisionBuilder<'_> {
+    pub(in crate::session::decide) fn perform_wake(&mut self, next: WakeMove) {
+        match next {
+            WakeMove::Unpark(why) => self.unpark(&Actor::System, why),
+            WakeMove::Route => self.route_woken(),
+        }
+    }
+
+    /// Ends the parking without an alert, if the conversation is parked.
+    pub(in crate::session::decide) fn unpark(&mut self, by: &Actor, why: UnparkWhy) {
+        if self.state.is_parked() {
+            self.push(by.clone(), Audience::Staff, EventKind::Unparked(Unparked { why, alert_until: None }));
+        }
+    }
+
+    /// The due time or the end of the alert has come.
+    pub(in crate::session::decide) fn on_park_due(&mut self) {
+        match self.state.paused().map(|parking| (parking.stage == ParkStage::Woken, parking.on_due)) {
+            None => {}
+            Some((true, _)) => self.route_woken(),
+            Some((false, OnDue::Route)) => self.unpark(&Actor::System, UnparkWhy::Due),
+            Some((false, OnDue::Close)) => {
+                self.system(Audience::All, EventKind::Closed { why: CloseWhy::Idle })
+            }
+        }
+    }
+
+    /// The alerted agent is signed out, so the conversation does not wait for them.
+    pub(in crate::session::decide) fn on_alert_missed(&mut self, agent: &AgentId, alert: Seq) {
+        let is_current = |parking: &Parking| {
+            parking.stage == ParkStage::Woken && parking.seq == alert && parking.agent() == Some(agent)
+        };
+        if self.state.paused().is_some_and(is_current) {
+            self.route_woken();
+        }
+    }
+
+    fn route_woken(&mut self) {
+        let by_customer = self.state.paused().is_some_and(|parking| parking.unread);
+        if self.enter_wake_step(if by_customer { "message" } else { "due" }) {
+            return;
+        }
+        if by_customer && !self.rules.open && self.state.flow_position(self.rules).is_none() {
+            self.say_service_text(ServiceText::Closed);
+        }
+        let place = self.state.line.place.as_ref();
+        let (queue, priority) =
+            match place.filter(|place| self.rules.center.queues.contains_key(&place.queue)) {
+                Some(place) => (place.queue.clone(), place.priority),
+                None => (self.rules.service.queue.clone(), self.rules.queue.priority),
+            };
+        self.wait_in(queue, priority);
+    }
+}

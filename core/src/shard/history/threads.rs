@@ -1,0 +1,209 @@
+//! Threads: the conversations that a customer started by reopening a closed one. Each id is a keyed hash of
+//! the one before, so a thread needs no index and two devices reopen into the same session. Only nodes have
+//! the key.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::workbins::BAD_CURSOR;
+use crate::center::Center;
+use crate::limits;
+use crate::session::event::{Actor, Event, EventKind, LeaveReason, Notice, Reopened, SessionInit};
+use crate::session::input::{Act, ActRequest};
+use crate::session::{Head, Refusal};
+use crate::shard::api::parking::Paging;
+use crate::shard::api::request::{Request, Response};
+use crate::shard::api::{Principal, Receipt, RecordPage, RequestError, Summary, Wait};
+use crate::store::contacts::{ContactReader, Hasher};
+use crate::types::{MessageId, PartyId, Role, Seq, SessionId, Time};
+
+/// The most closed conversations that one request to reopen skips.
+const SKIPPED_MAX: usize = 256;
+/// The customer's party in a reopened conversation.
+const CUSTOMER: PartyId = PartyId(1);
+
+/// The id of the conversation that continues this one.
+#[must_use]
+pub fn successor(hasher: &Hasher, session: SessionId) -> SessionId {
+    SessionId(hasher.hash("thread", &[&session.0]).to_be_bytes())
+}
+
+/// Reads one page of the thread that begins with `first`.
+///
+/// # Errors
+/// The cursor is invalid, or the store does not respond.
+pub async fn list(
+    heads: &ContactReader,
+    hasher: &Hasher,
+    first: SessionId,
+    paging: &Paging,
+) -> Result<RecordPage, RequestError> {
+    let mut next = match &paging.cursor {
+        Some(cursor) => SessionId::parse(cursor).ok_or(BAD_CURSOR)?,
+        None => first,
+    };
+    let mut page = RecordPage::default();
+    while let Some(head) = heads.head(next).await.map_err(|_| RequestError::Unknown)? {
+        if head.thread.unwrap_or(next) != first {
+            return Err(BAD_CURSOR.into());
+        }
+        if page.heads.len() >= paging.limit.clamp(1, limits::RECORDS_PAGE) {
+            page.cursor = Some(next.to_string());
+            break;
+        }
+        page.heads.push((next, head));
+        next = successor(hasher, next);
+    }
+    Ok(page)
+}
+
+/// Serves [`Request::Reopen`] on any node, by requests to the owners of the thread's conversations.
+pub struct Reopener<S> {
+    /// Sends a request to its owner.
+    pub send: S,
+    pub center: Arc<Center>,
+    pub hasher: Hasher,
+    pub now: Time,
+}
+
+/// The first customer of a closed conversation, as its events show them.
+struct Customer {
+    party: PartyId,
+    nick: String,
+    is_removed: bool,
+}
+
+impl<S: Fn(Request) -> Wait<Result<Response, RequestError>> + Send + Sync> Reopener<S> {
+    /// Returns the thread's open conversation, and creates it if the last one is closed.
+    ///
+    /// # Errors
+    /// The conversation is open, the customer may not reopen it, or an owner does not respond.
+    pub async fn reopen(self, session: SessionId, party: PartyId) -> Result<Response, RequestError> {
+        if self.center.level < 3 {
+            return Err(Refusal::LevelTooLow { required: 3 }.into());
+        }
+        let mut last = self.summary(session).await?.head;
+        if !self.center.services.get(&last.service).is_some_and(|service| service.asynchronous.enabled) {
+            return Err(Refusal::NotAsync.into());
+        }
+        if last.ended.is_none() {
+            return Err(Refusal::SessionOpen.into());
+        }
+        let mut nick = self.nick_of(session, party).await?;
+        for _ in 0..SKIPPED_MAX {
+            let next = successor(&self.hasher, last.id);
+            let summary = match self.summary(next).await {
+                Err(RequestError::Refused(Refusal::NoSession)) => {
+                    if last.id != session {
+                        nick = self.nick_of(last.id, CUSTOMER).await?;
+                    }
+                    match self.create(next, &last, nick.clone()).await {
+                        // A concurrent request created it with other data.
+                        Err(RequestError::Refused(Refusal::AlreadyCreated)) => continue,
+                        created => return Ok(Response::Reopened { session: next, receipt: created? }),
+                    }
+                }
+                summary => summary?,
+            };
+            if summary.head.ended.is_none() {
+                return rejoin(&summary);
+            }
+            last = summary.head;
+        }
+        Err(Refusal::ReopenExpired.into())
+    }
+
+    async fn summary(&self, session: SessionId) -> Result<Summary, RequestError> {
+        (self.send)(Request::Summary { who: principal(Actor::System), session }).await?.into_summary()
+    }
+
+    /// The party's last nickname, if it may continue this conversation. A customer who was invited later must
+    /// not inherit the first one's identity.
+    async fn nick_of(&self, session: SessionId, party: PartyId) -> Result<String, RequestError> {
+        let (mut customer, mut from) = (None, Seq(0));
+        loop {
+            let (who, limit) = (principal(Actor::System), limits::PAGE_EVENTS);
+            let page = (self.send)(Request::Page { who, session, from, limit }).await?.into_page()?;
+            page.events.iter().for_each(|event| observe(&mut customer, event));
+            if !page.more {
+                break;
+            }
+            from = page.next;
+        }
+        let allowed = customer.filter(|customer| customer.party == party && !customer.is_removed);
+        Ok(allowed.ok_or(Refusal::NotAllowed)?.nick)
+    }
+
+    async fn create(&self, session: SessionId, last: &Head, nick: String) -> Result<Receipt, RequestError> {
+        let service = self.center.services.get(&last.service).ok_or(Refusal::NotAsync)?;
+        let within = service.asynchronous.reopen_within;
+        if last.ended.is_none_or(|ended| within == 0 || self.now > ended.plus(within)) {
+            return Err(Refusal::ReopenExpired.into());
+        }
+        if !service.anonymous && last.identity.is_none() {
+            return Err(Refusal::NotAllowed.into());
+        }
+        let reopened = Reopened {
+            thread: last.thread.unwrap_or(last.id),
+            reopens: last.id,
+            last_agent: last.last_agent.clone(),
+        };
+        let by = Actor::Party(CUSTOMER);
+        let birth = SessionInit {
+            service: last.service.clone(),
+            unit: service.unit.clone(),
+            config: self.center.version,
+            contact: last.contact.clone(),
+            identity: last.identity.clone(),
+            creator: by.clone(),
+            data: BTreeMap::new(),
+            reopened: Some(Box::new(reopened)),
+        };
+        let act = Act::Create { birth: Box::new(birth), customer: Some(nick), text: None };
+        let ask = ActRequest { by: by.clone(), id: MessageId("reopen".into()), after: None, act };
+        (self.send)(Request::Change { who: principal(by), session, ask }).await?.into_receipt()
+    }
+}
+
+/// The response for a successor that another request has created.
+fn rejoin(summary: &Summary) -> Result<Response, RequestError> {
+    if !summary.parties.iter().any(|party| party.id == CUSTOMER) {
+        return Err(Refusal::SessionOpen.into());
+    }
+    let (at, party) = (summary.head.started, Some(CUSTOMER));
+    let receipt = Receipt { seq: Seq(1), at, repeated: true, party, masked: 0 };
+    Ok(Response::Reopened { session: summary.head.id, receipt })
+}
+
+fn observe(customer: &mut Option<Customer>, event: &Event) {
+    match (customer.as_mut(), &event.what) {
+        (None, EventKind::Joined(party)) if party.role == Role::Customer => {
+            *customer = Some(Customer { party: party.id, nick: party.nick.clone(), is_removed: false });
+        }
+        (Some(known), EventKind::Notice(Notice::Nick(nick))) if event.by == Actor::Party(known.party) => {
+            known.nick.clone_from(nick);
+        }
+        (Some(known), EventKind::Left { party, reason: LeaveReason::Removed, .. }) => {
+            known.is_removed |= *party == known.party;
+        }
+        _ => {}
+    }
+}
+
+const fn principal(by: Actor) -> Principal {
+    Principal { by, roles: Vec::new(), units: Vec::new() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The ids are stored, so the hash must never change.
+    #[test]
+    fn the_id_of_a_successor_is_stable() {
+        assert_eq!(
+            successor(&Hasher::new(&[1; 32]), SessionId([2; 16])).0,
+            u128::to_be_bytes(0x8650_73eb_8e40_d9d3_f2e6_3b20_ff15_f66c)
+        );
+    }
+}

@@ -1,0 +1,250 @@
+//! Three weeks of asynchronous conversations on a virtual clock, with a takeover each day.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use bytes::Bytes;
+use tokio::task::yield_now;
+use tokio::time::timeout;
+
+use crate::agent::AgentRefusal;
+use crate::agent::event::{AgentAct, Stage};
+use crate::limits;
+use crate::session::event::{EventKind, Park, Pull, UnparkWhy};
+use crate::session::input::{Act, ActRequest};
+use crate::shard::api::parking::Paging;
+use crate::shard::api::{Principal, RequestError, capacity};
+use crate::shard::history::workbins;
+use crate::shard::tests::life::{Clock, Node, SHARDS, accepted, center, customer, live, session, staff};
+use crate::shard::tests::list::listed;
+use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::{Batch, Mutation, Rows as _, Slice, Table};
+use crate::types::{AgentId, MessageId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
+
+const HOUR: u64 = 3_600_000;
+const PATIENCE: Duration = Duration::from_secs(20);
+/// Each conversation is touched every second day. So it is due while no node runs, while one runs, or never.
+const PARKED_FOR: [u64; 3] = [30 * HOUR, 42 * HOUR, 240 * HOUR];
+
+/// What a conversation must contain.
+#[derive(Default)]
+struct Expected {
+    messages: Vec<(u64, String)>,
+    wakes: Vec<UnparkWhy>,
+    due: Time,
+}
+
+struct Story {
+    clock: Arc<Clock>,
+    sessions: BTreeMap<SessionId, Expected>,
+    requests: u64,
+}
+
+fn ann() -> AgentId {
+    AgentId("ann".into())
+}
+
+impl Story {
+    fn id(&mut self) -> String {
+        self.requests += 1;
+        format!("r{}", self.requests)
+    }
+
+    fn of(&mut self, session: SessionId) -> &mut Expected {
+        self.sessions.entry(session).or_default()
+    }
+
+    async fn say(&mut self, node: &Node, who: &Principal, session: SessionId) {
+        let id = self.id();
+        let (seq, _) = accepted(&node.say(who, session, (&id, None, &id)).await);
+        self.of(session).messages.push((seq, id));
+    }
+
+    async fn reply_and_park(&mut self, node: &Node, session: SessionId) {
+        self.say(node, &staff("ann"), session).await;
+        let due = self.clock.runtime().now().plus(PARKED_FOR[usize::from(session.0[15]) % 3]);
+        let park = Act::Park(Park { due: Some(due), ..Park::default() });
+        accepted(&node.ask(&staff("ann"), session, (&self.id(), None, park)).await);
+        self.of(session).due = due;
+    }
+
+    async fn sign_in(&mut self, node: &Node) -> Result<(), RequestError> {
+        let sign_in = AgentAct::SignIn { device: "d".into(), capacity: 2, queues: vec!["support".into()] };
+        for act in [sign_in, AgentAct::State { ready: true, reason: None }] {
+            node.router.ask_agent(ann(), MessageId(self.id()), act).await?;
+        }
+        Ok(())
+    }
+
+    /// Serves exactly these conversations. It reads only the agent's journal, so they must wake by themselves.
+    async fn serve(&mut self, node: &Node, mut waiting: BTreeSet<SessionId>) {
+        // Yesterday's journal may be ending because the agent was absent.
+        while let Err(error) = self.sign_in(node).await {
+            assert_eq!(error, AgentRefusal::Ended.into());
+        }
+        loop {
+            let held = node.agent("ann").await.held;
+            if held.is_empty() && waiting.is_empty() {
+                return;
+            }
+            let mut offers = held.into_iter().filter(|(_, held)| held.stage == Stage::Offered);
+            if let Some((reservation, held)) = offers.find(|(_, held)| waiting.contains(&held.session)) {
+                waiting.remove(&held.session);
+                let accept = (self.id(), Act::Accept { reservation });
+                accepted(&node.ask(&staff("ann"), held.session, (&accept.0, None, accept.1)).await);
+                self.reply_and_park(node, held.session).await;
+            }
+            yield_now().await;
+        }
+    }
+
+    async fn resume(&mut self, node: &Node, session: SessionId) {
+        let (who, id) = (staff("ann"), MessageId(self.id()));
+        let request = ActRequest { by: who.by.clone(), id, after: None, act: Act::Pull(Pull::default()) };
+        accepted(&capacity::ask(&*node.router, who, session, request).await);
+        self.of(session).wakes.push(UnparkWhy::Pull);
+        self.reply_and_park(node, session).await;
+    }
+
+    async fn day(&mut self, node: &Node, day: u64) {
+        let now = self.clock.runtime().now();
+        let due = self.sessions.iter_mut().filter(|(_, expected)| expected.due <= now);
+        let due = due.map(|(session, expected)| {
+            expected.wakes.push(UnparkWhy::Due);
+            *session
+        });
+        let due = due.collect();
+        self.serve(node, due).await;
+        for (number, session) in (day..).zip(self.sessions.keys().copied().collect::<Vec<_>>()) {
+            if number % 4 == 0 {
+                self.say(node, &customer(), session).await;
+                self.of(session).wakes.push(UnparkWhy::Message);
+                self.serve(node, BTreeSet::from([session])).await;
+            } else if number % 4 == 2 {
+                self.resume(node, session).await;
+                self.serve(node, BTreeSet::new()).await;
+            }
+        }
+    }
+
+    /// Waits until all conversations are dormant, and checks that the workbin lists each once, by due time.
+    async fn rest(&self, node: &Node) {
+        // A late confirmation from the agent's journal starts the time to dormancy again.
+        loop {
+            self.clock.advance(limits::DORMANT_AFTER + 1_000);
+            if timeout(Duration::from_millis(200), all_dormant(node)).await.is_ok() {
+                break;
+            }
+        }
+        let mut expected: Vec<_> = self.sessions.iter().map(|(id, expected)| (expected.due, *id)).collect();
+        expected.sort();
+        assert_eq!(rows(node).await, expected.len(), "the owner deletes replaced rows");
+        assert_eq!(workbin(node).await, expected.into_iter().map(|(_, id)| id).collect::<Vec<_>>());
+    }
+
+    async fn verify(&self, node: &Node) {
+        for (session, expected) in &self.sessions {
+            let (mut messages, mut wakes) = (Vec::new(), Vec::new());
+            for (event, seq) in node.all(*session).await.unwrap().iter().zip(1..) {
+                assert_eq!(event.seq.0, seq);
+                match &event.what {
+                    EventKind::Message { text, .. } if event.id.is_some() => {
+                        messages.push((seq, text.clone()))
+                    }
+                    EventKind::Unparked(unparked) => wakes.push(unparked.why),
+                    EventKind::Closed { .. } | EventKind::IdleAlert { .. } => panic!("{event:?}"),
+                    _ => {}
+                }
+            }
+            assert_eq!((&messages, &wakes), (&expected.messages, &expected.wakes));
+        }
+        for why in [UnparkWhy::Message, UnparkWhy::Due, UnparkWhy::Pull] {
+            let wakes = self.sessions.values().flat_map(|expected| &expected.wakes);
+            assert!(wakes.filter(|wake| **wake == why).count() >= 20, "{why:?} is exercised");
+        }
+    }
+}
+
+async fn all_dormant(node: &Node) {
+    for shard in 0..SHARDS {
+        while !listed((node, shard)).await.1.is_empty() {
+            yield_now().await;
+        }
+    }
+}
+
+/// Ann's workbin, in small pages.
+async fn workbin(node: &Node) -> Vec<SessionId> {
+    let (mut sessions, mut cursor) = (Vec::new(), None);
+    loop {
+        let paging = Paging { limit: 4, cursor };
+        let page = node.router.workbin(WorkbinId::Agent(ann()), vec!["demo".into()], paging).await.unwrap();
+        sessions.extend(page.heads.iter().map(|(session, _)| *session));
+        cursor = page.cursor;
+        if cursor.is_none() {
+            return sessions;
+        }
+    }
+}
+
+/// The number of rows in Ann's workbin.
+async fn rows(node: &Node) -> usize {
+    let (table, partition, from) = (Table::Workbins, Bytes::from_static(b"agent:ann"), Bytes::new());
+    let slice = Slice { table, partition, from, to: None, limit: 500, bytes: usize::MAX, reverse: false };
+    node.store.read(slice).await.unwrap().rows.len()
+}
+
+/// Starts the first node, and parks these conversations.
+async fn begin(disk: &Disk, story: &mut Story, sessions: BTreeSet<SessionId>) -> Node {
+    let node = Node::start(disk, &story.clock).await.unwrap();
+    let text = center().replace("[service.support]\n", "[service.support]\nasync = true\n");
+    node.router.apply_center(1, text).await.unwrap();
+    for session in &sessions {
+        accepted(&node.create(*session).await);
+    }
+    story.serve(&node, sessions).await;
+    story.rest(&node).await;
+    node
+}
+
+#[test]
+fn conversations_survive_three_weeks_with_a_takeover_each_day() {
+    let (disk, mut story) =
+        (Disk::new(), Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 });
+    let sessions = (0..6).map(session).collect();
+    live(async { timeout(PATIENCE, begin(&disk, &mut story, sessions)).await.map(drop).unwrap() });
+    for day in 1..=21 {
+        disk.kill();
+        story.clock.advance(12 * HOUR);
+        live(async {
+            let life = async {
+                let node = Node::start(&disk, &story.clock).await.unwrap();
+                story.clock.advance(12 * HOUR);
+                story.day(&node, day).await;
+                story.rest(&node).await;
+            };
+            timeout(PATIENCE, life).await.unwrap_or_else(|_| panic!("day {day} does not end"));
+        });
+    }
+    disk.kill();
+    live(async { story.verify(&Node::start(&disk, &story.clock).await.unwrap()).await });
+}
+
+#[test]
+fn a_reader_hides_rows_that_disagree_with_the_head_and_deletes_outdated_ones() {
+    let (disk, mut story) =
+        (Disk::new(), Story { clock: Clock::new(), sessions: BTreeMap::new(), requests: 0 });
+    let test = async {
+        let node = begin(&disk, &mut story, BTreeSet::from([session(1)])).await;
+        let (workbin_id, due) = (WorkbinId::Agent(ann()), story.clock.runtime().now());
+        let stray = |seq| -> Vec<Mutation> {
+            let entry = WorkbinEntry { workbin: workbin_id.clone(), due, seq: Seq(seq), unread: false };
+            workbins::rows(session(1), None, Some(&entry))
+        };
+        node.store.write(Batch { mutations: [stray(1), stray(9_999)].concat() }).await.unwrap();
+        assert_eq!(workbin(&node).await, [session(1)]);
+        assert_eq!(rows(&node).await, 2, "the head of the later row may still arrive");
+    };
+    live(async { timeout(PATIENCE, test).await.unwrap() });
+}

@@ -1,0 +1,65 @@
+//! Threads: a conversation and those with which its customer reopened it.
+
+use axum::Json;
+use axum::extract::Path;
+use axum::response::{IntoResponse, Response};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::workbins::{check_access, paging};
+use crate::edge::auth::Staff;
+use crate::edge::http::Params;
+use crate::edge::resource::{Routes, StaffBackend, handlers};
+use crate::json::errors::{Code, Problem};
+use crate::json::responses::session::RecordHead;
+use crate::types::SessionId;
+
+pub(super) fn routes() -> Routes {
+    handlers![show_thread]
+}
+
+/// A page of a thread.
+#[derive(Serialize, ToSchema)]
+struct ThreadPage<'a> {
+    /// The ID of the thread's first conversation.
+    thread: String,
+    /// Oldest first.
+    records: Vec<RecordHead<'a>>,
+    /// The `cursor` of the next page; null on the last one.
+    #[schema(required)]
+    cursor: Option<&'a str>,
+}
+
+/// List the conversations of a thread
+///
+/// `thread` is the ID of any of its conversations. The caller must be able to read that one, or the one that
+/// `through` names.
+#[utoipa::path(get, path = "/v1/threads/{thread}", tag = "records",
+    params(("through" = Option<String>, Query), ("limit" = Option<usize>, Query),
+        ("cursor" = Option<String>, Query)),
+    responses((status = 200, body = ThreadPage), (status = 404, description = "no_session"),
+        (status = 409, description = "level_too_low")))]
+async fn show_thread(
+    router: StaffBackend,
+    caller: Staff,
+    Path(named): Path<String>,
+    params: Params,
+) -> Result<Response, Problem> {
+    check_access(&router.center(), &caller)?;
+    let named = SessionId::parse(&named).ok_or(Code::NoSession)?;
+    let invalid = || Problem::field(Code::MalformedQuery, "through", "`through` must be a session ID.");
+    let through =
+        params.text("through").map(|text| SessionId::parse(text).ok_or_else(invalid)).transpose()?;
+    let readable = router.summary(caller.who.clone(), through.unwrap_or(named)).await?.head;
+    let first = readable.thread.unwrap_or(readable.id);
+    if named != readable.id && named != first {
+        let detail = "With `through`, `thread` must be the first conversation of that thread.";
+        return Err(Problem::field(Code::NoSession, "thread", detail));
+    }
+    let page = router.thread(first, paging(&params)?).await?;
+    // A service may have moved to another unit between two conversations.
+    let visible = page.heads.iter().filter(|(_, head)| caller.who.units.contains(&head.unit));
+    let records = visible.map(|(session, head)| RecordHead::new(*session, head)).collect();
+    let cursor = page.cursor.as_deref();
+    Ok(Json(ThreadPage { thread: first.to_string(), records, cursor }).into_response())
+}

@@ -1,0 +1,47 @@
+//! GMS clients in an asynchronous service.
+
+use serde_json::json;
+
+use super::{Chat, Plan, center, post, types};
+use crate::support::Agent;
+
+const CENTER: &str = r#"
+[gms]
+async = "gms-later"
+[service.gms-later]
+unit = "demo"
+queue = "support"
+async = true
+"#;
+
+#[tokio::test]
+async fn parking_shows_as_the_agent_leaving_and_only_a_message_wakes_the_chat() {
+    let node = Plan::new().center(&format!("{}{CENTER}", center())).start().await;
+    let base = format!("{}/genesys/2/chat/support", node.public());
+    let begun = post(&base, &[("nickname", "Ada"), ("userData[GCTI_Chat_AsyncMode]", "true")]).await.good();
+    let text = |name: &str| begun[name].as_str().expect(name).to_owned();
+    let (id, user, key, alias) = (text("chatId"), text("userId"), text("secureKey"), text("alias"));
+    let mut chat = Chat { base, id, user, key, alias, next: 1 };
+    let ann = Agent::sign_in(&node, "ann").await;
+    let (mut desk, path) = (ann.ready().await, format!("/v1/sessions/{}", chat.id));
+    let park = async || ann.ask("POST", &format!("{path}/park")).json(&json!({})).send().await.good();
+    let head = async || ann.ask("GET", &path).send().await.good()["head"].clone();
+
+    ann.accept(&mut desk, &chat.id).await;
+    chat.does("refresh", &[]).await;
+    park().await;
+    let answer = chat.does("refresh", &[]).await;
+    assert_eq!((types(&answer), &answer["chatEnded"]), (vec!["ParticipantLeft"], &json!(false)));
+    for operation in ["refresh", "startTyping", "stopTyping"] {
+        assert_eq!(chat.does(operation, &[]).await["chatEnded"], false);
+    }
+    assert_eq!(head().await["parked"]["workbin"], "agent:ann");
+
+    chat.does("send", &[("message", "Any news?")]).await;
+    ann.accept(&mut desk, &chat.id).await;
+    chat.hears("ParticipantJoined").await;
+    park().await;
+    chat.raw("disconnect", &[]).await.good();
+    let ended = head().await;
+    assert!(ended["ended"].is_string() && ended["parked"].is_null(), "{ended}");
+}
