@@ -14,7 +14,7 @@ type Handled =
   // `ConversationModel`
   | ("event" | "ack" | "refused" | "typing" | "original")
   // The `onFrame` of a staff page
-  | ("offer" | "offer_ended" | "agent" | "board" | "followed")
+  | ("offer" | "offer_ended" | "alert" | "agent" | "board" | "followed")
   // No page needs it
   | "ended";
 type Checked<Union, _Keys extends Handled> = Flat<Union>;

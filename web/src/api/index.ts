@@ -12,6 +12,15 @@ export type { Call, Route } from "./routes.ts";
 export type EventOf<Type extends Api.Event["type"]> = Extract<Api.Event, { type: Type }>;
 export type NoticeKind = EventOf<"notice">["kind"];
 
+/** Events of storage level 3, which only staff receive. */
+export type CenterEvent =
+  | "identified"
+  | `consult_${"requested" | "offered" | "offer_ended" | "accepted" | "ended"}`
+  | "parked"
+  | "unparked"
+  | "tags_changed"
+  | "reply_deadline_missed";
+
 /**
  * Events that no page acts on. The switches over events name every type, so a new one fails to compile until
  * it is listed either here or in each of them.

@@ -1,6 +1,7 @@
 /** Unsent and rejected writes. A rejected one shows the reason and can be edited or discarded. */
 
 import type { ComponentChildren } from "preact";
+import type { ProblemDetails } from "../api/index.ts";
 import { errorText, t } from "../i18n/index.ts";
 import type { OutboxEntry } from "../transport/index.ts";
 import { Button, ClockIcon } from "../ui/index.tsx";
@@ -13,7 +14,7 @@ interface PendingProps {
   /** Returns the text of a rejected message to the composer. */
   onEdit: (text: string, entry: OutboxEntry) => void;
   /** Staff pages pass `staffErrorText`. */
-  explain?: typeof errorText;
+  explain?: (problem: ProblemDetails, entry: OutboxEntry) => string;
   /** Labels a rejected write that has no text, such as "Transfer". */
   describeWrite?: (entry: OutboxEntry) => string;
   /** Extra buttons beside a write. */
@@ -38,7 +39,7 @@ export function Pending({ model, onEdit, explain = errorText, describeWrite = ()
               </p>
             </div>
             {isRejected ? (
-              <Rejection entry={entry} reason={explain(entry.refusal ?? {})} model={model} onEdit={onEdit} />
+              <Rejection entry={entry} reason={explain(entry.refusal ?? {}, entry)} model={model} onEdit={onEdit} />
             ) : (
               <span class="at state">
                 <ClockIcon size="small" />

@@ -16,7 +16,7 @@ export const describeForStaff: DescribeEvent = (event, model) => {
     case "concluded":
       return tStaff("event.concluded", { agent: event.agent });
     case "transferred":
-      return tStaff("event.transferred", { to: "agent" in event.to ? event.to.agent : event.to.queue });
+      return tStaff("event.transferred", { to: Object.values(event.to).join() });
     case "disposition":
       return tStaff("event.disposition", { code: event.code });
     case "data":

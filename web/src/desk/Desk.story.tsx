@@ -56,6 +56,11 @@ const offer = {
   afterwards: false,
   summary: null,
   contact: null,
+  weight: 1,
+  reasons: { tier: 1, ahead: 0, eligible: 3, idle_s: 130, levels: { returns: 4 } },
+  mode: null,
+  from: null,
+  note: null,
   since: new Date(clock.now() - 84_000).toISOString(),
   deadline: new Date(clock.now() + 20_000).toISOString(),
   heard: clock.now() - 10_000,
@@ -75,6 +80,12 @@ export const WhoWaits = () => (
 export const Offers = () => (
   <ul class="offers" style={{ width: "308px" }}>
     <Offer offer={offer} rings onAccept={nothing} onDecline={nothing} />
+    <Offer
+      offer={{ ...offer, mode: "consult", from: "ben", note: "May I refund this?" }}
+      rings
+      onAccept={nothing}
+      onDecline={nothing}
+    />
     <Offer offer={{ ...offer, nick: "" }} rings={false} onAccept={nothing} onDecline={nothing} />
   </ul>
 );

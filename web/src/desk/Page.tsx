@@ -2,15 +2,18 @@
 
 import { useSignal } from "@preact/signals";
 import { useCallback, useEffect, useMemo } from "preact/hooks";
-import { Frame, me, SignIn } from "../staff/index.ts";
+import type { ContactSummary } from "../api/index.ts";
+import { ContactDialog } from "../contacts/index.ts";
+import { Frame, me, pageAddress, SignIn } from "../staff/index.ts";
 import { Button, CloseIcon } from "../ui/index.tsx";
 import { beginAlarm } from "./alarm/index.ts";
 import { type Command, commands, type Page as PageActs, press } from "./commands/commands.ts";
 import { KeyList } from "./commands/KeyList.tsx";
 import { commandOf } from "./commands/keys.ts";
 import { Palette } from "./commands/Palette.tsx";
-import { tDesk } from "./i18n.ts";
+import { customerName, tDesk } from "./i18n.ts";
 import { Lines } from "./list/Lines.tsx";
+import { Preview } from "./parking/Preview.tsx";
 import { Status } from "./Status.tsx";
 import { Empty } from "./sheet/Empty.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
@@ -37,10 +40,12 @@ export function Page() {
 function Work({ desk }: { desk: Desk }) {
   const palette = useSignal<readonly Command[] | null>(null);
   const isKeys = useSignal(false);
+  const contact = useSignal<ContactSummary | null>(null);
   const isPerson = useSignal(false);
   /** In a narrow window one sees the list or the conversation. */
   const isList = useSignal(true);
   const { value: one } = desk.current;
+  const { value: preview } = desk.preview;
   const page = useMemo<PageActs>(
     () => ({
       showCommands: () => (palette.value = palette.value ? null : commands(desk, page)),
@@ -72,8 +77,8 @@ function Work({ desk }: { desk: Desk }) {
   }, [desk]);
   useEffect(() => {
     isPerson.value = false;
-    isList.value = one === null;
-  }, [one]);
+    isList.value = one === null && preview === null;
+  }, [one, preview]);
   return (
     <Frame page="" socket={desk.socket} status={<Status desk={desk} />} onKeys={page.showKeys} class="desk">
       <main class={isList.value ? "shows-list" : ""}>
@@ -83,6 +88,8 @@ function Work({ desk }: { desk: Desk }) {
             <Sheet desk={desk} one={one} onList={() => (isList.value = true)} onPerson={() => page.showPerson()} />
             <Side one={one} isOpen={isPerson.value} onClose={() => (isPerson.value = false)} />
           </div>
+        ) : preview ? (
+          <Preview key={preview.session} desk={desk} entry={preview} />
         ) : (
           <Empty desk={desk} />
         )}
@@ -94,7 +101,24 @@ function Work({ desk }: { desk: Desk }) {
         )}
       </main>
       {palette.value && (
-        <Palette all={palette.value} customer={one?.facts.value.nick ?? ""} onClose={() => (palette.value = null)} />
+        <Palette
+          all={palette.value}
+          customer={one?.facts.value.nick ?? ""}
+          onContact={(found) => (contact.value = found)}
+          onClose={() => (palette.value = null)}
+        />
+      )}
+      {contact.value && (
+        <ContactDialog
+          summary={contact.value}
+          conversation={
+            one && desk.isActive(one.session) && one.facts.value.link?.contact_id !== contact.value.contact_id
+              ? { session: one.session, name: customerName(one.facts.value.nick) }
+              : undefined
+          }
+          onOpen={({ session }) => window.open(`${pageAddress("history")}?session=${session}`)}
+          onClose={() => (contact.value = null)}
+        />
       )}
       {isKeys.value && <KeyList onClose={() => (isKeys.value = false)} />}
     </Frame>

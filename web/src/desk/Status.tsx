@@ -1,6 +1,6 @@
 /** The start of the status bar: how much room the agent has, who waits in line, what waits for the connection. */
 
-import { duration } from "../i18n/index.ts";
+import { duration, isolate } from "../i18n/index.ts";
 import { queueTitle } from "../staff/choices.ts";
 import { isCurrent, secondsSince } from "../staff/index.ts";
 import type { OutboxEntry } from "../transport/index.ts";
@@ -15,6 +15,9 @@ const isText = ({ frame }: OutboxEntry): boolean => frame.op === "send" || frame
 
 export function Status({ desk }: { desk: Desk }) {
   const { value: own } = desk.own;
+  // A node of the previous release sends neither `load` nor `work`.
+  const load = own?.load ?? own?.busy ?? 0;
+  const external = own?.work?.map(({ work, weight }) => `${isolate(work)} (${weight})`).join(", ");
   const unsent = [...desk.conversations.value.values()].reduce(
     (sum, { model }) => sum + model.outbox.value.filter(isText).length,
     0,
@@ -24,9 +27,10 @@ export function Status({ desk }: { desk: Desk }) {
     <>
       {own && (
         <span>
-          <b>{own.busy ?? 0}</b> {tDesk("status.room", { capacity: own.capacity ?? 0 })}
+          <b>{load}</b> {tDesk(load === own.busy ? "status.room" : "status.load", { capacity: own.capacity ?? 0 })}
         </span>
       )}
+      {external && <span class="cut">{tDesk("status.external", { names: external })}</span>}
       {queues.map(({ queue, waiting, longest_since: since }) => (
         <span key={queue}>
           {queueTitle(queue)}:{" "}

@@ -41,16 +41,34 @@ export function daysBetween(from: Instant, to: Instant): number {
   return Math.round((noon(to) - noon(from)) / 86_400_000);
 }
 
+function relativeDay(days: number): string {
+  const word = new Intl.RelativeTimeFormat(language.value, { numeric: "auto" }).format(days, "day");
+  return word.charAt(0).toLocaleUpperCase(language.value) + word.slice(1);
+}
+
 /** "Today", "Yesterday" or "Monday, 21 December", with the year if it is not the current one. */
 export function day(at: Instant, now: Instant = Date.now()): string {
   const ago = daysBetween(at, now);
-  if (ago === 0 || ago === 1) {
-    const word = new Intl.RelativeTimeFormat(language.value, { numeric: "auto" }).format(-ago, "day");
-    return word.charAt(0).toLocaleUpperCase(language.value) + word.slice(1);
-  }
+  if (ago === 0 || ago === 1) return relativeDay(-ago);
   const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear();
   const options: Intl.DateTimeFormatOptions = { weekday: "long", day: "numeric", month: "long" };
   return format(isThisYear ? "day" : "year", isThisYear ? options : { ...options, year: "numeric" }).format(new Date(at));
+}
+
+/** "21 Dec", with the year if it is not the current one. */
+export function shortDay(at: Instant, now: Instant = Date.now()): string {
+  const isThisYear = new Date(at).getFullYear() === new Date(now).getFullYear();
+  const options: Intl.DateTimeFormatOptions = { day: "numeric", month: "short" };
+  return format(isThisYear ? "short" : "shortYear", isThisYear ? options : { ...options, year: "numeric" }).format(new Date(at));
+}
+
+/** A time near `now`: "13:00", "Tomorrow 8:00", "Mon 8:00" or "21 Dec 8:00". */
+export function dayAndTime(at: Instant, now: Instant = Date.now()): string {
+  const ahead = daysBetween(now, at);
+  if (ahead === 0) return time(at);
+  if (Math.abs(ahead) === 1) return `${relativeDay(ahead)} ${time(at)}`;
+  const date = ahead > 0 && ahead < 7 ? format("weekday", { weekday: "short" }).format(new Date(at)) : shortDay(at, now);
+  return `${date} ${time(at)}`;
 }
 
 /** "6:12" or "1:04:10" */

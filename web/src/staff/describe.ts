@@ -5,9 +5,13 @@ import type { ConversationModel, DescribeEvent } from "../conversation/index.ts"
 import { describeForStaff } from "../conversation/staff.ts";
 import { isolate } from "../i18n/index.ts";
 import { tStaff } from "../i18n/staff.ts";
-import { agentName, queueTitle, resultName } from "./choices.ts";
+import { agentName, queueTitle, resultName, stepTitle } from "./choices.ts";
+import { describeCenter } from "./describeCenter.ts";
 
-function withNames(event: Event): Event {
+const serviceOf = ({ events }: ConversationModel): string =>
+  events.peek().find((event) => event.type === "created")?.service ?? "";
+
+function withNames(event: Event, model: ConversationModel): Event {
   switch (event.type) {
     case "queued":
       return { ...event, queue: queueTitle(event.queue) };
@@ -17,6 +21,7 @@ function withNames(event: Event): Event {
       return { ...event, agent: agentName(event.agent) };
     case "transferred": {
       const { to } = event;
+      if ("step" in to) return { ...event, to: { step: stepTitle(to.step, serviceOf(model)) } };
       return { ...event, to: "agent" in to ? { agent: agentName(to.agent) } : { queue: queueTitle(to.queue) } };
     }
     case "disposition":
@@ -29,8 +34,11 @@ function withNames(event: Event): Event {
 /** The `joined` event already shows that an agent was offered the conversation and accepted it. */
 const HIDDEN = ["offered", "assigned"];
 
-export const describeWithNames: DescribeEvent = (event, model) =>
-  HIDDEN.includes(event.type) ? null : describeForStaff(withNames(event), model);
+export const describeWithNames: DescribeEvent = (event, model) => {
+  const text = describeCenter(event, model);
+  if (text !== undefined) return text;
+  return HIDDEN.includes(event.type) ? null : describeForStaff(withNames(event, model), model);
+};
 
 /** The author of a message, such as "Ann · Agent". */
 export function authorOf({ by, by_staff, by_integration }: Event, model: ConversationModel): string {

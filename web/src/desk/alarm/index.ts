@@ -2,10 +2,11 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import type { OfferDetails } from "../../api/index.ts";
-import { isolate } from "../../i18n/index.ts";
 import { Store } from "../../transport/index.ts";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
+import { offerTitle } from "../list/Offer.tsx";
 import type { Desk } from "../state/desk.ts";
+import { isOverdue } from "../state/facts.ts";
 import { isFocused } from "../state/focus.ts";
 import { chime, ring, wakeBell } from "./bell.ts";
 import { showSign } from "./sign.ts";
@@ -63,7 +64,7 @@ export function beginAlarm(desk: Desk): () => void {
   const unread = computed(() =>
     [...desk.conversations.value.values()]
       .filter((one) => !isFocused.value || one !== desk.current.value)
-      .reduce((sum, one) => sum + one.unread.value, 0),
+      .reduce((sum, one) => sum + one.unread.value, desk.workbins.unread.value.length),
   );
   let before = unread.peek();
   let chimed = 0;
@@ -75,24 +76,31 @@ export function beginAlarm(desk: Desk): () => void {
     }
     before = count;
   });
+  const overdue = computed(() => [...desk.conversations.value.values()].filter(({ facts }) => isOverdue(facts.value)).length);
+  let overdueBefore = overdue.peek();
+  const deadlines = effect(() => {
+    if (overdue.value > overdueBefore && desk.isSettled && tabs.isFirst) chime(LOUDNESS[loudness.peek()]);
+    overdueBefore = overdue.value;
+  });
   const sign = effect(() => {
     const [first] = desk.offers.value;
-    if (first) return showSign("rings", tDesk("title.offer", { name: customerName(first.nick) }));
+    if (first) return showSign("rings", offerTitle(first, "title.offer"));
     const count = unread.value;
     showSign(count ? "unread" : "calm", count ? tDesk("title.unread", { count }) : tDesk("title.calm"));
   });
 
   return () => {
-    for (const end of [offers, messages, sign, ...ringing.values()]) end();
+    for (const end of [offers, messages, deadlines, sign, ...ringing.values()]) end();
     awake.abort();
     tabs.stop();
   };
 }
 
 /** It says who and from where, and nothing of what they wrote: it may be shown on a locked screen. */
-function notify({ nick, queue, service, reservation }: OfferDetails): Notification | null {
+function notify(offer: OfferDetails): Notification | null {
+  const { queue, service, reservation } = offer;
   if (typeof Notification === "undefined" || Notification.permission !== "granted") return null;
-  const title = tDesk("notify.offer", { name: isolate(customerName(nick)) });
+  const title = offerTitle(offer, "notify.offer");
   try {
     const note = new Notification(title, { body: service ?? queue, tag: reservation });
     note.onclick = () => window.focus();

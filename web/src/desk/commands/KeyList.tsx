@@ -1,6 +1,7 @@
 /** All keys of the desk. A press on one, then on the new keys, changes it. */
 
 import { useSignal } from "@preact/signals";
+import { availableTags, choices, hasLevel3 } from "../../staff/choices.ts";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
 import { Button } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
@@ -23,7 +24,18 @@ const LABELS: Record<KeyName, Parameters<typeof tDesk>[0]> = {
   finish: "finish.long",
   part: "keys.part",
   write: "keys.write",
+  invite: "invite.long",
+  tag: "tags.add",
+  park: "park.long",
+  sendAndPark: "park.send",
 };
+
+/** False for the key of a feature that is not configured. */
+function isAvailable(name: KeyName): boolean {
+  if (name === "park" || name === "sendAndPark") return choices.value?.services.some((service) => service.async) ?? false;
+  if (name === "tag") return availableTags().length > 0;
+  return name !== "invite" || hasLevel3();
+}
 
 export function KeyList({ onClose }: { onClose: () => void }) {
   const asks = useSignal<KeyName | null>(null);
@@ -42,7 +54,7 @@ export function KeyList({ onClose }: { onClose: () => void }) {
     <Dialog label={tDesk("keys.title")} class="key-list" onClose={onClose}>
       <h2>{tDesk("keys.title")}</h2>
       <dl>
-        {(Object.keys(KEYS) as KeyName[]).map((name) => (
+        {(Object.keys(KEYS) as KeyName[]).filter(isAvailable).map((name) => (
           <div key={name}>
             <dt>{tDesk(LABELS[name])}</dt>
             <dd>

@@ -2,16 +2,19 @@
 
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import type { ContactSummary } from "../../api/index.ts";
+import { contactDetail, contactName, useContactSearch } from "../../contacts/index.ts";
 import { fold } from "../../i18n/fold.ts";
+import { hasLevel3 } from "../../staff/choices.ts";
 import { Dialog } from "../../staff/parts/Dialog.tsx";
-import { SearchIcon } from "../../ui/index.tsx";
+import { PersonIcon, SearchIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
 import type { Command } from "./commands.ts";
 import { keyOf } from "./keys.ts";
 
 import "./palette.css";
 
-const GROUPS = ["here", "self", "others"] as const;
+const GROUPS = ["here", "self", "others", "contacts"] as const;
 /** Rows of a group while nothing was typed, and when something was. */
 const SHOWN = { all: 8, found: 12 };
 
@@ -28,14 +31,26 @@ interface PaletteProps {
   /** Taken once, when it opens: nothing moves while somebody chooses. */
   all: readonly Command[];
   customer: string;
+  onContact: (contact: ContactSummary) => void;
   onClose: () => void;
 }
 
-export function Palette({ all, customer, onClose }: PaletteProps) {
+export function Palette({ all, customer, onContact, onClose }: PaletteProps) {
   const text = useSignal("");
   const at = useSignal(0);
   const list = useRef<HTMLDivElement>(null);
-  const found = findCommands(all, text.value);
+  const { contacts } = useContactSearch(hasLevel3() ? text.value : "");
+  const contactRows = contacts.map(
+    (contact): Command => ({
+      group: "contacts",
+      label: contactName(contact),
+      detail: contactDetail(contact),
+      icon: PersonIcon,
+      run: () => onContact(contact),
+    }),
+  );
+  const found = [...findCommands(all, text.value), ...contactRows];
+  const prompt = tDesk(hasLevel3() ? "commands.findContacts" : "commands.find");
   const shown = GROUPS.map((group) => ({
     group,
     rows: found.filter((one) => one.group === group).slice(0, text.value ? SHOWN.found : SHOWN.all),
@@ -58,8 +73,8 @@ export function Palette({ all, customer, onClose }: PaletteProps) {
           aria-expanded="true"
           aria-controls="commands"
           aria-activedescendant={rows.length ? `command-${at.value}` : undefined}
-          aria-label={tDesk("commands.find")}
-          placeholder={tDesk("commands.find")}
+          aria-label={prompt}
+          placeholder={prompt}
           onInput={({ currentTarget }) => {
             text.value = currentTarget.value;
             at.value = 0;
@@ -82,11 +97,11 @@ export function Palette({ all, customer, onClose }: PaletteProps) {
             </p>
             {part.map((command) => {
               const row = rows.indexOf(command);
-              const { icon: IconComponent, key, label } = command;
+              const { icon: IconComponent, key, label, detail } = command;
               return (
                 // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys.
                 <div
-                  key={label}
+                  key={row}
                   id={`command-${row}`}
                   class="command"
                   role="option"
@@ -97,7 +112,7 @@ export function Palette({ all, customer, onClose }: PaletteProps) {
                 >
                   <IconComponent />
                   <span class="grow cut" dir="auto">
-                    {label}
+                    {label} {detail && <span class="soft small-text">{detail}</span>}
                   </span>
                   {key && <kbd>{keyOf(key)}</kbd>}
                 </div>

@@ -24,10 +24,14 @@ import { reasonName, reasons } from "../list/Own.tsx";
 import { TRANSFER } from "../sheet/Transfer.tsx";
 import { FINISH } from "../side/Finish.tsx";
 import type { Desk } from "../state/desk.ts";
+import { isServing as serves } from "../state/facts.ts";
+import { centerCommands, takeCommands } from "./center.ts";
 import type { KeyName } from "./keys.ts";
 
 export interface Command {
-  group: "here" | "self" | "others";
+  group: "here" | "self" | "others" | "contacts";
+  /** Distinguishes commands with the same label. */
+  detail?: string;
   label: string;
   icon: Icon;
   key?: KeyName;
@@ -46,14 +50,14 @@ export const writeOn = (): void => document.getElementById("write")?.focus();
 
 /** What makes sense just now, in the order of the palette. */
 export function commands(desk: Desk, page: Page): Command[] {
-  return [...here(desk, page), ...self(desk, page), ...others(desk)];
+  return [...here(desk, page), ...self(desk, page), ...others(desk), ...takeCommands(desk)];
 }
 
 function here(desk: Desk, page: Page): Command[] {
   const { value: one } = desk.current;
   if (!one) return [];
-  const { phase, audience } = one.facts.value;
-  const isServing = phase === "open" && audience === "all";
+  const { phase } = one.facts.value;
+  const isServing = serves(one.facts.value);
   const list: (Command | false)[] = [
     isServing && {
       group: "here",
@@ -76,6 +80,7 @@ function here(desk: Desk, page: Page): Command[] {
       key: "finish",
       run: () => finish(page),
     },
+    ...centerCommands(one),
     isServing && {
       group: "here",
       label: tDesk("more.close"),

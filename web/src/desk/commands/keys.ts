@@ -19,10 +19,15 @@ export const KEYS = {
   finish: "Ctrl E",
   part: "F6",
   write: "Esc",
+  // Last, so that a key which a user assigned to another command keeps its meaning.
+  invite: "Alt I",
+  tag: "Alt G",
+  park: "Alt L",
+  sendAndPark: "Ctrl Enter",
 } as const;
 export type KeyName = keyof typeof KEYS;
 /** Those that mean a fixed place or a row of keys. */
-export const FIXED: readonly KeyName[] = ["keys", "nth", "part", "write"];
+export const FIXED: readonly KeyName[] = ["keys", "nth", "part", "write", "sendAndPark"];
 
 const store = new Store("localStorage", "holdfast.desk.");
 const own = signal<Partial<Record<KeyName, string>>>(store.get("keys") ?? {});

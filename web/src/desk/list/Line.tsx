@@ -7,6 +7,7 @@ import { now, secondsSince } from "../../staff/index.ts";
 import { WebIcon } from "../../ui/index.tsx";
 import { customerName, tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
+import { isOverdue } from "../state/facts.ts";
 
 /** Seconds in which customers should have an answer; the tideline is full then. */
 const GOAL = 300;
@@ -20,7 +21,7 @@ interface LineProps {
 }
 
 export function Line({ one, isHere, brief, onOpen }: LineProps) {
-  const { nick, last, since, phase, customer } = one.facts.value;
+  const { nick, last, since, phase, customer, invitedAs } = one.facts.value;
   const { value: unread } = one.unread;
   const name = customerName(nick);
   const isWriting = one.model.typists.value.has(customer);
@@ -35,7 +36,8 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
     </span>
   );
   const wait = since && !brief ? secondsSince(since) : 0;
-  const urgency = wait >= GOAL ? "hot" : wait >= (GOAL * 2) / 3 ? "warm" : "";
+  const isLate = isOverdue(one.facts.value);
+  const urgency = isLate || wait >= GOAL ? "hot" : wait >= (GOAL * 2) / 3 ? "warm" : "";
   return (
     <li>
       <button
@@ -43,7 +45,7 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
         class={`line ${brief ? "brief" : `tide ${urgency}`} ${unread ? "unread" : ""} ${isHere ? "here" : ""}`}
         aria-current={isHere ? "true" : undefined}
         data-session={one.session}
-        style={{ "--t": wait / GOAL }}
+        style={{ "--t": isLate ? 1 : wait / GOAL }}
         onClick={() => onOpen(one.session)}
       >
         <WebIcon />
@@ -57,6 +59,8 @@ export function Line({ one, isHere, brief, onOpen }: LineProps) {
               <span class="unseen"> {tDesk("line.unread", { count: unread })}</span>
             </span>
           )}
+          {isLate && <span class="overdue">{tDesk("line.overdue")}</span>}
+          {invitedAs && <span class={`invited ${invitedAs}`}>{tDesk(`invite.${invitedAs}`)}</span>}
           {brief && text}
         </span>
         <span class="time">{since && !brief ? duration(wait) : last && <Ago at={last.at} />}</span>

@@ -4,11 +4,14 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { isolate } from "../../i18n/index.ts";
 import { customerName, tDesk } from "../i18n.ts";
+import { WorkbinLists } from "../parking/WorkbinLists.tsx";
 import type { Desk } from "../state/desk.ts";
+import { isOverdue } from "../state/facts.ts";
 import { hold, type Order, PARTS, type Part } from "../state/order.ts";
 import { Line } from "./Line.tsx";
-import { Offer } from "./Offer.tsx";
-import { Own } from "./Own.tsx";
+import { Offer, offerTitle } from "./Offer.tsx";
+import { NoAnswer, Own } from "./Own.tsx";
+import { PullQueues } from "./PullQueues.tsx";
 
 import "./list.css";
 
@@ -38,8 +41,10 @@ export function Lines({ desk, onCommands, onOpen }: LinesProps) {
       <Own desk={desk} onCommands={onCommands} />
       {/* Said once for each offer; the seconds would be said every second. */}
       <p class="unseen" role="alert">
-        {offers[0] && tDesk("notify.offer", { name: isolate(customerName(offers[0].nick)) })}
+        {offers[0] && offerTitle(offers[0], "notify.offer")}
       </p>
+      <Announcements desk={desk} />
+      <NoAnswer desk={desk} />
       <ul class="offers" aria-label={tDesk("offer.title")}>
         {offers.map((offer, at) => (
           <Offer
@@ -58,8 +63,24 @@ export function Lines({ desk, onCommands, onOpen }: LinesProps) {
               <List key={part} part={part} order={order} desk={desk} onOpen={onOpen} />
             ),
         )}
+        <PullQueues desk={desk} />
+        <WorkbinLists desk={desk} />
       </div>
     </aside>
+  );
+}
+
+/** Tells screen readers about overdue replies and about messages in parked conversations. */
+function Announcements({ desk }: { desk: Desk }) {
+  const overdue = [...desk.conversations.value.values()].map(({ facts }) => facts.value).filter(isOverdue);
+  const texts = [
+    ...overdue.map(({ nick }) => tDesk("sheet.overdue", { name: isolate(customerName(nick)) })),
+    ...desk.workbins.unread.value.map(({ nick }) => tDesk("workbin.wrote", { name: isolate(customerName(nick)) })),
+  ];
+  return (
+    <p class="unseen" aria-live="assertive">
+      {texts.join(" ")}
+    </p>
   );
 }
 

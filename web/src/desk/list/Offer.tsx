@@ -1,5 +1,6 @@
 /** Somebody who is offered: who, what, since when, and how long the offer stands. The first one rings, the others take one line each. */
 
+import type { OfferDetails } from "../../api/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { agentName, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { now, secondsSince } from "../../staff/index.ts";
@@ -7,6 +8,7 @@ import { Button, CloseIcon, WebIcon } from "../../ui/index.tsx";
 import { keyOf } from "../commands/keys.ts";
 import { customerName, tDesk } from "../i18n.ts";
 import type { Offered } from "../state/offers.ts";
+import { whyMe } from "./whyMe.ts";
 
 interface OfferProps {
   offer: Offered;
@@ -15,9 +17,15 @@ interface OfferProps {
   onDecline: () => void;
 }
 
+/** Who invites the agent; for the offer of a customer, the text of `key`. */
+export function offerTitle({ mode, from, nick }: OfferDetails, key: "title.offer" | "notify.offer"): string {
+  if (mode) return tDesk(`offer.${mode}`, { name: from ? isolate(agentName(from)) : tDesk("offer.colleague") });
+  return tDesk(key, { name: key === "title.offer" ? customerName(nick) : isolate(customerName(nick)) });
+}
+
 export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
-  const { nick, service, queue, since, afterwards, agents = [], deadline, heard } = offer;
-  const first = offer.summary || offer.first;
+  const { nick, service, queue, since, afterwards, agents = [], deadline, heard, mode, reasons } = offer;
+  const first = offer.note || offer.summary || offer.first;
   const end = Date.parse(deadline);
   const left = Math.max(0, Math.ceil((end - now.value) / 1000));
   const name = customerName(nick);
@@ -34,7 +42,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
     return (
       <li class="offer brief" data-reservation={offer.reservation}>
         <b class="cut grow" dir="auto" title={[where.join(", "), first].filter(Boolean).join("\n")}>
-          {name}
+          {mode ? `${tDesk(`invite.${mode}`)}: ${name}` : name}
         </b>
         {seconds}
         <Button small aria-label={tDesk("offer.acceptWhom", { name })} onClick={onAccept}>
@@ -46,7 +54,7 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
     );
   }
   return (
-    <li class="offer rings" data-reservation={offer.reservation}>
+    <li class={`offer rings ${mode || reasons ? "explained" : ""}`} data-reservation={offer.reservation}>
       <div class="row">
         <div class="grow">
           <b dir="auto">{name}</b>
@@ -57,16 +65,22 @@ export function Offer({ offer, rings, onAccept, onDecline }: OfferProps) {
         </div>
         {seconds}
       </div>
+      {mode && <b>{offerTitle(offer, "title.offer")}</b>}
       {first && (
         <p class="first" dir="auto" title={first}>
           {first}
         </p>
       )}
       {afterwards && <p class="small-text">{tDesk("offer.afterwards")}</p>}
-      {!afterwards && (since || others) && (
+      {!afterwards && !mode && (since || others) && (
         <p class="small-text soft">
           {since && tDesk("offer.waits", { time: duration(secondsSince(since)) })}{" "}
           {others && tDesk("offer.before", { names: isolate(others) })}
+        </p>
+      )}
+      {reasons && !mode && (
+        <p class="small-text soft why-me">
+          <b>{tDesk("why.title")}</b> {whyMe(reasons)}
         </p>
       )}
       <div class="row">

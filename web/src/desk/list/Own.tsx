@@ -18,6 +18,7 @@ export function reasonName(reason: string): string {
     lunch: "reason.lunch",
     "after call work": "reason.after",
     training: "reason.training",
+    no_answer: "reason.noAnswer",
   } as const;
   return Object.hasOwn(known, reason) ? tDesk(known[reason as keyof typeof known]) : reason;
 }
@@ -60,5 +61,19 @@ export function Own({ desk, onCommands }: { desk: Desk; onCommands: () => void }
         <kbd>{keyOf("commands")}</kbd>
       </Button>
     </header>
+  );
+}
+
+/** Shown after the server has set the agent to not ready because of missed offers. */
+export function NoAnswer({ desk }: { desk: Desk }) {
+  const { state, reason } = desk.own.value ?? {};
+  if (state !== "not_ready" || reason !== "no_answer") return null;
+  return (
+    <div class="no-answer" role="alert">
+      <p>{tDesk("own.noAnswer")}</p>
+      <Button small disabled={desk.wanted.value !== null} onClick={() => void desk.go("ready")}>
+        {tDesk("own.go")}
+      </Button>
+    </div>
   );
 }

@@ -1,7 +1,7 @@
 /** In place of the composer, when nothing more can be said: what is left to do, and who waits next. */
 
 import { useEffect, useRef } from "preact/hooks";
-import { isolate } from "../../i18n/index.ts";
+import { dayAndTime, isolate } from "../../i18n/index.ts";
 import { resultName } from "../../staff/choices.ts";
 import { Button } from "../../ui/index.tsx";
 import { customerName, tDesk } from "../i18n.ts";
@@ -17,7 +17,7 @@ interface DoneProps {
 }
 
 export function Done({ desk, one, name, onFinish }: DoneProps) {
-  const { phase, disposition } = one.facts.value;
+  const { phase } = one.facts.value;
   if (phase === "taking") return <p class="done">{tDesk("done.taking", { name: isolate(name) })}</p>;
   if (phase === "wrap-up") {
     return (
@@ -29,10 +29,12 @@ export function Done({ desk, one, name, onFinish }: DoneProps) {
       </div>
     );
   }
-  return <Finished desk={desk} disposition={disposition} session={one.session} />;
+  return <Finished desk={desk} one={one} />;
 }
 
-function Finished({ desk, disposition, session }: { desk: Desk; disposition: string; session: string }) {
+function Finished({ desk, one: { session, facts } }: { desk: Desk; one: Conversation }) {
+  const { disposition, parked } = facts.value;
+  const result = disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done");
   const box = useRef<HTMLDivElement>(null);
   // The form that was sent is gone, so the keyboard goes on here; it is taken from nowhere else.
   useEffect(() => {
@@ -41,15 +43,18 @@ function Finished({ desk, disposition, session }: { desk: Desk; disposition: str
   const next = desk.conversations.value.get(desk.order.value.waiting[0] ?? "");
   return (
     <div ref={box} class="done row">
-      <span class="grow">
-        {disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done")}
-      </span>
+      <span class="grow">{parked ? tDesk("done.parked", { due: dayAndTime(parked.due) }) : result}</span>
       {next && (
         <Button primary onClick={() => desk.choose(next.session)}>
           {tDesk("done.next", { name: isolate(customerName(next.facts.value.nick)) })}
         </Button>
       )}
       <Button onClick={() => desk.close(session)}>{tDesk("done.close")}</Button>
+      {parked && (
+        <Button disabled={desk.pulling.value.has(session)} onClick={() => void desk.pull(session)}>
+          {tDesk("workbin.resume")}
+        </Button>
+      )}
     </div>
   );
 }

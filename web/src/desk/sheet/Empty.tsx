@@ -1,22 +1,23 @@
 /** No conversation is open: whether one will come by itself. */
 
-import { isolate } from "../../i18n/index.ts";
 import { Button } from "../../ui/index.tsx";
 import { allowNotifications } from "../alarm/index.ts";
 import { keyOf } from "../commands/keys.ts";
-import { customerName, tDesk } from "../i18n.ts";
+import { tDesk } from "../i18n.ts";
+import { offerTitle } from "../list/Offer.tsx";
+import { pullable } from "../list/PullQueues.tsx";
 import type { Desk } from "../state/desk.ts";
 
 export function Empty({ desk }: { desk: Desk }) {
   const isReady = desk.own.value?.state === "ready";
-  const waits = desk.order.value.waiting[0];
+  const waits = desk.order.value.waiting[0] ?? desk.workbins.unread.value[0] ?? pullable(desk)[0];
   const [offer] = desk.offers.value;
   if (offer) {
     return (
       <section class="sheet wide" aria-label={tDesk("empty.title")}>
         <div class="empty">
           <Kelp />
-          <h2>{tDesk("title.offer", { name: isolate(customerName(offer.nick)) })}</h2>
+          <h2>{offerTitle(offer, "title.offer")}</h2>
           <p>{tDesk("empty.offer", { key: keyOf("accept") })}</p>
         </div>
       </section>

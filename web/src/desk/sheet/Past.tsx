@@ -17,15 +17,6 @@ import type { Conversation } from "../state/conversation.ts";
 import { describeOnDesk } from "./describe.ts";
 
 export function Past({ one, past }: { one: Conversation; past: RecordHead }) {
-  const model = useSignal<ConversationModel | null>(null);
-  const trouble = useSignal("");
-  useEffect(() => {
-    readRecord(past.session, one.session).then(
-      (read) => (model.value = read),
-      (problem) => (trouble.value = problem instanceof Problem ? staffErrorText(problem.details) : String(problem)),
-    );
-    return () => model.peek()?.dispose();
-  }, [past.session]);
   return (
     <>
       <p class="notice quiet">
@@ -34,18 +25,31 @@ export function Past({ one, past }: { one: Conversation; past: RecordHead }) {
           {tDesk("past.back")}
         </Button>
       </p>
-      {model.value ? (
-        <Timeline
-          model={model.value}
-          describe={describeOnDesk}
-          author={authorOf}
-          whisper={(row, of) => whisperLabel(row.event, of)}
-        />
-      ) : (
-        <p class="roll waits" role="status">
-          {trouble.value || tDesk("past.loads")}
-        </p>
-      )}
+      <Transcript key={past.session} session={past.session} through={one.session} />
     </>
+  );
+}
+
+export function Transcript({ session, through }: { session: string; through?: string }) {
+  const model = useSignal<ConversationModel | null>(null);
+  const trouble = useSignal("");
+  useEffect(() => {
+    readRecord(session, through).then(
+      (read) => (model.value = read),
+      (problem) => (trouble.value = problem instanceof Problem ? staffErrorText(problem.details) : String(problem)),
+    );
+    return () => model.peek()?.dispose();
+  }, [session]);
+  return model.value ? (
+    <Timeline
+      model={model.value}
+      describe={describeOnDesk}
+      author={authorOf}
+      whisper={(row, of) => whisperLabel(row.event, of)}
+    />
+  ) : (
+    <p class="roll waits" role="status">
+      {trouble.value || tDesk("past.loads")}
+    </p>
   );
 }

@@ -1,17 +1,33 @@
 /** The open conversation: what was said, what is on its way, and where the next word is written. */
 
+import type { ProblemDetails } from "../../api/index.ts";
 import { Pending, Timeline, TypingIndicator, Uploads } from "../../conversation/index.ts";
 import { originalNotice, whisperLabel } from "../../conversation/staff.ts";
 import { clockTime, duration, isolate } from "../../i18n/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
-import { queueTitle, serviceTitle } from "../../staff/choices.ts";
+import { availableTags, hasLevel3, queueTitle, serviceTitle } from "../../staff/choices.ts";
 import { authorOf } from "../../staff/describe.ts";
 import { asOf, isCurrent, now } from "../../staff/index.ts";
+import { Tags } from "../../staff/parts/Tags.tsx";
 import type { OutboxEntry } from "../../transport/index.ts";
-import { Button, EyeOffIcon, OfflineIcon, RightIcon, UnverifiedIcon } from "../../ui/index.tsx";
+import {
+  AddPersonIcon,
+  Button,
+  EyeOffIcon,
+  OfflineIcon,
+  RightIcon,
+  TrayIcon,
+  UnverifiedIcon,
+  WarningIcon,
+} from "../../ui/index.tsx";
+import { InviteDialog } from "../collaboration/InviteDialog.tsx";
+import { colleagueErrorText } from "../collaboration/invitees.ts";
 import { customerName, tDesk } from "../i18n.ts";
+import { ParkDialog } from "../parking/Park.tsx";
+import { Thread } from "../parking/Thread.tsx";
 import type { Conversation } from "../state/conversation.ts";
 import type { Desk } from "../state/desk.ts";
+import { isOverdue, isServing } from "../state/facts.ts";
 import { Done } from "./Done.tsx";
 import { describeOnDesk } from "./describe.ts";
 import { More } from "./More.tsx";
@@ -35,13 +51,24 @@ const WRITES: Record<string, Parameters<typeof tDesk>[0]> = {
   leave: "more.leave",
   close: "more.close",
   note: "notes.title",
+  accept: "offer.accept",
+  consult: "invite.go",
+  end_consult: "colleague.remove",
+  park: "park.go",
+  tags: "tags.title",
 };
+
+const explain = (problem: ProblemDetails, { frame }: OutboxEntry): string =>
+  frame.op === "consult" || frame.op === "transfer" ? colleagueErrorText(problem) : staffErrorText(problem);
+
+export const TAGS = "conversation-tags";
 
 export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
   const { model } = one;
-  const { nick, service, queue, phase, audience } = one.facts.value;
+  const { nick, service, queue, phase, invitedAs, thread } = one.facts.value;
   const name = customerName(nick);
-  const isServing = phase === "open" && audience === "all";
+  const serves = isServing(one.facts.value);
+  const closeDialog = () => (one.dialog.value = null);
   const waiting = desk.order.value.waiting.length;
   const where = [service && serviceTitle(service), queue && queueTitle(queue)].filter(
     (part, at, all) => part && all.indexOf(part) === at,
@@ -56,12 +83,29 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
           {name}
         </h2>
         <span class="soft cut grow">{where.join(", ")}</span>
-        {isServing && <Transfer one={one} />}
-        {phase === "open" && <More one={one} isServing={isServing} />}
+        {serves && hasLevel3() && (
+          <Button bare small icon={AddPersonIcon} title={tDesk("invite.long")} onClick={() => (one.dialog.value = "invite")}>
+            <span class="word">{tDesk("invite.go")}</span>
+          </Button>
+        )}
+        {serves && <Transfer one={one} />}
+        {one.canPark && (
+          <Button bare small icon={TrayIcon} title={tDesk("park.long")} onClick={() => (one.dialog.value = "park")}>
+            <span class="word">{tDesk("park.go")}</span>
+          </Button>
+        )}
+        {phase === "open" && invitedAs && (
+          <Button small onClick={() => one.leave()}>
+            {tDesk(`colleague.leave.${invitedAs}`)}
+          </Button>
+        )}
+        {phase === "open" && !invitedAs && <More one={one} isServing={serves} />}
         <Button small class="fold" icon={UnverifiedIcon} onClick={onPerson}>
           {tDesk("person.title")}
         </Button>
       </header>
+      <ConversationTags one={one} />
+      {thread && <Thread one={one} thread={thread} />}
       {one.past.value ? (
         <Past one={one} past={one.past.value} />
       ) : (
@@ -76,7 +120,7 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
           <TypingIndicator model={model} />
           <Pending
             model={model}
-            explain={staffErrorText}
+            explain={explain}
             describeWrite={({ frame }) => (WRITES[frame.op] ? tDesk(WRITES[frame.op] as "finish.go") : frame.op)}
             onEdit={(text, entry) => one.writeAgain(text, entry)}
             actions={(entry) => <Again one={one} entry={entry} />}
@@ -90,7 +134,24 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
       ) : (
         <Done desk={desk} one={one} name={name} onFinish={onPerson} />
       )}
+      {serves && one.dialog.value === "invite" && <InviteDialog one={one} onClose={closeDialog} />}
+      {serves && one.dialog.value === "park" && <ParkDialog one={one} onClose={closeDialog} />}
     </section>
+  );
+}
+
+function ConversationTags({ one }: { one: Conversation }) {
+  const { tags, unit, phase } = one.facts.value;
+  const canEdit = phase === "open" || phase === "wrap-up";
+  return (
+    <Tags
+      id={TAGS}
+      label={tDesk("tags.title")}
+      addLabel={tDesk("tags.add")}
+      tags={tags}
+      available={availableTags(unit)}
+      onChange={canEdit ? (change) => one.request({ op: "tags", ...change }) : undefined}
+    />
   );
 }
 
@@ -131,6 +192,14 @@ function Notices({ one }: { one: Conversation }) {
     );
   }
   if (phase !== "open") return null;
+  if (isOverdue(one.facts.value)) {
+    return (
+      <p class="notice overdue">
+        <WarningIcon />
+        {tDesk("sheet.overdue", { name: isolate(customerName(nick)) })}
+      </p>
+    );
+  }
   if (closesAt) return <p class="notice">{tDesk("sheet.closes", { time: duration(left) })}</p>;
   if (here.get(customer)?.away) {
     return (

@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import { isolate } from "../../i18n/index.ts";
-import { choices, queueTitle } from "../../staff/choices.ts";
+import { choices, queueTitle, serviceOf } from "../../staff/choices.ts";
 import { me } from "../../staff/index.ts";
 import { type Choice, Choose, meant } from "../../staff/parts/Choose.tsx";
 import { Menu } from "../../staff/parts/Menu.tsx";
@@ -12,9 +12,10 @@ import type { Conversation } from "../state/conversation.ts";
 
 const AGENT = "agent ";
 const QUEUE = "queue ";
+const STEP = "step ";
 
 /** Queues and colleagues in one list; what they are stands before the name, for both may be called alike. */
-function targets(): Choice[] {
+function targets(service: string): Choice[] {
   const { value } = choices;
   if (!value) return [];
   const queues = value.queues.map(({ queue }) => ({
@@ -30,7 +31,17 @@ function targets(): Choice[] {
       hint: [nick && nick !== agent && agent, own.map(queueTitle).join(", ")].filter(Boolean).join(" · "),
       group: tDesk("transfer.colleague"),
     }));
-  return [...queues, ...agents];
+  const steps = (serviceOf(service)?.steps ?? []).map(({ step, title }) => ({
+    value: STEP + step,
+    label: title,
+    group: tDesk("transfer.step"),
+  }));
+  return [...queues, ...steps, ...agents];
+}
+
+function targetOf(chosen: string, returns: boolean) {
+  if (chosen.startsWith(STEP)) return { step: chosen.slice(STEP.length), return: returns };
+  return chosen.startsWith(AGENT) ? { agent: chosen.slice(AGENT.length) } : { queue: chosen.slice(QUEUE.length) };
 }
 
 export const TRANSFER = "transfer";
@@ -39,7 +50,9 @@ export function Transfer({ one }: { one: Conversation }) {
   const text = useSignal("");
   const trouble = useSignal("");
   const note = one.draft("transfer");
-  const all = targets();
+  const returns = useSignal(true);
+  const all = targets(one.facts.value.service);
+  const hasSteps = all.some(({ value }) => value.startsWith(STEP));
   const submit = (form: HTMLFormElement) => {
     // Read from the form, so that it counts however it came there.
     const fields = new FormData(form);
@@ -51,7 +64,7 @@ export function Transfer({ one }: { one: Conversation }) {
       return;
     }
     const chosen = choice?.value ?? `${fields.get("kind")} ${typed}`;
-    const target = chosen.startsWith(AGENT) ? { agent: chosen.slice(AGENT.length) } : { queue: chosen.slice(QUEUE.length) };
+    const target = targetOf(chosen, returns.value);
     one.forget("transfer");
     if (note.value.trim()) one.model.thread.post({ op: "note", text: note.value.trim() });
     one.model.thread.post({ op: "transfer", ...target });
@@ -81,7 +94,7 @@ export function Transfer({ one }: { one: Conversation }) {
         )}
         <Choose
           name="target"
-          label={tDesk(choices.value ? "transfer.to" : "transfer.name")}
+          label={tDesk(hasSteps ? "transfer.toOrStep" : choices.value ? "transfer.to" : "transfer.name")}
           choices={all}
           text={text.value}
           onText={(next) => {
@@ -90,6 +103,16 @@ export function Transfer({ one }: { one: Conversation }) {
           }}
           trouble={trouble.value}
         />
+        {meant(all, text.value)?.value.startsWith(STEP) && (
+          <label class="row">
+            <input
+              type="checkbox"
+              checked={returns.value}
+              onChange={({ currentTarget }) => (returns.value = currentTarget.checked)}
+            />
+            {tDesk("transfer.return")}
+          </label>
+        )}
         <Field
           label={tDesk("transfer.note")}
           name="word"

@@ -1,10 +1,11 @@
 /** The composer of the desk: to the customer, or to colleagues; then it turns plum before the first letter. */
 
 import { useSignal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { Attach, Composer } from "../../conversation/index.ts";
 import { isolate, t } from "../../i18n/index.ts";
 import { Button, EyeOffIcon, ListIcon, SendIcon, SlashIcon } from "../../ui/index.tsx";
-import { keyOf } from "../commands/keys.ts";
+import { commandOf, keyOf } from "../commands/keys.ts";
 import { tDesk } from "../i18n.ts";
 import { Attached, attached } from "../responses/Attached.tsx";
 import { Beside } from "../responses/Beside.tsx";
@@ -31,6 +32,18 @@ export function Write({ desk, one, name }: WriteProps) {
   const [shown, lines, file] = [one.draft("content"), one.draft("choices"), one.draft("file")];
   const { finder, take, onKey } = useSearch(one.session, { text, shown, file, isOn: !isWhisper });
   const found = finder.found.value;
+  const canPark = one.canPark && !isWhisper;
+  /** Set only while "Send and park" submits the form. */
+  const parks = useRef(false);
+  const sendAndPark = () => {
+    parks.current = true;
+    document.querySelector<HTMLTextAreaElement>("#write")?.form?.requestSubmit();
+    parks.current = false;
+  };
+  // A consultant can be made visible at any moment. The rest of a half-typed note must not go to the customer.
+  useLayoutEffect(() => {
+    if (isCoach) one.to.value = one.draft("staff").value ? "staff" : "all";
+  }, [isCoach, text.value]);
   return (
     <div class="writes">
       {found && <Responses finder={finder} customer={customer} onTake={() => void take()} />}
@@ -38,16 +51,23 @@ export function Write({ desk, one, name }: WriteProps) {
         id="write"
         class={isWhisper ? "whispers" : ""}
         draft={text}
-        onKey={onKey}
+        onKey={(key) => {
+          if (onKey(key)) return true;
+          if (!canPark || key.isComposing || commandOf(key)?.name !== "sendAndPark") return false;
+          key.preventDefault();
+          sendAndPark();
+          return true;
+        }}
         list={found?.length ? { id: RESPONSES, row: `${RESPONSES}-${finder.at.value}` } : undefined}
         focus={desk.wantsToWrite}
         hint={isWhisper ? tDesk("write.whisperHint", { name: customer }) : t("write.hint")}
         onSend={(said) => {
           one.fresh.value = undefined;
           const content = isWhisper ? undefined : beside(shown.value, lines.value);
-          one.model.send(withChoices(said, content), { audience: to, ...(content ? { content } : {}) });
+          const id = one.model.send(withChoices(said, content), { audience: to, ...(content ? { content } : {}) });
           if (isWhisper) return;
           if (file.value) one.model.files?.addFromResponse(...attached(file.value));
+          if (parks.current) one.parkAfter(id);
           file.value = "";
           shown.value = "";
           lines.value = "";
@@ -97,8 +117,13 @@ export function Write({ desk, one, name }: WriteProps) {
                 </>
               )}
               <span class="grow small-text soft cut key-hint">
-                {tDesk(isWhisper ? "write.back" : "write.how", { key: keyOf("whisper") })}
+                {!isCoach && !canPark && tDesk(isWhisper ? "write.back" : "write.how", { key: keyOf("whisper") })}
               </span>
+              {canPark && (
+                <Button bare small class="send-and-park" title={keyOf("sendAndPark")} onClick={sendAndPark}>
+                  {tDesk("park.send")}
+                </Button>
+              )}
               <Button type="submit" primary small class="send">
                 {isWhisper ? tDesk("write.whisper") : t("write.send")} <SendIcon mirror />
               </Button>

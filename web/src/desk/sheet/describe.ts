@@ -15,7 +15,6 @@ export const describeOnDesk: DescribeEvent = (event, model) => {
       return null;
     case "joined":
       return event.party.role === "customer" ? null : describeWithNames(event, model);
-    case "assigned":
     case "concluded":
       return event.agent === me.value?.agent ? null : describeWithNames(event, model);
     case "disposition":

@@ -1,12 +1,13 @@
 /** Who is in the conversation, and who of them the customer does not see. */
 
 import { Avatar, BotIcon } from "../../ui/index.tsx";
+import { ColleagueActions, Invitation } from "../collaboration/Consults.tsx";
 import { customerName, tDesk } from "../i18n.ts";
 import type { Conversation } from "../state/conversation.ts";
-import type { Here } from "../state/facts.ts";
+import { type Here, isServing } from "../state/facts.ts";
 
 export function People({ one }: { one: Conversation }) {
-  const { here, me } = one.facts.value;
+  const { here, me, consults } = one.facts.value;
   const people = [...here.values()].filter(({ role }) => role !== "flow");
   if (people.length === 0) return null;
   return (
@@ -24,8 +25,17 @@ export function People({ one }: { one: Conversation }) {
               {party.party === me ? tDesk("people.you") : customerName(party.nick)}
             </span>
             <span class="small-text soft">{doing(party, one)}</span>
+            {isServing(one.facts.value) &&
+              consults
+                .filter(({ agent }) => agent === party.agent)
+                .map((consult) => <ColleagueActions key={consult.consult} one={one} consult={consult} />)}
           </li>
         ))}
+        {consults
+          .filter(({ agent }) => !agent)
+          .map((consult) => (
+            <Invitation key={`invitation ${consult.consult}`} one={one} consult={consult} />
+          ))}
       </ul>
     </section>
   );
@@ -36,6 +46,8 @@ const isUnseen = ({ audience = "all" }: Here): boolean => audience !== "all";
 function doing(party: Here, one: Conversation): string {
   if (party.away) return tDesk("people.away");
   if (one.model.typists.value.has(party.party)) return tDesk("people.writes");
+  const consult = one.facts.value.consults.find(({ agent }) => agent === party.agent);
+  if (consult) return tDesk(`people.${consult.mode}`);
   if (party.audience === "supervisors") return tDesk("people.watches");
   if (isUnseen(party)) return tDesk("people.coaches");
   if (party.role === "customer") return tDesk("people.customer");

@@ -1,8 +1,11 @@
 /** The right side: who the customer is, what was before, who is here, and what came of it. */
 
+import { hasLevel3 } from "../../staff/choices.ts";
 import { Button, CloseIcon } from "../../ui/index.tsx";
 import { tDesk } from "../i18n.ts";
+import { Park } from "../parking/Park.tsx";
 import type { Conversation } from "../state/conversation.ts";
+import { Contact } from "./Contact.tsx";
 import { Earlier } from "./Earlier.tsx";
 import { Finish } from "./Finish.tsx";
 import { Notes } from "./Notes.tsx";
@@ -19,15 +22,22 @@ interface SideProps {
 }
 
 export function Side({ one, isOpen, onClose }: SideProps) {
-  const { phase, audience } = one.facts.value;
+  const { phase, audience, invitedAs } = one.facts.value;
   return (
     <aside class={`side ${isOpen ? "open" : ""}`} aria-label={tDesk("person.title")}>
       <Button bare small class="fold" icon={CloseIcon} iconLabel={tDesk("person.close")} onClick={onClose} />
-      <Person one={one} />
-      <Earlier key={one.session} one={one} />
+      {hasLevel3() && phase !== "taking" ? (
+        <Contact one={one} />
+      ) : (
+        <>
+          <Person one={one} />
+          {!hasLevel3() && <Earlier key={one.session} one={one} />}
+        </>
+      )}
       <Notes one={one} />
       <People one={one} />
-      {audience === "all" && <Finish one={one} hidden={phase === "done" || phase === "taking"} />}
+      {audience === "all" && !invitedAs && <Finish one={one} hidden={phase === "done" || phase === "taking"} />}
+      {one.canPark && <Park one={one} />}
     </aside>
   );
 }

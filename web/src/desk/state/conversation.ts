@@ -1,14 +1,18 @@
 /** One conversation of the desk: its model, the facts derived from its events, and its drafts. */
 
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
-import type { RecordHead } from "../../api/index.ts";
+import type { Operation, RecordHead } from "../../api/index.ts";
 import { type ConversationModel, draft, messageText } from "../../conversation/index.ts";
+import { serviceOf } from "../../staff/choices.ts";
 import type { StaffSocket } from "../../staff/index.ts";
 import type { OutboxEntry, Store } from "../../transport/index.ts";
-import { type Facts, follow, NOTHING } from "./facts.ts";
+import { type Facts, follow, isServing, NOTHING } from "./facts.ts";
 
 /** Whom the composer speaks to. */
 export type To = "all" | "staff";
+
+type Draft = To | "choices" | "content" | "file" | "note" | "finish" | "result" | "transfer" | "invite" | "park";
+type ParkOptions = Omit<Extract<Operation, { op: "park" }>, "op">;
 
 export class Conversation {
   readonly session: string;
@@ -21,6 +25,7 @@ export class Conversation {
   readonly fresh = signal<number | undefined>(undefined);
   /** An earlier conversation of the same person, which is read in place of this one. */
   readonly past = signal<RecordHead | null>(null);
+  readonly dialog = signal<"invite" | "park" | null>(null);
   private readonly store: Store;
   private readonly seen = signal(0);
   private next: Facts = NOTHING;
@@ -38,13 +43,14 @@ export class Conversation {
     this.facts = computed(() => (this.model.events.value.length ? this.next : NOTHING));
     // What was written down for the result has arrived with it.
     effect(() => {
-      if (this.facts.value.phase === "done") for (const what of ["finish", "result"] as const) this.draft(what).value = "";
+      if (this.facts.value.phase === "done")
+        for (const what of ["finish", "result", "park"] as const) this.draft(what).value = "";
     });
     this.unread = computed(() => this.news().length);
   }
 
   /** Text for customers and text for colleagues wait apart, so that none is sent to the wrong people. */
-  draft(what: To | "choices" | "content" | "file" | "note" | "finish" | "result" | "transfer"): Signal<string> {
+  draft(what: Draft): Signal<string> {
     return draft(this.store, `session.${this.session}.draft.${what}`);
   }
 
@@ -67,6 +73,47 @@ export class Conversation {
     for (const entry of outbox) if (entry.frame.op === op && entry.state === "refused") this.model.withdraw(entry);
   }
 
+  /** Queues a write in place of a rejected one of the same kind. */
+  request(operation: Operation): void {
+    this.forget(operation.op);
+    this.model.thread.post(operation);
+  }
+
+  isPending(op: Operation["op"]): boolean {
+    return this.model.outbox.value.some(({ frame, state }) => frame.op === op && state !== "refused");
+  }
+
+  get canPark(): boolean {
+    const { value: facts } = this.facts;
+    return isServing(facts) && serviceOf(facts.service)?.async === true;
+  }
+
+  /** The server rejects this if the customer has written something that the page does not show yet. */
+  park(options: ParkOptions = {}): void {
+    this.request({ op: "park", after: this.lastShown, ...options });
+  }
+
+  /** Parks once the message and any files are delivered. If one is rejected, the conversation stays open. */
+  parkAfter(message: string): void {
+    const after = this.lastShown;
+    const end = effect(() => {
+      this.model.outbox.value;
+      const uploads = this.model.files?.uploads.value ?? [];
+      const entry = this.model.thread.outbox.find(({ frame }) => frame.id === message);
+      const hasFailed = entry?.state === "refused" || uploads.some(({ error }) => error);
+      if (!hasFailed && (entry || uploads.length > 0)) return;
+      queueMicrotask(() => {
+        end();
+        if (!hasFailed && !this.model.thread.outbox.some(({ frame, state }) => frame.op === "park" && state !== "refused"))
+          this.park({ after });
+      });
+    });
+  }
+
+  private get lastShown(): number {
+    return this.model.events.peek().at(-1)?.seq ?? 0;
+  }
+
   /** Goes out of it; the customer stays, and waits for somebody else if nobody serves them. */
   leave(): void {
     // biome-ignore lint/suspicious/noThenProperty: the API calls it so, and nobody awaits a frame.
@@ -84,16 +131,18 @@ export class Conversation {
     this.fresh.value = this.news().at(-1);
   }
 
-  /** Places of the customer's messages that were not read, newest first. */
+  /** The `seq` of each unread message, newest first: the customer's, and during a consult the colleagues' too. */
   private news(): number[] {
-    const { customer, read } = this.facts.value;
+    const { customer, read, consults } = this.facts.value;
     const seen = Math.max(read, this.seen.value);
     const { value: events } = this.model.events;
     const out: number[] = [];
     for (let at = events.length - 1; at >= 0; at -= 1) {
       const event = events[at];
       if (!event || event.seq <= seen) break;
-      if (messageText(event) !== null && event.by === customer) out.push(event.seq);
+      const isInConsult = consults.some(({ consult }) => consult < event.seq) && event.audience === "staff";
+      if (messageText(event) !== null && (event.by === customer || (isInConsult && !this.model.isMine(event.by))))
+        out.push(event.seq);
     }
     return out;
   }

@@ -1,10 +1,12 @@
 /** The desk of one agent: conversations, offers, the own state, and everything that can be done with them. It draws nothing. */
 
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from "@preact/signals";
-import type { AgentState, Board, Frame, OfferDetails } from "../../api/index.ts";
+import type { AgentState, Board, Frame, OfferDetails, WorkbinItem } from "../../api/index.ts";
 import { staffErrorText } from "../../i18n/staff/errors.ts";
 import { type Me, retryStaff, StaffSocket } from "../../staff/index.ts";
+import { problemText } from "../../staff/requests.ts";
 import { clock, Problem, Store, uid } from "../../transport/index.ts";
+import { Workbins } from "../parking/workbins.ts";
 import { followBoard } from "./board.ts";
 import { Conversation } from "./conversation.ts";
 import { isFocused } from "./focus.ts";
@@ -38,6 +40,11 @@ export class Desk {
   readonly order: ReadonlySignal<Order>;
   readonly offered = new Offers();
   readonly offers = this.offered.all;
+  readonly workbins = new Workbins();
+  /** A parked conversation that is shown in place of the chosen one. */
+  readonly preview = signal<WorkbinItem | null>(null);
+  /** Conversations whose pull is under way. */
+  readonly pulling = signal<ReadonlySet<string>>(new Set());
   private since = Date.now();
   private reading: ReturnType<typeof setTimeout> | undefined;
   private readonly ends: (() => void)[] = [];
@@ -69,12 +76,14 @@ export class Desk {
 
   start(): void {
     this.socket.start();
+    this.workbins.start();
     sweep(this.store, () => this.conversations.value.keys());
   }
 
   stop(): void {
     clearTimeout(this.reading);
     for (const end of this.ends) end();
+    this.workbins.stop();
     this.socket.stop();
   }
 
@@ -94,10 +103,42 @@ export class Desk {
   /** Opens a conversation on the desk. */
   choose(session: string | null, byHand = true): void {
     this.wantsToWrite = byHand;
+    const before = this.current.peek();
     batch(() => {
+      this.preview.value = null;
       this.chosen.value = session;
       this.current.value?.open();
     });
+    if (before && before.session !== session) this.closeIfParked(before);
+  }
+
+  showPreview(entry: WorkbinItem): void {
+    batch(() => {
+      this.choose(null, false);
+      this.preview.value = entry;
+    });
+  }
+
+  /** Whether the agent is working on this conversation. */
+  isActive(session: string): boolean {
+    const phase = this.conversations.value.get(session)?.facts.value.phase;
+    return phase !== undefined && phase !== "done";
+  }
+
+  /** Takes a conversation from a queue or workbin. The server then streams it unrequested. */
+  async pull(session: string): Promise<void> {
+    if (this.pulling.value.has(session)) return;
+    this.pulling.value = new Set(this.pulling.value).add(session);
+    try {
+      await retryStaff("POST /v1/sessions/{session}/pull", { path: { session }, body: { id: uid() } });
+      this.open(session, true);
+      this.choose(session);
+    } catch (problem) {
+      this.trouble.value = problemText(problem);
+    } finally {
+      this.pulling.value = new Set([...this.pulling.value].filter((other) => other !== session));
+      this.workbins.refresh();
+    }
   }
 
   /** The conversation that is `step` rows further down, or the nth one. */
@@ -142,6 +183,13 @@ export class Desk {
     this.socket.close(session);
   }
 
+  /** Its workbin lists a parked conversation. Closing it would discard unsent text. */
+  private closeIfParked({ session, facts, unsent, model }: Conversation): void {
+    const { phase, parked } = facts.peek();
+    const isIdle = !unsent && model.thread.outbox.length === 0 && !this.pulling.peek().has(session);
+    if (phase === "done" && parked && isIdle) this.close(session);
+  }
+
   /** Whoever looks at a conversation has read it, a moment later. */
   private read(): void {
     const { value: current } = this.current;
@@ -178,7 +226,7 @@ export class Desk {
   private onConnect(): void {
     this.since = Date.now();
     this.offered.proveAgain();
-    void followBoard(this.socket);
+    void followBoard(this.socket).then(() => this.workbins.refresh());
     const before = new Set(this.conversations.value.keys());
     setTimeout(() => this.settle(before), SETTLE);
   }
@@ -189,17 +237,19 @@ export class Desk {
     for (const { session, model } of this.conversations.value.values()) {
       if (before.has(session) && model.thread.seq === 0 && model.thread.outbox.length === 0) this.close(session);
     }
-    if (!this.current.value) this.choose(this.near(0) ?? null, false);
+    if (!this.current.value && !this.preview.value) this.choose(this.near(0) ?? null, false);
   }
 
   private receive(frame: Frame): void {
+    // Parking, resuming and the offer of a woken conversation all change the agent's load.
+    if (frame.alert || (frame.agent && frame.agent.busy !== this.own.value?.busy)) this.workbins.refresh();
     if (frame.offer) this.offered.add(frame.offer);
     else if (frame.offer_ended) this.offered.end(frame.offer_ended.reservation);
     else if (frame.agent) this.own.value = frame.agent;
     else if (frame.board) this.board.value = frame.board;
     else if (frame.event && frame.session) {
       const one = this.open(frame.session, true);
-      if (!this.chosen.value) this.choose(frame.session, false);
+      if (!this.chosen.value && !this.preview.value) this.choose(frame.session, false);
       one.model.receive(frame);
     }
   }

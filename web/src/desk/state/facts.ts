@@ -1,7 +1,8 @@
 /** What the desk has to know of a conversation, gathered event by event: who it is, who waits for whom, what is left to do. Pure. */
 
-import type { Event, EventOf, IgnoredEvent, Party } from "../../api/index.ts";
+import type { CenterEvent, Event, EventOf, IgnoredEvent, Party } from "../../api/index.ts";
 import { resetsIdle } from "../../conversation/events.ts";
+import { type CenterFacts, centerChanges, NO_CENTER_FACTS } from "./center.ts";
 
 /** `taking`: an accepted offer awaits the server's confirmation. `wrap-up`: closed, but not yet concluded. */
 export type Phase = "taking" | "open" | "wrap-up" | "done";
@@ -10,12 +11,17 @@ export interface Here extends Party {
   away?: boolean;
 }
 
-export interface Facts {
+export interface Facts extends CenterFacts {
   phase: Phase;
   /** Whether the chat is over: what is taken then is only wrapped up. */
   isClosed: boolean;
   service: string;
   queue: string;
+  unit: string;
+  /** The first conversation of the thread, if this one continues another. */
+  thread: string;
+  /** The agent who is assigned. */
+  assigned: string;
   /** The customer's party and name; the name stays when they have left. */
   customer: number;
   nick: string;
@@ -41,10 +47,14 @@ export interface Facts {
 }
 
 export const NOTHING: Facts = {
+  ...NO_CENTER_FACTS,
   phase: "taking",
   isClosed: false,
   service: "",
   queue: "",
+  unit: "",
+  thread: "",
+  assigned: "",
   customer: 0,
   nick: "",
   contact: {},
@@ -62,17 +72,22 @@ export const NOTHING: Facts = {
   doneAt: "",
 };
 
+/** Whether the agent answers the customer as their own, rather than as a coach or an invited colleague. */
+export const isServing = ({ phase, audience, invitedAs }: Facts): boolean => phase === "open" && audience === "all" && !invitedAs;
+
+export const isOverdue = (facts: Facts): boolean => facts.overdue !== null && isServing(facts);
+
 /** The facts after one more event; `agent` is the reader. */
 export function follow(facts: Facts, event: Event, agent: string): Facts {
   switch (event.type) {
     case "created": {
-      const { service, contact = {}, data = {}, identity = "" } = event;
-      return { ...NOTHING, service, contact, data, identity, since: event.at };
+      const { service, contact = {}, data = {}, identity = "", unit = "", thread = "" } = event;
+      return { ...NOTHING, service, unit, thread, contact, data, identity, since: event.at };
     }
     case "joined":
       return joined(facts, event.party, agent);
     case "left":
-      return left(facts, event);
+      return left(facts, event, agent);
     case "away":
     case "back":
       return { ...facts, here: changed(facts.here, event.party, { away: event.type === "away" }) };
@@ -89,15 +104,30 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
     case "queued":
       return { ...facts, queue: event.queue };
     case "assigned":
-      return event.agent === agent ? { ...facts, phase: facts.isClosed ? "wrap-up" : "open" } : facts;
+      return assigned(facts, event, agent);
     case "disposition":
       return { ...facts, disposition: event.code };
-    case "closed":
-      return { ...facts, isClosed: true, phase: facts.phase === "open" ? "wrap-up" : facts.phase, since: null, closesAt: null };
-    case "concluded":
-      return event.agent === agent ? done(facts, event.at) : facts;
+    case "closed": {
+      const phase = facts.phase === "open" ? "wrap-up" : facts.phase;
+      return { ...facts, isClosed: true, phase, since: null, closesAt: null, parked: null, overdue: null };
+    }
+    case "concluded": {
+      const next = event.agent === facts.assigned ? { ...facts, assigned: "" } : facts;
+      return event.agent === agent ? done(next, event.at) : next;
+    }
     case "stopped":
       return done(facts, event.at);
+    case "identified":
+    case "consult_requested":
+    case "consult_offered":
+    case "consult_offer_ended":
+    case "consult_accepted":
+    case "consult_ended":
+    case "parked":
+    case "unparked":
+    case "tags_changed":
+    case "reply_deadline_missed":
+      return center(facts, event, agent);
     default:
       event.type satisfies IgnoredEvent | "flow" | "offered" | "transferred" | "file_gone";
       return facts;
@@ -107,6 +137,20 @@ export function follow(facts: Facts, event: Event, agent: string): Facts {
 const done = (facts: Facts, at: string): Facts =>
   facts.phase === "done" ? facts : { ...facts, phase: "done", since: null, closesAt: null, doneAt: at };
 
+function assigned(facts: Facts, event: EventOf<"assigned">, agent: string): Facts {
+  const next = { ...facts, assigned: event.agent };
+  return event.agent === agent ? { ...next, phase: facts.isClosed ? "wrap-up" : "open" } : next;
+}
+
+function center(facts: Facts, event: EventOf<CenterEvent>, agent: string): Facts {
+  const next = { ...facts, ...centerChanges(facts, event, agent) };
+  // Parking ends the customer's wait and pauses the idle timers.
+  if (event.type === "parked") return { ...next, since: null, closesAt: null };
+  if (!facts.invitedAs && next.invitedAs === "consult") return { ...next, since: event.at };
+  // An invited colleague has no wrap-up.
+  return facts.invitedAs && !next.invitedAs && facts.assigned !== agent ? done(next, event.at) : next;
+}
+
 function joined(facts: Facts, party: Party, agent: string): Facts {
   const here = new Map(facts.here).set(party.party, party);
   if (party.role === "customer") return { ...facts, here, customer: party.party, nick: party.nick ?? "" };
@@ -114,20 +158,31 @@ function joined(facts: Facts, party: Party, agent: string): Facts {
   return { ...facts, here, phase: "open", me: party.party, audience: party.audience ?? "all" };
 }
 
-function left(facts: Facts, { party, reason, at }: EventOf<"left">): Facts {
+function left(facts: Facts, { party, reason, at }: EventOf<"left">, agent: string): Facts {
   const here = new Map(facts.here);
   here.delete(party);
   const next = { ...facts, here };
+  // A consultant who becomes visible leaves, and joins again with the next event.
+  if (facts.audience !== "all" && (facts.invitedAs === "conference" || facts.assigned === agent)) return next;
   return party === facts.me && reason !== "closed" && facts.phase === "open" ? done(next, at) : next;
 }
 
-function said(facts: Facts, { by = 0, text, at, audience }: EventOf<"message">): Facts {
+function said(facts: Facts, event: EventOf<"message">): Facts {
+  const next = saidToCustomer(facts, event);
+  if (facts.invitedAs !== "consult") return next;
+  // A consultant owes a reply to colleagues, not to the customer.
+  if (event.audience !== "staff") return { ...next, since: facts.since };
+  const { by = 0, text, at } = event;
+  return { ...next, last: { text, at, by }, since: by === facts.me ? null : (facts.since ?? at) };
+}
+
+function saidToCustomer(facts: Facts, { by = 0, text, at, audience }: EventOf<"message">): Facts {
   if (audience !== undefined && audience !== "all") return facts;
   const who = facts.here.get(by);
   const next = { ...facts, closesAt: null, last: { text, at, by } };
   if (by === facts.customer && by) return { ...next, since: facts.since ?? at };
   // What a flow or a bot says answers nobody who waits for a person.
-  return who?.role === "agent" || who?.role === "supervisor" ? { ...next, since: null } : facts;
+  return who?.role === "agent" || who?.role === "supervisor" ? { ...next, since: null, overdue: null } : facts;
 }
 
 function noticed(facts: Facts, event: EventOf<"notice">): Facts {

@@ -18,9 +18,24 @@ const KEYS: Partial<Record<ErrorCode, Parameters<typeof tStaff>[0]>> = {
   no_target: "refused.target",
   no_disposition: "refused.disposition",
   not_allowed: "refused.notAllowed",
+  at_capacity: "refused.atCapacity",
+  already_assigned: "refused.alreadyAssigned",
+  already_invited: "refused.alreadyInvited",
+  no_consult: "refused.noConsult",
+  not_async: "refused.notAsync",
+  unread_messages: "refused.unreadMessages",
+  no_tag: "refused.noTag",
+  no_contact: "refused.noContact",
+  same_contact: "refused.sameContact",
+  not_merged: "refused.notMerged",
+  version_conflict: "refused.versionConflict",
+  level_too_low: "refused.levelTooLow",
 };
 
 export function staffErrorText(problem: ProblemDetails): string {
   const key = problem.code && KEYS[problem.code];
-  return key ? tStaff(key) : errorText(problem);
+  if (key) return tStaff(key);
+  // The customer's texts for these two codes describe a message. Only the server knows the rule of another field.
+  const isAboutField = problem.code === "malformed_field" || problem.code === "too_large";
+  return (isAboutField && problem.field && problem.field !== "text" && problem.detail) || errorText(problem);
 }

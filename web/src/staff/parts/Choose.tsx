@@ -22,7 +22,7 @@ export interface Choice {
 const SHOWN = 50;
 
 /** Those whose names contain every word, the ones that begin with it first. Pure. */
-export function find(choices: readonly Choice[], text: string): Choice[] {
+export function find<Row extends Choice>(choices: readonly Row[], text: string): Row[] {
   const words = fold(text).split(/\s+/);
   const found = choices.filter(({ label, hint = "", value }) => {
     const all = fold(`${label} ${hint} ${value}`);

@@ -1,7 +1,7 @@
 /** What lies above the whole page until Escape or a press beside it. The browser keeps the focus inside and gives it back after. */
 
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 
 import "./parts.css";
 
@@ -14,9 +14,15 @@ interface DialogProps {
 
 export function Dialog({ label, class: more, onClose, children }: DialogProps) {
   const box = useRef<HTMLDialogElement>(null);
-  useEffect(() => {
-    box.current?.showModal();
-    return () => box.current?.close();
+  const isMounted = useRef(true);
+  // Opens before the next key arrives, which would otherwise be typed into the page behind it.
+  useLayoutEffect(() => {
+    const { current } = box;
+    current?.showModal();
+    return () => {
+      isMounted.current = false;
+      current?.close();
+    };
   }, []);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes it, too.
@@ -24,7 +30,7 @@ export function Dialog({ label, class: more, onClose, children }: DialogProps) {
       ref={box}
       class={more}
       aria-label={label}
-      onClose={onClose}
+      onClose={() => isMounted.current && onClose()}
       onClick={({ target, currentTarget }) => {
         if (target === currentTarget) onClose();
       }}

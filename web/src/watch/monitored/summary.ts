@@ -1,6 +1,6 @@
 /** Derives the state of a monitored conversation from its events. Pure. */
 
-import type { Event, IgnoredEvent } from "../../api/index.ts";
+import type { CenterEvent, Event, IgnoredEvent } from "../../api/index.ts";
 
 /** How the supervisor takes part: not at all, silently, as a coach hidden from the customer, or openly. */
 export type Mode = "none" | "unseen" | "coach" | "open";
@@ -69,7 +69,7 @@ export function summarize(summary: Summary, event: Event, me: string): Summary {
     case "stopped":
       return { ...summary, isClosed: true, isOver: true, mode: "none", waitingSince: "" };
     default:
-      event.type satisfies IgnoredEvent | Unrelated;
+      event.type satisfies IgnoredEvent | CenterEvent | Unrelated;
       return summary;
   }
 }

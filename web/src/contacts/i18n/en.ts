@@ -1,0 +1,69 @@
+/** English texts of the contact components. */
+const en = {
+  unnamed: "Unnamed contact",
+  verified: "Verified",
+  unverified: "Unverified",
+  menu: "Contact actions",
+  save: "Save",
+  showMore: "Show more",
+  summaryOnly: "You can see a contact's history and notes while you handle one of their conversations.",
+
+  "field.identity": "Login",
+  "field.channel": "Address",
+  "field.customer": "Customer no.",
+  "field.email": "Email",
+  "field.phone": "Phone",
+  "field.name": "Name",
+  "field.page": "Page",
+  "field.language": "Language",
+
+  "tags.title": "Contact tags",
+  "tags.add": "Tag contact",
+  "links.unverified": "The customer is unverified. Confirm their identity before you share account data.",
+
+  "history.title": "Contact history",
+  "history.open": "Open:",
+
+  "notes.title": "Contact notes",
+  "notes.add": "Add",
+  "notes.addLong": "Add contact note",
+  "notes.text": "Note about this contact",
+  "notes.delete": "Delete note",
+  "notes.confirm": "Delete permanently",
+
+  "edit.title": "Edit contact",
+  "edit.attributes": "Attributes",
+  "edit.attributeKey": "Attribute name",
+  "edit.attributeValue": "Attribute value",
+  "edit.attributeAdd": "Add attribute",
+  "edit.identifiers": "Identifiers",
+  "edit.identifierKey": "Identifier type",
+  "edit.identifierValue": "Identifier value",
+  "edit.identifierAdd": "Add identifier",
+  "edit.remove": "Remove {name}",
+
+  "find.label": "Name, email, phone or customer number",
+  "find.results": "Contacts",
+  "find.count": { one: "{count} contact found", other: "{count} contacts found" },
+  "find.none": "No other contact matches. Enter a whole word, address or number.",
+
+  "link.title": "Link to another contact",
+  "link.hint": "Only this conversation moves. Linking marks the customer as verified, so confirm their identity first.",
+  "link.go": "Link",
+  "link.named": "Link the conversation with {name}",
+
+  "duplicates.title": "Possible duplicates",
+  "members.title": "Merged contacts",
+  "members.split": "Split",
+
+  "merge.find": "Merge with another contact",
+  "merge.next": "Continue",
+  "merge.title": "Merge contacts",
+  "merge.hint": "Identifiers, notes and history are combined. You can undo this with Split.",
+  "merge.survivor": "Contact to keep",
+  "merge.current": "This contact",
+  "merge.value": "{name}: value to keep",
+  "merge.go": "Merge",
+};
+
+export default en;

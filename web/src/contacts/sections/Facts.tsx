@@ -1,0 +1,57 @@
+/** Rows of a `<dl class="facts">`: identifiers with their verification mark, and attributes. */
+
+import type { ComponentChildren } from "preact";
+import type { ContactIdentifier } from "../../api/index.ts";
+import { Linked } from "../../conversation/index.ts";
+import { languageName } from "../../i18n/index.ts";
+import { UnverifiedIcon, VerifiedIcon } from "../../ui/index.tsx";
+import { tContact } from "../i18n.ts";
+import { labelOf } from "../labels.ts";
+
+import "../contacts.css";
+
+export function Fact({ label, children }: { label: string; children: ComponentChildren }) {
+  return (
+    <div>
+      <dt>{label}</dt>
+      <dd>{children}</dd>
+    </div>
+  );
+}
+
+export function Attribute({ name, value }: { name: string; value: string }) {
+  return (
+    <div>
+      <dt>{labelOf(name)}</dt>
+      <dd class={name === "system.summary" ? "" : "cut"} dir="auto" title={value}>
+        {/(^|\.)language$/.test(name) ? languageName(value) : <Linked text={value} />}
+      </dd>
+    </div>
+  );
+}
+
+export function Identifiers({ identifiers }: { identifiers: readonly ContactIdentifier[] }) {
+  return (
+    <>
+      {identifiers.map(({ kind, value, scope, verified }) => (
+        <Fact key={`${kind} ${scope} ${value}`} label={labelOf(kind)}>
+          <span class="row">
+            <span class="cut grow" dir="auto" title={scope ? `${value} (${scope})` : value}>
+              {value}
+            </span>
+            <VerifiedMark verified={verified} />
+          </span>
+        </Fact>
+      ))}
+    </>
+  );
+}
+
+function VerifiedMark({ verified }: { verified: boolean }) {
+  const label = tContact(verified ? "verified" : "unverified");
+  return (
+    <span class="row" role="img" aria-label={label} title={label}>
+      {verified ? <VerifiedIcon size="small" class="proved" /> : <UnverifiedIcon size="small" class="soft" />}
+    </span>
+  );
+}

@@ -1,0 +1,64 @@
+/** The participant list's controls for invited colleagues, and its rows for open invitations. */
+
+import { agentName } from "../../staff/choices.ts";
+import { inviteeName } from "../../staff/describeCenter.ts";
+import { Avatar, Button, ClockIcon } from "../../ui/index.tsx";
+import { tDesk } from "../i18n.ts";
+import type { OpenConsult } from "../state/center.ts";
+import type { Conversation } from "../state/conversation.ts";
+import { isServing } from "../state/facts.ts";
+
+export type ColleagueAction = "conference" | "transfer" | "remove";
+
+/** What the serving agent can do with a colleague who has joined. */
+export function colleagueActions(one: Conversation, { consult, mode, agent }: OpenConsult) {
+  const isInvited = one.facts.value.consults.some(
+    (other) => !other.agent && "agent" in other.target && other.target.agent === agent,
+  );
+  const action = (name: ColleagueAction, run: () => void) => ({
+    name,
+    label: tDesk(`colleague.${name}Whom`, { name: agentName(agent) }),
+    run,
+  });
+  return [
+    ...(mode === "consult" && !isInvited
+      ? [action("conference", () => one.request({ op: "consult", agent, mode: "conference" }))]
+      : []),
+    action("transfer", () => one.request({ op: "transfer", agent })),
+    action("remove", () => one.request({ op: "end_consult", consult })),
+  ];
+}
+
+export function ColleagueActions({ one, consult }: { one: Conversation; consult: OpenConsult }) {
+  const isPending = (["consult", "transfer", "end_consult"] as const).some((op) => one.isPending(op));
+  return (
+    <div class="colleague-actions" role="group" aria-label={agentName(consult.agent)}>
+      {colleagueActions(one, consult).map(({ name, label, run }) => (
+        <Button key={name} small title={label} disabled={isPending} onClick={run}>
+          {tDesk(`colleague.${name}`)}
+        </Button>
+      ))}
+    </div>
+  );
+}
+
+export function Invitation({ one, consult: { consult, mode, target } }: { one: Conversation; consult: OpenConsult }) {
+  const name = inviteeName(target);
+  return (
+    <li>
+      <Avatar icon={ClockIcon} />
+      <span class="grow cut">{name}</span>
+      <span class="small-text soft">{tDesk(`people.invited.${mode}`)}</span>
+      {isServing(one.facts.value) && (
+        <Button
+          bare
+          small
+          aria-label={tDesk("colleague.cancelWhom", { name })}
+          onClick={() => one.request({ op: "end_consult", consult })}
+        >
+          {tDesk("notes.later")}
+        </Button>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,67 @@
+/** The colleagues and queues that can be invited to a conversation. */
+
+import type { AgentChoice, Choices, ProblemDetails } from "../../api/index.ts";
+import { staffErrorText } from "../../i18n/staff/errors.ts";
+import { queueTitle, skillLevels } from "../../staff/choices.ts";
+import type { Choice } from "../../staff/parts/Choose.tsx";
+import { tDesk } from "../i18n.ts";
+import type { Facts } from "../state/facts.ts";
+
+export interface Invitee extends Choice {
+  target: { agent: string } | { queue: string };
+  status: string;
+  disabled: boolean;
+}
+
+const isSignedOut = ({ state }: AgentChoice): boolean => state === "signed_out";
+
+/** Signed-in colleagues, then queues, then the others. A change of load or readiness moves no row. */
+export function invitees(choices: Choices | null, { unit, here }: Pick<Facts, "unit" | "here">, me: string): Invitee[] {
+  const present = [...here.values()].filter(({ audience }) => audience === "all").map(({ agent }) => agent);
+  const colleagues = (choices?.agents ?? []).filter(
+    ({ agent, units }) => units.includes(unit) && ![me, ...present].includes(agent),
+  );
+  const queues = (choices?.queues ?? []).filter((queue) => queue.unit === unit);
+  return [
+    ...colleagues.filter((colleague) => !isSignedOut(colleague)).map(colleagueRow),
+    ...queues.map(({ queue }) => queueRow(queue, colleagues)),
+    ...colleagues.filter(isSignedOut).map(colleagueRow),
+  ];
+}
+
+function colleagueRow(colleague: AgentChoice): Invitee {
+  const { agent, nick, skills, queues } = colleague;
+  return {
+    value: `agent ${agent}`,
+    label: nick || agent,
+    hint: [skillLevels(skills), queues.map(queueTitle).join(", ")].filter(Boolean).join(" · "),
+    target: { agent },
+    status: statusOf(colleague),
+    disabled: isSignedOut(colleague),
+  };
+}
+
+function statusOf({ state, load, capacity }: AgentChoice): string {
+  if (state === "signed_out") return tDesk("invite.signedOut");
+  if (state !== "ready" && state !== "not_ready") return "";
+  const name = tDesk(state === "ready" ? "own.ready" : "own.notReady");
+  return `${name} · ${tDesk("invite.load", { load, capacity })}`;
+}
+
+function queueRow(queue: string, colleagues: readonly AgentChoice[]): Invitee {
+  const count = colleagues.filter(({ state, queues }) => state === "ready" && queues.includes(queue)).length;
+  return {
+    value: `queue ${queue}`,
+    label: queueTitle(queue),
+    hint: tDesk("transfer.queue"),
+    target: { queue },
+    status: tDesk("invite.available", { count }),
+    disabled: false,
+  };
+}
+
+/** For an invitation or warm transfer, these errors concern the colleague rather than the caller. */
+export function colleagueErrorText(problem: ProblemDetails): string {
+  if (problem.code === "not_signed_in") return tDesk("invite.notSignedIn");
+  return problem.code === "at_capacity" ? tDesk("invite.atCapacity") : staffErrorText(problem);
+}

@@ -1,0 +1,43 @@
+/** Commands for consults, tags, parking and pulls. */
+
+import { availableTags, hasLevel3 } from "../../staff/choices.ts";
+import { toggleMenu } from "../../staff/parts/Menu.tsx";
+import { AddPersonIcon, ClockIcon, PersonIcon, TagIcon, TrayIcon } from "../../ui/index.tsx";
+import { colleagueActions } from "../collaboration/Consults.tsx";
+import { customerName, tDesk } from "../i18n.ts";
+import { pullable } from "../list/PullQueues.tsx";
+import { TAGS } from "../sheet/Sheet.tsx";
+import type { Conversation } from "../state/conversation.ts";
+import type { Desk } from "../state/desk.ts";
+import { isServing } from "../state/facts.ts";
+import type { Command } from "./commands.ts";
+
+export function centerCommands(one: Conversation): Command[] {
+  const { value: facts } = one.facts;
+  const canInvite = isServing(facts) && hasLevel3();
+  const canTag = (facts.phase === "open" || facts.phase === "wrap-up") && availableTags(facts.unit).length > 0;
+  const colleagues = canInvite ? facts.consults.filter(({ agent }) => agent) : [];
+  const list: (Omit<Command, "group"> | false)[] = [
+    canInvite && { label: tDesk("invite.long"), icon: AddPersonIcon, key: "invite", run: () => (one.dialog.value = "invite") },
+    one.canPark && { label: tDesk("park.long"), icon: TrayIcon, key: "park", run: () => (one.dialog.value = "park") },
+    canTag && { label: tDesk("tags.add"), icon: TagIcon, key: "tag", run: () => toggleMenu(TAGS) },
+    ...colleagues
+      .flatMap((consult) => colleagueActions(one, consult))
+      .map(({ label, run }) => ({ label, run, icon: PersonIcon })),
+  ];
+  return list.filter((command) => command !== false).map((command) => ({ ...command, group: "here" }));
+}
+
+/** One command for each listed conversation of a workbin or queue. */
+export function takeCommands(desk: Desk): Command[] {
+  const parked = desk.workbins.listings.value.flatMap(({ entries }) => entries).filter(({ session }) => !desk.isActive(session));
+  const take =
+    (key: "workbin.resumeWhom" | "pull.takeWhom", icon: Command["icon"]) =>
+    ({ session, nick }: { session: string; nick: string | null }): Command => ({
+      group: "others",
+      label: tDesk(key, { name: customerName(nick) }),
+      icon,
+      run: () => void desk.pull(session),
+    });
+  return [...parked.map(take("workbin.resumeWhom", TrayIcon)), ...pullable(desk).map(take("pull.takeWhom", ClockIcon))];
+}

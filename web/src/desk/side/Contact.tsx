@@ -1,0 +1,41 @@
+/** The customer's contact, which replaces `Person` and `Earlier` where the server has contacts. */
+
+import { Attribute, ContactPanel, Fact, useContact } from "../../contacts/index.ts";
+import { shortDay } from "../../i18n/index.ts";
+import { agentName } from "../../staff/choices.ts";
+import { customerName, tDesk } from "../i18n.ts";
+import type { Conversation } from "../state/conversation.ts";
+import { Verification } from "./Person.tsx";
+
+export function Contact({ one }: { one: Conversation }) {
+  const { link, nick, unit, contact: attributes, data, phase } = one.facts.value;
+  const { session } = one;
+  // A conversation without a link is its own contact.
+  const contact = useContact(link?.contact_id ?? session, session, link?.seq);
+  const previous = link?.previous;
+  return (
+    <ContactPanel
+      contact={contact}
+      conversation={{
+        session,
+        name: customerName(nick),
+        unit,
+        attributes,
+        revision: JSON.stringify([link?.seq, contact.profile.data.value?.version, data]),
+      }}
+      status={<Verification facts={one.facts.value} />}
+      readOnly={phase === "done"}
+      selected={one.past.value?.session}
+      onOpen={(record) => (one.past.value = record)}
+    >
+      {Object.entries(data).map(([key, value]) => (
+        <Attribute key={key} name={key} value={value} />
+      ))}
+      {previous && (
+        <Fact label={tDesk("person.previous")}>
+          {agentName(previous.agent)}, {shortDay(previous.at)}
+        </Fact>
+      )}
+    </ContactPanel>
+  );
+}

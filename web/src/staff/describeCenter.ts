@@ -1,0 +1,97 @@
+/** Timeline texts of the events about contacts, consults, parking, tags and reply deadlines. */
+
+import type { CenterEvent, ConsultEndReason, Event, EventOf, Party } from "../api/index.ts";
+import type { ConversationModel } from "../conversation/index.ts";
+import { fullTime, isolate } from "../i18n/index.ts";
+import { tStaff } from "../i18n/staff.ts";
+import { agentName, queueTitle, tagTitle, workbinTitle } from "./choices.ts";
+
+/** Returns `undefined` for other events, and null for those that get no line. */
+export function describeCenter(event: Event, model: ConversationModel): string | null | undefined {
+  switch (event.type) {
+    case "identified":
+      return identified(event, model);
+    case "consult_requested": {
+      const from = actorName(event, model);
+      const text = tStaff(`event.invited.${event.mode}`, { from, to: inviteeName(event.target) });
+      return event.note ? `${text}: ${isolate(event.note)}` : text;
+    }
+    case "consult_offered":
+    case "consult_offer_ended":
+      return null;
+    case "consult_accepted":
+      // The `joined` event of a conference has its own line.
+      return requestOf(event, model)?.mode === "consult" ? tStaff("event.consultBegan", { name: agentName(event.agent) }) : null;
+    case "consult_ended":
+      return consultEnded(event, model);
+    case "parked": {
+      const text = tStaff(event.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: fullTime(event.due) });
+      return event.workbin ? `${text} (${workbinTitle(event.workbin)})` : text;
+    }
+    case "unparked":
+      return tStaff(event.why === "message" || event.why === "due" ? `event.unparked.${event.why}` : "event.unparked");
+    case "tags_changed": {
+      const changes = [...event.added.map((tag) => `+${tagTitle(tag)}`), ...event.removed.map((tag) => `−${tagTitle(tag)}`)];
+      return tStaff(event.of === "contact" ? "event.contactTags" : "event.tags", { changes: changes.join(", ") });
+    }
+    case "reply_deadline_missed":
+      return tStaff(event.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+    default:
+      event.type satisfies Exclude<Event["type"], CenterEvent>;
+      return describeRelated(event, model);
+  }
+}
+
+/** Released events whose meaning differs after a pull, a consult or parking. */
+function describeRelated(event: Event, model: ConversationModel): string | null | undefined {
+  if (event.type === "assigned" && event.via) {
+    return tStaff(event.via === "warm" ? "event.warmTransfer" : "event.taken", { name: agentName(event.agent) });
+  }
+  if (event.type === "concluded" && (event.why === "parked" || (event.why === "transferred" && isHandedOver(event, model))))
+    return null;
+  if (event.type === "joined" && isConsultant(event.party, model)) return null;
+  if (event.type === "left" && isConsultant(model.party(event.party), model)) return null;
+  return undefined;
+}
+
+export const inviteeName = (target: EventOf<"consult_requested">["target"]): string =>
+  isolate("agent" in target ? agentName(target.agent) : queueTitle(target.queue));
+
+function actorName({ by, by_staff, by_integration }: Event, model: ConversationModel): string {
+  return isolate(model.party(by)?.nick || (by_staff ? agentName(by_staff) : by_integration) || tStaff("role.system"));
+}
+
+function findLast<Type extends Event["type"]>(model: ConversationModel, type: Type, fits: (event: EventOf<Type>) => boolean) {
+  return model.events.peek().findLast((event): event is EventOf<Type> => event.type === type && fits(event as EventOf<Type>));
+}
+
+const requestOf = ({ consult }: { consult: number }, model: ConversationModel) =>
+  findLast(model, "consult_requested", ({ seq }) => seq === consult);
+
+/** Whether the next event assigns a colleague directly, and has its own line. */
+const isHandedOver = ({ seq }: Event, model: ConversationModel): boolean =>
+  findLast(model, "assigned", (next) => next.seq === seq + 1)?.via !== undefined;
+
+const isConsultant = (party: Party | undefined, model: ConversationModel): boolean =>
+  party?.audience === "staff" && findLast(model, "consult_accepted", ({ agent }) => agent === party.agent) !== undefined;
+
+/** The server repeats this event to confirm a change of tags. */
+function identified(event: EventOf<"identified">, model: ConversationModel): string | null {
+  const before = findLast(model, "identified", ({ seq }) => seq < event.seq);
+  if (!before) return tStaff(event.verified ? "event.identifiedVerified" : "event.identified");
+  return before.contact_id === event.contact_id ? null : tStaff("event.relinked");
+}
+
+const FAILURES: Partial<Record<ConsultEndReason, Parameters<typeof tStaff>[0]>> = {
+  declined: "event.invitationDeclined",
+  timed_out: "event.invitationTimedOut",
+  unavailable: "event.invitationUnavailable",
+};
+
+function consultEnded(event: EventOf<"consult_ended">, model: ConversationModel): string | null {
+  const request = requestOf(event, model);
+  if (!request || event.why === "assigned" || event.why === "replaced") return null;
+  const accepted = findLast(model, "consult_accepted", ({ consult }) => consult === event.consult);
+  if (!accepted) return tStaff(FAILURES[event.why] ?? "event.invitationCancelled", { name: inviteeName(request.target) });
+  return request.mode === "consult" ? tStaff("event.consultEnded", { name: agentName(accepted.agent) }) : null;
+}

@@ -1,0 +1,78 @@
+/** Tags as chips, with a picker for those that the configuration declares. */
+
+import { useSignal } from "@preact/signals";
+import { tStaff } from "../../i18n/staff.ts";
+import { Button, CloseIcon, TagIcon } from "../../ui/index.tsx";
+import { tagTitle } from "../choices.ts";
+import { find } from "./Choose.tsx";
+import { Menu } from "./Menu.tsx";
+
+/** Tags that the picker lists at once; typing finds the others. */
+const SHOWN = 12;
+
+interface TagsProps {
+  /** The accessible name of the list. */
+  label: string;
+  /** The label of the picker's button. */
+  addLabel: string;
+  tags: readonly string[];
+  available: readonly string[];
+  /** Without it, the tags are read-only. */
+  onChange?: ((change: { add?: string[]; remove?: string[] }) => void) | undefined;
+  /** The id of the picker, for `toggleMenu`. */
+  id?: string;
+}
+
+export function Tags({ label, addLabel, tags, available, onChange, id }: TagsProps) {
+  const text = useSignal("");
+  const unused = available.filter((tag) => !tags.includes(tag)).map((tag) => ({ value: tag, label: tagTitle(tag) }));
+  const canAdd = onChange && unused.length > 0;
+  if (tags.length === 0 && !canAdd) return null;
+  const found = find(unused, text.value).slice(0, SHOWN);
+  const add = (tag: string | undefined, inside: Element) => {
+    if (!tag) return;
+    inside.closest<HTMLElement>("[popover]")?.hidePopover();
+    text.value = "";
+    onChange?.({ add: [tag] });
+  };
+  return (
+    <div class="tags" role="group" aria-label={label}>
+      {tags.map((tag) => (
+        <span key={tag} class="chip">
+          {tagTitle(tag)}
+          {onChange && (
+            <button
+              type="button"
+              aria-label={tStaff("tags.remove", { tag: tagTitle(tag) })}
+              onClick={() => onChange({ remove: [tag] })}
+            >
+              <CloseIcon size="small" />
+            </button>
+          )}
+        </span>
+      ))}
+      {canAdd && (
+        <Menu {...(id ? { id } : {})} label={addLabel} icon={TagIcon} worded>
+          <input
+            class="field"
+            aria-label={tStaff("tags.find")}
+            placeholder={tStaff("tags.find")}
+            value={text.value}
+            onInput={({ currentTarget }) => (text.value = currentTarget.value)}
+            onKeyDown={(key) => {
+              if (key.key !== "Enter" || key.isComposing) return;
+              key.preventDefault();
+              add(find(unused, key.currentTarget.value)[0]?.value, key.currentTarget);
+            }}
+          />
+          {found.map(({ value, label: title }) => (
+            <Button key={value} bare small onClick={({ currentTarget }) => add(value, currentTarget)}>
+              {title}
+            </Button>
+          ))}
+          {found.length === 0 && <p class="soft">{tStaff("choose.none")}</p>}
+        </Menu>
+      )}
+    </div>
+  );
+}
