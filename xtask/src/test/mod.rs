@@ -119,6 +119,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("browser", "chat.mjs"),
             ("the widget", "widget.mjs"),
             ("the desk", "desk.mjs"),
+            ("contacts, consults and workbins", "center/desk.mjs"),
             ("single sign-on", "sso/oidc-provider.mjs"),
             ("links, Markdown and history", "messages.mjs"),
             ("the responses page", "responses.mjs"),
