@@ -44,6 +44,16 @@ impl Plan {
         self
     }
 
+    /// With the data of the last release, because a new store gets the newest storage level. Its stored
+    /// configuration has the unit `demo`, the service `support`, the agents `ann`, `ben` and `sue`, and [`KEY`].
+    pub fn at_level_2(self) -> Self {
+        let archive = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/format-2-fd73bb3/data.tar.gz");
+        std::fs::create_dir(self.data()).expect("a directory");
+        let tar = Command::new("tar").args(["-xzf", archive, "-C"]).arg(self.data()).status();
+        assert!(tar.expect("tar runs").success());
+        self
+    }
+
     /// With a setting, by its variable.
     pub fn set(mut self, variable: &str, value: &str) -> Self {
         self.variables.push((variable.to_owned(), value.to_owned()));

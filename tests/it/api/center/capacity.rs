@@ -14,8 +14,8 @@ const OTHER_KEY: &str = "hk_2222222222222222222222222222222222222222222222222222
 const PASSWORD_HASH: &str =
     "$argon2id$v=19$m=19456,t=2,p=1$r9bjPMwyW5czC3YmBoN30Q$g03ZkrHZ+YRpjxChZ8mnf7QBBz1n/nFwhDTo/e5ECt8";
 
-/// Makes a configuration require level 3, and gives `ann` a skill.
-const LEVEL_3: &str = "skills = { contracts = 4 }\n[skill.contracts]\n";
+/// Gives `ann` a skill.
+const SKILLED: &str = "skills = { contracts = 4 }\n[skill.contracts]\n";
 
 /// `queue` has more keys of the queue `support`; `end` continues the table of `ann`, who has capacity 3.
 pub(super) fn center(queue: &str, end: &str) -> String {
@@ -78,7 +78,7 @@ fn assert_error(answer: &Answer, status: u16, code: &str) {
 
 #[tokio::test]
 async fn a_heavy_conversation_takes_its_weight_and_a_light_one_fills_the_rest() {
-    let heavy = format!("{LEVEL_3}[service.heavy]\nunit = 'demo'\nqueue = 'support'\nweight = 2\n");
+    let heavy = format!("{SKILLED}[service.heavy]\nunit = 'demo'\nqueue = 'support'\nweight = 2\n");
     let (node, ann, mut socket) = start("", &heavy).await;
     let first = Customer::create(&node, "heavy").await;
     let offered = offer(&mut socket).await;
@@ -129,7 +129,7 @@ async fn the_next_offer_comes_after_the_cooldown() {
 
 #[tokio::test]
 async fn external_work_withdraws_an_offer_survives_a_restart_and_ends() {
-    let (mut node, ann, mut socket) = start("", LEVEL_3).await;
+    let (mut node, ann, mut socket) = start("", "").await;
     let customer = Customer::create(&node, "chat").await;
     offer(&mut socket).await;
     let call = json!({"id": "1", "ttl_s": 600});
@@ -151,7 +151,7 @@ async fn external_work_withdraws_an_offer_survives_a_restart_and_ends() {
 
 #[tokio::test]
 async fn external_work_is_renewed_by_a_new_id_and_expires() {
-    let (node, _ann, mut socket) = start("", LEVEL_3).await;
+    let (node, _ann, mut socket) = start("", "").await;
     send(&node, PHONE_KEY, "PUT ann/busy/mail", json!({"id": "1", "weight": 1, "ttl_s": 600})).await.good();
     load(&mut socket, 1).await;
     send(&node, PHONE_KEY, "PUT ann/busy/mail", json!({"id": "2", "weight": 2, "ttl_s": 1})).await.good();
@@ -161,7 +161,7 @@ async fn external_work_is_renewed_by_a_new_id_and_expires() {
 
 #[tokio::test]
 async fn external_work_needs_an_api_key_of_the_unit_and_valid_values() {
-    let (node, ann, _socket) = start("", LEVEL_3).await;
+    let (node, ann, _socket) = start("", "").await;
     let (sue, valid) = (Agent::sign_in(&node, "sue").await, json!({"ttl_s": 60}));
     for request in ["PUT ann/busy/call", "DELETE ann/busy/call"] {
         assert_error(&send(&node, &ann.token, request, valid.clone()).await, 403, "not_allowed");
@@ -192,7 +192,7 @@ async fn external_work_needs_an_api_key_of_the_unit_and_valid_values() {
 
 #[tokio::test]
 async fn only_a_supervisor_of_the_unit_sets_an_agents_state() {
-    let (node, ann, mut socket) = start("", LEVEL_3).await;
+    let (node, ann, mut socket) = start("", "").await;
     let (sue, olga) = (Agent::sign_in(&node, "sue").await, Agent::sign_in(&node, "olga").await);
     let body = json!({"id": "1", "state": "not_ready", "reason": "meeting"});
     for token in [ann.token.as_str(), PHONE_KEY] {
@@ -216,7 +216,8 @@ async fn only_a_supervisor_of_the_unit_sets_an_agents_state() {
 
 #[tokio::test]
 async fn below_level_3_the_routes_are_rejected_and_offers_have_no_reasons() {
-    let (node, _ann, mut socket) = start("", "").await;
+    let node = Plan::new().at_level_2().start().await;
+    let mut socket = Agent::sign_in(&node, "ann").await.ready().await;
     let requests = [
         ("PUT ann/busy/call", json!({"ttl_s": 60})),
         ("DELETE ann/busy/call", Value::Null),
@@ -225,14 +226,14 @@ async fn below_level_3_the_routes_are_rejected_and_offers_have_no_reasons() {
     for (request, body) in requests {
         assert_error(&send(&node, KEY, request, body).await, 409, "level_too_low");
     }
-    Customer::create(&node, "chat").await;
+    Customer::create(&node, "support").await;
     let offered = offer(&mut socket).await;
     assert_eq!((&offered["weight"], &offered["reasons"]), (&json!(1), &Value::Null));
 }
 
 #[tokio::test]
 async fn the_documented_telephony_bridge_works() {
-    let (node, ann, _socket) = start("", LEVEL_3).await;
+    let (node, ann, _socket) = start("", "").await;
     let (staff, page) = (node.staff(), include_str!("../../../../docs/contact-center/capacity.md"));
     Desk::new().follows(page, &[("http://127.0.0.1:7081", &staff), ("hk_...", KEY)]).await;
     let state = status(&ann).await;
