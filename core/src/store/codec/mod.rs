@@ -7,7 +7,7 @@ pub mod cluster;
 mod content;
 mod session;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 pub use access::{decode_person, encode_person};
 pub use agent::{decode_agent, decode_agent_event, encode_agent, encode_agent_event};

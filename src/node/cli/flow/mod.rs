@@ -48,7 +48,8 @@ Write the actions and let --write add the expected events. See docs/guides/flows
 /// What cannot be read, with its line.
 pub fn run(command: Flow) -> anyhow::Result<Exit> {
     let Flow::Test { files, scenes, write } = command;
-    let (center, _) = super::center::read(&files).map_err(|findings| Wrong(findings.join("\n")))?;
+    let (mut center, _) = super::center::read(&files).map_err(|findings| Wrong(findings.join("\n")))?;
+    center.level = crate::center::level::NEWEST;
     let (mut reached, mut differ, mut played) = (BTreeSet::new(), 0, 0);
     for file in found(&scenes)? {
         let bytes = std::fs::read(&file).with_context(|| file.display().to_string())?;

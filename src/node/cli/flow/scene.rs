@@ -125,7 +125,7 @@ fn one(number: usize, text: &str) -> Result<Line, String> {
 }
 
 /// `m:ss` or `h:mm:ss` as milliseconds.
-fn time(text: &str) -> Option<u64> {
+pub fn time(text: &str) -> Option<u64> {
     let parts: Option<Vec<u64>> =
         text.split(':').map(|part| part.parse::<u32>().ok().map(u64::from)).collect();
     let parts = parts.filter(|parts| (2..=3).contains(&parts.len()))?;
@@ -133,7 +133,7 @@ fn time(text: &str) -> Option<u64> {
 }
 
 /// Milliseconds as `m:ss` or `h:mm:ss`.
-fn stamp(millis: u64) -> String {
+pub fn stamp(millis: u64) -> String {
     let seconds = millis / 1_000;
     match seconds / 3_600 {
         0 => format!("{}:{:02}", seconds / 60, seconds % 60),

@@ -5,4 +5,5 @@ mod capacity;
 mod collaboration;
 mod contacts;
 mod embedding;
+mod scenes;
 mod tags;

@@ -139,14 +139,41 @@ fn acts() -> Vec<(&'static str, Act)> {
     ]
 }
 
+/// The acts of level 3.
+fn contact_center_acts() -> Vec<(&'static str, Act)> {
+    use crate::session::event::{Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, SessionInit};
+    use crate::store::codec::tests::level_3::{identified, reopened, tag_change};
+    use crate::types::{ConsultMode, Time, WorkbinId};
+    let note = || Some("called back".to_owned());
+    let (target, mode) = (ConsultTarget::Agent(ann()), ConsultMode::Conference);
+    let reservation = Some(PullReservation { id: RESERVATION, deadline: Time(99) });
+    let workbin = Some(WorkbinId::Group("returns".into()));
+    let birth = Box::new(SessionInit { reopened: Some(reopened()), ..a_birth() });
+    let acts = vec![BotAct::Tags(tag_change())];
+    vec![
+        ("create-reopened", Act::Create { birth, customer: None, text: None }),
+        ("identified", Act::Identified(identified())),
+        ("consult", Act::Consult(Consult { target, mode, note: note(), checked: true })),
+        ("end-consult", Act::EndConsult { consult: Seq(5) }),
+        ("pull", Act::Pull(Pull { from: Some(ann()), to: Some(AgentId("sam".into())), reservation })),
+        ("transfer-step", Act::Transfer { target: Target::Step { step: "payment".into(), returns: true } }),
+        ("park", Act::Park(Park { workbin, due: Some(Time(99)), on_due: OnDue::Close, note: note() })),
+        ("tags", Act::Tags(tag_change())),
+        ("turn-tags", Act::Turn { party: PartyId(3), seq: Seq(11), acts, done: None }),
+    ]
+}
+
 pub(super) fn an_ask(act: Act) -> ActRequest {
     ActRequest { by: Actor::Party(PartyId(1)), id: MessageId("m-1".into()), after: Some(Seq(8)), act }
 }
 
 /// Every act, every kind of actor, and the optional fields.
 pub(super) fn asks() -> Vec<(String, ActRequest)> {
-    let mut asks: Vec<_> =
-        acts().into_iter().map(|(name, act)| (format!("ask-{name}"), an_ask(act))).collect();
+    let mut asks: Vec<_> = acts()
+        .into_iter()
+        .chain(contact_center_acts())
+        .map(|(name, act)| (format!("ask-{name}"), an_ask(act)))
+        .collect();
     let others = [Actor::Staff(ann()), Actor::Integration("crm".into()), Actor::System];
     asks.extend(others.map(|by| {
         let name = format!("ask-by-{}", by_kind(&by));

@@ -10,9 +10,11 @@ use crate::agent::AgentRefusal;
 use crate::center::FileRefusal;
 use crate::codec::interned::intern;
 use crate::session::Refusal;
+use crate::session::event::Demand;
 use crate::shard::api::RequestError;
 use crate::shard::wire::PeerError;
 use crate::store::journal::Epoch;
+use crate::types::AgentId;
 use crate::types::Seq;
 
 /// Interned before the damage tests fill the interner up to its limit.
@@ -48,6 +50,7 @@ kinds!(why_kind, WHYS, PeerError, {
 
 /// One of each.
 pub(super) fn refusals() -> Vec<Refusal> {
+    let demand = Demand { agent: AgentId("ann".into()), queue: "support".into(), weight: 2, allowance: 1 };
     let (field, wants) = (known()[0], known()[3]);
     vec![
         Refusal::NoSession,
@@ -77,6 +80,15 @@ pub(super) fn refusals() -> Vec<Refusal> {
         Refusal::File(FileRefusal::NoAgent),
         Refusal::NoFile,
         Refusal::LevelTooLow { required: 3 },
+        Refusal::AlreadyAssigned,
+        Refusal::AlreadyInvited,
+        Refusal::NoConsult,
+        Refusal::NotAsync,
+        Refusal::UnreadMessages,
+        Refusal::SessionOpen,
+        Refusal::ReopenExpired,
+        Refusal::NoTag,
+        Refusal::NeedsCapacity(Box::new(demand)),
     ]
 }
 

@@ -5,7 +5,7 @@ use crate::codec::{Kinds, Store};
 use crate::session::content::{FieldInput, Kind};
 use crate::session::event::*;
 use crate::session::{Phase, RecordState};
-use crate::types::Role;
+use crate::types::{ConsultMode, Role, Via};
 
 #[track_caller]
 fn assert_codes<T: Kinds<Store>>(expected: &str) {
@@ -24,6 +24,15 @@ fn codes_keep_their_numbers() {
     assert_codes::<StopWhy>("Done=0 TooLong=1");
     assert_codes::<GoneWhy>("Sender=0 Staff=1 Rule=2");
     assert_codes::<ReservationCommand>("Engage=0 Release=1");
+    assert_codes::<Via>("Offer=0 Pull=1 Warm=2 Promoted=3");
+    assert_codes::<ConsultMode>("Consult=0 Conference=1");
+    assert_codes::<ConsultEnd>(
+        "Left=0 Cancelled=1 Declined=2 TimedOut=3 Unavailable=4 Withdrawn=5 Replaced=6 Assigned=7",
+    );
+    assert_codes::<OnDue>("Route=0 Close=1");
+    assert_codes::<UnparkWhy>("Message=0 Due=1 Pull=2 Staff=3");
+    assert_codes::<TagScope>("Conversation=0 Contact=1");
+    assert_codes::<DeadlineKind>("FirstReply=0 NextReply=1 Idle=2");
     assert_codes::<Phase>("Unborn=0 Online=1 Offline=2 Stopped=3");
     assert_codes::<RecordState>("New=0 Open=1 Offline=2 Closed=3");
     assert_codes::<Kind>("QuickReplies=1 List=2 Cards=3 Form=4 Time=5 Link=6 Media=7");

@@ -4,6 +4,7 @@
 mod agent;
 mod codes;
 mod head;
+pub(crate) mod level_3;
 mod samples;
 mod session;
 

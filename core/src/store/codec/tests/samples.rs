@@ -10,7 +10,7 @@ use crate::session::tests::content;
 use crate::session::{
     BotState, CustomStep, Ended, Entry, FlowState, IdleTimes, Offer, Past, Phase, Session, Work,
 };
-use crate::store::codec::{decode_event, decode_session};
+use crate::store::codec::{decode_event, decode_head, decode_session, encode_head};
 use crate::types::file::FileId;
 use crate::types::*;
 
@@ -162,7 +162,8 @@ fn full_session() -> Session {
 
 /// Every sample. Add new ones here: `samples` also builds the golden checkpoint, and must not change.
 fn all_samples() -> Vec<(String, Event)> {
-    let plain = samples().into_iter().chain([invited(), gone(), entered(), masked()]);
+    let plain =
+        samples().into_iter().chain([invited(), gone(), entered(), masked()]).chain(super::level_3::events());
     plain.map(|(name, event)| (name.to_owned(), event)).chain(rich()).collect()
 }
 
@@ -245,6 +246,25 @@ fn session_with_files() -> Session {
         session.apply(&Event { seq: Seq(seq), audience, ..sample(what) });
     }
     session
+}
+
+/// A state and a head with the fields of level 3.
+fn session_at_level_3() -> Session {
+    let mut session = Session::new(SessionId([7; 16]));
+    let tags = TagChange { of: TagScope::Conversation, ..super::level_3::tag_change() };
+    let events = super::level_3::events().into_iter().map(|(_, event)| event);
+    for (seq, event) in (1..).zip(events.chain([sample(EventKind::TagsChanged(tags))])) {
+        session.apply(&Event { seq: Seq(seq), ..event });
+    }
+    session
+}
+
+#[test]
+fn the_checkpoint_and_head_of_level_3_match_their_golden_lines() {
+    let session = session_at_level_3();
+    let head = [("level-3", session.head())];
+    assert_golden("record_head_level_3_v1.hex", &head, encode_head, |row| decode_head(session.id(), row));
+    assert_golden("session_level_3_v1.hex", &[("level-3", session)], state_bytes, decode_session);
 }
 
 #[test]

@@ -1,21 +1,26 @@
 //! Plays a scene: the real machine of a conversation, with the configuration as it is, against a clock that jumps. Agents and queues answer as
 //! the scene says. Never opens a socket or a file.
 
+mod agents;
+mod contact;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 
-use super::scene::{Line, Scene, What as Written, flat, unfold};
+use self::contact::Contact;
+use super::scene::{Line, Scene, What as Written, flat, stamp, unfold};
 use crate::center::Center;
+use crate::json::enums::{ConsultEndJson, DeadlineKindJson, UnparkReasonJson};
 use crate::masking::Masks;
 use crate::session::event::{
-    Actor, CloseWhy, Event, EventKind, LeaveReason, Notice, SessionInit, StepState, Target,
+    Actor, CloseWhy, Event, EventKind, LeaveReason, Notice, SessionInit, StepState, TagScope,
 };
 use crate::session::input::{Act, ActRequest, BotAct, FromAgent, Input};
 use crate::session::outbound::OutboundRequest;
 use crate::session::{DecisionContext, Effect, OutboundId, Phase, Presence, Queues, Session};
-use crate::types::{AgentId, Audience, MessageId, PartyId, ReservationId, Role, SessionId, Time};
+use crate::types::{Audience, MessageId, PartyId, Role, SessionId, Time};
 
 /// Wake-ups between two lines; past it something goes round in circles.
 const WAKES_MAX: usize = 10_000;
@@ -56,6 +61,7 @@ struct Play<'a> {
     steps: BTreeSet<(String, String)>,
     /// What is asked of a system outside, once that was shown.
     asked_outside: Option<OutboundId>,
+    contact: Contact,
 }
 
 /// Plays a scene to its last line.
@@ -115,6 +121,7 @@ impl<'a> Play<'a> {
             seen: Vec::new(),
             steps: BTreeSet::new(),
             asked_outside: None,
+            contact: Contact::at_begin(center, scene)?,
         };
         let under = |space: &str| {
             let of = |(key, value): &(String, String)| {
@@ -189,9 +196,14 @@ impl<'a> Play<'a> {
     }
 
     fn ask(&mut self, by: Actor, act: Act) -> Result<(), String> {
+        let request = self.request(by, act);
+        self.input(&request)
+    }
+
+    fn request(&mut self, by: Actor, act: Act) -> Input {
         self.asked += 1;
         let id = MessageId(format!("scene-{}", self.asked));
-        self.input(&Input::Request(ActRequest { by, id, after: None, act: act.normalized() }))
+        Input::Request(ActRequest { by, id, after: None, act: act.normalized() })
     }
 
     fn input(&mut self, input: &Input) -> Result<(), String> {
@@ -212,16 +224,15 @@ impl<'a> Play<'a> {
 
     /// Agents' journals answer at once.
     fn settle(&mut self) -> Result<(), String> {
-        // A scene has no contact directory, so its customer is always new.
-        if let Some(covers) = self.session.pending_identification().filter(|_| self.rules().has_level(3)) {
-            let result = crate::session::event::Identified::unlinked(self.session.id(), covers);
-            return self.ask(Actor::System, Act::Identified(result));
+        if let Some(covers) = self.session.pending_identification() {
+            return self.identify(covers);
         }
         for effect in self.session.effects() {
             match effect.what {
                 Effect::Reservation { reservation, errand, .. } => {
                     self.input(&Input::Agent(FromAgent::Done { reservation, errand }))?;
                 }
+                Effect::Invite { agent, invitation } => return self.offer_invitation(agent, invitation),
                 Effect::Outbound(asked) if self.asked_outside != Some(asked) => {
                     self.asked_outside = Some(asked);
                     self.show_asked(asked);
@@ -319,33 +330,14 @@ impl<'a> Play<'a> {
         if who == "queue" {
             return self.queue(verb, rest);
         }
+        if (who, verb) == ("contact", "identified") {
+            return self.link_contact(rest);
+        }
         if let (Some(by), "leaves") = (self.party(who), verb) {
             return self.ask(by, Act::Leave { then: crate::session::event::AfterLeave::Keep });
         }
         let (agent, _) = self.center.agent(who).ok_or_else(|| format!("unknown participant `{who}`"))?;
         self.agent(agent.clone(), verb, rest)
-    }
-
-    fn agent(&mut self, agent: AgentId, verb: &str, rest: &str) -> Result<(), String> {
-        let word = |text: &str| (!text.is_empty()).then(|| text.to_owned());
-        let by = Actor::Staff(agent.clone());
-        match verb {
-            "accepts" => {
-                let queue = self.session.queue().ok_or("the customer is not in a queue")?.to_owned();
-                let reservation = ReservationId(u128::from(self.asked) + 1);
-                let deadline = self.now.plus(30_000);
-                let reserved =
-                    FromAgent::Reserved { reservation, agent, queue, deadline, terms: Default::default() };
-                self.input(&Input::Agent(reserved))?;
-                self.ask(by, Act::Accept { reservation })
-            }
-            "concludes" => self.ask(by, Act::Conclude { disposition: word(rest), note: None }),
-            "transfers" => self.ask(by, Act::Transfer { target: Target::Queue(rest.to_owned()) }),
-            "closes" => self.ask(by, Act::Close),
-            _ => Err(format!(
-                "unknown action `{verb}`; expected one of accepts, concludes, transfers, closes, leaves"
-            )),
-        }
     }
 
     /// Somebody who is here, or was, by nickname.
@@ -375,7 +367,7 @@ impl<'a> Play<'a> {
                     self.presence.connected(party.id, self.now);
                 }
                 let is_news = !matches!(party.role, Role::Flow | Role::Customer);
-                is_news.then(|| format!("{} joined", party.nick))
+                is_news.then(|| format!("{} joined{aside}", party.nick))
             }
             EventKind::Left { party, reason, .. }
                 if !matches!(reason, LeaveReason::Closed | LeaveReason::Idle) =>
@@ -396,10 +388,34 @@ impl<'a> Play<'a> {
                 self.steps.insert((entered.flow.clone(), step.clone()));
                 None
             }
-            _ => None,
+            other => self.describe(other),
         };
         let at = self.now.since(self.began);
         self.seen.extend(line.map(|line| (at, line)));
+    }
+
+    /// The lines for tags, deadlines, consults and parking.
+    fn describe(&self, what: &EventKind) -> Option<String> {
+        Some(match what {
+            EventKind::TagsChanged(change) => {
+                let added = change.add.iter().map(|tag| format!(" {tag}"));
+                let tags: String = added.chain(change.remove.iter().map(|tag| format!(" -{tag}"))).collect();
+                let of = if change.of == TagScope::Contact { "contact " } else { "" };
+                format!("{of}tagged{tags}")
+            }
+            EventKind::ReplyDeadlineMissed(missed) => {
+                format!("missed {}", DeadlineKindJson::from(missed.kind).as_str())
+            }
+            EventKind::ConsultEnded(ended) => {
+                format!("consult ended {}", ConsultEndJson::from(ended.why).as_str())
+            }
+            EventKind::Parked(parked) => {
+                let workbin = parked.workbin.as_ref().map(|workbin| format!(" in {workbin}"));
+                format!("parked{} until {}", workbin.unwrap_or_default(), stamp(parked.due.since(self.began)))
+            }
+            EventKind::Unparked(woken) => format!("unparked {}", UnparkReasonJson::from(woken.why).as_str()),
+            _ => return None,
+        })
     }
 
     fn is_person(&self, party: PartyId) -> bool {

@@ -1,0 +1,116 @@
+//! Samples of the session events and fields of level 3.
+
+use super::samples::sample;
+use crate::codec::Row as _;
+use crate::session::event::*;
+use crate::types::routing::{Cause, Preference, Reasons, Requirements, Skipped, Tier};
+use crate::types::*;
+
+const RESERVATION: ReservationId = ReservationId(0xfeed_beef);
+
+fn eve() -> AgentId {
+    AgentId("eve".into())
+}
+
+pub(crate) fn identified() -> Identified {
+    let previous = Some(Previous { session: SessionId([6; 16]), agent: eve(), at: Time(42) });
+    let (contact_id, tags) = (ContactId([5; 16]), vec!["vip".into()]);
+    Identified { contact_id, verified: true, previous, tags, covers: Seq(2), stamp: 77 }
+}
+
+pub(crate) fn reopened() -> Box<Reopened> {
+    Box::new(Reopened { thread: SessionId([1; 16]), reopens: SessionId([2; 16]), last_agent: Some(eve()) })
+}
+
+pub(crate) fn tag_change() -> TagChange {
+    TagChange { of: TagScope::Contact, add: vec!["vip".into()], remove: vec!["new".into()] }
+}
+
+/// Released kinds with new fields or values.
+fn extended() -> Vec<(&'static str, EventKind)> {
+    let (reservation, queue) = (RESERVATION, || "support".to_owned());
+    let skills = || [("contracts".to_owned(), 3)].into();
+    let prefer = Some(Preference { agent: eve(), duration: 120_000 });
+    let tiers = vec![Tier { after: 45_000, queue: queue(), skills: skills() }];
+    let requirements = Some(Box::new(Requirements { weight: 2, prefer, tiers }));
+    let reasons = Some(Box::new(Reasons {
+        tier: 1,
+        ahead: 2,
+        eligible: 3,
+        idle: 4_000,
+        levels: skills(),
+        runner_up: Some(AgentId("ann".into())),
+        skipped: vec![Skipped { agent: AgentId("bob".into()), cause: Cause::Skills }],
+    }));
+    let init = SessionInit {
+        service: "chat".into(),
+        unit: "main".into(),
+        config: 7,
+        contact: [].into(),
+        identity: None,
+        creator: Actor::Party(PartyId(1)),
+        data: [].into(),
+        reopened: Some(reopened()),
+    };
+    vec![
+        ("created-reopened", EventKind::Created(init)),
+        (
+            "queued-with-requirements",
+            EventKind::Queued { queue: queue(), priority: 0, since: Time(42), requirements },
+        ),
+        (
+            "offered-with-reasons",
+            EventKind::Offered { reservation, agent: eve(), queue: queue(), deadline: Time(99), reasons },
+        ),
+        ("assigned-by-pull", EventKind::Assigned { reservation, agent: eve(), via: Via::Pull }),
+        (
+            "concluded-by-parking",
+            EventKind::Concluded { reservation, agent: eve(), why: ConcludeWhy::Parked },
+        ),
+        ("transferred-step", EventKind::Transferred(Target::Step { step: "payment".into(), returns: true })),
+    ]
+}
+
+fn consults() -> Vec<(&'static str, EventKind)> {
+    let (consult, reservation, deadline) = (Seq(5), RESERVATION, Time(99));
+    let (target, mode, note) =
+        (ConsultTarget::Agent(eve()), ConsultMode::Conference, Some("called back".into()));
+    let named = ConsultRequested { target, mode, note, weight: 2, priority: 0, deadline };
+    let (target, mode) = (ConsultTarget::Queue("billing".into()), ConsultMode::Consult);
+    let queued = ConsultRequested { target, mode, note: None, weight: 0, priority: 5, deadline };
+    let offered = ConsultOffered { consult, reservation, agent: eve(), deadline };
+    let declined = ConsultOfferEnded { consult, reservation, why: OfferEnd::Declined };
+    vec![
+        ("consult-requested", EventKind::ConsultRequested(named)),
+        ("consult-requested-queue", EventKind::ConsultRequested(queued)),
+        ("consult-offered", EventKind::ConsultOffered(offered)),
+        ("consult-offer-ended", EventKind::ConsultOfferEnded(declined)),
+        (
+            "consult-accepted",
+            EventKind::ConsultAccepted(ConsultAccepted { consult, reservation, agent: eve() }),
+        ),
+        ("consult-ended", EventKind::ConsultEnded(ConsultEnded { consult, why: ConsultEnd::Cancelled })),
+    ]
+}
+
+pub(super) fn events() -> Vec<(&'static str, Event)> {
+    let parked = Parked { workbin: Some(WorkbinId::Agent(eve())), due: Time(99), on_due: OnDue::Close };
+    let unparked = Unparked { why: UnparkWhy::Message, alert_until: Some(Time(88)) };
+    let missed = ReplyDeadlineMissed { kind: DeadlineKind::NextReply, agent: Some(eve()) };
+    let others = [
+        ("identified", EventKind::Identified(identified())),
+        ("parked", EventKind::Parked(parked)),
+        ("unparked", EventKind::Unparked(unparked)),
+        ("tags-changed", EventKind::TagsChanged(tag_change())),
+        ("reply-deadline-missed", EventKind::ReplyDeadlineMissed(missed)),
+    ];
+    let all = extended().into_iter().chain(consults()).chain(others);
+    all.map(|(name, what)| (name, sample(what))).collect()
+}
+
+#[test]
+fn every_new_kind_field_and_value_requires_level_3() {
+    for (name, event) in events() {
+        assert_eq!(event.what.level(), 3, "{name}");
+    }
+}

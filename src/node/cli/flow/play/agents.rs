@@ -1,0 +1,149 @@
+//! The lines of a scene in which an agent acts. Agents always have free capacity.
+
+use super::super::scene::{pairs, time};
+use super::Play;
+use crate::session::Refusal;
+use crate::session::event::{
+    Actor, Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, TagChange, Target,
+};
+use crate::session::input::{Act, FromAgent, Input};
+use crate::types::{AgentId, ConsultMode, Invitation, Purpose, ReservationId, Terms, WorkbinId};
+
+/// Milliseconds for which an offer or a reservation lasts.
+const OFFER_TIMEOUT: u64 = 30_000;
+
+impl Play<'_> {
+    pub(super) fn agent(&mut self, agent: AgentId, verb: &str, rest: &str) -> Result<(), String> {
+        let word = (!rest.is_empty()).then(|| rest.to_owned());
+        let act = match verb {
+            "accepts" => Act::Accept { reservation: self.offer_to(&agent)? },
+            "declines" => Act::Decline { reservation: self.offer_to(&agent)? },
+            "concludes" => Act::Conclude { disposition: word, note: None },
+            "transfers" => Act::Transfer { target: self.transfer_target(rest)? },
+            "closes" => Act::Close,
+            "consults" => self.consult(rest, ConsultMode::Consult),
+            "invites" => self.consult(rest, ConsultMode::Conference),
+            "cancels" => {
+                Act::EndConsult { consult: self.session.consults().last().ok_or("no consult is open")?.seq }
+            }
+            "pulls" => Act::Pull(Pull { from: word.map(AgentId), ..Pull::default() }),
+            "parks" => Act::Park(self.park(rest)?),
+            "tags" => Act::Tags(tag_change(rest)),
+            _ => {
+                return Err(format!(
+                    "unknown action `{verb}`; expected one of accepts, declines, concludes, transfers, closes, \
+                     leaves, consults, invites, cancels, pulls, parks, tags"
+                ));
+            }
+        };
+        let by = Actor::Staff(agent);
+        let act = self.with_capacity(&by, act);
+        self.ask(by, act)
+    }
+
+    /// Reserves capacity if the session asks for it.
+    fn with_capacity(&mut self, by: &Actor, act: Act) -> Act {
+        let request = self.request(by.clone(), act.clone());
+        let mut presence = crate::session::Presence::opened(self.now);
+        let decided = self.session.decide(&mut presence, &request, &self.rules(), self.now);
+        if !matches!(decided, Err(Refusal::NeedsCapacity(_))) {
+            return act;
+        }
+        act.with_capacity(Some(PullReservation {
+            id: self.new_reservation(),
+            deadline: self.now.plus(OFFER_TIMEOUT),
+        }))
+    }
+
+    fn new_reservation(&mut self) -> ReservationId {
+        self.asked += 1;
+        ReservationId(self.asked.into())
+    }
+
+    /// Offers the agent an open consult, or else the conversation, and returns the offer's reservation.
+    fn offer_to(&mut self, agent: &AgentId) -> Result<ReservationId, String> {
+        let consults = self.session.consults();
+        let mut colleagues = consults.iter().filter_map(|consult| consult.colleague.as_ref());
+        if let Some(invited) =
+            colleagues.find(|invited| invited.agent == *agent && invited.deadline.is_some())
+        {
+            return Ok(invited.reservation);
+        }
+        let consult = consults.iter().find_map(|consult| match &consult.target {
+            ConsultTarget::Queue(queue) if consult.colleague.is_none() => {
+                Some((queue.as_str(), Purpose::Consult(consult.seq)))
+            }
+            _ => None,
+        });
+        let request = consult.or_else(|| Some((self.session.queue()?, Purpose::Offer)));
+        let (queue, purpose) = request.ok_or("the customer is not in a queue")?;
+        let (queue, terms) = (queue.to_owned(), Terms::new(1, purpose));
+        let (reservation, deadline) = (self.new_reservation(), self.now.plus(OFFER_TIMEOUT));
+        let reserved = FromAgent::Reserved { reservation, agent: agent.clone(), queue, deadline, terms };
+        self.input(&Input::Agent(reserved)).map(|()| reservation)
+    }
+
+    /// A named colleague gets the offer at once.
+    pub(super) fn offer_invitation(&mut self, agent: AgentId, invitation: Invitation) -> Result<(), String> {
+        let Invitation { reservation, queue, deadline, weight, consult } = invitation;
+        let terms = Terms::new(weight, Purpose::Consult(consult));
+        self.input(&Input::Agent(FromAgent::Reserved { reservation, agent, queue, deadline, terms }))
+    }
+
+    /// The agent of this name, unless a queue has the same name.
+    fn colleague(&self, name: &str) -> Option<AgentId> {
+        let found = self.center.agent(name).filter(|_| !self.center.queues.contains_key(name));
+        found.map(|(agent, _)| agent.clone())
+    }
+
+    fn consult(&self, name: &str, mode: ConsultMode) -> Act {
+        let target =
+            self.colleague(name).map_or_else(|| ConsultTarget::Queue(name.to_owned()), ConsultTarget::Agent);
+        Act::Consult(Consult { target, mode, note: None, checked: false })
+    }
+
+    fn transfer_target(&self, text: &str) -> Result<Target, String> {
+        if !text.contains('=') {
+            return Ok(self.colleague(text).map_or_else(|| Target::Queue(text.to_owned()), Target::Agent));
+        }
+        let (mut step, mut returns) = (String::new(), true);
+        for (key, value) in pairs(text)? {
+            match (key.as_str(), value.parse()) {
+                ("step", _) => step = value,
+                ("return", Ok(value)) => returns = value,
+                _ => return Err(format!("expected step=NAME or return=false, not `{key}={value}`")),
+            }
+        }
+        Ok(Target::Step { step, returns })
+    }
+
+    fn park(&self, options: &str) -> Result<Park, String> {
+        let mut park = Park::default();
+        for (key, value) in pairs(options)? {
+            match (key.as_str(), value.as_str(), time(&value)) {
+                ("workbin", name, _) => park.workbin = Some(WorkbinId::parse(name)),
+                ("due", _, Some(at)) => park.due = Some(self.began.plus(at)),
+                ("on_due", "route", _) => park.on_due = OnDue::Route,
+                ("on_due", "close", _) => park.on_due = OnDue::Close,
+                _ => {
+                    return Err(format!(
+                        "expected workbin=NAME, due=24:00:00 or on_due=close, not `{key}={value}`"
+                    ));
+                }
+            }
+        }
+        Ok(park)
+    }
+}
+
+/// `refund -urgent` adds one tag and removes another.
+fn tag_change(text: &str) -> TagChange {
+    let mut change = TagChange::default();
+    for word in text.split_whitespace() {
+        match word.strip_prefix('-') {
+            Some(tag) => change.remove.push(tag.to_owned()),
+            None => change.add.push(word.to_owned()),
+        }
+    }
+    change
+}

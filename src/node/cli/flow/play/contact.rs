@@ -1,0 +1,87 @@
+//! The contact directory of a scene, which responds at once with what the scene says about the customer.
+
+use super::super::scene::{Scene, pairs};
+use super::Play;
+use crate::center::Center;
+use crate::session::event::{Actor, Identified};
+use crate::session::input::Act;
+use crate::types::{AgentId, ContactId, Previous, Seq, SessionId};
+
+/// Milliseconds from the previous conversation to the start of the scene.
+const PREVIOUS_AGE: u64 = 24 * 3_600_000;
+
+/// What the directory knows about the customer.
+#[derive(Debug, Default)]
+pub(super) struct Contact {
+    /// How often the scene has linked the customer; 0 if they have no contact.
+    stamp: u64,
+    verified: bool,
+    previous: Option<AgentId>,
+    tags: Vec<String>,
+}
+
+impl Contact {
+    /// Reads the `link.` keys of `begin`. A signed identity gives a verified link.
+    pub(super) fn at_begin(center: &Center, scene: &Scene) -> Result<Self, String> {
+        let own =
+            |(key, value): &(String, String)| Some((key.strip_prefix("link.")?.to_owned(), value.clone()));
+        let values: Vec<_> = scene.begin.iter().filter_map(own).collect();
+        let verified = scene.with("identity").is_some();
+        Self { stamp: (verified || !values.is_empty()).into(), verified, ..Self::default() }
+            .with(center, values)
+    }
+
+    fn with(mut self, center: &Center, values: Vec<(String, String)>) -> Result<Self, String> {
+        for (key, value) in values {
+            match key.as_str() {
+                "verified" => {
+                    self.verified = value.parse().map_err(|_| "expected verified=true or =false")?
+                }
+                "previous" => {
+                    let (agent, _) =
+                        center.agent(&value).ok_or_else(|| format!("there is no agent `{value}`"))?;
+                    self.previous = Some(agent.clone());
+                }
+                "tags" => self.tags = value.split(',').map(str::to_owned).collect(),
+                _ => return Err(format!("unknown key `{key}`; expected one of verified, previous, tags")),
+            }
+        }
+        match self.tags.iter().find(|tag| !center.tags.contains_key(*tag)) {
+            Some(tag) => Err(format!("there is no tag `{tag}`")),
+            None => Ok(self),
+        }
+    }
+}
+
+impl Play<'_> {
+    /// `contact identified previous=ann`: staff link the conversation to a contact, which verifies it.
+    pub(super) fn link_contact(&mut self, text: &str) -> Result<(), String> {
+        let linked = Contact { stamp: self.contact.stamp + 1, verified: true, ..Contact::default() };
+        self.contact = linked.with(self.center, pairs(text)?)?;
+        self.send_link(self.session.seq())
+    }
+
+    /// Responds to the session's request, and stores its changes to the contact's tags.
+    pub(super) fn identify(&mut self, covers: Seq) -> Result<(), String> {
+        if self.session.has_verified_contact() {
+            self.contact.tags = self.session.contact_tags();
+        }
+        self.send_link(covers)
+    }
+
+    fn send_link(&mut self, covers: Seq) -> Result<(), String> {
+        let Contact { stamp, verified, previous, tags } = &self.contact;
+        let at = crate::types::Time(self.began.0.saturating_sub(PREVIOUS_AGE));
+        let previous = previous.clone().map(|agent| Previous { session: SessionId([6; 16]), agent, at });
+        let contact_id = ContactId::from(self.session.id());
+        let link = Identified {
+            contact_id,
+            verified: *verified,
+            previous,
+            tags: tags.clone(),
+            covers,
+            stamp: *stamp,
+        };
+        self.ask(Actor::System, Act::Identified(link))
+    }
+}
