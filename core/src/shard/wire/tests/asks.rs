@@ -143,7 +143,6 @@ fn acts() -> Vec<(&'static str, Act)> {
 fn contact_center_acts() -> Vec<(&'static str, Act)> {
     use crate::session::event::{Consult, ConsultTarget, OnDue, Park, Pull, PullReservation, SessionInit};
     use crate::store::codec::tests::level_3::{identified, reopened, tag_change};
-    use crate::types::{ConsultMode, Time, WorkbinId};
     let note = || Some("called back".to_owned());
     let (target, mode) = (ConsultTarget::Agent(ann()), ConsultMode::Conference);
     let reservation = Some(PullReservation { id: RESERVATION, deadline: Time(99) });
