@@ -14,7 +14,7 @@ fn eve() -> AgentId {
 
 pub(crate) fn identified() -> Identified {
     let previous = Some(Previous { session: SessionId([6; 16]), agent: eve(), at: Time(42) });
-    let (contact_id, tags) = (ContactId([5; 16]), vec!["vip".into()]);
+    let (contact_id, tags) = (ContactId([5; 16]), vec!["pro".into()]);
     Identified { contact_id, verified: true, previous, tags, covers: Seq(2), stamp: 77 }
 }
 
@@ -23,7 +23,7 @@ pub(crate) fn reopened() -> Box<Reopened> {
 }
 
 pub(crate) fn tag_change() -> TagChange {
-    TagChange { of: TagScope::Contact, add: vec!["vip".into()], remove: vec!["new".into()] }
+    TagChange { of: TagScope::Contact, add: vec!["pro".into()], remove: vec!["new".into()] }
 }
 
 /// Released kinds with new fields or values.
