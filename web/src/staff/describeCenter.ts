@@ -29,6 +29,7 @@ export function describeCenter(event: Event, model: ConversationModel): string |
       return event.workbin ? `${text} (${workbinTitle(event.workbin)})` : text;
     }
     case "unparked":
+      if (event.why === "pull") return null;
       return tStaff(event.why === "message" || event.why === "due" ? `event.unparked.${event.why}` : "event.unparked");
     case "tags_changed": {
       const changes = [...event.added.map((tag) => `+${tagTitle(tag)}`), ...event.removed.map((tag) => `−${tagTitle(tag)}`)];

@@ -175,7 +175,7 @@ const de: DeskTexts = {
   "keys.close": "Schließen",
 
   "reason.noAnswer": "Keine Reaktion",
-  "own.noAnswer": "Sie haben mehrere Angebote verpasst und sind jetzt nicht bereit.",
+  "own.noAnswer": "Wegen verpasster Angebote ist Ihr Status jetzt „Nicht bereit“.",
   "status.load": "von {capacity} Kapazität belegt",
   "status.external": "Externe Arbeit: {names}",
   "person.verified": "Verifiziert",

@@ -173,7 +173,7 @@ const en = {
   "keys.close": "Close",
 
   "reason.noAnswer": "No answer",
-  "own.noAnswer": "You missed several offers and are now unavailable.",
+  "own.noAnswer": "You are now unavailable because of missed offers.",
   "status.load": "of {capacity} capacity in use",
   "status.external": "External work: {names}",
   "person.verified": "Verified",

@@ -1,7 +1,7 @@
 /** A parked conversation, which can be read without resuming it. */
 
 import type { WorkbinItem } from "../../api/index.ts";
-import { dayAndTime } from "../../i18n/index.ts";
+import { dayAndTime, isolate } from "../../i18n/index.ts";
 import { serviceTitle } from "../../staff/choices.ts";
 import { Button } from "../../ui/index.tsx";
 import { customerName, tDesk } from "../i18n.ts";
@@ -9,10 +9,10 @@ import { Transcript } from "../sheet/Past.tsx";
 import type { Desk } from "../state/desk.ts";
 
 export function Preview({ desk, entry }: { desk: Desk; entry: WorkbinItem }) {
-  const latest = desk.workbins.listings.value.flatMap(({ entries }) => entries).find(({ session }) => session === entry.session);
+  const latest = desk.workbins.find(entry.session);
   const { session, nick, service, due, unread, head } = latest ?? entry;
   const name = customerName(nick);
-  const status = unread ? tDesk("workbin.wrote", { name }) : tDesk("done.parked", { due: dayAndTime(due) });
+  const status = unread ? tDesk("workbin.wrote", { name: isolate(name) }) : tDesk("done.parked", { due: dayAndTime(due) });
   return (
     <section class="sheet wide preview-sheet" aria-label={tDesk("sheet.title", { name })}>
       <header>
@@ -29,7 +29,7 @@ export function Preview({ desk, entry }: { desk: Desk; entry: WorkbinItem }) {
             {tDesk("workbin.resume")}
           </Button>
         )}
-        <Button onClick={() => desk.choose(desk.near(0) ?? null, false)}>{tDesk("person.close")}</Button>
+        <Button onClick={() => desk.choose(desk.near(0) ?? null, false)}>{tDesk("done.close")}</Button>
       </div>
     </section>
   );

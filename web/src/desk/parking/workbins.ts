@@ -44,6 +44,10 @@ export class Workbins {
     this.timers = HINT_DELAYS_MS.map((delay) => setTimeout(() => void this.resource.load(), delay));
   }
 
+  find(session: string): WorkbinItem | undefined {
+    return this.listings.value.flatMap(({ entries }) => entries).find((entry) => entry.session === session);
+  }
+
   showMore(workbin: string): void {
     this.pages.set(workbin, (this.pages.get(workbin) ?? 1) + 1);
     void this.resource.load();

@@ -33,7 +33,8 @@ export function Done({ desk, one, name, onFinish }: DoneProps) {
 }
 
 function Finished({ desk, one: { session, facts } }: { desk: Desk; one: Conversation }) {
-  const { disposition, parked } = facts.value;
+  const { disposition, parked, nick } = facts.value;
+  const isUnread = desk.workbins.find(session)?.unread;
   const result = disposition ? tDesk("done.as", { result: isolate(resultName(disposition)) }) : tDesk("done.done");
   const box = useRef<HTMLDivElement>(null);
   // The form that was sent is gone, so the keyboard goes on here; it is taken from nowhere else.
@@ -43,14 +44,20 @@ function Finished({ desk, one: { session, facts } }: { desk: Desk; one: Conversa
   const next = desk.conversations.value.get(desk.order.value.waiting[0] ?? "");
   return (
     <div ref={box} class="done row">
-      <span class="grow">{parked ? tDesk("done.parked", { due: dayAndTime(parked.due) }) : result}</span>
+      <span class="grow">
+        {parked
+          ? tDesk("done.parked", { due: dayAndTime(parked.due) })
+          : isUnread
+            ? tDesk("workbin.wrote", { name: isolate(customerName(nick)) })
+            : result}
+      </span>
       {next && (
         <Button primary onClick={() => desk.choose(next.session)}>
           {tDesk("done.next", { name: isolate(customerName(next.facts.value.nick)) })}
         </Button>
       )}
       <Button onClick={() => desk.close(session)}>{tDesk("done.close")}</Button>
-      {parked && (
+      {(parked || isUnread) && (
         <Button disabled={desk.pulling.value.has(session)} onClick={() => void desk.pull(session)}>
           {tDesk("workbin.resume")}
         </Button>

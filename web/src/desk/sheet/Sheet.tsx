@@ -85,13 +85,13 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
         <span class="soft cut grow">{where.join(", ")}</span>
         {serves && hasLevel3() && (
           <Button bare small icon={AddPersonIcon} title={tDesk("invite.long")} onClick={() => (one.dialog.value = "invite")}>
-            <span class="word">{tDesk("invite.go")}</span>
+            <span class="word extra">{tDesk("invite.go")}</span>
           </Button>
         )}
         {serves && <Transfer one={one} />}
         {one.canPark && (
           <Button bare small icon={TrayIcon} title={tDesk("park.long")} onClick={() => (one.dialog.value = "park")}>
-            <span class="word">{tDesk("park.go")}</span>
+            <span class="word extra">{tDesk("park.go")}</span>
           </Button>
         )}
         {phase === "open" && invitedAs && (

@@ -121,7 +121,7 @@ export function Write({ desk, one, name }: WriteProps) {
               </span>
               {canPark && (
                 <Button bare small class="send-and-park" title={keyOf("sendAndPark")} onClick={sendAndPark}>
-                  {tDesk("park.send")}
+                  <span class="cut">{tDesk("park.send")}</span>
                 </Button>
               )}
               <Button type="submit" primary small class="send">

@@ -187,7 +187,7 @@ export class Desk {
   private closeIfParked({ session, facts, unsent, model }: Conversation): void {
     const { phase, parked } = facts.peek();
     const isIdle = !unsent && model.thread.outbox.length === 0 && !this.pulling.peek().has(session);
-    if (phase === "done" && parked && isIdle) this.close(session);
+    if (phase === "done" && (parked || this.workbins.find(session)) && isIdle) this.close(session);
   }
 
   /** Whoever looks at a conversation has read it, a moment later. */
