@@ -43,6 +43,7 @@ impl Contact {
         self.survivor().version
     }
 
+    /// The profile into which the others were merged.
     #[must_use]
     pub fn survivor(&self) -> &Profile {
         &self.profiles[0]

@@ -1,8 +1,8 @@
 //! The metrics of the contact directory.
 
-use prometheus::{Histogram, IntCounter, Registry};
+use prometheus::{Histogram, IntCounter, IntGauge, Registry};
 
-use super::held::{counters, histogram};
+use super::held::{counters, gauge, histogram};
 use super::table;
 
 /// The handles of the contact directory's metrics.
@@ -16,6 +16,8 @@ pub struct Contacts {
     pub repeated: IntCounter,
     /// Records that the backfill processed.
     pub backfilled: IntCounter,
+    /// The time that a running backfill has reached, in seconds.
+    pub backfill_reached: IntGauge,
     pub identify_seconds: Histogram,
 }
 
@@ -27,6 +29,7 @@ impl Contacts {
             matched: results.with_label_values(&["matched"]),
             repeated: results.with_label_values(&["repeated"]),
             backfilled: results.with_label_values(&["backfilled"]),
+            backfill_reached: gauge(registry, table::BACKFILL_REACHED),
             identify_seconds: histogram(registry, table::IDENTIFY_SECONDS),
         }
     }

@@ -157,6 +157,9 @@ metrics! {
     CONTACTS = Counter "holdfast_contacts_total" ["result"] "requests"
         "Work of the contact directory, by result: `created` or `matched` (a lookup by identifiers), \
          `repeated` (the conversation was already linked), `backfilled` (an earlier record was processed).";
+    BACKFILL_REACHED = Gauge "holdfast_contact_backfill_timestamp_seconds" [] "unix time"
+        "Start time of the last earlier record that the contact backfill has linked; 0 unless the backfill \
+         is running on this node.";
     IDENTIFY_SECONDS = Histogram "holdfast_identify_seconds" [] "seconds"
         "Time that the contact directory took to identify a conversation, including the fence check.";
     PARKED = Counter "holdfast_parked_total" [] "conversations"

@@ -176,7 +176,9 @@ impl On {
             return Ok(());
         }
         step::run("packages of the clients", &mut super::packages())?;
-        for file in ["genesys/comet.mjs", "genesys/pollers.mjs", "flows/kills.mjs", "edge.mjs"] {
+        for file in
+            ["genesys/comet.mjs", "genesys/pollers.mjs", "flows/kills.mjs", "flows/contacts.mjs", "edge.mjs"]
+        {
             step::run_within(file, super::script(file).envs(cluster.variables()?), self.limit)?;
         }
         Ok(())

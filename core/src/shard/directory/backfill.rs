@@ -27,6 +27,15 @@ const PAUSE: Duration = Duration::from_millis(20);
 /// Clear-text rows were written with timestamp 1.
 const CLEAR_ROW_DELETED: i64 = 2;
 
+/// Resets the progress gauge when the backfill ends on this node, also by a takeover.
+struct Running;
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        crate::metrics::contacts().backfill_reached.set(0);
+    }
+}
+
 impl Directory {
     /// Waits for level 3, and then runs the backfill to its end.
     pub(super) async fn backfill(&self) {
@@ -68,6 +77,7 @@ impl Directory {
         if progress.is_finished {
             return Ok(());
         }
+        let _running = Running;
         tracing::info!(count = progress.records, "the contact backfill is linking earlier records");
         while self.backfill_page(&mut progress).await? {}
         let left = progress.until.since(runtime.now()).min(RAISE_SPREADS);
@@ -87,6 +97,7 @@ impl Directory {
 
     /// Processes the next page, or moves on to the next month. Returns `false` if nothing is left for now.
     async fn backfill_page(&self, progress: &mut Backfill) -> Attempt<bool> {
+        crate::metrics::contacts().backfill_reached.set((progress.reached.0 / 1_000).cast_signed());
         let page = self.next_records(progress).await?;
         let Some(&(reached, last)) = page.last() else {
             let next = next_month(progress.reached);

@@ -16,6 +16,8 @@ mod changes;
 mod links;
 mod locks;
 mod selection;
+#[cfg(test)]
+pub(in crate::shard) mod tests;
 mod writing;
 
 use std::collections::VecDeque;

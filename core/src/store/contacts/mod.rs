@@ -6,6 +6,8 @@ pub mod keys;
 mod reader;
 pub mod rows;
 mod search;
+#[cfg(test)]
+mod tests;
 
 pub use history::{HistoryCursor, HistoryEntry, HistoryPage, HistoryQuery};
 pub use keys::Hasher;

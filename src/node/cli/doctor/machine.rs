@@ -14,7 +14,7 @@ use crate::cassandra::preflight::{Finding, Severity};
 pub(super) const CODES: [&str; 8] =
     ["directory", "space", "process", "ports", "certificates", "secrets", "open_files", "files"];
 
-const PAGE: &str = "docs/runbook/node.md";
+pub(super) const PAGE: &str = "docs/runbook/node.md";
 
 /// Everything that can be looked at without a store.
 pub(super) fn look(settings: &Settings) -> Vec<Finding> {
@@ -83,7 +83,7 @@ fn space(settings: &Settings) -> Finding {
 }
 
 /// The node that runs on this directory, if one does.
-fn running(directory: &Path) -> Option<Addresses> {
+pub(super) fn running(directory: &Path) -> Option<Addresses> {
     addresses::read(directory).filter(|found| alive(found.pid))
 }
 

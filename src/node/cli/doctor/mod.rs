@@ -1,6 +1,7 @@
 //! `doctor`: looks at everything that a node rests on, and says what is wrong and which line of the runbook helps. Changes
 //! nothing, and prints no secret.
 
+mod backfill;
 mod machine;
 #[cfg(test)]
 mod tests;
@@ -60,6 +61,8 @@ pub fn run(asked: &Doctor) -> anyhow::Result<Exit> {
     let mut findings = machine::look(&settings);
     if settings.store.kind == StoreKind::Cassandra {
         findings.extend(block_on(cluster(&settings))?);
+    } else {
+        findings.extend(block_on(async { Ok(backfill::of_running_node(&settings).await) })?);
     }
     print!("{}", if asked.json { json(&findings) } else { text(&findings) });
     Ok(if worst(&findings) == Severity::Refuse { Exit::Failed } else { Exit::Stopped })
@@ -77,6 +80,7 @@ async fn cluster(settings: &Settings) -> anyhow::Result<Vec<Finding>> {
         Ok((_, found)) => findings.extend(found),
         Err(error) => findings.push(Finding::refuse("connection", error.to_string())),
     }
+    findings.extend(backfill::of_cassandra(&session, &options(settings).keyspace).await);
     Ok(findings)
 }
 

@@ -286,8 +286,9 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         };
         (format!("why-{}{name}", why_kind(&why)), Answer(Err(why)))
     };
+    let responses = responses.into_iter().chain(super::contacts::responses());
     let answers = responses.map(|(name, response)| (name.to_owned(), Answer(Ok(response))));
-    answers.into_iter().chain(whys().into_iter().map(named)).collect()
+    answers.chain(whys().into_iter().map(named)).collect()
 }
 
 #[test]

@@ -78,6 +78,7 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("reopen", Request::Reopen { session: SESSION, party: crate::types::PartyId(1) }),
     ];
     let calls = calls.into_iter().chain(agent_acts().into_iter().map(|(name, act)| (name, agent(act))));
+    let calls = calls.chain(super::contacts::requests());
     let asks = asks().into_iter().map(|(name, ask)| (name, asked(ask)));
     asks.chain(calls.map(|(name, call)| (name.to_owned(), call))).collect()
 }

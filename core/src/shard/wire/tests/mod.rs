@@ -4,6 +4,7 @@ mod answers;
 mod asks;
 mod bounds;
 mod calls;
+mod contacts;
 mod down;
 mod feeds;
 mod golden;

@@ -1,5 +1,7 @@
 //! Owners that die, are cut off, hand over and drain while clients talk.
 
+mod contacts;
+
 use std::collections::BTreeMap;
 
 use futures_util::future::{join, join_all};

@@ -1,0 +1,200 @@
+//! Every request is stopped after each of its writes, and a successor takes over. The evicted directory's
+//! remaining writes arrive after the successor has responded.
+
+use std::collections::BTreeMap;
+use std::pin::pin;
+
+use futures_util::future::{Either, select};
+
+use super::{Owner, UNIT, email, phone, plain};
+use crate::contact::{Change, ChangeRequest, ContactRequest, Conversation, Edit, NewItem, Outcome};
+use crate::shard::api::request::Request;
+use crate::shard::tests::life::{live, session};
+use crate::types::{ContactId, MessageId};
+
+/// Contacts `a` (session 1) and `b` (session 2), `c` (session 3) merged into `b`, and the unlinked session 4.
+struct Setup {
+    owner: Owner,
+    a: ContactId,
+    b: ContactId,
+    c: ContactId,
+    first: Conversation,
+    unlinked: Conversation,
+}
+
+impl Setup {
+    async fn new() -> Self {
+        let owner = Owner::new().await;
+        let first = owner.conversation(1, &[email("a"), phone(1)]).await;
+        let a = owner.identify(plain(first.clone())).await.contact;
+        let (b, c) =
+            (owner.visit(2, &[email("b")]).await.contact, owner.visit(3, &[email("c")]).await.contact);
+        owner.change("setup", Change::Merge { contact: b, from: c, values: BTreeMap::new() }).await.unwrap();
+        let unlinked = owner.conversation(4, &[]).await;
+        Self { owner, a, b, c, first, unlinked }
+    }
+}
+
+/// Everything that readers see, without ids, which differ between stores.
+async fn visible(owner: &Owner) -> Vec<String> {
+    let (reader, mut lines, mut contacts) = (owner.node.router.contacts(), Vec::new(), Vec::new());
+    for number in 1..=4 {
+        let link = reader.contact_of(session(number)).await.unwrap();
+        lines.push(format!("{number} is verified: {}", link.as_ref().is_some_and(|link| link.verified)));
+        contacts.push(owner.contact(link.map_or(session(number).into(), |link| link.contact)).await);
+    }
+    for identifier in [email("a"), email("b"), email("c"), email("d"), phone(1), phone(2)] {
+        let mut found = owner.search(std::slice::from_ref(&identifier), None).await;
+        lines.push(format!("{} finds {}", identifier.value, found.len()));
+        found.sort_by_key(|contact| contact.identifiers()[0].value.clone());
+        contacts.extend(found);
+    }
+    for contact in contacts {
+        let values: Vec<String> = contact.identifiers().into_iter().map(|held| held.value).collect();
+        let notes: Vec<String> =
+            reader.notes(&contact).await.unwrap().into_iter().map(|note| note.text).collect();
+        let history = owner.history(contact.id()).await;
+        lines.push(format!(
+            "{values:?} {:?} {notes:?} {history:?} {}",
+            contact.attributes(),
+            contact.members().len()
+        ));
+    }
+    lines
+}
+
+async fn perform(owner: &Owner, request: &ContactRequest) -> Option<Outcome> {
+    let response = owner.node.router.send(Request::Contact(Box::new(request.clone()))).await;
+    response.ok().map(|response| response.into_contact().unwrap())
+}
+
+fn by_staff(change: Change) -> ContactRequest {
+    ContactRequest::Change(ChangeRequest { author: "agent:ann".into(), id: MessageId("r".into()), change })
+}
+
+fn assert_succeeded(outcome: Option<Outcome>) {
+    assert!(matches!(outcome, Some(Outcome::Identified(_) | Outcome::Written(_))), "{outcome:?}");
+}
+
+/// Asserts that a retry at the successor gives the same result as an uninterrupted request.
+fn assert_retry_completes(request: impl Fn(&Setup) -> ContactRequest) {
+    live(async {
+        let whole = Setup::new().await;
+        let before = visible(&whole.owner).await;
+        assert_succeeded(perform(&whole.owner, &request(&whole)).await);
+        let expected = visible(&whole.owner).await;
+        assert_ne!(before, expected, "the request has an effect");
+        for writes in 0.. {
+            let setup = Setup::new().await;
+            let (old, request) = (&setup.owner, request(&setup));
+            old.gate.allow(writes);
+            let first = pin!(perform(old, &request));
+            let Either::Right(((), first)) = select(first, pin!(old.gate.holds())).await else {
+                return assert!(writes > 0);
+            };
+            let new = old.successor().await;
+            assert_succeeded(perform(&new, &request).await);
+            assert_eq!(visible(&new).await, expected, "stopped after {writes} writes");
+            old.gate.open().await;
+            assert_eq!(first.await, None, "an evicted directory acknowledges nothing");
+            assert_eq!(visible(&new).await, expected, "late writes after {writes}");
+            assert_succeeded(perform(&new, &request).await);
+            assert_eq!(visible(&new).await, expected, "a second retry after {writes} writes");
+        }
+    });
+}
+
+#[test]
+fn an_interrupted_identification_is_completed() {
+    for identifiers in [[email("d"), phone(1)], [email("c"), phone(2)]] {
+        assert_retry_completes(|setup| {
+            ContactRequest::Identify(plain(Conversation {
+                identifiers: identifiers.to_vec(),
+                ..setup.unlinked.clone()
+            }))
+        });
+    }
+}
+
+#[test]
+fn an_interrupted_edit_is_completed() {
+    let edit = Edit {
+        set: BTreeMap::from([("plan".into(), "gold".into())]),
+        add_identifiers: vec![phone(2)],
+        remove_identifiers: vec![email("c")],
+        ..Edit::default()
+    };
+    assert_retry_completes(|setup| {
+        by_staff(Change::Edit { contact: setup.b, version: 2, edit: edit.clone() })
+    });
+    assert_retry_completes(|_| {
+        by_staff(Change::Edit { contact: session(4).into(), version: 1, edit: edit.clone() })
+    });
+}
+
+#[test]
+fn an_interrupted_merge_or_split_is_completed() {
+    let merge = |contact, from| by_staff(Change::Merge { contact, from, values: BTreeMap::new() });
+    assert_retry_completes(|setup| merge(setup.a, setup.c));
+    assert_retry_completes(|setup| merge(setup.a, session(4).into()));
+    assert_retry_completes(|setup| by_staff(Change::Split { contact: setup.b, member: setup.c }));
+}
+
+#[test]
+fn an_interrupted_relink_is_completed() {
+    let relink = |setup: &Setup, contact, identifiers| {
+        by_staff(Change::Relink { conversation: setup.first.clone(), contact, identifiers })
+    };
+    assert_retry_completes(|setup| relink(setup, Some(setup.b), Vec::new()));
+    assert_retry_completes(|setup| relink(setup, None, vec![email("d")]));
+}
+
+#[test]
+fn an_interrupted_note_or_item_is_added_once() {
+    assert_retry_completes(|setup| {
+        by_staff(Change::AddNote { contact: setup.c, unit: UNIT.into(), text: "VIP".into() })
+    });
+    let item = NewItem {
+        unit: UNIT.into(),
+        kind: "call".into(),
+        at: None,
+        title: "call".into(),
+        text: None,
+        url: None,
+    };
+    assert_retry_completes(|_| {
+        by_staff(Change::AddItem { identifiers: vec![email("d")], item: item.clone() })
+    });
+}
+
+/// The successor acknowledges the rows as it found them, and the request that was under way is never retried.
+#[test]
+fn late_writes_do_not_replace_what_the_successor_acknowledged() {
+    let removal = Edit { remove_identifiers: vec![email("a")], ..Edit::default() };
+    let requests: [&dyn Fn(&Setup) -> Change; 3] = [
+        &|setup| Change::Edit { contact: setup.a, version: 1, edit: removal.clone() },
+        &|setup| Change::Relink {
+            conversation: setup.first.clone(),
+            contact: Some(setup.b),
+            identifiers: Vec::new(),
+        },
+        &|setup| Change::Merge { contact: setup.b, from: setup.a, values: BTreeMap::new() },
+    ];
+    for request in requests {
+        live(async {
+            let setup = Setup::new().await;
+            let (old, request) = (&setup.owner, by_staff(request(&setup)));
+            let expected = visible(old).await;
+            old.gate.allow(0);
+            let first = pin!(perform(old, &request));
+            let Either::Right(((), first)) = select(first, pin!(old.gate.holds())).await else {
+                panic!("the request writes nothing");
+            };
+            let new = old.successor().await;
+            assert_eq!(new.identify(plain(setup.first.clone())).await.contact, setup.a);
+            old.gate.open().await;
+            assert_eq!(first.await, None);
+            assert_eq!(visible(&new).await, expected);
+        });
+    }
+}

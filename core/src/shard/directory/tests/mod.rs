@@ -1,0 +1,141 @@
+//! Tests of the contact directory through the router. The sessions are anonymous, so their owners never ask the
+//! directory; each test supplies the identifiers itself.
+
+mod backfill;
+mod gate;
+mod interrupted;
+mod rules;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use self::gate::Gate;
+use crate::contact::{
+    Change, ChangeRequest, Contact, ContactRequest, Conversation, Identification, Identifier, IdentifierKind,
+    Identify, Written,
+};
+use crate::shard::api::StaffRouter;
+use crate::shard::api::contacts::{DirectoryError, identification};
+use crate::shard::api::request::Request;
+use crate::shard::start;
+use crate::shard::tests::life::{self, Clock, Node, SHARDS, session};
+use crate::store::contacts::{HistoryEntry, HistoryQuery};
+use crate::store::rows::embedded::tests::disk::Disk;
+use crate::store::rows::embedded::{Embedded, Options, open_at};
+use crate::types::{ContactId, MessageId};
+
+const UNIT: &str = "demo";
+
+pub(in crate::shard) fn email(name: &str) -> Identifier {
+    Identifier::normalize(IdentifierKind::Email, &format!("{name}@example.com"), None).unwrap()
+}
+
+pub(in crate::shard) fn phone(number: u64) -> Identifier {
+    Identifier { verified: false, ..Identifier::provider_phone(&format!("4930123{number:04}")) }
+}
+
+pub(in crate::shard) async fn identify(
+    router: &dyn StaffRouter,
+    request: Identify,
+) -> Result<Identification, DirectoryError> {
+    let request = Request::Contact(Box::new(ContactRequest::Identify(request)));
+    identification(router.send(request).await?.into_contact()?)
+}
+
+fn plain(conversation: Conversation) -> Identify {
+    Identify { conversation, inherits: None, tags: None }
+}
+
+/// Polls until there is a value.
+async fn eventually<T>(mut poll: impl AsyncFnMut() -> Option<T>) -> T {
+    let found = async {
+        loop {
+            if let Some(value) = poll().await {
+                return value;
+            }
+            tokio::task::yield_now().await;
+        }
+    };
+    tokio::time::timeout(Duration::from_secs(30), found).await.expect("the condition is met")
+}
+
+fn empty_store() -> Arc<Embedded> {
+    let options =
+        Options { reserve_bytes: 0, cache_bytes: 1 << 20, die: Arc::new(|_| ()), ..Options::new("unused") };
+    open_at(Box::new(Disk::new()), options).unwrap()
+}
+
+/// A single node. Starting another on its store evicts it.
+struct Owner {
+    node: Node,
+    gate: Arc<Gate>,
+    clock: Arc<Clock>,
+}
+
+impl Owner {
+    /// A new installation at level 3.
+    async fn new() -> Self {
+        let owner = Self::on(empty_store(), Clock::new()).await;
+        owner.node.router.apply_center(0, life::center()).await.unwrap();
+        eventually(async || owner.node.router.contacts().backfill().await.unwrap()).await;
+        owner
+    }
+
+    async fn on(store: Arc<Embedded>, clock: Arc<Clock>) -> Self {
+        let gate = Gate::new(store.clone());
+        let router = start(clock.runtime(), gate.clone(), SHARDS).await.unwrap().router;
+        Self { node: Node { router, store }, gate, clock }
+    }
+
+    async fn successor(&self) -> Self {
+        Self::on(self.node.store.clone(), self.clock.clone()).await
+    }
+
+    /// Creates a session, later than any before it, and describes it with these identifiers.
+    async fn conversation(&self, number: u64, identifiers: &[Identifier]) -> Conversation {
+        self.clock.advance(10);
+        self.node.create(session(number)).await.unwrap();
+        let reader = self.node.router.contacts();
+        let head = eventually(async || reader.head(session(number)).await.unwrap()).await;
+        Conversation { identifiers: identifiers.to_vec(), ..reader.conversation(&head) }
+    }
+
+    async fn identify(&self, request: Identify) -> Identification {
+        identify(&*self.node.router, request).await.unwrap()
+    }
+
+    /// Creates and identifies a session.
+    async fn visit(&self, number: u64, identifiers: &[Identifier]) -> Identification {
+        self.identify(plain(self.conversation(number, identifiers).await)).await
+    }
+
+    async fn change(&self, id: &str, change: Change) -> Result<Written, DirectoryError> {
+        let request = ChangeRequest { author: "agent:ann".into(), id: MessageId(id.into()), change };
+        self.node.router.change_contact(request).await
+    }
+
+    async fn contact(&self, id: ContactId) -> Contact {
+        self.node.router.contacts().contact(id).await.unwrap().expect("the contact exists")
+    }
+
+    async fn search(&self, identifiers: &[Identifier], name: Option<&str>) -> Vec<Contact> {
+        self.node.router.contacts().search(identifiers, name, &[UNIT.into()]).await.unwrap()
+    }
+
+    /// A contact's whole history, read in pages of two: session numbers and item titles.
+    async fn history(&self, id: ContactId) -> Vec<String> {
+        let (contact, mut all) = (self.contact(id).await, Vec::new());
+        let mut query = HistoryQuery { units: vec![UNIT.into()], limit: 2, cursor: None, items: true };
+        loop {
+            let page = self.node.router.contacts().history(&contact, &query).await.unwrap();
+            assert!(!page.entries.is_empty() || query.cursor.is_none(), "the last page has no cursor");
+            all.extend(page.entries.into_iter().map(|entry| match entry {
+                HistoryEntry::Conversation { head, .. } => head.id.0[15].to_string(),
+                HistoryEntry::Item(item) => item.title,
+            }));
+            let Some(cursor) = page.cursor else { return all };
+            query.cursor = crate::store::contacts::HistoryCursor::parse(&cursor.to_string());
+            assert_eq!(query.cursor, Some(cursor));
+        }
+    }
+}

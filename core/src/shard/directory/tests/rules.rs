@@ -1,0 +1,217 @@
+//! What an uninterrupted directory does.
+
+use std::collections::BTreeMap;
+
+use futures_util::future::join_all;
+
+use super::{Owner, UNIT, email, eventually, phone, plain};
+use crate::contact::{
+    Change, ContactError, ContactTags, Conversation, Edit, Identifier, Identify, NewItem, Written,
+};
+use crate::shard::tests::life::{live, session};
+use crate::store::contacts::HistoryQuery;
+use crate::types::{AgentId, ContactId, Seq, Time};
+
+fn merge(contact: ContactId, from: ContactId) -> Change {
+    Change::Merge { contact, from, values: BTreeMap::new() }
+}
+
+fn rename(contact: ContactId, version: u64, name: &str) -> Change {
+    Change::Edit {
+        contact,
+        version,
+        edit: Edit { set: BTreeMap::from([("name".into(), name.into())]), ..Edit::default() },
+    }
+}
+
+#[test]
+fn concurrent_conversations_of_one_customer_share_one_contact() {
+    live(async {
+        let owner = Owner::new().await;
+        let mut conversations = Vec::new();
+        for number in 1..=20 {
+            conversations.push(owner.conversation(number, &[email("a"), phone(number)]).await);
+        }
+        let results = join_all(conversations.into_iter().map(|one| owner.identify(plain(one)))).await;
+        assert!(results.iter().all(|result| result.contact == results[0].contact));
+        assert_eq!(owner.contact(results[0].contact).await.identifiers().len(), 21);
+        let expected: Vec<String> = (1..=20).rev().map(|number: u8| number.to_string()).collect();
+        assert_eq!(owner.history(results[0].contact).await, expected);
+    });
+}
+
+#[test]
+fn a_widely_shared_phone_still_selects_one_contact() {
+    live(async {
+        let owner = Owner::new().await;
+        for number in 1..=30 {
+            owner.visit(number, &[email(&number.to_string()), phone(0)]).await;
+        }
+        let first = owner.visit(31, &[phone(0)]).await.contact;
+        assert_eq!(owner.visit(32, &[phone(0)]).await.contact, first);
+        assert_eq!(owner.history(first).await, ["32", "31"]);
+        let (reader, contact) = (owner.node.router.contacts(), owner.contact(first).await);
+        assert!(reader.duplicates(&contact, &[UNIT.into()]).await.unwrap().len() >= 8);
+        assert_eq!(reader.duplicates(&contact, &["other".into()]).await.unwrap(), []);
+    });
+}
+
+#[test]
+fn an_anonymous_conversation_gets_rows_only_when_staff_edit_it() {
+    live(async {
+        let owner = Owner::new().await;
+        let (reader, own) = (owner.node.router.contacts(), ContactId::from(session(1)));
+        assert_eq!(owner.visit(1, &[]).await.contact, own);
+        assert_eq!(owner.history(own).await, ["1"]);
+        let conflict = ContactError::VersionConflict { current: 1 };
+        assert_eq!(owner.change("stale", rename(own, 7, "Kim Lee")).await, Err(conflict.into()));
+        assert_eq!((reader.link(session(1)).await, reader.profile(own).await), (Ok(None), Ok(None)));
+
+        assert_eq!(owner.change("name", rename(own, 1, "Kim Lee")).await.unwrap().version, 2);
+        assert_eq!(owner.history(own).await, ["1"]);
+        assert_eq!(owner.search(&[], Some("LEE")).await, [owner.contact(own).await]);
+        assert_eq!(owner.change("name", rename(own, 1, "Kim")).await, Err(ContactError::IdReused.into()));
+        owner.change("fix", rename(own, 2, "Kim Li")).await.unwrap();
+        assert_eq!(owner.search(&[], Some("lee")).await, []);
+    });
+}
+
+#[test]
+fn new_conversations_follow_their_member_through_a_split() {
+    live(async {
+        let owner = Owner::new().await;
+        let (a, b) =
+            (owner.visit(1, &[email("a")]).await.contact, owner.visit(2, &[email("b")]).await.contact);
+        owner.change("merge", merge(a, b)).await.unwrap();
+        assert_eq!(owner.visit(3, &[email("b")]).await.contact, a);
+        assert_eq!(owner.history(b).await, ["3", "2", "1"]);
+        assert_eq!(owner.change("again", merge(b, a)).await, Err(ContactError::SameContact.into()));
+
+        owner.change("split", Change::Split { contact: a, member: b }).await.unwrap();
+        owner.change("merge", merge(a, b)).await.expect("a late retry, which changes nothing");
+        assert_eq!(owner.history(a).await, ["1"]);
+        assert_eq!(owner.history(b).await, ["3", "2"]);
+        let unknown = ContactId([9; 16]);
+        for member in [b, unknown] {
+            let rejected = owner.change("other", Change::Split { contact: a, member }).await;
+            assert_eq!(rejected, Err(ContactError::NotMerged.into()));
+        }
+        assert_eq!(owner.change("other", merge(a, unknown)).await, Err(ContactError::NoContact.into()));
+    });
+}
+
+#[test]
+fn previous_is_the_latest_served_conversation_of_the_unit() {
+    live(async {
+        let owner = Owner::new().await;
+        assert_eq!(owner.visit(1, &[email("a")]).await.previous, None);
+        owner.node.serve("ann", session(1)).await;
+        let reader = owner.node.router.contacts();
+        eventually(async || reader.head(session(1)).await.unwrap().filter(|head| !head.agents.is_empty()))
+            .await;
+        for number in 2..=9 {
+            let previous = owner.visit(number, &[email("a")]).await.previous.unwrap();
+            assert_eq!((previous.session, previous.agent), (session(1), AgentId("ann".into())));
+            let elsewhere = Conversation {
+                unit: "other".into(),
+                ..owner.conversation(100 + number, &[email("a")]).await
+            };
+            assert_eq!(owner.identify(plain(elsewhere)).await.previous, None);
+        }
+        assert_eq!(owner.visit(10, &[email("a")]).await.previous, None, "it is not among the last 8");
+    });
+}
+
+#[test]
+fn a_flow_changes_tags_once_and_only_through_a_verified_link() {
+    live(async {
+        let owner = Owner::new().await;
+        let tagging = |conversation: &Conversation, tag: &str| Identify {
+            tags: Some(ContactTags { seq: Seq(5), add: vec![tag.into()], remove: Vec::new() }),
+            ..plain(conversation.clone())
+        };
+        let signed = owner.conversation(1, &[Identifier::identity("shop", "7"), email("a")]).await;
+        let result = owner.identify(tagging(&signed, "vip")).await;
+        assert_eq!((result.verified, result.tags), (true, vec!["vip".to_owned()]));
+        let typed = owner.conversation(2, &[email("a")]).await;
+        assert_eq!(owner.identify(tagging(&typed, "fraud")).await.tags, ["vip"]);
+
+        let edit = Edit { remove_tags: vec!["vip".into()], ..Edit::default() };
+        owner.change("untag", Change::Edit { contact: result.contact, version: 2, edit }).await.unwrap();
+        assert!(owner.identify(tagging(&signed, "vip")).await.tags.is_empty());
+    });
+}
+
+#[test]
+fn a_link_that_staff_set_is_verified_and_inherited() {
+    live(async {
+        let owner = Owner::new().await;
+        let contact = owner.visit(1, &[email("a")]).await.contact;
+        let identity = [Identifier::identity("shop", "7"), email("a")];
+        let conversation = owner.conversation(2, &identity).await;
+        let before = owner.identify(plain(conversation.clone())).await;
+        assert_eq!((before.contact, before.verified), (contact, false));
+        let relink = Change::Relink { conversation, contact: Some(contact), identifiers: Vec::new() };
+        let after = owner.change("confirm", relink).await.unwrap().link.unwrap();
+        assert!(after.verified && after.stamp > before.stamp);
+        assert!(owner.visit(3, &identity).await.verified, "staff confirmed the identity");
+
+        let reopened = Identify { inherits: Some(session(2)), ..plain(owner.conversation(4, &[]).await) };
+        let inherited = owner.identify(reopened).await;
+        assert_eq!((inherited.contact, inherited.verified), (contact, true));
+        assert_eq!(owner.history(contact).await, ["4", "3", "2", "1"]);
+    });
+}
+
+#[test]
+fn items_of_several_years_and_units_share_the_history() {
+    live(async {
+        let owner = Owner::new().await;
+        let add = async |title: &str, unit: &str, years: u64| {
+            let at = Some(Time(1_600_000_000_000 + years * 31_536_000_000));
+            let item = NewItem {
+                unit: unit.into(),
+                kind: "call".into(),
+                at,
+                title: title.into(),
+                text: None,
+                url: None,
+            };
+            owner.change(title, Change::AddItem { identifiers: vec![email("a")], item }).await
+        };
+        let first = add("new", UNIT, 3).await.unwrap();
+        assert!(first.created);
+        for (title, unit, years) in [("old", UNIT, 0), ("hidden", "other", 1), ("middle", UNIT, 2)] {
+            assert!(!add(title, unit, years).await.unwrap().created);
+        }
+        assert_eq!(add("new", UNIT, 3).await.as_ref(), Ok(&first));
+        assert_eq!(add("new", UNIT, 4).await, Err(ContactError::IdReused.into()));
+        owner.visit(1, &[email("a")]).await;
+        assert_eq!(owner.history(first.contact).await, ["1", "new", "middle", "old"]);
+        let query = HistoryQuery { units: vec![UNIT.into()], limit: 9, cursor: None, items: false };
+        let page = owner.node.router.contacts().history(&owner.contact(first.contact).await, &query).await;
+        assert_eq!(page.unwrap().entries.len(), 1);
+    });
+}
+
+#[test]
+fn a_deleted_note_does_not_return_with_a_retry() {
+    live(async {
+        let owner = Owner::new().await;
+        let (a, b) =
+            (owner.visit(1, &[email("a")]).await.contact, owner.visit(2, &[email("b")]).await.contact);
+        let note = |contact, text: &str| Change::AddNote { contact, unit: UNIT.into(), text: text.into() };
+        let Written { entry, .. } = owner.change("n1", note(b, "first")).await.unwrap();
+        owner.clock.advance(10);
+        owner.change("n2", note(a, "second")).await.unwrap();
+        owner.change("merge", merge(a, b)).await.unwrap();
+        let texts = async || -> Vec<String> {
+            let notes = owner.node.router.contacts().notes(&owner.contact(a).await).await.unwrap();
+            notes.into_iter().map(|note| note.text).collect()
+        };
+        assert_eq!(texts().await, ["second", "first"]);
+        owner.change("delete", Change::DeleteNote { contact: a, note: entry.unwrap() }).await.unwrap();
+        assert_eq!(owner.change("n1", note(b, "first")).await.unwrap().entry, entry);
+        assert_eq!(texts().await, ["second"]);
+    });
+}

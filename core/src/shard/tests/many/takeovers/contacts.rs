@@ -1,0 +1,104 @@
+//! Identifications through every node, while the directory's node is cut off and evicted, give the same
+//! contacts as one thread that makes the decisions in their stored order.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicU64, Ordering::SeqCst};
+
+use futures_util::future::{join, join_all};
+use xxhash_rust::xxh3::xxh3_64;
+
+use super::super::fleet::SHARDS;
+use super::super::{fleet, play};
+use crate::contact::{Contact, Conversation, Identifier, Identify, matching};
+use crate::shard::api::StaffRouter;
+use crate::shard::api::contacts::DirectoryError;
+use crate::shard::api::place::shard_of_directory;
+use crate::shard::directory::tests::{email, identify, phone};
+use crate::shard::tests::life::session;
+use crate::types::{ContactId, Time};
+
+const CONVERSATIONS: u64 = 240;
+const CALLERS: u64 = 24;
+
+/// One of 48 people, with an email, their family's phone, or both.
+fn identifiers(number: u64) -> Vec<Identifier> {
+    let random = xxh3_64(&number.to_be_bytes());
+    let (mail, family) = (email(&(random % 48).to_string()), phone(random % 48 / 3));
+    match (random >> 32) % 3 {
+        0 => vec![mail],
+        1 => vec![family],
+        _ => vec![mail, family],
+    }
+}
+
+async fn identified(router: &dyn StaffRouter, number: u64) -> ContactId {
+    let (session, unit, identifiers) = (session(number), "demo".into(), identifiers(number));
+    let conversation = Conversation { session, unit, started: Time(number), identifiers, name: None };
+    loop {
+        match identify(router, Identify { conversation: conversation.clone(), inherits: None, tags: None })
+            .await
+        {
+            Ok(result) => return result.contact,
+            Err(DirectoryError::Request(_)) => tokio::task::yield_now().await,
+            Err(DirectoryError::Rejected(error)) => panic!("{number}: {error}"),
+        }
+    }
+}
+
+/// Asserts that each decision is the one that the decisions before it imply.
+fn assert_serial(decisions: BTreeMap<u128, (u64, ContactId)>) {
+    let mut contacts: Vec<Contact> = Vec::new();
+    for (number, linked) in decisions.into_values() {
+        let identifiers = identifiers(number);
+        match matching::select(&identifiers, &contacts).map(|found| found.profile) {
+            Some(expected) => assert_eq!(linked, expected, "conversation {number}"),
+            None => {
+                assert!(
+                    contacts.iter().all(|contact| contact.id() != linked),
+                    "{number} needs a new contact"
+                );
+                contacts.push(matching::create(linked, &identifiers[0]));
+            }
+        }
+        let contact = contacts.iter_mut().find(|contact| contact.id() == linked).unwrap();
+        matching::absorb(contact, linked, &identifiers, false);
+    }
+}
+
+#[test]
+fn concurrent_identifications_under_a_takeover_equal_a_serial_replay() {
+    play(async {
+        let (fleet, _store, ships) = fleet(&["a", "b", "c"]).await;
+        let owner = fleet.owner(shard_of_directory(SHARDS)).unwrap();
+        let (lost, others): (Vec<_>, Vec<_>) = ships.iter().partition(|ship| ship.name == owner);
+        let (done, others) = (&AtomicU64::new(0), &others);
+        let callers = join_all((0..CALLERS).map(|caller| async move {
+            let mut acknowledged = Vec::new();
+            for number in (caller..CONVERSATIONS).step_by(CALLERS as usize) {
+                acknowledged.push((number, identified(&*others[caller as usize % 2].router, number).await));
+                done.fetch_add(1, SeqCst);
+            }
+            acknowledged
+        }));
+        let takeover = async {
+            while done.load(SeqCst) < CALLERS {
+                tokio::task::yield_now().await;
+            }
+            lost[0].strait().cut(true);
+            lost[0].cut(true);
+            fleet.depose(&owner);
+        };
+        let (acknowledged, ()) = join(callers, takeover).await;
+        let (reader, mut decisions) = (others[0].router.contacts(), BTreeMap::new());
+        for (number, contact) in acknowledged.into_iter().flatten() {
+            let link = reader.link(session(number)).await.unwrap().expect("an acknowledged link is stored");
+            assert_eq!(link.contact, contact);
+            decisions.insert(link.decided, (number, contact));
+        }
+        assert_eq!(decisions.len() as u64, CONVERSATIONS);
+        let epochs =
+            [decisions.keys().next(), decisions.keys().next_back()].map(|position| position.unwrap() >> 64);
+        assert!(epochs[0] < epochs[1], "both directories decided");
+        assert_serial(decisions);
+    });
+}

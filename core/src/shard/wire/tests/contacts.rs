@@ -1,0 +1,114 @@
+//! Samples of the requests to the contact directory, and of its responses.
+
+use std::collections::BTreeMap;
+
+use super::leaves::{SESSION, ann};
+use crate::codec::Peer;
+use crate::codec::tests::assert_covers;
+use crate::contact::{
+    Change, ChangeRequest, ContactError, ContactRequest, ContactTags, Conversation, Edit, EntryId,
+    Identification, Identifier, Identify, NewItem, Outcome, Written,
+};
+use crate::shard::api::request::{Request, Response};
+use crate::types::{ContactId, MessageId, Previous, Seq, Time};
+
+const CONTACT: ContactId = ContactId([3; 16]);
+
+fn identifiers() -> Vec<Identifier> {
+    vec![Identifier::identity("shop", "sub-1")]
+}
+
+fn conversation() -> Conversation {
+    let name = Some("Kim".into());
+    Conversation { session: SESSION, unit: "main".into(), started: Time(9), identifiers: identifiers(), name }
+}
+
+fn changes() -> Vec<(&'static str, Change)> {
+    let (contact, other, unit) = (CONTACT, ContactId([4; 16]), || "main".to_owned());
+    let values = || BTreeMap::from([("plan".to_owned(), "gold".to_owned())]);
+    let edit = Edit {
+        set: values(),
+        remove: vec!["cart".into()],
+        add_identifiers: identifiers(),
+        remove_identifiers: identifiers(),
+        add_tags: vec!["a".into()],
+        remove_tags: vec!["b".into()],
+    };
+    let item = NewItem {
+        unit: unit(),
+        kind: "call".into(),
+        at: Some(Time(9)),
+        title: "called".into(),
+        text: Some("hello".into()),
+        url: Some("https://example.org".into()),
+    };
+    vec![
+        (
+            "contact-create",
+            Change::FindOrCreate { identifiers: identifiers(), attributes: values(), unit: unit() },
+        ),
+        ("contact-edit", Change::Edit { contact, version: 2, edit }),
+        ("contact-add-note", Change::AddNote { contact, unit: unit(), text: "hello".into() }),
+        ("contact-delete-note", Change::DeleteNote { contact, note: EntryId(5) }),
+        ("contact-merge", Change::Merge { contact, from: other, values: values() }),
+        ("contact-split", Change::Split { contact, member: other }),
+        (
+            "contact-relink",
+            Change::Relink { conversation: conversation(), contact: Some(contact), identifiers: Vec::new() },
+        ),
+        ("contact-add-item", Change::AddItem { identifiers: identifiers(), item }),
+    ]
+}
+
+fn errors() -> Vec<(&'static str, ContactError)> {
+    vec![
+        ("contact-missing", ContactError::NoContact),
+        ("contact-same", ContactError::SameContact),
+        ("contact-not-merged", ContactError::NotMerged),
+        ("contact-conflict", ContactError::VersionConflict { current: 3 }),
+        ("contact-too-large", ContactError::TooLarge { field: "set", limit: 32 }),
+        ("contact-malformed", ContactError::Malformed { field: "text", wants: "must not be empty" }),
+        ("contact-id-reused", ContactError::IdReused),
+        ("contact-level", ContactError::LevelTooLow),
+    ]
+}
+
+pub(super) fn requests() -> Vec<(&'static str, Request)> {
+    let tags = Some(ContactTags { seq: Seq(7), add: vec!["a".into()], remove: vec!["b".into()] });
+    let identify = Identify { conversation: conversation(), inherits: Some(SESSION), tags };
+    let changes = changes().into_iter().map(|(name, change)| {
+        (
+            name,
+            ContactRequest::Change(ChangeRequest {
+                author: "key:crm".into(),
+                id: MessageId("c-1".into()),
+                change,
+            }),
+        )
+    });
+    let all = changes.chain([("contact-identify", ContactRequest::Identify(identify))]);
+    all.map(|(name, request)| (name, Request::Contact(Box::new(request)))).collect()
+}
+
+pub(super) fn responses() -> Vec<(&'static str, Response)> {
+    let previous = Some(Previous { session: SESSION, agent: ann(), at: Time(9) });
+    let link =
+        Identification { contact: CONTACT, verified: true, previous, tags: vec!["a".into()], stamp: 11 };
+    let written = Written {
+        contact: CONTACT,
+        version: 3,
+        created: true,
+        entry: Some(EntryId(5)),
+        link: Some(link.clone()),
+    };
+    let results =
+        [("contact-identified", Outcome::Identified(link)), ("contact-written", Outcome::Written(written))];
+    let all = errors().into_iter().map(|(name, error)| (name, Outcome::Rejected(error))).chain(results);
+    all.map(|(name, outcome)| (name, Response::Contact(Box::new(outcome)))).collect()
+}
+
+#[test]
+fn every_variant_has_a_sample() {
+    assert_covers::<Peer, Change>(changes().iter().map(|(_, change)| change));
+    assert_covers::<Peer, ContactError>(errors().iter().map(|(_, error)| error));
+}

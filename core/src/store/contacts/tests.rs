@@ -1,0 +1,96 @@
+//! The stored form of contact rows, which later releases must read.
+
+use std::collections::BTreeMap;
+
+use super::{Backfill, Hasher, keys, rows};
+use crate::codec::tests::assert_golden;
+use crate::contact::{
+    Applied, Conversation, Decision, EntryId, Identifier, Item, Link, Member, Note, Profile,
+};
+use crate::store::rows::Mutation;
+use crate::types::{ContactId, SessionId, Time};
+
+const AT: Time = Time(1_798_000_000_000);
+const SESSION: SessionId = SessionId([5; 16]);
+
+/// The partition, clustering key and value of a write. An empty key is omitted.
+fn parts(name: &str, mutation: Mutation) -> Vec<(String, Vec<u8>)> {
+    let Mutation::Put { partition, clustering, value, .. } = mutation else {
+        panic!("{name} is not a write")
+    };
+    let parts = [("partition", partition), ("clustering", clustering), ("value", value)].into_iter();
+    parts
+        .filter(|(_, bytes)| !bytes.is_empty())
+        .map(|(part, bytes)| (format!("{name}-{part}"), bytes.into()))
+        .collect()
+}
+
+#[test]
+fn rows_match_their_golden_lines() {
+    let (hasher, identity) = (Hasher::new(&[7; 32]), Identifier::identity("shop", "sub-1"));
+    let (id, other) = (hasher.contact(&identity, 0), ContactId([4; 16]));
+    let (unit, text) = (|| "main".to_owned(), || "hello".to_owned());
+    let values = BTreeMap::from([("plan".to_owned(), "gold".to_owned())]);
+    let decision = Some(Decision { position: 6, verified: true, created: true });
+    let requests = vec![Applied { id: 1, content: 2, decision }];
+    let identifiers = vec![identity.clone()];
+    let conversation =
+        Conversation { session: SESSION, unit: unit(), started: AT, identifiers, name: Some("Kim".into()) };
+    let profile = Profile {
+        id,
+        stamp: 9,
+        origin: Some(identity.clone()),
+        attributes: values.clone(),
+        tags: vec!["vip".into()],
+        members: vec![Member { contact: other, values }],
+        merged_into: Some(other),
+        requests: requests.clone(),
+        ..Profile::of_conversation(&conversation)
+    };
+    let link = Link { contact: id, verified: true, decided: 6, stamp: 9, requests };
+    let note = Note { id: EntryId(8), author: "agent:ann".into(), unit: unit(), at: AT, text: text() };
+    let (kind, url) = ("call".into(), Some("https://example.org".into()));
+    let item = Item {
+        id: EntryId(8),
+        contact: id,
+        unit: unit(),
+        kind,
+        at: AT,
+        title: text(),
+        text: Some(text()),
+        url,
+        content: 2,
+    };
+    let backfill = Backfill {
+        stamp: 9,
+        config: 2,
+        until: AT,
+        reached: AT,
+        last: Some(SESSION),
+        records: 3,
+        is_finished: true,
+    };
+    let [item_history, item_row] = rows::put_item(&item, 9);
+    let writes = [
+        ("profile", rows::put_profile(&profile)),
+        ("listed", rows::put_listed(&profile, AT)),
+        ("identifier", rows::put_term(hasher.identifier(&identity), &profile)),
+        ("link", rows::put_link(SESSION, &link)),
+        ("history", rows::put_conversation(&conversation, &link)),
+        ("item-history", item_history),
+        ("item", item_row),
+        ("note", rows::put_note(id, &note)),
+        ("backfill", rows::put_backfill(&backfill)),
+    ];
+    let mut samples: Vec<(String, Vec<u8>)> =
+        writes.into_iter().flat_map(|(name, write)| parts(name, write)).collect();
+    samples.push(("name-partition".into(), keys::term(hasher.name("kim")).into()));
+    samples.push(("record-list".into(), hasher.record_list("email", "a@example.org").into()));
+    assert_golden(
+        "tests/golden/contacts_v1.hex",
+        &samples,
+        Vec::clone,
+        |bytes| Ok(bytes.to_vec()),
+        |line| line,
+    );
+}

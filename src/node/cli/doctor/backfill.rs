@@ -1,0 +1,70 @@
+//! The progress of the contact backfill. There is no finding if it has not begun or cannot be read.
+
+use std::time::Duration;
+
+use scylla::client::session::Session;
+
+use super::machine::{PAGE, running};
+use crate::cassandra::preflight::Finding;
+use crate::cassandra::statements::columns;
+use crate::metrics::table::BACKFILL_REACHED;
+use crate::node::config::Settings;
+use crate::store::contacts::{Backfill, keys, rows};
+use crate::store::rows::Table;
+
+const SCRAPE_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Reads the stored progress.
+pub(super) async fn of_cassandra(session: &Session, keyspace: &str) -> Option<Finding> {
+    let (table, partition, _) = columns(Table::Contacts);
+    let query = format!("SELECT body FROM {keyspace}.{table} WHERE {partition} = ?");
+    let found =
+        session.query_unpaged(query, (keys::BACKFILL.to_vec(),)).await.ok()?.into_rows_result().ok()?;
+    let (value,) = found.maybe_first_row::<(Vec<u8>,)>().ok()??;
+    let progress: Backfill = rows::decode(&value).ok()?;
+    Some(if progress.is_finished {
+        finding(format!("finished; {} earlier records were read", progress.records))
+    } else {
+        in_progress(i64::try_from(progress.reached.0 / 1_000).ok()?)?
+    })
+}
+
+/// Asks the node that is running in the data directory, because only it can open the embedded store.
+pub(super) async fn of_running_node(settings: &Settings) -> Option<Finding> {
+    let node = running(&settings.store.directory)?;
+    let client =
+        crate::outbound::http_client::build(|builder| builder.timeout(SCRAPE_TIMEOUT).no_proxy()).ok()?;
+    let metrics = client.get(format!("{}/metrics", node.ops)).send().await.ok()?.text().await.ok()?;
+    of_metrics(&metrics)
+}
+
+fn of_metrics(metrics: &str) -> Option<Finding> {
+    let reached =
+        metrics.lines().find_map(|line| line.strip_prefix(BACKFILL_REACHED.name)?.trim().parse().ok())?;
+    if reached == 0 { Some(finding("no backfill is running".to_owned())) } else { in_progress(reached) }
+}
+
+fn in_progress(reached_seconds: i64) -> Option<Finding> {
+    let reached = jiff::Timestamp::from_second(reached_seconds).ok()?;
+    Some(finding(format!("running; records that began before {reached} are linked to their contacts")))
+}
+
+fn finding(message: String) -> Finding {
+    Finding::ok("backfill", message).on_page(PAGE)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn progress_is_read_from_the_metrics() {
+        let message = |value: &str| {
+            let name = BACKFILL_REACHED.name;
+            of_metrics(&format!("# TYPE {name} gauge\n{name} {value}\n")).map(|finding| finding.message)
+        };
+        assert_eq!(message("0").unwrap(), "no backfill is running");
+        assert!(message("1767225600").unwrap().contains("before 2026-01-01T00:00:00Z"));
+        assert_eq!(of_metrics("holdfast_ready 1\n"), None);
+    }
+}
