@@ -10,7 +10,7 @@ use super::layers::SECRETS;
 use crate::text::normalize::{distance, fold};
 
 /// Variables of the command line's tools, and those of the project's own tests; each after `HOLDFAST_`.
-pub const OTHERS: [&str; 36] = [
+pub const OTHERS: [&str; 37] = [
     "ADMIN_KEY",
     "BENCH_AGAIN",
     "BIN",
@@ -36,6 +36,7 @@ pub const OTHERS: [&str; 36] = [
     "MODEL_SEED",
     "MODEL_TRACES",
     "OPS_URL",
+    "PHONES",
     "POLLERS",
     "RELEASE",
     "REQUIRE_CASSANDRA",

@@ -20,9 +20,10 @@ pub use traces::{TraceError, Traces};
 ///
 /// Three modules of openraft log every failed heartbeat, replication and vote request, many times a second
 /// while a peer is down. They stay off even with `openraft=warn`. The failure detector logs the outage once,
-/// and the cluster crate logs a fatal Raft error.
+/// and the cluster crate logs a fatal Raft error. rlibphonenumber would log phone numbers.
 const QUIET: &str = "hyper=warn,h2=warn,rustls=warn,opentelemetry=warn,reqwest=warn,scylla=warn,openraft=error,\
-                     openraft::core::heartbeat=off,openraft::core::raft_core=off,openraft::replication=off";
+                     openraft::core::heartbeat=off,openraft::core::raft_core=off,openraft::replication=off,\
+                     rlibphonenumber=off";
 
 /// Logs as the settings say, from now to the end of the process. Keep the answer until the end: it sends what is left.
 pub fn start(settings: &Settings) -> Result<Traces, TraceError> {

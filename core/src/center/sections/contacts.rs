@@ -2,6 +2,7 @@
 
 use crate::center::reader::formats::{Choice, List, TITLE};
 use crate::center::reader::{Format, Input, Section, Table};
+use crate::text::phone;
 
 const IGNORED_MAX: usize = 1_000;
 
@@ -59,7 +60,7 @@ impl Contacts {
 pub(super) fn phone_region() -> impl Format<Value = String> {
     TITLE.then(|written: String, input: &mut Input<'_>| {
         let code = written.trim().to_ascii_uppercase();
-        if code.len() == 2 && code.bytes().all(|letter| letter.is_ascii_uppercase()) {
+        if phone::is_region(&code) {
             return Some(code);
         }
         input

@@ -93,6 +93,7 @@ fn mistakes_are_reported_with_what_is_expected() {
         (format!("{agent}{SERVICE}weight = 2"), "service.s.weight: must be at most 1"),
         (format!("{SERVICE}flow = 'f'\nwake_step = 'b'\n{step}"), "there is no step `b` in flow `f`"),
         ("[[flow.f]]\nstep = 'a'\nadd_tags = ['refunds']".into(), "there is no tag `refunds`"),
+        ("[contacts]\nphone_region = 'UK'".into(), "two-letter country code"),
         ("[contacts]\nphone_region = 'Germany'".into(), "two-letter country code"),
         ("[contacts]\nidentify = ['email', 'email']".into(), "each kind at most once"),
         (format!("{link}'https://crm.example.com{{{{ customer.x }}}}'"), "literal HTTP or HTTPS origin"),

@@ -60,6 +60,15 @@ fn an_identity_is_scoped_by_the_realm_of_its_service() {
 }
 
 #[test]
+fn a_service_reads_national_numbers_in_its_own_region() {
+    let center = center(r#"phone_region = "DE""#);
+    let read = |service| Policy::new(&center, Some(service)).parse(IdentifierKind::Phone, "020 7946 0018");
+    assert_eq!((read("app"), read("web")), (Ok(phone("+442079460018")), Ok(phone("+492079460018"))));
+    let searched = search_identifiers(&center, Some(IdentifierKind::Phone), "020 7946 0018");
+    assert_eq!(values(&searched), ["+492079460018", "+442079460018"]);
+}
+
+#[test]
 fn unusable_values_identify_nobody() {
     use IdentifierKind::{Customer, Email, Identity, Phone};
     let center = center(r#"ignore = ["None@example.com", "+49 30 0000000"]"#);
