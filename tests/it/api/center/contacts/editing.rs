@@ -110,7 +110,7 @@ async fn staff_move_an_open_or_archived_conversation_to_another_contact() {
     let identify = |session: &str| format!("/v1/sessions/{session}/identify");
     for _ in 0..2 {
         post(&staff, &identify(&archived.session), json!({"id": "i", "contact_id": right})).await.good();
-        let body = json!({"id": "i", "identifiers": email("right@example.com")});
+        let body = json!({"id": "j", "identifiers": email("right@example.com")});
         assert_eq!(post(&staff, &identify(&open.session), body).await.good()["contact_id"], right);
     }
     expect_history(&staff, &right, &[&open.session, &archived.session]).await;

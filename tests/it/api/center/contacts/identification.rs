@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::{IDENTITY_KEY, center, column, contact_of, customer, expect_history, finish, get, post, start};
+use super::{IDENTITY_KEY, column, contact_of, customer, expect_history, finish, get, post, start};
 use crate::support::customer::texts;
-use crate::support::node::{self, KEY, Plan};
+use crate::support::node::{KEY, Plan};
 use crate::support::wait::until;
 use crate::support::{Agent, Customer, Node};
 
@@ -107,7 +107,7 @@ async fn an_identifier_that_arrives_as_userdata_links_the_conversation() {
 
 #[tokio::test]
 async fn records_written_at_level_2_are_linked_after_the_raise() {
-    let node = Plan::new().center(LEVEL_2.replace("KEYS", &keys()).as_str()).start().await;
+    let node = Plan::new().at_level_2().start().await;
     let (staff, address) = (Agent::with_token(&node, KEY), json!({"email": "cleo@example.com"}));
     let archived = customer(&node, "support", address.clone()).await;
     finish(&staff, &archived, None).await;
@@ -122,35 +122,20 @@ async fn records_written_at_level_2_are_linked_after_the_raise() {
     let events = staff.ask("GET", &format!("/v1/sessions/{}/transcript", archived.session)).send().await;
     assert!(!events.text.contains("identified"), "{}", events.text);
 
-    let version = node.admin("GET", "/v1/config").send().await.tag;
-    node.admin("PUT", "/v1/config").header("if-match", &version).text(center()).send().await.good();
+    let active = node.admin("GET", "/v1/config").send().await;
+    let raised = format!("{}\n[contacts]\n", active.text);
+    node.admin("PUT", "/v1/config").header("if-match", &active.tag).text(raised).send().await.good();
     let contact = contact_of(&staff, &archived.session).await;
     assert_eq!(contact_of(&staff, &open.session).await, contact);
     expect_history(&staff, &contact, &[&open.session, &archived.session]).await;
     let records = get(&staff, "/v1/records?contact.email=cleo@example.com").await;
     assert_eq!(column(&records["records"], "/contact_id"), [contact.as_str(); 2]);
     assert_eq!(get(&staff, "/v1/choices").await["contacts"], true);
-}
 
-/// A configuration without any key of level 3.
-const LEVEL_2: &str = r#"
-[unit.demo]
-title = "Demo"
-
-[queue.support]
-unit = "demo"
-
-[service.support]
-unit = "demo"
-queue = "support"
-masks = ["card"]
-
-KEYS
-"#;
-
-fn keys() -> String {
-    let center = node::center();
-    center[center.find("[key.tests]").expect("the key of the tests")..].to_owned()
+    let released = get(&staff, "/v1/records?contact.email=cora@example.com").await["records"][0].clone();
+    let session = released["session"].as_str().expect("the release's conversation");
+    assert_eq!(released["last_agent"], "ann");
+    expect_history(&staff, &contact_of(&staff, session).await, &[session]).await;
 }
 
 #[tokio::test]
