@@ -16,6 +16,17 @@ async function step(name, _owner, act, verify) {
   await verify();
 }
 
+/** A write by an API key, with a method other than POST. */
+async function write(cluster, route, body, headers = {}) {
+  const [method, where] = route.split(" ");
+  const response = await fetch(cluster.staff + where, {
+    method,
+    headers: { Authorization: `Bearer ${KEY}`, "Content-Type": "application/json", ...headers },
+    body: JSON.stringify({ id: randomUUID(), ...body }),
+  });
+  assert.equal(response.status, 200, await response.text());
+}
+
 /** They continue from the end of the story, where Ben has the conversation. */
 const TESTS = {
   async "tags and notes"({ ben, cluster, session }) {
@@ -43,6 +54,30 @@ const TESTS = {
     assert.match(await ben.dialog().getByRole("alert").textContent(), /email|identifier/);
     await ben.page.keyboard.press("Escape");
     assert.equal(await ben.side().getByText("no address").count(), 0);
+  },
+
+  async "an edit keeps what a colleague changed meanwhile"({ ben, cluster }) {
+    const contact = `/v1/contacts/${await ben.side().locator(".contact-profile").getAttribute("data-contact")}`;
+    await ben.contactAction("Edit contact");
+    await ben.dialog().getByLabel("City", { exact: true }).fill("Kiel");
+    const { version } = await cluster.ask("staff", contact);
+    await write(cluster, `PATCH ${contact}`, { set: { plan: "gold" } }, { "If-Match": `"${version}"` });
+    await ben.button("Save").click();
+    await ben.dialog().getByText("The contact was changed in the meantime.").waitFor();
+    await ben.button("Save").click();
+    await ben.side().getByText("Kiel").waitFor();
+    assert.deepEqual((await cluster.ask("staff", contact)).attributes, { city: "Kiel", plan: "gold" });
+  },
+
+  async "parking fails if the customer wrote something that the agent has not seen"({ ben, customer }) {
+    await ben.page.context().setOffline(true);
+    await ben.page.getByRole("button", { name: /^Park until Tomorrow 8:00/ }).click();
+    await customer.say("One more thing.");
+    await customer.sees("One more thing.");
+    await ben.page.context().setOffline(false);
+    await ben.panel().getByText("Not parked: the customer has just written.").waitFor();
+    await ben.sees("One more thing.");
+    await ben.phase("open");
   },
 
   async "an invitation to a queue can be canceled"({ ben }) {
@@ -121,12 +156,7 @@ const TESTS = {
   },
 
   async "the load includes weights and external work"({ ann, cluster }) {
-    const response = await fetch(`${cluster.staff}/v1/agents/ann/busy/call-7`, {
-      method: "PUT",
-      headers: { Authorization: `Bearer ${KEY}`, "Content-Type": "application/json" },
-      body: JSON.stringify({ id: randomUUID(), weight: 1, ttl_s: 600 }),
-    });
-    assert.equal(response.status, 200);
+    await write(cluster, "PUT /v1/agents/ann/busy/call-7", { weight: 1, ttl_s: 600 });
     await ann.page.locator(".status", { hasText: /4 of 6 capacity in use.*External work: .?call-7/ }).waitFor();
   },
 

@@ -27,7 +27,7 @@ export async function story({ cluster, open, ann, ben, step, look, round = 0 }) 
   const person = {
     nick: `Leyla ${round + 1}`,
     email: `leyla${round}@example.com`,
-    phone: `+49 30 2345${String(round).padStart(4, "0")}`,
+    phone: `030 2345${String(round).padStart(4, "0")}`,
     question: QUESTION,
   };
   const duplicate = await addDuplicate(cluster, person);
