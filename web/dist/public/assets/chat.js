@@ -1088,10 +1088,10 @@ function ui(e, t) {
 }
 function di(e, t = Date.now()) {
 	let n = ui(e, t);
-	if (n === 0 || n === 1) {
-		let e = new Intl.RelativeTimeFormat(W.value, { numeric: "auto" }).format(-n, "day");
-		return e.charAt(0).toLocaleUpperCase(W.value) + e.slice(1);
-	}
+	if (n === 0 || n === 1) return function(e) {
+		let t = new Intl.RelativeTimeFormat(W.value, { numeric: "auto" }).format(e, "day");
+		return t.charAt(0).toLocaleUpperCase(W.value) + t.slice(1);
+	}(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
@@ -2588,7 +2588,7 @@ function tf({ model: e, onEdit: t, explain: n = oi, describeWrite: r = () => "",
 					}),
 					s ? Z(nf, {
 						entry: a,
-						reason: n(a.refusal ?? {}),
+						reason: n(a.refusal ?? {}, a),
 						model: e,
 						onEdit: t
 					}) : Z("span", {

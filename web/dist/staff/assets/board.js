@@ -1,6 +1,6 @@
-import { D as e, It as t, Kt as n, Mt as r, Nt as i, Qt as a, T as o, Zt as s, cn as c, k as l, n as u, on as d, q as f } from "./shared.js";
+import { An as e, At as t, B as n, It as r, Nt as i, On as a, Zt as o, bn as s, en as c, n as l, pn as u, v as d, yn as f } from "./shared.js";
 // src/watch/i18n.ts
-var p = a({
+var p = s({
 	title: "Monitor",
 	"filter.unit": "Unit",
 	"filter.units": "All units",
@@ -133,7 +133,7 @@ var p = a({
 	"need.how": "Sign in as a supervisor or ask an admin for the role. Your conversations are on the desk.",
 	"wall.title": "Wallboard",
 	"wall.everything": "All units"
-}, { de: () => s(() => import("./watch-de.js"), [], import.meta.url) });
+}, { de: () => f(() => import("./watch-de.js"), [], import.meta.url) });
 // src/watch/board/board.ts
 function m(e) {
 	let t = ({ longest_since: e }) => e ? Date.parse(e) : 1e400, n = ({ waiting: e, ready: t }) => e > 0 && t === 0 ? 0 : 1, r = (e, n) => t(e) === t(n) ? 0 : t(e) - t(n);
@@ -150,17 +150,17 @@ function h({ waiting: e, open: t }) {
 		agent: null
 	})), ...n];
 }
-function g(e, { state: t = "", unit: n = "", queue: r = "", service: i = "", agent: a = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
-	let d = o(s).split(/\s+/).filter(Boolean);
+function g(e, { state: t = "", unit: r = "", queue: i = "", service: a = "", agent: o = "", text: s = "" }, { late: c, unitOf: l, nameOf: u }) {
+	let d = n(s).split(/\s+/).filter(Boolean);
 	return e.filter((e) => {
-		let s = t === "late" ? e.state === "waiting" && Date.parse(e.since) <= c : !t || e.state === t, f = (!r || e.queue === r) && (!i || e.service === i) && (!a || e.agent === a), p = o([
+		let s = t === "late" ? e.state === "waiting" && Date.parse(e.since) <= c : !t || e.state === t, f = (!i || e.queue === i) && (!a || e.service === a) && (!o || e.agent === o), p = n([
 			e.nick,
 			e.queue,
 			e.service,
 			e.agent,
 			e.agent && u(e.agent)
 		].filter(Boolean).join(" "));
-		return s && f && (!n || l(e.service) === n) && d.every((e) => p.includes(e));
+		return s && f && (!r || l(e.service) === r) && d.every((e) => p.includes(e));
 	});
 }
 function _(e) {
@@ -188,8 +188,8 @@ var y = [
 	300,
 	600,
 	1800
-], b = new i("localStorage", "holdfast.watch."), x = c(b.get("limit") ?? 120), S = d(() => {
-	let e = Number(u.value.limit);
+], b = new o("localStorage", "holdfast.watch."), x = e(b.get("limit") ?? 120), S = a(() => {
+	let e = Number(l.value.limit);
 	return e > 0 ? e : x.value;
 });
 function C(e) {
@@ -201,7 +201,7 @@ function w(e) {
 		part: 0,
 		heat: ""
 	};
-	let t = Math.max(0, Math.floor((f.value - Date.parse(e)) / 1e3));
+	let t = Math.max(0, Math.floor((d.value - Date.parse(e)) / 1e3));
 	return {
 		seconds: t,
 		part: Math.min(1, t / S.value),
@@ -227,40 +227,40 @@ function D(e, t, n) {
 	return Array.from({ length: 60 }, (n, i) => e[t]?.[r + i]);
 }
 var O = class {
-	constructor(e) {
-		t(this, "trend", c({})), t(this, "store", void 0), this.store = e, this.trend.value = e.get("trend") ?? {};
+	constructor(t) {
+		c(this, "trend", e({})), c(this, "store", void 0), this.store = t, this.trend.value = t.get("trend") ?? {};
 	}
 	add(e, t) {
 		this.trend.value = E(this.trend.peek(), e, t), this.store.set("trend", this.trend.value);
 	}
 };
 // src/watch/board/Tiles.tsx
-function k({ board: e, trend: t }) {
-	let { queues: i, agents: a, open: o, more: s } = e, c = i.reduce((e, t) => e + t.waiting, 0), u = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], d = w(u?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = i.map(({ queue: e }) => D(t, e, f.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
-	return r("dl", {
+function k({ board: e, trend: n }) {
+	let { queues: i, agents: a, open: o, more: s } = e, c = i.reduce((e, t) => e + t.waiting, 0), l = i.filter((e) => e.longest_since).sort((e, t) => (e.longest_since ?? "").localeCompare(t.longest_since ?? ""))[0], f = w(l?.longest_since), m = a.filter(({ state: e }) => e === "ready" || e === "not_ready"), h = m.filter(({ state: e, busy: t, capacity: n }) => e === "ready" && t < n), g = h.reduce((e, { busy: t, capacity: n }) => e + n - t, 0), _ = i.map(({ queue: e }) => D(n, e, d.value)[0]), v = _.every((e) => e !== void 0) ? _.reduce((e, t) => (e ?? 0) + (t ?? 0), 0) : void 0;
+	return t("dl", {
 		class: "card tiles",
 		children: [
-			r(A, {
+			t(A, {
 				name: p("tile.line"),
 				value: String(c),
 				more: v === void 0 ? "" : p("tile.hourAgo", { count: v })
 			}),
-			r(A, {
+			t(A, {
 				name: p("tile.longest"),
-				value: u ? n(d.seconds) : "–",
-				more: u ? p("tile.where", {
-					queue: l(u.queue),
-					time: n(S.value)
+				value: l ? u(f.seconds) : "–",
+				more: l ? p("tile.where", {
+					queue: r(l.queue),
+					time: u(S.value)
 				}) : p("tile.nobody"),
-				heat: d.heat
+				heat: f.heat
 			}),
-			r(A, {
+			t(A, {
 				name: p("tile.room"),
 				value: String(h.length),
 				more: p("tile.signedIn", { count: m.length }),
 				heat: c > 0 && h.length === 0 ? "hot" : ""
 			}),
-			r(A, {
+			t(A, {
 				name: p("tile.open"),
 				value: String(o.length + s.open),
 				more: p("tile.more", { count: g })
@@ -268,30 +268,30 @@ function k({ board: e, trend: t }) {
 		]
 	});
 }
-function A({ name: e, value: t, more: n, heat: i = "" }) {
-	return r("div", {
+function A({ name: e, value: n, more: r, heat: i = "" }) {
+	return t("div", {
 		class: `tile ${i}`,
 		children: [
-			r("dt", { children: e }),
-			r("dd", {
+			t("dt", { children: e }),
+			t("dd", {
 				class: "figure",
-				children: t
+				children: n
 			}),
-			r("dd", { children: n })
+			t("dd", { children: r })
 		]
 	});
 }
 // src/watch/board/unit.ts
-function j(t, n) {
-	let r = e.value;
-	if (!n || !r) return t;
-	let i = new Set(r.queues.filter((e) => e.unit === n).map(({ queue: e }) => e)), a = new Set(r.services.filter((e) => e.unit === n).map(({ service: e }) => e)), o = new Set(r.agents.filter(({ units: e }) => e.includes(n)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
+function j(e, t) {
+	let n = i.value;
+	if (!t || !n) return e;
+	let r = new Set(n.queues.filter((e) => e.unit === t).map(({ queue: e }) => e)), a = new Set(n.services.filter((e) => e.unit === t).map(({ service: e }) => e)), o = new Set(n.agents.filter(({ units: e }) => e.includes(t)).map(({ agent: e }) => e)), s = ({ service: e }) => a.has(e);
 	return {
-		...t,
-		queues: t.queues.filter(({ queue: e }) => i.has(e)),
-		agents: t.agents.filter(({ agent: e }) => o.has(e)),
-		waiting: t.waiting.filter(s),
-		open: t.open.filter(s)
+		...e,
+		queues: e.queues.filter(({ queue: e }) => r.has(e)),
+		agents: e.agents.filter(({ agent: e }) => o.has(e)),
+		waiting: e.waiting.filter(s),
+		open: e.open.filter(s)
 	};
 }
 export { y as a, w as c, h as d, m as f, D as i, g as l, k as n, S as o, p, O as r, C as s, j as t, _ as u };

@@ -1,6 +1,6 @@
-import { $t as e, A as t, C as n, Ct as r, D as i, E as a, F as o, Ft as s, Gt as c, Ht as l, It as u, Kt as d, L as f, M as p, Mt as m, Nt as h, O as g, P as _, Pt as v, Q as y, Qt as ee, St as te, Ut as ne, V as re, Vt as ie, Wt as b, Y as x, Yt as S, Z as ae, Zt as oe, a as se, c as ce, cn as C, dn as w, dt as le, en as T, fn as E, i as ue, it as D, j as O, k, ln as A, mn as de, n as j, nn as M, pn as N, pt as P, qt as et, r as tt, rn as nt, rt as F, s as rt, t as I, tn as it, tt as at, w as ot, xt as st, zt as ct } from "./shared.js";
+import { $t as e, An as t, At as n, Cn as r, Fn as i, Ft as a, G as o, In as s, It as c, K as l, Kt as u, L as d, Ln as f, Lt as p, Nn as m, Nt as h, Qt as g, Sn as _, T as v, Tn as y, V as b, Wt as x, Xt as ee, Zt as te, _n as S, _t as ne, a as re, an as ie, b as ae, bn as oe, en as C, f as se, fn as ce, gt as le, i as ue, jn as w, jt as T, l as de, ln as et, mn as tt, n as E, pn as D, qt as O, r as nt, rn as rt, rt as k, s as it, sn as at, t as A, tt as ot, u as st, un as j, vt as ct, wn as M, xn as N, yn as lt, z as ut, zt as P } from "./shared.js";
 // src/history/i18n.ts
-var L = ee({
+var F = oe({
 	title: "History",
 	"find.label": "Search by customer",
 	"find.hint": "Exact email, phone or name",
@@ -72,7 +72,7 @@ var L = ee({
 	"sum.messages": "Messages",
 	"sum.person": "Contact",
 	"status.zone": "Times in {zone}"
-}, { de: () => oe(() => import("./history-de.js"), [], import.meta.url) }), R = [
+}, { de: () => lt(() => import("./history-de.js"), [], import.meta.url) }), I = [
 	"from",
 	"to",
 	"contact",
@@ -81,200 +81,200 @@ var L = ee({
 	"service",
 	"state",
 	"disposition"
-], lt = [
+], dt = [
 	"open",
 	"offline",
 	"closed"
-], z = /^\d{4}-\d{2}-\d{2}$/;
-function ut(e, t = 0) {
-	if (!z.test(e)) return null;
+], L = /^\d{4}-\d{2}-\d{2}$/;
+function en(e, t = 0) {
+	if (!L.test(e)) return null;
 	let [n = 0, r = 0, i = 0] = e.split("-").map(Number), a = new Date(n, r - 1, i + t);
 	return Number.isNaN(a.getTime()) ? null : a;
 }
-function B(e) {
+function R(e) {
 	let t = (e) => String(e).padStart(2, "0");
 	return `${String(e.getFullYear()).padStart(4, "0")}-${t(e.getMonth() + 1)}-${t(e.getDate())}`;
 }
-function dt(e) {
+function tn(e) {
 	let t = (e) => String(Math.floor(e)).padStart(2, "0"), n = -e.getTimezoneOffset(), r = `${n < 0 ? "-" : "+"}${t(Math.abs(n) / 60)}:${t(Math.abs(n) % 60)}`;
-	return `${B(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
+	return `${R(e)}T${t(e.getHours())}:${t(e.getMinutes())}:${t(e.getSeconds())}${r}`;
 }
-function V(e, t) {
-	let n = ut(t, +(e === "to"));
-	return n ? dt(n) : "";
+function z(e, t) {
+	let n = en(t, +(e === "to"));
+	return n ? tn(n) : "";
 }
-function H(e, t) {
-	if (z.test(t)) return t;
+function B(e, t) {
+	if (L.test(t)) return t;
 	let n = new Date(t);
-	return Number.isNaN(n.getTime()) ? "" : B(e === "to" ? new Date(n.getTime() - 1) : n);
+	return Number.isNaN(n.getTime()) ? "" : R(e === "to" ? new Date(n.getTime() - 1) : n);
 }
-function en(e) {
+function nn(e) {
 	let t = e.trim(), [, n, r] = t.match(/^([\w.-]+)\s*=\s*(.+)$/s) ?? [];
 	return n && r ? [n, r] : t.includes("@") ? ["email", t] : /^[+\d][\d\s()/-]{4,}$/.test(t) ? ["phone", t] : ["name", t];
 }
-function U(e) {
+function V(e) {
 	let t = new URLSearchParams();
-	for (let n of R) {
+	for (let n of I) {
 		let r = e[n];
 		if (r) {
 			if (n === "contact") {
-				let [e, n] = en(r);
+				let [e, n] = nn(r);
 				t.set(`contact.${e}`, n);
-			} else z.test(r) && (n === "from" || n === "to") ? t.set(n, V(n, r)) : t.set(n, r);
+			} else L.test(r) && (n === "from" || n === "to") ? t.set(n, z(n, r)) : t.set(n, r);
 		}
 	}
 	return t;
 }
-function W({ from: e, to: t }) {
-	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(z.test(t) && t === e);
+function H({ from: e, to: t }) {
+	return !!e && !!t && Date.parse(t) <= Date.parse(e) && !(L.test(t) && t === e);
 }
 // src/history/finder/Chips.tsx
-var G = (e, t) => {
-	let n = H(e, t);
+var U = (e, t) => {
+	let n = B(e, t);
 	if (!n) return t;
 	let r = new Date(`${n}T12:00:00`), i = {
 		day: "numeric",
 		month: "short",
 		...r.getFullYear() === new Date().getFullYear() ? {} : { year: "numeric" }
 	};
-	return new Intl.DateTimeFormat(T.value, i).format(r);
+	return new Intl.DateTimeFormat(_.value, i).format(r);
 };
-function tn(e, n) {
+function rn(e, t) {
 	switch (e) {
-		case "from": return L("filter.fromIs", { day: G("from", n) });
-		case "to": return L("filter.toIs", { day: G("to", n) });
-		case "agent": return a(n);
-		case "queue": return k(n);
-		case "service": return O(n);
+		case "from": return F("filter.fromIs", { day: U("from", t) });
+		case "to": return F("filter.toIs", { day: U("to", t) });
+		case "agent": return T(t);
+		case "queue": return c(t);
+		case "service": return P(t);
 		case "state": return [
 			"new",
 			"open",
 			"offline",
 			"closed"
-		].includes(n) ? L(`state.${n}`) : n;
-		case "disposition": return t(n);
-		default: return n;
+		].includes(t) ? F(`state.${t}`) : t;
+		case "disposition": return p(t);
+		default: return t;
 	}
 }
-function nn() {
-	let t = j.value;
-	return m(N, { children: R.filter((e) => e !== "contact" && t[e]).map((n) => {
-		let r = tn(n, t[n] ?? ""), i = L("filter.away", { filter: `${L(`filter.${n}`)} ${e(r)}` });
-		return m("button", {
+function an() {
+	let e = E.value;
+	return n(s, { children: I.filter((t) => t !== "contact" && e[t]).map((t) => {
+		let r = rn(t, e[t] ?? ""), i = F("filter.away", { filter: `${F(`filter.${t}`)} ${N(r)}` });
+		return n("button", {
 			type: "button",
 			class: "chip",
 			"aria-label": i,
 			title: i,
-			onClick: () => I({ [n]: "" }, { step: !0 }),
-			children: [m("span", {
+			onClick: () => A({ [t]: "" }, { step: !0 }),
+			children: [n("span", {
 				dir: "auto",
 				children: r
-			}), m(le, { size: "small" })]
-		}, n);
+			}), n(ot, { size: "small" })]
+		}, t);
 	}) });
 }
 // src/history/finder/Filters.tsx
-function rn() {
-	return m(p, {
-		label: L("filter.add"),
-		icon: st,
+function on() {
+	return n(b, {
+		label: F("filter.add"),
+		icon: le,
 		worded: !0,
 		form: !0,
 		class: "add",
-		children: m(an, { held: j.value }, JSON.stringify(j.value))
+		children: n(sn, { held: E.value }, JSON.stringify(E.value))
 	});
 }
-function an({ held: n }) {
-	let r = M(n.agent ? a(n.agent) : ""), o = M(""), s = i.value, c = (s?.agents ?? []).map(({ agent: e, nick: t }) => ({
+function sn({ held: e }) {
+	let t = M(e.agent ? T(e.agent) : ""), r = M(""), i = h.value, a = (i?.agents ?? []).map(({ agent: e, nick: t }) => ({
 		value: e,
 		label: t || e
-	})), l = [...new Set(s?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), u = L("filter.any"), d = (t) => {
-		let n = new FormData(t), r = (e) => String(n.get(e) ?? "").trim(), i = r("agent"), a = ot(c, i);
-		if (i && c.length && !a) {
-			o.value = L("filter.unknown", { name: e(i) });
+	})), s = [...new Set(i?.services.flatMap(({ dispositions: e }) => e))].sort((e, t) => e.localeCompare(t)), d = F("filter.any"), f = (e) => {
+		let t = new FormData(e), n = (e) => String(t.get(e) ?? "").trim(), i = n("agent"), o = ut(a, i);
+		if (i && a.length && !o) {
+			r.value = F("filter.unknown", { name: N(i) });
 			return;
 		}
-		t.closest("[popover]")?.hidePopover();
+		e.closest("[popover]")?.hidePopover();
 		let s = [
 			"queue",
 			"service",
 			"state",
 			"disposition"
-		].map((e) => [e, r(e)]);
-		I({
+		].map((e) => [e, n(e)]);
+		A({
 			...Object.fromEntries(s),
-			from: V("from", r("from")),
-			to: V("to", r("to")),
-			agent: a?.value ?? i,
+			from: z("from", n("from")),
+			to: z("to", n("to")),
+			agent: o?.value ?? i,
 			session: ""
 		}, { step: !0 });
 	};
-	return m("form", {
-		"aria-label": L("filter.title"),
+	return n("form", {
+		"aria-label": F("filter.title"),
 		onSubmit: (e) => {
-			e.preventDefault(), d(e.currentTarget);
+			e.preventDefault(), f(e.currentTarget);
 		},
 		children: [
-			m("div", {
+			n("div", {
 				class: "two",
-				children: [m(D, {
-					label: L("filter.from"),
+				children: [n(l, {
+					label: F("filter.from"),
 					name: "from",
 					type: "date",
-					defaultValue: H("from", n.from ?? "")
-				}), m(D, {
-					label: L("filter.to"),
+					defaultValue: B("from", e.from ?? "")
+				}), n(l, {
+					label: F("filter.to"),
 					name: "to",
 					type: "date",
-					defaultValue: H("to", n.to ?? "")
+					defaultValue: B("to", e.to ?? "")
 				})]
 			}),
-			ae.value && m(on, {
-				agents: c,
-				text: r,
-				trouble: o
+			u.value && n(cn, {
+				agents: a,
+				text: t,
+				trouble: r
 			}),
-			m("div", {
+			n("div", {
 				class: "two",
 				children: [
-					m(K, {
+					n(W, {
 						name: "queue",
-						held: n,
-						any: u,
-						all: s?.queues.map(({ queue: e }) => [e, k(e)])
+						held: e,
+						any: d,
+						all: i?.queues.map(({ queue: e }) => [e, c(e)])
 					}),
-					m(K, {
+					n(W, {
 						name: "service",
-						held: n,
-						any: u,
-						all: s?.services.map(({ service: e }) => [e, O(e)])
+						held: e,
+						any: d,
+						all: i?.services.map(({ service: e }) => [e, P(e)])
 					}),
-					m(K, {
+					n(W, {
 						name: "state",
-						held: n,
-						any: u,
-						all: lt.map((e) => [e, L(`state.${e}`)])
+						held: e,
+						any: d,
+						all: dt.map((e) => [e, F(`state.${e}`)])
 					}),
-					m(K, {
+					n(W, {
 						name: "disposition",
-						held: n,
-						any: u,
-						all: l.length ? l.map((e) => [e, t(e)]) : void 0
+						held: e,
+						any: d,
+						all: s.length ? s.map((e) => [e, p(e)]) : void 0
 					})
 				]
 			}),
-			m(F, {
+			n(o, {
 				type: "submit",
 				primary: !0,
-				children: L("filter.go")
+				children: F("filter.go")
 			})
 		]
 	});
 }
-function on({ agents: e, text: t, trouble: r }) {
-	return m(n, {
+function cn({ agents: e, text: t, trouble: r }) {
+	return n(d, {
 		name: "agent",
-		label: L("filter.agent"),
+		label: F("filter.agent"),
 		choices: e,
 		text: t.value,
 		onText: (e) => {
@@ -283,322 +283,322 @@ function on({ agents: e, text: t, trouble: r }) {
 		trouble: r.value
 	});
 }
-function K({ name: e, held: t, any: n, all: r }) {
-	let i = t[e] ?? "", a = L(`filter.${e}`);
-	if (!r) return m(D, {
-		label: a,
+function W({ name: e, held: t, any: r, all: i }) {
+	let a = t[e] ?? "", o = F(`filter.${e}`);
+	if (!i) return n(l, {
+		label: o,
 		name: e,
-		defaultValue: i
+		defaultValue: a
 	});
-	let o = r.map(([e = "", t = e]) => ({
+	let s = i.map(([e = "", t = e]) => ({
 		value: e,
 		label: t
 	}));
-	return i && !o.some((e) => e.value === i) && o.push({
-		value: i,
-		label: i
-	}), m(D, {
-		label: a,
+	return a && !s.some((e) => e.value === a) && s.push({
+		value: a,
+		label: a
+	}), n(l, {
+		label: o,
 		name: e,
-		choices: o,
-		emptyLabel: n,
-		value: i
-	}, o.length);
+		choices: s,
+		emptyLabel: r,
+		value: a
+	}, s.length);
 }
 // src/history/opening.ts
-var sn = 20, cn = 5, ln = 3, un = 200;
-function q(e) {
-	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => o(e) && t.some(({ party: t }) => t === e.by));
+var ln = 20, un = 5, dn = 3, er = 200;
+function G(e) {
+	let t = e.flatMap((e) => e.type === "joined" && e.party.role === "customer" ? [e.party] : []), n = e.find((e) => v(e) && t.some(({ party: t }) => t === e.by));
 	return {
 		nick: t[0]?.nick ?? "",
-		text: ((n && o(n)) ?? "").slice(0, un)
+		text: ((n && v(n)) ?? "").slice(0, er)
 	};
 }
-async function dn(e, t) {
+async function tr(e, t) {
 	let n = [];
-	for (let r = 0, i = 0; r < cn && t(); r += 1) {
+	for (let r = 0, i = 0; r < un && t(); r += 1) {
 		let t = await x("GET /v1/sessions/{session}/events", {
 			path: { session: e },
 			query: {
 				from: i,
-				limit: sn,
+				limit: ln,
 				wait: 0
 			}
 		});
-		if (n.push(...t.events), !t.more || q(n).text) break;
+		if (n.push(...t.events), !t.more || G(n).text) break;
 		i = t.next;
 	}
-	return q(n);
+	return G(n);
 }
-var J = [], Y = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", er = [
+var K = [], q = ({ contact: e, identity: t }, n = "") => e.name || n || e.email || e.phone || t || Object.values(e)[0] || "", nr = [
 	"new",
 	"open",
 	"offline"
 ];
-function tr({ head: e }) {
-	let { session: n, service: r, queue: i, agents: o, disposition: l, started: u, messages: d, state: f } = e, p = M(null);
-	E(() => {
-		let e = !0;
-		return function(e, t) {
-			let n = (J.length < ln ? Promise.resolve() : J.shift() ?? Promise.resolve()).then(() => s(() => dn(e, t))).catch(() => null);
-			return J.push(n), n;
-		}(n, () => e).then((t) => {
-			e && t && (p.value = t);
+function rr({ head: t }) {
+	let { session: r, service: a, queue: o, agents: s, disposition: l, started: u, messages: d, state: f } = t, m = M(null);
+	i(() => {
+		let t = !0;
+		return function(t, n) {
+			let r = (K.length < dn ? Promise.resolve() : K.shift() ?? Promise.resolve()).then(() => e(() => tr(t, n))).catch(() => null);
+			return K.push(r), r;
+		}(r, () => t).then((e) => {
+			t && e && (m.value = e);
 		}), () => {
-			e = !1;
+			t = !1;
 		};
-	}, [n, d]);
-	let h = j.value.session === n, g = `?${new URLSearchParams({
-		...j.value,
-		session: n
-	})}`, _ = i ? k(i) : O(r), v = l && t(l) || (er.includes(f) ? L(`state.${f}`) : ""), y = c(u, Date.now()) < 2;
-	return m("li", { children: m("a", {
+	}, [r, d]);
+	let h = E.value.session === r, g = `?${new URLSearchParams({
+		...E.value,
+		session: r
+	})}`, _ = o ? c(o) : P(a), v = l && p(l) || (nr.includes(f) ? F(`state.${f}`) : ""), y = ce(u, Date.now()) < 2;
+	return n("li", { children: n("a", {
 		class: "hit",
 		href: g,
 		"aria-current": h ? "true" : void 0,
 		onClick: (e) => {
-			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), I({ session: n }, { step: !j.value.session }));
+			e.ctrlKey || e.metaKey || e.shiftKey || (e.preventDefault(), A({ session: r }, { step: !E.value.session }));
 		},
 		children: [
-			m("b", {
+			n("b", {
 				class: "cut",
 				dir: "auto",
-				children: Y(e, p.value?.nick) || L("finds.customer")
+				children: q(t, m.value?.nick) || F("finds.customer")
 			}),
-			m("time", {
+			n("time", {
 				dateTime: u,
-				title: et(u),
-				children: y ? `${b(u)}, ${S(u)}` : b(u)
+				title: tt(u),
+				children: y ? `${j(u)}, ${S(u)}` : j(u)
 			}),
-			m("span", {
+			n("span", {
 				class: "opening cut",
 				dir: "auto",
-				children: p.value?.text
+				children: m.value?.text
 			}),
-			m("span", {
+			n("span", {
 				class: "cut",
-				children: [_, o.map(a).join(", ")].filter(Boolean).join(", ")
+				children: [_, s.map(T).join(", ")].filter(Boolean).join(", ")
 			}),
-			m("span", {
+			n("span", {
 				class: "end",
 				dir: "auto",
-				children: v || L("finds.messages", { count: d })
+				children: v || F("finds.messages", { count: d })
 			})
 		]
 	}) });
 }
 // src/history/save.ts
-var nr = 500, rr = 1e6, X = C(null);
-async function Z(e) {
+var ir = 500, ar = 1e6, J = t(null);
+async function Y(e) {
 	for (let t = 1;; t += 1) {
-		let n = { Authorization: `Bearer ${y.peek()?.token ?? ""}` }, r = await fetch(new URL(e, ct), { headers: n }).catch(() => null);
+		let n = { Authorization: `Bearer ${O.peek()?.token ?? ""}` }, r = await fetch(new URL(e, rt), { headers: n }).catch(() => null);
 		if (r?.ok) return r;
-		if (r && r.status < 500 && r.status !== 429) throw new v(r.status, await r.json().catch(() => null));
-		if (t === 8) throw new v(r?.status ?? 0);
+		if (r && r.status < 500 && r.status !== 429) throw new g(r.status, await r.json().catch(() => null));
+		if (t === 8) throw new g(r?.status ?? 0);
 		await ie(250 * 2 ** t);
 	}
 }
-var ir = (e) => Z(`${e}&bom=true`).catch((t) => t instanceof v && !t.retryable ? Z(e) : Promise.reject(t));
-function Q(e, t, n) {
+var or = (e) => Y(`${e}&bom=true`).catch((t) => t instanceof g && !t.retryable ? Y(e) : Promise.reject(t));
+function X(e, t, n) {
 	let r = URL.createObjectURL(new Blob(e, { type: t }));
 	Object.assign(document.createElement("a"), {
 		href: r,
 		download: n
 	}).click(), setTimeout(() => URL.revokeObjectURL(r), 6e4);
 }
-var ar = (e) => e.slice(e.indexOf("\n") + 1), or = (e) => e.split("\n").length - 1;
-async function sr(e, t) {
-	X.value = { rows: 0 };
-	let n = U(e);
-	n.set("limit", String(nr)), n.set("format", t);
+var sr = (e) => e.slice(e.indexOf("\n") + 1), cr = (e) => e.split("\n").length - 1;
+async function lr(e, t) {
+	J.value = { rows: 0 };
+	let n = V(e);
+	n.set("limit", String(ir)), n.set("format", t);
 	let r = [];
 	try {
 		for (let e = null, i = !0; i || e; i = !1) {
 			e && n.set("cursor", e);
-			let a = await (i && t === "csv" ? ir : Z)(`v1/records?${n}`), o;
-			if (X.value === null) return !1;
+			let a = await (i && t === "csv" ? or : Y)(`v1/records?${n}`), o;
+			if (J.value === null) return !1;
 			if (t === "csv") {
 				let t = await a.text();
-				r.push(i ? `﻿${t}` : ar(t)), o = or(t) - 1, e = a.headers.get("x-next-cursor");
+				r.push(i ? `﻿${t}` : sr(t)), o = cr(t) - 1, e = a.headers.get("x-next-cursor");
 			} else {
 				let t = await a.json();
 				r.push(...t.records.map((e) => JSON.stringify(e))), o = t.records.length, e = t.cursor;
 			}
-			if (X.value = { rows: X.value.rows + o }, X.value.rows >= rr) break;
+			if (J.value = { rows: J.value.rows + o }, J.value.rows >= ar) break;
 		}
-		return t === "csv" ? Q(r, "text/csv;charset=utf-8", "conversations.csv") : Q([
+		return t === "csv" ? X(r, "text/csv;charset=utf-8", "conversations.csv") : X([
 			"[\n",
 			r.join(",\n"),
 			"\n]\n"
 		], "application/json", "conversations.json"), !0;
 	} finally {
-		X.value = null;
+		J.value = null;
 	}
 }
-async function cr(e, t) {
-	let n = await Z(`v1/records/${e}/transcript?format=${t}`);
-	Q([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
+async function ur(e, t) {
+	let n = await Y(`v1/records/${e}/transcript?format=${t}`);
+	X([await n.text()], n.headers.get("Content-Type") ?? "", `conversation-${e}.${t}`);
 }
 // src/history/finder/SaveList.tsx
-function lr() {
+function dr() {
 	let e = M(!1), t = (t) => {
-		e.value = !1, sr(j.value, t).catch(() => e.value = !0);
+		e.value = !1, lr(E.value, t).catch(() => e.value = !0);
 	};
-	return X.value ? m("span", {
+	return J.value ? n("span", {
 		class: "row",
 		role: "status",
-		children: [L("save.goes", { count: X.value.rows }), m(F, {
+		children: [F("save.goes", { count: J.value.rows }), n(o, {
 			bare: !0,
 			small: !0,
-			onClick: () => X.value = null,
-			children: L("save.stop")
+			onClick: () => J.value = null,
+			children: F("save.stop")
 		})]
-	}) : m(N, { children: [e.value && m("span", {
+	}) : n(s, { children: [e.value && n("span", {
 		role: "alert",
-		children: L("save.failed")
-	}), m(p, {
-		label: L("save.title"),
-		icon: P,
+		children: F("save.failed")
+	}), n(b, {
+		label: F("save.title"),
+		icon: k,
 		worded: !0,
-		children: [m(F, {
+		children: [n(o, {
 			bare: !0,
 			onClick: () => t("csv"),
-			children: L("save.csv")
-		}), m(F, {
+			children: F("save.csv")
+		}), n(o, {
 			bare: !0,
 			onClick: () => t("json"),
-			children: L("save.json")
+			children: F("save.json")
 		})]
 	})] });
 }
 // src/history/finder/Finder.tsx
-function ur({ finds: e }) {
-	let t = e.heads.value, n = e.state.value, r = n === "all" || n === "more";
-	return m("section", {
+function ei({ finds: e }) {
+	let t = e.heads.value, r = e.state.value, i = r === "all" || r === "more";
+	return n("section", {
 		class: "finder",
-		"aria-label": L("finds.title"),
+		"aria-label": F("finds.title"),
 		children: [
-			m(dr, {}),
-			m("div", {
+			n(ti, {}),
+			n("div", {
 				class: "chips",
-				children: [m(nn, {}), m(rn, {})]
+				children: [n(an, {}), n(on, {})]
 			}),
-			m("div", {
+			n("div", {
 				class: "count-line",
-				children: [m("span", {
+				children: [n("span", {
 					role: "status",
-					children: [r && t.length > 0 && L(n === "all" ? "finds.all" : "finds.some", { count: t.length }), n === "asks" && L(e.isSlow.value ? "finds.slow" : "finds.asks")]
-				}), t.length > 0 && m(lr, {})]
+					children: [i && t.length > 0 && F(r === "all" ? "finds.all" : "finds.some", { count: t.length }), r === "asks" && F(e.isSlow.value ? "finds.slow" : "finds.asks")]
+				}), t.length > 0 && n(dr, {})]
 			}),
-			m("div", {
+			n("div", {
 				class: "roll-list",
 				children: [
-					m(ei, { finds: e }),
-					m("ul", { children: t.map((e) => m(tr, { head: e }, e.session)) }),
-					n === "more" && m(ti, { finds: e })
+					n(ni, { finds: e }),
+					n("ul", { children: t.map((e) => n(rr, { head: e }, e.session)) }),
+					r === "more" && n(ri, { finds: e })
 				]
 			})
 		]
 	});
 }
-function dr() {
-	let e = w(null), t = j.value.contact ?? "";
-	E(() => {
+function ti() {
+	let e = m(null), t = E.value.contact ?? "";
+	i(() => {
 		e.current && e.current.value !== t && (e.current.value = t);
 	}, [t]);
-	let n = () => I({
+	let r = () => A({
 		contact: e.current?.value.trim() ?? "",
 		session: ""
 	}, { step: !0 });
-	return m("form", {
+	return n("form", {
 		class: "find",
 		role: "search",
 		onSubmit: (e) => {
-			e.preventDefault(), n();
+			e.preventDefault(), r();
 		},
 		children: [
-			m(r, {}),
-			m("input", {
+			n(ct, {}),
+			n("input", {
 				ref: e,
 				type: "search",
 				dir: "auto",
-				"aria-label": L("find.label"),
-				placeholder: L("find.hint"),
+				"aria-label": F("find.label"),
+				placeholder: F("find.hint"),
 				onInput: ({ currentTarget: e }) => {
-					!e.value && t && n();
+					!e.value && t && r();
 				}
 			}),
-			m(F, {
+			n(o, {
 				type: "submit",
 				bare: !0,
 				small: !0,
-				children: L("find.go")
+				children: F("find.go")
 			})
 		]
 	});
 }
-function ei({ finds: t }) {
-	let n = R.some((e) => j.value[e]), r = n && m(F, {
-		onClick: () => I(Object.fromEntries(R.map((e) => [e, ""])), { step: !0 }),
-		children: L("filter.allAway")
+function ni({ finds: e }) {
+	let t = I.some((e) => E.value[e]), r = t && n(o, {
+		onClick: () => A(Object.fromEntries(I.map((e) => [e, ""])), { step: !0 }),
+		children: F("filter.allAway")
 	});
-	if (W(j.value)) return m($, {
-		title: L("finds.backwards"),
-		how: L("finds.backwardsHow"),
+	if (H(E.value)) return n(Z, {
+		title: F("finds.backwards"),
+		how: F("finds.backwardsHow"),
 		more: r
 	});
-	if (t.state.value === "refused") {
-		let { detail: n = "", title: i = "" } = t.refusal.value ?? {}, a = L("finds.refusedHow", { detail: e((n || i).replace(/\.$/, "")) });
-		return m($, {
-			title: L("finds.refused"),
+	if (e.state.value === "refused") {
+		let { detail: t = "", title: i = "" } = e.refusal.value ?? {}, a = F("finds.refusedHow", { detail: N((t || i).replace(/\.$/, "")) });
+		return n(Z, {
+			title: F("finds.refused"),
 			how: a,
 			more: r
 		});
 	}
-	if (t.state.value !== "all" || t.heads.value.length > 0) return null;
-	let i = n ? "none" : "empty";
-	return m($, {
-		title: L(`finds.${i}`),
-		how: L(`finds.${i}How`),
+	if (e.state.value !== "all" || e.heads.value.length > 0) return null;
+	let i = t ? "none" : "empty";
+	return n(Z, {
+		title: F(`finds.${i}`),
+		how: F(`finds.${i}How`),
 		more: r
 	});
 }
-function $({ title: e, how: t, more: n }) {
-	return m("div", {
+function Z({ title: e, how: t, more: r }) {
+	return n("div", {
 		class: "empty",
 		role: "status",
 		children: [
-			m("p", { children: m("b", { children: e }) }),
-			m("p", { children: t }),
-			n
+			n("p", { children: n("b", { children: e }) }),
+			n("p", { children: t }),
+			r
 		]
 	});
 }
-function ti({ finds: e }) {
-	let t = w(null);
-	return E(() => {
+function ri({ finds: e }) {
+	let t = m(null);
+	return i(() => {
 		if (!t.current) return;
 		let n = new IntersectionObserver(([t]) => {
 			t?.isIntersecting && e.more();
 		});
 		return n.observe(t.current), () => n.disconnect();
-	}, []), m("div", {
+	}, []), n("div", {
 		ref: t,
 		class: "more",
-		children: m(F, {
+		children: n(o, {
 			bare: !0,
 			onClick: () => void e.more(),
-			children: L("finds.more")
+			children: F("finds.more")
 		})
 	});
 }
 // src/history/finds.ts
-var ni = 50, ri = class {
+var ii = 50, ai = class {
 	constructor() {
-		u(this, "heads", C([])), u(this, "state", C("asks")), u(this, "refusal", C(null)), u(this, "isSlow", C(!1)), u(this, "asked", ""), u(this, "cursor", null), u(this, "turn", 0);
+		C(this, "heads", t([])), C(this, "state", t("asks")), C(this, "refusal", t(null)), C(this, "isSlow", t(!1)), C(this, "asked", ""), C(this, "cursor", null), C(this, "turn", 0);
 	}
 	async search(e) {
-		let t = U(e).toString();
+		let t = V(e).toString();
 		t === this.asked && this.turn > 0 && this.state.peek() !== "refused" || (this.asked = t, this.cursor = null, await this.load());
 	}
 	async more() {
@@ -606,30 +606,30 @@ var ni = 50, ri = class {
 	}
 	async load() {
 		this.turn += 1;
-		let { turn: e, cursor: t } = this;
+		let { turn: t, cursor: n } = this;
 		this.state.value = "asks";
-		let n = Object.fromEntries(new URLSearchParams(this.asked));
+		let r = Object.fromEntries(new URLSearchParams(this.asked));
 		try {
-			let r = await s(() => x("GET /v1/records", { query: {
-				...n,
-				limit: ni,
-				cursor: t ?? void 0
+			let i = await e(() => x("GET /v1/records", { query: {
+				...r,
+				limit: ii,
+				cursor: n ?? void 0
 			} }), () => {
-				if (e === this.turn) this.isSlow.value = !0;
-				else throw new v(499);
+				if (t === this.turn) this.isSlow.value = !0;
+				else throw new g(499);
 			});
-			if (e !== this.turn) return;
-			let i = new Set(t ? this.heads.peek().map(({ session: e }) => e) : []);
-			this.heads.value = [...t ? this.heads.peek() : [], ...r.records.filter(({ session: e }) => !i.has(e))], this.cursor = r.cursor, this.state.value = r.cursor ? "more" : "all", this.refusal.value = null;
-		} catch (t) {
-			if (!(t instanceof v) || e !== this.turn) return;
-			t.status === 401 && at(t.code), this.refusal.value = t.details, this.heads.value = [], this.state.value = "refused";
+			if (t !== this.turn) return;
+			let a = new Set(n ? this.heads.peek().map(({ session: e }) => e) : []);
+			this.heads.value = [...n ? this.heads.peek() : [], ...i.records.filter(({ session: e }) => !a.has(e))], this.cursor = i.cursor, this.state.value = i.cursor ? "more" : "all", this.refusal.value = null;
+		} catch (e) {
+			if (!(e instanceof g) || t !== this.turn) return;
+			e.status === 401 && ee(e.code), this.refusal.value = e.details, this.heads.value = [], this.state.value = "refused";
 		} finally {
-			e === this.turn && (this.isSlow.value = !1);
+			t === this.turn && (this.isSlow.value = !1);
 		}
 	}
-}, ii = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
-function ai(e) {
+}, Q = (e, t) => Math.max(0, Math.round((Date.parse(t) - Date.parse(e)) / 1e3));
+function oi(e) {
 	let t = {
 		nick: "",
 		waited: null,
@@ -649,167 +649,167 @@ function ai(e) {
 		o.type === "closed" && (i = o.at), o.type === "disposition" && (t.result = o.code), o.type === "note" && t.notes.push(o.text);
 	}
 	let o = i || e.at(-1)?.at || "";
-	return n && (t.waited = ii(n, r || o)), r && (t.talked = ii(r, o)), t;
+	return n && (t.waited = Q(n, r || o)), r && (t.talked = Q(r, o)), t;
 }
 // src/history/sheet/Sheet.tsx
-function oi({ session: e }) {
-	let t = M(null), n = M(null), r = M(0);
-	E(() => {
-		let r = e !== "";
-		return n.value = null, t.peek()?.head.session !== e && (t.value = null), r && Promise.all([x("GET /v1/records/{session}", { path: { session: e } }), tt(e)]).then(([e, n]) => {
-			r && (t.value = {
+function si({ session: e }) {
+	let t = M(null), r = M(null), a = M(0);
+	i(() => {
+		let n = e !== "";
+		return r.value = null, t.peek()?.head.session !== e && (t.value = null), n && Promise.all([x("GET /v1/records/{session}", { path: { session: e } }), nt(e)]).then(([e, r]) => {
+			n && (t.value = {
 				head: e,
-				model: n,
+				model: r,
 				at: Date.now()
 			});
 		}, (e) => {
-			let t = !(e instanceof v) || e.retryable;
-			r && (n.value = t ? "silent" : "gone");
+			let t = !(e instanceof g) || e.retryable;
+			n && (r.value = t ? "silent" : "gone");
 		}), () => {
-			r = !1;
+			n = !1;
 		};
-	}, [e, r.value]);
-	let i = () => r.value += 1, { value: a } = t;
-	return m("section", {
+	}, [e, a.value]);
+	let s = () => a.value += 1, { value: c } = t;
+	return n("section", {
 		class: "sheet",
-		"aria-label": L("sheet.title"),
-		children: a ? m(si, {
-			read: a,
-			onAgain: i
-		}, a.at) : m("div", {
+		"aria-label": F("sheet.title"),
+		children: c ? n(ci, {
+			read: c,
+			onAgain: s
+		}, c.at) : n("div", {
 			class: "empty",
 			role: "status",
 			children: [
-				e && m(F, {
+				e && n(o, {
 					bare: !0,
 					class: "back",
-					onClick: () => I({ session: "" }),
-					children: L("sheet.back")
+					onClick: () => A({ session: "" }),
+					children: F("sheet.back")
 				}),
-				m("p", { children: L(n.value ? `sheet.${n.value}` : e ? "sheet.loads" : "sheet.choose") }),
-				n.value === "silent" && m(F, {
-					onClick: i,
-					children: L("sheet.again")
+				n("p", { children: F(r.value ? `sheet.${r.value}` : e ? "sheet.loads" : "sheet.choose") }),
+				r.value === "silent" && n(o, {
+					onClick: s,
+					children: F("sheet.again")
 				})
 			]
 		})
 	});
 }
-function si({ read: { head: e, model: t, at: n }, onAgain: r }) {
-	let { session: i, started: a, queue: o, service: s, state: c } = e, l = ai(t.events.value), u = Y(e, l.nick) || L("finds.customer"), d = o ? k(o) : O(s);
-	return m(N, { children: [
-		m("header", { children: [
-			m(F, {
+function ci({ read: { head: e, model: t, at: r }, onAgain: i }) {
+	let { session: a, started: l, queue: u, service: d, state: f } = e, p = oi(t.events.value), m = q(e, p.nick) || F("finds.customer"), h = u ? c(u) : P(d);
+	return n(s, { children: [
+		n("header", { children: [
+			n(o, {
 				bare: !0,
 				small: !0,
 				class: "back",
-				iconLabel: L("sheet.back"),
-				onClick: () => I({ session: "" }),
-				children: m(te, { class: "back-arrow" })
+				iconLabel: F("sheet.back"),
+				onClick: () => A({ session: "" }),
+				children: n(ne, { class: "back-arrow" })
 			}),
-			m("h2", {
+			n("h2", {
 				class: "cut",
 				dir: "auto",
-				children: u
+				children: m
 			}),
-			m("span", {
+			n("span", {
 				class: "soft cut grow",
 				children: [
-					d,
-					b(a),
-					S(a)
+					h,
+					j(l),
+					S(l)
 				].join(", ")
 			}),
-			m(p, {
-				label: L("save.title"),
-				icon: P,
+			n(b, {
+				label: F("save.title"),
+				icon: k,
 				worded: !0,
-				children: ["json", "xml"].map((e) => m(F, {
+				children: ["json", "xml"].map((e) => n(o, {
 					bare: !0,
-					onClick: () => void cr(i, e).catch(r),
-					children: L("save.one", { kind: e.toUpperCase() })
+					onClick: () => void ur(a, e).catch(i),
+					children: F("save.one", { kind: e.toUpperCase() })
 				}, e))
 			})
 		] }),
-		m(ci, {
+		n(li, {
 			head: e,
-			all: l
+			all: p
 		}),
-		c !== "closed" && m("p", {
+		f !== "closed" && n("p", {
 			class: "notice",
-			children: [m("span", {
+			children: [n("span", {
 				class: "grow",
-				children: L("sheet.open", { time: ne(n) })
-			}), m(F, {
+				children: F("sheet.open", { time: et(r) })
+			}), n(o, {
 				small: !0,
-				onClick: r,
-				children: L("sheet.reread")
+				onClick: i,
+				children: F("sheet.reread")
 			})]
 		}),
-		m(ce, {
+		n(ae, {
 			model: t,
-			describe: se,
+			describe: re,
 			author: ue,
-			whisper: (e, t) => rt(e.event, t)
+			whisper: (e, t) => it(e.event, t)
 		})
 	] });
 }
-function ci({ head: n, all: r }) {
-	let i = (t) => t.map((t) => e(a(t))).join(", "), o = r.coaches.length ? L("sum.coached", {
-		agents: i(r.agents),
-		coaches: i(r.coaches)
-	}) : i(r.agents), s = Object.entries(n.contact).filter(([e]) => e !== "name"), c = [
-		["sum.waited", r.waited === null ? "" : d(r.waited)],
-		["sum.talked", r.talked === null ? "" : d(r.talked)],
-		["sum.result", t(n.disposition ?? r.result)],
-		["sum.by", o],
-		["sum.person", s.map(([, t]) => e(t)).join(", ")]
+function li({ head: e, all: t }) {
+	let r = (e) => e.map((e) => N(T(e))).join(", "), i = t.coaches.length ? F("sum.coached", {
+		agents: r(t.agents),
+		coaches: r(t.coaches)
+	}) : r(t.agents), a = Object.entries(e.contact).filter(([e]) => e !== "name"), o = [
+		["sum.waited", t.waited === null ? "" : D(t.waited)],
+		["sum.talked", t.talked === null ? "" : D(t.talked)],
+		["sum.result", p(e.disposition ?? t.result)],
+		["sum.by", i],
+		["sum.person", a.map(([, e]) => N(e)).join(", ")]
 	];
-	return c.every(([, e]) => !e) ? null : m("dl", {
+	return o.every(([, e]) => !e) ? null : n("dl", {
 		class: "figures",
-		children: c.filter(([, e]) => e).map(([e, t]) => m("div", { children: [m("dt", { children: L(e) }), m("dd", {
+		children: o.filter(([, e]) => e).map(([e, t]) => n("div", { children: [n("dt", { children: F(e) }), n("dd", {
 			dir: "auto",
 			children: t
 		})] }, e))
 	});
 }
-function li({ who: e }) {
-	let t = A(() => new _(e, {
-		store: new h("sessionStorage", "holdfast.history."),
+function ui({ who: e }) {
+	let t = w(() => new de(e, {
+		store: new te("sessionStorage", "holdfast.history."),
 		onFrame: () => {},
-		onConnect: () => void g()
-	}), []), n = A(() => new ri(), []);
-	E(() => (t.start(), () => t.stop()), []), nt(() => {
-		W(j.value) || n.search(j.value);
+		onConnect: () => void a()
+	}), []), r = w(() => new ai(), []);
+	i(() => (t.start(), () => t.stop()), []), y(() => {
+		H(E.value) || r.search(E.value);
 	});
-	let r = j.value.session ?? "";
-	return m(re, {
+	let o = E.value.session ?? "";
+	return n(se, {
 		page: "history",
 		socket: t,
-		status: m("span", { children: L("status.zone", { zone: function() {
-			let e = new Intl.DateTimeFormat(T.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
+		status: n("span", { children: F("status.zone", { zone: function() {
+			let e = new Intl.DateTimeFormat(_.value, { timeZoneName: "short" }), t = e.formatToParts().find(({ type: e }) => e === "timeZoneName")?.value ?? "", { timeZone: n } = e.resolvedOptions();
 			return n === t ? t : `${n} (${t})`;
 		}() }) }),
-		children: m("main", {
-			class: `past ${r ? "reads" : ""}`,
+		children: n("main", {
+			class: `past ${o ? "reads" : ""}`,
 			children: [
-				m("h1", {
+				n("h1", {
 					class: "unseen",
-					children: L("title")
+					children: F("title")
 				}),
-				m(ur, { finds: n }),
-				m(oi, { session: r })
+				n(ei, { finds: r }),
+				n(si, { session: o })
 			]
 		})
 	});
 }
 // src/history/main.tsx
-var ui = document.getElementById("page");
-await it(navigator.languages, l), ui && de(m(
+var $ = document.getElementById("page");
+await r(navigator.languages, at), $ && f(n(
 	// src/history/History.tsx
 	function() {
-		let e = y.value;
-		return e ? m(li, { who: e }, e.agent) : m(f, {});
+		let e = O.value;
+		return e ? n(ui, { who: e }, e.agent) : n(st, {});
 	},
 	{}
-), ui);
+), $);

@@ -1,6 +1,6 @@
-import { D as e, Ht as t, It as n, Jt as r, L as i, Mt as a, Nt as o, O as s, P as c, Pt as l, Q as u, Qt as d, R as f, Rt as p, T as m, V as h, Vt as g, X as _, Y as v, Zt as y, cn as b, dt as x, fn as S, it as C, ln as w, lt as T, mn as E, nn as D, pn as O, rt as k, tn as A, vt as j, xt as ee, z as M } from "./shared.js";
+import { $ as e, An as t, At as n, B as r, Cn as i, Fn as a, Ft as o, G as s, Gt as c, I as l, In as u, K as d, Ln as f, Nt as p, Qt as m, Wt as h, Zt as g, an as _, bn as v, dt as y, en as b, f as x, gt as ee, hn as S, jn as C, l as w, nn as T, on as E, qt as D, sn as O, tt as k, u as A, wn as j, yn as M } from "./shared.js";
 // src/responses/i18n.ts
-var N = d({
+var N = v({
 	title: "Responses",
 	find: "Search responses",
 	new: "New response",
@@ -32,7 +32,7 @@ var N = d({
 	changed: "Another user changed this response: “{text}” Save again to overwrite it.",
 	deleted: "Another user deleted this response. Save again to restore it.",
 	version: "Version {version}"
-}, { de: () => y(() => import("./responses-de.js"), [], import.meta.url) }), P = [
+}, { de: () => M(() => import("./responses-de.js"), [], import.meta.url) }), P = [
 	"ar",
 	"de",
 	"en",
@@ -47,32 +47,32 @@ var N = d({
 	"zh"
 ];
 function F({ wording: e, onChange: t }) {
-	let n = (n, r) => t({ text: {
+	let r = (n, r) => t({ text: {
 		...e.text,
 		[n]: r
 	} });
-	return a(O, { children: [
-		Object.entries(e.text).map(([e, t]) => a(C, {
+	return n(u, { children: [
+		Object.entries(e.text).map(([e, t]) => n(d, {
 			lines: 4,
-			label: e ? N("text.in", { language: r(e) }) : N("text"),
+			label: e ? N("text.in", { language: S(e) }) : N("text"),
 			value: t,
-			onInput: ({ currentTarget: t }) => n(e, t.value)
+			onInput: ({ currentTarget: t }) => r(e, t.value)
 		}, e)),
-		a("div", {
+		n("div", {
 			class: "row wraps",
-			children: [a("select", {
+			children: [n("select", {
 				class: "field",
 				"aria-label": N("language.add"),
 				value: "",
-				onChange: ({ currentTarget: e }) => e.value && n(e.value, ""),
-				children: [a("option", {
+				onChange: ({ currentTarget: e }) => e.value && r(e.value, ""),
+				children: [n("option", {
 					value: "",
 					children: N("language.add")
-				}), P.filter((t) => !(t in e.text)).map((e) => a("option", {
+				}), P.filter((t) => !(t in e.text)).map((e) => n("option", {
 					value: e,
-					children: r(e)
+					children: S(e)
 				}, e))]
-			}), a("p", {
+			}), n("p", {
 				class: "soft small-text grow",
 				children: N("names", {
 					nick: "{{ nick }}",
@@ -80,45 +80,45 @@ function F({ wording: e, onChange: t }) {
 				})
 			})]
 		}),
-		a("div", {
+		n("div", {
 			class: "pair",
-			children: [a(C, {
+			children: [n(d, {
 				label: N("shortcut"),
 				hint: N("shortcut.hint"),
 				value: e.shortcut ?? "",
 				onInput: ({ currentTarget: e }) => t({ shortcut: e.value })
-			}), a(C, {
+			}), n(d, {
 				label: N("category"),
 				hint: N("optional"),
 				value: e.category ?? "",
 				onInput: ({ currentTarget: e }) => t({ category: e.value })
 			})]
 		}),
-		a(I, {
+		n(I, {
 			wording: e,
 			onChange: t
 		})
 	] });
 }
-function I({ wording: { units: t = [] }, onChange: n }) {
-	let r = new Map(e.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (e) => n({ units: t.includes(e) ? t.filter((t) => t !== e) : [...t, e] });
-	return a("fieldset", { children: [a("legend", { children: [
-		a("b", { children: N("units") }),
+function I({ wording: { units: e = [] }, onChange: t }) {
+	let r = new Map(p.value?.units.map(({ unit: e, title: t }) => [e, t])), i = (n) => t({ units: e.includes(n) ? e.filter((e) => e !== n) : [...e, n] });
+	return n("fieldset", { children: [n("legend", { children: [
+		n("b", { children: N("units") }),
 		" ",
-		_.value && a("span", {
+		c.value && n("span", {
 			class: "soft",
 			children: N("units.all")
 		})
-	] }), a("div", {
+	] }), n("div", {
 		class: "row wraps",
-		children: [...new Set([...r.keys(), ...t])].map((e) => a("label", {
+		children: [...new Set([...r.keys(), ...e])].map((t) => n("label", {
 			class: "row",
-			children: [a("input", {
+			children: [n("input", {
 				type: "checkbox",
-				checked: t.includes(e),
-				onChange: () => i(e)
-			}), r.get(e) || e]
-		}, e))
+				checked: e.includes(t),
+				onChange: () => i(t)
+			}), r.get(t) || t]
+		}, t))
 	})] });
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/checkPrivateRedeclaration.js
@@ -154,7 +154,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 	Object.entries(e.text).sort()
 ]), G = new WeakMap(), K = new WeakSet(), q = class {
 	constructor(e) {
-		R(this, K), n(this, "entries", b(null)), n(this, "drafts", b(new Map())), z(this, G, void 0), V(G, this, new o("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
+		R(this, K), b(this, "entries", t(null)), b(this, "drafts", t(new Map())), z(this, G, void 0), V(G, this, new g("sessionStorage", `holdfast.responses.${e}.`)), this.drafts.value = new Map(H(G, this).get("drafts"));
 	}
 	entry(e) {
 		return this.entries.value?.responses.find((t) => t.name === e);
@@ -164,7 +164,7 @@ var U = 6, W = (e) => JSON.stringify(e && [
 		t ? n.set(e, t) : n.delete(e), H(G, this).set("drafts", [...n]), this.drafts.value = n;
 	}
 	async load() {
-		let e = await v("GET /v1/responses/entries", {});
+		let e = await h("GET /v1/responses/entries", {});
 		e.version >= (this.entries.value?.version ?? 0) && (this.entries.value = e);
 	}
 	async change(e, t, n) {
@@ -173,8 +173,8 @@ var U = 6, W = (e) => JSON.stringify(e && [
 			let r = W(this.entry(e)?.wording ?? null);
 			return r === W(n) || r === W(t) && (await B(K, this, J).call(this, e, n), !0);
 		} catch (e) {
-			if (!(e instanceof l && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
-			await g(p(r));
+			if (!(e instanceof m && (e.retryable || e.code === "version_conflict")) || r + 1 >= U) throw e;
+			await _(T(r));
 		}
 	}
 };
@@ -185,10 +185,10 @@ async function J(e, t) {
 	}, i = {
 		query: { name: e },
 		header: { "If-Match": String(n) }
-	}, { version: a } = await (t ? v("PUT /v1/responses/entries", {
+	}, { version: a } = await (t ? h("PUT /v1/responses/entries", {
 		...i,
 		body: t
-	}) : v("DELETE /v1/responses/entries", i)), o = t ? [{
+	}) : h("DELETE /v1/responses/entries", i)), o = t ? [{
 		name: e,
 		has_content: !1,
 		file: null,
@@ -203,8 +203,8 @@ async function J(e, t) {
 }
 // src/responses/Editor.tsx
 function Y(e) {
-	if (!(e instanceof l)) throw e;
-	return e.code === "malformed_field" ? f(e.message) : M(e.details);
+	if (!(e instanceof m)) throw e;
+	return e.code === "malformed_field" ? E(e.message) : l(e.details);
 }
 var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 	shortcut: e?.trim().replace(/^\//, "") || null,
@@ -214,12 +214,12 @@ var X = ({ shortcut: e, category: t, units: n, text: r }) => ({
 }), Z = () => ({
 	shortcut: null,
 	category: null,
-	units: e.value?.units.map(({ unit: e }) => e) ?? [],
+	units: p.value?.units.map(({ unit: e }) => e) ?? [],
 	text: { "": "" }
 });
 async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
 	if (a && Object.keys(a.text).length === 0) return N("text.needed");
-	if (a && !a.units?.length && !_.value) return N("units.needed");
+	if (a && !a.units?.length && !c.value) return N("units.needed");
 	let o = t === "" ? i.name.trim() : t;
 	if (await e.change(o, i.from, a)) return e.keep(t, null), r.value = o, n.value === t && (n.value = a && o), "";
 	if (t === "") return N("name.taken", { name: o });
@@ -229,105 +229,105 @@ async function Q({ library: e, name: t, open: n, saved: r }, i, a) {
 		from: s
 	}), s ? N("changed", { text: Object.values(s.text).join(" · ") }) : N("deleted");
 }
-function te(e) {
-	let { library: t, name: n, open: r, saved: i } = e, [o, s] = [t.entry(n), t.drafts.value.get(n)], c = s ?? {
-		name: n,
-		wording: o?.wording ?? Z(),
-		from: o?.wording ?? null
-	}, [l, u, d] = [
-		D(""),
-		D(!1),
-		D(!1)
-	], f = (e) => {
-		l.value = "", i.value = null, t.keep(n, e);
-	}, p = async (t) => {
-		u.value ||= (u.value = !0, l.value = await Q(e, c, t).catch(Y), !1);
-	}, m = () => {
-		d.value && p(null), d.value = !d.value;
-	}, h = o?.editable === !1;
-	return a("form", {
-		"aria-busy": u,
+function te(t) {
+	let { library: r, name: i, open: a, saved: o } = t, [c, l] = [r.entry(i), r.drafts.value.get(i)], u = l ?? {
+		name: i,
+		wording: c?.wording ?? Z(),
+		from: c?.wording ?? null
+	}, [f, p, m] = [
+		j(""),
+		j(!1),
+		j(!1)
+	], h = (e) => {
+		f.value = "", o.value = null, r.keep(i, e);
+	}, g = async (e) => {
+		p.value ||= (p.value = !0, f.value = await Q(t, u, e).catch(Y), !1);
+	}, _ = () => {
+		m.value && g(null), m.value = !m.value;
+	}, v = c?.editable === !1;
+	return n("form", {
+		"aria-busy": p,
 		onSubmit: (e) => {
-			e.preventDefault(), p(X(c.wording));
+			e.preventDefault(), g(X(u.wording));
 		},
 		children: [
-			a("div", {
+			n("div", {
 				class: "row",
 				children: [
-					a("h2", {
+					n("h2", {
 						class: "grow cut",
 						dir: "auto",
-						children: n || N("new")
+						children: i || N("new")
 					}),
-					o?.has_content && a("span", {
+					c?.has_content && n("span", {
 						class: "chip",
-						children: [a(j, {}), N("content")]
+						children: [n(y, {}), N("content")]
 					}),
-					o?.file && a("span", {
+					c?.file && n("span", {
 						class: "chip",
-						children: [a(T, {}), o.file]
+						children: [n(e, {}), c.file]
 					}),
-					a(k, {
+					n(s, {
 						bare: !0,
-						icon: x,
+						icon: k,
 						iconLabel: N("back"),
 						onClick: () => {
-							r.value = null;
+							a.value = null;
 						}
 					})
 				]
 			}),
-			a("fieldset", {
-				disabled: h || u.value,
-				children: [n === "" && a(C, {
+			n("fieldset", {
+				disabled: v || p.value,
+				children: [i === "" && n(d, {
 					label: N("name"),
 					required: !0,
-					value: c.name,
-					onInput: ({ currentTarget: e }) => f({
-						...c,
+					value: u.name,
+					onInput: ({ currentTarget: e }) => h({
+						...u,
 						name: e.value
 					})
-				}), a(F, {
-					wording: c.wording,
-					onChange: (e) => f({
-						...c,
+				}), n(F, {
+					wording: u.wording,
+					onChange: (e) => h({
+						...u,
 						wording: {
-							...c.wording,
+							...u.wording,
 							...e
 						}
 					})
 				})]
 			}),
-			l.value && a("p", {
+			f.value && n("p", {
 				class: "refusal",
 				role: "alert",
-				children: l
+				children: f
 			}),
-			h ? a("p", {
+			v ? n("p", {
 				class: "soft",
 				children: N("foreign")
-			}) : a("div", {
+			}) : n("div", {
 				class: "row wraps",
 				children: [
-					a(k, {
+					n(s, {
 						primary: !0,
 						type: "submit",
 						children: N("save")
 					}),
-					s && a(k, {
+					l && n(s, {
 						bare: !0,
-						onClick: () => f(null),
+						onClick: () => h(null),
 						children: N("discard")
 					}),
-					a("span", {
+					n("span", {
 						class: "grow soft",
 						role: "status",
-						children: i.value === n && N("saved")
+						children: o.value === i && N("saved")
 					}),
-					o && a(k, {
-						bare: !d.value,
-						onClick: m,
-						children: N(d.value ? "delete.sure" : "delete")
+					c && n(s, {
+						bare: !m.value,
+						onClick: _,
+						children: N(m.value ? "delete.sure" : "delete")
 					})
 				]
 			})
@@ -335,72 +335,72 @@ function te(e) {
 	});
 }
 function ne({ who: e }) {
-	let t = w(() => new q(e.agent), []), n = D([...t.drafts.peek().keys()].at(-1) ?? null), r = D(null), i = D(""), l = async () => {
-		await s(), i.value = await t.load().then(() => "", Y);
-	}, u = w(() => new c(e, {
-		store: new o("sessionStorage", "holdfast.responses."),
+	let t = C(() => new q(e.agent), []), r = j([...t.drafts.peek().keys()].at(-1) ?? null), i = j(null), s = j(""), c = async () => {
+		await o(), s.value = await t.load().then(() => "", Y);
+	}, l = C(() => new w(e, {
+		store: new g("sessionStorage", "holdfast.responses."),
 		onFrame: () => {},
-		onConnect: () => void l()
+		onConnect: () => void c()
 	}), []);
-	S(() => (u.start(), () => u.stop()), []);
-	let d = t.entries.value;
-	return a(h, {
+	a(() => (l.start(), () => l.stop()), []);
+	let u = t.entries.value;
+	return n(x, {
 		page: "responses",
-		socket: u,
-		status: d && a("span", { children: N("version", { version: d.version }) }),
-		children: a("main", {
-			class: `library ${n.value === null ? "" : "edits"}`,
+		socket: l,
+		status: u && n("span", { children: N("version", { version: u.version }) }),
+		children: n("main", {
+			class: `library ${r.value === null ? "" : "edits"}`,
 			children: [
-				a("h1", {
+				n("h1", {
 					class: "unseen",
 					children: N("title")
 				}),
-				d ? a(ae, {
+				u ? n(ae, {
 					library: t,
-					open: n
-				}) : a("p", {
+					open: r
+				}) : n("p", {
 					class: "empty",
 					role: "alert",
-					children: i
+					children: s
 				}),
-				a("div", {
+				n("div", {
 					class: "leaf",
-					children: d && (n.value === null ? a("p", {
+					children: u && (r.value === null ? n("p", {
 						class: "empty",
 						children: N("choose")
-					}) : a(te, {
+					}) : n(te, {
 						library: t,
-						name: n.value,
-						open: n,
-						saved: r
-					}, n.value))
+						name: r.value,
+						open: r,
+						saved: i
+					}, r.value))
 				})
 			]
 		})
 	});
 }
-var re = ({ name: e, wording: t }) => m([
+var re = ({ name: e, wording: t }) => r([
 	e,
 	`/${t.shortcut ?? ""}`,
 	t.category,
 	...Object.values(t.text)
 ].join(" ")), ie = (e, t) => (e.wording.category ?? "").localeCompare(t.wording.category ?? "") || e.name.localeCompare(t.name);
 function ae({ library: e, open: t }) {
-	let n = D(""), r = m(n.value), i = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(r)).sort(ie);
-	return a("div", {
+	let i = j(""), a = r(i.value), o = (e.entries.value?.responses ?? []).filter((e) => re(e).includes(a)).sort(ie);
+	return n("div", {
 		class: "entries",
 		children: [
-			a("div", {
+			n("div", {
 				class: "row",
-				children: [a("input", {
+				children: [n("input", {
 					type: "search",
 					class: "field",
 					"aria-label": N("find"),
 					placeholder: N("find"),
 					onInput: ({ currentTarget: e }) => {
-						n.value = e.value;
+						i.value = e.value;
 					}
-				}), a(k, {
+				}), n(s, {
 					icon: ee,
 					onClick: () => {
 						t.value = "";
@@ -408,47 +408,47 @@ function ae({ library: e, open: t }) {
 					children: N("new")
 				})]
 			}),
-			i.length === 0 && a("p", {
+			o.length === 0 && n("p", {
 				class: "empty",
 				children: N("none")
 			}),
-			a("ul", { children: i.map(({ name: n, wording: r }) => a("li", { children: a("button", {
+			n("ul", { children: o.map(({ name: r, wording: i }) => n("li", { children: n("button", {
 				type: "button",
-				"aria-current": t.value === n || void 0,
+				"aria-current": t.value === r || void 0,
 				onClick: () => {
-					t.value = n;
+					t.value = r;
 				},
-				children: [a("span", {
+				children: [n("span", {
 					class: "row",
 					children: [
-						a("b", {
+						n("b", {
 							class: "cut",
 							dir: "auto",
-							children: n
+							children: r
 						}),
-						r.shortcut && a("kbd", { children: ["/", r.shortcut] }),
-						a("span", { class: "grow" }),
-						a("span", {
+						i.shortcut && n("kbd", { children: ["/", i.shortcut] }),
+						n("span", { class: "grow" }),
+						n("span", {
 							class: "soft small-text cut",
-							children: e.drafts.value.has(n) ? N("unsaved") : r.category
+							children: e.drafts.value.has(r) ? N("unsaved") : i.category
 						})
 					]
-				}), a("span", {
+				}), n("span", {
 					class: "soft cut",
 					dir: "auto",
-					children: r.text[""] ?? r.text.en ?? Object.values(r.text)[0]
+					children: i.text[""] ?? i.text.en ?? Object.values(i.text)[0]
 				})]
-			}) }, n)) })
+			}) }, r)) })
 		]
 	});
 }
 // src/responses/main.tsx
 var $ = document.getElementById("page");
-await A(navigator.languages, t), $ && E(a(
+await i(navigator.languages, O), $ && f(n(
 	// src/responses/Responses.tsx
 	function() {
-		let e = u.value;
-		return e ? a(ne, { who: e }, e.agent) : a(i, {});
+		let e = D.value;
+		return e ? n(ne, { who: e }, e.agent) : n(A, {});
 	},
 	{}
 ), $);

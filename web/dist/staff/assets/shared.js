@@ -938,18 +938,18 @@ function ri(e, t) {
 	}, []);
 }
 // src/i18n/translate.ts
-var z = L("en"), ii = [
+var ii = L("en"), ai = [
 	"ar",
 	"fa",
 	"he",
 	"ur"
-], ai = [], B = (e) => `⁨${e}⁩`;
-function oi(e, t = {}) {
+], oi = [], z = (e) => `⁨${e}⁩`;
+function si(e, t = {}) {
 	let n = L({
 		code: "en",
 		texts: e
 	});
-	return ai.push(async (r) => {
+	return oi.push(async (r) => {
 		let i = t[r];
 		n.value = i ? {
 			code: r,
@@ -965,37 +965,37 @@ function oi(e, t = {}) {
 				let i = t[r];
 				return typeof i == "number" ? new Intl.NumberFormat(n).format(i) : i ?? e;
 			});
-		}(typeof o == "object" ? si(o, i, r) : String(o), r, i);
+		}(typeof o == "object" ? ci(o, i, r) : String(o), r, i);
 	};
 }
-function si(e, t, { count: n = 0 }) {
+function ci(e, t, { count: n = 0 }) {
 	return e[new Intl.PluralRules(t).select(Number(n))] ?? e.other;
 }
-function ci(e, t) {
+function li(e, t) {
 	for (let n of e) {
 		let e = n.toLowerCase().split(/[-_]/)[0] ?? "";
 		if (t.includes(e)) return e;
 	}
 	return "en";
 }
-async function li(e, t) {
-	let n = ci(e, t);
+async function ui(e, t) {
+	let n = li(e, t);
 	try {
-		await Promise.all(ai.map((e) => e(n)));
+		await Promise.all(oi.map((e) => e(n)));
 	} catch {
-		await Promise.all(ai.map((e) => e("en")));
+		await Promise.all(oi.map((e) => e("en")));
 	}
-	z.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = z.value, document.documentElement.dir = ii.includes(n) ? "rtl" : "ltr";
+	ii.value = e.find((e) => e.toLowerCase().startsWith(n)) ?? n, document.documentElement.lang = ii.value, document.documentElement.dir = ai.includes(n) ? "rtl" : "ltr";
 }
 // \0vite/preload-helper.js
-var ui = (function() {
+var di = (function() {
 	let e = typeof document < "u" && document.createElement("link").relList;
 	return e && e.supports && e.supports("modulepreload") ? "modulepreload" : "preload";
-})(), di = function(e, t) {
+})(), fi = function(e, t) {
 	return new URL(e, t).href;
-}, fi = {}, pi = {}, mi = function(e) {
+}, pi = {}, mi = {}, hi = function(e) {
 	return e.pathname.endsWith(".css");
-}, hi = function(e, t, n) {
+}, gi = function(e, t, n) {
 	if (t in e) return e[t];
 	let r = n();
 	if (!r) {
@@ -1008,7 +1008,7 @@ var ui = (function() {
 		throw delete e[t], n;
 	});
 	return e[t] = i, i;
-}, V = function(e, t, n) {
+}, B = function(e, t, n) {
 	let r = Promise.resolve();
 	if (t && t.length > 0) {
 		let e, i = document.querySelector("meta[property=csp-nonce]"), a = i?.nonce || i?.getAttribute("nonce");
@@ -1022,9 +1022,9 @@ var ui = (function() {
 			}))));
 		}(t.map((t) => {
 			var r;
-			t = di(t, n);
-			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = mi(i);
-			return hi(fi, i.href, () => {
+			t = fi(t, n);
+			let i = (r = t, import.meta.resolve ? new URL(import.meta.resolve(r)) : new URL(r, import.meta.url)), o = hi(i);
+			return gi(pi, i.href, () => {
 				if (e === void 0) {
 					e = {
 						all: new Set(),
@@ -1036,12 +1036,12 @@ var ui = (function() {
 						e.all.add(r.href), r.rel === "stylesheet" && e.styles.add(r.href);
 					}
 				}
-				let t = o ? e.styles : e.all, n = o ? pi[i.href] : void 0;
+				let t = o ? e.styles : e.all, n = o ? mi[i.href] : void 0;
 				if (!n && t.has(i.href)) return;
 				let r = document.createElement("link");
-				if (r.rel = o ? "stylesheet" : ui, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete pi[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
+				if (r.rel = o ? "stylesheet" : di, o || (r.as = "script"), r.crossOrigin = "", r.href = i.href, a && r.setAttribute("nonce", a), n && delete mi[i.href], n?.isConnected ? n.replaceWith(r) : document.head.appendChild(r), o) return new Promise((e, t) => {
 					let n = (a) => {
-						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (pi[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
+						r.removeEventListener("load", n), r.removeEventListener("error", n), a.type === "error" ? (mi[i.href] = r, t(Error(`Unable to preload CSS for ${i}`))) : e(a);
 					};
 					r.addEventListener("load", n), r.addEventListener("error", n);
 				});
@@ -1056,37 +1056,37 @@ var ui = (function() {
 		for (let e of t || []) e.status === "rejected" && i(e.reason);
 		return e().catch(i);
 	});
-}, gi = {
-	ar: () => V(() => import("./customer-ar.js"), [], import.meta.url),
-	de: () => V(() => import("./customer-de.js"), [], import.meta.url),
-	es: () => V(() => import("./customer-es.js"), [], import.meta.url),
-	fr: () => V(() => import("./customer-fr.js"), [], import.meta.url),
-	it: () => V(() => import("./customer-it.js"), [], import.meta.url),
-	ja: () => V(() => import("./customer-ja.js"), [], import.meta.url),
-	nl: () => V(() => import("./customer-nl.js"), [], import.meta.url),
-	pl: () => V(() => import("./customer-pl.js"), [], import.meta.url),
-	pt: () => V(() => import("./customer-pt.js"), [], import.meta.url),
-	tr: () => V(() => import("./customer-tr.js"), [], import.meta.url),
-	zh: () => V(() => import("./customer-zh.js"), [], import.meta.url)
+}, _i = {
+	ar: () => B(() => import("./customer-ar.js"), [], import.meta.url),
+	de: () => B(() => import("./customer-de.js"), [], import.meta.url),
+	es: () => B(() => import("./customer-es.js"), [], import.meta.url),
+	fr: () => B(() => import("./customer-fr.js"), [], import.meta.url),
+	it: () => B(() => import("./customer-it.js"), [], import.meta.url),
+	ja: () => B(() => import("./customer-ja.js"), [], import.meta.url),
+	nl: () => B(() => import("./customer-nl.js"), [], import.meta.url),
+	pl: () => B(() => import("./customer-pl.js"), [], import.meta.url),
+	pt: () => B(() => import("./customer-pt.js"), [], import.meta.url),
+	tr: () => B(() => import("./customer-tr.js"), [], import.meta.url),
+	zh: () => B(() => import("./customer-zh.js"), [], import.meta.url)
 };
-[...Object.keys(gi)];
-var H = oi(O, gi), _i = [
+[...Object.keys(_i)];
+var V = si(O, _i), ea = [
 	"byte",
 	"kilobyte",
 	"megabyte",
 	"gigabyte"
 ];
-function ea(e) {
+function ta(e) {
 	let t = e < 1e3 ? 0 : Math.min(3, Math.floor(Math.log2(e) / 10) || 1), n = e / 1024 ** t, r = {
 		style: "unit",
-		unit: _i[t] ?? "byte",
+		unit: ea[t] ?? "byte",
 		unitDisplay: "short",
 		maximumFractionDigits: +(n < 10)
 	};
-	return new Intl.NumberFormat(z.value, r).format(n);
+	return new Intl.NumberFormat(ii.value, r).format(n);
 }
 // src/i18n/errors.ts
-var ta = {
+var na = {
 	too_large: "refused.tooLong",
 	malformed_field: "refused.text",
 	session_closed: "refused.ended",
@@ -1111,28 +1111,28 @@ var ta = {
 	no_agent_yet: "refused.fileEarly",
 	files_off: "refused.files",
 	no_file_store: "refused.files"
-}, na = ({ code: e, limit: t = 0 }) => H(e && ta[e] || "refused.other", { size: ea(t) }), ra = new Map();
-function ia(e, t) {
-	let n = `${z.value} ${e}`, r = ra.get(n);
+}, ra = ({ code: e, limit: t = 0 }) => V(e && na[e] || "refused.other", { size: ta(t) }), ia = new Map();
+function aa(e, t) {
+	let n = `${ii.value} ${e}`, r = ia.get(n);
 	if (r) return r;
-	let i = new Intl.DateTimeFormat(z.value, t);
-	return ra.set(n, i), i;
+	let i = new Intl.DateTimeFormat(ii.value, t);
+	return ia.set(n, i), i;
 }
-function aa(e) {
+function oa(e) {
 	try {
-		return new Intl.DisplayNames([z.value], { type: "language" }).of(e) ?? e;
+		return new Intl.DisplayNames([ii.value], { type: "language" }).of(e) ?? e;
 	} catch {
 		return e;
 	}
 }
-var oa = (e) => ia("time", {
+var H = (e) => aa("time", {
 	hour: "numeric",
 	minute: "2-digit"
-}).format(new Date(e)), sa = (e) => ia("clock", {
+}).format(new Date(e)), sa = (e) => aa("clock", {
 	hour: "2-digit",
 	minute: "2-digit",
 	second: "2-digit"
-}).format(new Date(e)), ca = (e) => ia("full", {
+}).format(new Date(e)), ca = (e) => aa("full", {
 	dateStyle: "full",
 	timeStyle: "short"
 }).format(new Date(e));
@@ -1140,23 +1140,38 @@ function la(e, t) {
 	let n = (e) => new Date(e).setHours(12, 0, 0, 0);
 	return Math.round((n(t) - n(e)) / 864e5);
 }
-function ua(e, t = Date.now()) {
+function ua(e) {
+	let t = new Intl.RelativeTimeFormat(ii.value, { numeric: "auto" }).format(e, "day");
+	return t.charAt(0).toLocaleUpperCase(ii.value) + t.slice(1);
+}
+function da(e, t = Date.now()) {
 	let n = la(e, t);
-	if (n === 0 || n === 1) {
-		let e = new Intl.RelativeTimeFormat(z.value, { numeric: "auto" }).format(-n, "day");
-		return e.charAt(0).toLocaleUpperCase(z.value) + e.slice(1);
-	}
+	if (n === 0 || n === 1) return ua(-n);
 	let r = new Date(e).getFullYear() === new Date(t).getFullYear(), i = {
 		weekday: "long",
 		day: "numeric",
 		month: "long"
 	};
-	return ia(r ? "day" : "year", r ? i : {
+	return aa(r ? "day" : "year", r ? i : {
 		...i,
 		year: "numeric"
 	}).format(new Date(e));
 }
-function da(e) {
+function fa(e, t = Date.now()) {
+	let n = new Date(e).getFullYear() === new Date(t).getFullYear(), r = {
+		day: "numeric",
+		month: "short"
+	};
+	return aa(n ? "short" : "shortYear", n ? r : {
+		...r,
+		year: "numeric"
+	}).format(new Date(e));
+}
+function pa(e, t = Date.now()) {
+	let n = la(t, e);
+	return n === 0 ? H(e) : Math.abs(n) === 1 ? `${ua(n)} ${H(e)}` : `${n > 0 && n < 7 ? aa("weekday", { weekday: "short" }).format(new Date(e)) : fa(e, t)} ${H(e)}`;
+}
+function ma(e) {
 	let t = Math.max(0, Math.floor(e)), n = (e) => String(e).padStart(2, "0"), [r, i, a] = [
 		Math.floor(t / 3600),
 		Math.floor(t / 60) % 60,
@@ -1165,7 +1180,7 @@ function da(e) {
 	return r ? `${r}:${n(i)}:${n(a)}` : `${i}:${n(a)}`;
 }
 // src/i18n/staff/en.ts
-var fa = {
+var ha = {
 	"event.queued": "In queue: {queue}",
 	"event.offered": "Offered to {agent}",
 	"event.offerEnded": "{agent} did not accept the offer",
@@ -1182,6 +1197,34 @@ var fa = {
 	"event.toColleagues": "Internal note from {name}",
 	"event.toSupervisors": "{name} to supervisors",
 	"event.toOne": "{name} to {only}",
+	"event.identified": "Linked to a contact (unverified)",
+	"event.identifiedVerified": "Linked to a contact (verified)",
+	"event.relinked": "Linked to another contact",
+	"event.invited.consult": "{from} asked {to} for a consult",
+	"event.invited.conference": "{from} invited {to} to a conference",
+	"event.invitationDeclined": "{name} declined the invitation",
+	"event.invitationTimedOut": "The invitation to {name} expired",
+	"event.invitationUnavailable": "{name} is unavailable for the invitation",
+	"event.invitationCancelled": "The invitation to {name} was canceled",
+	"event.consultBegan": "{name} joined as a consultant, hidden from the customer",
+	"event.consultEnded": "The consult with {name} ended",
+	"event.warmTransfer": "Warm transfer to {name}",
+	"event.taken": "{name} took the conversation",
+	"event.parked": "Parked until {due}",
+	"event.parkedToClose": "Parked; closes on {due}",
+	"event.unparked": "Resumed",
+	"event.unparked.message": "No longer parked: the customer wrote",
+	"event.unparked.due": "No longer parked: the due time was reached",
+	"event.tags": "Tags: {changes}",
+	"event.contactTags": "Contact tags: {changes}",
+	"event.missedFirstReply": "The deadline for the first reply was missed",
+	"event.missedNextReply": "The deadline for the next reply was missed",
+	"workbin.own": "My workbin",
+	"workbin.personal": "{name}'s workbin",
+	"tags.find": "Find a tag",
+	"tags.remove": "Remove tag {tag}",
+	"form.cancel": "Cancel",
+	"form.close": "Close",
 	"role.customer": "Customer",
 	"role.agent": "Agent",
 	"role.supervisor": "Supervisor",
@@ -1214,49 +1257,68 @@ var fa = {
 	"refused.state": "This action is not possible in your current status.",
 	"refused.target": "This queue or agent no longer exists. Choose another.",
 	"refused.disposition": "This disposition no longer exists. Choose another.",
-	"refused.notAllowed": "You do not have permission to do this."
-}, pa = ["en", "de"], U = oi(fa, { de: () => V(() => import("./staff-de.js"), [], import.meta.url) }), ma = import.meta.url, W = new URL("..", ma);
+	"refused.notAllowed": "You do not have permission to do this.",
+	"refused.atCapacity": "You do not have enough free capacity. Complete or park a conversation first.",
+	"refused.alreadyAssigned": "Another agent has already taken this conversation.",
+	"refused.alreadyInvited": "This colleague or queue is already invited or taking part.",
+	"refused.noConsult": "This invitation or consult has already ended.",
+	"refused.notAsync": "Conversations of this service cannot be parked.",
+	"refused.unreadMessages": "Not parked: the customer has just written. Read the new message first.",
+	"refused.noTag": "This tag no longer exists. Choose another.",
+	"refused.noContact": "This contact does not exist or belongs to another unit.",
+	"refused.sameContact": "These are already the same contact.",
+	"refused.notMerged": "These contacts are no longer merged.",
+	"refused.versionConflict": "The contact was changed in the meantime. Save again to apply your changes to the new version.",
+	"refused.levelTooLow": "This feature is not enabled on the server."
+}, ga = ["en", "de"], U = si(ha, { de: () => B(() => import("./staff-de.js"), [], import.meta.url) });
+// src/i18n/names.ts
+function _a(e, t = e) {
+	if (t && t !== e) return t;
+	let n = e.replaceAll("_", " ").trim();
+	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
+}
+var eo = (e) => e.replace(/`([^`]*)`/g, "“$1”"), to = import.meta.url, W = new URL("..", to);
 function G() {
 	return Array.from(crypto.getRandomValues(new Uint8Array(16)), (e) => e.toString(16).padStart(2, "0")).join("");
 }
-var ha = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ga = (e) => new Promise((t) => setTimeout(t, e)), K = {
+var no = (e) => 20 + Math.random() * Math.min(4e3, 100 * 2 ** e), ro = (e) => new Promise((t) => setTimeout(t, e)), io = {
 	skew: 0,
 	sync(e) {
 		let t = Date.parse(e ?? "") + 500 - Date.now();
-		Number.isNaN(t) || (K.skew = Math.abs(t) > 2e3 ? t : 0);
+		Number.isNaN(t) || (io.skew = Math.abs(t) > 2e3 ? t : 0);
 	},
 	now() {
-		return Date.now() + K.skew;
+		return Date.now() + io.skew;
 	},
 	secondsUntil(e) {
-		return Math.max(0, Math.ceil((Date.parse(e) - K.now()) / 1e3));
+		return Math.max(0, Math.ceil((Date.parse(e) - io.now()) / 1e3));
 	}
 };
 // \0@oxc-project+runtime@0.163.0/helpers/esm/typeof.js
-function _a(e) {
+function ao(e) {
 	"@babel/helpers - typeof";
-	return _a = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
+	return ao = typeof Symbol == "function" && typeof Symbol.iterator == "symbol" ? function(e) {
 		return typeof e;
 	} : function(e) {
 		return e && typeof Symbol == "function" && e.constructor === Symbol && e !== Symbol.prototype ? "symbol" : typeof e;
-	}, _a(e);
+	}, ao(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/toPrimitive.js
-function eo(e, t) {
-	if (_a(e) != "object" || !e) return e;
+function oo(e, t) {
+	if (ao(e) != "object" || !e) return e;
 	var n;
 	if (typeof Symbol < "u" && (n = e[Symbol.toPrimitive]) !== void 0) {
 		var r = n.call(e, t || "default");
-		if (_a(r) != "object") return r;
+		if (ao(r) != "object") return r;
 		throw TypeError("@@toPrimitive must return a primitive value.");
 	}
 	return (t === "string" ? String : Number)(e);
 }
 // \0@oxc-project+runtime@0.163.0/helpers/esm/defineProperty.js
-function q(e, t, n) {
+function K(e, t, n) {
 	return (t = function(e) {
-		var t = eo(e, "string");
-		return _a(t) == "symbol" ? t : t + "";
+		var t = oo(e, "string");
+		return ao(t) == "symbol" ? t : t + "";
 	}(t)) in e ? Object.defineProperty(e, t, {
 		value: n,
 		enumerable: !0,
@@ -1265,23 +1327,23 @@ function q(e, t, n) {
 	}) : e[t] = n, e;
 }
 // src/transport/http.ts
-var to = (e) => e === 0 || e === 429 || e >= 500, J = class extends Error {
+var so = (e) => e === 0 || e === 429 || e >= 500, q = class extends Error {
 	constructor(e, t, n) {
 		let r = t?.detail || t?.title;
-		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), q(this, "status", void 0), q(this, "code", void 0), q(this, "details", void 0), q(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
+		super(r || (e ? `the server returned HTTP ${e}` : "the server cannot be reached")), K(this, "status", void 0), K(this, "code", void 0), K(this, "details", void 0), K(this, "retryAfterMs", void 0), this.status = e, this.details = t ?? {}, this.code = t?.code, this.retryAfterMs = Number(n) > 0 ? Number(n) * 1e3 : 0;
 	}
 	get retryable() {
-		return to(this.status);
+		return so(this.status);
 	}
 };
-function no(e, { path: t = {}, query: n = {} }) {
+function co(e, { path: t = {}, query: n = {} }) {
 	let r = new URL(`.${e.replace(/\{(\w+)\}/g, (e, n) => encodeURIComponent(t[n] ?? ""))}`, W);
 	return r.search = Object.entries(n).filter(([, e]) => (e ?? "") !== "").map((e) => e.map((e) => encodeURIComponent(e ?? "")).join("=")).join("&"), r;
 }
-async function ro(e, t = {}) {
+async function lo(e, t = {}) {
 	let { token: n, body: r, header: i, timeoutMs: a = 1e4 } = t, [o, s = ""] = e.split(" "), c, l;
 	try {
-		c = await fetch(no(s, t), {
+		c = await fetch(co(s, t), {
 			method: o,
 			headers: {
 				...r === void 0 ? {} : { "Content-Type": "application/json" },
@@ -1292,9 +1354,9 @@ async function ro(e, t = {}) {
 			signal: AbortSignal.timeout(a)
 		}), l = await c.text();
 	} catch {
-		throw new J(0);
+		throw new q(0);
 	}
-	K.sync(c.headers.get("Date"));
+	io.sync(c.headers.get("Date"));
 	let u = function(e) {
 		try {
 			return e ? JSON.parse(e) : null;
@@ -1303,35 +1365,35 @@ async function ro(e, t = {}) {
 		}
 	}(l);
 	if (c.ok) return u;
-	throw new J(c.status, u, c.headers.get("Retry-After"));
+	throw new q(c.status, u, c.headers.get("Retry-After"));
 }
-async function io(e, t = () => {}) {
+async function uo(e, t = () => {}) {
 	for (let n = 0;; n += 1) try {
 		return await e();
 	} catch (e) {
-		if (!(e instanceof J) || !e.retryable) throw e;
-		t(e), await ga(Math.max(e.retryAfterMs, ha(n)));
+		if (!(e instanceof q) || !e.retryable) throw e;
+		t(e), await ro(Math.max(e.retryAfterMs, no(n)));
 	}
 }
 // src/transport/socket.ts
-var ao = {
+var fo = {
 	visible: 1500,
 	hidden: 25e3
-}, oo = {
+}, po = {
 	first: 2e3,
 	longest: 16e3
-}, so = {
+}, mo = {
 	after: 15e3,
 	longest: 3e3
-}, co = class {
+}, ho = class {
 	constructor(e) {
-		q(this, "lastReceivedAt", 0), q(this, "options", void 0), q(this, "socket", null), q(this, "opened", !1), q(this, "stopped", !1), q(this, "attempt", 0), q(this, "lastActiveAt", Date.now()), q(this, "pingSentAt", 0), q(this, "pongTimeout", oo.first), q(this, "pingTimer", void 0), q(this, "connectTimer", void 0), q(this, "retryTimer", null), q(this, "wake", () => {
+		K(this, "lastReceivedAt", 0), K(this, "options", void 0), K(this, "socket", null), K(this, "opened", !1), K(this, "stopped", !1), K(this, "attempt", 0), K(this, "lastActiveAt", Date.now()), K(this, "pingSentAt", 0), K(this, "pongTimeout", po.first), K(this, "pingTimer", void 0), K(this, "connectTimer", void 0), K(this, "retryTimer", null), K(this, "wake", () => {
 			document.visibilityState === "visible" && this.probe();
 		}), this.options = e;
 	}
 	start() {
 		window.addEventListener("online", this.wake), document.addEventListener("visibilitychange", this.wake), this.pingTimer = setInterval(() => {
-			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > ao[document.visibilityState] && this.probe();
+			this.open && !this.pingSentAt && Date.now() - this.lastReceivedAt > fo[document.visibilityState] && this.probe();
 		}, 500), this.connect();
 	}
 	stop() {
@@ -1348,7 +1410,7 @@ var ao = {
 		if (!this.open) return;
 		let e = Date.now(), t = this.socket;
 		this.pingSentAt = e, this.send({ op: "ping" }), setTimeout(() => {
-			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(oo.longest, this.pongTimeout * 2), this.drop());
+			this.pingSentAt = 0, this.socket !== t || this.lastReceivedAt >= e || (this.pongTimeout = Math.min(po.longest, this.pongTimeout * 2), this.drop());
 		}, this.pongTimeout);
 	}
 	reconnect() {
@@ -1364,7 +1426,7 @@ var ao = {
 		this.connectTimer = setTimeout(() => void this.drop(), r), n.onopen = () => this.onOpen(), n.onmessage = ({ data: e }) => this.receive(n, JSON.parse(e)), n.onclose = ({ code: e }) => void this.drop(e);
 	}
 	receive(e, t) {
-		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < oo.first && (this.pongTimeout = oo.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
+		this.lastReceivedAt = Date.now(), this.pingSentAt && this.lastReceivedAt - this.pingSentAt < po.first && (this.pongTimeout = po.first), t.pong || (this.lastActiveAt = this.lastReceivedAt), t.resume ? this.migrate(e, Date.now() + t.resume.within_ms / 2) : this.options.onFrame(t);
 	}
 	migrate(e, t) {
 		this.socket === e && (this.isBusy() && Date.now() < t ? setTimeout(() => this.migrate(e, t), 20) : (this.closeSocket(), this.options.onDisconnect(), this.connect()));
@@ -1381,20 +1443,20 @@ var ao = {
 		return this.options.busy?.() ?? !1;
 	}
 	idleDelay() {
-		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > so.after ? Math.random() * so.longest : 0;
+		return this.attempt === 1 && !this.isBusy() && Date.now() - this.lastActiveAt > mo.after ? Math.random() * mo.longest : 0;
 	}
 	async drop(e) {
 		let t = this.opened;
 		if (this.closeSocket(), this.opened = !1, t && this.options.onDisconnect(), e === 4001 || e === 4002) return this.stop(), this.options.onEnd(e);
-		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), ha(this.attempt) + this.idleDelay()));
+		this.attempt += 1, !await (this.options.onLost?.(this.attempt) ?? !0) || this.stopped || this.socket || this.retryTimer || (this.retryTimer = setTimeout(() => this.connect(), no(this.attempt) + this.idleDelay()));
 	}
-}, lo = 3e3, uo = (e) => `${e.seq} ${e.at} ${e.type}`, fo = 0;
-function po() {
-	return fo = Math.max(fo + 1, Date.now() * 1e3);
+}, go = 3e3, _o = (e) => `${e.seq} ${e.at} ${e.type}`, es = 0;
+function ts() {
+	return es = Math.max(es + 1, Date.now() * 1e3);
 }
-var mo = class {
+var ns = class {
 	constructor(e) {
-		q(this, "seq", 0), q(this, "outbox", void 0), q(this, "live", !1), q(this, "options", void 0), q(this, "knownSeq", void 0), q(this, "inFlight", null), q(this, "fingerprints", new Map()), q(this, "unverified", !1), q(this, "verifyFailed", !1), q(this, "verifyTimer", void 0), q(this, "slowTimer", void 0), this.options = e;
+		K(this, "seq", 0), K(this, "outbox", void 0), K(this, "live", !1), K(this, "options", void 0), K(this, "knownSeq", void 0), K(this, "inFlight", null), K(this, "fingerprints", new Map()), K(this, "unverified", !1), K(this, "verifyFailed", !1), K(this, "verifyTimer", void 0), K(this, "slowTimer", void 0), this.options = e;
 		let { name: t, store: n } = e;
 		this.knownSeq = n.get(`${t}.seq`) ?? 0;
 		let r = n.keys(`${t}.out.`).map((e) => n.get(e));
@@ -1405,11 +1467,11 @@ var mo = class {
 		return this.verifyFailed = !1, this.unverified = e > 0 && !t, t ? e : Math.max(0, e - 1);
 	}
 	matchesHistory(e) {
-		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === uo(e));
+		return e.seq > this.seq ? !this.unverified : (e.seq === this.seq && (this.unverified = !1), this.fingerprints.get(e.seq) === _o(e));
 	}
 	accept(e) {
 		if (e.seq <= this.seq) return;
-		this.seq = e.seq, this.fingerprints.set(e.seq, uo(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
+		this.seq = e.seq, this.fingerprints.set(e.seq, _o(e)), this.seq > this.knownSeq && (this.knownSeq = this.seq, this.options.store.set(`${this.options.name}.seq`, this.knownSeq));
 		let t = this.outbox.find((t) => t.seq === e.seq || e.id && t.frame.id === e.id);
 		this.options.onEvent(e), t && this.remove(t);
 	}
@@ -1420,7 +1482,7 @@ var mo = class {
 		};
 		(e.op === "send" || e.op === "notice") && (t.after = this.knownSeq);
 		let n = {
-			n: po(),
+			n: ts(),
 			at: new Date().toISOString(),
 			frame: t,
 			state: "sending"
@@ -1430,7 +1492,7 @@ var mo = class {
 	connected() {
 		this.live = !0, clearTimeout(this.verifyTimer), this.verifyTimer = setTimeout(() => {
 			this.unverified && (this.verifyFailed = !0, this.options.onUnverified());
-		}, lo), this.sendNext();
+		}, go), this.sendNext();
 	}
 	get busy() {
 		return this.live && this.inFlight !== null;
@@ -1449,7 +1511,7 @@ var mo = class {
 		this.clearInFlight(t);
 		let a = this.outbox.find((e) => e.frame.id === t);
 		if (!a || a.state === "sent") return this.changed();
-		to(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
+		so(n) || r === "unknown" ? setTimeout(() => this.sendNext(), Math.max(i, 500 + Math.random() * 500)) : (a.state = "refused", a.refusal = e, a.frame.text ? this.persist(a) : this.unpersist(a), this.changed());
 	}
 	rewind() {
 		this.disconnected(), this.seq = 0, this.knownSeq = 0, this.unverified = !1, this.fingerprints.clear(), this.options.store.remove(`${this.options.name}.seq`);
@@ -1482,7 +1544,7 @@ var mo = class {
 		this.options.onOutbox(this.outbox), this.sendNext();
 	}
 };
-function ho(e, t) {
+function rs(e, t) {
 	if (t.event && !e.matchesHistory(t.event)) e.rewind();
 	else if (t.event) e.accept(t.event);
 	else if (t.ack) e.acknowledge(t.ack);
@@ -1491,7 +1553,7 @@ function ho(e, t) {
 	return !0;
 }
 // src/transport/store.ts
-function go() {
+function is() {
 	let e = new Map();
 	return {
 		getItem: (t) => e.get(t) ?? null,
@@ -1503,14 +1565,14 @@ function go() {
 		}
 	};
 }
-var _o = class {
+var as = class {
 	constructor(e, t) {
-		q(this, "prefix", void 0), q(this, "area", void 0), this.prefix = t;
+		K(this, "prefix", void 0), K(this, "area", void 0), this.prefix = t;
 		let n;
 		try {
 			(n = window[e]).getItem("probe");
 		} catch {
-			n = go();
+			n = is();
 		}
 		this.area = n;
 	}
@@ -1532,8 +1594,73 @@ var _o = class {
 	keys(e) {
 		return Array.from({ length: this.area.length }, (e, t) => this.area.key(t) ?? "").filter((t) => t.startsWith(this.prefix + e)).map((e) => e.slice(this.prefix.length));
 	}
-}, es = Symbol.for("pv"), ts = 0;
-function Y(t, n, r, i, a, o) {
+}, os = new as("sessionStorage", "holdfast.desk."), ss = new as("localStorage", "holdfast."), J = L(os.get("me")), cs = _n(() => J.value?.roles?.includes("supervisor") ?? J.value !== null), ls = _n(() => J.value?.roles?.includes("admin") ?? !1), us = L(), ds = (e, t) => lo(e, {
+	token: J.peek()?.token,
+	...t
+}), fs = ds, ps = ((e, t) => uo(() => ds(e, t)));
+function ms() {
+	let e = ss.get("device") ?? `desk-${G().slice(0, 8)}`;
+	return ss.set("device", e), e;
+}
+async function hs(e, t) {
+	_s(await fs("POST /v1/sign-in", { body: {
+		agent: e,
+		password: t,
+		device: ms()
+	} }));
+}
+function gs({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
+	let a = JSON.parse(JSON.stringify({
+		token: e,
+		agent: t,
+		nick: n,
+		roles: r,
+		expires_at: i
+	}));
+	return os.set("me", a), a;
+}
+function _s(e) {
+	let t = gs(e);
+	us.value = void 0, J.value = t;
+}
+function ec(e) {
+	os.remove("me"), us.value = e, J.value = null;
+}
+var tc = "sign_out_unconfirmed", nc = 6;
+async function rc() {
+	let { value: e } = J;
+	if (ec(), ss.set("signedOut", !0), e) {
+		for (let t = 0; t < nc && !J.peek(); t += 1) try {
+			await fs("POST /v1/sign-out", {
+				token: e.token,
+				body: {}
+			});
+			return;
+		} catch (e) {
+			if (e instanceof q && e.status === 401) return;
+			await ro(no(t));
+		}
+		J.peek() || (us.value = tc);
+	}
+}
+// src/staff/choices.ts
+var Y = L(null);
+async function ic() {
+	try {
+		Y.value = await fs("GET /v1/choices", {});
+	} catch (e) {
+		e instanceof q && e.status === 404 && (Y.value = null);
+	}
+	return Y.value !== null;
+}
+var ac = (e) => _a(e, Y.value?.queues.find((t) => t.queue === e)?.title), oc = (e) => _a(e, Y.value?.services.find((t) => t.service === e)?.title), X = (e) => Y.value?.agents.find((t) => t.agent === e)?.nick || e, sc = (e) => _a(e), cc = (e) => Y.value?.services.find((t) => t.service === e), lc = () => Y.value?.contacts === !0, uc = (e, t) => _a(e, cc(t)?.steps?.find((t) => t.step === e)?.title), dc = (e) => _a(e, Y.value?.tags?.find((t) => t.tag === e)?.title), fc = (e) => (Y.value?.tags ?? []).filter(({ units: t }) => !e || t.includes(e)).map(({ tag: e }) => e), pc = (e = {}) => Object.entries(e).map(([e, t]) => `${_a(e)} ${t}`).join(", "), mc = L([]);
+function hc(e) {
+	let t = e.match(/^agent:(.*)/)?.[1];
+	return t === void 0 ? _a(e, mc.value.find((t) => t.workbin === e)?.title) : t === J.value?.agent ? U("workbin.own") : U("workbin.personal", { name: X(t) });
+}
+// node_modules/preact/jsx-runtime/dist/jsxRuntime.mjs
+var gc = Symbol.for("pv"), _c = 0;
+function Z(t, n, r, i, a, o) {
 	n ||= {};
 	var s, c, l = n;
 	if ("ref" in l && typeof t != "function") for (c in l = {}, n) c == "ref" ? s = n[c] : l[c] = n[c];
@@ -1547,76 +1674,112 @@ function Y(t, n, r, i, a, o) {
 		__b: 0,
 		__e: null,
 		__c: null,
-		constructor: es,
-		__v: --ts,
+		constructor: gc,
+		__v: --_c,
 		__i: -1,
 		__u: 0
 	};
 	return (a || o) && (u.__source = a, u.__self = o), e.vnode && e.vnode(u), u;
 }
 // src/ui/logo.ts
-var ns = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", X = (e) => ({ size: t, mirror: n, class: r }) => Y("svg", {
+var el = "M12 2.5v10M12 8.5c3.2 0 4.7-2 4.7-5M12 6.5c-2.7 0-4-1.5-4-3.5M12 12.5c0 4.5-6 3-7 8M12 12.5c0 4.5 6 3 7 8M12 12.5v8M3 20.5h18", Q = (e) => ({ size: t, mirror: n, class: r }) => Z("svg", {
 	class: `icon ${t ?? ""} ${n ? "turn" : ""} ${r ?? ""}`,
 	viewBox: "0 0 16 16",
 	"aria-hidden": "true",
 	children: e()
-}), rs = X(() => Y("path", {
-	d: ns,
+}), tl = Q(() => Z("path", {
+	d: el,
 	transform: "scale(0.667)",
 	"stroke-width": "1.7"
-})), is = X(() => Y(x, { children: [Y("rect", {
+})), nl = Q(() => Z(x, { children: [Z("rect", {
 	x: "2",
 	y: "2.5",
 	width: "12",
 	height: "11",
 	rx: "2"
-}), Y("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), as = X(() => Y(x, { children: [Y("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Y("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), os = X(() => Y(x, { children: [Y("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Y("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), ss = X(() => Y("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), cs = X(() => Y(x, { children: [Y("circle", {
+}), Z("path", { d: "M6 2.5v11M8.5 6h3M8.5 9h3" })] })), rl = Q(() => Z(x, { children: [Z("path", { d: "M3 12.5a6.2 6.2 0 1 1 10 0" }), Z("path", { d: "M8 9.5 10.3 6M8 9.5h0" })] })), il = Q(() => Z(x, { children: [Z("path", { d: "M2.5 8a5.6 5.6 0 1 0 1.9-4.2L2.5 5.5" }), Z("path", { d: "M2.5 2.5v3h3M8 5v3.2l2 1.3" })] })), al = Q(() => Z("path", { d: "M4.5 6.3 8 9.8l3.5-3.5" })), ol = Q(() => Z(x, { children: [Z("circle", {
 	cx: "7",
 	cy: "7",
 	r: "4.5"
-}), Y("path", { d: "M10.4 10.4 14 14" })] })), ls = X(() => Y(x, { children: [Y("rect", {
+}), Z("path", { d: "M10.4 10.4 14 14" })] })), sl = Q(() => Z(x, { children: [Z("rect", {
 	x: "2",
 	y: "3",
 	width: "12",
 	height: "10",
 	rx: "2"
-}), Y("path", { d: "M2 6.3h12" })] })), us = X(() => Y(x, { children: [Y("circle", {
+}), Z("path", { d: "M2 6.3h12" })] })), cl = Q(() => Z(x, { children: [Z("rect", {
+	x: "2",
+	y: "3.5",
+	width: "12",
+	height: "9",
+	rx: "1.5"
+}), Z("path", { d: "M2.5 4.5 8 8.7l5.5-4.2" })] })), ll = Q(() => Z(x, { children: [Z("circle", {
 	cx: "8",
 	cy: "3.4",
 	r: "1.4"
-}), Y("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), ds = X(() => Y("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), fs = X(() => Y("path", {
+}), Z("path", { d: "M8 4.8V14M5.5 7.2h5M2.8 9.3c0 2.8 2.3 4.7 5.2 4.7s5.2-1.9 5.2-4.7" })] })), ul = Q(() => Z(x, { children: [
+	Z("path", { d: "M3 10V8a5 5 0 0 1 10 0v2" }),
+	Z("rect", {
+		x: "2",
+		y: "9.3",
+		width: "2.6",
+		height: "4",
+		rx: "1"
+	}),
+	Z("rect", {
+		x: "11.4",
+		y: "9.3",
+		width: "2.6",
+		height: "4",
+		rx: "1"
+	})
+] })), dl = Q(() => Z("path", { d: "M2.5 5.3h10.2M10 2.6l2.7 2.7L10 8M13.5 10.7H3.3M6 8l-2.7 2.7L6 13.4" })), fl = Q(() => Z("path", {
 	d: "M3.5 8h0M8 8h0M12.5 8h0",
 	"stroke-width": "2"
-})), ps = X(() => Y(x, { children: [Y("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Y("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), ms = X(() => Y("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), hs = X(() => Y("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), gs = X(() => Y(x, { children: [Y("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Y("circle", {
+})), pl = Q(() => Z(x, { children: [Z("path", { d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z" }), Z("path", { d: "M5.8 8l1.6 1.6 3-3.4" })] })), ml = Q(() => Z("path", { d: "M3.3 8.6l3 3 6.4-7.2" })), hl = Q(() => Z("path", { d: "M6.3 4.2A6.5 6.5 0 0 1 8 4c3.9 0 6.2 4 6.2 4a11 11 0 0 1-1.7 2.1M4 5.3A10.5 10.5 0 0 0 1.8 8S4.1 12 8 12c1 0 1.9-.3 2.7-.6M2.5 2.5l11 11" })), gl = Q(() => Z(x, { children: [Z("path", { d: "M1.8 8S4.1 4 8 4s6.2 4 6.2 4-2.3 4-6.2 4S1.8 8 1.8 8z" }), Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "1.7"
-})] })), _s = X(() => Y("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), ec = X(() => Y(x, { children: [Y("circle", {
+})] })), _l = Q(() => Z("path", { d: "M1.3 8.6l3 3L10.5 4.4M7.6 10.9l.7.7L14.7 4.4" })), eu = Q(() => Z(x, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M8 4.8V8l2.2 1.4" })] })), tc = X(() => Y("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), nc = X(() => Y("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), rc = X(() => Y(x, { children: [Y("rect", {
+}), Z("path", { d: "M8 4.8V8l2.2 1.4" })] })), tu = Q(() => Z("path", { d: "M2 6.5a9 9 0 0 1 3.2-2M8 3.8c2.3 0 4.4 1 6 2.7M4.6 9.3a5 5 0 0 1 2.6-1.4M8 12.3h0M2.5 2.5l11 11" })), nu = Q(() => Z("path", { d: "M6.3 4.5 9.8 8l-3.5 3.5" })), ru = Q(() => Z(x, { children: [Z("rect", {
 	x: "2.5",
 	y: "2.5",
 	width: "11",
 	height: "11",
 	rx: "2.5"
-}), Y("path", { d: "M9.3 5.3l-2.6 5.4" })] })), ic = X(() => Y("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), ac = X(() => Y("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), oc = X(() => Y("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), sc = X(() => Y("path", {
+}), Z("path", { d: "M9.3 5.3l-2.6 5.4" })] })), iu = Q(() => Z("path", { d: "M13 7.5 8 12.6a3 3 0 0 1-4.3-4.3l5.3-5.2a2 2 0 0 1 2.9 2.9L6.7 11a1 1 0 0 1-1.4-1.4L9.8 5" })), au = Q(() => Z("path", { d: "M6 4h8M6 8h8M6 12h8M2.6 4h0M2.6 8h0M2.6 12h0" })), ou = Q(() => Z("path", { d: "M3 8h9.5M8.5 4l4 4-4 4" })), su = Q(() => Z("path", {
 	"stroke-dasharray": "2 2.2",
 	d: "M8 1.8l5 1.8v4c0 3.2-2.1 5.4-5 6.6-2.9-1.2-5-3.4-5-6.6v-4z"
-})), cc = X(() => Y("path", { d: "M8 3v10M3 8h10" })), lc = X(() => Y(x, { children: [Y("circle", {
+})), cu = Q(() => Z(x, { children: [Z("circle", {
+	cx: "6.5",
+	cy: "5.5",
+	r: "2.5"
+}), Z("path", { d: "M2 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4M13 4.5v4M11 6.5h4" })] })), lu = Q(() => Z("path", { d: "M8 3v10M3 8h10" })), uu = Q(() => Z(x, { children: [Z("rect", {
+	x: "2.5",
+	y: "3.5",
+	width: "11",
+	height: "10",
+	rx: "2"
+}), Z("path", { d: "M2.5 6.8h11M5.5 2v2.5M10.5 2v2.5" })] })), du = Q(() => Z(x, { children: [Z("circle", {
 	cx: "8",
 	cy: "8",
 	r: "5.8"
-}), Y("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), uc = X(() => Y("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), dc = X(() => Y("path", { d: "M4 4l8 8M12 4l-8 8" })), fc = X(() => Y("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), pc = X(() => Y(x, { children: [Y("rect", {
+}), Z("path", { d: "M2.2 8h11.6M8 2.2c3.2 3.4 3.2 8.2 0 11.6M8 2.2c-3.2 3.4-3.2 8.2 0 11.6" })] })), fu = Q(() => Z("path", { d: "M8 2.5v7M5 6.8l3 3 3-3M3 13h10" })), pu = Q(() => Z("path", { d: "M4 4l8 8M12 4l-8 8" })), mu = Q(() => Z("path", { d: "M8 13V3.5M4 7.5l4-4 4 4" })), hu = Q(() => Z(x, { children: [Z("rect", {
 	x: "3",
 	y: "5.5",
 	width: "10",
 	height: "7.5",
 	rx: "2"
-}), Y("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), mc = X(() => Y("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), hc = X(() => Y("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" }));
+}), Z("path", { d: "M8 5.5V2.8M6 9.2h0M10 9.2h0" })] })), gu = Q(() => Z("path", { d: "M4 2h5l3.5 3.5V14H4zM9 2v3.5h3.5" })), _u = Q(() => Z("path", { d: "M8 2.5 14.2 13H1.8zM8 6.5v3M8 11.2h0" })), ed = Q(() => Z("path", { d: "M4 11V7.5a4 4 0 0 1 8 0V11l1 1.5H3zM7 14.5h2" })), td = Q(() => Z("path", { d: "M2.5 2.5h5.3l6 6-5.3 5.3-6-6zM5.5 5.5h0" })), nd = Q(() => Z("path", { d: "M2.5 13.5l.7-3.2 7.8-7.8 2.5 2.5-7.8 7.8zM9.3 4.2l2.5 2.5" })), rd = Q(() => Z("path", { d: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.7h3l1-1.7H14" })), id = Q(() => Z("path", { d: "M6.5 3H3v10h10V9.5M9.5 2.5h4v4M13.5 2.5 7.5 8.5" })), ad = Q(() => Z(x, { children: [Z("circle", {
+	cx: "8",
+	cy: "5.5",
+	r: "2.5"
+}), Z("path", { d: "M3.5 13.5c0-2.7 2-4 4.5-4s4.5 1.3 4.5 4" })] }));
 // src/ui/index.tsx
-function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
+function $({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, class: o, ...s }) {
 	let c = [
 		e && "main",
 		t && "bare",
@@ -1627,57 +1790,57 @@ function Z({ primary: e, bare: t, small: n, icon: r, iconLabel: i, children: a, 
 		"aria-label": i,
 		title: i
 	} : {};
-	return Y("button", {
+	return Z("button", {
 		type: "button",
 		class: `button ${c}`,
 		...l,
 		...s,
-		children: [r && Y(r, {}), a]
+		children: [r && Z(r, {}), a]
 	});
 }
-function gc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
+function od({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, id: o, class: s, ...c }) {
 	let l = lt(), u = o ?? l, d = n ? `${u}-trouble` : void 0, f = {
 		id: u,
 		class: `field ${s ?? ""}`,
 		"aria-describedby": d,
 		"aria-invalid": n ? !0 : void 0
 	};
-	return Y("div", {
+	return Z("div", {
 		class: "labelled",
 		children: [
-			Y("label", {
+			Z("label", {
 				class: "label",
 				for: u,
 				children: [
 					e,
 					" ",
-					t && Y("span", {
+					t && Z("span", {
 						class: "soft",
 						children: t
 					})
 				]
 			}),
-			i ? Y("select", {
+			i ? Z("select", {
 				...f,
 				...c,
-				children: [a !== void 0 && Y("option", {
+				children: [a !== void 0 && Z("option", {
 					value: "",
 					children: a
-				}), i.map((e) => Y("option", {
+				}), i.map((e) => Z("option", {
 					value: e.value,
 					children: e.label
 				}, e.value))]
-			}) : r ? Y("textarea", {
+			}) : r ? Z("textarea", {
 				rows: r,
 				dir: "auto",
 				...f,
 				...c
-			}) : Y("input", {
+			}) : Z("input", {
 				dir: "auto",
 				...f,
 				...c
 			}),
-			n && Y("p", {
+			n && Z("p", {
 				class: "trouble",
 				id: d,
 				children: n
@@ -1685,186 +1848,204 @@ function gc({ label: e, hint: t, error: n, lines: r, choices: i, emptyLabel: a, 
 		]
 	});
 }
-function _c({ name: e, highlighted: t, icon: n, class: r }) {
+function sd({ name: e, highlighted: t, icon: n, class: r }) {
 	let i = [...(e ?? "").trim()][0]?.toLocaleUpperCase();
-	return Y("span", {
+	return Z("span", {
 		class: `face ${t ? "ours" : ""} ${r ?? ""}`,
 		"aria-hidden": "true",
-		children: n ? Y(n, {}) : i
+		children: n ? Z(n, {}) : i
 	});
 }
-// src/staff/me.ts
-var Q = new _o("sessionStorage", "holdfast.desk."), el = new _o("localStorage", "holdfast."), $ = L(Q.get("me")), tl = _n(() => $.value?.roles?.includes("supervisor") ?? $.value !== null), nl = _n(() => $.value?.roles?.includes("admin") ?? !1), rl = L(), il = (e, t) => ro(e, {
-	token: $.peek()?.token,
-	...t
-}), al = il, ol = ((e, t) => io(() => il(e, t)));
-function sl() {
-	let e = el.get("device") ?? `desk-${G().slice(0, 8)}`;
-	return el.set("device", e), e;
+// src/staff/parts/Dialog.tsx
+function cd({ label: e, class: t, onClose: n, children: r }) {
+	let i = M(null), a = M(!0);
+	return st(() => {
+		let { current: e } = i;
+		return e?.showModal(), () => {
+			a.current = !1, e?.close();
+		};
+	}, []), Z("dialog", {
+		ref: i,
+		class: t,
+		"aria-label": e,
+		onClose: () => a.current && n(),
+		onClick: ({ target: e, currentTarget: t }) => {
+			e === t && n();
+		},
+		children: r
+	});
 }
-async function cl(e, t) {
-	ul(await al("POST /v1/sign-in", { body: {
-		agent: e,
-		password: t,
-		device: sl()
-	} }));
-}
-function ll({ token: e, agent: t, nick: n, roles: r, expires_at: i }) {
-	let a = JSON.parse(JSON.stringify({
-		token: e,
-		agent: t,
-		nick: n,
-		roles: r,
-		expires_at: i
-	}));
-	return Q.set("me", a), a;
-}
-function ul(e) {
-	let t = ll(e);
-	rl.value = void 0, $.value = t;
-}
-function dl(e) {
-	Q.remove("me"), rl.value = e, $.value = null;
-}
-var fl = "sign_out_unconfirmed", pl = 6;
-async function ml() {
-	let { value: e } = $;
-	if (dl(), el.set("signedOut", !0), e) {
-		for (let t = 0; t < pl && !$.peek(); t += 1) try {
-			await al("POST /v1/sign-out", {
-				token: e.token,
-				body: {}
-			});
-			return;
-		} catch (e) {
-			if (e instanceof J && e.status === 401) return;
-			await ga(ha(t));
-		}
-		$.peek() || (rl.value = fl);
-	}
-}
-// src/staff/time.ts
-var hl = 5e3, gl = L(K.now()), _l = L(!0), eu = L(K.now());
-function tu(e) {
-	let t = Date.now(), n = () => {
-		let n = e();
-		_l.value = Date.now() - (n || t) < hl, n && (eu.value = n + K.skew), _l.value && (gl.value = K.now());
+// src/staff/parts/Menu.tsx
+var ld = 4, ud = 8;
+function dd({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
+	let s = lt(), c = i ?? `menu-${s}`, l = M(null), u = (e) => {
+		let t = l.current?.getBoundingClientRect();
+		if (!t) return;
+		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + ld;
+		e.style.left = `${Math.max(ud, Math.min(i, innerWidth - n - ud))}px`, e.style.top = `${a + r > innerHeight - ud ? Math.max(ud, t.top - ld - r) : a}px`;
 	};
-	n();
-	let r = setInterval(n, 1e3);
-	return () => clearInterval(r);
+	return Z(x, { children: [Z("span", {
+		ref: l,
+		class: "opener",
+		children: Z($, {
+			small: !0,
+			bare: !!n,
+			popovertarget: c,
+			...n ? {} : { iconLabel: e },
+			title: e,
+			class: a,
+			children: [Z(t, { ...n ? {} : { size: "small" } }), n && Z("span", {
+				class: "word",
+				children: e
+			})]
+		})
+	}), Z("div", {
+		id: c,
+		popover: "auto",
+		role: "group",
+		"aria-label": e,
+		class: "menu",
+		onToggle: (e) => {
+			let t = e.currentTarget;
+			t.matches(":popover-open") && (u(t), fd(t));
+		},
+		onClick: (e) => {
+			!r && e.target.closest("button") && e.currentTarget.hidePopover();
+		},
+		onKeyDown: (e) => {
+			if (r || !["ArrowDown", "ArrowUp"].includes(e.key)) return;
+			let t = [...e.currentTarget.querySelectorAll("button")];
+			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
+		},
+		children: o
+	})] });
 }
-var nu = (e) => Math.max(0, Math.floor((gl.value - Date.parse(e)) / 1e3)), ru = [
-	{
-		page: "",
-		icon: is,
-		word: "page.desk"
-	},
-	{
-		page: "watch",
-		icon: as,
-		word: "page.watch",
-		isShown: () => tl.value
-	},
-	{
-		page: "history",
-		icon: os,
-		word: "page.history"
-	},
-	{
-		page: "responses",
-		icon: rc,
-		word: "page.responses",
-		isShown: () => tl.value || nl.value
-	}
-], iu = (e) => new URL(e || ".", W).href, au = "holdfast-desk", ou = "holdfast-beside", su = (e, t) => ({
-	href: `${iu(t)}${t === "" ? "#" : ""}`,
-	target: e === t ? void 0 : e === "" ? ou : t === "" ? au : void 0
-});
-function cu({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
-	return j(() => tu(() => t.lastReceivedAt), [t]), j(() => {
-		e === "" && (window.name = au);
-	}, [e]), Y("div", {
-		class: `staff ${i ?? ""}`,
+function fd(e) {
+	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
+}
+var pd = (e) => {
+	let t = document.getElementById(e);
+	t?.togglePopover() && fd(t);
+}, md = {
+	ı: "i",
+	ß: "ss",
+	ø: "o",
+	ł: "l",
+	đ: "d",
+	æ: "ae",
+	œ: "oe",
+	ς: "σ"
+}, hd = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => md[e] ?? e).trim(), gd = 50;
+function _d(e, t) {
+	let n = hd(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
+		let i = hd(`${e} ${t} ${r}`);
+		return n.every((e) => i.includes(e));
+	}), [i = ""] = n, a = hd(t), o = ({ label: e }) => hd(e) === a ? 0 : 1, s = ({ label: e }) => +!hd(e).startsWith(i);
+	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
+}
+var ef = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => hd(e) === hd(t)));
+function tf({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
+	let s = lt(), c = M(null), l = M(null), u = R(!1), d = R(0), f = R(!1), p = !f.value && ef(n, r) !== void 0, m = _d(n, p ? "" : r).slice(0, gd), h = (e) => {
+		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
+	}, g = (e) => e === r ? m[d.value] : _d(n, e)[0], _ = (e) => {
+		e && i(e.label), f.value = !1, u.value = !1;
+	};
+	return st(() => {
+		c.current && c.current.value !== r && (c.current.value = r);
+	}, [r]), st(() => {
+		let { current: e } = l, { current: t } = c;
+		if (!e || !t || (e.togglePopover(u.value), !u.value)) return;
+		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
+		Object.assign(e.style, {
+			left: `${n.left}px`,
+			width: `${n.width}px`,
+			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
+		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
+	}), Z("div", {
+		class: "labelled choose",
 		children: [
-			Y("nav", {
-				class: "rail",
-				"aria-label": U("page.all"),
-				children: [
-					Y(rs, { class: "mark" }),
-					ru.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Y("a", {
-						...su(e, t),
-						"aria-current": t === e ? "page" : void 0,
-						children: [Y(n, { size: "large" }), Y("span", { children: U(r) })]
-					}, t)),
-					Y(uu, {})
-				]
+			Z("label", {
+				class: "label",
+				for: s,
+				children: t
 			}),
-			a,
-			Y("footer", {
-				class: `status ${_l.value ? "" : "lost"}`,
-				children: [
-					n,
-					Y("span", { class: "grow" }),
-					r && Y("button", {
-						type: "button",
-						class: "keys",
-						onClick: r,
-						children: [
-							U("status.keys"),
-							" ",
-							Y("kbd", { children: "?" })
-						]
-					}),
-					Y(lu, { state: t.state.value })
-				]
+			Z("input", {
+				ref: c,
+				id: s,
+				name: e,
+				class: "field",
+				role: "combobox",
+				autocomplete: "off",
+				dir: "auto",
+				placeholder: a,
+				"aria-expanded": u.value,
+				"aria-controls": `${s}-list`,
+				"aria-autocomplete": "list",
+				"aria-activedescendant": u.value && m[d.value] ? `${s}-${d.value}` : void 0,
+				"aria-invalid": o ? !0 : void 0,
+				"aria-describedby": o ? `${s}-trouble` : void 0,
+				onInput: ({ currentTarget: e }) => {
+					f.value = !0, i(e.value), h(!0), d.value = 0;
+				},
+				onClick: () => {
+					f.value = !1, h(!0);
+				},
+				onBlur: () => h(!1),
+				onKeyDown: (e) => {
+					let t = {
+						ArrowDown: 1,
+						ArrowUp: -1
+					}[e.key];
+					if (t) u.value ? d.value = (d.value + t + m.length) % Math.max(1, m.length) : h(!0);
+					else if (e.key === "Enter" && u.value && g(e.currentTarget.value)) _(g(e.currentTarget.value));
+					else if (e.key === "Escape" && u.value) u.value = !1;
+					else return;
+					e.preventDefault(), e.stopPropagation();
+				}
+			}),
+			Z("div", {
+				id: `${s}-list`,
+				ref: l,
+				popover: "manual",
+				role: "listbox",
+				"aria-label": t,
+				class: "menu choices",
+				children: [m.map((e, t) => Z("div", {
+					id: `${s}-${t}`,
+					role: "option",
+					tabIndex: -1,
+					"aria-selected": t === d.value,
+					"data-value": e.value,
+					onPointerDown: (e) => e.preventDefault(),
+					onClick: () => _(e),
+					children: [Z("span", {
+						class: "cut",
+						dir: "auto",
+						children: e.label
+					}), Z("span", {
+						class: "soft small-text cut",
+						children: e.hint ?? e.group
+					})]
+				}, e.value + e.group)), m.length === 0 && Z("div", {
+					tabIndex: -1,
+					class: "soft",
+					role: "option",
+					"aria-selected": "false",
+					"aria-disabled": "true",
+					children: U("choose.none")
+				})]
+			}),
+			o && Z("p", {
+				class: "trouble",
+				id: `${s}-trouble`,
+				role: "alert",
+				children: o
 			})
 		]
 	});
 }
-function lu({ state: e }) {
-	let t = sa(eu.value);
-	return Y(x, { children: [Y("span", {
-		id: "line",
-		"data-state": e,
-		class: "row as-of",
-		children: [Y("span", { class: `dot ${_l.value ? "on" : ""}` }), U(_l.value ? "status.current" : "status.lost", { time: t })]
-	}), Y("span", {
-		class: "unseen",
-		role: "status",
-		children: _l.value ? "" : U("status.away")
-	})] });
-}
-function uu() {
-	let e = $.value?.nick ?? $.value?.agent ?? "";
-	return Y("div", {
-		class: "self",
-		children: [Y("button", {
-			type: "button",
-			popovertarget: "self",
-			"aria-label": U("self.menu", { name: e }),
-			title: e,
-			children: Y(_c, {
-				name: e,
-				highlighted: !0
-			})
-		}), Y("div", {
-			id: "self",
-			popover: "auto",
-			class: "menu",
-			children: [Y("p", { children: Y("b", {
-				dir: "auto",
-				children: e
-			}) }), Y(Z, {
-				small: !0,
-				onClick: () => void ml(),
-				children: U("self.signOut")
-			})]
-		})]
-	});
-}
 // src/i18n/staff/errors.ts
-var du = {
+var nf = {
 	offer_over: "refused.offerOver",
 	not_assigned: "refused.notAssigned",
 	not_in_session: "refused.notAssigned",
@@ -1877,239 +2058,651 @@ var du = {
 	agent_state: "refused.state",
 	no_target: "refused.target",
 	no_disposition: "refused.disposition",
-	not_allowed: "refused.notAllowed"
+	not_allowed: "refused.notAllowed",
+	at_capacity: "refused.atCapacity",
+	already_assigned: "refused.alreadyAssigned",
+	already_invited: "refused.alreadyInvited",
+	no_consult: "refused.noConsult",
+	not_async: "refused.notAsync",
+	unread_messages: "refused.unreadMessages",
+	no_tag: "refused.noTag",
+	no_contact: "refused.noContact",
+	same_contact: "refused.sameContact",
+	not_merged: "refused.notMerged",
+	version_conflict: "refused.versionConflict",
+	level_too_low: "refused.levelTooLow"
 };
-function fu(e) {
-	let t = e.code && du[e.code];
-	return t ? U(t) : na(e);
+function rf(e) {
+	let t = e.code && nf[e.code];
+	return t ? U(t) : (e.code === "malformed_field" || e.code === "too_large") && e.field && e.field !== "text" && e.detail || ra(e);
 }
-// src/i18n/names.ts
-function pu(e, t = e) {
-	if (t && t !== e) return t;
-	let n = e.replaceAll("_", " ").trim();
-	return n.charAt(0).toLocaleUpperCase() + n.slice(1);
+// src/conversation/composer/keys.ts
+function af(e) {
+	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
 }
-var mu = (e) => e.replace(/`([^`]*)`/g, "“$1”"), hu = 45e3, gu = 1e3, _u = () => al("GET /v1/sign-in", { timeoutMs: hu });
-async function ed(e) {
-	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
-	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-}
-async function td(e) {
-	if (!isSecureContext) return { reason: "insecure" };
-	let t = await _u().catch(() => null);
-	if (!t) return { reason: "silent" };
-	let n = t.providers.find((t) => t.provider === e);
-	if (!n?.authorize || !/^https?:\/\/[^/]/.test(n.authorize)) return { reason: "unavailable" };
-	let [r, i, a] = [
-		G(),
-		G(),
-		G() + G()
-	];
-	Q.set("sso", {
-		provider: e,
-		issuer: n.issuer,
-		state: r,
-		nonce: i,
-		verifier: a,
-		page: location.href
-	});
-	let o = new URL(n.authorize), s = {
-		response_type: "code",
-		client_id: n.client,
-		redirect_uri: W.href,
-		scope: n.scope,
-		state: r,
-		nonce: i,
-		code_challenge: await ed(a),
-		code_challenge_method: "S256",
-		...el.get("signedOut") ? { max_age: "0" } : {}
-	};
-	for (let [e, t] of Object.entries(s)) o.searchParams.set(e, t);
-	return location.assign(o), null;
-}
-async function nd() {
-	let e = new URLSearchParams(location.search), t = Q.get("sso");
-	Q.remove("sso"), history.replaceState(null, "", t?.page ?? W.href);
-	let n = await rd(e, t);
-	n && Q.set("ssoFailure", n), location.reload();
-}
-async function rd(e, t) {
-	if (!t || t.state !== e.get("state")) return { reason: "stale" };
-	let { provider: n, issuer: r, verifier: i, nonce: a } = t, [o, s] = [e.get("iss"), e.get("code")];
-	if (o && r && o.replace(/\/+$/, "") !== r.replace(/\/+$/, "")) return { reason: "stale" };
-	if (!s) return {
-		reason: "denied",
-		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, gu)
-	};
-	try {
-		return ll(await al("POST /v1/sign-in", {
-			body: {
-				provider: n,
-				code: s,
-				verifier: i,
-				nonce: a,
-				redirect: W.href,
-				device: sl()
-			},
-			timeoutMs: hu
-		})), el.remove("signedOut"), null;
-	} catch (e) {
-		return !(e instanceof J) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
-			reason: e.code === "no_group" ? "noGroup" : "rejected",
-			detail: mu(e.message)
-		};
+// src/conversation/composer/typing.ts
+var of = 1e3, sf = 5e3, cf = class {
+	constructor(e) {
+		K(this, "notify", void 0), K(this, "sentAt", -1e3), K(this, "isOn", !1), K(this, "idleTimer", void 0), K(this, "sendTimer", void 0), this.notify = e;
 	}
-}
-// src/staff/sso/i18n.ts
-var id = {
-	continue: "Continue with {title}",
-	admins: "Administrator sign-in",
-	or: "or use a password",
-	finishing: "Signing you in…",
-	insecure: "Single sign-on requires HTTPS. Open this page at its https:// address.",
-	unavailable: "The identity provider is unavailable. Try again in a moment.",
-	stale: "This sign-in has expired or was started in another tab. Please try again.",
-	denied: "The identity provider did not sign you in.",
-	noGroup: "Your account has no access to Holdfast.",
-	rejected: "Sign-in failed.",
-	silent: "The server is not responding. Try again in a moment.",
-	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
-}, ad = {
-	continue: "Weiter mit {title}",
-	admins: "Anmeldung für Administratoren",
-	or: "oder mit Passwort",
-	finishing: "Sie werden angemeldet…",
-	insecure: "Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.",
-	unavailable: "Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.",
-	stale: "Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.",
-	denied: "Der Identitätsanbieter hat Sie nicht angemeldet.",
-	noGroup: "Ihr Konto hat keinen Zugriff auf Holdfast.",
-	rejected: "Die Anmeldung ist fehlgeschlagen.",
-	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
-	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
-}, od = oi(id, { de: async () => ({ default: ad }) }), sd = (e) => e && {
-	text: od(e.reason),
-	detail: e.detail
-};
-function cd() {
-	return Y("main", {
-		class: "sign-in",
-		children: Y("div", {
-			class: "methods",
-			children: [
-				Y(rs, { class: "mark" }),
-				Y("h1", { children: U("signIn.title") }),
-				Y(ld, {})
-			]
-		})
-	});
-}
-function ld() {
-	let { value: e } = R(function() {
-		let e = new URLSearchParams(location.search);
-		return e.has("state") && (e.has("code") || e.has("error"));
-	}());
-	return j(() => {
-		e && nd();
-	}, [e]), e ? Y("p", {
-		role: "status",
-		children: od("finishing")
-	}) : Y(ud, {});
-}
-function ud() {
-	let e = R(el.get("methods")), t = R(null);
-	j(() => {
-		t.value = sd(function() {
-			let e = Q.get("ssoFailure");
-			return Q.remove("ssoFailure"), e;
-		}()), io(_u).then((t) => {
-			el.set("methods", t), e.value = t;
-		}, () => e.value = null);
-	}, [e, t]);
-	let n = e.value?.providers ?? [], r = rl.value, i = r && (r === "sign_out_unconfirmed" ? od("unconfirmed") : fu({ code: r })), a = Y(dd, {
-		isMain: n.length === 0,
-		onTrouble: (e) => t.value = { text: e }
-	}), o = e.value?.passwords === "admins";
-	return Y(x, { children: [
-		Y("p", {
-			class: "trouble",
-			role: "alert",
-			children: [t.value?.text ?? i, t.value?.detail && Y("small", {
-				dir: "auto",
-				children: t.value.detail
-			})]
-		}),
-		n.map(({ provider: e, title: n }, r) => Y(Z, {
-			primary: r === 0,
-			onClick: async () => t.value = sd(await td(e)),
-			children: od("continue", { title: n })
-		}, e)),
-		n.length > 0 && !o && Y("p", {
-			class: "or soft",
-			children: od("or")
-		}),
-		o ? Y("details", { children: [Y("summary", {
-			class: "soft",
-			children: od("admins")
-		}), a] }) : a
-	] });
-}
-function dd({ isMain: e, onTrouble: t }) {
-	let n = R(!1), r = async (e) => {
-		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
-		n.value = !0;
-		try {
-			await cl(i("agent").trim(), i("password"));
-		} catch (e) {
-			t(!(e instanceof J) || e.status === 0 ? U("signIn.silent") : fu(e.details)), n.value = !1;
-		}
+	typed(e) {
+		if (!e) return this.stop();
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), sf), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + of - performance.now()));
+	}
+	stop() {
+		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
+	}
+	send(e) {
+		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
+	}
+}, lf = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
+function uf(e) {
+	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = M(null), l = M(r);
+	l.current = r;
+	let u = N(() => new cf((e, t) => l.current?.(e, t)), []), d = t.value;
+	st(() => {
+		let { current: e } = c;
+		e && (e.value !== d && (e.value = d), lf || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
+	}, [d]), j(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
+	let f = () => {
+		let e = c.current?.value.trimEnd() ?? "";
+		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
 	};
-	return Y("form", {
-		id: "sign-in",
+	return Z("form", {
+		id: e.formId,
+		class: `composer ${e.class ?? ""}`,
 		onSubmit: (e) => {
-			e.preventDefault(), r(e.currentTarget);
+			e.preventDefault(), f();
 		},
 		children: [
-			Y(gc, {
-				label: U("signIn.name"),
-				id: "agent",
-				name: "agent",
-				autocomplete: "username",
-				autocapitalize: "none",
-				spellcheck: !1,
-				required: !0,
-				autofocus: e
+			a,
+			Z("textarea", {
+				ref: c,
+				id: e.id,
+				name: e.name ?? "text",
+				rows: 1,
+				dir: "auto",
+				"aria-label": e.label ?? V("write.label"),
+				placeholder: e.hint ?? V("write.hint"),
+				enterkeyhint: "send",
+				...e.list ? {
+					"aria-autocomplete": "list",
+					"aria-controls": e.list.id,
+					"aria-activedescendant": e.list.row
+				} : {},
+				onInput: ({ currentTarget: e }) => {
+					t.value = e.value, u.typed(e.value);
+				},
+				onKeyDown: (e) => {
+					!i?.(e) && af(e) && (e.preventDefault(), f());
+				}
 			}),
-			Y(gc, {
-				label: U("signIn.password"),
-				id: "password",
-				name: "password",
-				type: "password",
-				autocomplete: "current-password",
-				required: !0
-			}),
-			Y(Z, {
+			o ?? Z($, {
 				type: "submit",
-				primary: e,
-				disabled: n.value,
-				children: U("signIn.go")
+				primary: !0,
+				iconLabel: V("write.send"),
+				icon: mu,
+				class: "send"
 			})
 		]
 	});
 }
+// src/conversation/composer/draft.ts
+var df = new Map(), ff = new as("sessionStorage", "holdfast.tab.");
+function pf(e, t) {
+	let n = e.prefix + t, r = df.get(n);
+	if (r) return r;
+	let i = L(ff.get(n) ?? e.get(t) ?? "");
+	return ir(() => {
+		ff.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
+	}), df.set(n, i), i;
+}
+// src/conversation/content/answers.ts
+function mf({ type: e, items: t }) {
+	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
+		id: e,
+		title: t
+	}));
+}
+function hf(e, { picked: t = [], values: n = {} }) {
+	let r = mf(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
+	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
+}
+var gf = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
+function _f(e, { items: t }) {
+	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
+		let t = e.trim().toLowerCase();
+		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
+	}, a = r.findLastIndex((e) => !i(e));
+	return a < 0 ? e : r.slice(0, a + 1).join("\n");
+}
+function ep(e, t) {
+	let n = [];
+	for (let r of e) {
+		let e = t(r), i = n.at(-1);
+		i?.[0] === e ? i[1].push(r) : n.push([e, [r]]);
+	}
+	return n;
+}
+// src/conversation/text/links.ts
+var tp = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, np = String.raw`\p{sc=Latin}\d`, rp = `[${np}-]{1,63}`, ip = String.raw`[${np}][${np}._%+'-]{0,63}@(?:${rp}\.){1,8}\p{sc=Latin}{2,24}`, ap = RegExp(`(${tp})|${ip}`, "giu"), op = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, sp = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${op}`, "iu"), cp = 200, lp = {
+	")": "(",
+	"]": "[",
+	"}": "{"
+};
+function up(e) {
+	let t = sp.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
+	r >= 0 && (n = Math.min(n, r));
+	let i = [];
+	for (let t = 0; t < n; t += 1) {
+		let r = e.charAt(t);
+		"([{".includes(r) ? i.push({
+			bracket: r,
+			at: t
+		}) : lp[r] && i.pop()?.bracket !== lp[r] && (n = t);
+	}
+	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
+	return e.slice(0, n);
+}
+function dp(e) {
+	try {
+		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
+		return [
+			"http:",
+			"https:",
+			"mailto:"
+		].includes(t.protocol) && !t.username && !t.password ? t.href : null;
+	} catch {
+		return null;
+	}
+}
+var fp = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, pp = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, mp = (e) => new URL(dp(e) ?? "about:blank").hostname.replace(/^www\./, "");
+function hp(e, t) {
+	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
+	if (i && a.match(new RegExp(ip, "gu"))?.some((e) => e !== o)) return !0;
+	let s = mp(i ? `https://${o.split("@").at(-1)}` : t);
+	return !i && gp(a).some((e) => typeof e != "string" && mp(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(fp) ?? []).some((e) => !pp.test(e) && !`.${s}`.endsWith(`.${mp(`https://${e}`)}`));
+}
+function gp(e) {
+	let t = [], n = 0;
+	ap.lastIndex = 0;
+	for (let r = 0; r < cp; r += 1) {
+		let r = ap.exec(e);
+		if (!r) break;
+		let i = r[1] ? up(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : dp(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
+		a && (t.push(e.slice(n, r.index), {
+			text: i,
+			href: a
+		}), n = r.index + i.length, ap.lastIndex = n);
+	}
+	return [...t, e.slice(n)].filter(Boolean);
+}
+// src/conversation/text/Text.tsx
+var _p = L(null), em = 8, tm;
+async function nm() {
+	for (let e = 0; e < em && !_p.peek(); e += 1) {
+		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, W).href;
+		try {
+			_p.value = await import(t);
+		} catch {
+			await ro(no(e));
+		}
+	}
+	tm = void 0;
+}
+function rm({ href: e, dir: t, children: n }) {
+	return Z("a", {
+		href: e,
+		title: e,
+		dir: t,
+		target: "_blank",
+		rel: "noopener noreferrer nofollow",
+		children: n
+	});
+}
+function im({ text: e }) {
+	return Z(x, { children: N(() => gp(e), [e]).map((e, t) => typeof e == "string" ? e : Z(rm, {
+		href: e.href,
+		dir: "ltr",
+		children: e.text
+	}, t)) });
+}
+function am(e, t = !1) {
+	if (typeof e == "string") return t ? e : Z(im, { text: e });
+	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? dp(e.href ?? "") : null;
+	if (n === "hr") return Z("hr", {});
+	if (a && hp(sm(e), a)) {
+		let t = Z(rm, {
+			href: a,
+			dir: "ltr",
+			children: a.replace(/^mailto:/, "")
+		});
+		return [
+			sm(e),
+			" (",
+			t,
+			")"
+		];
+	}
+	let o = r.map((e) => am(e, t || a !== null));
+	return a ? Z(rm, {
+		href: a,
+		children: o
+	}) : n === "a" ? t || !e.href || e.href === sm(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
+}
+function om({ text: e, markdown: t }) {
+	let n = t ? _p.value?.parse : void 0;
+	return Z("div", {
+		class: "text",
+		dir: "auto",
+		children: N(() => n?.(e)?.map((e) => am(e)) ?? Z(im, { text: e }), [e, n])
+	});
+}
+var sm = (e) => typeof e == "string" ? e : e.children.map(sm).join("") + ([
+	"p",
+	"li",
+	"pre"
+].includes(e.tag) ? " " : ""), cm = (e) => _p.value?.parse(e)?.map(sm).join("").trim() ?? e;
+// src/conversation/content/Choices.tsx
+function lm({ content: e, given: t, pick: n }) {
+	let { type: r, items: i, multiple: a, button: o } = e, s = ep(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Z("div", {
+		class: `picks ${r}`,
+		...t ? {
+			role: "group",
+			"aria-label": t
+		} : {},
+		children: [t && Z("b", {
+			class: "section",
+			children: t
+		}), n.map(e)]
+	}, t));
+	return n ? a ? Z("form", {
+		class: "rich",
+		onSubmit: (e) => {
+			e.preventDefault();
+			let t = new FormData(e.currentTarget).getAll("picked").map(String);
+			t.length && fm(() => n({ picked: t }))(e);
+		},
+		children: [c((e) => Z("label", {
+			class: "reply",
+			children: [Z("input", {
+				type: "checkbox",
+				name: "picked",
+				value: e.id
+			}), Z(um, { item: e })]
+		}, e.id)), Z($, {
+			type: "submit",
+			primary: !0,
+			children: o || V("write.send")
+		})]
+	}) : Z("div", {
+		class: "rich",
+		children: c((e) => Z("button", {
+			type: "button",
+			class: "reply",
+			onClick: fm(() => n({ picked: [e.id ?? ""] })),
+			children: [Z(um, { item: e }), Z(nu, { mirror: !0 })]
+		}, e.id))
+	}) : Z(x, { children: c((e) => Z(dm, {
+		item: e,
+		isPicked: !!t?.picked?.includes(e.id ?? "")
+	}, e.id)) });
+}
+var um = ({ item: { title: e, text: t } }) => Z("span", {
+	class: "grow",
+	dir: "auto",
+	children: [Z("b", { children: e }), t && Z("span", {
+		class: "soft",
+		children: t
+	})]
+});
+function dm({ item: e, isPicked: t }) {
+	return Z("span", {
+		class: `reply ${t ? "picked" : ""}`,
+		dir: "auto",
+		title: e.text,
+		children: [t && Z(ml, { size: "small" }), e.title]
+	});
+}
+var fm = (e) => ({ currentTarget: t }) => {
+	let n = t instanceof Element ? t.closest(".roll") : null;
+	e(), n?.focus({ preventScroll: !0 });
+};
+// src/conversation/content/Links.tsx
+function pm({ content: e, pictures: t }) {
+	return Z("div", {
+		class: "rich",
+		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Z("div", {
+			class: "slide",
+			children: [
+				t && Z(_m, { url: i ?? (e.type === "media" ? a : void 0) }),
+				a ? Z(gm, {
+					url: a,
+					title: n || hm(a)
+				}) : Z(mm, {
+					title: n,
+					file: o
+				}),
+				r && Z("span", {
+					class: "soft",
+					dir: "auto",
+					children: Z(im, { text: r })
+				})
+			]
+		}, s))
+	});
+}
+var mm = ({ title: e, file: t }) => Z("span", {
+	class: "row",
+	"data-file": t,
+	children: [Z(gu, {}), Z("b", {
+		dir: "auto",
+		children: e
+	})]
+}), hm = (e) => {
+	let t = dp(e);
+	return t ? new URL(t).host : e;
+};
+function gm({ url: e, title: t }) {
+	return /^https:\/\//i.test(e) ? Z("a", {
+		class: "reply",
+		href: e,
+		target: "_blank",
+		rel: "noopener noreferrer nofollow",
+		title: e,
+		children: [
+			Z(du, { size: "small" }),
+			Z("span", {
+				class: "grow",
+				dir: "auto",
+				children: t
+			}),
+			Z(nu, { mirror: !0 })
+		]
+	}) : Z("span", {
+		dir: "auto",
+		children: t
+	});
+}
+function _m({ url: e }) {
+	return !e || !/^https:\/\//i.test(e) ? null : Z("img", {
+		src: e,
+		alt: "",
+		loading: "lazy",
+		referrerpolicy: "no-referrer",
+		onError: ({ currentTarget: e }) => {
+			e.hidden = !0;
+		}
+	});
+}
+// src/conversation/content/Fields.tsx
+var eh = {
+	email: "email",
+	phone: "tel",
+	date: "date"
+}, th = {
+	email: "email",
+	phone: "tel"
+}, nh = ({ at: e = "", minutes: t }) => t ? `${H(e)} – ${H(Date.parse(e) + t * 6e4)}` : H(e), rh = {
+	quick_replies: lm,
+	list: lm,
+	time: function({ content: e, given: t, pick: n }) {
+		return Z("div", {
+			class: "rich",
+			children: ep(e.items, ({ at: e = "" }) => da(e)).map(([e, r]) => Z("div", {
+				class: "picks times",
+				role: "group",
+				"aria-label": e,
+				children: [Z("b", {
+					class: "section",
+					children: e
+				}), r.map((e) => n ? Z("button", {
+					type: "button",
+					class: "reply",
+					title: ca(e.at ?? ""),
+					onClick: fm(() => n({ picked: [e.id ?? ""] })),
+					children: nh(e)
+				}, e.id) : Z(dm, {
+					item: { title: nh(e) },
+					isPicked: !!t?.picked?.includes(e.id ?? "")
+				}, e.id))]
+			}, e))
+		});
+	},
+	cards: 
+	// src/conversation/content/Cards.tsx
+	function({ content: e, given: t, pick: n, pictures: r }) {
+		return Z("ul", {
+			class: "deck",
+			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Z("li", {
+				class: "slide",
+				children: [
+					r && Z(_m, { url: a }),
+					Z("b", {
+						dir: "auto",
+						children: e
+					}),
+					i && Z("span", {
+						class: "soft",
+						dir: "auto",
+						children: Z(im, { text: i })
+					}),
+					o.map(({ id: e = "", title: r = "", url: i }) => i ? Z(gm, {
+						url: i,
+						title: r
+					}, r) : n ? Z("button", {
+						type: "button",
+						class: "reply",
+						onClick: fm(() => n({ picked: [e] })),
+						children: r
+					}, e) : Z(dm, {
+						item: { title: r },
+						isPicked: !!t?.picked?.includes(e)
+					}, e))
+				]
+			}, s))
+		});
+	},
+	form: function({ content: e, given: t, pick: n }) {
+		let { items: r, button: i } = e;
+		return n ? Z("form", {
+			class: "rich slide",
+			onSubmit: (e) => {
+				e.preventDefault();
+				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
+				Object.keys(r).length && fm(() => n({ values: r }))(e);
+			},
+			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Z(od, {
+				name: e,
+				label: t,
+				hint: n ?? (i ? void 0 : V("form.optional")),
+				required: i,
+				type: eh[r] ?? "text",
+				inputMode: r === "number" ? "decimal" : void 0,
+				autocomplete: th[r] ?? "on",
+				choices: r === "choice" ? a?.map((e) => ({
+					value: e,
+					label: e
+				})) : void 0,
+				emptyLabel: V("form.choose")
+			}, e)), Z($, {
+				type: "submit",
+				primary: !0,
+				children: i || V("write.send")
+			})]
+		}) : Z("dl", {
+			class: "filled",
+			children: r.map(({ id: e = "", title: n }) => Z("div", { children: [Z("dt", {
+				dir: "auto",
+				children: n
+			}), Z("dd", {
+				dir: "auto",
+				children: t?.values?.[e] ?? "…"
+			})] }, e))
+		});
+	},
+	link: pm,
+	media: pm
+};
+function ih({ content: e, given: t, pick: n, pictures: r = !1 }) {
+	let i = rh[e.type];
+	return i ? Z(i, {
+		content: e,
+		given: t,
+		pick: n,
+		pictures: r
+	}) : null;
+}
+function ah({ event: e, model: t, customer: n }) {
+	let { content: r, seq: i } = e;
+	if (!r) return null;
+	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
+	if (!n) return Z(ih, {
+		content: r,
+		given: o
+	});
+	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSentSince(i);
+	return s && ![
+		"cards",
+		"link",
+		"media"
+	].includes(r.type) ? null : Z(ih, {
+		content: r,
+		given: o,
+		pick: s ? void 0 : (e) => n(hf(r, e), {
+			to: i,
+			...e
+		}),
+		pictures: !0
+	});
+}
 // src/conversation/events.ts
-function fd(e) {
+function oh(e) {
 	return e.type === "message" ? e.text : e.type === "notice" && e.kind === "file" ? e.name : null;
 }
-var pd = {
+var sh = {
 	url: !0,
 	custom: !0,
 	file: !0,
 	nick: !1,
 	read: !1
-}, md = ({ kind: e }) => pd[e] ?? !0, hd = 4, gd = 24e4, _d = ro, ef = class {
+}, ch = ({ kind: e }) => sh[e] ?? !0;
+// src/conversation/files/Attach.tsx
+function lh({ model: e, audience: t = "all", low: n = !1 }) {
+	let { files: r } = e, i = M(null), a = !!r?.limits.value?.allowed, o = M(t);
+	return o.current = t, j(() => void r?.loadLimits(), [r]), j(() => {
+		let e = i.current?.closest("section");
+		if (r && e && a) return dh(e, (e) => r.add(e, o.current));
+	}, [r, a]), !r || !a ? null : Z(x, { children: [Z("input", {
+		ref: i,
+		type: "file",
+		hidden: !0,
+		multiple: !0,
+		accept: r.limits.value?.types.join(","),
+		onChange: ({ currentTarget: e }) => {
+			r.add(e.files ?? [], t), e.value = "";
+		}
+	}), Z($, {
+		bare: !0,
+		small: n,
+		class: "attach",
+		iconLabel: V("file.send"),
+		icon: iu,
+		onClick: () => i.current?.click()
+	})] });
+}
+var uh = (e) => [...e?.files ?? []];
+function dh(e, t) {
+	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
+	return r("paste", (e) => {
+		let n = uh(e.clipboardData);
+		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
+	}), r("dragover", (e) => {
+		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
+	}), r("dragleave", (t) => {
+		e.contains(t.relatedTarget) || i(!1);
+	}), r("drop", (e) => {
+		i(!1);
+		let n = uh(e.dataTransfer);
+		n.length && (e.preventDefault(), t(n));
+	}), () => {
+		i(!1), n.abort();
+	};
+}
+// src/conversation/files/Uploads.tsx
+var fh = [
+	410,
+	413,
+	415,
+	422
+];
+function ph({ model: e }) {
+	let { files: t } = e;
+	return t?.uploads.value.length ? Z("div", {
+		class: "pending files",
+		role: "group",
+		"aria-label": V("file.pending"),
+		children: t.uploads.value.map((t) => Z(mh, {
+			upload: t,
+			model: e
+		}, t.id))
+	}) : null;
+}
+function mh({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
+	let o = z(t.name), s = () => a.files?.cancel(e);
+	return Z("div", {
+		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
+		children: [Z("div", {
+			class: "what file",
+			children: [
+				Z(gu, { size: "large" }),
+				Z("span", {
+					class: "cut grow",
+					dir: "auto",
+					children: t.name
+				}),
+				!i && Z($, {
+					bare: !0,
+					small: !0,
+					class: "drop",
+					iconLabel: V("file.cancel", { file: o }),
+					icon: pu,
+					onClick: s
+				}),
+				!i && Z("progress", {
+					max: t.size || 1,
+					value: n,
+					"aria-label": V("file.progress", { file: o })
+				})
+			]
+		}), i ? Z("div", {
+			class: "why",
+			role: "alert",
+			children: [
+				Z("p", { children: ra(i) }),
+				!fh.includes(i.status ?? 0) && Z($, {
+					onClick: () => a.files?.retry(e),
+					children: V("file.again")
+				}),
+				Z($, {
+					bare: !0,
+					onClick: s,
+					children: V("talk.throwAway")
+				})
+			]
+		}) : Z("span", {
+			class: "at",
+			children: t.size > 0 && V("file.sent", {
+				sent: ta(n),
+				all: ta(t.size)
+			})
+		})]
+	});
+}
+// src/conversation/files/files.ts
+var hh = 4, gh = 24e4, _h = lo, eg = class {
 	constructor(e, t, n = "") {
-		q(this, "uploads", L([])), q(this, "limits", L(null)), q(this, "through", void 0), q(this, "session", void 0), q(this, "token", void 0), q(this, "links", new Map()), q(this, "current", null), q(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
+		K(this, "uploads", L([])), K(this, "limits", L(null)), K(this, "through", void 0), K(this, "session", void 0), K(this, "token", void 0), K(this, "links", new Map()), K(this, "current", null), K(this, "isBusy", !1), this.through = n, this.session = e, this.token = t;
 	}
 	async loadLimits() {
 		if (this.limits.value) return;
@@ -2117,7 +2710,7 @@ var pd = {
 			token: this.token(),
 			path: { session: this.session }
 		};
-		this.limits.value = await _d("GET /v1/sessions/{session}/files", e).catch(() => null);
+		this.limits.value = await _h("GET /v1/sessions/{session}/files", e).catch(() => null);
 	}
 	add(e, t = "all") {
 		let n = this.limits.value?.largest ?? 1e400, r = [...e].map((e) => ({
@@ -2155,7 +2748,7 @@ var pd = {
 	link(e, t = !1) {
 		let n = this.links.get(e);
 		if (n && !t && Date.now() < n.until) return n.link;
-		let r = _d("GET /v1/sessions/{session}/files/{seq}", {
+		let r = _h("GET /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2168,11 +2761,11 @@ var pd = {
 		}));
 		return r.catch(() => this.links.delete(e)), this.links.set(e, {
 			link: r,
-			until: Date.now() + gd
+			until: Date.now() + gh
 		}), r;
 	}
 	remove(e) {
-		return _d("DELETE /v1/sessions/{session}/files/{seq}", {
+		return _h("DELETE /v1/sessions/{session}/files/{seq}", {
 			token: this.token(),
 			path: {
 				session: this.session,
@@ -2189,11 +2782,11 @@ var pd = {
 			for (let e = 0;;) {
 				let t = this.uploads.value.find((e) => !e.error);
 				if (!t) break;
-				let n = await this.post(t), r = n?.code === "no_file_store" || e >= hd && !!n?.status;
-				n && to(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
+				let n = await this.post(t), r = n?.code === "no_file_store" || e >= hh && !!n?.status;
+				n && so(n.status ?? 0) && !r ? (this.update(t.id, (e) => ({
 					...e,
 					sent: 0
-				})), await ga(Math.max(n.retry_ms ?? 0, ha(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
+				})), await ro(Math.max(n.retry_ms ?? 0, no(e))), e += 1) : (e = 0, n ? this.update(t.id, (e) => ({
 					...e,
 					error: n
 				})) : this.cancel(t.id));
@@ -2211,7 +2804,7 @@ var pd = {
 				this.current = null;
 				let { status: e, responseText: t } = a;
 				i(e >= 200 && e < 300 ? null : {
-					...tf(t),
+					...tg(t),
 					status: e
 				});
 			}, this.current = {
@@ -2221,7 +2814,7 @@ var pd = {
 		});
 	}
 };
-function tf(e) {
+function tg(e) {
 	try {
 		return JSON.parse(e);
 	} catch {
@@ -2229,11 +2822,11 @@ function tf(e) {
 	}
 }
 // src/conversation/model.ts
-var nf = 30, rf = 8e3, af = 9e5, of = class {
+var ng = 30, rg = 8e3, ig = 9e5, ag = class {
 	constructor(e) {
-		q(this, "session", void 0), q(this, "thread", void 0), q(this, "events", L([])), q(this, "parties", L(new Map())), q(this, "outbox", L([])), q(this, "typists", L(new Map())), q(this, "answers", L(new Map())), q(this, "originals", L(new Map())), q(this, "read", L(0)), q(this, "files", void 0), q(this, "options", void 0), q(this, "mine", new Set()), q(this, "eventList", []), q(this, "partyMap", new Map()), q(this, "answerMap", new Map()), q(this, "readUpTo", 0), q(this, "flushedAt", -30), q(this, "flushTimer", void 0), q(this, "typingTimers", new Map()), q(this, "originalTimers", new Map()), q(this, "markedRead", 0);
+		K(this, "session", void 0), K(this, "thread", void 0), K(this, "events", L([])), K(this, "parties", L(new Map())), K(this, "outbox", L([])), K(this, "typists", L(new Map())), K(this, "answers", L(new Map())), K(this, "originals", L(new Map())), K(this, "read", L(0)), K(this, "files", void 0), K(this, "options", void 0), K(this, "mine", new Set()), K(this, "eventList", []), K(this, "partyMap", new Map()), K(this, "answerMap", new Map()), K(this, "readUpTo", 0), K(this, "flushedAt", -30), K(this, "flushTimer", void 0), K(this, "typingTimers", new Map()), K(this, "originalTimers", new Map()), K(this, "markedRead", 0);
 		let { session: t, store: n, transmit: r, reconnect: i, probe: a } = e;
-		this.options = e, this.session = t, this.files = e.token ? new ef(t, e.token, e.through) : null, this.thread = new mo({
+		this.options = e, this.session = t, this.files = e.token ? new eg(t, e.token, e.through) : null, this.thread = new ns({
 			name: `session.${t}`,
 			store: n,
 			transmit: r,
@@ -2247,7 +2840,7 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 		}), this.outbox.value = [...this.thread.outbox];
 	}
 	receive(e) {
-		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || ho(this.thread, e);
+		return e.original && this.showOriginal(e.original), e.typing ? (this.setTyping(e.typing), !0) : e.original !== void 0 || rs(this.thread, e);
 	}
 	send(e, t = {}) {
 		return this.thread.post({
@@ -2271,17 +2864,17 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 		r.delete(e), t && !this.mine.has(e) && (r.set(e, n), this.typingTimers.set(e, setTimeout(() => this.setTyping({
 			party: e,
 			on: !1
-		}), rf))), (r.size || this.typists.value.size) && (this.typists.value = r);
+		}), rg))), (r.size || this.typists.value.size) && (this.typists.value = r);
 	}
 	showOriginal(e) {
-		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), af);
+		let { seq: t, until: n } = e, r = Math.min(Date.parse(n) - Date.now(), ig);
 		r > 0 && (clearTimeout(this.originalTimers.get(t)), this.originals.value = new Map(this.originals.value).set(t, e), this.originalTimers.set(t, setTimeout(() => {
 			let e = new Map(this.originals.value);
 			e.delete(t), this.originals.value = e;
 		}, r)));
 	}
 	markRead() {
-		let e = this.eventList.findLast((e) => fd(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
+		let e = this.eventList.findLast((e) => oh(e) !== null && e.by !== void 0 && !this.mine.has(e.by));
 		!e || e.seq <= this.markedRead || !this.thread.live || (this.markedRead = e.seq, this.thread.post({
 			op: "notice",
 			kind: "read",
@@ -2301,7 +2894,7 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 		this.thread.dispose();
 	}
 	apply(e) {
-		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), fd(e) !== null && e.by !== void 0 && this.setTyping({
+		e.type === "joined" && this.addParty(e.party), e.type === "notice" && this.applyNotice(e), oh(e) !== null && e.by !== void 0 && this.setTyping({
 			party: e.by,
 			on: !1
 		}), e.type === "message" && e.answer && (this.answerMap = new Map(this.answerMap).set(e.answer.to, e.answer)), this.eventList.push(e), this.options.onEvent?.(e), this.scheduleFlush();
@@ -2322,21 +2915,891 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 	scheduleFlush() {
 		if (this.flushTimer !== void 0) return;
 		let e = performance.now() - this.flushedAt;
-		e >= nf ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), nf - e);
+		e >= ng ? this.flush() : this.flushTimer = setTimeout(() => this.flush(), ng - e);
 	}
 	flush() {
 		clearTimeout(this.flushTimer), this.flushTimer = void 0, this.flushedAt = performance.now(), nn(() => {
 			this.parties.value = this.partyMap, this.read.value = this.readUpTo, this.answers.value = this.answerMap, (this.events.value.length !== this.eventList.length || this.eventList.length === 0) && (this.events.value = [...this.eventList]), this.outbox.value = this.thread.outbox.map((e) => ({ ...e }));
 		});
 	}
-}, sf = {
+};
+// src/conversation/Pending.tsx
+function og({ model: e, onEdit: t, explain: n = ra, describeWrite: r = () => "", actions: i, id: a }) {
+	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
+	return Z("div", {
+		class: "pending",
+		id: a,
+		role: "group",
+		"aria-label": V("talk.pending"),
+		children: o.map((a) => {
+			let o = a.frame.text ?? r(a), s = a.state === "refused";
+			return Z("div", {
+				class: `message mine last ${a.state}`,
+				"data-id": a.frame.id,
+				children: [
+					Z("div", {
+						class: "what",
+						...s ? { tabIndex: 0 } : {},
+						children: Z("p", {
+							class: "text",
+							dir: "auto",
+							children: Z(im, { text: a.frame.content ? _f(o, a.frame.content) : o })
+						})
+					}),
+					s ? Z(sg, {
+						entry: a,
+						reason: n(a.refusal ?? {}, a),
+						model: e,
+						onEdit: t
+					}) : Z("span", {
+						class: "at state",
+						children: [Z(eu, { size: "small" }), V("talk.sending")]
+					}),
+					i?.(a)
+				]
+			}, a.frame.id);
+		})
+	});
+}
+function sg({ entry: e, reason: t, model: n, onEdit: r }) {
+	return Z("div", {
+		class: "why",
+		role: "alert",
+		children: [
+			Z("p", { children: t }),
+			e.frame.text !== void 0 && Z($, {
+				class: "take-back",
+				onClick: () => r(n.withdraw(e), e),
+				children: V("talk.takeBack")
+			}),
+			Z($, {
+				bare: !0,
+				class: "throw-away",
+				onClick: () => n.withdraw(e),
+				children: V("talk.throwAway")
+			})
+		]
+	});
+}
+// src/conversation/timeline/describe.ts
+var cg = {
+	empty: "talk.endedEmpty",
+	longest_wait: "talk.endedWait",
+	idle: "talk.endedIdle"
+};
+function lg(e) {
+	return z(e?.nick || V("talk.someone"));
+}
+var ug = (e, t) => {
+	let n = (e, n) => {
+		let r = t.party(n);
+		return t.isMine(n) || !r || r.role === "flow" ? null : V(e, { name: lg(r) });
+	};
+	switch (e.type) {
+		case "joined": return n("talk.joined", e.party.party);
+		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
+		case "away": return n("talk.away", e.party);
+		case "back": return n("talk.back", e.party);
+		case "closed": return V(cg[e.why] ?? "talk.ended");
+		case "notice": return e.kind === "nick" ? V("talk.renamed", { name: z(e.nick) }) : e.kind === "file" ? V("talk.file", {
+			name: lg(t.party(e.by)),
+			file: z(e.name)
+		}) : (e.kind, null);
+		default: return e.type, null;
+	}
+};
+// src/conversation/TypingIndicator.tsx
+function dg({ model: e }) {
+	return Z("div", {
+		class: "writing",
+		children: [...e.typists.value].map(([t, n]) => {
+			let r = e.parties.value.get(t);
+			return Z("div", {
+				class: "message theirs last",
+				children: [Z(sd, {
+					name: r?.nick ?? "",
+					highlighted: r?.role !== "customer"
+				}), Z("div", {
+					class: "what",
+					children: [Z("span", {
+						class: "unseen",
+						children: V("talk.typing", { name: lg(r) })
+					}), n ? Z("span", {
+						class: "preview",
+						dir: "auto",
+						children: n
+					}) : Z("span", {
+						class: "dots",
+						"aria-hidden": "true",
+						children: [
+							Z("i", {}),
+							Z("i", {}),
+							Z("i", {})
+						]
+					})]
+				})]
+			}, t);
+		})
+	});
+}
+// src/conversation/timeline/Author.tsx
+function fg({ label: e, by: t, model: n }) {
+	return e ? Z("p", {
+		class: "author",
+		children: e
+	}) : Z("span", {
+		class: "unseen",
+		children: [n.isMine(t) ? V("talk.you") : lg(n.parties.value.get(t ?? 0)), ": "]
+	});
+}
+// src/conversation/files/SharedFile.tsx
+var pg = [
+	"image/png",
+	"image/jpeg",
+	"image/gif",
+	"image/webp"
+];
+function mg({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
+	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = R(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
+		p.value = !1, location.assign(`${e}?download=1`);
+	}, () => p.value = !0), h = pg.includes(c) && !!t.files && !p.value;
+	return Z("div", {
+		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
+		"data-seq": l,
+		"data-id": e.id,
+		children: [
+			r && Z(hl, {}),
+			!r && !f && Z(sd, {
+				name: t.party(u)?.nick ?? "",
+				highlighted: !0
+			}),
+			Z("div", {
+				class: `what ${h && !n ? "picture" : "file"}`,
+				children: [
+					r ? Z("b", { children: r }) : Z(fg, {
+						label: i,
+						by: u,
+						model: t
+					}),
+					n ? Z("p", {
+						class: "soft",
+						children: V("file.gone", { file: z(o) })
+					}) : h ? Z(hg, {
+						seq: l,
+						name: o,
+						model: t,
+						onError: () => p.value = !0
+					}) : Z("button", {
+						type: "button",
+						class: "open",
+						onClick: m,
+						disabled: !t.files,
+						children: [
+							Z(gu, { size: "large" }),
+							Z("span", {
+								class: "cut",
+								dir: "auto",
+								children: o
+							}),
+							Z("span", {
+								class: "soft",
+								children: ta(s)
+							}),
+							t.files && Z(fu, {}),
+							t.files && Z("span", {
+								class: "unseen",
+								children: V("file.save")
+							})
+						]
+					}),
+					p.value && !n && Z("p", {
+						class: "trouble",
+						children: V("file.trouble")
+					})
+				]
+			}),
+			Z("span", {
+				class: "at",
+				children: [!n && t.files?.through === "" && (f || a) && Z(gg, {
+					seq: l,
+					name: o,
+					model: t
+				}), Z("time", {
+					dateTime: d,
+					title: ca(d),
+					children: H(d)
+				})]
+			})
+		]
+	});
+}
+function hg({ seq: e, name: t, model: n, onError: r }) {
+	let i = R(""), a = R(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
+	j(() => void o(!1), [e]);
+	let s = (t) => {
+		if (t.button > 1) return;
+		t.preventDefault();
+		let i = window.open("about:blank");
+		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
+			i?.close(), r();
+		});
+	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
+	return Z("a", {
+		href: i.value || void 0,
+		target: "_blank",
+		rel: "noopener noreferrer",
+		onClick: s,
+		onAuxClick: s,
+		onPointerEnter: c,
+		onFocus: c,
+		"aria-label": V("file.open", { file: z(t) }),
+		children: Z("img", {
+			src: i.value || void 0,
+			alt: t,
+			onLoad: () => a.value = 0,
+			onError: () => {
+				i.value && (a.value += 1, a.value > 1 ? r() : o(!0));
+			}
+		})
+	});
+}
+function gg({ seq: e, name: t, model: n }) {
+	let r = R(!1), i = () => {
+		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
+	};
+	return r.value ? Z($, {
+		small: !0,
+		class: "remove",
+		onClick: i,
+		onBlur: () => r.value = !1,
+		children: V("file.sure")
+	}) : Z($, {
+		bare: !0,
+		small: !0,
+		class: "remove",
+		iconLabel: V("file.remove", { file: z(t) }),
+		icon: pu,
+		onClick: i
+	});
+}
+// src/conversation/timeline/Day.tsx
+var _g = L(Date.now());
+setInterval(() => {
+	new Date().getDate() !== new Date(_g.value).getDate() && (_g.value = Date.now());
+}, 3e4);
+function e_({ at: e }) {
+	return Z("p", {
+		class: "day",
+		children: da(e, _g.value)
+	});
+}
+// src/conversation/timeline/Message.tsx
+function t_({ event: e, model: t, original: n, shown: r = e.text }) {
+	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
+	return Z(x, { children: [Z(om, {
+		text: i ? i.text : r,
+		markdown: o
+	}), i && Z("p", {
+		class: "original",
+		children: n(i.until)
+	})] });
+}
+var n_ = ({ at: e }) => Z("time", {
+	dateTime: e,
+	title: ca(e),
+	children: H(e)
+});
+function r_({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
+	let { event: o, mine: s, last: c } = e;
+	if (r !== null) return Z(a_, {
+		event: o,
+		to: r,
+		model: t,
+		original: a
+	});
+	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Z(ah, {
+		event: o,
+		model: t,
+		customer: n
+	}), f = !l || l.role === "bot" || l.role === "flow";
+	return Z("div", {
+		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
+		"data-seq": o.seq,
+		"data-id": o.id,
+		children: [
+			!s && (c ? Z(sd, {
+				name: l?.nick ?? "",
+				highlighted: !f,
+				...f ? { icon: hu } : {}
+			}) : Z("span", { class: "face none" })),
+			Z("div", {
+				class: "what",
+				children: [
+					Z(fg, {
+						label: i,
+						by: o.by,
+						model: t
+					}),
+					Z(t_, {
+						event: o,
+						model: t,
+						original: a,
+						shown: u ? _f(o.text, u) : o.text
+					}),
+					!n && d
+				]
+			}),
+			n && d,
+			Z("span", {
+				class: "at",
+				children: [s && Z(i_, {
+					seq: o.seq,
+					model: t
+				}), Z(n_, { at: o.at })]
+			})
+		]
+	});
+}
+function i_({ seq: e, model: t }) {
+	let n = t.read.value >= e;
+	return Z(x, { children: [Z(n ? _l : ml, { size: "small" }), Z("span", {
+		class: "mark",
+		children: V(n ? "talk.read" : "talk.sent")
+	})] });
+}
+function a_({ event: e, to: t, ...n }) {
+	return Z("div", {
+		class: `message whisper ${e.type}`,
+		"data-seq": e.seq,
+		"data-id": e.id,
+		children: [
+			Z(hl, {}),
+			Z("div", {
+				class: "what",
+				children: [Z("b", { children: t }), Z(t_, {
+					event: e,
+					...n
+				})]
+			}),
+			Z("span", {
+				class: "at",
+				children: Z(n_, { at: e.at })
+			})
+		]
+	});
+}
+function o_({ event: e, model: t }) {
+	let { url: n } = e;
+	return Z("p", {
+		class: "event",
+		"data-seq": e.seq,
+		children: [
+			V("talk.shared", { name: t.isMine(e.by) ? V("talk.you") : lg(t.parties.value.get(e.by ?? 0)) }),
+			" ",
+			/^https?:\/\//i.test(n) ? Z("a", {
+				href: n,
+				target: "_blank",
+				rel: "noopener noreferrer nofollow",
+				dir: "auto",
+				children: n
+			}) : Z("span", {
+				dir: "auto",
+				children: n
+			})
+		]
+	});
+}
+// src/conversation/timeline/rows.ts
+var s_ = (e) => `e${e.seq}`;
+function c_(e, { model: t, describe: n, unread: r }) {
+	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
+	for (let s of e) {
+		let e = l_(s, t, n, a);
+		e && (o && la(o.at, s.at) === 0 || i.push({
+			kind: "day",
+			key: `d${s.seq}`,
+			at: s.at
+		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
+			kind: "new",
+			key: "new"
+		}), u_(i.at(-1), e), i.push(e), o = s);
+	}
+	return i;
+}
+function l_(e, t, n, r) {
+	if (e.type === "message" || e.type === "note") return {
+		kind: "message",
+		key: s_(e),
+		event: e,
+		mine: t.isMine(e.by),
+		last: !0
+	};
+	if (e.type === "notice" && e.kind === "url") return {
+		kind: "link",
+		key: s_(e),
+		event: e
+	};
+	if (e.type === "notice" && e.kind === "file" && e.here) return {
+		kind: "file",
+		key: s_(e),
+		event: e,
+		isGone: r.has(e.seq)
+	};
+	let i = n(e);
+	return i === null ? null : {
+		kind: "line",
+		key: s_(e),
+		event: e,
+		text: i
+	};
+}
+function u_(e, t) {
+	if (e?.kind !== "message" || t.kind !== "message") return;
+	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
+	n && r && (e.last = !1);
+}
+// src/conversation/timeline/Timeline.tsx
+var d_ = 120, f_ = 80;
+function p_({ model: e, describe: t = ug, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
+	let l = M(null), u = M(!0), d = M(0), f = M(0), p = R(d_), m = N(() => _n(() => (e.parties.value, c_(e.events.value, {
+		model: e,
+		describe: (n) => t(n, e),
+		unread: o
+	}))), [
+		e,
+		t,
+		o
+	]), h = m.value.slice(-p.value), g = h.length < m.value.length, _ = () => {
+		let { current: e } = l;
+		e && u.current && (e.scrollTop = e.scrollHeight);
+	}, v = () => {
+		let { current: e } = l;
+		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += d_);
+	};
+	return st(() => {
+		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
+	}, [p.value]), st(_), st(() => void (_p.peek() ? Promise.resolve() : tm ??= nm()), []), j(() => {
+		let { current: e } = l;
+		if (!e) return;
+		let t = new ResizeObserver(_);
+		t.observe(e);
+		for (let n of e.children) t.observe(n);
+		return () => t.disconnect();
+	}, []), Z("section", {
+		class: "roll",
+		ref: l,
+		onScroll: () => {
+			let { current: e } = l;
+			if (!e) return;
+			let t = e.scrollTop < d.current;
+			d.current = e.scrollTop;
+			let n = e.scrollHeight - e.scrollTop - e.clientHeight < f_;
+			u.current = n || u.current && !t, e.scrollTop < f_ ? v() : u.current && p.value > d_ && (p.value = d_);
+		},
+		tabIndex: 0,
+		role: "group",
+		"aria-label": V("talk.messages"),
+		children: Z("div", {
+			class: r ? "flow authored" : "flow",
+			children: [
+				g && Z("button", {
+					type: "button",
+					class: "button bare earlier",
+					onClick: v,
+					children: V("talk.earlier")
+				}),
+				Z("div", {
+					class: "log",
+					id: s,
+					role: "log",
+					"aria-label": V("talk.messages"),
+					"aria-relevant": "additions",
+					children: h.map((t) => Z(m_, {
+						row: t,
+						model: e,
+						whisper: n,
+						author: r,
+						original: i,
+						customer: a
+					}, t.key))
+				}),
+				c
+			]
+		})
+	});
+}
+function m_({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
+	switch (e.kind) {
+		case "day": return Z(e_, { at: e.at });
+		case "new": return Z("p", {
+			class: "fresh",
+			children: V("talk.new")
+		});
+		case "line": return Z("p", {
+			class: `event ${e.event.type}`,
+			"data-seq": e.event.seq,
+			children: e.text
+		});
+		case "link": return Z(o_, {
+			event: e.event,
+			model: t
+		});
+		case "file": return Z(mg, {
+			event: e.event,
+			isGone: e.isGone,
+			model: t,
+			isStaff: !!n,
+			author: r?.(e.event, t),
+			whisper: n?.(e, t) ?? null
+		});
+		case "message": return Z(r_, {
+			row: e,
+			model: t,
+			customer: a,
+			whisper: n?.(e, t) ?? null,
+			author: r?.(e.event, t),
+			original: i
+		});
+	}
+}
+// src/staff/time.ts
+var h_ = 5e3, g_ = L(io.now()), __ = L(!0), e1 = L(io.now());
+function t1(e) {
+	let t = Date.now(), n = () => {
+		let n = e();
+		__.value = Date.now() - (n || t) < h_, n && (e1.value = n + io.skew), __.value && (g_.value = io.now());
+	};
+	n();
+	let r = setInterval(n, 1e3);
+	return () => clearInterval(r);
+}
+var n1 = (e) => Math.max(0, Math.floor((g_.value - Date.parse(e)) / 1e3)), r1 = [
+	{
+		page: "",
+		icon: nl,
+		word: "page.desk"
+	},
+	{
+		page: "watch",
+		icon: rl,
+		word: "page.watch",
+		isShown: () => cs.value
+	},
+	{
+		page: "history",
+		icon: il,
+		word: "page.history"
+	},
+	{
+		page: "responses",
+		icon: ru,
+		word: "page.responses",
+		isShown: () => cs.value || ls.value
+	}
+], i1 = (e) => new URL(e || ".", W).href, a1 = "holdfast-desk", o1 = "holdfast-beside", s1 = (e, t) => ({
+	href: `${i1(t)}${t === "" ? "#" : ""}`,
+	target: e === t ? void 0 : e === "" ? o1 : t === "" ? a1 : void 0
+});
+function c1({ page: e, socket: t, status: n, onKeys: r, class: i, children: a }) {
+	return j(() => t1(() => t.lastReceivedAt), [t]), j(() => {
+		e === "" && (window.name = a1);
+	}, [e]), Z("div", {
+		class: `staff ${i ?? ""}`,
+		children: [
+			Z("nav", {
+				class: "rail",
+				"aria-label": U("page.all"),
+				children: [
+					Z(tl, { class: "mark" }),
+					r1.filter(({ isShown: e }) => e?.() ?? !0).map(({ page: t, icon: n, word: r }) => Z("a", {
+						...s1(e, t),
+						"aria-current": t === e ? "page" : void 0,
+						children: [Z(n, { size: "large" }), Z("span", { children: U(r) })]
+					}, t)),
+					Z(u1, {})
+				]
+			}),
+			a,
+			Z("footer", {
+				class: `status ${__.value ? "" : "lost"}`,
+				children: [
+					n,
+					Z("span", { class: "grow" }),
+					r && Z("button", {
+						type: "button",
+						class: "keys",
+						onClick: r,
+						children: [
+							U("status.keys"),
+							" ",
+							Z("kbd", { children: "?" })
+						]
+					}),
+					Z(l1, { state: t.state.value })
+				]
+			})
+		]
+	});
+}
+function l1({ state: e }) {
+	let t = sa(e1.value);
+	return Z(x, { children: [Z("span", {
+		id: "line",
+		"data-state": e,
+		class: "row as-of",
+		children: [Z("span", { class: `dot ${__.value ? "on" : ""}` }), U(__.value ? "status.current" : "status.lost", { time: t })]
+	}), Z("span", {
+		class: "unseen",
+		role: "status",
+		children: __.value ? "" : U("status.away")
+	})] });
+}
+function u1() {
+	let e = J.value?.nick ?? J.value?.agent ?? "";
+	return Z("div", {
+		class: "self",
+		children: [Z("button", {
+			type: "button",
+			popovertarget: "self",
+			"aria-label": U("self.menu", { name: e }),
+			title: e,
+			children: Z(sd, {
+				name: e,
+				highlighted: !0
+			})
+		}), Z("div", {
+			id: "self",
+			popover: "auto",
+			class: "menu",
+			children: [Z("p", { children: Z("b", {
+				dir: "auto",
+				children: e
+			}) }), Z($, {
+				small: !0,
+				onClick: () => void rc(),
+				children: U("self.signOut")
+			})]
+		})]
+	});
+}
+// src/staff/sso/flow.ts
+var d1 = 45e3, f1 = 1e3, p1 = () => fs("GET /v1/sign-in", { timeoutMs: d1 });
+async function m1(e) {
+	let t = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(e)));
+	return btoa(String.fromCharCode(...t)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+}
+async function h1(e) {
+	if (!isSecureContext) return { reason: "insecure" };
+	let t = await p1().catch(() => null);
+	if (!t) return { reason: "silent" };
+	let n = t.providers.find((t) => t.provider === e);
+	if (!n?.authorize || !/^https?:\/\/[^/]/.test(n.authorize)) return { reason: "unavailable" };
+	let [r, i, a] = [
+		G(),
+		G(),
+		G() + G()
+	];
+	os.set("sso", {
+		provider: e,
+		issuer: n.issuer,
+		state: r,
+		nonce: i,
+		verifier: a,
+		page: location.href
+	});
+	let o = new URL(n.authorize), s = {
+		response_type: "code",
+		client_id: n.client,
+		redirect_uri: W.href,
+		scope: n.scope,
+		state: r,
+		nonce: i,
+		code_challenge: await m1(a),
+		code_challenge_method: "S256",
+		...ss.get("signedOut") ? { max_age: "0" } : {}
+	};
+	for (let [e, t] of Object.entries(s)) o.searchParams.set(e, t);
+	return location.assign(o), null;
+}
+async function g1() {
+	let e = new URLSearchParams(location.search), t = os.get("sso");
+	os.remove("sso"), history.replaceState(null, "", t?.page ?? W.href);
+	let n = await _1(e, t);
+	n && os.set("ssoFailure", n), location.reload();
+}
+async function _1(e, t) {
+	if (!t || t.state !== e.get("state")) return { reason: "stale" };
+	let { provider: n, issuer: r, verifier: i, nonce: a } = t, [o, s] = [e.get("iss"), e.get("code")];
+	if (o && r && o.replace(/\/+$/, "") !== r.replace(/\/+$/, "")) return { reason: "stale" };
+	if (!s) return {
+		reason: "denied",
+		detail: [e.get("error"), e.get("error_description")].filter(Boolean).join(": ").slice(0, f1)
+	};
+	try {
+		return gs(await fs("POST /v1/sign-in", {
+			body: {
+				provider: n,
+				code: s,
+				verifier: i,
+				nonce: a,
+				redirect: W.href,
+				device: ms()
+			},
+			timeoutMs: d1
+		})), ss.remove("signedOut"), null;
+	} catch (e) {
+		return !(e instanceof q) || e.status === 0 ? { reason: "silent" } : e.code === "provider_away" ? { reason: "unavailable" } : {
+			reason: e.code === "no_group" ? "noGroup" : "rejected",
+			detail: eo(e.message)
+		};
+	}
+}
+// src/staff/sso/i18n.ts
+var e0 = {
+	continue: "Continue with {title}",
+	admins: "Administrator sign-in",
+	or: "or use a password",
+	finishing: "Signing you in…",
+	insecure: "Single sign-on requires HTTPS. Open this page at its https:// address.",
+	unavailable: "The identity provider is unavailable. Try again in a moment.",
+	stale: "This sign-in has expired or was started in another tab. Please try again.",
+	denied: "The identity provider did not sign you in.",
+	noGroup: "Your account has no access to Holdfast.",
+	rejected: "Sign-in failed.",
+	silent: "The server is not responding. Try again in a moment.",
+	unconfirmed: "The server did not confirm the sign-out. To be sure, sign in and out again."
+}, t0 = {
+	continue: "Weiter mit {title}",
+	admins: "Anmeldung für Administratoren",
+	or: "oder mit Passwort",
+	finishing: "Sie werden angemeldet…",
+	insecure: "Single Sign-on erfordert HTTPS. Öffnen Sie diese Seite über ihre https://-Adresse.",
+	unavailable: "Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es gleich noch einmal.",
+	stale: "Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Bitte versuchen Sie es erneut.",
+	denied: "Der Identitätsanbieter hat Sie nicht angemeldet.",
+	noGroup: "Ihr Konto hat keinen Zugriff auf Holdfast.",
+	rejected: "Die Anmeldung ist fehlgeschlagen.",
+	silent: "Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.",
+	unconfirmed: "Der Server hat die Abmeldung nicht bestätigt. Melden Sie sich zur Sicherheit noch einmal an und ab."
+}, n0 = si(e0, { de: async () => ({ default: t0 }) }), r0 = (e) => e && {
+	text: n0(e.reason),
+	detail: e.detail
+};
+function i0() {
+	return Z("main", {
+		class: "sign-in",
+		children: Z("div", {
+			class: "methods",
+			children: [
+				Z(tl, { class: "mark" }),
+				Z("h1", { children: U("signIn.title") }),
+				Z(a0, {})
+			]
+		})
+	});
+}
+function a0() {
+	let { value: e } = R(function() {
+		let e = new URLSearchParams(location.search);
+		return e.has("state") && (e.has("code") || e.has("error"));
+	}());
+	return j(() => {
+		e && g1();
+	}, [e]), e ? Z("p", {
+		role: "status",
+		children: n0("finishing")
+	}) : Z(o0, {});
+}
+function o0() {
+	let e = R(ss.get("methods")), t = R(null);
+	j(() => {
+		t.value = r0(function() {
+			let e = os.get("ssoFailure");
+			return os.remove("ssoFailure"), e;
+		}()), uo(p1).then((t) => {
+			ss.set("methods", t), e.value = t;
+		}, () => e.value = null);
+	}, [e, t]);
+	let n = e.value?.providers ?? [], r = us.value, i = r && (r === "sign_out_unconfirmed" ? n0("unconfirmed") : rf({ code: r })), a = Z(s0, {
+		isMain: n.length === 0,
+		onTrouble: (e) => t.value = { text: e }
+	}), o = e.value?.passwords === "admins";
+	return Z(x, { children: [
+		Z("p", {
+			class: "trouble",
+			role: "alert",
+			children: [t.value?.text ?? i, t.value?.detail && Z("small", {
+				dir: "auto",
+				children: t.value.detail
+			})]
+		}),
+		n.map(({ provider: e, title: n }, r) => Z($, {
+			primary: r === 0,
+			onClick: async () => t.value = r0(await h1(e)),
+			children: n0("continue", { title: n })
+		}, e)),
+		n.length > 0 && !o && Z("p", {
+			class: "or soft",
+			children: n0("or")
+		}),
+		o ? Z("details", { children: [Z("summary", {
+			class: "soft",
+			children: n0("admins")
+		}), a] }) : a
+	] });
+}
+function s0({ isMain: e, onTrouble: t }) {
+	let n = R(!1), r = async (e) => {
+		let r = new FormData(e), i = (e) => String(r.get(e) ?? "");
+		n.value = !0;
+		try {
+			await hs(i("agent").trim(), i("password"));
+		} catch (e) {
+			t(!(e instanceof q) || e.status === 0 ? U("signIn.silent") : rf(e.details)), n.value = !1;
+		}
+	};
+	return Z("form", {
+		id: "sign-in",
+		onSubmit: (e) => {
+			e.preventDefault(), r(e.currentTarget);
+		},
+		children: [
+			Z(od, {
+				label: U("signIn.name"),
+				id: "agent",
+				name: "agent",
+				autocomplete: "username",
+				autocapitalize: "none",
+				spellcheck: !1,
+				required: !0,
+				autofocus: e
+			}),
+			Z(od, {
+				label: U("signIn.password"),
+				id: "password",
+				name: "password",
+				type: "password",
+				autocomplete: "current-password",
+				required: !0
+			}),
+			Z($, {
+				type: "submit",
+				primary: e,
+				disabled: n.value,
+				children: U("signIn.go")
+			})
+		]
+	});
+}
+// src/staff/socket.ts
+var c0 = {
 	before: 18e5,
 	retry: 6e4
-}, cf = 2 ** 31 - 1, lf = class {
+}, l0 = 2 ** 31 - 1, u0 = class {
 	constructor(e, t) {
-		q(this, "state", L("connecting")), q(this, "models", L(new Map())), q(this, "options", void 0), q(this, "socket", void 0), q(this, "renewTimer", void 0), q(this, "resumedByServer", new Set()), q(this, "unopened", new Set()), this.options = t, this.socket = new co({
+		K(this, "state", L("connecting")), K(this, "models", L(new Map())), K(this, "options", void 0), K(this, "socket", void 0), K(this, "renewTimer", void 0), K(this, "resumedByServer", new Set()), K(this, "unopened", new Set()), this.options = t, this.socket = new ho({
 			path: () => `v1/agents/me/ws?watches=${this.models.value.size - this.resumedByServer.size}`,
-			token: () => $.value?.token ?? e.token,
+			token: () => J.value?.token ?? e.token,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect(),
 			onDisconnect: () => {
@@ -2368,11 +3831,11 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 	open(e, { serverStarts: t, serverResumes: n, ...r } = {}) {
 		let i = this.models.value.get(e);
 		if (i) return i;
-		let a = new of({
+		let a = new ag({
 			session: e,
 			store: this.options.store,
-			isMe: (e) => e.agent === $.value?.agent,
-			token: () => $.peek()?.token ?? "",
+			isMe: (e) => e.agent === J.value?.agent,
+			token: () => J.peek()?.token ?? "",
 			transmit: (t) => void this.socket.send({
 				...t,
 				session: e
@@ -2422,8 +3885,8 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 		this.options.onConnect?.();
 	}
 	receive(e) {
-		e.token && $.value && (ul({
-			...$.value,
+		e.token && J.value && (_s({
+			...J.value,
 			...e.token
 		}), this.scheduleRenewal());
 		let t = e.session ?? e.ack?.session ?? e.refused?.session;
@@ -2432,1444 +3895,165 @@ var nf = 30, rf = 8e3, af = 9e5, of = class {
 	async isStillSignedIn(e) {
 		if (this.state.value = "reconnecting", e % 3 != 0) return !0;
 		try {
-			await al("GET /v1/agents/me", {});
+			await fs("GET /v1/agents/me", {});
 		} catch (e) {
-			return !(e instanceof J) || e.status !== 401 || (this.end(e.code), !1);
+			return !(e instanceof q) || e.status !== 401 || (this.end(e.code), !1);
 		}
 		return !0;
 	}
 	end(e) {
-		this.stop(), dl(e);
+		this.stop(), ec(e);
 	}
 	scheduleRenewal() {
 		clearTimeout(this.renewTimer);
-		let e = Date.parse($.value?.expires_at ?? "");
+		let e = Date.parse(J.value?.expires_at ?? "");
 		if (Number.isNaN(e)) return;
-		let t = e - Date.now(), n = Math.min(cf, Math.max(0, t - Math.min(sf.before, t / 2)));
+		let t = e - Date.now(), n = Math.min(l0, Math.max(0, t - Math.min(c0.before, t / 2)));
 		this.renewTimer = setTimeout(() => void this.renew(), n);
 	}
 	async renew() {
-		let { value: e } = $;
+		let { value: e } = J;
 		if (e) {
 			try {
-				ul({
+				_s({
 					...e,
-					...await al("POST /v1/agents/me/token", { body: {} })
+					...await fs("POST /v1/agents/me/token", { body: {} })
 				});
 			} catch (e) {
-				if (!(e instanceof J) || !e.retryable) return;
-				await ga(sf.retry);
+				if (!(e instanceof q) || !e.retryable) return;
+				await ro(c0.retry);
 			}
 			this.scheduleRenewal();
 		}
 	}
-}, uf = 4, df = 8;
-function ff({ label: e, icon: t, worded: n, form: r, id: i, class: a, children: o }) {
-	let s = lt(), c = i ?? `menu-${s}`, l = M(null), u = (e) => {
-		let t = l.current?.getBoundingClientRect();
-		if (!t) return;
-		let { offsetWidth: n, offsetHeight: r } = e, i = getComputedStyle(e).direction === "rtl" ? t.right - n : t.left, a = t.bottom + uf;
-		e.style.left = `${Math.max(df, Math.min(i, innerWidth - n - df))}px`, e.style.top = `${a + r > innerHeight - df ? Math.max(df, t.top - uf - r) : a}px`;
-	};
-	return Y(x, { children: [Y("span", {
-		ref: l,
-		class: "opener",
-		children: Y(Z, {
-			small: !0,
-			bare: !!n,
-			popovertarget: c,
-			...n ? {} : { iconLabel: e },
-			title: e,
-			class: a,
-			children: [Y(t, { ...n ? {} : { size: "small" } }), n && Y("span", {
-				class: "word",
-				children: e
-			})]
-		})
-	}), Y("div", {
-		id: c,
-		popover: "auto",
-		role: "group",
-		"aria-label": e,
-		class: "menu",
-		onToggle: (e) => {
-			let t = e.currentTarget;
-			t.matches(":popover-open") && (u(t), pf(t));
-		},
-		onClick: (e) => {
-			!r && e.target.closest("button") && e.currentTarget.hidePopover();
-		},
-		onKeyDown: (e) => {
-			if (r || !["ArrowDown", "ArrowUp"].includes(e.key)) return;
-			let t = [...e.currentTarget.querySelectorAll("button")];
-			t[(t.indexOf(document.activeElement) + (e.key === "ArrowDown" ? 1 : -1) + t.length) % t.length]?.focus(), e.preventDefault();
-		},
-		children: o
-	})] });
-}
-function pf(e) {
-	e.contains(document.activeElement) || e.querySelector("[autofocus], input, button")?.focus();
-}
-var mf = (e) => {
-	let t = document.getElementById(e);
-	t?.togglePopover() && pf(t);
-}, hf = L(null);
-async function gf() {
-	try {
-		hf.value = await al("GET /v1/choices", {});
-	} catch (e) {
-		e instanceof J && e.status === 404 && (hf.value = null);
-	}
-	return hf.value !== null;
-}
-var _f = (e) => pu(e, hf.value?.queues.find((t) => t.queue === e)?.title), ep = (e) => pu(e, hf.value?.services.find((t) => t.service === e)?.title), tp = (e) => hf.value?.agents.find((t) => t.agent === e)?.nick || e, np = (e) => pu(e), rp = {
-	ı: "i",
-	ß: "ss",
-	ø: "o",
-	ł: "l",
-	đ: "d",
-	æ: "ae",
-	œ: "oe",
-	ς: "σ"
-}, ip = (e) => e.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replace(/[ıßøłđæœς]/g, (e) => rp[e] ?? e).trim(), ap = 50;
-function op(e, t) {
-	let n = ip(t).split(/\s+/), r = e.filter(({ label: e, hint: t = "", value: r }) => {
-		let i = ip(`${e} ${t} ${r}`);
-		return n.every((e) => i.includes(e));
-	}), [i = ""] = n, a = ip(t), o = ({ label: e }) => ip(e) === a ? 0 : 1, s = ({ label: e }) => +!ip(e).startsWith(i);
-	return r.sort((e, t) => o(e) - o(t) || (e.group === t.group ? s(e) - s(t) : 0));
-}
-var sp = (e, t) => e.find(({ value: e }) => e === t) ?? e.find(({ value: e, label: n }) => [e, n].some((e) => ip(e) === ip(t)));
-function cp({ name: e, label: t, choices: n, text: r, onText: i, hint: a, trouble: o }) {
-	let s = lt(), c = M(null), l = M(null), u = R(!1), d = R(0), f = R(!1), p = !f.value && sp(n, r) !== void 0, m = op(n, p ? "" : r).slice(0, ap), h = (e) => {
-		u.value = e && n.length > 0, d.value = Math.max(0, p ? m.findIndex(({ label: e }) => e === r) : 0);
-	}, g = (e) => e === r ? m[d.value] : op(n, e)[0], _ = (e) => {
-		e && i(e.label), f.value = !1, u.value = !1;
-	};
-	return st(() => {
-		c.current && c.current.value !== r && (c.current.value = r);
-	}, [r]), st(() => {
-		let { current: e } = l, { current: t } = c;
-		if (!e || !t || (e.togglePopover(u.value), !u.value)) return;
-		let n = t.getBoundingClientRect(), r = n.bottom + e.offsetHeight + 8 < innerHeight;
-		Object.assign(e.style, {
-			left: `${n.left}px`,
-			width: `${n.width}px`,
-			top: `${r ? n.bottom + 4 : Math.max(8, n.top - e.offsetHeight - 4)}px`
-		}), e.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" });
-	}), Y("div", {
-		class: "labelled choose",
-		children: [
-			Y("label", {
-				class: "label",
-				for: s,
-				children: t
-			}),
-			Y("input", {
-				ref: c,
-				id: s,
-				name: e,
-				class: "field",
-				role: "combobox",
-				autocomplete: "off",
-				dir: "auto",
-				placeholder: a,
-				"aria-expanded": u.value,
-				"aria-controls": `${s}-list`,
-				"aria-autocomplete": "list",
-				"aria-activedescendant": u.value && m[d.value] ? `${s}-${d.value}` : void 0,
-				"aria-invalid": o ? !0 : void 0,
-				"aria-describedby": o ? `${s}-trouble` : void 0,
-				onInput: ({ currentTarget: e }) => {
-					f.value = !0, i(e.value), h(!0), d.value = 0;
-				},
-				onClick: () => {
-					f.value = !1, h(!0);
-				},
-				onBlur: () => h(!1),
-				onKeyDown: (e) => {
-					let t = {
-						ArrowDown: 1,
-						ArrowUp: -1
-					}[e.key];
-					if (t) u.value ? d.value = (d.value + t + m.length) % Math.max(1, m.length) : h(!0);
-					else if (e.key === "Enter" && u.value && g(e.currentTarget.value)) _(g(e.currentTarget.value));
-					else if (e.key === "Escape" && u.value) u.value = !1;
-					else return;
-					e.preventDefault(), e.stopPropagation();
-				}
-			}),
-			Y("div", {
-				id: `${s}-list`,
-				ref: l,
-				popover: "manual",
-				role: "listbox",
-				"aria-label": t,
-				class: "menu choices",
-				children: [m.map((e, t) => Y("div", {
-					id: `${s}-${t}`,
-					role: "option",
-					tabIndex: -1,
-					"aria-selected": t === d.value,
-					"data-value": e.value,
-					onPointerDown: (e) => e.preventDefault(),
-					onClick: () => _(e),
-					children: [Y("span", {
-						class: "cut",
-						dir: "auto",
-						children: e.label
-					}), Y("span", {
-						class: "soft small-text cut",
-						children: e.hint ?? e.group
-					})]
-				}, e.value + e.group)), m.length === 0 && Y("div", {
-					tabIndex: -1,
-					class: "soft",
-					role: "option",
-					"aria-selected": "false",
-					"aria-disabled": "true",
-					children: U("choose.none")
-				})]
-			}),
-			o && Y("p", {
-				class: "trouble",
-				id: `${s}-trouble`,
-				role: "alert",
-				children: o
-			})
-		]
-	});
-}
-// src/staff/parts/Dialog.tsx
-function lp({ label: e, class: t, onClose: n, children: r }) {
-	let i = M(null);
-	return j(() => (i.current?.showModal(), () => i.current?.close()), []), Y("dialog", {
-		ref: i,
-		class: t,
-		"aria-label": e,
-		onClose: n,
-		onClick: ({ target: e, currentTarget: t }) => {
-			e === t && n();
-		},
-		children: r
-	});
-}
-// src/conversation/composer/keys.ts
-function up(e) {
-	return e.key === "Enter" && !e.shiftKey && !e.isComposing && e.keyCode !== 229;
-}
-// src/conversation/composer/typing.ts
-var dp = 1e3, fp = 5e3, pp = class {
-	constructor(e) {
-		q(this, "notify", void 0), q(this, "sentAt", -1e3), q(this, "isOn", !1), q(this, "idleTimer", void 0), q(this, "sendTimer", void 0), this.notify = e;
-	}
-	typed(e) {
-		if (!e) return this.stop();
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.idleTimer = setTimeout(() => this.stop(), fp), this.sendTimer = setTimeout(() => this.send(e), Math.max(0, this.sentAt + dp - performance.now()));
-	}
-	stop() {
-		clearTimeout(this.idleTimer), clearTimeout(this.sendTimer), this.isOn && (this.isOn = !1, this.sentAt = -1e3, this.notify(!1, ""));
-	}
-	send(e) {
-		this.isOn = !0, this.sentAt = performance.now(), this.notify(!0, e);
-	}
-}, mp = typeof CSS < "u" && CSS.supports?.("field-sizing", "content");
-function hp(e) {
-	let { draft: t, onSend: n, onTyping: r, onKey: i, before: a, after: o, focus: s } = e, c = M(null), l = M(r);
-	l.current = r;
-	let u = N(() => new pp((e, t) => l.current?.(e, t)), []), d = t.value;
-	st(() => {
-		let { current: e } = c;
-		e && (e.value !== d && (e.value = d), mp || (e.style.height = "auto", e.style.height = `${e.scrollHeight}px`));
-	}, [d]), j(() => (s && !document.activeElement?.closest("[popover]") && c.current?.focus(), () => u.stop()), []);
-	let f = () => {
-		let e = c.current?.value.trimEnd() ?? "";
-		e.trim() && (t.value = "", u.stop(), n(e), c.current?.focus());
-	};
-	return Y("form", {
-		id: e.formId,
-		class: `composer ${e.class ?? ""}`,
-		onSubmit: (e) => {
-			e.preventDefault(), f();
-		},
-		children: [
-			a,
-			Y("textarea", {
-				ref: c,
-				id: e.id,
-				name: e.name ?? "text",
-				rows: 1,
-				dir: "auto",
-				"aria-label": e.label ?? H("write.label"),
-				placeholder: e.hint ?? H("write.hint"),
-				enterkeyhint: "send",
-				...e.list ? {
-					"aria-autocomplete": "list",
-					"aria-controls": e.list.id,
-					"aria-activedescendant": e.list.row
-				} : {},
-				onInput: ({ currentTarget: e }) => {
-					t.value = e.value, u.typed(e.value);
-				},
-				onKeyDown: (e) => {
-					!i?.(e) && up(e) && (e.preventDefault(), f());
-				}
-			}),
-			o ?? Y(Z, {
-				type: "submit",
-				primary: !0,
-				iconLabel: H("write.send"),
-				icon: fc,
-				class: "send"
-			})
-		]
-	});
-}
-// src/conversation/composer/draft.ts
-var gp = new Map(), _p = new _o("sessionStorage", "holdfast.tab.");
-function em(e, t) {
-	let n = e.prefix + t, r = gp.get(n);
-	if (r) return r;
-	let i = L(_p.get(n) ?? e.get(t) ?? "");
-	return ir(() => {
-		_p.set(n, i.value), i.value ? e.set(t, i.value) : e.remove(t);
-	}), gp.set(n, i), i;
-}
-// src/conversation/content/answers.ts
-function tm({ type: e, items: t }) {
-	return (e === "cards" ? t.flatMap(({ actions: e = [] }) => e.filter(({ url: e }) => !e)) : t).map(({ id: e = "", title: t = "" }) => ({
-		id: e,
-		title: t
-	}));
-}
-function nm(e, { picked: t = [], values: n = {} }) {
-	let r = tm(e).filter(({ id: e }) => t.includes(e)), i = e.items.filter(({ id: e }) => e && n[e]);
-	return [...r.length ? [r.map(({ title: e }) => e).join(", ")] : [], ...i.map(({ id: e = "", title: t = "" }) => `${t}: ${n[e]}`)].join("\n");
-}
-var rm = (e) => e.map((e, t) => `${t + 1} ${e}`).join("\n");
-function im(e, { items: t }) {
-	let n = new Set(t.map(({ title: e }) => e?.trim().toLowerCase()).filter(Boolean)), r = e.split("\n"), i = (e) => {
-		let t = e.trim().toLowerCase();
-		return !t || n.has(t) || n.has(t.replace(/^(\d+|[-*•])[.):]?\s*/, ""));
-	}, a = r.findLastIndex((e) => !i(e));
-	return a < 0 ? e : r.slice(0, a + 1).join("\n");
-}
-function am(e, t) {
-	let n = [];
-	for (let r of e) {
-		let e = t(r), i = n.at(-1);
-		i?.[0] === e ? i[1].push(r) : n.push([e, [r]]);
-	}
-	return n;
-}
-// src/conversation/text/links.ts
-var om = String.raw`(?:https?://|www\.)[\p{L}\p{M}\p{N}!#-;=?-_{-~]+`, sm = String.raw`\p{sc=Latin}\d`, cm = `[${sm}-]{1,63}`, lm = String.raw`[${sm}][${sm}._%+'-]{0,63}@(?:${cm}\.){1,8}\p{sc=Latin}{2,24}`, um = RegExp(`(${om})|${lm}`, "giu"), dm = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`, fm = new RegExp(String.raw`[a-z\d]/?を|[a-z\d][.,:;!?)]?${dm}`, "iu"), pm = 200, mm = {
-	")": "(",
-	"]": "[",
-	"}": "{"
 };
-function hm(e) {
-	let t = fm.exec(e), n = t ? t.index + t[0].replace(/[^!-~]+$/, "").length : e.length, r = e.search(/[,;|](?:https?:\/\/|www\.)/i);
-	r >= 0 && (n = Math.min(n, r));
-	let i = [];
-	for (let t = 0; t < n; t += 1) {
-		let r = e.charAt(t);
-		"([{".includes(r) ? i.push({
-			bracket: r,
-			at: t
-		}) : mm[r] && i.pop()?.bracket !== mm[r] && (n = t);
-	}
-	for (n = Math.min(n, i[0]?.at ?? n); n > 0 && ".,:;!?'*".includes(e.charAt(n - 1));) --n;
-	return e.slice(0, n);
-}
-function gm(e) {
-	try {
-		let t = new URL(/^www\./i.test(e) ? `https://${e}` : e);
-		return [
-			"http:",
-			"https:",
-			"mailto:"
-		].includes(t.protocol) && !t.username && !t.password ? t.href : null;
-	} catch {
-		return null;
-	}
-}
-var _m = /(?:[\p{L}\p{M}\p{N}-]{1,63}\.){1,8}\p{L}[\p{L}\p{M}\p{N}-]{1,62}|\d{1,3}(?:\.\d{1,3}){3}/gu, eh = /^[^.]+\.(?:pdf|docx?|xlsx?|pptx?|csv|txt|html?|php|json|js|png|jpe?g|gif)$/, th = (e) => new URL(gm(e) ?? "about:blank").hostname.replace(/^www\./, "");
-function nh(e, t) {
-	let { protocol: n, pathname: r } = new URL(t), i = n === "mailto:", a = e.normalize("NFKC").replace(/\p{Cf}/gu, "").toLowerCase(), o = r.toLowerCase();
-	if (i && a.match(new RegExp(lm, "gu"))?.some((e) => e !== o)) return !0;
-	let s = th(i ? `https://${o.split("@").at(-1)}` : t);
-	return !i && rh(a).some((e) => typeof e != "string" && th(e.href) !== s) ? !0 : ((i ? a.replaceAll(o, " ") : a).replace(/(\.\p{L}{2,24})\/\S*/gu, "$1").match(_m) ?? []).some((e) => !eh.test(e) && !`.${s}`.endsWith(`.${th(`https://${e}`)}`));
-}
-function rh(e) {
-	let t = [], n = 0;
-	um.lastIndex = 0;
-	for (let r = 0; r < pm; r += 1) {
-		let r = um.exec(e);
-		if (!r) break;
-		let i = r[1] ? hm(r[1]) : r[0], a = /^www/i.test(r[1] ?? "") && (/\w/.test(e.charAt(r.index - 1)) || !/\..+\../.test(i)) ? null : gm(r[1] ? i : `mailto:${i.replaceAll("%", "%25")}`);
-		a && (t.push(e.slice(n, r.index), {
-			text: i,
-			href: a
-		}), n = r.index + i.length, um.lastIndex = n);
-	}
-	return [...t, e.slice(n)].filter(Boolean);
-}
-// src/conversation/text/Text.tsx
-var ih = L(null), ah = 8, oh;
-async function sh() {
-	for (let e = 0; e < ah && !ih.peek(); e += 1) {
-		let t = new URL(`assets/markdown.js${e ? `?retry=${Date.now()}` : ""}`, W).href;
-		try {
-			ih.value = await import(t);
-		} catch {
-			await ga(ha(e));
-		}
-	}
-	oh = void 0;
-}
-function ch({ href: e, dir: t, children: n }) {
-	return Y("a", {
-		href: e,
-		title: e,
-		dir: t,
-		target: "_blank",
-		rel: "noopener noreferrer nofollow",
-		children: n
-	});
-}
-function lh({ text: e }) {
-	return Y(x, { children: N(() => rh(e), [e]).map((e, t) => typeof e == "string" ? e : Y(ch, {
-		href: e.href,
-		dir: "ltr",
-		children: e.text
-	}, t)) });
-}
-function uh(e, t = !1) {
-	if (typeof e == "string") return t ? e : Y(lh, { text: e });
-	let { tag: n, children: r, value: i } = e, a = n === "a" && !t ? gm(e.href ?? "") : null;
-	if (n === "hr") return Y("hr", {});
-	if (a && nh(fh(e), a)) {
-		let t = Y(ch, {
-			href: a,
-			dir: "ltr",
-			children: a.replace(/^mailto:/, "")
-		});
-		return [
-			fh(e),
-			" (",
-			t,
-			")"
-		];
-	}
-	let o = r.map((e) => uh(e, t || a !== null));
-	return a ? Y(ch, {
-		href: a,
-		children: o
-	}) : n === "a" ? t || !e.href || e.href === fh(e) ? o : [o, ` (${e.href})`] : y(n, n === "code" || n === "pre" ? { dir: "ltr" } : { value: i }, o);
-}
-function dh({ text: e, markdown: t }) {
-	let n = t ? ih.value?.parse : void 0;
-	return Y("div", {
-		class: "text",
-		dir: "auto",
-		children: N(() => n?.(e)?.map((e) => uh(e)) ?? Y(lh, { text: e }), [e, n])
-	});
-}
-var fh = (e) => typeof e == "string" ? e : e.children.map(fh).join("") + ([
-	"p",
-	"li",
-	"pre"
-].includes(e.tag) ? " " : ""), ph = (e) => ih.value?.parse(e)?.map(fh).join("").trim() ?? e;
-// src/conversation/content/Choices.tsx
-function mh({ content: e, given: t, pick: n }) {
-	let { type: r, items: i, multiple: a, button: o } = e, s = am(i, ({ section: e = "" }) => e), c = (e) => s.map(([t, n]) => Y("div", {
-		class: `picks ${r}`,
-		...t ? {
-			role: "group",
-			"aria-label": t
-		} : {},
-		children: [t && Y("b", {
-			class: "section",
-			children: t
-		}), n.map(e)]
-	}, t));
-	return n ? a ? Y("form", {
-		class: "rich",
-		onSubmit: (e) => {
-			e.preventDefault();
-			let t = new FormData(e.currentTarget).getAll("picked").map(String);
-			t.length && _h(() => n({ picked: t }))(e);
-		},
-		children: [c((e) => Y("label", {
-			class: "reply",
-			children: [Y("input", {
-				type: "checkbox",
-				name: "picked",
-				value: e.id
-			}), Y(hh, { item: e })]
-		}, e.id)), Y(Z, {
-			type: "submit",
-			primary: !0,
-			children: o || H("write.send")
-		})]
-	}) : Y("div", {
-		class: "rich",
-		children: c((e) => Y("button", {
-			type: "button",
-			class: "reply",
-			onClick: _h(() => n({ picked: [e.id ?? ""] })),
-			children: [Y(hh, { item: e }), Y(nc, { mirror: !0 })]
-		}, e.id))
-	}) : Y(x, { children: c((e) => Y(gh, {
-		item: e,
-		isPicked: !!t?.picked?.includes(e.id ?? "")
-	}, e.id)) });
-}
-var hh = ({ item: { title: e, text: t } }) => Y("span", {
-	class: "grow",
-	dir: "auto",
-	children: [Y("b", { children: e }), t && Y("span", {
-		class: "soft",
-		children: t
-	})]
-});
-function gh({ item: e, isPicked: t }) {
-	return Y("span", {
-		class: `reply ${t ? "picked" : ""}`,
-		dir: "auto",
-		title: e.text,
-		children: [t && Y(ms, { size: "small" }), e.title]
-	});
-}
-var _h = (e) => ({ currentTarget: t }) => {
-	let n = t instanceof Element ? t.closest(".roll") : null;
-	e(), n?.focus({ preventScroll: !0 });
-};
-// src/conversation/content/Links.tsx
-function eg({ content: e, pictures: t }) {
-	return Y("div", {
-		class: "rich",
-		children: e.items.map(({ title: n, text: r, image: i, url: a, file: o }, s) => Y("div", {
-			class: "slide",
-			children: [
-				t && Y(ig, { url: i ?? (e.type === "media" ? a : void 0) }),
-				a ? Y(rg, {
-					url: a,
-					title: n || ng(a)
-				}) : Y(tg, {
-					title: n,
-					file: o
-				}),
-				r && Y("span", {
-					class: "soft",
-					dir: "auto",
-					children: Y(lh, { text: r })
-				})
-			]
-		}, s))
-	});
-}
-var tg = ({ title: e, file: t }) => Y("span", {
-	class: "row",
-	"data-file": t,
-	children: [Y(mc, {}), Y("b", {
-		dir: "auto",
-		children: e
-	})]
-}), ng = (e) => {
-	let t = gm(e);
-	return t ? new URL(t).host : e;
-};
-function rg({ url: e, title: t }) {
-	return /^https:\/\//i.test(e) ? Y("a", {
-		class: "reply",
-		href: e,
-		target: "_blank",
-		rel: "noopener noreferrer nofollow",
-		title: e,
-		children: [
-			Y(lc, { size: "small" }),
-			Y("span", {
-				class: "grow",
-				dir: "auto",
-				children: t
-			}),
-			Y(nc, { mirror: !0 })
-		]
-	}) : Y("span", {
-		dir: "auto",
-		children: t
-	});
-}
-function ig({ url: e }) {
-	return !e || !/^https:\/\//i.test(e) ? null : Y("img", {
-		src: e,
-		alt: "",
-		loading: "lazy",
-		referrerpolicy: "no-referrer",
-		onError: ({ currentTarget: e }) => {
-			e.hidden = !0;
-		}
-	});
-}
-// src/conversation/content/Fields.tsx
-var ag = {
-	email: "email",
-	phone: "tel",
-	date: "date"
-}, og = {
-	email: "email",
-	phone: "tel"
-}, sg = ({ at: e = "", minutes: t }) => t ? `${oa(e)} – ${oa(Date.parse(e) + t * 6e4)}` : oa(e), cg = {
-	quick_replies: mh,
-	list: mh,
-	time: function({ content: e, given: t, pick: n }) {
-		return Y("div", {
-			class: "rich",
-			children: am(e.items, ({ at: e = "" }) => ua(e)).map(([e, r]) => Y("div", {
-				class: "picks times",
-				role: "group",
-				"aria-label": e,
-				children: [Y("b", {
-					class: "section",
-					children: e
-				}), r.map((e) => n ? Y("button", {
-					type: "button",
-					class: "reply",
-					title: ca(e.at ?? ""),
-					onClick: _h(() => n({ picked: [e.id ?? ""] })),
-					children: sg(e)
-				}, e.id) : Y(gh, {
-					item: { title: sg(e) },
-					isPicked: !!t?.picked?.includes(e.id ?? "")
-				}, e.id))]
-			}, e))
-		});
-	},
-	cards: 
-	// src/conversation/content/Cards.tsx
-	function({ content: e, given: t, pick: n, pictures: r }) {
-		return Y("ul", {
-			class: "deck",
-			children: e.items.map(({ title: e, text: i, image: a, actions: o = [] }, s) => Y("li", {
-				class: "slide",
-				children: [
-					r && Y(ig, { url: a }),
-					Y("b", {
-						dir: "auto",
-						children: e
-					}),
-					i && Y("span", {
-						class: "soft",
-						dir: "auto",
-						children: Y(lh, { text: i })
-					}),
-					o.map(({ id: e = "", title: r = "", url: i }) => i ? Y(rg, {
-						url: i,
-						title: r
-					}, r) : n ? Y("button", {
-						type: "button",
-						class: "reply",
-						onClick: _h(() => n({ picked: [e] })),
-						children: r
-					}, e) : Y(gh, {
-						item: { title: r },
-						isPicked: !!t?.picked?.includes(e)
-					}, e))
-				]
-			}, s))
-		});
-	},
-	form: function({ content: e, given: t, pick: n }) {
-		let { items: r, button: i } = e;
-		return n ? Y("form", {
-			class: "rich slide",
-			onSubmit: (e) => {
-				e.preventDefault();
-				let t = [...new FormData(e.currentTarget)].map(([e, t]) => [e, String(t).trim()]), r = Object.fromEntries(t.filter(([, e]) => e));
-				Object.keys(r).length && _h(() => n({ values: r }))(e);
-			},
-			children: [r.map(({ id: e = "", title: t, text: n, input: r = "text", required: i = !1, choices: a }) => Y(gc, {
-				name: e,
-				label: t,
-				hint: n ?? (i ? void 0 : H("form.optional")),
-				required: i,
-				type: ag[r] ?? "text",
-				inputMode: r === "number" ? "decimal" : void 0,
-				autocomplete: og[r] ?? "on",
-				choices: r === "choice" ? a?.map((e) => ({
-					value: e,
-					label: e
-				})) : void 0,
-				emptyLabel: H("form.choose")
-			}, e)), Y(Z, {
-				type: "submit",
-				primary: !0,
-				children: i || H("write.send")
-			})]
-		}) : Y("dl", {
-			class: "filled",
-			children: r.map(({ id: e = "", title: n }) => Y("div", { children: [Y("dt", {
-				dir: "auto",
-				children: n
-			}), Y("dd", {
-				dir: "auto",
-				children: t?.values?.[e] ?? "…"
-			})] }, e))
-		});
-	},
-	link: eg,
-	media: eg
-};
-function lg({ content: e, given: t, pick: n, pictures: r = !1 }) {
-	let i = cg[e.type];
-	return i ? Y(i, {
-		content: e,
-		given: t,
-		pick: n,
-		pictures: r
-	}) : null;
-}
-function ug({ event: e, model: t, customer: n }) {
-	let { content: r, seq: i } = e;
-	if (!r) return null;
-	let a = t.outbox.value.find(({ frame: e, state: t }) => e.answer?.to === i && t !== "refused"), o = t.answers.value.get(i) ?? a?.frame.answer;
-	if (!n) return Y(lg, {
-		content: r,
-		given: o
-	});
-	let s = n === "over" || !!o || r.type === "quick_replies" && t.hasSentSince(i);
-	return s && ![
-		"cards",
-		"link",
-		"media"
-	].includes(r.type) ? null : Y(lg, {
-		content: r,
-		given: o,
-		pick: s ? void 0 : (e) => n(nm(r, e), {
-			to: i,
-			...e
-		}),
-		pictures: !0
-	});
-}
-// src/conversation/files/Attach.tsx
-function dg({ model: e, audience: t = "all", low: n = !1 }) {
-	let { files: r } = e, i = M(null), a = !!r?.limits.value?.allowed, o = M(t);
-	return o.current = t, j(() => void r?.loadLimits(), [r]), j(() => {
-		let e = i.current?.closest("section");
-		if (r && e && a) return pg(e, (e) => r.add(e, o.current));
-	}, [r, a]), !r || !a ? null : Y(x, { children: [Y("input", {
-		ref: i,
-		type: "file",
-		hidden: !0,
-		multiple: !0,
-		accept: r.limits.value?.types.join(","),
-		onChange: ({ currentTarget: e }) => {
-			r.add(e.files ?? [], t), e.value = "";
-		}
-	}), Y(Z, {
-		bare: !0,
-		small: n,
-		class: "attach",
-		iconLabel: H("file.send"),
-		icon: ic,
-		onClick: () => i.current?.click()
-	})] });
-}
-var fg = (e) => [...e?.files ?? []];
-function pg(e, t) {
-	let n = new AbortController(), r = (t, r) => e.addEventListener(t, r, { signal: n.signal }), i = (t) => e.classList.toggle("drops", t);
-	return r("paste", (e) => {
-		let n = fg(e.clipboardData);
-		n.length && !e.clipboardData?.types.includes("text/plain") && (e.preventDefault(), t(n));
-	}), r("dragover", (e) => {
-		e.dataTransfer?.types.includes("Files") && (e.preventDefault(), i(!0));
-	}), r("dragleave", (t) => {
-		e.contains(t.relatedTarget) || i(!1);
-	}), r("drop", (e) => {
-		i(!1);
-		let n = fg(e.dataTransfer);
-		n.length && (e.preventDefault(), t(n));
-	}), () => {
-		i(!1), n.abort();
-	};
-}
-// src/conversation/files/Uploads.tsx
-var mg = [
-	410,
-	413,
-	415,
-	422
-];
-function hg({ model: e }) {
-	let { files: t } = e;
-	return t?.uploads.value.length ? Y("div", {
-		class: "pending files",
-		role: "group",
-		"aria-label": H("file.pending"),
-		children: t.uploads.value.map((t) => Y(gg, {
-			upload: t,
-			model: e
-		}, t.id))
-	}) : null;
-}
-function gg({ upload: { id: e, file: t, sent: n, audience: r, error: i }, model: a }) {
-	let o = B(t.name), s = () => a.files?.cancel(e);
-	return Y("div", {
-		class: `message mine last ${i ? "refused" : "sending"} ${r === "all" ? "" : "hushed"}`,
-		children: [Y("div", {
-			class: "what file",
-			children: [
-				Y(mc, { size: "large" }),
-				Y("span", {
-					class: "cut grow",
-					dir: "auto",
-					children: t.name
-				}),
-				!i && Y(Z, {
-					bare: !0,
-					small: !0,
-					class: "drop",
-					iconLabel: H("file.cancel", { file: o }),
-					icon: dc,
-					onClick: s
-				}),
-				!i && Y("progress", {
-					max: t.size || 1,
-					value: n,
-					"aria-label": H("file.progress", { file: o })
-				})
-			]
-		}), i ? Y("div", {
-			class: "why",
-			role: "alert",
-			children: [
-				Y("p", { children: na(i) }),
-				!mg.includes(i.status ?? 0) && Y(Z, {
-					onClick: () => a.files?.retry(e),
-					children: H("file.again")
-				}),
-				Y(Z, {
-					bare: !0,
-					onClick: s,
-					children: H("talk.throwAway")
-				})
-			]
-		}) : Y("span", {
-			class: "at",
-			children: t.size > 0 && H("file.sent", {
-				sent: ea(n),
-				all: ea(t.size)
-			})
-		})]
-	});
-}
-// src/conversation/Pending.tsx
-function _g({ model: e, onEdit: t, explain: n = na, describeWrite: r = () => "", actions: i, id: a }) {
-	let o = e.outbox.value.filter(({ frame: e, state: t }) => e.op === "send" || t === "refused" && e.kind !== "read");
-	return Y("div", {
-		class: "pending",
-		id: a,
-		role: "group",
-		"aria-label": H("talk.pending"),
-		children: o.map((a) => {
-			let o = a.frame.text ?? r(a), s = a.state === "refused";
-			return Y("div", {
-				class: `message mine last ${a.state}`,
-				"data-id": a.frame.id,
-				children: [
-					Y("div", {
-						class: "what",
-						...s ? { tabIndex: 0 } : {},
-						children: Y("p", {
-							class: "text",
-							dir: "auto",
-							children: Y(lh, { text: a.frame.content ? im(o, a.frame.content) : o })
-						})
-					}),
-					s ? Y(e_, {
-						entry: a,
-						reason: n(a.refusal ?? {}),
-						model: e,
-						onEdit: t
-					}) : Y("span", {
-						class: "at state",
-						children: [Y(ec, { size: "small" }), H("talk.sending")]
-					}),
-					i?.(a)
-				]
-			}, a.frame.id);
-		})
-	});
-}
-function e_({ entry: e, reason: t, model: n, onEdit: r }) {
-	return Y("div", {
-		class: "why",
-		role: "alert",
-		children: [
-			Y("p", { children: t }),
-			e.frame.text !== void 0 && Y(Z, {
-				class: "take-back",
-				onClick: () => r(n.withdraw(e), e),
-				children: H("talk.takeBack")
-			}),
-			Y(Z, {
-				bare: !0,
-				class: "throw-away",
-				onClick: () => n.withdraw(e),
-				children: H("talk.throwAway")
-			})
-		]
-	});
-}
-// src/conversation/timeline/describe.ts
-var t_ = {
-	empty: "talk.endedEmpty",
-	longest_wait: "talk.endedWait",
-	idle: "talk.endedIdle"
-};
-function n_(e) {
-	return B(e?.nick || H("talk.someone"));
-}
-var r_ = (e, t) => {
-	let n = (e, n) => {
-		let r = t.party(n);
-		return t.isMine(n) || !r || r.role === "flow" ? null : H(e, { name: n_(r) });
-	};
+// src/staff/describeCenter.ts
+function d0(e, t) {
 	switch (e.type) {
-		case "joined": return n("talk.joined", e.party.party);
-		case "left": return e.reason === "closed" ? null : n("talk.left", e.party);
-		case "away": return n("talk.away", e.party);
-		case "back": return n("talk.back", e.party);
-		case "closed": return H(t_[e.why] ?? "talk.ended");
-		case "notice": return e.kind === "nick" ? H("talk.renamed", { name: B(e.nick) }) : e.kind === "file" ? H("talk.file", {
-			name: n_(t.party(e.by)),
-			file: B(e.name)
-		}) : (e.kind, null);
-		default: return e.type, null;
+		case "identified": return tv(e, t);
+		case "consult_requested": {
+			let n = m0(e, t), r = U(`event.invited.${e.mode}`, {
+				from: n,
+				to: p0(e.target)
+			});
+			return e.note ? `${r}: ${z(e.note)}` : r;
+		}
+		case "consult_offered":
+		case "consult_offer_ended": return null;
+		case "consult_accepted": return g0(e, t)?.mode === "consult" ? U("event.consultBegan", { name: X(e.agent) }) : null;
+		case "consult_ended": return rv(e, t);
+		case "parked": {
+			let t = U(e.on_due === "close" ? "event.parkedToClose" : "event.parked", { due: ca(e.due) });
+			return e.workbin ? `${t} (${hc(e.workbin)})` : t;
+		}
+		case "unparked": return e.why === "pull" ? null : U(e.why === "message" || e.why === "due" ? `event.unparked.${e.why}` : "event.unparked");
+		case "tags_changed": {
+			let t = [...e.added.map((e) => `+${dc(e)}`), ...e.removed.map((e) => `−${dc(e)}`)];
+			return U(e.of === "contact" ? "event.contactTags" : "event.tags", { changes: t.join(", ") });
+		}
+		case "reply_deadline_missed": return U(e.kind === "next_reply" ? "event.missedNextReply" : "event.missedFirstReply");
+		default: return e.type, f0(e, t);
 	}
+}
+function f0(e, t) {
+	if (e.type === "assigned" && e.via) return U(e.via === "warm" ? "event.warmTransfer" : "event.taken", { name: X(e.agent) });
+	if (e.type === "concluded" && (e.why === "parked" || e.why === "transferred" && _0(e, t)) || e.type === "joined" && ev(e.party, t) || e.type === "left" && ev(t.party(e.party), t)) return null;
+}
+var p0 = (e) => z("agent" in e ? X(e.agent) : ac(e.queue));
+function m0({ by: e, by_staff: t, by_integration: n }, r) {
+	return z(r.party(e)?.nick || (t ? X(t) : n) || U("role.system"));
+}
+function h0(e, t, n) {
+	return e.events.peek().findLast((e) => e.type === t && n(e));
+}
+var g0 = ({ consult: e }, t) => h0(t, "consult_requested", ({ seq: t }) => t === e), _0 = ({ seq: e }, t) => h0(t, "assigned", (t) => t.seq === e + 1)?.via !== void 0, ev = (e, t) => e?.audience === "staff" && h0(t, "consult_accepted", ({ agent: t }) => t === e.agent) !== void 0;
+function tv(e, t) {
+	let n = h0(t, "identified", ({ seq: t }) => t < e.seq);
+	return n ? n.contact_id === e.contact_id ? null : U("event.relinked") : U(e.verified ? "event.identifiedVerified" : "event.identified");
+}
+var nv = {
+	declined: "event.invitationDeclined",
+	timed_out: "event.invitationTimedOut",
+	unavailable: "event.invitationUnavailable"
 };
-// src/conversation/TypingIndicator.tsx
-function i_({ model: e }) {
-	return Y("div", {
-		class: "writing",
-		children: [...e.typists.value].map(([t, n]) => {
-			let r = e.parties.value.get(t);
-			return Y("div", {
-				class: "message theirs last",
-				children: [Y(_c, {
-					name: r?.nick ?? "",
-					highlighted: r?.role !== "customer"
-				}), Y("div", {
-					class: "what",
-					children: [Y("span", {
-						class: "unseen",
-						children: H("talk.typing", { name: n_(r) })
-					}), n ? Y("span", {
-						class: "preview",
-						dir: "auto",
-						children: n
-					}) : Y("span", {
-						class: "dots",
-						"aria-hidden": "true",
-						children: [
-							Y("i", {}),
-							Y("i", {}),
-							Y("i", {})
-						]
-					})]
-				})]
-			}, t);
-		})
-	});
-}
-// src/conversation/timeline/Author.tsx
-function a_({ label: e, by: t, model: n }) {
-	return e ? Y("p", {
-		class: "author",
-		children: e
-	}) : Y("span", {
-		class: "unseen",
-		children: [n.isMine(t) ? H("talk.you") : n_(n.parties.value.get(t ?? 0)), ": "]
-	});
-}
-// src/conversation/files/SharedFile.tsx
-var o_ = [
-	"image/png",
-	"image/jpeg",
-	"image/gif",
-	"image/webp"
-];
-function s_({ event: e, model: t, isGone: n, whisper: r, author: i, isStaff: a }) {
-	let { name: o, bytes: s, mime: c, seq: l, by: u, at: d } = e, f = t.isMine(u), p = R(!1), m = () => t.files?.link(l, !0).then(({ url: e }) => {
-		p.value = !1, location.assign(`${e}?download=1`);
-	}, () => p.value = !0), h = o_.includes(c) && !!t.files && !p.value;
-	return Y("div", {
-		class: `message shared last ${r ? "whisper" : f ? "mine" : `theirs ${t.party(u)?.role ?? ""}`}`,
-		"data-seq": l,
-		"data-id": e.id,
-		children: [
-			r && Y(hs, {}),
-			!r && !f && Y(_c, {
-				name: t.party(u)?.nick ?? "",
-				highlighted: !0
-			}),
-			Y("div", {
-				class: `what ${h && !n ? "picture" : "file"}`,
-				children: [
-					r ? Y("b", { children: r }) : Y(a_, {
-						label: i,
-						by: u,
-						model: t
-					}),
-					n ? Y("p", {
-						class: "soft",
-						children: H("file.gone", { file: B(o) })
-					}) : h ? Y(c_, {
-						seq: l,
-						name: o,
-						model: t,
-						onError: () => p.value = !0
-					}) : Y("button", {
-						type: "button",
-						class: "open",
-						onClick: m,
-						disabled: !t.files,
-						children: [
-							Y(mc, { size: "large" }),
-							Y("span", {
-								class: "cut",
-								dir: "auto",
-								children: o
-							}),
-							Y("span", {
-								class: "soft",
-								children: ea(s)
-							}),
-							t.files && Y(uc, {}),
-							t.files && Y("span", {
-								class: "unseen",
-								children: H("file.save")
-							})
-						]
-					}),
-					p.value && !n && Y("p", {
-						class: "trouble",
-						children: H("file.trouble")
-					})
-				]
-			}),
-			Y("span", {
-				class: "at",
-				children: [!n && t.files?.through === "" && (f || a) && Y(l_, {
-					seq: l,
-					name: o,
-					model: t
-				}), Y("time", {
-					dateTime: d,
-					title: ca(d),
-					children: oa(d)
-				})]
-			})
-		]
-	});
-}
-function c_({ seq: e, name: t, model: n, onError: r }) {
-	let i = R(""), a = R(0), o = (t) => n.files?.link(e, t).then((e) => i.value = e.url, r);
-	j(() => void o(!1), [e]);
-	let s = (t) => {
-		if (t.button > 1) return;
-		t.preventDefault();
-		let i = window.open("about:blank");
-		i && (i.opener = null), n.files?.link(e, !0).then((e) => i ? i.location.replace(e.url) : location.assign(`${e.url}?download=1`), () => {
-			i?.close(), r();
-		});
-	}, c = () => n.files?.link(e).then((e) => i.value = e.url, () => {});
-	return Y("a", {
-		href: i.value || void 0,
-		target: "_blank",
-		rel: "noopener noreferrer",
-		onClick: s,
-		onAuxClick: s,
-		onPointerEnter: c,
-		onFocus: c,
-		"aria-label": H("file.open", { file: B(t) }),
-		children: Y("img", {
-			src: i.value || void 0,
-			alt: t,
-			onLoad: () => a.value = 0,
-			onError: () => {
-				i.value && (a.value += 1, a.value > 1 ? r() : o(!0));
-			}
-		})
-	});
-}
-function l_({ seq: e, name: t, model: n }) {
-	let r = R(!1), i = () => {
-		r.value && n.files?.remove(e).catch(() => r.value = !1), r.value = !0;
-	};
-	return r.value ? Y(Z, {
-		small: !0,
-		class: "remove",
-		onClick: i,
-		onBlur: () => r.value = !1,
-		children: H("file.sure")
-	}) : Y(Z, {
-		bare: !0,
-		small: !0,
-		class: "remove",
-		iconLabel: H("file.remove", { file: B(t) }),
-		icon: dc,
-		onClick: i
-	});
-}
-// src/conversation/timeline/Day.tsx
-var u_ = L(Date.now());
-setInterval(() => {
-	new Date().getDate() !== new Date(u_.value).getDate() && (u_.value = Date.now());
-}, 3e4);
-function d_({ at: e }) {
-	return Y("p", {
-		class: "day",
-		children: ua(e, u_.value)
-	});
-}
-// src/conversation/timeline/Message.tsx
-function f_({ event: e, model: t, original: n, shown: r = e.text }) {
-	let i = n && t.originals.value.get(e.seq), a = t.party(e.by)?.role, o = e.by === void 0 || a !== void 0 && a !== "customer";
-	return Y(x, { children: [Y(dh, {
-		text: i ? i.text : r,
-		markdown: o
-	}), i && Y("p", {
-		class: "original",
-		children: n(i.until)
-	})] });
-}
-var p_ = ({ at: e }) => Y("time", {
-	dateTime: e,
-	title: ca(e),
-	children: oa(e)
-});
-function m_({ row: e, model: t, customer: n, whisper: r, author: i, original: a }) {
-	let { event: o, mine: s, last: c } = e;
-	if (r !== null) return Y(g_, {
-		event: o,
-		to: r,
-		model: t,
-		original: a
-	});
-	let l = t.parties.value.get(o.by ?? 0), u = o.type === "message" ? o.content : void 0, d = o.type === "message" && Y(ug, {
-		event: o,
-		model: t,
-		customer: n
-	}), f = !l || l.role === "bot" || l.role === "flow";
-	return Y("div", {
-		class: `message ${s ? "mine" : `theirs ${!l || l.role === "flow" ? "system" : l.role}`} ${c ? "last" : ""}`,
-		"data-seq": o.seq,
-		"data-id": o.id,
-		children: [
-			!s && (c ? Y(_c, {
-				name: l?.nick ?? "",
-				highlighted: !f,
-				...f ? { icon: pc } : {}
-			}) : Y("span", { class: "face none" })),
-			Y("div", {
-				class: "what",
-				children: [
-					Y(a_, {
-						label: i,
-						by: o.by,
-						model: t
-					}),
-					Y(f_, {
-						event: o,
-						model: t,
-						original: a,
-						shown: u ? im(o.text, u) : o.text
-					}),
-					!n && d
-				]
-			}),
-			n && d,
-			Y("span", {
-				class: "at",
-				children: [s && Y(h_, {
-					seq: o.seq,
-					model: t
-				}), Y(p_, { at: o.at })]
-			})
-		]
-	});
-}
-function h_({ seq: e, model: t }) {
-	let n = t.read.value >= e;
-	return Y(x, { children: [Y(n ? _s : ms, { size: "small" }), Y("span", {
-		class: "mark",
-		children: H(n ? "talk.read" : "talk.sent")
-	})] });
-}
-function g_({ event: e, to: t, ...n }) {
-	return Y("div", {
-		class: `message whisper ${e.type}`,
-		"data-seq": e.seq,
-		"data-id": e.id,
-		children: [
-			Y(hs, {}),
-			Y("div", {
-				class: "what",
-				children: [Y("b", { children: t }), Y(f_, {
-					event: e,
-					...n
-				})]
-			}),
-			Y("span", {
-				class: "at",
-				children: Y(p_, { at: e.at })
-			})
-		]
-	});
-}
-function __({ event: e, model: t }) {
-	let { url: n } = e;
-	return Y("p", {
-		class: "event",
-		"data-seq": e.seq,
-		children: [
-			H("talk.shared", { name: t.isMine(e.by) ? H("talk.you") : n_(t.parties.value.get(e.by ?? 0)) }),
-			" ",
-			/^https?:\/\//i.test(n) ? Y("a", {
-				href: n,
-				target: "_blank",
-				rel: "noopener noreferrer nofollow",
-				dir: "auto",
-				children: n
-			}) : Y("span", {
-				dir: "auto",
-				children: n
-			})
-		]
-	});
-}
-// src/conversation/timeline/rows.ts
-var e1 = (e) => `e${e.seq}`;
-function t1(e, { model: t, describe: n, unread: r }) {
-	let i = [], a = new Set(e.flatMap((e) => e.type === "file_gone" ? [e.of] : [])), o;
-	for (let s of e) {
-		let e = n1(s, t, n, a);
-		e && (o && la(o.at, s.at) === 0 || i.push({
-			kind: "day",
-			key: `d${s.seq}`,
-			at: s.at
-		}), r !== void 0 && s.seq >= r && (o?.seq ?? 0) < r && i.push({
-			kind: "new",
-			key: "new"
-		}), r1(i.at(-1), e), i.push(e), o = s);
-	}
-	return i;
-}
-function n1(e, t, n, r) {
-	if (e.type === "message" || e.type === "note") return {
-		kind: "message",
-		key: e1(e),
-		event: e,
-		mine: t.isMine(e.by),
-		last: !0
-	};
-	if (e.type === "notice" && e.kind === "url") return {
-		kind: "link",
-		key: e1(e),
-		event: e
-	};
-	if (e.type === "notice" && e.kind === "file" && e.here) return {
-		kind: "file",
-		key: e1(e),
-		event: e,
-		isGone: r.has(e.seq)
-	};
-	let i = n(e);
-	return i === null ? null : {
-		kind: "line",
-		key: e1(e),
-		event: e,
-		text: i
-	};
-}
-function r1(e, t) {
-	if (e?.kind !== "message" || t.kind !== "message") return;
-	let n = e.event.by === t.event.by && e.event.audience === t.event.audience, r = Date.parse(t.event.at) - Date.parse(e.event.at) < 6e4;
-	n && r && (e.last = !1);
-}
-// src/conversation/timeline/Timeline.tsx
-var i1 = 120, a1 = 80;
-function o1({ model: e, describe: t = r_, whisper: n, author: r, original: i, customer: a, unread: o, id: s, children: c }) {
-	let l = M(null), u = M(!0), d = M(0), f = M(0), p = R(i1), m = N(() => _n(() => (e.parties.value, t1(e.events.value, {
-		model: e,
-		describe: (n) => t(n, e),
-		unread: o
-	}))), [
-		e,
-		t,
-		o
-	]), h = m.value.slice(-p.value), g = h.length < m.value.length, _ = () => {
-		let { current: e } = l;
-		e && u.current && (e.scrollTop = e.scrollHeight);
-	}, v = () => {
-		let { current: e } = l;
-		e && g && (f.current = e.scrollHeight - e.scrollTop, p.value += i1);
-	};
-	return st(() => {
-		l.current && f.current && (l.current.scrollTop = l.current.scrollHeight - f.current), f.current = 0;
-	}, [p.value]), st(_), st(() => void (ih.peek() ? Promise.resolve() : oh ??= sh()), []), j(() => {
-		let { current: e } = l;
-		if (!e) return;
-		let t = new ResizeObserver(_);
-		t.observe(e);
-		for (let n of e.children) t.observe(n);
-		return () => t.disconnect();
-	}, []), Y("section", {
-		class: "roll",
-		ref: l,
-		onScroll: () => {
-			let { current: e } = l;
-			if (!e) return;
-			let t = e.scrollTop < d.current;
-			d.current = e.scrollTop;
-			let n = e.scrollHeight - e.scrollTop - e.clientHeight < a1;
-			u.current = n || u.current && !t, e.scrollTop < a1 ? v() : u.current && p.value > i1 && (p.value = i1);
-		},
-		tabIndex: 0,
-		role: "group",
-		"aria-label": H("talk.messages"),
-		children: Y("div", {
-			class: r ? "flow authored" : "flow",
-			children: [
-				g && Y("button", {
-					type: "button",
-					class: "button bare earlier",
-					onClick: v,
-					children: H("talk.earlier")
-				}),
-				Y("div", {
-					class: "log",
-					id: s,
-					role: "log",
-					"aria-label": H("talk.messages"),
-					"aria-relevant": "additions",
-					children: h.map((t) => Y(s1, {
-						row: t,
-						model: e,
-						whisper: n,
-						author: r,
-						original: i,
-						customer: a
-					}, t.key))
-				}),
-				c
-			]
-		})
-	});
-}
-function s1({ row: e, model: t, whisper: n, author: r, original: i, customer: a }) {
-	switch (e.kind) {
-		case "day": return Y(d_, { at: e.at });
-		case "new": return Y("p", {
-			class: "fresh",
-			children: H("talk.new")
-		});
-		case "line": return Y("p", {
-			class: `event ${e.event.type}`,
-			"data-seq": e.event.seq,
-			children: e.text
-		});
-		case "link": return Y(__, {
-			event: e.event,
-			model: t
-		});
-		case "file": return Y(s_, {
-			event: e.event,
-			isGone: e.isGone,
-			model: t,
-			isStaff: !!n,
-			author: r?.(e.event, t),
-			whisper: n?.(e, t) ?? null
-		});
-		case "message": return Y(m_, {
-			row: e,
-			model: t,
-			customer: a,
-			whisper: n?.(e, t) ?? null,
-			author: r?.(e.event, t),
-			original: i
-		});
-	}
+function rv(e, t) {
+	let n = g0(e, t);
+	if (!n || e.why === "assigned" || e.why === "replaced") return null;
+	let r = h0(t, "consult_accepted", ({ consult: t }) => t === e.consult);
+	return r ? n.mode === "consult" ? U("event.consultEnded", { name: X(r.agent) }) : null : U(nv[e.why] ?? "event.invitationCancelled", { name: p0(n.target) });
 }
 // src/conversation/staff.ts
-var c1 = (e, t) => {
+var iv = (e, t) => {
 	switch (e.type) {
 		case "queued": return U("event.queued", { queue: e.queue });
 		case "offered": return U("event.offered", { agent: e.agent });
 		case "assigned": return U("event.assigned", { agent: e.agent });
 		case "concluded": return U("event.concluded", { agent: e.agent });
-		case "transferred": return U("event.transferred", { to: "agent" in e.to ? e.to.agent : e.to.queue });
+		case "transferred": return U("event.transferred", { to: Object.values(e.to).join() });
 		case "disposition": return U("event.disposition", { code: e.code });
-		case "data": return U("event.data", { data: l1(e.set) });
+		case "data": return U("event.data", { data: av(e.set) });
 		case "idle_alert": return U("event.idle");
 		case "stopped": return U("event.stopped");
-		default: return e.type, r_(e, t);
+		default: return e.type, ug(e, t);
 	}
-}, l1 = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${B(String(t))}`).join(", "), u1 = (e) => U("talk.original", { time: oa(e) });
-function d1(e, t) {
-	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? B(r) : n_(n);
+}, av = (e = {}) => Object.entries(e).map(([e, t]) => `${e} = ${z(String(t))}`).join(", "), ov = (e) => U("talk.original", { time: H(e) });
+function sv(e, t) {
+	let n = t.party(e.by), r = e.by_staff ?? e.by_integration, i = !n && r ? z(r) : lg(n);
 	return e.type === "note" ? n || r ? U("event.noteFrom", { name: i }) : U("event.note") : typeof e.audience == "object" ? U("event.toOne", {
 		name: i,
-		only: n_(t.party(e.audience.only))
+		only: lg(t.party(e.audience.only))
 	}) : e.audience === "staff" ? U("event.toColleagues", { name: i }) : e.audience === "supervisors" ? U("event.toSupervisors", { name: i }) : null;
 }
 // src/staff/describe.ts
-function f1(e) {
+var cv = ({ events: e }) => e.peek().find((e) => e.type === "created")?.service ?? "";
+function lv(e, t) {
 	switch (e.type) {
 		case "queued": return {
 			...e,
-			queue: _f(e.queue)
+			queue: ac(e.queue)
 		};
 		case "offered":
 		case "assigned":
 		case "concluded": return {
 			...e,
-			agent: tp(e.agent)
+			agent: X(e.agent)
 		};
 		case "transferred": {
-			let { to: t } = e;
-			return {
+			let { to: n } = e;
+			return "step" in n ? {
 				...e,
-				to: "agent" in t ? { agent: tp(t.agent) } : { queue: _f(t.queue) }
+				to: { step: uc(n.step, cv(t)) }
+			} : {
+				...e,
+				to: "agent" in n ? { agent: X(n.agent) } : { queue: ac(n.queue) }
 			};
 		}
 		case "disposition": return {
 			...e,
-			code: np(e.code)
+			code: sc(e.code)
 		};
 		default: return e;
 	}
 }
-var p1 = ["offered", "assigned"], m1 = (e, t) => p1.includes(e.type) ? null : c1(f1(e), t);
-function h1({ by: e, by_staff: t, by_integration: n }, r) {
-	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? tp(t) : n);
-	return [a !== "flow" && o && B(o), U(`role.${a}`)].filter(Boolean).join(" · ");
+var uv = ["offered", "assigned"], dv = (e, t) => {
+	let n = d0(e, t);
+	return n === void 0 ? uv.includes(e.type) ? null : iv(lv(e, t), t) : n;
+};
+function fv({ by: e, by_staff: t, by_integration: n }, r) {
+	let i = r.parties.value.get(e ?? 0), a = i?.role ?? (t ? "agent" : n ? "integration" : "flow"), o = i?.nick || (t ? X(t) : n);
+	return [a !== "flow" && o && z(o), U(`role.${a}`)].filter(Boolean).join(" · ");
 }
 // src/staff/record.ts
-async function g1(e, t = "") {
-	let { events: n } = await al("GET /v1/records/{session}/transcript", {
+async function pv(e, t = "") {
+	let { events: n } = await fs("GET /v1/records/{session}/transcript", {
 		path: { session: e },
 		query: { through: t },
 		timeoutMs: 6e4
-	}), r = new of({
+	}), r = new ag({
 		session: e,
-		store: new _o("sessionStorage", "holdfast.past."),
-		isMe: (e) => e.agent === $.peek()?.agent,
-		token: () => $.peek()?.token ?? "",
+		store: new as("sessionStorage", "holdfast.past."),
+		isMe: (e) => e.agent === J.peek()?.agent,
+		token: () => J.peek()?.token ?? "",
 		through: t,
 		transmit: () => {},
 		reconnect: () => {}
@@ -3878,17 +4062,17 @@ async function g1(e, t = "") {
 	return r;
 }
 // src/staff/address.ts
-function _1() {
+function mv() {
 	let e = [...new URLSearchParams(location.search)].filter(([, e]) => e !== "");
 	return Object.fromEntries(e);
 }
-var e0 = L(_1());
-addEventListener("popstate", () => e0.value = _1());
-function t0(e, { step: t = !1 } = {}) {
+var hv = L(mv());
+addEventListener("popstate", () => hv.value = mv());
+function gv(e, { step: t = !1 } = {}) {
 	let n = Object.entries({
-		...e0.peek(),
+		...hv.peek(),
 		...e
 	}).filter(([, e]) => e !== ""), r = new URLSearchParams(n).toString(), i = `${location.pathname}${r && `?${r}`}`;
-	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), e0.value = Object.fromEntries(n);
+	t ? history.pushState(null, "", i) : history.replaceState(null, "", i), hv.value = Object.fromEntries(n);
 }
-export { ol as $, B as $t, np as A, ls as At, lu as B, G as Bt, cp as C, cs as Ct, hf as D, sc as Dt, tp as E, ds as Et, fd as F, io as Ft, _l as G, la as Gt, iu as H, pa as Ht, md as I, q as It, nu as J, aa as Jt, tu as K, da as Kt, cd as L, K as Lt, ff as M, Y as Mt, mf as N, _o as Nt, gf as O, fc as Ot, lf as P, J as Pt, $ as Q, oi as Qt, mu as R, ha as Rt, lp as S, nc as St, ip as T, rc as Tt, su as U, sa as Ut, cu as V, ga as Vt, eu as W, ua as Wt, nl as X, H as Xt, al as Y, oa as Yt, tl as Z, V as Zt, im as _, as as _t, m1 as a, nn as an, us as at, hp as b, tc as bt, o1 as c, L as cn, ms as ct, hg as d, M as dn, dc as dt, z as en, ml as et, dg as f, j as fn, ss as ft, ph as g, mc as gt, dh as h, hs as ht, h1 as i, an as in, gc as it, ep as j, ns as jt, _f as k, ps as kt, i_ as l, N as ln, ic as lt, lh as m, pe as mn, gs as mt, e0 as n, R as nn, _c as nt, u1 as o, _n as on, hc as ot, lg as p, x as pn, uc as pt, gl as q, ca as qt, g1 as r, ri as rn, Z as rt, d1 as s, ir as sn, pc as st, t0 as t, li as tn, dl as tt, _g as u, ct as un, ec as ut, rm as v, ac as vt, sp as w, oc as wt, up as x, cc as xt, em as y, fs as yt, fu as z, W as zt };
+export { iu as $, uo as $t, cm as A, L as An, Z as At, hd as B, pc as Bt, ph as C, ui as Cn, rd as Ct, ih as D, nn as Dn, _u as Dt, ch as E, an as En, pl as Et, af as F, j as Fn, ic as Ft, $ as G, ls as Gt, pd as H, hc as Ht, rf as I, x as In, ac as It, ll as J, ps as Jt, od as K, cs as Kt, tf as L, pe as Ln, sc as Lt, gf as M, ct as Mn, fc as Mt, pf as N, M as Nn, Y as Nt, im as O, _n as On, sl as Ot, uf as P, st as Pn, lc as Pt, ml as Q, q as Qt, _d as R, cc as Rt, og as S, ii as Sn, dl as St, oh as T, ri as Tn, mu as Tt, cd as U, mc as Ut, dd as V, dc as Vt, sd as W, fs as Wt, hu as X, ec as Xt, ed as Y, rc as Yt, uu as Z, as as Zt, t1 as _, H as _n, nu as _t, dv as a, ro as an, id as at, p_ as b, si as bn, ru as bt, p0 as c, U as cn, gu as ct, l1 as d, pa as dn, au as dt, K as en, eu as et, c1 as f, la as fn, cl as ft, __ as g, fa as gn, lu as gt, e1 as h, oa as hn, ad as ht, fv as i, G as in, nd as it, _f as j, N as jn, X as jt, om as k, ir as kn, el as kt, u0 as l, sa as ln, rl as lt, s1 as m, ca as mn, tu as mt, hv as n, no as nn, al as nt, ov as o, eo as on, gl as ot, i1 as p, ma as pn, fl as pt, cu as q, J as qt, pv as r, W as rn, fu as rt, sv as s, ga as sn, hl as st, gv as t, io as tn, pu as tt, i0 as u, da as un, ul as ut, g_ as v, V as vn, ol as vt, lh as w, R as wn, su as wt, dg as x, z as xn, td as xt, n1 as y, B as yn, ou as yt, ef as z, oc as zt };

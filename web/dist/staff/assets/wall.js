@@ -1,31 +1,31 @@
-import { B as e, Bt as t, D as n, G as r, Ht as i, K as a, Kt as o, L as s, Mt as c, Nt as l, O as u, P as d, Q as f, Y as p, fn as m, k as h, ln as g, mn as _, n as v, nn as y, pn as b, tn as x } from "./shared.js";
+import { At as e, Cn as t, Fn as n, Ft as r, In as i, It as a, Ln as o, Nt as s, Wt as c, Zt as l, _ as u, d, g as f, in as p, jn as m, l as h, n as g, pn as _, qt as v, sn as y, u as b, wn as x } from "./shared.js";
 import { c as S, f as C, n as w, p as T, t as E } from "./board.js";
 // src/watch/wall/nightly.ts
 var D = 4, O = 432e5, k = (e, t) => t.getHours() === D && t.getTime() - e > O, A = 8;
-function j({ who: i }) {
-	let o = y(null), s = g(() => {
-		let e = new d(i, {
+function j({ who: t }) {
+	let i = x(null), a = m(() => {
+		let e = new h(t, {
 			store: new l("sessionStorage", "holdfast.wall."),
 			onFrame: (e) => {
-				e.board && (o.value = e.board);
+				e.board && (i.value = e.board);
 			},
 			onConnect: () => {
-				u(), e.send({
+				r(), e.send({
 					op: "follow",
-					id: t(),
+					id: p(),
 					what: "board"
 				});
 			}
 		});
 		return e;
 	}, []);
-	m(() => {
-		s.start();
+	n(() => {
+		a.start();
 		let e = [
-			a(() => s.lastReceivedAt),
+			u(() => a.lastReceivedAt),
 			function() {
 				let e = Date.now(), t = setInterval(async () => {
-					k(e, new Date()) && await p("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
+					k(e, new Date()) && await c("GET /v1/agents/me", {}).then(() => !0, () => !1) && location.reload();
 				}, 6e4);
 				return () => clearInterval(t);
 			}(),
@@ -37,92 +37,92 @@ function j({ who: i }) {
 			}()
 		];
 		return () => {
-			s.stop();
+			a.stop();
 			for (let t of e) t();
 		};
 	}, []);
-	let f = v.value.unit ?? "", h = n.value?.units.find((e) => e.unit === f)?.title || f;
-	return c("main", {
-		class: `wall ${r.value ? "" : "lost"}`,
+	let o = g.value.unit ?? "", _ = s.value?.units.find((e) => e.unit === o)?.title || o;
+	return e("main", {
+		class: `wall ${f.value ? "" : "lost"}`,
 		children: [
-			c("h1", {
+			e("h1", {
 				class: "unseen",
 				children: T("wall.title")
 			}),
-			o.value ? c(M, { board: E(o.value, f) }) : c("p", {
+			i.value ? e(M, { board: E(i.value, o) }) : e("p", {
 				role: "status",
 				children: T("board.waits")
 			}),
-			c("footer", { children: [
-				c(e, {}),
-				c("span", { class: "grow" }),
-				c("span", { children: h || T("wall.everything") })
+			e("footer", { children: [
+				e(d, {}),
+				e("span", { class: "grow" }),
+				e("span", { children: _ || T("wall.everything") })
 			] })
 		]
 	});
 }
-function M({ board: e }) {
-	return c(b, { children: [c(w, {
-		board: e,
+function M({ board: t }) {
+	return e(i, { children: [e(w, {
+		board: t,
 		trend: {}
-	}), c("section", {
+	}), e("section", {
 		class: "card",
-		children: c("table", { children: [c("thead", { children: c("tr", { children: [
-			c("th", {
+		children: e("table", { children: [e("thead", { children: e("tr", { children: [
+			e("th", {
 				scope: "col",
 				children: T("queues.name")
 			}),
-			c("th", {
+			e("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.line")
 			}),
-			c("th", {
+			e("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.longest")
 			}),
-			c("th", {
+			e("th", {
 				scope: "col",
 				class: "n",
 				children: T("queues.room")
 			})
-		] }) }), c("tbody", { children: C(e.queues).slice(0, A).map((e) => c(N, { row: e }, e.queue)) })] })
+		] }) }), e("tbody", { children: C(t.queues).slice(0, A).map((t) => e(N, { row: t }, t.queue)) })] })
 	})] });
 }
-function N({ row: { queue: e, waiting: t, longest_since: n, ready: r } }) {
-	let i = S(n);
-	return c("tr", {
-		class: i.heat,
+function N({ row: { queue: t, waiting: n, longest_since: r, ready: i } }) {
+	let o = S(r);
+	return e("tr", {
+		class: o.heat,
 		children: [
-			c("th", {
+			e("th", {
 				scope: "row",
-				children: [c("span", {
-					class: `tide ${i.heat}`,
-					style: { "--t": i.part }
-				}), c("span", {
+				children: [e("span", {
+					class: `tide ${o.heat}`,
+					style: { "--t": o.part }
+				}), e("span", {
 					dir: "auto",
-					children: h(e)
+					children: a(t)
 				})]
 			}),
-			c("td", {
+			e("td", {
 				class: "n",
-				children: t
+				children: n
 			}),
-			c("td", {
+			e("td", {
 				class: "n time",
-				children: n ? o(i.seconds) : "–"
+				children: r ? _(o.seconds) : "–"
 			}),
-			c("td", {
-				class: `n ${t > 0 && r === 0 ? "bad" : ""}`,
-				children: r
+			e("td", {
+				class: `n ${n > 0 && i === 0 ? "bad" : ""}`,
+				children: i
 			})
 		]
 	});
 }
 // src/watch/wall/main.tsx
 var P = document.getElementById("page");
-await x(navigator.languages, i), P && _(c(function() {
-	let e = f.value;
-	return e ? c(j, { who: e }, e.agent) : c(s, {});
+await t(navigator.languages, y), P && o(e(function() {
+	let t = v.value;
+	return t ? e(j, { who: t }, t.agent) : e(b, {});
 }, {}), P);

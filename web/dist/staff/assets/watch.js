@@ -1,71 +1,71 @@
-import { $ as e, $t as t, Bt as n, C as r, Ct as i, D as a, E as o, H as s, Ht as c, It as l, J as u, Kt as d, L as f, M as p, Mt as m, Nt as h, O as g, P as _, Pt as ee, Q as te, S as v, U as y, V as ne, Xt as b, Z as re, _t as ie, a as ae, b as oe, c as se, cn as x, dn as S, dt as C, fn as w, ht as ce, i as le, it as ue, j as T, k as E, l as de, ln as et, mn as tt, mt as nt, n as D, nn as O, o as rt, on as k, pn as A, q as j, rn as M, rt as N, s as P, sn as F, t as I, tn as L, u as R, w as it, wt as at, y as ot, yt as st, z } from "./shared.js";
+import { An as e, At as t, Cn as n, Fn as r, Ft as i, G as a, I as o, In as s, It as c, Jt as l, K as u, Kt as d, L as f, Ln as ee, N as te, Nn as p, Nt as m, On as h, P as g, Qt as ne, S as re, Tn as _, U as v, V as ie, Zt as ae, a as y, b, en as x, f as S, i as C, in as w, jn as oe, jt as T, kn as E, l as se, lt as ce, m as D, n as O, o as le, ot as ue, p as de, pn as k, pt as et, qt as tt, s as nt, sn as rt, st as it, t as A, tt as j, u as M, v as N, vn as P, vt as F, wn as I, x as L, xn as R, y as at, yt as ot, z as st, zt as z } from "./shared.js";
 import { a as ct, c as B, d as lt, f as ut, i as dt, l as en, n as tn, o as V, p as H, r as nn, s as rn, t as an, u as on } from "./board.js";
 // src/watch/Asks.tsx
 function sn({ supervisor: e }) {
-	let t = e.dialog.value;
-	return t ? t.what === "hand" ? m(ln, {
-		asks: t,
+	let n = e.dialog.value;
+	return n ? n.what === "hand" ? t(ln, {
+		asks: n,
 		supervisor: e
-	}, t.session) : m(un, {
-		asks: t,
+	}, n.session) : t(un, {
+		asks: n,
 		supervisor: e
 	}) : null;
 }
 function cn() {
-	let e = a.value?.queues ?? [], t = a.value?.agents ?? [];
+	let e = m.value?.queues ?? [], t = m.value?.agents ?? [];
 	return [...e.map(({ queue: e }) => ({
 		value: `queue ${e}`,
-		label: E(e),
+		label: c(e),
 		group: H("hand.queue")
 	})), ...t.map(({ agent: e, nick: t, queues: n }) => ({
 		value: `agent ${e}`,
 		label: t || e,
-		hint: n.map(E).join(", "),
+		hint: n.map(c).join(", "),
 		group: H("hand.colleague")
 	}))];
 }
-function ln({ asks: { session: e, name: n }, supervisor: i }) {
-	let a = O(""), o = O(""), s = cn(), c = () => i.dialog.value = null, l = (n) => {
-		let r = new FormData(n), a = String(r.get("target") ?? "").trim(), l = it(s, a);
-		if (!l) {
-			o.value = H("hand.unknown", { name: t(a) });
+function ln({ asks: { session: e, name: n }, supervisor: r }) {
+	let i = I(""), o = I(""), s = cn(), c = () => r.dialog.value = null, l = (t) => {
+		let n = new FormData(t), i = String(n.get("target") ?? "").trim(), a = st(s, i);
+		if (!a) {
+			o.value = H("hand.unknown", { name: R(i) });
 			return;
 		}
-		let [u = "", d = ""] = l.value.split(/ (.*)/s);
-		c(), i.transfer(e, u === "agent" ? { agent: d } : { queue: d }, l.label, String(r.get("word") ?? "").trim());
-	}, u = H("hand.title", { name: t(n) });
-	return m(v, {
-		label: u,
+		let [l = "", u = ""] = a.value.split(/ (.*)/s);
+		c(), r.transfer(e, l === "agent" ? { agent: u } : { queue: u }, a.label, String(n.get("word") ?? "").trim());
+	}, d = H("hand.title", { name: R(n) });
+	return t(v, {
+		label: d,
 		class: "ask",
 		onClose: c,
-		children: m("form", {
+		children: t("form", {
 			onSubmit: (e) => {
 				e.preventDefault(), l(e.currentTarget);
 			},
 			children: [
-				m("h2", { children: u }),
-				m(r, {
+				t("h2", { children: d }),
+				t(f, {
 					name: "target",
 					label: H("hand.to"),
 					choices: s,
-					text: a.value,
+					text: i.value,
 					onText: (e) => {
-						a.value = e, o.value = "";
+						i.value = e, o.value = "";
 					},
 					trouble: o.value
 				}),
-				m(ue, {
+				t(u, {
 					label: H("hand.note"),
 					name: "word",
 					lines: 2
 				}),
-				m("div", {
+				t("div", {
 					class: "row",
-					children: [m(N, {
+					children: [t(a, {
 						type: "submit",
 						primary: !0,
 						children: H("hand.go")
-					}), m(N, {
+					}), t(a, {
 						onClick: c,
 						children: H("dialog.cancel")
 					})]
@@ -75,25 +75,25 @@ function ln({ asks: { session: e, name: n }, supervisor: i }) {
 	});
 }
 function un({ asks: { session: e, name: n }, supervisor: r }) {
-	let i = () => r.dialog.value = null, a = H("close.title", { name: t(n) });
-	return m(v, {
-		label: a,
+	let i = () => r.dialog.value = null, o = H("close.title", { name: R(n) });
+	return t(v, {
+		label: o,
 		class: "ask",
 		onClose: i,
-		children: m("form", {
+		children: t("form", {
 			onSubmit: (t) => {
 				t.preventDefault(), i(), r.close(e);
 			},
 			children: [
-				m("h2", { children: a }),
-				m("p", { children: H("close.what") }),
-				m("div", {
+				t("h2", { children: o }),
+				t("p", { children: H("close.what") }),
+				t("div", {
 					class: "row",
-					children: [m(N, {
+					children: [t(a, {
 						type: "submit",
 						primary: !0,
 						children: H("act.close")
-					}), m(N, {
+					}), t(a, {
 						onClick: i,
 						children: H("dialog.cancel")
 					})]
@@ -103,74 +103,74 @@ function un({ asks: { session: e, name: n }, supervisor: r }) {
 	});
 }
 // src/watch/board/Agents.tsx
-function U({ agents: e, supervisor: t }) {
-	let n = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, r = [...on(e)].filter(([, e]) => e.length > 0);
-	return m("section", {
+function U({ agents: e, supervisor: n }) {
+	let r = e.filter(({ state: e }) => e === "ready" || e === "not_ready").length, i = [...on(e)].filter(([, e]) => e.length > 0);
+	return t("section", {
 		class: "card agents",
 		"aria-labelledby": "agents",
 		children: [
-			m("h2", {
+			t("h2", {
 				id: "agents",
 				children: [
 					H("agents.title"),
 					" ",
-					m("span", { children: H("agents.signedIn", { count: n }) })
+					t("span", { children: H("agents.signedIn", { count: r }) })
 				]
 			}),
-			r.length === 0 && m("p", {
+			i.length === 0 && t("p", {
 				class: "none",
 				children: H("agents.none")
 			}),
-			r.map(([e, n]) => m("div", {
+			i.map(([e, r]) => t("div", {
 				class: "group",
-				children: [m("h3", { children: [
+				children: [t("h3", { children: [
 					H(`agents.${e}`),
 					" ",
-					m("span", { children: n.length })
-				] }), m("ul", {
+					t("span", { children: r.length })
+				] }), t("ul", {
 					class: e === "look" ? "one" : "",
-					children: n.map((n) => m(dn, {
-						row: n,
+					children: r.map((r) => t(dn, {
+						row: r,
 						group: e,
-						supervisor: t
-					}, n.agent))
+						supervisor: n
+					}, r.agent))
 				})]
 			}, e))
 		]
 	});
 }
 function dn({ row: e, group: n, supervisor: r }) {
-	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: l } = e, f = r.followed.value.includes(i), p = t(a);
-	return m("li", { children: [
-		m("button", {
+	let { agent: i, nick: a, busy: o, capacity: s, reason: c, since: l } = e, u = r.followed.value.includes(i), d = R(a);
+	return t("li", { children: [
+		t("button", {
 			type: "button",
 			class: "link",
-			"aria-pressed": f,
-			title: H(f ? "agents.unfollow" : "agents.follow", { name: p }),
-			onClick: () => f ? r.unfollow(i) : r.follow(i),
-			children: [m("span", {
+			"aria-pressed": u,
+			title: H(u ? "agents.unfollow" : "agents.follow", { name: d }),
+			onClick: () => u ? r.unfollow(i) : r.follow(i),
+			children: [t("span", {
 				class: "cut",
 				dir: "auto",
 				children: a
-			}), m(nt, { size: "small" })]
+			}), t(ue, { size: "small" })]
 		}),
-		n === "look" && m("span", {
+		n === "look" && t("span", {
 			class: "soft cut grow",
 			children: H("agents.lost", { count: o })
 		}),
-		n === "away" && m("span", {
+		n === "away" && t("span", {
 			class: "soft cut grow",
 			children: c
 		}),
-		n === "away" && o === 0 ? m("span", {
+		n === "away" && o === 0 ? t("span", {
 			class: "end soft",
-			children: l ? d(u(l)) : ""
-		}) : m("button", {
+			children: l ? k(at(l)) : ""
+		}) : t("button", {
 			type: "button",
 			class: "load end",
-			title: H("agents.listOf", { name: p }),
-			onClick: () => I({ agent: i }),
-			children: [m("span", {
+			title: H("agents.listOf", { name: d }),
+			onClick: () => A({ agent: i }),
+			children: [t("span", {
 				class: "full",
 				style: { "--t": s ? Math.min(1, o / s) : 1 }
 			}), H("agents.load", {
@@ -195,7 +195,7 @@ function er(e, t, n) {
 	}))];
 }
 function W(e, t, n = "") {
-	let r = O(!1), i = S(e), a = S(n), o = a.current === n;
+	let r = I(!1), i = p(e), a = p(n), o = a.current === n;
 	a.current = n;
 	let s = r.value && o ? er(i.current, e, t) : e.map((e) => ({
 		row: e,
@@ -226,43 +226,43 @@ var G = 50, tr = [
 	"open",
 	"after"
 ];
-function nr({ supervisor: e, board: t }) {
-	let n = O(G), r = D.value, i = en(lt(t), r, {
-		late: j.value - V.value * 1e3,
-		unitOf: (e) => a.value?.services.find((t) => t.service === e)?.unit ?? "",
-		nameOf: o
-	}), { list: s, hands: c } = W(i, ({ session: e }) => e, JSON.stringify(r)), l = [
+function nr({ supervisor: e, board: n }) {
+	let r = I(G), i = O.value, o = en(lt(n), i, {
+		late: N.value - V.value * 1e3,
+		unitOf: (e) => m.value?.services.find((t) => t.service === e)?.unit ?? "",
+		nameOf: T
+	}), { list: s, hands: c } = W(o, ({ session: e }) => e, JSON.stringify(i)), l = [
 		"state",
 		"queue",
 		"service",
 		"agent",
 		"text"
-	].some((e) => r[e]), u = t.more.waiting + t.more.open;
-	return m("section", {
+	].some((e) => i[e]), u = n.more.waiting + n.more.open;
+	return t("section", {
 		class: "card people",
 		"aria-labelledby": "people",
 		children: [
-			m("h2", {
+			t("h2", {
 				id: "people",
 				children: [
 					H("people.title"),
 					" ",
-					m("span", { children: [
-						H("people.count", { count: i.length }),
+					t("span", { children: [
+						H("people.count", { count: o.length }),
 						" ",
 						u > 0 && H("people.more", { count: u })
 					] })
 				]
 			}),
-			m(rr, { board: t }),
-			s.length === 0 ? m("p", {
+			t(rr, { board: n }),
+			s.length === 0 ? t("p", {
 				class: "none",
 				children: [
 					H(l ? "people.noneFound" : "people.none"),
 					" ",
-					l && m(N, {
+					l && t(a, {
 						small: !0,
-						onClick: () => I({
+						onClick: () => A({
 							state: "",
 							queue: "",
 							service: "",
@@ -272,71 +272,71 @@ function nr({ supervisor: e, board: t }) {
 						children: H("people.clear")
 					})
 				]
-			}) : m("table", {
+			}) : t("table", {
 				class: "waits",
 				...c,
-				children: [m("thead", { children: m("tr", { children: [
+				children: [t("thead", { children: t("tr", { children: [
 					"who",
 					"service",
 					"where",
 					"time"
-				].map((e) => m("th", {
+				].map((e) => t("th", {
 					scope: "col",
 					class: e,
-					children: m("span", {
+					children: t("span", {
 						class: "unseen",
 						children: H(`people.${e}`)
 					})
-				}, e)) }) }), m("tbody", { children: s.slice(0, n.value).map(({ row: t, gone: n }) => m(ar, {
-					row: t,
-					gone: n,
+				}, e)) }) }), t("tbody", { children: s.slice(0, r.value).map(({ row: n, gone: r }) => t(ar, {
+					row: n,
+					gone: r,
 					supervisor: e
-				}, t.session)) })]
+				}, n.session)) })]
 			}),
-			s.length > n.value && m(N, {
+			s.length > r.value && t(a, {
 				bare: !0,
 				small: !0,
 				class: "rest",
-				onClick: () => n.value += G,
-				children: H("people.rest", { count: Math.min(G, s.length - n.value) })
+				onClick: () => r.value += G,
+				children: H("people.rest", { count: Math.min(G, s.length - r.value) })
 			})
 		]
 	});
 }
 function rr({ board: e }) {
-	let t = (e) => e === "late" ? H("people.late", { time: d(V.value) }) : H(e ? `people.${e}` : "people.all"), n = a.value?.services ?? [];
-	return m("div", {
+	let n = (e) => e === "late" ? H("people.late", { time: k(V.value) }) : H(e ? `people.${e}` : "people.all"), r = m.value?.services ?? [];
+	return t("div", {
 		class: "filters",
 		role: "search",
 		"aria-label": H("people.title"),
 		children: [
-			m("label", {
+			t("label", {
 				class: "find",
-				children: [m(i, {}), m("input", {
+				children: [t(F, {}), t("input", {
 					type: "search",
 					dir: "auto",
 					placeholder: H("people.find"),
 					"aria-label": H("people.find"),
-					value: D.value.text ?? "",
-					onInput: ({ currentTarget: e }) => I({ text: e.value })
+					value: O.value.text ?? "",
+					onInput: ({ currentTarget: e }) => A({ text: e.value })
 				})]
 			}),
-			m(K, {
+			t(K, {
 				name: "state",
 				label: H("people.state"),
-				all: tr.map((e) => [e, t(e)])
+				all: tr.map((e) => [e, n(e)])
 			}),
-			m(K, {
+			t(K, {
 				name: "queue",
 				label: H("people.queue"),
-				all: [["", H("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, E(e)])]
+				all: [["", H("people.anyQueue")], ...e.queues.map(({ queue: e }) => [e, c(e)])]
 			}),
-			n.length > 1 && m(K, {
+			r.length > 1 && t(K, {
 				name: "service",
 				label: H("people.service"),
-				all: [["", H("people.anyService")], ...n.map(({ service: e }) => [e, T(e)])]
+				all: [["", H("people.anyService")], ...r.map(({ service: e }) => [e, z(e)])]
 			}),
-			m(K, {
+			t(K, {
 				name: "agent",
 				label: H("people.agent"),
 				all: [["", H("people.anyAgent")], ...e.agents.map(({ agent: e, nick: t }) => [e, t])]
@@ -344,247 +344,247 @@ function rr({ board: e }) {
 		]
 	});
 }
-function K({ name: e, label: t, all: n }) {
-	let r = D.value[e] ?? "";
-	return m("select", {
-		class: `pick ${r ? "on" : ""}`,
-		"aria-label": t,
-		title: t,
-		value: r,
-		onChange: ({ currentTarget: t }) => I({ [e]: t.value }),
-		children: n.map(([e, t]) => m("option", {
+function K({ name: e, label: n, all: r }) {
+	let i = O.value[e] ?? "";
+	return t("select", {
+		class: `pick ${i ? "on" : ""}`,
+		"aria-label": n,
+		title: n,
+		value: i,
+		onChange: ({ currentTarget: t }) => A({ [e]: t.value }),
+		children: r.map(([e, n]) => t("option", {
 			value: e,
-			children: t
+			children: n
 		}, e))
 	});
 }
-function ir({ state: e, queue: n, agent: r }) {
-	return e === "waiting" ? H("people.inLine", { queue: t(E(n ?? "")) }) : r ? H(e === "after" ? "people.finishing" : "people.with", { agent: t(o(r)) }) : H("people.alone");
+function ir({ state: e, queue: t, agent: n }) {
+	return e === "waiting" ? H("people.inLine", { queue: R(c(t ?? "")) }) : n ? H(e === "after" ? "people.finishing" : "people.with", { agent: R(T(n)) }) : H("people.alone");
 }
 function ar({ row: e, gone: n, supervisor: r }) {
-	let { session: i, nick: a, service: o, state: s, since: c } = e, l = a || H("people.customer"), u = s === "waiting" ? B(c) : null, f = u?.seconds ?? (j.value - Date.parse(c)) / 1e3;
-	return m("tr", {
+	let { session: i, nick: a, service: o, state: s, since: c } = e, l = a || H("people.customer"), u = s === "waiting" ? B(c) : null, d = u?.seconds ?? (N.value - Date.parse(c)) / 1e3;
+	return t("tr", {
 		class: n ? "gone" : "",
 		children: [
-			m("th", {
+			t("th", {
 				scope: "row",
-				children: m("button", {
+				children: t("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: H("act.lookAt", { name: t(l) }),
+					title: H("act.lookAt", { name: R(l) }),
 					disabled: n,
 					onClick: () => r.monitor(i),
 					children: l
 				})
 			}),
-			m("td", {
+			t("td", {
 				class: "middle",
-				children: [m("span", {
+				children: [t("span", {
 					class: "calm cut soft",
 					dir: "auto",
-					children: T(o)
-				}), !n && m(or, {
+					children: z(o)
+				}), !n && t(or, {
 					row: e,
 					name: l,
 					supervisor: r
 				})]
 			}),
-			m("td", {
+			t("td", {
 				class: "cut",
 				children: n ? H("people.gone") : ir(e)
 			}),
-			m("td", {
+			t("td", {
 				class: `n time ${u?.heat ?? ""}`,
-				children: n ? "–" : d(f)
+				children: n ? "–" : k(d)
 			})
 		]
 	});
 }
-function or({ row: { session: e, state: t, agent: n }, name: r, supervisor: i }) {
-	let { take: a } = i, o = a.wanted.value.has(e);
-	return m("span", {
+function or({ row: { session: e, state: n, agent: r }, name: i, supervisor: o }) {
+	let { take: s } = o, c = s.wanted.value.has(e);
+	return t("span", {
 		class: "acts",
 		children: [
-			m(N, {
+			t(a, {
 				small: !0,
-				onClick: () => i.monitor(e),
+				onClick: () => o.monitor(e),
 				children: H("act.look")
 			}),
-			t !== "after" && m(N, {
+			n !== "after" && t(a, {
 				small: !0,
-				onClick: () => i.dialog.value = {
+				onClick: () => o.dialog.value = {
 					what: "hand",
 					session: e,
-					name: r
+					name: i
 				},
 				children: H("act.hand")
 			}),
-			t !== "after" && n !== i.me && (o || a.isPossible) && m(N, {
+			n !== "after" && r !== o.me && (c || s.isPossible) && t(a, {
 				small: !0,
-				disabled: o,
-				onClick: () => void a.go(e),
-				children: H(o ? "act.taking" : "act.take")
+				disabled: c,
+				onClick: () => void s.go(e),
+				children: H(c ? "act.taking" : "act.take")
 			})
 		]
 	});
 }
 // src/watch/board/Queues.tsx
-function sr({ queues: e, trend: t }) {
-	let { list: n, hands: r } = W(ut(e), ({ queue: e }) => e);
-	return m("section", {
+function sr({ queues: e, trend: n }) {
+	let { list: r, hands: i } = W(ut(e), ({ queue: e }) => e);
+	return t("section", {
 		class: "card",
 		"aria-labelledby": "queues",
-		children: [m("h2", {
+		children: [t("h2", {
 			id: "queues",
 			children: [
 				H("queues.title"),
 				" ",
-				m("span", { children: H("queues.order") })
+				t("span", { children: H("queues.order") })
 			]
-		}), e.length === 0 ? m("p", {
+		}), e.length === 0 ? t("p", {
 			class: "none",
 			children: H("queues.none")
-		}) : m("table", {
+		}) : t("table", {
 			class: "queues",
-			...r,
-			children: [m("thead", { children: m("tr", { children: [
-				m("th", {
+			...i,
+			children: [t("thead", { children: t("tr", { children: [
+				t("th", {
 					scope: "col",
-					children: m("span", {
+					children: t("span", {
 						class: "unseen",
 						children: H("queues.name")
 					})
 				}),
-				m("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
 					children: H("queues.line")
 				}),
-				m("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
 					children: H("queues.longest")
 				}),
-				m("th", {
+				t("th", {
 					scope: "col",
 					class: "hour",
 					children: H("queues.hour")
 				}),
-				m("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
 					children: H("queues.room")
 				}),
-				m("th", {
+				t("th", {
 					scope: "col",
 					class: "n",
 					children: H("queues.staffed")
 				})
-			] }) }), m("tbody", { children: n.map(({ row: e }) => m(cr, {
+			] }) }), t("tbody", { children: r.map(({ row: e }) => t(cr, {
 				row: e,
-				trend: t
+				trend: n
 			}, e.queue)) })]
 		})]
 	});
 }
-function cr({ row: e, trend: t }) {
-	let { queue: n, waiting: r, longest_since: i, ready: a, staffed: o } = e, s = B(i), c = E(n), l = D.value.queue === n;
-	return m("tr", {
-		class: s.heat,
+function cr({ row: e, trend: n }) {
+	let { queue: r, waiting: i, longest_since: a, ready: o, staffed: s } = e, l = B(a), u = c(r), d = O.value.queue === r;
+	return t("tr", {
+		class: l.heat,
 		children: [
-			m("th", {
+			t("th", {
 				scope: "row",
-				children: [m("span", {
-					class: `tide ${s.heat}`,
-					style: { "--t": s.part }
-				}), m("button", {
+				children: [t("span", {
+					class: `tide ${l.heat}`,
+					style: { "--t": l.part }
+				}), t("button", {
 					type: "button",
 					class: "link cut",
 					dir: "auto",
-					title: H("queues.show", { queue: c }),
-					"aria-pressed": l,
-					onClick: () => I({ queue: l ? "" : n }),
-					children: c
+					title: H("queues.show", { queue: u }),
+					"aria-pressed": d,
+					onClick: () => A({ queue: d ? "" : r }),
+					children: u
 				})]
 			}),
-			m("td", {
+			t("td", {
 				class: "n",
-				children: r
+				children: i
 			}),
-			m("td", {
+			t("td", {
 				class: "n time",
-				children: i ? d(s.seconds) : "–"
+				children: a ? k(l.seconds) : "–"
 			}),
-			m("td", {
+			t("td", {
 				class: "hour",
-				children: m(ur, { counts: dt(t, n, j.value) })
+				children: t(ur, { counts: dt(n, r, N.value) })
 			}),
-			m("td", {
-				class: `n ${r > 0 && a === 0 ? "bad" : ""}`,
-				children: a
-			}),
-			m("td", {
-				class: "n",
+			t("td", {
+				class: `n ${i > 0 && o === 0 ? "bad" : ""}`,
 				children: o
+			}),
+			t("td", {
+				class: "n",
+				children: s
 			})
 		]
 	});
 }
 var q = 110, lr = 20;
 function ur({ counts: e }) {
-	let t = Math.max(0, ...e.map((e) => e ?? 0)), n = q / (e.length - 1), r = (e, r) => `${(r * n).toFixed(1)} ${(18 - e / Math.max(4, t) * 16).toFixed(1)}`, i = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${r(t, n)}`).join("");
-	return m("svg", {
+	let n = Math.max(0, ...e.map((e) => e ?? 0)), r = q / (e.length - 1), i = (e, t) => `${(t * r).toFixed(1)} ${(18 - e / Math.max(4, n) * 16).toFixed(1)}`, a = e.map((t, n) => t === void 0 ? "" : `${e[n - 1] === void 0 ? "M" : "L"}${i(t, n)}`).join("");
+	return t("svg", {
 		class: "spark",
 		viewBox: `0 0 ${q} ${lr}`,
 		role: "img",
-		"aria-label": H("queues.hourIs", { most: t }),
-		children: m("path", { d: i })
+		"aria-label": H("queues.hourIs", { most: n }),
+		children: t("path", { d: a })
 	});
 }
 // src/watch/monitored/ChatComposer.tsx
 function dr({ chat: e, socket: n, name: r }) {
-	let i = e.summary.value.mode === "open", a = O("all"), o = i ? a.value : "staff", s = t(r);
-	return m(oe, {
-		class: o === "staff" ? "whispers" : "",
-		draft: e.draft(o),
-		label: o === "staff" ? H("write.coach", { name: s }) : b("write.label"),
-		hint: o === "staff" ? H("write.coach", { name: s }) : b("write.hint"),
-		onSend: (t) => e.model.send(t, { audience: o }),
+	let i = e.summary.value.mode === "open", o = I("all"), s = i ? o.value : "staff", c = R(r);
+	return t(g, {
+		class: s === "staff" ? "whispers" : "",
+		draft: e.draft(s),
+		label: s === "staff" ? H("write.coach", { name: c }) : P("write.label"),
+		hint: s === "staff" ? H("write.coach", { name: c }) : P("write.hint"),
+		onSend: (t) => e.model.send(t, { audience: s }),
 		onTyping: (t) => {
-			o === "all" && n.send({
+			s === "all" && n.send({
 				op: "typing",
 				session: e.session,
 				on: t
 			});
 		},
-		before: i && m("fieldset", {
+		before: i && t("fieldset", {
 			class: "switch",
-			children: [m("legend", {
+			children: [t("legend", {
 				class: "unseen",
 				children: H("write.to")
-			}), ["all", "staff"].map((t) => m("label", { children: [
-				m("input", {
+			}), ["all", "staff"].map((n) => t("label", { children: [
+				t("input", {
 					type: "radio",
 					name: `to-${e.session}`,
-					checked: o === t,
-					onChange: () => a.value = t
+					checked: s === n,
+					onChange: () => o.value = n
 				}),
-				t === "staff" && m(ce, { size: "small" }),
-				m("span", {
+				n === "staff" && t(it, { size: "small" }),
+				t("span", {
 					class: "cut",
-					children: t === "staff" ? H("write.toColleagues") : H("write.toCustomer", { name: s })
+					children: n === "staff" ? H("write.toColleagues") : H("write.toCustomer", { name: c })
 				})
-			] }, t))]
+			] }, n))]
 		}),
-		after: m(N, {
+		after: t(a, {
 			type: "submit",
 			primary: !0,
-			iconLabel: b("write.send"),
-			icon: at,
+			iconLabel: P("write.send"),
+			icon: ot,
 			class: "send"
 		})
-	}, o);
+	}, s);
 }
 // src/watch/monitored/ChatCard.tsx
 var ei = [
@@ -596,52 +596,52 @@ var ei = [
 	leave: "seat.part"
 };
 function ni({ chat: e, supervisor: n }) {
-	let { model: r } = e, i = e.summary.value, a = i.nick || H("people.customer"), s = B(i.waitingSince), c = r.events.value.length === 0, l = i.queue ? E(i.queue) : i.service && T(i.service), u = i.agent === n.me;
-	return m("article", {
+	let { model: r } = e, i = e.summary.value, s = i.nick || H("people.customer"), l = B(i.waitingSince), u = r.events.value.length === 0, d = i.queue ? c(i.queue) : i.service && z(i.service), f = i.agent === n.me;
+	return t("article", {
 		class: "seat",
-		"aria-label": H("seat.title", { name: t(a) }),
+		"aria-label": H("seat.title", { name: R(s) }),
 		children: [
-			m("header", {
-				class: `tide ${s.heat}`,
-				style: { "--t": s.part },
+			t("header", {
+				class: `tide ${l.heat}`,
+				style: { "--t": l.part },
 				children: [
-					m("h3", {
+					t("h3", {
 						class: "cut",
 						dir: "auto",
-						children: c ? H("seat.loads") : a
+						children: u ? H("seat.loads") : s
 					}),
-					m("span", {
+					t("span", {
 						class: "soft cut grow small-text",
-						children: [l, i.agent && H("people.with", { agent: t(o(i.agent)) })].filter(Boolean).join(" · ")
+						children: [d, i.agent && H("people.with", { agent: R(T(i.agent)) })].filter(Boolean).join(" · ")
 					}),
-					i.waitingSince && m("span", {
+					i.waitingSince && t("span", {
 						class: "time",
-						title: H("seat.waits", { time: d(s.seconds) }),
-						children: d(s.seconds)
+						title: H("seat.waits", { time: k(l.seconds) }),
+						children: k(l.seconds)
 					}),
-					!i.isClosed && !c && m(ii, {
+					!i.isClosed && !u && t(ii, {
 						chat: e,
-						name: a,
+						name: s,
 						supervisor: n
 					}),
-					m(N, {
+					t(a, {
 						bare: !0,
 						small: !0,
 						iconLabel: H("seat.leave"),
-						icon: C,
+						icon: j,
 						onClick: () => n.leave(e)
 					})
 				]
 			}),
-			m(se, {
+			t(b, {
 				model: r,
-				describe: ae,
-				author: le,
-				whisper: (e, t) => P(e.event, t),
-				original: rt,
-				children: [m(de, { model: r }), m(R, {
+				describe: y,
+				author: C,
+				whisper: (e, t) => nt(e.event, t),
+				original: le,
+				children: [t(L, { model: r }), t(re, {
 					model: r,
-					explain: z,
+					explain: o,
 					describeWrite: ({ frame: e }) => H(ti[e.op] ?? "seat.more"),
 					onEdit: (t, { frame: n }) => {
 						let r = e.draft(n.audience === "staff" ? "staff" : "all");
@@ -650,72 +650,72 @@ ${r.value}` : t;
 					}
 				})]
 			}),
-			i.isClosed ? m("p", {
+			i.isClosed ? t("p", {
 				class: "under",
 				children: H("seat.over")
-			}) : m("footer", { children: [u ? m("p", {
+			}) : t("footer", { children: [f ? t("p", {
 				class: "under",
 				children: [
 					H("seat.yours"),
 					" ",
-					m("a", {
-						...y("watch", ""),
+					t("a", {
+						...D("watch", ""),
 						children: H("seat.desk")
 					})
 				]
-			}) : m(ri, {
+			}) : t(ri, {
 				chat: e,
 				supervisor: n
-			}), (i.mode === "coach" || i.mode === "open") && m(dr, {
+			}), (i.mode === "coach" || i.mode === "open") && t(dr, {
 				chat: e,
 				socket: n.socket,
-				name: a
+				name: s
 			})] })
 		]
 	});
 }
-function ri({ chat: e, supervisor: t }) {
-	let { mode: n } = e.summary.value;
-	return m("fieldset", {
+function ri({ chat: e, supervisor: n }) {
+	let { mode: r } = e.summary.value;
+	return t("fieldset", {
 		class: "switch",
-		children: [m("legend", {
+		children: [t("legend", {
 			class: "unseen",
 			children: H("seat.part")
-		}), ei.map((r) => m("label", { children: [m("input", {
+		}), ei.map((i) => t("label", { children: [t("input", {
 			type: "radio",
 			name: `part-${e.session}`,
-			checked: n === r,
-			onChange: () => t.join(e, r)
-		}), H(`seat.${r}`)] }, r))]
+			checked: r === i,
+			onChange: () => n.join(e, i)
+		}), H(`seat.${i}`)] }, i))]
 	});
 }
-function ii({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
-	let { take: i } = r, a = i.wanted.value.has(e);
-	return m(p, {
+function ii({ chat: { session: e, summary: n }, name: r, supervisor: i }) {
+	let { take: o } = i, s = o.wanted.value.has(e);
+	return t(ie, {
 		label: H("seat.more"),
-		icon: st,
+		icon: et,
 		children: [
-			m(N, {
+			t(a, {
 				bare: !0,
-				onClick: () => r.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "hand",
 					session: e,
-					name: n
+					name: r
 				},
 				children: H("act.hand")
 			}),
-			t.value.agent !== r.me && (a || i.isPossible) && m(N, {
+			n.value.agent !== i.me && (s || o.isPossible) && t(a, {
 				bare: !0,
-				disabled: a,
-				onClick: () => void i.go(e),
-				children: H(a ? "act.taking" : "act.take")
+				disabled: s,
+				onClick: () => void o.go(e),
+				children: H(s ? "act.taking" : "act.take")
 			}),
-			m(N, {
+			t(a, {
 				bare: !0,
-				onClick: () => r.dialog.value = {
+				onClick: () => i.dialog.value = {
 					what: "close",
 					session: e,
-					name: n
+					name: r
 				},
 				children: H("act.close")
 			})
@@ -725,35 +725,35 @@ function ii({ chat: { session: e, summary: t }, name: n, supervisor: r }) {
 // src/watch/monitored/ChatGrid.tsx
 function ai({ supervisor: e }) {
 	let n = e.chats.value, r = n.filter(({ summary: e }) => e.value.isOver).length, i = e.followed.value.filter((e) => !n.some(({ followed: t }) => t === e));
-	return m("section", {
+	return t("section", {
 		class: "seats",
 		"aria-label": H("seats.title"),
-		children: [(e.followed.value.length > 0 || r > 0) && m("header", { children: [
-			e.followed.value.map((n) => m("span", {
+		children: [(e.followed.value.length > 0 || r > 0) && t("header", { children: [
+			e.followed.value.map((n) => t("span", {
 				class: "chip",
-				children: [H("seats.of", { name: t(o(n)) }), m("button", {
+				children: [H("seats.of", { name: R(T(n)) }), t("button", {
 					type: "button",
 					class: "link",
-					"aria-label": H("agents.unfollow", { name: o(n) }),
+					"aria-label": H("agents.unfollow", { name: T(n) }),
 					onClick: () => e.unfollow(n),
 					children: H("seats.stop")
 				})]
 			}, n)),
-			m("span", { class: "grow" }),
-			r > 0 && m(N, {
+			t("span", { class: "grow" }),
+			r > 0 && t(a, {
 				bare: !0,
 				small: !0,
 				onClick: () => e.dismissEnded(),
 				children: H("seats.clear", { count: r })
 			})
-		] }), m("div", {
+		] }), t("div", {
 			class: "grid",
-			children: [n.map((t) => m(ni, {
-				chat: t,
+			children: [n.map((n) => t(ni, {
+				chat: n,
 				supervisor: e
-			}, t.session)), i.map((e) => m("p", {
+			}, n.session)), i.map((e) => t("p", {
 				class: "seat none",
-				children: H("seats.quiet", { name: t(o(e)) })
+				children: H("seats.quiet", { name: R(T(e)) })
 			}, e))]
 		})]
 	});
@@ -841,15 +841,15 @@ function oi(e, t, n) {
 // src/watch/monitored/chat.ts
 var X = class {
 	constructor(e, { socket: t, store: n, me: r, followed: i = "" }) {
-		l(this, "session", void 0), l(this, "model", void 0), l(this, "summary", void 0), l(this, "followed", void 0), l(this, "store", void 0), l(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
+		x(this, "session", void 0), x(this, "model", void 0), x(this, "summary", void 0), x(this, "followed", void 0), x(this, "store", void 0), x(this, "next", J), this.session = e, this.store = n, this.followed = i, this.model = t.open(e, {
 			serverResumes: i !== "",
 			onEvent: (e) => {
 				this.next = oi(this.next, e, r);
 			}
-		}), this.summary = k(() => this.model.events.value.length ? this.next : J);
+		}), this.summary = h(() => this.model.events.value.length ? this.next : J);
 	}
 	draft(e) {
-		return ot(this.store, `session.${this.session}.draft.${e}`);
+		return te(this.store, `session.${this.session}.draft.${e}`);
 	}
 	join(e) {
 		let { thread: t } = this.model;
@@ -867,45 +867,45 @@ var X = class {
 		});
 	}
 }, si = 3e4, ci = class {
-	constructor(e) {
-		l(this, "own", x(null)), l(this, "wanted", x(new Set())), l(this, "supervisor", void 0), l(this, "before", null), this.supervisor = e;
+	constructor(t) {
+		x(this, "own", e(null)), x(this, "wanted", e(new Set())), x(this, "supervisor", void 0), x(this, "before", null), this.supervisor = t;
 	}
 	get isPossible() {
 		let { capacity: e = 0, busy: t = 0 } = this.own.value ?? {};
 		return t + this.wanted.value.size < e;
 	}
-	async go(t) {
-		this.want(t, !0), await this.supervisor.report(H("take.comes"), async () => {
+	async go(e) {
+		this.want(e, !0), await this.supervisor.report(H("take.comes"), async () => {
 			try {
-				let r = {
-					id: n(),
+				let t = {
+					id: w(),
 					agent: this.supervisor.me
 				};
-				await e("POST /v1/sessions/{session}/transfer", {
-					path: { session: t },
-					body: r
+				await l("POST /v1/sessions/{session}/transfer", {
+					path: { session: e },
+					body: t
 				}), await this.ready();
-			} catch (e) {
-				throw this.want(t, !1), e;
+			} catch (t) {
+				throw this.want(e, !1), t;
 			}
-			setTimeout(() => this.givesUp(t), si);
+			setTimeout(() => this.givesUp(e), si);
 		});
 	}
 	receive({ agent: e, offer: t }) {
 		e && (this.own.value = e), t && this.answer(t);
 	}
-	async answer({ reservation: t, session: r }) {
-		let i = this.wanted.value.has(r);
-		if (!i && !this.before) return;
-		let a = {
-			path: { reservation: t },
+	async answer({ reservation: e, session: t }) {
+		let n = this.wanted.value.has(t);
+		if (!n && !this.before) return;
+		let r = {
+			path: { reservation: e },
 			body: {
-				id: n(),
-				session: r
+				id: w(),
+				session: t
 			}
 		};
-		if (!i) return void e("POST /v1/offers/{reservation}/decline", a).catch(() => null);
-		await this.supervisor.report(H("take.done"), () => e("POST /v1/offers/{reservation}/accept", a)), this.supervisor.monitor(r), this.want(r, !1);
+		if (!n) return void l("POST /v1/offers/{reservation}/decline", r).catch(() => null);
+		await this.supervisor.report(H("take.done"), () => l("POST /v1/offers/{reservation}/accept", r)), this.supervisor.monitor(t), this.want(t, !1);
 	}
 	givesUp(e) {
 		this.wanted.value.has(e) && (this.want(e, !1), this.supervisor.feedback.value = {
@@ -918,31 +918,31 @@ var X = class {
 		t ? n.add(e) : n.delete(e), this.wanted.value = n, n.size === 0 && this.back();
 	}
 	async ready() {
-		let { value: t } = this.own;
-		t && t.state !== "ready" && !this.before && (this.before = t.reason ? { reason: t.reason } : {}, await e("POST /v1/agents/me/state", { body: {
-			id: n(),
+		let { value: e } = this.own;
+		e && e.state !== "ready" && !this.before && (this.before = e.reason ? { reason: e.reason } : {}, await l("POST /v1/agents/me/state", { body: {
+			id: w(),
 			state: "ready"
 		} }));
 	}
 	async back() {
-		let { before: t } = this;
-		this.before = null, t && await e("POST /v1/agents/me/state", { body: {
-			id: n(),
-			...t,
+		let { before: e } = this;
+		this.before = null, e && await l("POST /v1/agents/me/state", { body: {
+			id: w(),
+			...e,
 			state: "not_ready"
 		} }).catch(() => null);
 	}
-}, Z = 200, Q = new h("sessionStorage", "holdfast.watch."), li = class {
-	constructor(e) {
-		l(this, "socket", void 0), l(this, "board", x(null)), l(this, "chats", x([])), l(this, "followed", x(Q.get("followed") ?? [])), l(this, "feedback", x(null)), l(this, "dialog", x(null)), l(this, "trends", new nn(Q)), l(this, "take", void 0), l(this, "me", void 0), l(this, "isUnsupported", x(!1)), l(this, "stopTrends", () => {}), l(this, "boardRequestId", ""), l(this, "followRequests", new Map()), this.me = e.agent, this.socket = new _(e, {
+}, Z = 200, Q = new ae("sessionStorage", "holdfast.watch."), li = class {
+	constructor(t) {
+		x(this, "socket", void 0), x(this, "board", e(null)), x(this, "chats", e([])), x(this, "followed", e(Q.get("followed") ?? [])), x(this, "feedback", e(null)), x(this, "dialog", e(null)), x(this, "trends", new nn(Q)), x(this, "take", void 0), x(this, "me", void 0), x(this, "isUnsupported", e(!1)), x(this, "stopTrends", () => {}), x(this, "boardRequestId", ""), x(this, "followRequests", new Map()), this.me = t.agent, this.socket = new se(t, {
 			store: Q,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
 		}), this.take = new ci(this);
 	}
 	start() {
-		let e = k(() => Math.floor(j.value / 6e4));
-		this.stopTrends = F(() => {
+		let e = h(() => Math.floor(N.value / 6e4));
+		this.stopTrends = E(() => {
 			this.board.value && this.trends.add(this.board.value.queues, e.value * 6e4);
 		});
 		for (let e of Q.get("seats") ?? []) this.monitor(e);
@@ -959,7 +959,7 @@ var X = class {
 			me: this.me
 		});
 		this.setChats([...this.chats.value, t]);
-		let n = F(() => {
+		let n = E(() => {
 			t.model.events.value.length && setTimeout(() => this.enter(t, n), Z);
 		});
 	}
@@ -971,23 +971,23 @@ var X = class {
 	join(e, t) {
 		e.followed = "", this.socket.adopt(e.session), this.setChats(this.chats.value), e.join(t);
 	}
-	leave(t) {
-		let { ownParty: r, agent: i } = t.summary.value;
-		if (this.drop(t.session), !r || i === this.me) return;
-		let a = {
-			id: n(),
+	leave(e) {
+		let { ownParty: t, agent: n } = e.summary.value;
+		if (this.drop(e.session), !t || n === this.me) return;
+		let r = {
+			id: w(),
 			then: "keep"
 		};
-		e("POST /v1/sessions/{session}/leave", {
-			path: { session: t.session },
-			body: a
+		l("POST /v1/sessions/{session}/leave", {
+			path: { session: e.session },
+			body: r
 		}).catch(() => null);
 	}
 	follow(e) {
 		this.followed.value.includes(e) || (this.setFollowed([...this.followed.value, e]), this.requestFollow(e));
 	}
 	requestFollow(e) {
-		let t = n();
+		let t = w();
 		this.followRequests.set(t, e), this.socket.send({
 			op: "follow",
 			id: t,
@@ -997,7 +997,7 @@ var X = class {
 	unfollow(e) {
 		this.setFollowed(this.followed.value.filter((t) => t !== e)), this.socket.send({
 			op: "unfollow",
-			id: n(),
+			id: w(),
 			what: `agent:${e}`
 		});
 		for (let t of this.chats.value) t.followed === e && this.drop(t.session);
@@ -1005,30 +1005,30 @@ var X = class {
 	dismissEnded() {
 		for (let e of this.chats.value) e.summary.value.isOver && this.drop(e.session);
 	}
-	async transfer(r, i, a, o = "") {
-		await this.report(H("done.handed", { name: t(a) }), async () => {
-			let t = { session: r };
-			o && await e("POST /v1/sessions/{session}/notes", {
-				path: t,
+	async transfer(e, t, n, r = "") {
+		await this.report(H("done.handed", { name: R(n) }), async () => {
+			let n = { session: e };
+			r && await l("POST /v1/sessions/{session}/notes", {
+				path: n,
 				body: {
-					id: n(),
-					text: o
+					id: w(),
+					text: r
 				}
-			}), await e("POST /v1/sessions/{session}/transfer", {
-				path: t,
+			}), await l("POST /v1/sessions/{session}/transfer", {
+				path: n,
 				body: {
-					id: n(),
-					...i
+					id: w(),
+					...t
 				}
 			});
 		});
 	}
-	async close(t) {
-		let r = {
-			path: { session: t },
-			body: { id: n() }
+	async close(e) {
+		let t = {
+			path: { session: e },
+			body: { id: w() }
 		};
-		await this.report(H("done.closed"), () => e("POST /v1/sessions/{session}/close", r));
+		await this.report(H("done.closed"), () => l("POST /v1/sessions/{session}/close", t));
 	}
 	async report(e, t) {
 		try {
@@ -1037,15 +1037,15 @@ var X = class {
 				isError: !1
 			};
 		} catch (e) {
-			if (!(e instanceof ee)) throw e;
+			if (!(e instanceof ne)) throw e;
 			this.feedback.value = {
-				text: z(e.details),
+				text: o(e.details),
 				isError: !0
 			};
 		}
 	}
 	onConnect() {
-		g(), this.boardRequestId = n(), this.socket.send({
+		i(), this.boardRequestId = w(), this.socket.send({
 			op: "follow",
 			id: this.boardRequestId,
 			what: "board"
@@ -1064,13 +1064,13 @@ var X = class {
 	onRejected(e) {
 		let t = this.followRequests.get(e.id ?? "");
 		t && this.setFollowed(this.followed.value.filter((e) => e !== t)), this.feedback.value = {
-			text: z(e),
+			text: o(e),
 			isError: !0
 		};
 	}
 	refreshChoices({ queues: e }) {
-		let t = new Set(a.value?.queues.map(({ queue: e }) => e));
-		a.value && e.some(({ queue: e }) => !t.has(e)) && g();
+		let t = new Set(m.value?.queues.map(({ queue: e }) => e));
+		m.value && e.some(({ queue: e }) => !t.has(e)) && i();
 	}
 	onFollowEnded(e, t) {
 		let n = this.chats.value.find((t) => t.session === e);
@@ -1092,161 +1092,161 @@ var X = class {
 	}
 };
 function ui({ who: e }) {
-	let t = et(() => new li(e), []);
-	w(() => (t.start(), () => t.stop()), []);
-	let n = t.board.value, r = t.chats.value.length > 0 || t.followed.value.length > 0;
-	return m(ne, {
+	let n = oe(() => new li(e), []);
+	r(() => (n.start(), () => n.stop()), []);
+	let i = n.board.value, a = n.chats.value.length > 0 || n.followed.value.length > 0;
+	return t(S, {
 		page: "watch",
-		socket: t.socket,
-		status: m(ra, { supervisor: t }),
-		children: [m("main", {
-			class: `page ${r ? "watching" : ""}`,
+		socket: n.socket,
+		status: t(ra, { supervisor: n }),
+		children: [t("main", {
+			class: `page ${a ? "watching" : ""}`,
 			children: [
-				m("header", { children: [
-					m("h1", { children: H("title") }),
-					m(ea, {}),
-					m(ta, {}),
-					m("span", { class: "grow" }),
-					m("a", {
+				t("header", { children: [
+					t("h1", { children: H("title") }),
+					t(ea, {}),
+					t(ta, {}),
+					t("span", { class: "grow" }),
+					t("a", {
 						class: "button bare low",
 						href: function() {
-							let e = D.value.unit;
-							return `${s("watch/wall")}?${new URLSearchParams({
+							let e = O.value.unit;
+							return `${de("watch/wall")}?${new URLSearchParams({
 								...e ? { unit: e } : {},
 								limit: String(V.value)
 							})}`;
 						}(),
 						target: "_blank",
 						rel: "noopener opener",
-						children: [m(ie, {}), H("wall.open")]
+						children: [t(ce, {}), H("wall.open")]
 					})
 				] }),
-				m(na, { supervisor: t }),
-				re.value ? n ? m(di, {
-					supervisor: t,
-					board: n
-				}) : m(ia, { isOld: t.isUnsupported.value }) : m(aa, {})
+				t(na, { supervisor: n }),
+				d.value ? i ? t(di, {
+					supervisor: n,
+					board: i
+				}) : t(ia, { isOld: n.isUnsupported.value }) : t(aa, {})
 			]
-		}), m(sn, { supervisor: t })]
+		}), t(sn, { supervisor: n })]
 	});
 }
-function di({ supervisor: e, board: t }) {
-	let n = e.trends.trend.value, r = an(t, D.value.unit ?? ""), i = e.chats.value.length > 0 || e.followed.value.length > 0;
-	return m(A, { children: [
-		t.partial && m("p", {
+function di({ supervisor: e, board: n }) {
+	let r = e.trends.trend.value, i = an(n, O.value.unit ?? ""), a = e.chats.value.length > 0 || e.followed.value.length > 0;
+	return t(s, { children: [
+		n.partial && t("p", {
 			class: "notice",
 			role: "status",
 			children: H("board.partial")
 		}),
-		m(tn, {
-			board: r,
-			trend: n
+		t(tn, {
+			board: i,
+			trend: r
 		}),
-		m("div", {
+		t("div", {
 			class: "split",
-			children: [m("div", {
+			children: [t("div", {
 				class: "stack",
 				children: [
-					m(sr, {
-						queues: r.queues,
-						trend: n
+					t(sr, {
+						queues: i.queues,
+						trend: r
 					}),
-					m(nr, {
+					t(nr, {
 						supervisor: e,
-						board: t
+						board: n
 					}),
-					i && m(U, {
-						agents: r.agents,
+					a && t(U, {
+						agents: i.agents,
 						supervisor: e
 					})
 				]
-			}), i ? m(ai, { supervisor: e }) : m(U, {
-				agents: r.agents,
+			}), a ? t(ai, { supervisor: e }) : t(U, {
+				agents: i.agents,
 				supervisor: e
 			})]
 		})
 	] });
 }
 function ea() {
-	let e = a.value?.units ?? [];
+	let e = m.value?.units ?? [];
 	if (e.length < 2) return null;
-	let t = H("filter.unit");
-	return m("select", {
+	let n = H("filter.unit");
+	return t("select", {
 		class: "pick",
-		"aria-label": t,
-		title: t,
-		value: D.value.unit ?? "",
-		onChange: ({ currentTarget: e }) => I({ unit: e.value }),
-		children: [m("option", {
+		"aria-label": n,
+		title: n,
+		value: O.value.unit ?? "",
+		onChange: ({ currentTarget: e }) => A({ unit: e.value }),
+		children: [t("option", {
 			value: "",
 			children: H("filter.units")
-		}), e.map(({ unit: e, title: t }) => m("option", {
+		}), e.map(({ unit: e, title: n }) => t("option", {
 			value: e,
-			children: t || e
+			children: n || e
 		}, e))]
 	});
 }
 function ta() {
-	let e = H("filter.limit"), t = [...new Set([...ct, V.value])].sort((e, t) => e - t);
-	return m("select", {
+	let e = H("filter.limit"), n = [...new Set([...ct, V.value])].sort((e, t) => e - t);
+	return t("select", {
 		class: "pick",
 		"aria-label": e,
 		title: e,
 		value: V.value,
 		onChange: ({ currentTarget: e }) => {
-			rn(Number(e.value)), I({ limit: "" });
+			rn(Number(e.value)), A({ limit: "" });
 		},
-		children: t.map((e) => m("option", {
+		children: n.map((e) => t("option", {
 			value: e,
-			children: H("filter.limitIs", { time: d(e) })
+			children: H("filter.limitIs", { time: k(e) })
 		}, e))
 	});
 }
 function na({ supervisor: e }) {
-	let t = e.feedback.value, n = O(0);
-	return M(() => {
-		e.feedback.value && (n.value = j.peek());
-	}), M(() => {
-		j.value - n.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
-	}), m("div", {
-		role: t?.isError ? "alert" : "status",
-		class: `news ${t?.isError ? "bad" : ""}`,
-		children: t && m(A, { children: [m("span", {
+	let n = e.feedback.value, r = I(0);
+	return _(() => {
+		e.feedback.value && (r.value = N.peek());
+	}), _(() => {
+		N.value - r.value > 8e3 && e.feedback.peek()?.isError === !1 && (e.feedback.value = null);
+	}), t("div", {
+		role: n?.isError ? "alert" : "status",
+		class: `news ${n?.isError ? "bad" : ""}`,
+		children: n && t(s, { children: [t("span", {
 			class: "grow",
-			children: t.text
-		}), m(N, {
+			children: n.text
+		}), t(a, {
 			bare: !0,
 			small: !0,
 			iconLabel: H("news.away"),
-			icon: C,
+			icon: j,
 			onClick: () => e.feedback.value = null
 		})] })
 	});
 }
 function ra({ supervisor: e }) {
-	let t = e.take.own.value?.busy ?? 0;
-	return m("span", { children: t ? H("status.own", { count: t }) : H("status.watch") });
+	let n = e.take.own.value?.busy ?? 0;
+	return t("span", { children: n ? H("status.own", { count: n }) : H("status.watch") });
 }
-var ia = ({ isOld: e }) => m("p", {
+var ia = ({ isOld: e }) => t("p", {
 	class: "empty",
 	role: "status",
 	children: H(e ? "board.old" : "board.waits")
-}), aa = () => m("div", {
+}), aa = () => t("div", {
 	class: "empty",
 	children: [
-		m("h2", { children: H("need.supervisor") }),
-		m("p", { children: H("need.how") }),
-		m("a", {
-			...y("watch", ""),
+		t("h2", { children: H("need.supervisor") }),
+		t("p", { children: H("need.how") }),
+		t("a", {
+			...D("watch", ""),
 			children: H("seat.desk")
 		})
 	]
 }), $ = document.getElementById("page");
-await L(navigator.languages, c), $ && tt(m(
+await n(navigator.languages, rt), $ && ee(t(
 	// src/watch/Watch.tsx
 	function() {
-		let e = te.value;
-		return e ? m(ui, { who: e }, e.agent) : m(f, {});
+		let e = tt.value;
+		return e ? t(ui, { who: e }, e.agent) : t(M, {});
 	},
 	{}
 ), $);
