@@ -1,4 +1,5 @@
-//! Selects the contact for a set of identifiers, and adds the new identifiers to it. Contacts never merge here.
+//! Selects the contact for a set of identifiers, and adds the new identifiers to it. Contacts never merge
+//! here.
 
 use super::{Contact, Identifier, Profile, limits};
 use crate::types::ContactId;
@@ -13,8 +14,8 @@ pub struct Match<'a> {
     pub verified: bool,
 }
 
-/// Selects one of the candidates, or `None` if a new contact is needed. `identifiers` are strongest first, and
-/// each contact is listed once.
+/// Selects one of the candidates, or `None` if a new contact is needed. `identifiers` are strongest first,
+/// and each contact is listed once.
 #[must_use]
 pub fn select<'a>(identifiers: &[Identifier], candidates: &'a [Contact]) -> Option<Match<'a>> {
     let (deciding, found) = identifiers.iter().enumerate().find_map(|(rank, identifier)| {

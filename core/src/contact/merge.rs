@@ -1,5 +1,5 @@
-//! Merges and splits. Nothing is copied: the survivor lists the member, the member names the survivor, and the
-//! merge counts only while both rows agree. One write therefore makes or ends it.
+//! Merges and splits. Nothing is copied: the survivor lists the member, the member names the survivor, and
+//! the merge counts only while both rows agree. One write therefore makes or ends it.
 
 use std::collections::BTreeMap;
 

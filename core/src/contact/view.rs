@@ -22,7 +22,8 @@ impl Contact {
     /// Adds a profile as a member if both it and the profile that it names agree on the merge.
     pub fn admit(&mut self, profile: Profile) {
         let parent = profile.merged_into.and_then(|id| self.profile(id));
-        // Late writes of an evicted directory can exceed the limit of a merge, so readers allow twice as many.
+        // Late writes of an evicted directory can exceed the limit of a merge, so readers allow twice as
+        // many.
         if parent.is_some_and(|parent| parent.has_member(profile.id))
             && self.profile(profile.id).is_none()
             && self.profiles.len() <= 2 * limits::MEMBERS

@@ -1,5 +1,6 @@
 //! Links the records that were created below level 3, oldest first, and replaces their clear-text rows in
-//! `record_index` with hashed ones. It stores its progress, so the next directory continues where this one ends.
+//! `record_index` with hashed ones. It stores its progress, so the next directory continues where this one
+//! ends.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -15,7 +16,8 @@ use crate::store::journal::record::{self, index_key, index_partition, parse_inde
 use crate::store::rows::{Mutation, Slice, Table};
 use crate::types::{JournalId, SessionId, Time};
 
-/// Milliseconds for which other nodes may still create records below level 3 after this one has seen the raise.
+/// Milliseconds for which other nodes may still create records below level 3 after this one has seen the
+/// raise.
 const RAISE_SPREADS: u64 = 5_000;
 /// Records between two writes of the progress.
 const PAGE: usize = 128;

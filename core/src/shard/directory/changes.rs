@@ -1,5 +1,5 @@
-//! The changes that staff and integrations request. Each is validated before its first write, and the write that
-//! completes it also records its id, so a retry either finishes it or is recognized.
+//! The changes that staff and integrations request. Each is validated before its first write, and the write
+//! that completes it also records its id, so a retry either finishes it or is recognized.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,5 @@
-//! Locks on 128-bit keys. Keys share a fixed number of fair mutexes, so memory is bounded, and a set of keys is
-//! locked in ascending order, so two requests never deadlock.
+//! Locks on 128-bit keys. Keys share a fixed number of fair mutexes, so memory is bounded, and a set of keys
+//! is locked in ascending order, so two requests never deadlock.
 
 use std::collections::BTreeSet;
 

@@ -1,6 +1,6 @@
 //! The contact directory: the only writer of contact rows. It runs beside the worker of a fixed shard, in the
-//! same task, so it starts after the fences are stored and ends before the shard is released. It keeps nothing
-//! in memory that the store lacks. `docs/protocol.md` gives its rules.
+//! same task, so it starts after the fences are stored and ends before the shard is released. It keeps
+//! nothing in memory that the store lacks. `docs/protocol.md` gives its rules.
 //!
 //! | Module | Purpose |
 //! |---|---|

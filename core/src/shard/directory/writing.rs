@@ -1,5 +1,5 @@
-//! Stores contact rows. Profiles and links hold their own write timestamp, the *stamp*: the epoch, and a count
-//! of that row's writes in the epoch. Rows that depend on a profile or a link take its stamp.
+//! Stores contact rows. Profiles and links hold their own write timestamp, the *stamp*: the epoch, and a
+//! count of that row's writes in the epoch. Rows that depend on a profile or a link take its stamp.
 
 use std::time::Duration;
 
@@ -23,8 +23,8 @@ impl Directory {
         if next > stamp(self.epoch, K_MAX).cast_unsigned() { Err(Failure::Superseded) } else { Ok(next) }
     }
 
-    /// Stores the mutations, retrying with the same bytes. The caller keeps its locks meanwhile, so no write of
-    /// this epoch with an unknown outcome is ever overtaken by a different one.
+    /// Stores the mutations, retrying with the same bytes. The caller keeps its locks meanwhile, so no write
+    /// of this epoch with an unknown outcome is ever overtaken by a different one.
     pub(super) async fn write(&self, mutations: Vec<Mutation>) {
         if mutations.is_empty() {
             return;
@@ -36,8 +36,8 @@ impl Directory {
         }
     }
 
-    /// Stores the profiles of `after` that differ from `before`, or that are of an earlier epoch. The survivor
-    /// goes last, because it remembers the request.
+    /// Stores the profiles of `after` that differ from `before`, or that are of an earlier epoch. The
+    /// survivor goes last, because it remembers the request.
     pub(super) async fn store(&self, before: Option<&Contact>, mut after: Contact) -> Attempt<Contact> {
         for profile in after.profiles().to_vec().into_iter().rev() {
             let known = before.and_then(|before| before.profile(profile.id));
@@ -100,7 +100,8 @@ impl Directory {
         Ok(())
     }
 
-    /// Stores a conversation's history row and then its link. `link.stamp` is that of the row that it replaces.
+    /// Stores a conversation's history row and then its link. `link.stamp` is that of the row that it
+    /// replaces.
     pub(super) async fn store_link(&self, conversation: &Conversation, mut link: Link) -> Attempt<Link> {
         link.stamp = self.next_stamp(link.stamp)?;
         self.write(vec![rows::put_conversation(conversation, &link)]).await;

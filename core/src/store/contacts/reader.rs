@@ -134,8 +134,8 @@ impl ContactReader {
         self.single(keys::BACKFILL).await
     }
 
-    /// The lists of `record_index` that hold the records with an attribute value. The backfill moves rows from
-    /// the first to the second, so they must be read in this order.
+    /// The lists of `record_index` that hold the records with an attribute value. The backfill moves rows
+    /// from the first to the second, so they must be read in this order.
     pub async fn record_lists(
         &self,
         clear: String,

@@ -1,5 +1,5 @@
-//! Tests of the contact directory through the router. The sessions are anonymous, so their owners never ask the
-//! directory; each test supplies the identifiers itself.
+//! Tests of the contact directory through the router. The sessions are anonymous, so their owners never ask
+//! the directory; each test supplies the identifiers itself.
 
 mod backfill;
 mod gate;
