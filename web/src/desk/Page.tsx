@@ -104,7 +104,10 @@ function Work({ desk }: { desk: Desk }) {
         <Palette
           all={palette.value}
           customer={one?.facts.value.nick ?? ""}
-          onContact={(found) => (contact.value = found)}
+          onContact={(found) => {
+            if (found.contact_id === one?.facts.value.link?.contact_id) page.showPerson(true);
+            else contact.value = found;
+          }}
           onClose={() => (palette.value = null)}
         />
       )}
@@ -112,9 +115,7 @@ function Work({ desk }: { desk: Desk }) {
         <ContactDialog
           summary={contact.value}
           conversation={
-            one && desk.isActive(one.session) && one.facts.value.link?.contact_id !== contact.value.contact_id
-              ? { session: one.session, name: customerName(one.facts.value.nick) }
-              : undefined
+            one && desk.isActive(one.session) ? { session: one.session, name: customerName(one.facts.value.nick) } : undefined
           }
           onOpen={({ session }) => window.open(`${pageAddress("history")}?session=${session}`)}
           onClose={() => (contact.value = null)}

@@ -9,7 +9,7 @@ import { Button, CloseIcon, PlusIcon } from "../../ui/index.tsx";
 import { tContact } from "../i18n.ts";
 import { labelOf } from "../labels.ts";
 import type { ContactModel } from "../model.ts";
-import { attributeChanges } from "../profile.ts";
+import { attributeChanges, repeatsIdentifier } from "../profile.ts";
 
 /** The other kinds come from a login system or a provider, and staff cannot change them. */
 const EDITABLE = ["email", "phone", "customer"] as const;
@@ -19,6 +19,8 @@ interface Row {
   value: string;
   /** The row existed when the dialog opened, so its key is fixed. */
   isStored?: boolean;
+  /** What the customer entered, which applies unless staff set a value. */
+  inherited?: string | undefined;
 }
 
 const asIdentifier = ({ key, value }: Row): IdentifierInput => ({ kind: key as IdentifierInput["kind"], value: value.trim() });
@@ -27,6 +29,13 @@ const missingFrom = (rows: readonly Row[], others: readonly Row[]): IdentifierIn
     .filter((row) => row.value.trim() && !others.some(({ key, value }) => key === row.key && value === row.value))
     .map(asIdentifier);
 
+function attributeRows({ attributes, conversation_attributes: entered, identifiers }: Contact): Row[] {
+  const inherited = new Map(Object.entries(entered).filter(([key, value]) => !repeatsIdentifier(key, value, identifiers)));
+  const own = new Map(Object.entries(attributes));
+  const keys = new Set(["name", ...own.keys(), ...inherited.keys()]);
+  return [...keys].map((key) => ({ key, value: own.get(key) ?? "", isStored: true, inherited: inherited.get(key) }));
+}
+
 export function EditDialog({ contact, profile, onClose }: { contact: ContactModel; profile: Contact; onClose: () => void }) {
   // A reload after a conflict must not turn a colleague's changes into removals.
   const { current: before } = useRef(profile);
@@ -34,9 +43,7 @@ export function EditDialog({ contact, profile, onClose }: { contact: ContactMode
     .filter(({ kind }) => EDITABLE.some((editable) => editable === kind))
     .map(({ kind, value }): Row => ({ key: kind, value, isStored: true }));
   const identifiers = useSignal(stored);
-  const attributes = useSignal(
-    Object.entries({ name: "", ...before.attributes }).map(([key, value]): Row => ({ key, value, isStored: true })),
-  );
+  const attributes = useSignal(attributeRows(before));
   const { busy, error, run } = useAction();
   const save = async () => {
     const change = {
@@ -81,6 +88,7 @@ function Rows({ kind, rows, onChange }: { kind: "attribute" | "identifier"; rows
             dir="auto"
             aria-label={row.isStored ? labelOf(row.key) : tContact(`edit.${kind}Value`)}
             value={row.value}
+            placeholder={row.inherited}
             onInput={({ currentTarget }) => change(at, { value: currentTarget.value })}
           />
           <Button

@@ -192,7 +192,7 @@ const de: DeskTexts = {
   "offer.consult": "{name} bittet um Rücksprache",
   "offer.conference": "{name} lädt Sie zu einer Konferenz ein",
   "offer.colleague": "Jemand aus dem Team",
-  "pull.title": "Warteschlange: {queue}",
+  "pull.title": "{queue} (Warteschlange)",
   "pull.take": "Übernehmen",
   "pull.takeWhom": "{name} übernehmen",
 

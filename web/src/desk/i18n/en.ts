@@ -190,7 +190,7 @@ const en = {
   "offer.consult": "{name} asks for a consult",
   "offer.conference": "{name} invites you to a conference",
   "offer.colleague": "A colleague",
-  "pull.title": "In queue: {queue}",
+  "pull.title": "{queue} queue",
   "pull.take": "Take",
   "pull.takeWhom": "Take {name}",
 
