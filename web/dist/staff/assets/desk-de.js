@@ -185,7 +185,7 @@ var e = {
 	"offer.consult": "{name} bittet um Rücksprache",
 	"offer.conference": "{name} lädt Sie zu einer Konferenz ein",
 	"offer.colleague": "Jemand aus dem Team",
-	"pull.title": "Warteschlange: {queue}",
+	"pull.title": "{queue} (Warteschlange)",
 	"pull.take": "Übernehmen",
 	"pull.takeWhom": "{name} übernehmen",
 	"invite.go": "Einladen",

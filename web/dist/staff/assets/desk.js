@@ -242,33 +242,44 @@ var J = ({ names: e, identifiers: t }) => e[0] ?? t[0]?.value ?? K("unnamed"), a
 	...e.conversation_attributes,
 	...t,
 	...e.attributes
-}), sa = ({ record: e }) => e !== void 0 && e.ended === null;
-function ca(e, t = "") {
+});
+function sa(e, t, n) {
+	let r = e === "mail" ? "email" : e, i = t.replace("(0)", "").replace(/\D/g, "").replace(/^0+/, ""), a = t.trim().normalize("NFKC").toLowerCase();
+	return n.some((e) => e.kind === r && (r === "phone" ? i.length > 5 && e.value.endsWith(i) : e.value === a));
+}
+var ca = ({ record: e }) => e !== void 0 && e.ended === null;
+function la(e, t = "") {
 	let n = e.filter(({ record: e }) => e?.session !== t);
-	return [...n.filter(sa), ...n.filter((e) => !sa(e))];
+	return [...n.filter(ca), ...n.filter((e) => !ca(e))];
 }
 // src/contacts/dialogs/EditDialog.tsx
-var la = [
+var ua = [
 	"email",
 	"phone",
 	"customer"
-], ua = ({ key: e, value: t }) => ({
+], da = ({ key: e, value: t }) => ({
 	kind: e,
 	value: t.trim()
-}), da = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(ua);
-function fa({ contact: e, profile: t, onClose: r }) {
-	let { current: i } = E(t), a = i.identifiers.filter(({ kind: e }) => la.some((t) => t === e)).map(({ kind: e, value: t }) => ({
+}), fa = (e, t) => e.filter((e) => e.value.trim() && !t.some(({ key: t, value: n }) => t === e.key && n === e.value)).map(da);
+function pa({ attributes: e, conversation_attributes: t, identifiers: n }) {
+	let r = new Map(Object.entries(t).filter(([e, t]) => !sa(e, t, n))), i = new Map(Object.entries(e));
+	return [...new Set([
+		"name",
+		...i.keys(),
+		...r.keys()
+	])].map((e) => ({
+		key: e,
+		value: i.get(e) ?? "",
+		isStored: !0,
+		inherited: r.get(e)
+	}));
+}
+function ma({ contact: e, profile: t, onClose: r }) {
+	let { current: i } = E(t), a = i.identifiers.filter(({ kind: e }) => ua.some((t) => t === e)).map(({ kind: e, value: t }) => ({
 		key: e,
 		value: t,
 		isStored: !0
-	})), o = H(a), s = H(Object.entries({
-		name: "",
-		...i.attributes
-	}).map(([e, t]) => ({
-		key: e,
-		value: t,
-		isStored: !0
-	}))), { busy: c, error: l, run: u } = G(), d = async () => {
+	})), o = H(a), s = H(pa(i)), { busy: c, error: l, run: u } = G(), d = async () => {
 		let t = {
 			...function(e, t) {
 				let n = new Map(t.map(({ key: e, value: t }) => [e.trim(), t.trim()]).filter(([e, t]) => e && t));
@@ -277,8 +288,8 @@ function fa({ contact: e, profile: t, onClose: r }) {
 					remove: Object.keys(e).filter((e) => !n.has(e))
 				};
 			}(i.attributes, s.value),
-			add_identifiers: da(o.value, a),
-			remove_identifiers: da(a, o.value)
+			add_identifiers: fa(o.value, a),
+			remove_identifiers: fa(a, o.value)
 		};
 		(Object.values(t).every((e) => Object.keys(e).length === 0) || await u(() => e.edit(t))) && r();
 	};
@@ -289,18 +300,18 @@ function fa({ contact: e, profile: t, onClose: r }) {
 		error: l.value,
 		onSubmit: () => void d(),
 		onClose: r,
-		children: [n(pa, {
+		children: [n(ha, {
 			kind: "attribute",
 			rows: s.value,
 			onChange: (e) => s.value = e
-		}), n(pa, {
+		}), n(ha, {
 			kind: "identifier",
 			rows: o.value,
 			onChange: (e) => o.value = e
 		})]
 	});
 }
-function pa({ kind: e, rows: t, onChange: r }) {
+function ha({ kind: e, rows: t, onChange: r }) {
 	let i = E(null), a = (e, n) => r(t.map((t, r) => r === e ? {
 		...t,
 		...n
@@ -313,7 +324,7 @@ function pa({ kind: e, rows: t, onChange: r }) {
 			t.map((i, o) => n("div", {
 				class: "contact-row",
 				children: [
-					n(ma, {
+					n(ga, {
 						kind: e,
 						row: i,
 						onChange: (e) => a(o, { key: e })
@@ -323,6 +334,7 @@ function pa({ kind: e, rows: t, onChange: r }) {
 						dir: "auto",
 						"aria-label": i.isStored ? q(i.key) : K(`edit.${e}Value`),
 						value: i.value,
+						placeholder: i.inherited,
 						onInput: ({ currentTarget: e }) => a(o, { value: e.value })
 					}),
 					n(_, {
@@ -340,7 +352,7 @@ function pa({ kind: e, rows: t, onChange: r }) {
 				icon: pn,
 				onClick: () => {
 					r([...t, {
-						key: e === "identifier" ? la[0] : "",
+						key: e === "identifier" ? ua[0] : "",
 						value: ""
 					}]), setTimeout(() => i.current?.querySelector(".contact-row:last-of-type .field")?.focus());
 				},
@@ -349,7 +361,7 @@ function pa({ kind: e, rows: t, onChange: r }) {
 		]
 	});
 }
-function ma({ kind: e, row: t, onChange: r }) {
+function ga({ kind: e, row: t, onChange: r }) {
 	if (t.isStored) return n("span", {
 		class: "cut soft",
 		children: q(t.key)
@@ -366,25 +378,25 @@ function ma({ kind: e, row: t, onChange: r }) {
 	}) : n("select", {
 		...i,
 		onChange: ({ currentTarget: e }) => r(e.value),
-		children: la.map((e) => n("option", {
+		children: ua.map((e) => n("option", {
 			value: e,
 			children: q(e)
 		}, e))
 	});
 }
 // src/contacts/search.ts
-var ha = 250, ga = 2, _a = {
+var _a = 250, eo = 2, to = {
 	contacts: [],
 	error: "",
 	isDone: !1
 };
-function eo(e) {
+function no(e) {
 	let t = e.trim(), n = H({
 		q: "",
-		..._a
+		...to
 	});
 	return h(() => {
-		if (t.length < ga) return;
+		if (t.length < eo) return;
 		let e = !0, r = setTimeout(async () => {
 			let r = await A("GET /v1/contacts", { query: { q: t } }).then(({ contacts: e }) => ({
 				contacts: e,
@@ -398,15 +410,15 @@ function eo(e) {
 				...r,
 				isDone: !0
 			});
-		}, ha);
+		}, _a);
 		return () => {
 			e = !1, clearTimeout(r);
 		};
-	}, [t]), n.value.q === t ? n.value : _a;
+	}, [t]), n.value.q === t ? n.value : to;
 }
 // src/contacts/dialogs/FindDialog.tsx
-function to({ title: e, hint: t, action: r, except: i, onSelect: a, onClose: o }) {
-	let s = H(""), c = H(""), { busy: l, error: u, run: d } = G(), f = eo(s.value), p = f.contacts.filter(({ contact_id: e }) => e !== i), m = p.find(({ contact_id: e }) => e === c.value);
+function ro({ title: e, hint: t, action: r, except: i, onSelect: a, onClose: o }) {
+	let s = H(""), c = H(""), { busy: l, error: u, run: d } = G(), f = no(s.value), p = f.contacts.filter(({ contact_id: e }) => e !== i), m = p.find(({ contact_id: e }) => e === c.value);
 	return n(mi, {
 		title: e,
 		action: r,
@@ -451,7 +463,7 @@ function to({ title: e, hint: t, action: r, except: i, onSelect: a, onClose: o }
 	});
 }
 // src/contacts/dialogs/MergeDialog.tsx
-function no({ contact: e, profile: t, other: r, onClose: i }) {
+function io({ contact: e, profile: t, other: r, onClose: i }) {
 	let a = H(!1), o = H(new Map()), { busy: s, error: c, run: l } = G(), [u, d] = a.value ? [r, t] : [t, r], f = function(e, t) {
 		return Object.entries(e).flatMap(([e, n]) => {
 			let r = Object.hasOwn(t, e) ? t[e] : void 0;
@@ -506,7 +518,7 @@ function no({ contact: e, profile: t, other: r, onClose: i }) {
 	});
 }
 // src/contacts/model.ts
-var ro = 25, io = class {
+var ao = 25, oo = class {
 	constructor(e, t = "") {
 		N(this, "through", void 0), N(this, "profile", void 0), N(this, "history", void 0), N(this, "notes", void 0), N(this, "requestedId", void 0), this.requestedId = e, this.through = t;
 		let n = {
@@ -615,7 +627,7 @@ var ro = 25, io = class {
 		let n = {
 			through: this.through,
 			cursor: t,
-			limit: ro
+			limit: ao
 		};
 		return A("GET /v1/contacts/{contact}/history", {
 			path: { contact: e },
@@ -623,11 +635,11 @@ var ro = 25, io = class {
 		});
 	}
 };
-function ao(e, t = "", n = null) {
-	let r = F(() => new io(e, t), [e, t]);
+function so(e, t = "", n = null) {
+	let r = F(() => new oo(e, t), [e, t]);
 	return h(() => (r.load(), () => r.cancel()), [r, n]), r;
 }
-async function oo(e, t) {
+async function co(e, t) {
 	await C("POST /v1/sessions/{session}/identify", {
 		path: { session: e },
 		body: {
@@ -637,10 +649,10 @@ async function oo(e, t) {
 	});
 }
 // src/contacts/sections/Facts.tsx
-function so({ label: e, children: t }) {
+function lo({ label: e, children: t }) {
 	return n("div", { children: [n("dt", { children: e }), n("dd", { children: t })] });
 }
-function co({ name: e, value: t }) {
+function uo({ name: e, value: t }) {
 	return n("div", { children: [n("dt", { children: q(e) }), n("dd", {
 		class: e === "system.summary" ? "" : "cut",
 		dir: "auto",
@@ -648,8 +660,8 @@ function co({ name: e, value: t }) {
 		children: /(^|\.)language$/.test(e) ? hn(t) : n(ce, { text: t })
 	})] });
 }
-function lo({ identifiers: e }) {
-	return n(x, { children: e.map(({ kind: e, value: t, scope: r, verified: i }) => n(so, {
+function fo({ identifiers: e }) {
+	return n(x, { children: e.map(({ kind: e, value: t, scope: r, verified: i }) => n(lo, {
 		label: q(e),
 		children: n("span", {
 			class: "row",
@@ -658,11 +670,11 @@ function lo({ identifiers: e }) {
 				dir: "auto",
 				title: r ? `${t} (${r})` : t,
 				children: t
-			}), n(uo, { verified: i })]
+			}), n(po, { verified: i })]
 		})
 	}, `${e} ${r} ${t}`)) });
 }
-function uo({ verified: e }) {
+function po({ verified: e }) {
 	let t = K(e ? "verified" : "unverified");
 	return n("span", {
 		class: "row",
@@ -679,11 +691,11 @@ function uo({ verified: e }) {
 	});
 }
 // src/contacts/sections/History.tsx
-var fo = 4;
-function po({ contact: e, session: t, selected: r, onOpen: i }) {
-	let a = H(!1), { busy: o, error: s, run: c } = G(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, d = ca(l, t);
+var mo = 4;
+function ho({ contact: e, session: t, selected: r, onOpen: i }) {
+	let a = H(!1), { busy: o, error: s, run: c } = G(), { entries: l = [], cursor: u = null } = e.history.data.value ?? {}, d = la(l, t);
 	if (d.length === 0 && !u) return null;
-	let f = a.value ? d : d.slice(0, fo);
+	let f = a.value ? d : d.slice(0, mo);
 	return n("section", {
 		class: "contact-section contact-history",
 		children: [
@@ -693,12 +705,12 @@ function po({ contact: e, session: t, selected: r, onOpen: i }) {
 			})] }),
 			n("ul", {
 				class: "past",
-				children: f.map((e) => n("li", { children: [e.record && n(mo, {
+				children: f.map((e) => n("li", { children: [e.record && n(go, {
 					entry: e,
 					record: e.record,
 					selected: r,
 					onOpen: i
-				}), e.item && n(go, {
+				}), e.item && n(es, {
 					at: e.at,
 					item: e.item
 				})] }, e.record?.session ?? e.item?.item_id))
@@ -716,7 +728,7 @@ function po({ contact: e, session: t, selected: r, onOpen: i }) {
 		]
 	});
 }
-function mo({ entry: e, record: t, selected: r, onOpen: i }) {
+function go({ entry: e, record: t, selected: r, onOpen: i }) {
 	let { session: a, service: o, disposition: s, last_agent: c } = t, l = [
 		W(o),
 		s && T(s),
@@ -731,15 +743,15 @@ function mo({ entry: e, record: t, selected: r, onOpen: i }) {
 			n(le, { size: "small" }),
 			n("span", {
 				class: "cut",
-				children: [sa(e) && n("b", { children: [K("history.open"), " "] }), l]
+				children: [ca(e) && n("b", { children: [K("history.open"), " "] }), l]
 			}),
-			n(_o, { at: e.at })
+			n(ts, { at: e.at })
 		]
 	});
 }
-var ho = new Map([["call", ri], ["email", un]]);
-function go({ at: e, item: { kind: t, title: r, text: i, url: a } }) {
-	let o = H(!1), s = ho.get(t) ?? an;
+var _o = new Map([["call", ri], ["email", un]]);
+function es({ at: e, item: { kind: t, title: r, text: i, url: a } }) {
+	let o = H(!1), s = _o.get(t) ?? an;
 	return n(x, { children: [n("button", {
 		type: "button",
 		"aria-expanded": o.value,
@@ -751,7 +763,7 @@ function go({ at: e, item: { kind: t, title: r, text: i, url: a } }) {
 				dir: "auto",
 				children: r
 			}),
-			n(_o, { at: e })
+			n(ts, { at: e })
 		]
 	}), o.value && n("p", {
 		class: "contact-item",
@@ -763,13 +775,13 @@ function go({ at: e, item: { kind: t, title: r, text: i, url: a } }) {
 		].filter(Boolean).join("\n") })
 	})] });
 }
-var _o = ({ at: e }) => n("time", {
+var ts = ({ at: e }) => n("time", {
 	dateTime: e,
 	title: or(e),
 	children: fn(e)
 });
 // src/contacts/sections/Links.tsx
-function es({ session: e, revision: t }) {
+function ns({ session: e, revision: t }) {
 	let { data: r } = ra(() => A("GET /v1/sessions/{session}/links", { path: { session: e } }), e, t);
 	return r.value?.links.length ? n("div", {
 		class: "contact-links",
@@ -789,11 +801,11 @@ function es({ session: e, revision: t }) {
 	}) : null;
 }
 // src/contacts/sections/Notes.tsx
-var ts = 2;
-function ns({ contact: e, readOnly: t }) {
+var rs = 2;
+function is({ contact: e, readOnly: t }) {
 	let r = H(!1), i = H(!1), { busy: a, error: o, run: s } = G(), c = e.notes.data.value?.notes;
 	if (!c || t && c.length === 0) return null;
-	let l = i.value ? c : c.slice(0, ts);
+	let l = i.value ? c : c.slice(0, rs);
 	return n("section", {
 		class: "contact-section contact-notes",
 		children: [
@@ -805,7 +817,7 @@ function ns({ contact: e, readOnly: t }) {
 				onClick: () => r.value = !0,
 				children: K("notes.add")
 			})] }),
-			r.value && n(is, {
+			r.value && n(os, {
 				busy: a.value,
 				onSave: async (t) => {
 					(!t || await s(() => e.addNote(t))) && (r.value = !1);
@@ -813,7 +825,7 @@ function ns({ contact: e, readOnly: t }) {
 				onCancel: () => r.value = !1
 			}),
 			n(hi, { text: o.value }),
-			l.map((r) => n(rs, {
+			l.map((r) => n(as, {
 				note: r,
 				onDelete: r.deletable && !t ? () => void s(() => e.deleteNote(r.note_id)) : null
 			}, r.note_id)),
@@ -826,7 +838,7 @@ function ns({ contact: e, readOnly: t }) {
 		]
 	});
 }
-function rs({ note: { text: e, author: t, at: r }, onDelete: i }) {
+function as({ note: { text: e, author: t, at: r }, onDelete: i }) {
 	let a = H(!1), o = t.startsWith("agent:") ? I(t.slice(6)) : t.replace(/^key:/, "");
 	return n("div", {
 		class: "saved-note",
@@ -856,7 +868,7 @@ function rs({ note: { text: e, author: t, at: r }, onDelete: i }) {
 		})]
 	});
 }
-function is({ busy: e, onSave: t, onCancel: r }) {
+function os({ busy: e, onSave: t, onCancel: r }) {
 	let i = E(null);
 	return h(() => i.current?.focus(), []), n("form", {
 		class: "new-note",
@@ -886,7 +898,7 @@ function is({ busy: e, onSave: t, onCancel: r }) {
 	});
 }
 // src/contacts/sections/Related.tsx
-function as({ title: e, contacts: t, action: r, onSelect: i, disabled: a }) {
+function ss({ title: e, contacts: t, action: r, onSelect: i, disabled: a }) {
 	return t.length === 0 ? null : n("section", {
 		class: "contact-section",
 		children: [n("h2", { children: e }), n("ul", {
@@ -916,11 +928,8 @@ function as({ title: e, contacts: t, action: r, onSelect: i, disabled: a }) {
 	});
 }
 // src/contacts/ContactPanel.tsx
-function os({ contact: e, conversation: t, status: r, readOnly: i = !1, selected: a, onOpen: o, children: s }) {
-	let c = H(null), { busy: l, error: u, run: d } = G(), { value: f } = e.profile.data, { value: p } = e.profile.problem, m = f?.identifiers ?? [], h = f ? oa(f, t?.attributes) : t?.attributes ?? {}, g = f?.attributes.name ?? t?.name ?? (f ? J(f) : ""), v = Object.entries(h).filter(([e, t]) => (e !== "name" || t !== g) && !function(e, t, n) {
-		let r = e === "mail" ? "email" : e, i = t.replace("(0)", "").replace(/\D/g, "").replace(/^0+/, ""), a = t.trim().normalize("NFKC").toLowerCase();
-		return n.some((e) => e.kind === r && (r === "phone" ? i.length > 5 && e.value.endsWith(i) : e.value === a));
-	}(e, t, m)), y = f !== null && !i, b = (e) => () => c.value = e;
+function cs({ contact: e, conversation: t, status: r, readOnly: i = !1, selected: a, onOpen: o, children: s }) {
+	let c = H(null), { busy: l, error: u, run: d } = G(), { value: f } = e.profile.data, { value: p } = e.profile.problem, m = f?.identifiers ?? [], h = f ? oa(f, t?.attributes) : t?.attributes ?? {}, g = f?.attributes.name ?? t?.name ?? (f ? J(f) : ""), v = Object.entries(h).filter(([e, t]) => (e !== "name" || t !== g) && !sa(e, t, m)), y = f !== null && !i, b = (e) => () => c.value = e;
 	return n(x, { children: [
 		n("section", {
 			class: "contact-section contact-profile",
@@ -966,8 +975,8 @@ function os({ contact: e, conversation: t, status: r, readOnly: i = !1, selected
 				n("dl", {
 					class: "facts",
 					children: [
-						n(lo, { identifiers: m }),
-						v.map(([e, t]) => n(co, {
+						n(fo, { identifiers: m }),
+						v.map(([e, t]) => n(uo, {
 							name: e,
 							value: t
 						}, e)),
@@ -981,37 +990,37 @@ function os({ contact: e, conversation: t, status: r, readOnly: i = !1, selected
 					available: oe(t?.unit),
 					onChange: y ? (t) => void d(() => e.changeTags(t)) : void 0
 				}),
-				t && n(es, {
+				t && n(ns, {
 					session: t.session,
 					revision: t.revision
 				}),
 				n(hi, { text: u.value || (p && !i ? ta(p) : "") })
 			]
 		}),
-		n(as, {
+		n(ss, {
 			title: K("duplicates.title"),
 			contacts: f?.duplicates ?? [],
 			action: K("merge.go"),
 			onSelect: y ? (e) => c.value = { merge: e } : null
 		}),
-		n(as, {
+		n(ss, {
 			title: K("members.title"),
 			contacts: f?.members ?? [],
 			action: K("members.split"),
 			disabled: l.value,
 			onSelect: y ? (t) => void d(() => e.split(t.contact_id)) : null
 		}),
-		n(po, {
+		n(ho, {
 			contact: e,
 			session: t?.session,
 			selected: a,
 			onOpen: o
 		}),
-		n(ns, {
+		n(is, {
 			contact: e,
 			readOnly: i
 		}),
-		n(ss, {
+		n(ls, {
 			contact: e,
 			conversation: t,
 			open: c.value,
@@ -1019,24 +1028,24 @@ function os({ contact: e, conversation: t, status: r, readOnly: i = !1, selected
 		})
 	] });
 }
-function ss({ contact: e, conversation: t, open: r, onChange: i }) {
+function ls({ contact: e, conversation: t, open: r, onChange: i }) {
 	let { value: a } = e.profile.data, o = () => i(null);
 	if (!r || !a) return null;
-	if (r === "edit") return n(fa, {
+	if (r === "edit") return n(ma, {
 		contact: e,
 		profile: a,
 		onClose: o
 	});
-	if (typeof r == "object") return n(no, {
+	if (typeof r == "object") return n(io, {
 		contact: e,
 		profile: a,
 		other: r.merge,
 		onClose: o
 	});
 	let s = async ({ contact_id: e }) => {
-		t && await oo(t.session, e), t?.onLinked?.(e), o();
+		t && await co(t.session, e), t?.onLinked?.(e), o();
 	}, c = r === "link";
-	return n(to, {
+	return n(ro, {
 		title: K(c ? "link.title" : "merge.find"),
 		hint: c ? K("link.hint") : "",
 		action: K(c ? "link.go" : "merge.next"),
@@ -1046,18 +1055,18 @@ function ss({ contact: e, conversation: t, open: r, onChange: i }) {
 	});
 }
 // src/contacts/dialogs/ContactDialog.tsx
-function cs({ summary: e, conversation: t, onOpen: r, onClose: i }) {
+function us({ summary: e, conversation: t, onOpen: r, onClose: i }) {
 	let { busy: a, error: o, run: s } = G(), c = async (t) => {
-		await s(() => oo(t, e.contact_id)) && i();
+		await s(() => co(t, e.contact_id)) && i();
 	};
 	return n(rt, {
 		label: J(e),
 		class: "form-dialog contact-dialog",
 		onClose: i,
-		children: [te.value ? n(ls, {
+		children: [te.value ? n(ds, {
 			id: e.contact_id,
 			onOpen: r
-		}) : n(us, { summary: e }), n("div", {
+		}) : n(fs, { summary: e }), n("div", {
 			class: "contact-section",
 			children: [n(hi, { text: o.value }), n("div", {
 				class: "row actions",
@@ -1076,13 +1085,13 @@ function cs({ summary: e, conversation: t, onOpen: r, onClose: i }) {
 		})]
 	});
 }
-function ls({ id: e, onOpen: t }) {
-	return n(os, {
-		contact: ao(e),
+function ds({ id: e, onOpen: t }) {
+	return n(cs, {
+		contact: so(e),
 		onOpen: t
 	});
 }
-function us({ summary: e }) {
+function fs({ summary: e }) {
 	let t = J(e);
 	return n("section", {
 		class: "contact-section",
@@ -1105,7 +1114,7 @@ function us({ summary: e }) {
 			}),
 			n("dl", {
 				class: "facts",
-				children: n(lo, { identifiers: e.identifiers })
+				children: n(fo, { identifiers: e.identifiers })
 			}),
 			n("p", {
 				class: "small-text soft",
@@ -1301,7 +1310,7 @@ var Y = tn({
 	"offer.consult": "{name} asks for a consult",
 	"offer.conference": "{name} invites you to a conference",
 	"offer.colleague": "A colleague",
-	"pull.title": "In queue: {queue}",
+	"pull.title": "{queue} queue",
 	"pull.take": "Take",
 	"pull.takeWhom": "Take {name}",
 	"invite.go": "Invite",
@@ -1361,7 +1370,7 @@ var Y = tn({
 	"tags.add": "Add tag",
 	"line.overdue": "Overdue",
 	"sheet.overdue": "The reply to {name} is overdue."
-}, { de: () => di(() => import("./desk-de.js"), [], import.meta.url) }), X = (e) => e || Y("customer.unknown"), ds = {
+}, { de: () => di(() => import("./desk-de.js"), [], import.meta.url) }), X = (e) => e || Y("customer.unknown"), ps = {
 	commands: "Ctrl K",
 	keys: "?",
 	accept: "Alt A",
@@ -1380,50 +1389,50 @@ var Y = tn({
 	tag: "Alt G",
 	park: "Alt L",
 	sendAndPark: "Ctrl Enter"
-}, fs = [
+}, ms = [
 	"keys",
 	"nth",
 	"part",
 	"write",
 	"sendAndPark"
-], ps = new ft("localStorage", "holdfast.desk."), ms = t(ps.get("keys") ?? {}), Z = (e) => ms.value[e] ?? ds[e];
-function hs(e, t) {
-	let n = Object.keys(ds);
+], hs = new ft("localStorage", "holdfast.desk."), gs = t(hs.get("keys") ?? {}), Z = (e) => gs.value[e] ?? ps[e];
+function _s(e, t) {
+	let n = Object.keys(ps);
 	if (t && n.some((n) => n !== e && Z(n) === t)) return !1;
-	let { [e]: r, ...i } = ms.value;
-	return ms.value = t && t !== ds[e] ? {
+	let { [e]: r, ...i } = gs.value;
+	return gs.value = t && t !== ps[e] ? {
 		...i,
 		[e]: t
-	} : i, ps.set("keys", ms.value), !0;
+	} : i, hs.set("keys", gs.value), !0;
 }
-var gs = {
+var ec = {
 	ArrowDown: "↓",
 	ArrowUp: "↑",
 	Escape: "Esc",
 	" ": "Space"
 };
-function _s({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
+function tc({ key: e, code: t, altKey: n, ctrlKey: r, metaKey: i, shiftKey: a }) {
 	if (n && r) return null;
-	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = gs[e] ?? (n ? o : e), c = [
+	let o = /^[a-z0-9]$/i.test(e) ? e : t.match(/^(?:Key|Digit)(.)$/)?.[1] ?? e, s = ec[e] ?? (n ? o : e), c = [
 		(r || i) && "Ctrl",
 		n && "Alt",
 		a && s.length > 1 && "Shift"
 	].filter(Boolean);
 	return [...c, s.length === 1 && c.length ? s.toLocaleUpperCase("en") : s].join(" ");
 }
-function ec(e) {
-	let t = _s(e);
+function nc(e) {
+	let t = tc(e);
 	if (!t) return null;
 	let n = t.match(/^Alt ([1-9])$/)?.[1];
 	if (n) return {
 		name: "nth",
 		nth: Number(n)
 	};
-	let r = Object.keys(ds).find((e) => Z(e) === t);
+	let r = Object.keys(ps).find((e) => Z(e) === t);
 	return r ? { name: r } : null;
 }
 // src/desk/list/whyMe.ts
-function tc({ tier: e, eligible: t, idle_s: n, levels: r }) {
+function rc({ tier: e, eligible: t, idle_s: n, levels: r }) {
 	if (e === 0) return Y("why.preferred");
 	let a = i(r);
 	return [
@@ -1436,10 +1445,10 @@ function tc({ tier: e, eligible: t, idle_s: n, levels: r }) {
 	].filter(Boolean).join(" ");
 }
 // src/desk/list/Offer.tsx
-function nc({ mode: e, from: t, nick: n }, r) {
+function ic({ mode: e, from: t, nick: n }, r) {
 	return e ? Y(`offer.${e}`, { name: t ? U(I(t)) : Y("offer.colleague") }) : Y(r, { name: r === "title.offer" ? X(n) : U(X(n)) });
 }
-function rc({ offer: e, rings: t, onAccept: r, onDecline: i }) {
+function ac({ offer: e, rings: t, onAccept: r, onDecline: i }) {
 	let { nick: a, service: o, queue: s, since: c, afterwards: l, agents: u = [], deadline: d, heard: f, mode: p, reasons: m } = e, h = e.note || e.summary || e.first, g = Date.parse(d), v = Math.max(0, Math.ceil((g - V.value) / 1e3)), y = X(a), b = [o && W(o), S(s)].filter((e, t, n) => e && n.indexOf(e) === t), x = u.map(I).join(", "), ee = n("span", {
 		class: "left",
 		children: [v, n("span", {
@@ -1470,7 +1479,7 @@ function rc({ offer: e, rings: t, onAccept: r, onDecline: i }) {
 					})]
 				}), ee]
 			}),
-			p && n("b", { children: nc(e, "title.offer") }),
+			p && n("b", { children: ic(e, "title.offer") }),
 			h && n("p", {
 				class: "first",
 				dir: "auto",
@@ -1494,7 +1503,7 @@ function rc({ offer: e, rings: t, onAccept: r, onDecline: i }) {
 				children: [
 					n("b", { children: Y("why.title") }),
 					" ",
-					tc(m)
+					rc(m)
 				]
 			}),
 			n("div", {
@@ -1543,7 +1552,7 @@ function rc({ offer: e, rings: t, onAccept: r, onDecline: i }) {
 		]
 	});
 }
-function ic(e, t, n) {
+function oc(e, t, n) {
 	let r = (e) => ({
 		consults: e,
 		invitedAs: e.findLast(({ agent: e }) => e === n)?.mode ?? null
@@ -1573,7 +1582,7 @@ function ic(e, t, n) {
 	}
 }
 // src/desk/state/facts.ts
-var ac = {
+var sc = {
 	link: null,
 	consults: [],
 	invitedAs: null,
@@ -1602,13 +1611,13 @@ var ac = {
 	disposition: "",
 	closesAt: null,
 	doneAt: ""
-}, Q = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, oc = (e) => e.overdue !== null && Q(e);
-function sc(e, t, n) {
+}, Q = ({ phase: e, audience: t, invitedAs: n }) => e === "open" && t === "all" && !n, cc = (e) => e.overdue !== null && Q(e);
+function lc(e, t, n) {
 	switch (t.type) {
 		case "created": {
 			let { service: e, contact: n = {}, data: r = {}, identity: i = "", unit: a = "", thread: o = "" } = t;
 			return {
-				...ac,
+				...sc,
 				service: e,
 				unit: a,
 				thread: o,
@@ -1618,18 +1627,18 @@ function sc(e, t, n) {
 				since: t.at
 			};
 		}
-		case "joined": return dc(e, t.party, n);
-		case "left": return fc(e, t, n);
+		case "joined": return pc(e, t.party, n);
+		case "left": return mc(e, t, n);
 		case "away":
 		case "back": return {
 			...e,
-			here: gc(e.here, t.party, { away: t.type === "away" })
+			here: el(e.here, t.party, { away: t.type === "away" })
 		};
-		case "message": return pc(e, t);
-		case "notice": return hc(e, t);
+		case "message": return hc(e, t);
+		case "notice": return _c(e, t);
 		case "data": return {
 			...e,
-			data: _c(e.data, t.set, t.removed)
+			data: tl(e.data, t.set, t.removed)
 		};
 		case "note": return {
 			...e,
@@ -1643,7 +1652,7 @@ function sc(e, t, n) {
 			...e,
 			queue: t.queue
 		};
-		case "assigned": return lc(e, t, n);
+		case "assigned": return dc(e, t, n);
 		case "disposition": return {
 			...e,
 			disposition: t.code
@@ -1665,9 +1674,9 @@ function sc(e, t, n) {
 				...e,
 				assigned: ""
 			} : e;
-			return t.agent === n ? cc(r, t.at) : r;
+			return t.agent === n ? uc(r, t.at) : r;
 		}
-		case "stopped": return cc(e, t.at);
+		case "stopped": return uc(e, t.at);
 		case "identified":
 		case "consult_requested":
 		case "consult_offered":
@@ -1677,18 +1686,18 @@ function sc(e, t, n) {
 		case "parked":
 		case "unparked":
 		case "tags_changed":
-		case "reply_deadline_missed": return uc(e, t, n);
+		case "reply_deadline_missed": return fc(e, t, n);
 		default: return t.type, e;
 	}
 }
-var cc = (e, t) => e.phase === "done" ? e : {
+var uc = (e, t) => e.phase === "done" ? e : {
 	...e,
 	phase: "done",
 	since: null,
 	closesAt: null,
 	doneAt: t
 };
-function lc(e, t, n) {
+function dc(e, t, n) {
 	let r = {
 		...e,
 		assigned: t.agent
@@ -1698,10 +1707,10 @@ function lc(e, t, n) {
 		phase: e.isClosed ? "wrap-up" : "open"
 	} : r;
 }
-function uc(e, t, n) {
+function fc(e, t, n) {
 	let r = {
 		...e,
-		...ic(e, t, n)
+		...oc(e, t, n)
 	};
 	return t.type === "parked" ? {
 		...r,
@@ -1710,9 +1719,9 @@ function uc(e, t, n) {
 	} : !e.invitedAs && r.invitedAs === "consult" ? {
 		...r,
 		since: t.at
-	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? cc(r, t.at) : r;
+	} : e.invitedAs && !r.invitedAs && e.assigned !== n ? uc(r, t.at) : r;
 }
-function dc(e, t, n) {
+function pc(e, t, n) {
 	let r = new Map(e.here).set(t.party, t);
 	return t.role === "customer" ? {
 		...e,
@@ -1730,17 +1739,17 @@ function dc(e, t, n) {
 		here: r
 	};
 }
-function fc(e, { party: t, reason: n, at: r }, i) {
+function mc(e, { party: t, reason: n, at: r }, i) {
 	let a = new Map(e.here);
 	a.delete(t);
 	let o = {
 		...e,
 		here: a
 	};
-	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? cc(o, r) : o;
+	return e.audience !== "all" && (e.invitedAs === "conference" || e.assigned === i) ? o : t === e.me && n !== "closed" && e.phase === "open" ? uc(o, r) : o;
 }
-function pc(e, t) {
-	let n = mc(e, t);
+function hc(e, t) {
+	let n = gc(e, t);
 	if (e.invitedAs !== "consult") return n;
 	if (t.audience !== "staff") return {
 		...n,
@@ -1757,7 +1766,7 @@ function pc(e, t) {
 		since: r === e.me ? null : e.since ?? a
 	};
 }
-function mc(e, { by: t = 0, text: n, at: r, audience: i }) {
+function gc(e, { by: t = 0, text: n, at: r, audience: i }) {
 	if (i !== void 0 && i !== "all") return e;
 	let a = e.here.get(t), o = {
 		...e,
@@ -1777,13 +1786,13 @@ function mc(e, { by: t = 0, text: n, at: r, audience: i }) {
 		overdue: null
 	} : e;
 }
-function hc(e, t) {
+function _c(e, t) {
 	let { by: n = 0 } = t;
 	if (t.kind === "read") return n === e.me && n ? {
 		...e,
 		read: Math.max(e.read, t.read)
 	} : e;
-	if (t.kind === "file") return pc(e, {
+	if (t.kind === "file") return hc(e, {
 		...t,
 		type: "message",
 		text: t.name
@@ -1792,21 +1801,21 @@ function hc(e, t) {
 		...e,
 		closesAt: null
 	} : e;
-	let { nick: r } = t, i = gc(e.here, n, { nick: r });
+	let { nick: r } = t, i = el(e.here, n, { nick: r });
 	return {
 		...e,
 		here: i,
 		nick: n === e.customer ? r : e.nick
 	};
 }
-function gc(e, t, n) {
+function el(e, t, n) {
 	let r = e.get(t);
 	return r ? new Map(e).set(t, {
 		...r,
 		...n
 	}) : e;
 }
-function _c(e, t = {}, n = []) {
+function tl(e, t = {}, n = []) {
 	let r = {
 		...e,
 		...t
@@ -1815,49 +1824,49 @@ function _c(e, t = {}, n = []) {
 	return r;
 }
 // src/desk/state/focus.ts
-var el = t(document.hasFocus()), tl = () => {
-	el.value = document.hasFocus();
+var nl = t(document.hasFocus()), rl = () => {
+	nl.value = document.hasFocus();
 };
-for (let e of ["focus", "blur"]) window.addEventListener(e, tl);
-document.addEventListener("visibilitychange", tl);
+for (let e of ["focus", "blur"]) window.addEventListener(e, rl);
+document.addEventListener("visibilitychange", rl);
 // src/desk/alarm/bell.ts
-var nl = 3, rl = 120, il = [[659, 0], [880, .16]], al = t(!1), $ = null;
-function ol() {
+var il = 3, al = 120, ol = [[659, 0], [880, .16]], sl = t(!1), $ = null;
+function cl() {
 	if (!($ ??= typeof AudioContext > "u" ? null : new AudioContext()) || $.state === "running") return;
 	let { state: e } = $;
 	$.resume().then(() => {
-		al.value = !1;
-	}), al.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
+		sl.value = !1;
+	}), sl.value = e === "suspended" && !navigator.userActivation?.hasBeenActive;
 }
-function sl(e, t, n) {
+function ll(e, t, n) {
 	if (!$) return null;
 	let r = $.createOscillator(), i = $.createGain();
 	return r.frequency.value = t, i.gain.setValueAtTime(0, e), i.gain.linearRampToValueAtTime(n, e + .02), i.gain.exponentialRampToValueAtTime(.001, e + .5), r.connect(i).connect($.destination), r.start(e), r.stop(e + .5), r;
 }
-function cl(e, t) {
-	ol();
+function ul(e, t) {
+	cl();
 	let n = $?.currentTime ?? 0, r = [];
-	for (let i = 0; i < Math.min(Math.max(e, 1), rl); i += nl) for (let [e, a] of il) r.push(sl(n + i + a, e, t));
+	for (let i = 0; i < Math.min(Math.max(e, 1), al); i += il) for (let [e, a] of ol) r.push(ll(n + i + a, e, t));
 	return () => {
 		for (let e of r) e?.stop();
 	};
 }
-function ll(e) {
-	ol(), sl($?.currentTime ?? 0, 587, e / 2);
+function dl(e) {
+	cl(), ll($?.currentTime ?? 0, 587, e / 2);
 }
 // src/desk/alarm/sign.ts
-var ul = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${rr}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, dl = {
-	calm: ul("#0b5f74", "#fff"),
-	unread: ul("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
-	rings: ul("#d23a2b", "#fff")
+var fl = (e, t, n = "") => `data:image/svg+xml,${encodeURIComponent(`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 24 24"><rect width="24" height="24" rx="6" fill="${e}"/><path d="${rr}" fill="none" stroke="${t}" stroke-width="1.7" stroke-linecap="round"/>${n}</svg>`)}`, pl = {
+	calm: fl("#0b5f74", "#fff"),
+	unread: fl("#0b5f74", "#fff", "<circle cx=\"19\" cy=\"5\" r=\"5\" fill=\"#f3b766\"/>"),
+	rings: fl("#d23a2b", "#fff")
 };
-function fl(e, t) {
+function ml(e, t) {
 	document.title !== t && (document.title = t);
 	let n = document.querySelector("link[rel=\"icon\"]");
-	n && n.href !== dl[e] && (n.href = dl[e]);
+	n && n.href !== pl[e] && (n.href = pl[e]);
 }
 // src/desk/alarm/tabs.ts
-var pl = class {
+var hl = class {
 	constructor(e) {
 		N(this, "isFirst", !navigator.locks), N(this, "id", P()), N(this, "looked", new Set()), N(this, "channel", void 0), N(this, "ended", new AbortController());
 		let t = `holdfast.desk.${e}`, { signal: n } = this.ended;
@@ -1881,19 +1890,19 @@ var pl = class {
 	hear({ tab: e, looked: t, asks: n }) {
 		t ? this.looked.add(e) : this.looked.delete(e), n && this.tell();
 	}
-}, ml = 1e4, hl = new ft("localStorage", "holdfast.desk."), gl = {
+}, gl = 1e4, _l = new ft("localStorage", "holdfast.desk."), eu = {
 	off: 0,
 	low: .06,
 	full: .25
-}, _l = t(hl.get("loudness") ?? "full");
-function eu() {
+}, tu = t(_l.get("loudness") ?? "full");
+function nu() {
 	typeof Notification < "u" && Notification.permission === "default" && Notification.requestPermission();
 }
-function tu(e) {
-	let t = new pl(e.agent), n = new Map(), r = new AbortController();
-	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, ol, { signal: r.signal });
+function ru(e) {
+	let t = new hl(e.agent), n = new Map(), r = new AbortController();
+	for (let e of ["pointerdown", "keydown"]) window.addEventListener(e, cl, { signal: r.signal });
 	let i = (n) => {
-		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? cl(r, gl[_l.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? nu(n) : null;
+		let r = (Date.parse(n.deadline) - e.time()) / 1e3, i = t.isFirst ? ul(r, eu[tu.peek()]) : () => {}, a = t.isFirst && !t.isLookedAt ? iu(n) : null;
 		return () => {
 			i(), a?.close();
 		};
@@ -1901,16 +1910,16 @@ function tu(e) {
 		let t = e.offers.value;
 		for (let e of t) n.has(e.reservation) || n.set(e.reservation, i(e));
 		for (let [e, r] of n) t.some((t) => t.reservation === e) || (r(), n.delete(e));
-	}), o = O(() => [...e.conversations.value.values()].filter((t) => !el.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = L(() => {
+	}), o = O(() => [...e.conversations.value.values()].filter((t) => !nl.value || t !== e.current.value).reduce((e, t) => e + t.unread.value, e.workbins.unread.value.length)), s = o.peek(), c = 0, l = L(() => {
 		let n = o.value;
-		n > s && e.isSettled && t.isFirst && Date.now() - c > ml && (c = Date.now(), ll(gl[_l.peek()])), s = n;
-	}), u = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => oc(e.value)).length), d = u.peek(), f = L(() => {
-		u.value > d && e.isSettled && t.isFirst && ll(gl[_l.peek()]), d = u.value;
+		n > s && e.isSettled && t.isFirst && Date.now() - c > gl && (c = Date.now(), dl(eu[tu.peek()])), s = n;
+	}), u = O(() => [...e.conversations.value.values()].filter(({ facts: e }) => cc(e.value)).length), d = u.peek(), f = L(() => {
+		u.value > d && e.isSettled && t.isFirst && dl(eu[tu.peek()]), d = u.value;
 	}), p = L(() => {
 		let [t] = e.offers.value;
-		if (t) return fl("rings", nc(t, "title.offer"));
+		if (t) return ml("rings", ic(t, "title.offer"));
 		let n = o.value;
-		fl(n ? "unread" : "calm", n ? Y("title.unread", { count: n }) : Y("title.calm"));
+		ml(n ? "unread" : "calm", n ? Y("title.unread", { count: n }) : Y("title.calm"));
 	});
 	return () => {
 		for (let e of [
@@ -1923,10 +1932,10 @@ function tu(e) {
 		r.abort(), t.stop();
 	};
 }
-function nu(e) {
+function iu(e) {
 	let { queue: t, service: n, reservation: r } = e;
 	if (typeof Notification > "u" || Notification.permission !== "granted") return null;
-	let i = nc(e, "notify.offer");
+	let i = ic(e, "notify.offer");
 	try {
 		let e = new Notification(i, {
 			body: n ?? t,
@@ -1938,13 +1947,13 @@ function nu(e) {
 	}
 }
 // src/desk/list/Own.tsx
-var ru = [
+var au = [
 	"break",
 	"lunch",
 	"after call work",
 	"training"
 ];
-function iu(e) {
+function ou(e) {
 	let t = {
 		break: "reason.break",
 		lunch: "reason.lunch",
@@ -1954,9 +1963,9 @@ function iu(e) {
 	};
 	return Object.hasOwn(t, e) ? Y(t[e]) : e;
 }
-var au = () => D.value?.reasons.length ? D.value.reasons : ru;
-function ou({ desk: e, onCommands: t }) {
-	let { value: r } = e.own, { value: i } = e.wanted, a = r?.state === "ready", o = e.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? Y("own.ready") : Y("own.notReady")}${!a && r?.reason && !i ? `: ${iu(r.reason)}` : ""}`;
+var su = () => D.value?.reasons.length ? D.value.reasons : au;
+function cu({ desk: e, onCommands: t }) {
+	let { value: r } = e.own, { value: i } = e.wanted, a = r?.state === "ready", o = e.socket.state.value === "connected" && !i, s = `${(i ?? r?.state) === "ready" ? Y("own.ready") : Y("own.notReady")}${!a && r?.reason && !i ? `: ${ou(r.reason)}` : ""}`;
 	return n("header", { children: [
 		n("span", {
 			class: "own",
@@ -1966,7 +1975,7 @@ function ou({ desk: e, onCommands: t }) {
 				"aria-pressed": a,
 				title: Y(a ? "own.rest" : "own.go"),
 				onClick: () => {
-					eu(), e.go(a ? "not_ready" : "ready");
+					nu(), e.go(a ? "not_ready" : "ready");
 				},
 				children: [n("span", { class: `dot ${a && o ? "on" : ""}` }), n("span", {
 					class: "cut",
@@ -1979,13 +1988,13 @@ function ou({ desk: e, onCommands: t }) {
 					bare: !0,
 					onClick: () => void e.go("ready"),
 					children: Y("own.ready")
-				}), au().map((t) => n(_, {
+				}), su().map((t) => n(_, {
 					bare: !0,
 					onClick: () => void e.go("not_ready", t),
 					children: [
 						Y("own.notReady"),
 						": ",
-						iu(t)
+						ou(t)
 					]
 				}, t))]
 			})]
@@ -2004,7 +2013,7 @@ function ou({ desk: e, onCommands: t }) {
 		})
 	] });
 }
-function su({ desk: e }) {
+function lu({ desk: e }) {
 	let { state: t, reason: r } = e.own.value ?? {};
 	return t !== "not_ready" || r !== "no_answer" ? null : n("div", {
 		class: "no-answer",
@@ -2018,21 +2027,21 @@ function su({ desk: e }) {
 	});
 }
 // src/desk/sheet/Transfer.tsx
-var cu = "agent ", lu = "queue ", uu = "step ";
-function du(e) {
+var uu = "agent ", du = "queue ", fu = "step ";
+function pu(e) {
 	let { value: t } = D;
 	if (!t) return [];
 	let n = t.queues.map(({ queue: e }) => ({
-		value: lu + e,
+		value: du + e,
 		label: S(e),
 		group: Y("transfer.queue")
 	})), r = t.agents.filter(({ agent: e }) => e !== z.value?.agent).map(({ agent: e, nick: t, queues: n }) => ({
-		value: cu + e,
+		value: uu + e,
 		label: t || e,
 		hint: [t && t !== e && e, n.map(S).join(", ")].filter(Boolean).join(" · "),
 		group: Y("transfer.colleague")
 	})), i = (he(e)?.steps ?? []).map(({ step: e, title: t }) => ({
-		value: uu + e,
+		value: fu + e,
 		label: t,
 		group: Y("transfer.step")
 	}));
@@ -2042,9 +2051,9 @@ function du(e) {
 		...r
 	];
 }
-var fu = "transfer";
-function pu({ one: e }) {
-	let t = H(""), r = H(""), i = e.draft("transfer"), a = H(!0), o = du(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(uu)), c = (n) => {
+var mu = "transfer";
+function hu({ one: e }) {
+	let t = H(""), r = H(""), i = e.draft("transfer"), a = H(!0), o = pu(e.facts.value.service), s = o.some(({ value: e }) => e.startsWith(fu)), c = (n) => {
 		let s = new FormData(n), c = String(s.get("target") ?? "").trim(), l = pi(o, c) ?? o.find(({ value: e }) => e.slice(6).toLowerCase() === c.toLowerCase());
 		if (o.length && !l) {
 			let e = o.map(({ label: e }) => U(e)).slice(0, 8);
@@ -2055,10 +2064,10 @@ function pu({ one: e }) {
 			return;
 		}
 		let u = function(e, t) {
-			return e.startsWith(uu) ? {
+			return e.startsWith(fu) ? {
 				step: e.slice(5),
 				return: t
-			} : e.startsWith(cu) ? { agent: e.slice(6) } : { queue: e.slice(6) };
+			} : e.startsWith(uu) ? { agent: e.slice(6) } : { queue: e.slice(6) };
 		}(l?.value ?? `${s.get("kind")} ${c}`, a.value);
 		e.forget("transfer"), i.value.trim() && e.model.thread.post({
 			op: "note",
@@ -2069,7 +2078,7 @@ function pu({ one: e }) {
 		}), i.value = "", t.value = "", r.value = "", n.closest("[popover]")?.hidePopover();
 	};
 	return n(at, {
-		id: fu,
+		id: mu,
 		label: Y("transfer.go"),
 		icon: _e,
 		worded: !0,
@@ -2101,7 +2110,7 @@ function pu({ one: e }) {
 					},
 					trouble: r.value
 				}),
-				pi(o, t.value)?.value.startsWith(uu) && n("label", {
+				pi(o, t.value)?.value.startsWith(fu) && n("label", {
 					class: "row",
 					children: [n("input", {
 						type: "checkbox",
@@ -2126,8 +2135,8 @@ function pu({ one: e }) {
 	});
 }
 // src/desk/side/Finish.tsx
-var mu = "finish";
-function hu({ one: e, hidden: t }) {
+var gu = "finish";
+function _u({ one: e, hidden: t }) {
 	let { service: r, disposition: i } = e.facts.value, a = H(""), o = function(e) {
 		return (D.value?.services.find((t) => t.service === e)?.dispositions ?? []).map((e) => ({
 			value: e,
@@ -2154,7 +2163,7 @@ function hu({ one: e, hidden: t }) {
 	return n("section", {
 		hidden: t,
 		children: [n("h2", { children: Y("finish.title") }), n("form", {
-			id: mu,
+			id: gu,
 			class: "conclude",
 			onSubmit: (e) => {
 				e.preventDefault(), u(e.currentTarget);
@@ -2193,7 +2202,7 @@ function hu({ one: e, hidden: t }) {
 	});
 }
 // src/desk/collaboration/Consults.tsx
-function gu(e, { consult: t, mode: n, agent: r }) {
+function ed(e, { consult: t, mode: n, agent: r }) {
 	let i = e.facts.value.consults.some((e) => !e.agent && "agent" in e.target && e.target.agent === r), a = (e, t) => ({
 		name: e,
 		label: Y(`colleague.${e}Whom`, { name: I(r) }),
@@ -2215,7 +2224,7 @@ function gu(e, { consult: t, mode: n, agent: r }) {
 		}))
 	];
 }
-function _u({ one: e, consult: t }) {
+function td({ one: e, consult: t }) {
 	let r = [
 		"consult",
 		"transfer",
@@ -2225,7 +2234,7 @@ function _u({ one: e, consult: t }) {
 		class: "colleague-actions",
 		role: "group",
 		"aria-label": I(t.agent),
-		children: gu(e, t).map(({ name: e, label: t, run: i }) => n(_, {
+		children: ed(e, t).map(({ name: e, label: t, run: i }) => n(_, {
 			small: !0,
 			title: t,
 			disabled: r,
@@ -2234,7 +2243,7 @@ function _u({ one: e, consult: t }) {
 		}, e))
 	});
 }
-function ed({ one: e, consult: { consult: t, mode: r, target: i } }) {
+function nd({ one: e, consult: { consult: t, mode: r, target: i } }) {
 	let a = rn(i);
 	return n("li", { children: [
 		n(st, { icon: sn }),
@@ -2259,13 +2268,13 @@ function ed({ one: e, consult: { consult: t, mode: r, target: i } }) {
 	] });
 }
 // src/desk/list/PullQueues.tsx
-var td = 10;
-function nd(e) {
+var rd = 10;
+function id(e) {
 	let t = D.value?.queues.filter(({ pull: e }) => e).map(({ queue: e }) => e) ?? [];
 	return t.length === 0 ? [] : (e.board.value?.waiting.filter(({ queue: n, session: r }) => t.includes(n ?? "") && !e.isActive(r)) ?? []).sort((e, t) => Date.parse(e.since) - Date.parse(t.since));
 }
-function rd({ desk: e }) {
-	let t = nd(e);
+function ad({ desk: e }) {
+	let t = id(e);
 	return n(x, { children: [...new Set(t.map(({ queue: e }) => e ?? ""))].sort().map((r) => {
 		let i = t.filter((e) => e.queue === r), a = Y("pull.title", { queue: S(r) });
 		return n("section", {
@@ -2276,14 +2285,14 @@ function rd({ desk: e }) {
 				i.length,
 				" ",
 				i.length > 1 && n("span", { children: Y("list.longest") })
-			] }), n("ul", { children: i.slice(0, td).map((t) => n(id, {
+			] }), n("ul", { children: i.slice(0, rd).map((t) => n(od, {
 				desk: e,
 				row: t
 			}, t.session)) })]
 		}, r);
 	}) });
 }
-function id({ desk: e, row: { session: t, nick: r, since: i, overdue: a } }) {
+function od({ desk: e, row: { session: t, nick: r, since: i, overdue: a } }) {
 	let o = X(r);
 	return n("li", {
 		class: "takeable",
@@ -2318,11 +2327,11 @@ function id({ desk: e, row: { session: t, nick: r, since: i, overdue: a } }) {
 	});
 }
 // src/desk/collaboration/invitees.ts
-var ad = ({ state: e }) => e === "signed_out";
-function od(e, { unit: t, here: n }, r) {
+var sd = ({ state: e }) => e === "signed_out";
+function cd(e, { unit: t, here: n }, r) {
 	let i = [...n.values()].filter(({ audience: e }) => e === "all").map(({ agent: e }) => e), a = (e?.agents ?? []).filter(({ agent: e, units: n }) => n.includes(t) && ![r, ...i].includes(e)), o = (e?.queues ?? []).filter((e) => e.unit === t);
 	return [
-		...a.filter((e) => !ad(e)).map(sd),
+		...a.filter((e) => !sd(e)).map(ld),
 		...o.map(({ queue: e }) => function(e, t) {
 			let n = t.filter(({ state: t, queues: n }) => t === "ready" && n.includes(e)).length;
 			return {
@@ -2334,39 +2343,39 @@ function od(e, { unit: t, here: n }, r) {
 				disabled: !1
 			};
 		}(e, a)),
-		...a.filter(ad).map(sd)
+		...a.filter(sd).map(ld)
 	];
 }
-function sd(e) {
+function ld(e) {
 	let { agent: t, nick: n, skills: r, queues: a } = e;
 	return {
 		value: `agent ${t}`,
 		label: n || t,
 		hint: [i(r), a.map(S).join(", ")].filter(Boolean).join(" · "),
 		target: { agent: t },
-		status: cd(e),
-		disabled: ad(e)
+		status: ud(e),
+		disabled: sd(e)
 	};
 }
-function cd({ state: e, load: t, capacity: n }) {
+function ud({ state: e, load: t, capacity: n }) {
 	return e === "signed_out" ? Y("invite.signedOut") : e !== "ready" && e !== "not_ready" ? "" : `${Y(e === "ready" ? "own.ready" : "own.notReady")} · ${Y("invite.load", {
 		load: t,
 		capacity: n
 	})}`;
 }
-function ld(e) {
+function dd(e) {
 	return e.code === "not_signed_in" ? Y("invite.notSignedIn") : e.code === "at_capacity" ? Y("invite.atCapacity") : b(e);
 }
 // src/desk/collaboration/InviteDialog.tsx
-var ud = ["consult", "conference"], dd = 50, fd = 3e3;
-function pd({ one: e, onClose: t }) {
-	let r = H(""), i = H(""), a = H("consult"), o = e.draft("invite"), { busy: s, error: c, run: l } = G(ld);
+var fd = ["consult", "conference"], pd = 50, md = 3e3;
+function hd({ one: e, onClose: t }) {
+	let r = H(""), i = H(""), a = H("consult"), o = e.draft("invite"), { busy: s, error: c, run: l } = G(dd);
 	h(() => {
 		g();
-		let e = setInterval(g, fd);
+		let e = setInterval(g, md);
 		return () => clearInterval(e);
 	}, []);
-	let u = e.facts.value, d = me(od(D.value, u, z.value?.agent ?? ""), r.value).slice(0, dd), f = d.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? f[0] : void 0), m = async ({ target: n }) => {
+	let u = e.facts.value, d = me(cd(D.value, u, z.value?.agent ?? ""), r.value).slice(0, pd), f = d.filter(({ disabled: e }) => !e), p = f.find(({ value: e }) => e === i.value) ?? (r.value.trim() ? f[0] : void 0), m = async ({ target: n }) => {
 		let r = {
 			id: P(),
 			...n,
@@ -2415,7 +2424,7 @@ function pd({ one: e, onClose: t }) {
 			}),
 			n("fieldset", {
 				class: "options",
-				children: [n("legend", { children: Y("invite.mode") }), ud.map((e) => n(gi, {
+				children: [n("legend", { children: Y("invite.mode") }), fd.map((e) => n(gi, {
 					name: "mode",
 					value: e,
 					checked: a.value === e,
@@ -2434,11 +2443,11 @@ function pd({ one: e, onClose: t }) {
 	});
 }
 // src/desk/parking/presets.ts
-var md = 36e5, hd = 8, gd = 720 * md;
-function _d(e) {
-	let t = new Date(e + 2 * md - 1).setMinutes(0, 0, 0), n = (t) => {
+var gd = 36e5, _d = 8, ef = 720 * gd;
+function tf(e) {
+	let t = new Date(e + 2 * gd - 1).setMinutes(0, 0, 0), n = (t) => {
 		let n = new Date(e);
-		return n.setDate(n.getDate() + t), n.setHours(hd, 0, 0, 0);
+		return n.setDate(n.getDate() + t), n.setHours(_d, 0, 0, 0);
 	}, r = (8 - new Date(e).getDay()) % 7;
 	return [
 		t,
@@ -2446,9 +2455,9 @@ function _d(e) {
 		n(r > 1 ? r : r + 7)
 	];
 }
-var ef = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
+var nf = (e) => new Date(e - new Date(e).getTimezoneOffset() * 6e4).toISOString().slice(0, 16);
 // src/desk/parking/Park.tsx
-function tf({ one: e }) {
+function rf({ one: e }) {
 	let t = e.isPending("park");
 	return n("section", {
 		class: "park",
@@ -2458,7 +2467,7 @@ function tf({ one: e }) {
 			children: Y("park.hint")
 		}), n("div", {
 			class: "row",
-			children: [_d(V.value).slice(0, 2).map((r, i) => n(_, {
+			children: [tf(V.value).slice(0, 2).map((r, i) => n(_, {
 				small: !0,
 				class: "grow",
 				disabled: t,
@@ -2474,8 +2483,8 @@ function tf({ one: e }) {
 		})]
 	});
 }
-function nf({ one: e, onClose: t }) {
-	let r = F(() => ei.now(), []), i = (he(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, a = H(ef(r + i)), o = e.draft("park"), s = it.value.map(({ workbin: e }) => ({
+function af({ one: e, onClose: t }) {
+	let r = F(() => ei.now(), []), i = (he(e.facts.peek().service)?.park_for_s ?? 0) * 1e3, a = H(nf(r + i)), o = e.draft("park"), s = it.value.map(({ workbin: e }) => ({
 		value: e,
 		label: y(e)
 	}));
@@ -2497,16 +2506,16 @@ function nf({ one: e, onClose: t }) {
 				label: Y("park.due"),
 				type: "datetime-local",
 				required: !0,
-				min: ef(r + 6e4),
-				max: ef(r + gd),
+				min: nf(r + 6e4),
+				max: nf(r + ef),
 				value: a.value,
 				onInput: ({ currentTarget: e }) => a.value = e.value
 			}),
 			n("div", {
 				class: "row presets",
-				children: _d(r).map((e, t) => n(_, {
+				children: tf(r).map((e, t) => n(_, {
 					small: !0,
-					onClick: () => a.value = ef(e),
+					onClick: () => a.value = nf(e),
 					children: M(e, r)
 				}, t))
 			}),
@@ -2536,10 +2545,10 @@ function nf({ one: e, onClose: t }) {
 	});
 }
 // src/desk/parking/Thread.tsx
-var rf = 5;
-async function af(e, t) {
+var of = 5;
+async function sf(e, t) {
 	let n = [], r = "";
-	for (let i = 0; i < rf && (i === 0 || r); i += 1) {
+	for (let i = 0; i < of && (i === 0 || r); i += 1) {
 		let i = await A("GET /v1/threads/{thread}", {
 			path: { thread: e },
 			query: {
@@ -2552,8 +2561,8 @@ async function af(e, t) {
 	let i = n.findIndex((e) => e.session === t);
 	return (i < 0 ? n : n.slice(0, i)).reverse();
 }
-function of({ one: e, thread: t }) {
-	let { data: r } = ra(() => af(t, e.session), e.session);
+function cf({ one: e, thread: t }) {
+	let { data: r } = ra(() => sf(t, e.session), e.session);
 	return r.value?.length ? n("nav", {
 		class: "thread row",
 		"aria-label": Y("thread.title"),
@@ -2574,7 +2583,7 @@ function of({ one: e, thread: t }) {
 	}) : null;
 }
 // src/desk/sheet/Done.tsx
-function sf({ desk: e, one: t, name: r, onFinish: i }) {
+function lf({ desk: e, one: t, name: r, onFinish: i }) {
 	let { phase: a } = t.facts.value;
 	return a === "taking" ? n("p", {
 		class: "done",
@@ -2590,12 +2599,12 @@ function sf({ desk: e, one: t, name: r, onFinish: i }) {
 			onClick: i,
 			children: Y("finish.go")
 		})]
-	}) : n(cf, {
+	}) : n(uf, {
 		desk: e,
 		one: t
 	});
 }
-function cf({ desk: e, one: { session: t, facts: r } }) {
+function uf({ desk: e, one: { session: t, facts: r } }) {
 	let { disposition: i, parked: a, nick: o } = r.value, s = e.workbins.find(t)?.unread, c = i ? Y("done.as", { result: U(T(i)) }) : Y("done.done"), l = E(null);
 	h(() => {
 		document.activeElement === document.body && l.current?.querySelector("button")?.focus();
@@ -2627,7 +2636,7 @@ function cf({ desk: e, one: { session: t, facts: r } }) {
 	});
 }
 // src/desk/sheet/describe.ts
-var lf = (e, t) => {
+var df = (e, t) => {
 	switch (e.type) {
 		case "queued":
 		case "offered":
@@ -2644,7 +2653,7 @@ var lf = (e, t) => {
 	}
 };
 // src/desk/sheet/More.tsx
-function uf({ one: e, isServing: t }) {
+function ff({ one: e, isServing: t }) {
 	return n(at, {
 		label: Y("more.title"),
 		icon: fr,
@@ -2660,7 +2669,7 @@ function uf({ one: e, isServing: t }) {
 	});
 }
 // src/desk/sheet/Past.tsx
-function df({ one: e, past: t }) {
+function pf({ one: e, past: t }) {
 	return n(x, { children: [n("p", {
 		class: "notice quiet",
 		children: [n("span", {
@@ -2674,16 +2683,16 @@ function df({ one: e, past: t }) {
 			onClick: () => e.past.value = null,
 			children: Y("past.back")
 		})]
-	}), n(ff, {
+	}), n(mf, {
 		session: t.session,
 		through: e.session
 	}, t.session)] });
 }
-function ff({ session: e, through: t }) {
+function mf({ session: e, through: t }) {
 	let r = H(null), i = H("");
 	return h(() => (mr(e, t).then((e) => r.value = e, (e) => i.value = e instanceof pe ? b(e.details) : String(e)), () => r.peek()?.dispose()), [e]), r.value ? n(en, {
 		model: r.value,
-		describe: lf,
+		describe: df,
 		author: _n,
 		whisper: (e, t) => hr(e.event, t)
 	}) : n("p", {
@@ -2693,8 +2702,8 @@ function ff({ session: e, through: t }) {
 	});
 }
 // src/desk/responses/Attached.tsx
-var pf = (e) => JSON.parse(e);
-function mf({ name: e }) {
+var hf = (e) => JSON.parse(e);
+function gf({ name: e }) {
 	return n("p", {
 		class: "row grow",
 		children: [n(an, {}), n("span", {
@@ -2704,10 +2713,10 @@ function mf({ name: e }) {
 		})]
 	});
 }
-function hf({ file: e }) {
+function _f({ file: e }) {
 	return e.value ? n("div", {
 		class: "row attached",
-		children: [n(mf, { name: pf(e.value)[1] }), n(_, {
+		children: [n(gf, { name: hf(e.value)[1] }), n(_, {
 			bare: !0,
 			small: !0,
 			iconLabel: Y("responses.noFile"),
@@ -2717,15 +2726,15 @@ function hf({ file: e }) {
 	}) : null;
 }
 // src/desk/responses/choices.ts
-var gf = {
+var ep = {
 	choices: 5,
 	letters: 24
 };
-function _f(e, t) {
+function tp(e, t) {
 	if (e) return JSON.parse(e);
 	let n = t.split("\n").map((e) => e.trim()).filter(Boolean);
 	if (n.length) return {
-		type: n.length <= gf.choices && n.every((e) => e.length <= gf.letters) ? "quick_replies" : "list",
+		type: n.length <= ep.choices && n.every((e) => e.length <= ep.letters) ? "quick_replies" : "list",
 		items: n.map((e, t) => ({
 			id: String(t + 1),
 			title: e
@@ -2733,8 +2742,8 @@ function _f(e, t) {
 	};
 }
 // src/desk/responses/Beside.tsx
-function ep({ shown: e, lines: t, isOpen: r }) {
-	let i = _f(e.value, t.value);
+function np({ shown: e, lines: t, isOpen: r }) {
+	let i = tp(e.value, t.value);
 	return !i && !r.value ? null : n("div", {
 		class: "beside",
 		children: [e.value && i ? n(c, { content: i }) : n("textarea", {
@@ -2763,21 +2772,21 @@ function ep({ shown: e, lines: t, isOpen: r }) {
 	});
 }
 // src/desk/responses/Responses.tsx
-var tp = "responses";
-function np({ finder: e, customer: t, onTake: r }) {
+var rp = "responses";
+function ip({ finder: e, customer: t, onTake: r }) {
 	let i = E(null), a = e.found.value, o = e.at.value;
 	if (h(() => i.current?.querySelector("[aria-selected=\"true\"]")?.scrollIntoView({ block: "nearest" }), [o]), !a) return null;
 	let s = a[o];
 	return n("div", {
 		class: "responses",
 		children: [n("div", {
-			id: tp,
+			id: rp,
 			ref: i,
 			role: "listbox",
 			"aria-label": Y("responses.title"),
 			class: "found",
 			children: [a.map((t, i) => n("div", {
-				id: `${tp}-${i}`,
+				id: `${rp}-${i}`,
 				class: "response",
 				role: "option",
 				tabIndex: -1,
@@ -2798,13 +2807,13 @@ function np({ finder: e, customer: t, onTake: r }) {
 				class: "soft",
 				children: Y("responses.none")
 			})]
-		}), s && n(rp, {
+		}), s && n(ap, {
 			one: s,
 			customer: t
 		})]
 	});
 }
-function rp({ one: { text: e, content: t, file: r }, customer: i }) {
+function ap({ one: { text: e, content: t, file: r }, customer: i }) {
 	return n("div", {
 		class: "preview",
 		children: [
@@ -2822,7 +2831,7 @@ function rp({ one: { text: e, content: t, file: r }, customer: i }) {
 							markdown: !0
 						}),
 						t && n(c, { content: t }),
-						r && n(mf, { name: r })
+						r && n(gf, { name: r })
 					]
 				})
 			}),
@@ -2844,7 +2853,7 @@ function rp({ one: { text: e, content: t, file: r }, customer: i }) {
 	});
 }
 // src/desk/responses/finder.ts
-var ip = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ap = (e, t) => e.replace(/\/[^\n/]*$/, () => t), op = class {
+var op = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, sp = (e, t) => e.replace(/\/[^\n/]*$/, () => t), cp = class {
 	constructor(e) {
 		N(this, "found", t(null)), N(this, "at", t(0)), N(this, "session", void 0), N(this, "typed", null), N(this, "answer", Promise.resolve()), this.session = e;
 	}
@@ -2867,20 +2876,20 @@ var ip = (e) => e.match(/(?:^|\n)\/([^\n/]*)$/)?.[1] ?? null, ap = (e, t) => e.r
 	}
 };
 // src/desk/responses/search.ts
-function sp(e, { text: t, shown: n, file: r, isOn: i }) {
-	let a = F(() => new op(e), [e]), o = i ? ip(t.value) : null;
+function lp(e, { text: t, shown: n, file: r, isOn: i }) {
+	let a = F(() => new cp(e), [e]), o = i ? op(t.value) : null;
 	return h(() => a.look(o), [a, o]), F(() => {
 		let e = !1, o = !1, s = async () => {
-			e = !0, a.look(ip(t.peek()));
+			e = !0, a.look(op(t.peek()));
 			let i = await a.take();
-			i && (t.value = ap(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
+			i && (t.value = sp(t.peek(), i.text), n.value = i.content ? JSON.stringify(i.content) : "", i.file && (r.value = JSON.stringify([i.name, i.file]))), i && o && setTimeout(() => document.querySelector("#write")?.form?.requestSubmit()), e = !1, o = !1;
 		};
 		return {
 			finder: a,
 			take: s,
 			onKey: (n) => {
 				let r = a.found.peek();
-				if (!i || ip(t.peek()) === null || r?.length === 0) return !1;
+				if (!i || op(t.peek()) === null || r?.length === 0) return !1;
 				let c = {
 					ArrowDown: 1,
 					ArrowUp: -1
@@ -2900,12 +2909,12 @@ function sp(e, { text: t, shown: n, file: r, isOn: i }) {
 	]);
 }
 // src/desk/sheet/Write.tsx
-function cp({ desk: e, one: t, name: r }) {
+function up({ desk: e, one: t, name: r }) {
 	let { audience: i } = t.facts.value, a = i !== "all", o = a ? "staff" : t.to.value, s = o === "staff", c = U(r), l = H(!1), u = t.draft(o), [d, f, p] = [
 		t.draft("content"),
 		t.draft("choices"),
 		t.draft("file")
-	], { finder: m, take: h, onKey: g } = sp(t.session, {
+	], { finder: m, take: h, onKey: g } = lp(t.session, {
 		text: u,
 		shown: d,
 		file: p,
@@ -2917,7 +2926,7 @@ function cp({ desk: e, one: t, name: r }) {
 		a && (t.to.value = t.draft("staff").value ? "staff" : "all");
 	}, [a, u.value]), n("div", {
 		class: "writes",
-		children: [v && n(np, {
+		children: [v && n(ip, {
 			finder: m,
 			customer: c,
 			onTake: () => void h()
@@ -2925,23 +2934,23 @@ function cp({ desk: e, one: t, name: r }) {
 			id: "write",
 			class: s ? "whispers" : "",
 			draft: u,
-			onKey: (e) => g(e) ? !0 : !y || e.isComposing || ec(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), S(), !0),
+			onKey: (e) => g(e) ? !0 : !y || e.isComposing || nc(e)?.name !== "sendAndPark" ? !1 : (e.preventDefault(), S(), !0),
 			list: v?.length ? {
-				id: tp,
-				row: `${tp}-${m.at.value}`
+				id: rp,
+				row: `${rp}-${m.at.value}`
 			} : void 0,
 			focus: e.wantsToWrite,
 			hint: s ? Y("write.whisperHint", { name: c }) : ii("write.hint"),
 			onSend: (e) => {
 				t.fresh.value = void 0;
-				let n = s ? void 0 : _f(d.value, f.value), r = t.model.send(function(e, t) {
+				let n = s ? void 0 : tp(d.value, f.value), r = t.model.send(function(e, t) {
 					return !t || !["quick_replies", "list"].includes(t.type) || tr(e, t) !== e ? e : `${e}
 ${ie(t.items.map(({ title: e = "" }) => e))}`;
 				}(e, n), {
 					audience: o,
 					...n ? { content: n } : {}
 				});
-				s || (p.value && t.model.files?.addFromResponse(...pf(p.value)), b.current && t.parkAfter(r), p.value = "", d.value = "", f.value = "", l.value = !1);
+				s || (p.value && t.model.files?.addFromResponse(...hf(p.value)), b.current && t.parkAfter(r), p.value = "", d.value = "", f.value = "", l.value = !1);
 			},
 			onTyping: (n) => {
 				s || e.socket.send({
@@ -2960,12 +2969,12 @@ ${ie(t.items.map(({ title: e = "" }) => e))}`;
 								class: "unseen",
 								children: Y("write.to")
 							}),
-							!a && n(lp, {
+							!a && n(dp, {
 								one: t,
 								to: "all",
 								label: Y("write.toCustomer", { name: c })
 							}),
-							n(lp, {
+							n(dp, {
 								one: t,
 								to: "staff",
 								label: Y("write.toColleagues"),
@@ -2981,12 +2990,12 @@ ${ie(t.items.map(({ title: e = "" }) => e))}`;
 				]
 			}),
 			after: n(x, { children: [
-				!s && n(ep, {
+				!s && n(np, {
 					shown: d,
 					lines: f,
 					isOpen: l
 				}),
-				!s && n(hf, { file: p }),
+				!s && n(_f, { file: p }),
 				n("div", {
 					class: "row",
 					children: [
@@ -3043,7 +3052,7 @@ ${ie(t.items.map(({ title: e = "" }) => e))}`;
 		})]
 	});
 }
-function lp({ one: e, to: t, label: r, isOnly: i }) {
+function dp({ one: e, to: t, label: r, isOnly: i }) {
 	return n("label", { children: [
 		n("input", {
 			type: "radio",
@@ -3060,7 +3069,7 @@ function lp({ one: e, to: t, label: r, isOnly: i }) {
 	] });
 }
 // src/desk/sheet/Sheet.tsx
-var up = {
+var fp = {
 	transfer: "transfer.go",
 	conclude: "finish.go",
 	leave: "more.leave",
@@ -3071,8 +3080,8 @@ var up = {
 	end_consult: "colleague.remove",
 	park: "park.go",
 	tags: "tags.title"
-}, dp = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? ld(e) : b(e), fp = "conversation-tags";
-function pp({ desk: e, one: t, onList: r, onPerson: i }) {
+}, pp = (e, { frame: t }) => t.op === "consult" || t.op === "transfer" ? dd(e) : b(e), mp = "conversation-tags";
+function hp({ desk: e, one: t, onList: r, onPerson: i }) {
 	let { model: o } = t, { nick: c, service: l, queue: u, phase: d, invitedAs: f, thread: p } = t.facts.value, m = X(c), h = Q(t.facts.value), g = () => t.dialog.value = null, v = e.order.value.waiting.length, y = [l && W(l), u && S(u)].filter((e, t, n) => e && n.indexOf(e) === t);
 	return n("section", {
 		class: "sheet",
@@ -3111,7 +3120,7 @@ function pp({ desk: e, one: t, onList: r, onPerson: i }) {
 						children: Y("invite.go")
 					})
 				}),
-				h && n(pu, { one: t }),
+				h && n(hu, { one: t }),
 				t.canPark && n(_, {
 					bare: !0,
 					small: !0,
@@ -3128,7 +3137,7 @@ function pp({ desk: e, one: t, onList: r, onPerson: i }) {
 					onClick: () => t.leave(),
 					children: Y(`colleague.leave.${f}`)
 				}),
-				d === "open" && !f && n(uf, {
+				d === "open" && !f && n(ff, {
 					one: t,
 					isServing: h
 				}),
@@ -3140,17 +3149,17 @@ function pp({ desk: e, one: t, onList: r, onPerson: i }) {
 					children: Y("person.title")
 				})
 			] }),
-			n(mp, { one: t }),
-			p && n(of, {
+			n(gp, { one: t }),
+			p && n(cf, {
 				one: t,
 				thread: p
 			}),
-			t.past.value ? n(df, {
+			t.past.value ? n(pf, {
 				one: t,
 				past: t.past.value
 			}) : n(en, {
 				model: o,
-				describe: lf,
+				describe: df,
 				author: _n,
 				whisper: (e, t) => hr(e.event, t),
 				original: ur,
@@ -3159,10 +3168,10 @@ function pp({ desk: e, one: t, onList: r, onPerson: i }) {
 					n(ci, { model: o }),
 					n(ge, {
 						model: o,
-						explain: dp,
-						describeWrite: ({ frame: e }) => up[e.op] ? Y(up[e.op]) : e.op,
+						explain: pp,
+						describeWrite: ({ frame: e }) => fp[e.op] ? Y(fp[e.op]) : e.op,
 						onEdit: (e, n) => t.writeAgain(e, n),
-						actions: (e) => n(gp, {
+						actions: (e) => n(em, {
 							one: t,
 							entry: e
 						})
@@ -3170,32 +3179,32 @@ function pp({ desk: e, one: t, onList: r, onPerson: i }) {
 					n(a, { model: o })
 				]
 			}),
-			n(_p, { one: t }),
-			d === "open" ? n(cp, {
+			n(tm, { one: t }),
+			d === "open" ? n(up, {
 				desk: e,
 				one: t,
 				name: m
-			}) : n(sf, {
+			}) : n(lf, {
 				desk: e,
 				one: t,
 				name: m,
 				onFinish: i
 			}),
-			h && t.dialog.value === "invite" && n(pd, {
+			h && t.dialog.value === "invite" && n(hd, {
 				one: t,
 				onClose: g
 			}),
-			h && t.dialog.value === "park" && n(nf, {
+			h && t.dialog.value === "park" && n(af, {
 				one: t,
 				onClose: g
 			})
 		]
 	});
 }
-function mp({ one: e }) {
+function gp({ one: e }) {
 	let { tags: t, unit: r, phase: i } = e.facts.value, a = i === "open" || i === "wrap-up";
 	return n(ea, {
-		id: fp,
+		id: mp,
 		label: Y("tags.title"),
 		addLabel: Y("tags.add"),
 		tags: t,
@@ -3206,14 +3215,14 @@ function mp({ one: e }) {
 		}) : void 0
 	});
 }
-var hp = [
+var _p = [
 	410,
 	413,
 	422
 ];
-function gp({ one: e, entry: t }) {
+function em({ one: e, entry: t }) {
 	let { state: r, tried: i, frame: a, refusal: o } = t;
-	return a.op === "send" ? r === "refused" && !hp.includes(o?.status ?? 0) ? n(_, {
+	return a.op === "send" ? r === "refused" && !_p.includes(o?.status ?? 0) ? n(_, {
 		small: !0,
 		onClick: () => e.model.resend(t),
 		children: Y("pending.again")
@@ -3224,9 +3233,9 @@ function gp({ one: e, entry: t }) {
 		children: Y("pending.back")
 	}) : null;
 }
-function _p({ one: e }) {
+function tm({ one: e }) {
 	let { closesAt: t, phase: r, here: i, customer: a, nick: o } = e.facts.value, s = t ? Math.max(0, (Date.parse(t) - V.value) / 1e3) : 0;
-	return dn.value ? r === "open" ? oc(e.facts.value) ? n("p", {
+	return dn.value ? r === "open" ? cc(e.facts.value) ? n("p", {
 		class: "notice overdue",
 		children: [n(u, {}), Y("sheet.overdue", { name: U(X(o)) })]
 	}) : t ? n("p", {
@@ -3246,7 +3255,7 @@ function _p({ one: e }) {
 	});
 }
 // src/desk/commands/center.ts
-function em(e) {
+function nm(e) {
 	let { value: t } = e.facts, n = Q(t) && k(), r = (t.phase === "open" || t.phase === "wrap-up") && oe(t.unit).length > 0, i = n ? t.consults.filter(({ agent: e }) => e) : [];
 	return [
 		n && {
@@ -3267,7 +3276,7 @@ function em(e) {
 			key: "tag",
 			run: () => v("conversation-tags")
 		},
-		...i.flatMap((t) => gu(e, t)).map(({ label: e, run: t }) => ({
+		...i.flatMap((t) => ed(e, t)).map(({ label: e, run: t }) => ({
 			label: e,
 			run: t,
 			icon: gn
@@ -3277,26 +3286,26 @@ function em(e) {
 		group: "here"
 	}));
 }
-function tm(e) {
+function rm(e) {
 	let t = e.workbins.listings.value.flatMap(({ entries: e }) => e).filter(({ session: t }) => !e.isActive(t)), n = (t, n) => ({ session: r, nick: i }) => ({
 		group: "others",
 		label: Y(t, { name: X(i) }),
 		icon: n,
 		run: () => void e.pull(r)
 	});
-	return [...t.map(n("workbin.resumeWhom", s)), ...nd(e).map(n("pull.takeWhom", sn))];
+	return [...t.map(n("workbin.resumeWhom", s)), ...id(e).map(n("pull.takeWhom", sn))];
 }
 // src/desk/commands/commands.ts
-var nm = () => document.getElementById("write")?.focus();
-function rm(e, t) {
+var im = () => document.getElementById("write")?.focus();
+function am(e, t) {
 	return [
-		...im(e, t),
-		...am(e, t),
-		...om(e),
-		...tm(e)
+		...om(e, t),
+		...sm(e, t),
+		...cm(e),
+		...rm(e)
 	];
 }
-function im(e, t) {
+function om(e, t) {
 	let { value: n } = e.current;
 	if (!n) return [];
 	let { phase: r } = n.facts.value, i = Q(n.facts.value);
@@ -3315,7 +3324,7 @@ function im(e, t) {
 			key: "whisper",
 			run: () => function(e) {
 				let { value: t } = e.current;
-				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), nm();
+				t && (t.to.value = t.to.value === "staff" ? "all" : "staff"), im();
 			}(e)
 		},
 		(i || r === "wrap-up") && {
@@ -3325,11 +3334,11 @@ function im(e, t) {
 			key: "finish",
 			run: () => function(e) {
 				e.showPerson(!0);
-				let t = document.querySelector(`#${mu} [name="disposition"]`), n = document.getElementById(mu)?.contains(document.activeElement);
-				n ? document.querySelector(`#${mu}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
+				let t = document.querySelector(`#${gu} [name="disposition"]`), n = document.getElementById(gu)?.contains(document.activeElement);
+				n ? document.querySelector(`#${gu}`)?.requestSubmit() : t?.focus(), document.activeElement !== t && !n && requestAnimationFrame(() => t?.focus());
 			}(t)
 		},
-		...em(n),
+		...nm(n),
 		i && {
 			group: "here",
 			label: Y("more.close"),
@@ -3357,7 +3366,7 @@ function im(e, t) {
 		}
 	].filter((e) => e !== !1);
 }
-function am(e, t) {
+function sm(e, t) {
 	let [n] = e.offers.value, r = X(n?.nick);
 	return [
 		n !== void 0 && {
@@ -3383,18 +3392,18 @@ function am(e, t) {
 				e.go(e.own.value?.state === "ready" ? "not_ready" : "ready");
 			}(e)
 		},
-		...au().map((t) => ({
+		...su().map((t) => ({
 			group: "self",
-			label: `${Y("own.notReady")}: ${iu(t)}`,
+			label: `${Y("own.notReady")}: ${ou(t)}`,
 			icon: sn,
 			run: () => void e.go("not_ready", t)
 		})),
-		...Object.keys(gl).filter((e) => e !== _l.value).map((e) => ({
+		...Object.keys(eu).filter((e) => e !== tu.value).map((e) => ({
 			group: "self",
 			label: Y(`sound.${e}`),
 			icon: lt,
 			run: () => function(e) {
-				_l.value = e, hl.set("loudness", e), ll(gl[e]);
+				tu.value = e, _l.set("loudness", e), dl(eu[e]);
 			}(e)
 		})),
 		{
@@ -3412,7 +3421,7 @@ function am(e, t) {
 		}
 	].filter((e) => e !== !1);
 }
-function om(e) {
+function cm(e) {
 	let t = (t) => () => {
 		let n = e.near(t);
 		n && e.choose(n);
@@ -3443,21 +3452,21 @@ function om(e) {
 		...n
 	];
 }
-function sm({ name: e, nth: t }, n, r) {
+function lm({ name: e, nth: t }, n, r) {
 	let i = {
 		commands: r.showCommands,
-		write: nm,
-		part: cm
+		write: im,
+		part: um
 	};
 	if (i[e]) return i[e](), !0;
 	if (e === "nth" && t) {
 		let e = n.near(t, !0);
 		return e && n.choose(e), e !== void 0;
 	}
-	let a = rm(n, r).find(({ key: t }) => t === e);
+	let a = am(n, r).find(({ key: t }) => t === e);
 	return a?.run(), a !== void 0;
 }
-function cm() {
+function um() {
 	let e = [
 		".lines .line.here, .lines .line, #ready",
 		".roll",
@@ -3467,7 +3476,7 @@ function cm() {
 	e[(e.findIndex((e) => e?.closest("aside, .roll, .composer")?.contains(document.activeElement)) + 1) % e.length]?.focus();
 }
 // src/desk/commands/KeyList.tsx
-var lm = {
+var dm = {
 	commands: "commands.title",
 	keys: "keys.title",
 	accept: "keys.accept",
@@ -3487,10 +3496,10 @@ var lm = {
 	park: "park.long",
 	sendAndPark: "park.send"
 };
-function um(e) {
+function fm(e) {
 	return e === "park" || e === "sendAndPark" ? D.value?.services.some((e) => e.async) ?? !1 : e === "tag" ? oe().length > 0 : e !== "invite" || k();
 }
-function dm({ onClose: e }) {
+function pm({ onClose: e }) {
 	let t = H(null), r = H(""), i = (e, n) => {
 		if (t.value !== n || [
 			"Control",
@@ -3500,8 +3509,8 @@ function dm({ onClose: e }) {
 			"Tab"
 		].includes(e.key)) return;
 		e.preventDefault(), e.stopPropagation();
-		let i = e.key === "Escape" ? null : _s(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
-		r.value = a && hs(n, i) ? "" : Y(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
+		let i = e.key === "Escape" ? null : tc(e), a = i === null || /^(Ctrl|Alt) |^F\d+$/.test(i);
+		r.value = a && _s(n, i) ? "" : Y(a ? "keys.taken" : "keys.bare", { key: i ?? "" }), t.value = null;
 	};
 	return n(rt, {
 		label: Y("keys.title"),
@@ -3509,10 +3518,10 @@ function dm({ onClose: e }) {
 		onClose: e,
 		children: [
 			n("h2", { children: Y("keys.title") }),
-			n("dl", { children: Object.keys(ds).filter(um).map((e) => n("div", { children: [n("dt", { children: Y(lm[e]) }), n("dd", { children: fs.includes(e) ? n("kbd", { children: Z(e) }) : n("button", {
+			n("dl", { children: Object.keys(ps).filter(fm).map((e) => n("div", { children: [n("dt", { children: Y(dm[e]) }), n("dd", { children: ms.includes(e) ? n("kbd", { children: Z(e) }) : n("button", {
 				type: "button",
 				"aria-label": Y("keys.change", {
-					command: Y(lm[e]),
+					command: Y(dm[e]),
 					key: Z(e)
 				}),
 				onClick: () => t.value = e,
@@ -3539,32 +3548,32 @@ function dm({ onClose: e }) {
 	});
 }
 // src/desk/commands/Palette.tsx
-var fm = [
+var mm = [
 	"here",
 	"self",
 	"others",
 	"contacts"
-], pm = {
+], hm = {
 	all: 8,
 	found: 12
 };
-function mm(e, t) {
+function gm(e, t) {
 	let n = r(t).split(/\s+/).filter(Boolean);
 	return e.filter(({ label: e }) => {
 		let t = r(e).split(/[^\p{L}\p{N}]+/u);
 		return n.every((e) => t.some((t) => t.startsWith(e)));
 	});
 }
-function hm({ all: e, customer: t, onContact: r, onClose: i }) {
-	let a = H(""), o = H(0), s = E(null), { contacts: c } = eo(k() ? a.value : ""), l = c.map((e) => ({
+function _m({ all: e, customer: t, onContact: r, onClose: i }) {
+	let a = H(""), o = H(0), s = E(null), { contacts: c } = no(k() ? a.value : ""), l = c.map((e) => ({
 		group: "contacts",
 		label: J(e),
 		detail: aa(e),
 		icon: gn,
 		run: () => r(e)
-	})), u = [...mm(e, a.value), ...l], d = Y(k() ? "commands.findContacts" : "commands.find"), f = fm.map((e) => ({
+	})), u = [...gm(e, a.value), ...l], d = Y(k() ? "commands.findContacts" : "commands.find"), f = mm.map((e) => ({
 		group: e,
-		rows: u.filter((t) => t.group === e).slice(0, a.value ? pm.found : pm.all)
+		rows: u.filter((t) => t.group === e).slice(0, a.value ? hm.found : hm.all)
 	})).filter(({ rows: e }) => e.length), p = f.flatMap((e) => e.rows), m = (e) => {
 		e && (i(), setTimeout(e.run));
 	};
@@ -3666,9 +3675,9 @@ function hm({ all: e, customer: t, onContact: r, onClose: i }) {
 	});
 }
 // src/desk/parking/WorkbinLists.tsx
-function gm({ desk: e }) {
+function eh({ desk: e }) {
 	let t = it.value.filter(({ personal: e, own: t }) => e && !t);
-	return n(x, { children: [e.workbins.listings.value.map((t) => n(_m, {
+	return n(x, { children: [e.workbins.listings.value.map((t) => n(th, {
 		desk: e,
 		listing: t
 	}, t.workbin)), t.length > 0 && n("select", {
@@ -3685,7 +3694,7 @@ function gm({ desk: e }) {
 		}, e))]
 	})] });
 }
-function _m({ desk: e, listing: t }) {
+function th({ desk: e, listing: t }) {
 	let { workbin: r, hasMore: i } = t, a = t.entries.filter(({ session: t }) => !e.isActive(t));
 	if (a.length === 0 && r !== e.workbins.colleague.value) return null;
 	let o = y(r);
@@ -3701,7 +3710,7 @@ function _m({ desk: e, listing: t }) {
 				" ",
 				n("span", { children: Y("workbin.order") })
 			] }),
-			n("ul", { children: a.map((t) => n(eh, {
+			n("ul", { children: a.map((t) => n(nh, {
 				desk: e,
 				entry: t
 			}, t.session)) }),
@@ -3715,7 +3724,7 @@ function _m({ desk: e, listing: t }) {
 		]
 	});
 }
-function eh({ desk: e, entry: t }) {
+function nh({ desk: e, entry: t }) {
 	let { session: r, nick: i, due: a, unread: o } = t, c = X(i), l = e.preview.value?.session === r;
 	return n("li", {
 		class: "takeable",
@@ -3753,23 +3762,23 @@ function eh({ desk: e, entry: t }) {
 	});
 }
 // src/desk/state/order.ts
-var th = [
+var rh = [
 	"waiting",
 	"answered",
 	"filing",
 	"finished"
 ];
-function nh({ phase: e, since: t }) {
+function ih({ phase: e, since: t }) {
 	return e === "done" ? "finished" : e === "wrap-up" ? "filing" : t || e === "taking" ? "waiting" : "answered";
 }
-var rh = {
-	waiting: (e, t) => ih(e.since ?? "~", t.since ?? "~"),
-	answered: (e, t) => ih(t.last?.at ?? "", e.last?.at ?? ""),
-	filing: (e, t) => ih(e.last?.at ?? "", t.last?.at ?? ""),
-	finished: (e, t) => ih(t.doneAt, e.doneAt)
-}, ih = (e, t) => e < t ? -1 : +(e > t);
-function ah(e) {
-	let t = (t) => e.filter(({ facts: e }) => nh(e) === t).sort((e, n) => rh[t](e.facts, n.facts)).map(({ session: e }) => e);
+var ah = {
+	waiting: (e, t) => oh(e.since ?? "~", t.since ?? "~"),
+	answered: (e, t) => oh(t.last?.at ?? "", e.last?.at ?? ""),
+	filing: (e, t) => oh(e.last?.at ?? "", t.last?.at ?? ""),
+	finished: (e, t) => oh(t.doneAt, e.doneAt)
+}, oh = (e, t) => e < t ? -1 : +(e > t);
+function sh(e) {
+	let t = (t) => e.filter(({ facts: e }) => ih(e) === t).sort((e, n) => ah[t](e.facts, n.facts)).map(({ session: e }) => e);
 	return {
 		waiting: t("waiting"),
 		answered: t("answered"),
@@ -3777,15 +3786,15 @@ function ah(e) {
 		finished: t("finished")
 	};
 }
-function oh(e) {
+function ch(e) {
 	let t;
 	return O(() => {
 		let n = e();
-		return t = t && th.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
+		return t = t && rh.every((e) => String(n[e]) === String(t?.[e])) && t ? t : n;
 	});
 }
-function sh(e, t) {
-	let n = new Set(th.flatMap((e) => t[e])), r = new Set(th.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
+function lh(e, t) {
+	let n = new Set(rh.flatMap((e) => t[e])), r = new Set(rh.flatMap((t) => e[t])), i = (i) => [...e[i].filter((e) => n.has(e)), ...t[i].filter((e) => !r.has(e))];
 	return {
 		waiting: i("waiting"),
 		answered: i("answered"),
@@ -3794,8 +3803,8 @@ function sh(e, t) {
 	};
 }
 // src/desk/list/Line.tsx
-var ch = 300;
-function lh({ one: t, isHere: r, brief: i, onOpen: a }) {
+var uh = 300;
+function dh({ one: t, isHere: r, brief: i, onOpen: a }) {
 	let { nick: o, last: s, since: c, phase: l, customer: u, invitedAs: d } = t.facts.value, { value: f } = t.unread, p = X(o), m = t.model.typists.value.has(u), h = s?.by === t.facts.value.customer, g = F(() => !s || h ? s?.text ?? "" : e(s.text), [s, h]), _ = r || l === "done" ? "" : t.unsent, v = _ || (m ? Y("line.writes") : l === "taking" ? Y("line.taking") : g), y = n("span", {
 		class: `last cut ${m ? "writes" : ""}`,
 		dir: "auto",
@@ -3803,13 +3812,13 @@ function lh({ one: t, isHere: r, brief: i, onOpen: a }) {
 			class: "draft",
 			children: [Y("line.draft"), " "]
 		}), v]
-	}), b = c && !i ? ui(c) : 0, x = oc(t.facts.value);
+	}), b = c && !i ? ui(c) : 0, x = cc(t.facts.value);
 	return n("li", { children: n("button", {
 		type: "button",
-		class: `line ${i ? "brief" : `tide ${x || b >= ch ? "hot" : b >= ch * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${r ? "here" : ""}`,
+		class: `line ${i ? "brief" : `tide ${x || b >= uh ? "hot" : b >= uh * 2 / 3 ? "warm" : ""}`} ${f ? "unread" : ""} ${r ? "here" : ""}`,
 		"aria-current": r ? "true" : void 0,
 		"data-session": t.session,
-		style: { "--t": x ? 1 : b / ch },
+		style: { "--t": x ? 1 : b / uh },
 		onClick: () => a(t.session),
 		children: [
 			n(le, {}),
@@ -3841,25 +3850,25 @@ function lh({ one: t, isHere: r, brief: i, onOpen: a }) {
 			}),
 			n("span", {
 				class: "time",
-				children: c && !i ? R(b) : s && n(uh, { at: s.at })
+				children: c && !i ? R(b) : s && n(fh, { at: s.at })
 			}),
 			!i && y
 		]
 	}) });
 }
-function uh({ at: e }) {
+function fh({ at: e }) {
 	let t = Math.floor(ui(e) / 60);
 	return t < 1 ? n(x, { children: Y("line.now") }) : t < 60 ? n(x, { children: Y("line.minutes", { minutes: t }) }) : n(x, { children: ln(e, V.value) === 0 ? pt(e) : ni(e, V.value) });
 }
 // src/desk/list/Lines.tsx
-var dh = 8e3, fh = {
+var ph = 8e3, mh = {
 	waiting: "list.longest",
 	answered: "list.newest",
 	filing: "list.file",
 	finished: "list.newest"
 };
-function ph({ desk: e, onCommands: t, onOpen: r }) {
-	let { order: i, onPointer: a, onRest: o } = gh(e), { value: s } = e.offers;
+function hh({ desk: e, onCommands: t, onOpen: r }) {
+	let { order: i, onPointer: a, onRest: o } = eg(e), { value: s } = e.offers;
 	return n("aside", {
 		class: "lines",
 		"aria-label": Y("list.title"),
@@ -3868,21 +3877,21 @@ function ph({ desk: e, onCommands: t, onOpen: r }) {
 				class: "unseen",
 				children: Y("list.title")
 			}),
-			n(ou, {
+			n(cu, {
 				desk: e,
 				onCommands: t
 			}),
 			n("p", {
 				class: "unseen",
 				role: "alert",
-				children: s[0] && nc(s[0], "notify.offer")
+				children: s[0] && ic(s[0], "notify.offer")
 			}),
-			n(mh, { desk: e }),
-			n(su, { desk: e }),
+			n(gh, { desk: e }),
+			n(lu, { desk: e }),
 			n("ul", {
 				class: "offers",
 				"aria-label": Y("offer.title"),
-				children: s.map((t, r) => n(rc, {
+				children: s.map((t, r) => n(ac, {
 					offer: t,
 					rings: r === 0,
 					onAccept: () => e.accept(t),
@@ -3896,28 +3905,28 @@ function ph({ desk: e, onCommands: t, onOpen: r }) {
 				onFocusIn: a,
 				onFocusOut: o,
 				children: [
-					th.map((t) => (t === "waiting" || i[t].length > 0) && n(hh, {
+					rh.map((t) => (t === "waiting" || i[t].length > 0) && n(_h, {
 						part: t,
 						order: i,
 						desk: e,
 						onOpen: r
 					}, t)),
-					n(rd, { desk: e }),
-					n(gm, { desk: e })
+					n(ad, { desk: e }),
+					n(eh, { desk: e })
 				]
 			})
 		]
 	});
 }
-function mh({ desk: e }) {
-	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(oc).map(({ nick: e }) => Y("sheet.overdue", { name: U(X(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => Y("workbin.wrote", { name: U(X(e)) }))];
+function gh({ desk: e }) {
+	let t = [...[...e.conversations.value.values()].map(({ facts: e }) => e.value).filter(cc).map(({ nick: e }) => Y("sheet.overdue", { name: U(X(e)) })), ...e.workbins.unread.value.map(({ nick: e }) => Y("workbin.wrote", { name: U(X(e)) }))];
 	return n("p", {
 		class: "unseen",
 		"aria-live": "assertive",
 		children: t.join(" ")
 	});
 }
-function hh({ part: e, order: t, desk: r, onOpen: i }) {
+function _h({ part: e, order: t, desk: r, onOpen: i }) {
 	let a = `part-${e}`, { value: o } = r.conversations;
 	return n("section", {
 		"aria-labelledby": a,
@@ -3930,10 +3939,10 @@ function hh({ part: e, order: t, desk: r, onOpen: i }) {
 			" ",
 			t[e].length,
 			" ",
-			t[e].length > 1 && n("span", { children: Y(fh[e]) })
+			t[e].length > 1 && n("span", { children: Y(mh[e]) })
 		] }), n("ul", { children: t[e].map((t) => {
 			let a = o.get(t);
-			return a ? n(lh, {
+			return a ? n(dh, {
 				one: a,
 				brief: e !== "waiting",
 				isHere: t === r.chosen.value,
@@ -3942,22 +3951,22 @@ function hh({ part: e, order: t, desk: r, onOpen: i }) {
 		}) })]
 	});
 }
-function gh(e) {
+function eg(e) {
 	let t = H(!1), n = E(e.order.peek()), r = E(void 0), { value: i } = e.order;
-	n.current = t.value ? sh(n.current, i) : i;
+	n.current = t.value ? lh(n.current, i) : i;
 	let a = () => {
 		clearTimeout(r.current), t.value = !1;
 	};
 	return h(() => a, []), {
 		order: n.current,
 		onPointer: () => {
-			clearTimeout(r.current), r.current = setTimeout(a, dh), t.value = !0;
+			clearTimeout(r.current), r.current = setTimeout(a, ph), t.value = !0;
 		},
 		onRest: a
 	};
 }
 // src/desk/parking/Preview.tsx
-function _h({ desk: e, entry: t }) {
+function tg({ desk: e, entry: t }) {
 	let r = e.workbins.find(t.session), { session: i, nick: a, service: o, due: s, unread: c, head: l } = r ?? t, u = X(a), d = c ? Y("workbin.wrote", { name: U(u) }) : Y("done.parked", { due: M(s) });
 	return n("section", {
 		class: "sheet wide preview-sheet",
@@ -3971,7 +3980,7 @@ function _h({ desk: e, entry: t }) {
 				class: "soft cut grow",
 				children: W(o)
 			})] }),
-			n(ff, { session: i }, l.last_activity),
+			n(mf, { session: i }, l.last_activity),
 			n("div", {
 				class: "done row",
 				children: [
@@ -3995,9 +4004,9 @@ function _h({ desk: e, entry: t }) {
 	});
 }
 // src/desk/Status.tsx
-var eg = 2, tg = ({ frame: e }) => e.op === "send" || e.op === "note";
-function ng({ desk: e }) {
-	let { value: t } = e.own, r = t?.load ?? t?.busy ?? 0, i = t?.work?.map(({ work: e, weight: t }) => `${U(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(tg).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, eg);
+var ng = 2, rg = ({ frame: e }) => e.op === "send" || e.op === "note";
+function ig({ desk: e }) {
+	let { value: t } = e.own, r = t?.load ?? t?.busy ?? 0, i = t?.work?.map(({ work: e, weight: t }) => `${U(e)} (${t})`).join(", "), a = [...e.conversations.value.values()].reduce((e, { model: t }) => e + t.outbox.value.filter(rg).length, 0), o = [...e.board.value?.queues ?? []].sort((e, t) => t.waiting - e.waiting).slice(0, ng);
 	return n(x, { children: [
 		t && n("span", { children: [
 			n("b", { children: r }),
@@ -4023,23 +4032,23 @@ function ng({ desk: e }) {
 			onClick: () => e.socket.probe(),
 			children: Y("status.try")
 		})] }),
-		al.value && _l.value !== "off" && n("span", {
+		sl.value && tu.value !== "off" && n("span", {
 			class: "mute",
 			children: Y("status.mute")
 		})
 	] });
 }
 // src/desk/sheet/Empty.tsx
-function rg({ desk: e }) {
-	let t = e.own.value?.state === "ready", r = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? nd(e)[0], [i] = e.offers.value;
+function ag({ desk: e }) {
+	let t = e.own.value?.state === "ready", r = e.order.value.waiting[0] ?? e.workbins.unread.value[0] ?? id(e)[0], [i] = e.offers.value;
 	return i ? n("section", {
 		class: "sheet wide",
 		"aria-label": Y("empty.title"),
 		children: n("div", {
 			class: "empty",
 			children: [
-				n(ig, {}),
-				n("h2", { children: nc(i, "title.offer") }),
+				n(og, {}),
+				n("h2", { children: ic(i, "title.offer") }),
 				n("p", { children: Y("empty.offer", { key: Z("accept") }) })
 			]
 		})
@@ -4049,13 +4058,13 @@ function rg({ desk: e }) {
 		children: n("div", {
 			class: "empty",
 			children: [
-				n(ig, {}),
+				n(og, {}),
 				n("h2", { children: Y(r ? "empty.some" : "empty.nobody") }),
 				n("p", { children: Y(t ? "empty.ready" : "empty.notReady") }),
 				!t && e.own.value && n(_, {
 					primary: !0,
 					onClick: () => {
-						eu(), e.go("ready");
+						nu(), e.go("ready");
 					},
 					children: Y("own.go")
 				})
@@ -4063,7 +4072,7 @@ function rg({ desk: e }) {
 		})
 	});
 }
-var ig = () => n("svg", {
+var og = () => n("svg", {
 	class: "kelp",
 	viewBox: "0 0 320 190",
 	width: "320",
@@ -4093,7 +4102,7 @@ var ig = () => n("svg", {
 	]
 });
 // src/desk/side/Person.tsx
-function ag({ one: e }) {
+function sg({ one: e }) {
 	let { nick: t, contact: r, data: i } = e.facts.value, a = X(t), o = Object.entries(r).filter(([e, n]) => e !== "name" || n !== t);
 	return n("section", {
 		class: "contact-section",
@@ -4107,18 +4116,18 @@ function ag({ one: e }) {
 				children: [n("h2", {
 					dir: "auto",
 					children: a
-				}), n(og, { facts: e.facts.value })]
+				}), n(cg, { facts: e.facts.value })]
 			})]
 		}), n("dl", {
 			class: "facts",
-			children: [...o, ...Object.entries(i)].map(([e, t]) => n(co, {
+			children: [...o, ...Object.entries(i)].map(([e, t]) => n(uo, {
 				name: e,
 				value: t
 			}, e))
 		})]
 	});
 }
-function og({ facts: { identity: e, link: t } }) {
+function cg({ facts: { identity: e, link: t } }) {
 	let r = e !== "" || t?.verified;
 	return n("p", {
 		class: "small-text soft row",
@@ -4132,9 +4141,9 @@ function og({ facts: { identity: e, link: t } }) {
 	});
 }
 // src/desk/side/Contact.tsx
-function sg({ one: e }) {
-	let { link: t, nick: r, unit: i, contact: a, data: o, phase: s } = e.facts.value, { session: c } = e, l = ao(t?.contact_id ?? c, c, t?.seq), u = t?.previous;
-	return n(os, {
+function lg({ one: e }) {
+	let { link: t, nick: r, unit: i, contact: a, data: o, phase: s } = e.facts.value, { session: c } = e, l = so(t?.contact_id ?? c, c, t?.seq), u = t?.previous;
+	return n(cs, {
 		contact: l,
 		conversation: {
 			session: c,
@@ -4147,14 +4156,14 @@ function sg({ one: e }) {
 				o
 			])
 		},
-		status: n(og, { facts: e.facts.value }),
+		status: n(cg, { facts: e.facts.value }),
 		readOnly: s === "done",
 		selected: e.past.value?.session,
 		onOpen: (t) => e.past.value = t,
-		children: [Object.entries(o).map(([e, t]) => n(co, {
+		children: [Object.entries(o).map(([e, t]) => n(uo, {
 			name: e,
 			value: t
-		}, e)), u && n(so, {
+		}, e)), u && n(lo, {
 			label: Y("person.previous"),
 			children: [
 				I(u.agent),
@@ -4165,28 +4174,28 @@ function sg({ one: e }) {
 	});
 }
 // src/desk/state/past.ts
-var cg = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
-async function lg(e, t) {
+var ug = ({ contact: e, identity: t }, n) => t !== "" && n.identity === t || Object.entries(e).some(([e, t]) => t !== "" && n.contact[e] === t);
+async function dg(e, t) {
 	let { records: n } = await A("GET /v1/records", { query: {
 		through: e,
 		limit: 50
 	} });
-	return n.filter((n) => n.session !== e && cg(t, n));
+	return n.filter((n) => n.session !== e && ug(t, n));
 }
 // src/desk/side/Earlier.tsx
-var ug = 5;
-function dg({ one: e }) {
+var fg = 5;
+function pg({ one: e }) {
 	let t = H([]), r = H(!1), { session: i } = e;
 	if (tt(() => {
 		let { contact: n, identity: r } = e.facts.value;
-		!D.value || !r && Object.keys(n).every((e) => e === "name") || t.peek().length || lg(i, {
+		!D.value || !r && Object.keys(n).every((e) => e === "name") || t.peek().length || dg(i, {
 			contact: n,
 			identity: r
 		}).then((e) => {
 			t.value = e;
 		}).catch(() => {});
 	}), t.value.length === 0) return null;
-	let a = r.value ? t.value : t.value.slice(0, ug);
+	let a = r.value ? t.value : t.value.slice(0, fg);
 	return n("section", { children: [
 		n("h2", { children: [
 			Y("earlier.title"),
@@ -4224,8 +4233,8 @@ function dg({ one: e }) {
 	] });
 }
 // src/desk/side/Notes.tsx
-var fg = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? Y("people.you") : n.party(e)?.nick || (t ? I(t) : "");
-function pg({ one: e }) {
+var mg = ({ by: e, by_staff: t }, { model: n }) => n.isMine(e) ? Y("people.you") : n.party(e)?.nick || (t ? I(t) : "");
+function hg({ one: e }) {
 	let { notes: t, phase: r } = e.facts.value, i = H(!1), a = e.draft("note"), o = r === "open" || r === "wrap-up";
 	return !o && t.length === 0 ? null : n("section", { children: [
 		n("h2", { children: [Y("notes.title"), o && !i.value && n(_, {
@@ -4243,7 +4252,7 @@ function pg({ one: e }) {
 			}), n("span", {
 				class: "small-text soft",
 				children: [
-					fg(t, e),
+					mg(t, e),
 					" ",
 					pt(t.at)
 				]
@@ -4282,12 +4291,12 @@ function pg({ one: e }) {
 	] });
 }
 // src/desk/side/People.tsx
-function mg({ one: e }) {
+function gg({ one: e }) {
 	let { here: t, me: r, consults: i } = e.facts.value, a = [...t.values()].filter(({ role: e }) => e !== "flow");
 	return a.length === 0 ? null : n("section", { children: [n("h2", { children: Y("people.title") }), n("ul", {
 		class: "people",
 		children: [a.map((t) => n("li", {
-			class: hg(t) ? "unseen-by-customer" : "",
+			class: _g(t) ? "unseen-by-customer" : "",
 			children: [
 				n(st, {
 					name: t.nick ?? "",
@@ -4301,28 +4310,28 @@ function mg({ one: e }) {
 				}),
 				n("span", {
 					class: "small-text soft",
-					children: gg(t, e)
+					children: e_(t, e)
 				}),
-				Q(e.facts.value) && i.filter(({ agent: e }) => e === t.agent).map((t) => n(_u, {
+				Q(e.facts.value) && i.filter(({ agent: e }) => e === t.agent).map((t) => n(td, {
 					one: e,
 					consult: t
 				}, t.consult))
 			]
-		}, t.party)), i.filter(({ agent: e }) => !e).map((t) => n(ed, {
+		}, t.party)), i.filter(({ agent: e }) => !e).map((t) => n(nd, {
 			one: e,
 			consult: t
 		}, `invitation ${t.consult}`))]
 	})] });
 }
-var hg = ({ audience: e = "all" }) => e !== "all";
-function gg(e, t) {
+var _g = ({ audience: e = "all" }) => e !== "all";
+function e_(e, t) {
 	if (e.away) return Y("people.away");
 	if (t.model.typists.value.has(e.party)) return Y("people.writes");
 	let n = t.facts.value.consults.find(({ agent: t }) => t === e.agent);
-	return n ? Y(`people.${n.mode}`) : e.audience === "supervisors" ? Y("people.watches") : hg(e) ? Y("people.coaches") : e.role === "customer" ? Y("people.customer") : e.party === t.facts.value.me ? Y("people.youAnswer") : Y(e.role === "bot" ? "people.bot" : "people.answers");
+	return n ? Y(`people.${n.mode}`) : e.audience === "supervisors" ? Y("people.watches") : _g(e) ? Y("people.coaches") : e.role === "customer" ? Y("people.customer") : e.party === t.facts.value.me ? Y("people.youAnswer") : Y(e.role === "bot" ? "people.bot" : "people.answers");
 }
 // src/desk/side/Side.tsx
-function _g({ one: e, isOpen: t, onClose: r }) {
+function t_({ one: e, isOpen: t, onClose: r }) {
 	let { phase: i, audience: a, invitedAs: o } = e.facts.value;
 	return n("aside", {
 		class: `side ${t ? "open" : ""}`,
@@ -4336,24 +4345,24 @@ function _g({ one: e, isOpen: t, onClose: r }) {
 				iconLabel: Y("person.close"),
 				onClick: r
 			}),
-			k() && i !== "taking" ? n(sg, { one: e }) : n(x, { children: [n(ag, { one: e }), !k() && n(dg, { one: e }, e.session)] }),
-			n(pg, { one: e }),
-			n(mg, { one: e }),
-			a === "all" && !o && n(hu, {
+			k() && i !== "taking" ? n(lg, { one: e }) : n(x, { children: [n(sg, { one: e }), !k() && n(pg, { one: e }, e.session)] }),
+			n(hg, { one: e }),
+			n(gg, { one: e }),
+			a === "all" && !o && n(_u, {
 				one: e,
 				hidden: i === "done" || i === "taking"
 			}),
-			e.canPark && n(tf, { one: e })
+			e.canPark && n(rf, { one: e })
 		]
 	});
 }
 // src/desk/parking/workbins.ts
-var e_ = 10, t_ = 3e4, n_ = [200, 2e3], r_ = class {
+var n_ = 10, r_ = 3e4, i_ = [200, 2e3], a_ = class {
 	constructor() {
 		N(this, "resource", new na(() => this.read())), N(this, "listings", O(() => this.resource.data.value ?? [])), N(this, "unread", O(() => this.listings.value.find(({ own: e }) => e)?.entries.filter(({ unread: e }) => e) ?? [])), N(this, "colleague", t("")), N(this, "pages", new Map()), N(this, "timers", []), N(this, "poll", void 0);
 	}
 	start() {
-		this.poll = setInterval(() => document.hidden || void this.resource.load(), t_);
+		this.poll = setInterval(() => document.hidden || void this.resource.load(), r_);
 	}
 	stop() {
 		clearInterval(this.poll);
@@ -4362,7 +4371,7 @@ var e_ = 10, t_ = 3e4, n_ = [200, 2e3], r_ = class {
 	}
 	refresh() {
 		for (let e of this.timers) clearTimeout(e);
-		this.timers = n_.map((e) => setTimeout(() => void this.resource.load(), e));
+		this.timers = i_.map((e) => setTimeout(() => void this.resource.load(), e));
 	}
 	find(e) {
 		return this.listings.value.flatMap(({ entries: e }) => e).find((t) => t.session === e);
@@ -4386,7 +4395,7 @@ var e_ = 10, t_ = 3e4, n_ = [200, 2e3], r_ = class {
 				path: { workbin: t },
 				query: {
 					cursor: r,
-					limit: e_
+					limit: n_
 				}
 			});
 			if (n.push(...e.entries), !(r = e.cursor ?? "")) break;
@@ -4399,21 +4408,21 @@ var e_ = 10, t_ = 3e4, n_ = [200, 2e3], r_ = class {
 	}
 };
 // src/desk/state/board.ts
-async function i_(e) {
+async function o_(e) {
 	await g() && e.send({
 		op: "follow",
 		what: "board"
 	});
 }
 // src/desk/state/conversation.ts
-var a_ = class {
+var s_ = class {
 	constructor(e, n, r) {
-		N(this, "session", void 0), N(this, "model", void 0), N(this, "facts", void 0), N(this, "unread", void 0), N(this, "to", t("all")), N(this, "fresh", t(void 0)), N(this, "past", t(null)), N(this, "dialog", t(null)), N(this, "store", void 0), N(this, "seen", t(0)), N(this, "next", ac), this.session = e, this.store = n.store, this.model = n.socket.open(e, {
+		N(this, "session", void 0), N(this, "model", void 0), N(this, "facts", void 0), N(this, "unread", void 0), N(this, "to", t("all")), N(this, "fresh", t(void 0)), N(this, "past", t(null)), N(this, "dialog", t(null)), N(this, "store", void 0), N(this, "seen", t(0)), N(this, "next", sc), this.session = e, this.store = n.store, this.model = n.socket.open(e, {
 			serverStarts: r,
 			onEvent: (e) => {
-				this.next = sc(this.next, e, n.agent);
+				this.next = lc(this.next, e, n.agent);
 			}
-		}), this.facts = O(() => this.model.events.value.length ? this.next : ac), L(() => {
+		}), this.facts = O(() => this.model.events.value.length ? this.next : sc), L(() => {
 			if (this.facts.value.phase === "done") for (let e of [
 				"finish",
 				"result",
@@ -4488,7 +4497,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 		}
 		return a;
 	}
-}, o_ = 2e3, s_ = class {
+}, c_ = 2e3, l_ = class {
 	constructor() {
 		N(this, "all", t([])), N(this, "told", new Set());
 	}
@@ -4498,7 +4507,7 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 			...e,
 			heard: t?.heard ?? ei.now()
 		}];
-		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ei.now() + o_);
+		this.all.value = n.sort((e, t) => Date.parse(e.deadline) - Date.parse(t.deadline)), setTimeout(() => this.end(e.reservation), Date.parse(e.deadline) - ei.now() + c_);
 	}
 	end(e) {
 		this.all.value.some((t) => t.reservation === e) && (this.all.value = this.without(e));
@@ -4506,42 +4515,42 @@ ${n.value}` : e, t.content && (this.draft("content").value = JSON.stringify(t.co
 	proveAgain() {
 		this.told = new Set(), setTimeout(() => {
 			this.all.value = this.all.value.filter(({ reservation: e }) => this.told.has(e));
-		}, o_);
+		}, c_);
 	}
 	without(e) {
 		return this.all.value.filter((t) => t.reservation !== e);
 	}
-}, c_ = 6048e5, l_ = 3e4;
-function u_(e, t) {
+}, u_ = 6048e5, d_ = 3e4;
+function f_(e, t) {
 	setTimeout(() => {
 		let n = e.get("seen") ?? {}, r = Date.now();
 		for (let e of t()) n[e] = r;
 		for (let t of e.keys("session.")) {
 			let i = t.split(".")[1] ?? "";
-			n[i] ??= r, r - n[i] > c_ && e.remove(t);
+			n[i] ??= r, r - n[i] > u_ && e.remove(t);
 		}
 		let i = new Set(e.keys("session.").map((e) => e.split(".")[1]));
 		e.set("seen", Object.fromEntries(Object.entries(n).filter(([e]) => i.has(e))));
-	}, l_);
+	}, d_);
 }
 // src/desk/state/desk.ts
-var d_ = 10, f_ = 3e3, p_ = 300, m_ = class {
+var p_ = 10, m_ = 3e3, h_ = 300, g_ = class {
 	constructor(e) {
-		N(this, "agent", void 0), N(this, "socket", void 0), N(this, "store", void 0), N(this, "conversations", t(new Map())), N(this, "own", t(null)), N(this, "wanted", t(null)), N(this, "board", t(null)), N(this, "trouble", t("")), N(this, "tab", void 0), N(this, "chosen", t(null)), N(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), N(this, "order", void 0), N(this, "offered", new s_()), N(this, "offers", this.offered.all), N(this, "workbins", new r_()), N(this, "preview", t(null)), N(this, "pulling", t(new Set())), N(this, "since", Date.now()), N(this, "reading", void 0), N(this, "ends", []), N(this, "wantsToWrite", !1), this.agent = e.agent, this.store = new ft("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new ft("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = this.tab.get("chosen"), this.socket = new ir(e, {
+		N(this, "agent", void 0), N(this, "socket", void 0), N(this, "store", void 0), N(this, "conversations", t(new Map())), N(this, "own", t(null)), N(this, "wanted", t(null)), N(this, "board", t(null)), N(this, "trouble", t("")), N(this, "tab", void 0), N(this, "chosen", t(null)), N(this, "current", O(() => this.conversations.value.get(this.chosen.value ?? "") ?? null)), N(this, "order", void 0), N(this, "offered", new l_()), N(this, "offers", this.offered.all), N(this, "workbins", new a_()), N(this, "preview", t(null)), N(this, "pulling", t(new Set())), N(this, "since", Date.now()), N(this, "reading", void 0), N(this, "ends", []), N(this, "wantsToWrite", !1), this.agent = e.agent, this.store = new ft("localStorage", `holdfast.desk.${e.agent}.`), this.tab = new ft("sessionStorage", `holdfast.desk.${e.agent}.`), this.chosen.value = this.tab.get("chosen"), this.socket = new ir(e, {
 			store: this.store,
 			onFrame: (e) => this.receive(e),
 			onConnect: () => this.onConnect()
-		}), this.order = oh(() => ah([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
+		}), this.order = ch(() => sh([...this.conversations.value.values()].map(({ session: e, facts: t }) => ({
 			session: e,
 			facts: t.value
 		}))));
 		for (let e of this.tab.get("finished") ?? []) this.open(e, !1);
 		this.ends.push(L(() => this.tab.set("chosen", this.chosen.value)), L(() => this.keepFinished(this.order.value.finished)), L(() => this.read()), L(() => {
-			el.value && f(() => this.current.value?.unread.value && this.current.value.open());
+			nl.value && f(() => this.current.value?.unread.value && this.current.value.open());
 		}));
 	}
 	start() {
-		this.socket.start(), this.workbins.start(), u_(this.store, () => this.conversations.value.keys());
+		this.socket.start(), this.workbins.start(), f_(this.store, () => this.conversations.value.keys());
 	}
 	stop() {
 		clearTimeout(this.reading);
@@ -4552,7 +4561,7 @@ var d_ = 10, f_ = 3e3, p_ = 300, m_ = class {
 		return ei.now();
 	}
 	get isSettled() {
-		return Date.now() - this.since > f_;
+		return Date.now() - this.since > m_;
 	}
 	choose(e, t = !0) {
 		this.wantsToWrite = t;
@@ -4586,7 +4595,7 @@ var d_ = 10, f_ = 3e3, p_ = 300, m_ = class {
 		}
 	}
 	near(e, t = !1) {
-		let n = th.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
+		let n = rh.flatMap((e) => this.order.value[e]), r = n.indexOf(this.chosen.value ?? "");
 		return t ? n[e - 1] : n[r < 0 ? 0 : (r + e + n.length) % n.length];
 	}
 	accept({ reservation: e, session: t }) {
@@ -4633,12 +4642,12 @@ var d_ = 10, f_ = 3e3, p_ = 300, m_ = class {
 	}
 	read() {
 		let { value: e } = this.current;
-		e && el.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), p_));
+		e && nl.value && this.socket.state.value === "connected" && (e.model.events.value, clearTimeout(this.reading), this.reading = setTimeout(() => e.look(), h_));
 	}
 	open(e, t) {
 		let n = this.conversations.value.get(e);
 		if (n) return n;
-		let r = new a_(e, this, t);
+		let r = new s_(e, this, t);
 		return this.conversations.value = new Map(this.conversations.value).set(e, r), t && this.watchRefusal(r), r;
 	}
 	watchRefusal({ session: e, model: t }) {
@@ -4650,9 +4659,9 @@ var d_ = 10, f_ = 3e3, p_ = 300, m_ = class {
 		});
 	}
 	onConnect() {
-		this.since = Date.now(), this.offered.proveAgain(), i_(this.socket).then(() => this.workbins.refresh());
+		this.since = Date.now(), this.offered.proveAgain(), o_(this.socket).then(() => this.workbins.refresh());
 		let e = new Set(this.conversations.value.keys());
-		setTimeout(() => this.settle(e), f_);
+		setTimeout(() => this.settle(e), m_);
 	}
 	settle(e) {
 		if (this.socket.state.value === "connected") {
@@ -4671,13 +4680,13 @@ var d_ = 10, f_ = 3e3, p_ = 300, m_ = class {
 		}
 	}
 	keepFinished(e) {
-		this.tab.set("finished", e.slice(0, d_));
-		for (let t of e.slice(d_)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
+		this.tab.set("finished", e.slice(0, p_));
+		for (let t of e.slice(p_)) t !== this.chosen.peek() && queueMicrotask(() => this.close(t));
 	}
 };
-function h_({ desk: e }) {
+function __({ desk: e }) {
 	let t = H(null), r = H(!1), i = H(null), a = H(!1), o = H(!0), { value: s } = e.current, { value: c } = e.preview, l = F(() => ({
-		showCommands: () => t.value = t.value ? null : rm(e, l),
+		showCommands: () => t.value = t.value ? null : am(e, l),
 		showKeys: () => r.value = !0,
 		showPerson: (e) => a.value = e ?? !a.value
 	}), [e]), u = ae((t) => {
@@ -4685,8 +4694,8 @@ function h_({ desk: e }) {
 	}, [e]);
 	return h(() => {
 		let t = (t) => {
-			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : ec(t);
-			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), sm(r, e, l) && t.preventDefault());
+			let n = t.target.matches("input, textarea, select"), r = t.defaultPrevented || t.isComposing ? null : nc(t);
+			!r || r.name === "keys" && n || (document.querySelector("dialog[open], :popover-open") === null || r.name === "commands") && (r.name === "write" && (a.value = !1), lm(r, e, l) && t.preventDefault());
 		};
 		return window.addEventListener("keydown", t), () => window.removeEventListener("keydown", t);
 	}, [e]), h(() => {
@@ -4694,14 +4703,14 @@ function h_({ desk: e }) {
 	}, [s, c]), n(cn, {
 		page: "",
 		socket: e.socket,
-		status: n(ng, { desk: e }),
+		status: n(ig, { desk: e }),
 		onKeys: l.showKeys,
 		class: "desk",
 		children: [
 			n("main", {
 				class: o.value ? "shows-list" : "",
 				children: [
-					n(ph, {
+					n(hh, {
 						desk: e,
 						onCommands: l.showCommands,
 						onOpen: u
@@ -4710,20 +4719,20 @@ function h_({ desk: e }) {
 						class: "panel",
 						"data-phase": s.facts.value.phase,
 						"data-session": s.session,
-						children: [n(pp, {
+						children: [n(hp, {
 							desk: e,
 							one: s,
 							onList: () => o.value = !0,
 							onPerson: () => l.showPerson()
-						}), n(_g, {
+						}), n(t_, {
 							one: s,
 							isOpen: a.value,
 							onClose: () => a.value = !1
 						})]
-					}, s.session) : c ? n(_h, {
+					}, s.session) : c ? n(tg, {
 						desk: e,
 						entry: c
-					}, c.session) : n(rg, { desk: e }),
+					}, c.session) : n(ag, { desk: e }),
 					e.trouble.value && n("p", {
 						class: "toast",
 						role: "alert",
@@ -4737,39 +4746,41 @@ function h_({ desk: e }) {
 					})
 				]
 			}),
-			t.value && n(hm, {
+			t.value && n(_m, {
 				all: t.value,
 				customer: s?.facts.value.nick ?? "",
-				onContact: (e) => i.value = e,
+				onContact: (e) => {
+					e.contact_id === s?.facts.value.link?.contact_id ? l.showPerson(!0) : i.value = e;
+				},
 				onClose: () => t.value = null
 			}),
-			i.value && n(cs, {
+			i.value && n(us, {
 				summary: i.value,
-				conversation: s && e.isActive(s.session) && s.facts.value.link?.contact_id !== i.value.contact_id ? {
+				conversation: s && e.isActive(s.session) ? {
 					session: s.session,
 					name: X(s.facts.value.nick)
 				} : void 0,
 				onOpen: ({ session: e }) => window.open(`${dr("history")}?session=${e}`),
 				onClose: () => i.value = null
 			}),
-			r.value && n(dm, { onClose: () => r.value = !1 })
+			r.value && n(pm, { onClose: () => r.value = !1 })
 		]
 	});
 }
 // src/desk/main.tsx
-var g_ = document.getElementById("page");
-await o(navigator.languages, gr), g_ && re(n(
+var e1 = document.getElementById("page");
+await o(navigator.languages, gr), e1 && re(n(
 	// src/desk/Page.tsx
 	function() {
-		let e = z.value?.agent, t = F(() => z.value ? new m_(z.value) : null, [e]);
+		let e = z.value?.agent, t = F(() => z.value ? new g_(z.value) : null, [e]);
 		return h(() => {
 			if (!t) return;
 			t.start();
-			let e = tu(t);
+			let e = ru(t);
 			return () => {
 				e(), t.stop();
 			};
-		}, [t]), t ? n(h_, { desk: t }, e) : n(ti, {});
+		}, [t]), t ? n(__, { desk: t }, e) : n(ti, {});
 	},
 	{}
-), g_);
+), e1);
