@@ -1,11 +1,17 @@
 //! Asynchronous services: their rules, parking and waking.
 
+use proptest::collection::vec;
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+use super::collaboration::COLLABORATION;
 use crate::center::{Files, Workbin};
 use crate::session::event::{EventKind, Notice, OnDue, Park, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::flows::with;
 use crate::session::tests::{Play, Start};
 use crate::session::{Effect, Phase, Refusal};
+use crate::store::codec::{decode_session, encode_session};
 use crate::types::file::FileId;
 use crate::types::{AgentId, Audience, MessageId, Seq, WorkbinId};
 
@@ -345,5 +351,75 @@ fn a_custom_flow_continues_at_the_wake_step() {
         );
         assert_eq!(texts.matches(" : ").count(), usize::from(script == message) + usize::from(is_greeted));
         assert_eq!(preferred(&play), Some(("eve".into(), 120_000)));
+    }
+}
+
+const LINES: &[&str] = &[
+    "eve parks",
+    "eve parks",
+    "adam parks",
+    "sam parks returns",
+    "crm parks",
+    "customer says hm",
+    "customer says hm",
+    "customer reads 3",
+    "customer disconnects",
+    "customer connects",
+    "eve reserved",
+    "eve accepts",
+    "eve declines",
+    "eve says hm",
+    "eve joins all",
+    "eve leaves",
+    "adam reserved billing",
+    "adam accepts",
+    "sam joins all",
+    "sam joins staff",
+    "sam leaves",
+    "crm transfers billing",
+    "journals answer",
+    "everybody fails",
+];
+const DELAYS: [u64; 6] = [0, 100, 3_000, 30_000, 1_000_000, 25 * HOUR];
+
+fn run(play: &mut Play, line: &str) {
+    match line.split(' ').collect::<Vec<_>>()[..] {
+        [who, "parks"] => park(play, who, Park::default()),
+        [who, "parks", workbin] => park(play, who, in_workbin(workbin)),
+        ["everybody", "fails"] => play.take_over(),
+        _ => drop(play.script(&format!("+0ms {line}"))),
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 200, rng_seed: RngSeed::Fixed(4), ..ProptestConfig::default() })]
+
+    /// A customer is always served, queued or parked with a deadline, and never parked while served or queued.
+    #[test]
+    fn no_customer_is_stranded_by_parking(
+        script in vec((0..DELAYS.len(), 0..LINES.len() + COLLABORATION.len()), 0..40),
+        (has_flow, has_alerts) in any::<(bool, bool)>(),
+    ) {
+        let mut play = if has_flow { parked_in_flow(Some("back")) } else { served() };
+        play.service.asynchronous.alert_for = if has_alerts { 900_000 } else { 0 };
+        for (delay, line) in script {
+            let line = LINES.iter().chain(COLLABORATION).nth(line).unwrap();
+            play.pass(play.now.plus(DELAYS[delay]));
+            run(&mut play, line);
+            let session = &play.session;
+            let is_routed = session.served_but(None) || session.queue().is_some();
+            if session.phase() == Phase::Online && session.has_customer() {
+                prop_assert_ne!(session.paused().is_some(), is_routed, "{}", play.transcript());
+            }
+            if session.paused().is_some() {
+                prop_assert!(session.assigned().is_none() && session.offered().is_none());
+                prop_assert!(session.next_wake(&play.presence, &play.rules()).is_some());
+            }
+            prop_assert!(!(line.starts_with("customer says") && session.is_parked()));
+            let mut checkpoint = Vec::new();
+            encode_session(session, &mut checkpoint);
+            prop_assert_eq!(&decode_session(&checkpoint).unwrap(), session);
+        }
+        prop_assert!(!play.view("customer").contains("park"));
     }
 }
