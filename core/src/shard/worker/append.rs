@@ -207,6 +207,10 @@ impl Worker {
             journal.window.list_stored();
         }
         journal.window.stored(first, last);
+        if flight.claim && journal.is_idle() {
+            // The claim adopted nothing, so no publication follows that would set the timer for dormancy.
+            self.schedule(journal);
+        }
         let took = Duration::from_nanos(self.shared.runtime.monotonic().saturating_sub(flight.sent));
         crate::metrics::shard().store_write_seconds.observe(took.as_secs_f64());
         self.stored.insert(key);
