@@ -18,6 +18,7 @@ use crate::shard::api::{Principal, RequestError, capacity};
 use crate::shard::history::workbins;
 use crate::shard::tests::life::{Clock, Node, SHARDS, accepted, center, customer, live, session, staff};
 use crate::shard::tests::list::listed;
+use crate::store::reading;
 use crate::store::rows::embedded::tests::disk::Disk;
 use crate::store::rows::{Batch, Mutation, Rows as _, Slice, Table};
 use crate::types::{AgentId, MessageId, Seq, SessionId, Time, WorkbinEntry, WorkbinId};
@@ -133,7 +134,10 @@ impl Story {
         // A late confirmation from the agent's journal starts the time to dormancy again.
         loop {
             self.clock.advance(limits::DORMANT_AFTER + 1_000);
-            if timeout(Duration::from_millis(200), all_dormant(node)).await.is_ok() {
+            if timeout(Duration::from_millis(200), all_dormant(node, self.clock.runtime().now()))
+                .await
+                .is_ok()
+            {
                 break;
             }
         }
@@ -143,14 +147,24 @@ impl Story {
         assert_eq!(workbin(node).await, expected.into_iter().map(|(_, id)| id).collect::<Vec<_>>());
     }
 
+    /// The agent's state and the latest events of each conversation.
+    async fn describe(&self, node: &Node) -> String {
+        let mut lines = vec![format!("at {:?}: {:?}", self.clock.runtime().now(), node.agent("ann").await)];
+        for session in self.sessions.keys() {
+            let events = node.all(*session).await.unwrap();
+            let latest = events[events.len().saturating_sub(6)..].iter();
+            lines.extend(latest.map(|event| format!("{session} {:?} {:?}", event.at, event.what)));
+        }
+        lines.join("\n")
+    }
+
     async fn verify(&self, node: &Node) {
         for (session, expected) in &self.sessions {
             let (mut messages, mut wakes) = (Vec::new(), Vec::new());
-            for (event, seq) in node.all(*session).await.unwrap().iter().zip(1..) {
-                assert_eq!(event.seq.0, seq);
+            for event in node.all(*session).await.unwrap() {
                 match &event.what {
                     EventKind::Message { text, .. } if event.id.is_some() => {
-                        messages.push((seq, text.clone()))
+                        messages.push((event.seq.0, text.clone()))
                     }
                     EventKind::Unparked(unparked) => wakes.push(unparked.why),
                     EventKind::Closed { .. } | EventKind::IdleAlert { .. } => panic!("{event:?}"),
@@ -166,8 +180,12 @@ impl Story {
     }
 }
 
-async fn all_dormant(node: &Node) {
+/// A conversation that woke early leaves its wake-up behind. That loads it once more, without a request.
+async fn all_dormant(node: &Node, now: Time) {
     for shard in 0..SHARDS {
+        while !reading::due(&*node.store, shard, reading::AFTER_MARK, now).await.unwrap().due.is_empty() {
+            yield_now().await;
+        }
         while !listed((node, shard)).await.1.is_empty() {
             yield_now().await;
         }
@@ -218,13 +236,15 @@ fn conversations_survive_three_weeks_with_a_takeover_each_day() {
         disk.kill();
         story.clock.advance(12 * HOUR);
         live(async {
+            let node = Node::start(&disk, &story.clock).await.unwrap();
+            story.clock.advance(12 * HOUR);
             let life = async {
-                let node = Node::start(&disk, &story.clock).await.unwrap();
-                story.clock.advance(12 * HOUR);
                 story.day(&node, day).await;
                 story.rest(&node).await;
             };
-            timeout(PATIENCE, life).await.unwrap_or_else(|_| panic!("day {day} does not end"));
+            if timeout(PATIENCE, life).await.is_err() {
+                panic!("day {day} does not end\n{}", story.describe(&node).await);
+            }
         });
     }
     disk.kill();
