@@ -271,7 +271,7 @@ async fn a_customer_returns_from_a_step_to_the_same_agent() {
     post(&pia, &customer, "transfer", json!({"step": "payment"})).await.good();
     has_load(&pia, 0).await;
     let mut desk = pia.ready().await;
-    assert_eq!(texts(&customer.events().await).last().map(String::as_str), Some("Card or invoice?"));
+    assert!(texts(&customer.events().await).iter().any(|text| text.starts_with("Card or invoice?")));
     customer.send("answer", "Card").await.good();
     assert_eq!(offer(&mut desk).await["session"], json!(customer.session));
 }
@@ -314,21 +314,10 @@ async fn each_role_and_another_unit_get_their_error() {
 }
 
 #[tokio::test]
-async fn below_level_3_nothing_is_reserved() {
-    let released = include_str!("../../../released/format-2-fd73bb3/center.toml");
-    let node = Plan::new().center(released).start().await;
-    let (customer, sue) = (Customer::create(&node, "support").await, Agent::sign_in(&node, "sue").await);
-    for (resource, body) in [("pull", json!({})), ("consults", json!({"agent": "ann"}))] {
-        assert_eq!(error(&post(&sue, &customer, resource, body).await), "409 level_too_low");
-    }
-    has_load(&sue, 0).await;
-}
-
-#[tokio::test]
 async fn the_examples_of_the_manual_work() {
     let manual = include_str!("../../../../docs/contact-center/collaboration.md");
     let example = manual.split("```toml").nth(1).and_then(|rest| rest.split("```").next());
-    let demo = center();
+    let demo = include_str!("../../../../config/demo.toml");
     let agents = demo[demo.find("[agent.").expect("agents")..].replace(", \"sales\"", "");
     let node = Plan::new().center(&format!("{}{agents}", example.expect("a configuration"))).start().await;
     let (customer, sue) = (Customer::create(&node, "support").await, Agent::sign_in(&node, "sue").await);

@@ -8,6 +8,7 @@ use crate::session::event::{
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
 use crate::session::tests::{Play, expect_retry_is_recognized};
 use crate::session::{OpenConsult, Phase, Refusal};
+use crate::store::codec::{decode_session, encode_session};
 use crate::types::{AgentId, Audience, ConsultMode, MessageId, PartyId, Purpose, ReservationId, Seq, Terms};
 
 /// What the property test adds to its scripts. Some lines take several steps, which chance would rarely find.
@@ -72,7 +73,7 @@ impl Play {
             "hands" => Act::Transfer { target: Target::Agent(other) },
             "sends" => Act::Transfer { target: Target::Step { step: word.into(), returns: true } },
             "invited" | "unavailable" | "quits" => {
-                let message = self.from_journal(verb, agent, reservation);
+                let message = self.journal_message(verb, agent, reservation);
                 message.into_iter().for_each(|message| self.input(&Input::Agent(message)));
                 return true;
             }
@@ -90,7 +91,7 @@ impl Play {
     }
 
     /// What the agent's journal says about its reservation, or about the oldest request that it could answer.
-    fn from_journal(&self, verb: &str, agent: AgentId, held: ReservationId) -> Option<FromAgent> {
+    fn journal_message(&self, verb: &str, agent: AgentId, held: ReservationId) -> Option<FromAgent> {
         let fits =
             |it: &&OpenConsult| it.colleague.is_none() && it.agent().is_none_or(|named| *named == agent);
         let waiting = self.session.consults().iter().find(fits);
@@ -122,6 +123,10 @@ pub fn consults_are_sound(play: &Play) {
         assert_ne!(session.assigned().map(|(agent, _)| agent), Some(&colleague.agent));
     }
     assert_eq!(unreleased(play), in_use(play), "a reservation leaks\n{}", play.transcript());
+    let mut checkpoint = Vec::new();
+    encode_session(session, &mut checkpoint);
+    let restored = decode_session(&checkpoint).unwrap();
+    assert_eq!((restored.consults(), &restored.pull), (session.consults(), &session.pull));
     let hidden = consultants(play);
     let leaks = play.events.iter().find(|event| {
         event.audience == Audience::All && matches!(event.by, Actor::Party(party) if hidden.contains(&party))

@@ -89,6 +89,13 @@ fn a_supervisor_takes_over_from_the_agent_whom_they_name() {
 }
 
 #[test]
+fn below_level_3_no_capacity_is_demanded() {
+    let mut play = Play::at(Start::Waiting);
+    play.ask(play.by("sam"), Act::Pull(Pull::default()));
+    play.assert("0:00 refused: this requires storage level 3");
+}
+
+#[test]
 fn a_closed_chat_cannot_be_pulled() {
     let closed = "0:10 refused: the chat is closed";
     after("0:05 customer closes", "0:10 sam pulls eve", closed);
