@@ -327,3 +327,13 @@ async fn the_examples_of_the_manual_work() {
     desk.follows(manual, &[("http://127.0.0.1:7081", &node.staff())]).await;
     assert_eq!(status(&sue, &customer).await["assigned"], "sue");
 }
+
+#[tokio::test]
+async fn below_level_3_nothing_is_reserved() {
+    let node = Plan::new().at_level_2().start().await;
+    let (customer, sue) = (Customer::create(&node, "support").await, Agent::sign_in(&node, "sue").await);
+    for (resource, body) in [("pull", json!({})), ("consults", json!({"agent": "ann"}))] {
+        assert_eq!(error(&post(&sue, &customer, resource, body).await), "409 level_too_low");
+    }
+    has_load(&sue, 0).await;
+}
