@@ -1,6 +1,6 @@
 //! Consults and conferences: who is invited, what the customer sees, and how they end.
 
-use crate::session::event::{Consult, ConsultTarget, ReservationCommand};
+use crate::session::event::{Consult, ConsultTarget, Park, ReservationCommand};
 use crate::session::input::Act;
 use crate::session::tests::{Play, Start, check};
 use crate::session::{Effect, Refusal};
@@ -260,6 +260,16 @@ fn closing_and_a_blind_transfer_end_all_consults() {
         assert!(["adam", "bea"].iter().all(|name| released(&play).contains(&(*name).to_owned())), "{script}");
         assert!(!play.transcript().contains("Promoted"), "{script}");
     }
+}
+
+#[test]
+fn parking_ends_a_conference_without_a_promotion() {
+    let mut play = after(CONFERRING, "", "");
+    play.service.asynchronous.enabled = true;
+    play.ask(play.by("eve"), Act::Park(Park::default()));
+    assert!(play.session.is_parked(), "{}", play.said);
+    assert_eq!((play.session.consults(), play.session.assigned()), (&[][..], None));
+    assert_eq!(released(&play), ["adam", "eve"]);
 }
 
 #[test]
