@@ -173,10 +173,8 @@ pub const SEEKS_MAX: usize = 100_000;
 pub const AVOID_MAX: usize = 16;
 /// Proposals made at once; more follow at the next call.
 pub const PROPOSALS_MAX: usize = 256;
-/// Decisions of a matchmaker that can be explained afterwards.
-pub const EXPLAINED_MAX: usize = 1_024;
-/// Agents that an explanation names as passed over.
-pub const PASSED_MAX: usize = 8;
+/// Skipped agents that the reasons of an offer name.
+pub const SKIPPED_MAX: usize = 8;
 
 // Configuration files.
 

@@ -1,84 +1,106 @@
-//! Why a session was given this agent and who was next, for people who ask afterwards. Bounded: the last
-//! [`limits::EXPLAINED_MAX`] decisions. Never takes part in a decision.
+//! Why an agent was chosen, and why a conversation is still waiting. Never influences a decision.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 
+use super::agents::Member;
+use super::matching::Choice;
+use super::request::{ActiveTier, Waiting};
+use super::{Matchmaker, count};
+use crate::codec::Row;
 use crate::limits;
+use crate::types::routing::{Cause, Estimate, Preference, Reasons, Skipped, Tier};
 use crate::types::{AgentId, SessionId, Time};
 
-/// Why.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Explanation {
-    /// An agent was proposed.
-    Proposed {
-        /// When.
-        at: Time,
-        /// From which queue.
-        queue: String,
-        /// Who.
-        chosen: AgentId,
-        /// Who would have been asked without them.
-        next: Option<AgentId>,
-        /// Who had been idle for longer and was not asked, at most [`limits::PASSED_MAX`].
-        passed: Vec<(AgentId, Passed)>,
-        /// How many of the queue's agents were signed in, busy ones included.
-        signed_in: u32,
-    },
-    /// Nobody has been proposed since it registered.
-    Waiting(Waits),
+/// Why a conversation is waiting. Durations are milliseconds.
+#[derive(Clone, Debug, PartialEq, Eq, Row)]
+pub struct WaitReport {
+    #[peer(1)]
+    pub queue: String,
+    #[peer(2)]
+    pub estimate: Estimate,
+    #[peer(3)]
+    pub weight: u32,
+    /// The only agent who may get it now, and the time that remains.
+    #[peer(4)]
+    pub prefer: Option<Preference>,
+    #[peer(5)]
+    pub open_tiers: Vec<Tier>,
+    /// The next tier, and the time until it opens.
+    #[peer(6)]
+    pub next_tier: Option<(Tier, u64)>,
+    /// The signed-in agents of the open tiers' queues who are eligible.
+    #[peer(8)]
+    pub eligible: u32,
+    /// The others, counted by cause.
+    #[peer(9)]
+    pub excluded: Vec<(Cause, u32)>,
 }
 
-/// Why an agent was not asked.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Passed {
-    /// They just declined or did not answer.
-    Avoided,
-    /// The session prefers another, who was free.
-    NotPreferred,
-}
-
-/// What a session waits for.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Waits {
-    /// The agent it prefers.
-    ForPreferred(AgentId),
-    /// Anybody at all.
-    NobodySignedIn,
-    /// Free capacity.
-    AllBusy {
-        /// How many are signed in.
-        signed_in: u32,
-    },
-    /// Only those are free who just declined; they are asked again in a moment.
-    AfterDecline,
-    /// Somebody is free: the next call of `matches` will tell, unless others are first.
-    NextCall,
-}
-
-/// The last decisions.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Explained {
-    by_session: BTreeMap<SessionId, (u64, Explanation)>,
-    order: VecDeque<(u64, SessionId)>,
-    count: u64,
-}
-
-impl Explained {
-    pub(super) fn put(&mut self, session: SessionId, why: Explanation) {
-        self.count += 1;
-        self.by_session.insert(session, (self.count, why));
-        self.order.push_back((self.count, session));
-        if self.order.len() <= limits::EXPLAINED_MAX {
-            return;
-        }
-        let Some((number, oldest)) = self.order.pop_front() else { return };
-        // A newer decision about the same session stays.
-        if self.by_session.get(&oldest).is_some_and(|(known, _)| *known == number) {
-            self.by_session.remove(&oldest);
+impl Matchmaker {
+    pub(super) fn reasons(&self, waiting: &Waiting, choice: &Choice<'_>, now: Time) -> Reasons {
+        let levels =
+            waiting.required_skills().chain(choice.tier.iter().flat_map(|tier| tier.class.skills.keys()));
+        let levels = levels.map(|skill| (skill.clone(), choice.agent.level(skill)));
+        Reasons {
+            tier: choice.tier.map_or(0, |tier| tier.number),
+            ahead: count(self.queues.ahead_of(waiting)),
+            eligible: choice.eligible,
+            idle: now.since(choice.agent.announced.idle_since),
+            levels: levels.filter(|(_, level)| *level > 0).collect(),
+            runner_up: choice.runner_up.cloned(),
+            skipped: self.skipped(waiting, choice.agent),
         }
     }
 
-    pub(super) fn get(&self, session: SessionId) -> Option<Explanation> {
-        self.by_session.get(&session).map(|(_, why)| why.clone())
+    /// The agents who have been idle longer than the chosen one, longest first.
+    fn skipped(&self, waiting: &Waiting, chosen: &Member) -> Vec<Skipped> {
+        let longer_idle = |queue| {
+            let members = self.roster.signed_in(queue).take(limits::SKIPPED_MAX);
+            members.take_while(|member| member.idle_order() < chosen.idle_order())
+        };
+        let mut members: Vec<&Member> = waiting.open_queues().flat_map(longer_idle).collect();
+        members.sort_by(|one, other| one.idle_order().cmp(&other.idle_order()));
+        members.dedup_by(|one, other| one.id == other.id);
+        let exclusive = waiting.exclusive_agent(&self.roster);
+        let skipped = members.into_iter().take(limits::SKIPPED_MAX).map(|member| {
+            let cause = match waiting.check(member, exclusive) {
+                Err(cause) => cause,
+                Ok(_) if waiting.avoids(member) => Cause::Declined,
+                Ok(_) => Cause::LowerLevels,
+            };
+            Skipped { agent: AgentId::clone(&member.id), cause }
+        });
+        skipped.collect()
     }
+
+    /// Why a conversation is waiting; `None` if it is not. Visits every agent of its open tiers.
+    #[must_use]
+    pub fn report(&self, session: SessionId, now: Time) -> Option<WaitReport> {
+        let waiting = self.queues.get(session.into())?;
+        let exclusive = waiting.exclusive_agent(&self.roster);
+        let members = waiting.open_queues().flat_map(|queue| self.roster.signed_in(queue));
+        let members: BTreeMap<_, _> = members.map(|member| (&member.id, member)).collect();
+        let (mut eligible, mut excluded) = (0, BTreeMap::new());
+        for member in members.into_values() {
+            match waiting.check(member, exclusive) {
+                Ok(_) => eligible += 1,
+                Err(cause) => *excluded.entry(cause).or_default() += 1,
+            }
+        }
+        let preferred = waiting.preferred.as_ref().filter(|_| exclusive.is_some());
+        Some(WaitReport {
+            queue: waiting.request.queue.clone(),
+            estimate: self.estimate(session, now)?,
+            weight: waiting.weight(),
+            prefer: preferred.map(|it| Preference { agent: it.agent.clone(), duration: it.until.since(now) }),
+            open_tiers: waiting.open_tiers().iter().map(describe).collect(),
+            next_tier: waiting.next_tier().map(|(tier, opens)| (describe(tier), opens.since(now))),
+            eligible,
+            excluded: excluded.into_iter().collect(),
+        })
+    }
+}
+
+fn describe(tier: &ActiveTier) -> Tier {
+    Tier { after: tier.after, queue: tier.class.queue.clone(), skills: tier.class.skills.clone() }
 }

@@ -1,135 +1,133 @@
-//! The decision itself: larger priority first, then the longest waiting customer, to the longest idle agent with free
-//! capacity. Each match costs O(log n); a call without a match costs one look per queue and per preferred agent.
+//! The decision: the request with the smallest rank that has an eligible agent gets its best agent. After a
+//! complete call no request has an eligible agent, so the next call examines only what has changed since.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use super::explain::{Explanation, Passed};
-use super::wait_queue::{QueuePosition, Seek};
-use super::{Matchmaker, Proposed, Timer};
+use super::agents::Member;
+use super::request::{ActiveTier, Waiting};
+use super::wait_queue::Source;
+use super::{Matchmaker, Proposal};
 use crate::limits;
-use crate::types::{AgentId, ReservationId, SessionId, Time};
+use crate::types::routing::RequestId;
+use crate::types::{AgentId, ReservationId, Time};
 
-/// A match, to be stored by the agent's journal before anybody is asked.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Proposal {
-    /// Drawn for this proposal.
-    pub reservation: ReservationId,
-    /// For whom.
-    pub session: SessionId,
-    /// Who.
-    pub agent: AgentId,
-    /// From which queue.
-    pub queue: String,
-    /// When the offer lapses.
-    pub deadline: Time,
+/// The outcome of comparing the eligible agents of a request.
+pub(super) struct Choice<'a> {
+    pub(super) agent: &'a Member,
+    /// `None` for the preferred agent.
+    pub(super) tier: Option<&'a ActiveTier>,
+    pub(super) runner_up: Option<&'a AgentId>,
+    pub(super) eligible: u32,
 }
 
-/// Where candidates come from.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Source {
-    /// Those who wait for this agent only; they go before others of the same place.
-    Preferring(AgentId),
-    /// Those of a queue who take anybody.
-    Queue(String),
-}
+/// The order of eligible agents, best first: whether they declined, their idle time adjusted by
+/// `skill_weight`, and their name.
+type Score<'a> = (bool, i64, &'a AgentId);
 
 impl Matchmaker {
-    /// Everything that can be matched now, at most [`limits::PROPOSALS_MAX`]; then the caller calls again. `draw` gives a new
-    /// random reservation id for each.
-    pub fn matches(&mut self, now: Time, draw: &mut dyn FnMut() -> ReservationId) -> Vec<Proposal> {
-        self.wake(now);
-        let mut heads = self.heads();
+    /// Makes all possible matches, up to [`limits::PROPOSALS_MAX`]; [`Self::next_wake`] then asks for another
+    /// call. `generate` returns a new reservation id for each.
+    pub fn matches(&mut self, now: Time, generate: &mut dyn FnMut() -> ReservationId) -> Vec<Proposal> {
+        self.fire_timers(now);
+        for agent in self.roster.take_changed() {
+            self.queues.on_agent_changed(&agent, &self.roster);
+        }
+        let mut heads: BinaryHeap<_> = (std::mem::take(&mut self.queues.pending).into_iter())
+            .filter_map(|source| Some(Reverse((self.queues.next_in(&source, None)?, source))))
+            .collect();
         let mut proposals = Vec::new();
         while proposals.len() < limits::PROPOSALS_MAX {
-            let Some(Reverse((place, source))) = heads.pop() else { break };
-            if let Some(agent) = self.choose(place.2, &source, now) {
-                proposals.extend(self.propose(place.2, agent, now, draw()));
+            let Some(Reverse((rank, source))) = heads.pop() else { break };
+            if !self.has_agent_for(&source) {
+                continue;
             }
-            if let Some(next) = self.next_head(&source, place) {
-                heads.push(Reverse((next, source)));
+            if let Some(proposal) = self.decide(rank.2, now, generate) {
+                self.roster.reserve(&proposal.agent, proposal.weight);
+                self.queues.set_proposal(rank.2, Some(proposal.reservation), &self.roster);
+                self.proposals.insert(proposal.clone(), now);
+                proposals.push(proposal);
             }
+            heads.extend(self.queues.next_in(&source, Some(rank)).map(|next| Reverse((next, source))));
         }
         self.unfinished = (!heads.is_empty()).then_some(now);
+        self.queues.pending.extend(heads.into_iter().map(|Reverse((_, source))| source));
         proposals
     }
 
-    /// The first candidate of each source in which a match is possible at all.
-    fn heads(&self) -> BinaryHeap<Reverse<(QueuePosition, Source)>> {
-        let preferred = self.lines.preferred().filter(|(agent, _)| self.staff.is_free(agent));
-        let preferred = preferred.map(|(agent, place)| Reverse((place, Source::Preferring(agent.clone()))));
-        let queues = self.lines.open_queues().filter(|queue| self.staff.idle(queue).next().is_some());
-        let queues = queues.filter_map(|queue| {
-            let place = self.lines.open_after(queue, None)?;
-            Some(Reverse((place, Source::Queue(queue.to_owned()))))
-        });
-        preferred.chain(queues).collect()
-    }
-
-    /// The candidate behind `place`, as long as somebody is free for it.
-    fn next_head(&self, source: &Source, place: QueuePosition) -> Option<QueuePosition> {
+    /// Whether any request of the source can have an eligible agent.
+    fn has_agent_for(&self, source: &Source) -> bool {
         match source {
-            Source::Preferring(agent) if self.staff.is_free(agent) => self.lines.first_preferring(agent),
-            Source::Preferring(_) => None,
-            Source::Queue(queue) => {
-                self.staff.idle(queue).next()?;
-                self.lines.open_after(queue, Some(place))
+            Source::Preferring(agent) => self.roster.get(agent).is_some_and(|member| member.announced.ready),
+            Source::Class(class) => {
+                self.roster.candidates(&class.queue, class.weight).any(|member| class.admits(member))
             }
         }
     }
 
-    /// Whom to ask, with the explanation kept; `None` leaves the session in line.
-    fn choose(&mut self, session: SessionId, source: &Source, now: Time) -> Option<AgentId> {
-        let seek = self.lines.get(session)?;
-        let chosen = match source {
-            Source::Preferring(agent) => self.staff.is_free(agent).then(|| agent.clone())?,
-            Source::Queue(queue) => {
-                let other = self.staff.idle(queue).find(|agent| !seek.avoid.contains(agent));
-                let again = || self.staff.idle(queue).next().filter(|_| !self.lines.avoids_now(session));
-                other.or_else(again)?.clone()
-            }
-        };
-        let why = self.why(seek, &chosen, source, now);
-        self.explained.put(session, why);
-        Some(chosen)
-    }
-
-    fn why(&self, seek: &Seek, chosen: &AgentId, source: &Source, at: Time) -> Explanation {
-        let reason = match source {
-            Source::Preferring(_) => Passed::NotPreferred,
-            Source::Queue(_) => Passed::Avoided,
-        };
-        let longer = self.staff.idle(&seek.queue).take_while(|agent| *agent != chosen);
-        let passed = longer.take(limits::PASSED_MAX).map(|agent| (agent.clone(), reason)).collect();
-        let others = || self.staff.idle(&seek.queue).filter(|agent| *agent != chosen);
-        let next = others().find(|agent| !seek.avoid.contains(agent)).or_else(|| others().next());
-        Explanation::Proposed {
-            at,
-            queue: seek.queue.clone(),
-            chosen: chosen.clone(),
-            next: next.cloned(),
-            passed,
-            signed_in: self.staff.signed_in(&seek.queue),
-        }
-    }
-
-    fn propose(
-        &mut self,
-        session: SessionId,
-        agent: AgentId,
+    fn decide(
+        &self,
+        id: RequestId,
         now: Time,
-        reservation: ReservationId,
+        generate: &mut dyn FnMut() -> ReservationId,
     ) -> Option<Proposal> {
-        let seek = self.lines.get(session)?;
-        let (queue, deadline) = (seek.queue.clone(), now.plus(seek.offer_timeout));
-        let until = now.plus(limits::PROPOSAL_MAX);
-        self.lines.ask(session);
-        self.staff.take(&agent);
-        self.timers.insert((until, Timer::Proposal(reservation)));
-        let proposal = Proposal { reservation, session, agent, queue, deadline };
-        let known = Proposed { proposal: proposal.clone(), until, answered: false, counted: true };
-        self.asked.insert(session, reservation);
-        self.proposed.insert(reservation, known);
-        Some(proposal)
+        // A request with several open tiers may have been matched through another class.
+        let waiting = self.queues.get(id).filter(|waiting| waiting.proposal.is_none())?;
+        let choice = self.choose(waiting)?;
+        let queue = choice.tier.map_or(&waiting.request.queue, |tier| &tier.class.queue);
+        Some(Proposal {
+            reservation: generate(),
+            session: id.session,
+            consult: id.consult,
+            agent: AgentId::clone(&choice.agent.id),
+            queue: queue.clone(),
+            deadline: now.plus(waiting.offer_timeout(queue, &self.center)),
+            weight: waiting.weight(),
+            reasons: self.reasons(waiting, &choice, now),
+        })
     }
+
+    fn choose<'a>(&'a self, waiting: &'a Waiting) -> Option<Choice<'a>> {
+        if let Some(exclusive) = waiting.exclusive_agent(&self.roster) {
+            let agent = self.roster.get(exclusive)?;
+            let tier = waiting.check(agent, Some(exclusive)).ok()?;
+            return Some(Choice { agent, tier, runner_up: None, eligible: 1 });
+        }
+        let queue = self.center.queues.get(&waiting.request.queue);
+        let skill_weight = queue.map_or(0, |queue| queue.skill_weight.cast_signed());
+        let mut best: Option<(Score<'_>, &Member, &ActiveTier)> = None;
+        let (mut second, mut eligible) = (None::<Score<'_>>, 0);
+        for (member, tier) in self.eligible_agents(waiting) {
+            eligible += 1;
+            let score = score(waiting, member, skill_weight);
+            let beaten = match best {
+                Some((leading, ..)) if leading < score => Some(score),
+                _ => best.replace((score, member, tier)).map(|(former, ..)| former),
+            };
+            second = second.into_iter().chain(beaten).min();
+        }
+        let (_, agent, tier) = best?;
+        Some(Choice { agent, tier: Some(tier), runner_up: second.map(|(.., agent)| agent), eligible })
+    }
+
+    /// Each eligible agent once, with the first tier that they meet.
+    fn eligible_agents<'a>(
+        &'a self,
+        waiting: &'a Waiting,
+    ) -> impl Iterator<Item = (&'a Member, &'a ActiveTier)> {
+        waiting.open_queues().flat_map(move |queue| {
+            self.roster.candidates(queue, waiting.weight()).filter_map(move |member| {
+                let tier = waiting.check(member, None).ok()??;
+                (tier.class.queue == queue).then_some((member, tier))
+            })
+        })
+    }
+}
+
+fn score<'a>(waiting: &Waiting, member: &'a Member, skill_weight: i64) -> Score<'a> {
+    let bonus: i64 = match skill_weight {
+        0 => 0,
+        _ => waiting.required_skills().map(|skill| i64::from(member.level(skill)) * skill_weight).sum(),
+    };
+    (waiting.avoids(member), member.announced.idle_since.0.cast_signed().saturating_sub(bonus), &member.id)
 }

@@ -1,224 +1,218 @@
-//! Who is offered what: the matchmaker of a group of queues, soft state. Session owners register what they seek, agent owners
-//! announce who is there; both announce again after a takeover. Stores nothing, promises nothing: a proposal becomes a promise
-//! only when the agent's journal has it. No IO, no clock, no randomness, ordered maps only.
+//! The matchmaker, which decides which agent is offered which request. Session owners register requests and
+//! agents' owners announce availability, and both repeat this after a takeover, so nothing here is stored. A
+//! proposal grants nothing until the agent's journal holds its reservation. No I/O, clock or randomness.
 
+mod agents;
+mod eligibility;
+mod estimates;
 mod explain;
 mod matching;
-mod staff;
-mod wait_queue;
-
+mod proposals;
+mod request;
 #[cfg(test)]
 mod tests;
+mod wait_queue;
 
-pub use explain::{Explanation, Passed, Waits};
-pub use matching::Proposal;
-pub use wait_queue::Seek;
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use std::collections::{BTreeMap, BTreeSet};
+pub use self::explain::WaitReport;
+pub use self::proposals::Proposal;
+pub use self::request::Ignored;
 
+use self::agents::Roster;
+use self::estimates::AnswerRates;
+use self::proposals::Proposals;
+use self::request::Waiting;
+use self::wait_queue::WaitQueues;
+use crate::center::Center;
 use crate::limits;
+use crate::types::routing::{Availability, RequestId, RoutingRequest};
 use crate::types::{AgentId, ReservationId, SessionId, Time};
-use explain::Explained;
-use staff::Staff;
-use wait_queue::Lines;
 
 /// The matchmaker. The same calls with the same times give the same proposals.
-#[derive(Clone, Debug, Default)]
-pub struct Matchmaker {
-    lines: Lines,
-    staff: Staff,
-    proposed: BTreeMap<ReservationId, Proposed>,
-    /// The proposal that a session in line waits for.
-    asked: BTreeMap<SessionId, ReservationId>,
-    timers: BTreeSet<(Time, Timer)>,
-    /// The last call of `matches` stopped at its limit, then.
-    unfinished: Option<Time>,
-    explained: Explained,
-}
-
-/// A proposal under way.
 #[derive(Clone, Debug)]
-struct Proposed {
-    proposal: Proposal,
-    until: Time,
-    /// The agent's journal has it.
-    answered: bool,
-    /// It counts against the agent's capacity: until the first announcement after the answer, which knows of it.
-    counted: bool,
-}
-
-/// What a wake-up is about.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Timer {
-    /// No answer came.
-    Proposal(ReservationId),
-    /// The preferred agent did not come, or the pause after a decline is over.
-    Seek(SessionId),
-    /// An agent who refused is asked again.
-    Agent(AgentId),
+pub struct Matchmaker {
+    center: Arc<Center>,
+    queues: WaitQueues,
+    roster: Roster,
+    proposals: Proposals,
+    rates: AnswerRates,
+    /// The time of the last call of `matches`, if it stopped at its limit.
+    unfinished: Option<Time>,
+    /// Everything that was ignored under the active configuration.
+    ignored: BTreeSet<Ignored>,
+    /// The part of `ignored` that `take_ignored` has not returned yet.
+    newly_ignored: Vec<Ignored>,
 }
 
 impl Matchmaker {
-    /// Nobody is known.
+    /// A matchmaker without requests and agents.
     #[must_use]
-    pub fn new() -> Self {
-        Self::default()
+    pub fn new(center: Arc<Center>) -> Self {
+        Self {
+            center,
+            queues: WaitQueues::default(),
+            roster: Roster::default(),
+            proposals: Proposals::default(),
+            rates: AnswerRates::default(),
+            unfinished: None,
+            ignored: BTreeSet::new(),
+            newly_ignored: Vec::new(),
+        }
     }
 
-    /// A session seeks an agent. Registering the same again changes nothing; another seek replaces the one before. Returns
-    /// whether there was room (P11).
-    pub fn register(&mut self, session: SessionId, seek: Seek, now: Time) -> bool {
-        if self.lines.is_same(session, &seek) {
+    /// Applies a configuration to all agents and waiting requests. Passing the active one costs nothing.
+    pub fn configure(&mut self, center: Arc<Center>, now: Time) {
+        if Arc::ptr_eq(&self.center, &center) {
+            return;
+        }
+        let before = std::mem::replace(&mut self.center, center);
+        self.roster.configure(&self.center);
+        if before.routing == self.center.routing
+            && before.skills.keys().eq(self.center.skills.keys())
+            && before.queues.keys().eq(self.center.queues.keys())
+        {
+            return;
+        }
+        self.ignored.clear();
+        self.rates.retain(|queue| self.center.queues.contains_key(queue));
+        for mut waiting in self.queues.take_all() {
+            waiting.configure(&self.center);
+            self.insert(waiting, now);
+        }
+    }
+
+    /// Adds a request, or replaces the one with the same [`RequestId`]. Repeating it changes nothing. Returns
+    /// false if the matchmaker is full.
+    pub fn register(&mut self, session: SessionId, mut request: RoutingRequest, now: Time) -> bool {
+        let id = RequestId { session, consult: request.consult };
+        request.avoid.truncate(limits::AVOID_MAX);
+        if self.queues.renew(id, &request, now) {
             return true;
         }
-        if !self.lines.knows(session) && self.lines.len() >= limits::SEEKS_MAX {
+        let replaced = self.remove(id, now);
+        if self.queues.len() >= limits::SEEKS_MAX {
             return false;
         }
-        self.take_from_line(session);
-        let asked = self.asked.contains_key(&session);
-        if let Some(wake) = self.lines.add(session, seek, asked, now) {
-            self.timers.insert((wake, Timer::Seek(session)));
+        if replaced.is_none() && id.consult.is_none() && !request.avoid.is_empty() {
+            self.rates.retract(&request.queue, session);
         }
+        let mut waiting = Waiting::new(id, request, &self.center, now);
+        waiting.proposal = replaced.and_then(|replaced| replaced.proposal);
+        self.insert(waiting, now);
         true
     }
 
-    /// A session seeks nobody any more: it is offered, closed or gone elsewhere.
-    pub fn withdraw(&mut self, session: SessionId) {
-        self.asked.remove(&session);
-        self.take_from_line(session);
-    }
-
-    fn take_from_line(&mut self, session: SessionId) {
-        if let Some(wake) = self.lines.remove(session) {
-            self.timers.remove(&(wake, Timer::Seek(session)));
+    /// Removes a request, because it was offered or is no longer needed.
+    pub fn withdraw(&mut self, id: RequestId, now: Time) {
+        let Some(waiting) = self.remove(id, now) else { return };
+        if waiting.proposal.is_some() && id.consult.is_none() {
+            self.rates.record(&waiting.request.queue, id.session, now);
         }
     }
 
-    /// An agent is signed in; `free` is 0 while nothing may be offered.
-    pub fn announce(&mut self, agent: &AgentId, queues: &[String], free: u32, idle_since: Time) {
-        for known in self.proposed.values_mut() {
-            if known.answered && known.counted && known.proposal.agent == *agent {
-                known.counted = false;
-                self.staff.give_back(agent);
-            }
+    fn insert(&mut self, waiting: Waiting, now: Time) {
+        let ignored = waiting.ignored(&self.center).filter(|name| self.ignored.insert(name.clone()));
+        self.newly_ignored.extend(ignored);
+        let queue = &waiting.request.queue;
+        if waiting.id().consult.is_none() && self.center.queues.contains_key(queue) {
+            self.rates.start_clock(queue, now);
         }
-        if let Some(wake) = self.staff.resume(agent) {
-            self.timers.remove(&(wake, Timer::Agent(agent.clone())));
-        }
-        self.staff.announce(agent, queues, free, idle_since);
+        self.queues.insert(waiting, &self.roster, now);
     }
 
-    /// An agent is not signed in any more.
+    fn remove(&mut self, id: RequestId, now: Time) -> Option<Waiting> {
+        let waiting = self.queues.remove(id)?;
+        if self.waiting(&waiting.request.queue) == 0 {
+            self.rates.stop_clock(&waiting.request.queue, now);
+        }
+        Some(waiting)
+    }
+
+    /// Records what a signed-in agent can take. The announcement includes the reservations that the agent's
+    /// journal has confirmed, so they stop counting separately.
+    pub fn announce(&mut self, agent: &AgentId, availability: Availability) {
+        for weight in self.proposals.uncount_confirmed(agent) {
+            self.roster.release(agent, weight);
+        }
+        self.roster.announce(agent, availability, &self.center);
+    }
+
+    /// Records that an agent signed out.
     pub fn gone(&mut self, agent: &AgentId) {
-        if let Some(wake) = self.staff.resume(agent) {
-            self.timers.remove(&(wake, Timer::Agent(agent.clone())));
-        }
-        self.staff.remove(agent);
+        self.roster.sign_out(agent);
     }
 
-    /// The proposals that no agent's journal has answered. Whoever had one when its node died never heard of it, and to hear of
-    /// it twice does no harm.
+    /// The proposals without a reply from the agent's journal. Sending one again is harmless.
     pub fn unanswered(&self) -> impl Iterator<Item = &Proposal> {
-        self.proposed.values().filter(|known| !known.answered).map(|known| &known.proposal)
+        self.proposals.unconfirmed()
     }
 
-    /// The agent's journal has stored the reservation. It counts until the agent announces what is left.
+    /// The agent's journal stored the reservation. It counts against their capacity until they next announce.
     pub fn reserved(&mut self, reservation: ReservationId) {
-        if let Some(known) = self.proposed.get_mut(&reservation) {
-            known.answered = true;
-        }
+        self.proposals.confirm(reservation);
     }
 
-    /// The agent's journal refused the reservation. The session is in line as before; the agent is left alone for a moment.
+    /// The agent's journal rejected the reservation. The request waits again, and the agent is paused briefly.
     pub fn denied(&mut self, reservation: ReservationId, now: Time) {
-        let Some(known) = self.proposed.get(&reservation) else { return };
-        let agent = known.proposal.agent.clone();
-        self.forget(reservation);
-        let until = now.plus(limits::REFUSED_PAUSE);
-        if let Some(before) = self.staff.pause(&agent, until) {
-            self.timers.remove(&(before, Timer::Agent(agent.clone())));
-        }
-        self.timers.insert((until, Timer::Agent(agent)));
-    }
-
-    /// A proposal is over: the agent has the place again, and the session, if it still waits for this one, is open again.
-    fn forget(&mut self, reservation: ReservationId) {
-        let Some(known) = self.proposed.remove(&reservation) else { return };
-        self.timers.remove(&(known.until, Timer::Proposal(reservation)));
-        if known.counted {
-            self.staff.give_back(&known.proposal.agent);
-        }
-        let session = known.proposal.session;
-        if self.asked.get(&session) == Some(&reservation) {
-            self.asked.remove(&session);
-            self.lines.reopen(session);
+        if let Some(agent) = self.end_proposal(reservation) {
+            self.roster.pause(&agent, now.plus(limits::REFUSED_PAUSE));
         }
     }
 
-    /// Fires what is due.
-    fn wake(&mut self, now: Time) {
-        while let Some((at, _)) = self.timers.first() {
-            if *at > now {
-                return;
-            }
-            let Some((_, timer)) = self.timers.pop_first() else { return };
-            match timer {
-                Timer::Proposal(reservation) => self.forget(reservation),
-                Timer::Seek(session) => self.lines.waited(session),
-                Timer::Agent(agent) => {
-                    self.staff.resume(&agent);
-                }
-            }
+    /// Frees the capacity of a proposal and reopens its request. Returns its agent.
+    fn end_proposal(&mut self, reservation: ReservationId) -> Option<AgentId> {
+        let (proposal, is_counted) = self.proposals.remove(reservation)?;
+        if is_counted {
+            self.roster.release(&proposal.agent, proposal.weight);
         }
+        let id = proposal.request();
+        if self.queues.get(id).is_some_and(|waiting| waiting.proposal == Some(reservation)) {
+            self.queues.set_proposal(id, None, &self.roster);
+        }
+        Some(proposal.agent)
     }
 
-    /// When `matches` should be called next if nothing else happens; a time that has passed means at once.
+    fn fire_timers(&mut self, now: Time) {
+        while let Some(reservation) = self.proposals.pop_expired(now) {
+            self.end_proposal(reservation);
+        }
+        self.roster.end_pauses(now);
+        self.queues.advance(&self.roster, now);
+    }
+
+    /// When to call [`Self::matches`] if nothing else happens. A time in the past means immediately.
     #[must_use]
     pub fn next_wake(&self) -> Option<Time> {
-        self.unfinished.or_else(|| self.timers.first().map(|(at, _)| *at))
+        let timers = [self.proposals.next_expiry(), self.roster.next_resume(), self.queues.next_wake()];
+        self.unfinished.or_else(|| timers.into_iter().flatten().min())
     }
 
-    /// The session's place in its queue's line, counted from 1. Walks the line up to it.
-    #[must_use]
-    pub fn position(&self, session: SessionId) -> Option<u32> {
-        self.lines.position(session)
-    }
-
-    /// How many wait in this queue, those with a proposal under way included.
+    /// The number of conversations in a queue, including those with a proposal in flight.
     #[must_use]
     pub fn waiting(&self, queue: &str) -> u32 {
-        self.lines.waiting(queue)
+        count(self.queues.length(queue))
     }
 
-    /// Whether an agent of this queue is signed in, busy or not.
+    /// Whether an agent of the queue is signed in.
     #[must_use]
     pub fn staffed(&self, queue: &str) -> bool {
-        self.staff.signed_in(queue) > 0
+        self.roster.signed_in(queue).next().is_some()
     }
 
-    /// Why the session was given whom it was given, or why it waits; `None` for one that is not known (any more).
+    /// The number of the queue's agents who have free capacity.
     #[must_use]
-    pub fn explain(&self, session: SessionId) -> Option<Explanation> {
-        match self.lines.get(session) {
-            Some(_) if self.lines.is_asked(session) => self.explained.get(session),
-            Some(seek) => Some(Explanation::Waiting(self.why_waiting(session, seek))),
-            None => self.explained.get(session),
-        }
+    pub fn free(&self, queue: &str) -> u32 {
+        count(self.roster.free_count(queue))
     }
 
-    fn why_waiting(&self, session: SessionId, seek: &Seek) -> Waits {
-        if let Some(agent) = self.lines.prefers_now(session) {
-            return Waits::ForPreferred(agent.clone());
-        }
-        if self.staff.signed_in(&seek.queue) == 0 {
-            return Waits::NobodySignedIn;
-        }
-        if self.staff.idle(&seek.queue).next().is_none() {
-            return Waits::AllBusy { signed_in: self.staff.signed_in(&seek.queue) };
-        }
-        if self.staff.idle(&seek.queue).all(|agent| seek.avoid.contains(agent)) {
-            return Waits::AfterDecline;
-        }
-        Waits::NextCall
+    /// The removed skills and queues that requests have named since the last call, once per configuration.
+    pub fn take_ignored(&mut self) -> Vec<Ignored> {
+        std::mem::take(&mut self.newly_ignored)
     }
+}
+
+fn count(number: usize) -> u32 {
+    u32::try_from(number).unwrap_or(u32::MAX)
 }

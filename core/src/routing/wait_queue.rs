@@ -1,233 +1,200 @@
-//! Waiting requests, ordered by priority and then by waiting time. Holds no agent state.
+//! The waiting requests and their indexes. A request without a proposal in flight is listed under its
+//! preferred agent, or else under the class of each open tier.
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound::{Excluded, Unbounded};
+use std::sync::Arc;
 
-use crate::codec::Row;
-use crate::limits;
-use crate::types::{AgentId, SessionId, Time};
+use super::agents::Roster;
+use super::eligibility::Class;
+use super::request::{Rank, Waiting};
+use crate::types::routing::{Estimate, RequestId, RoutingRequest};
+use crate::types::{AgentId, ReservationId, SessionId, Time};
 
-/// A session's request for an agent.
-#[derive(Clone, Debug, PartialEq, Eq, Row)]
-pub struct Seek {
-    #[peer(1)]
-    pub queue: String,
-    /// Higher is served first.
-    #[peer(2)]
-    pub priority: i32,
-    /// When the customer started waiting.
-    #[peer(3)]
-    pub since: Time,
-    /// Gets the first offer, and is waited for as long as an offer lasts.
-    #[peer(4)]
-    pub prefer: Option<AgentId>,
-    /// Agents who just declined or missed an offer; used only if nobody else is free.
-    #[peer(5)]
-    pub avoid: Vec<AgentId>,
-    /// The queue's offer timeout, in milliseconds.
-    #[peer(6)]
-    pub offer_timeout: u64,
-}
-
-/// The smallest is served first.
-pub(super) type QueuePosition = (Reverse<i32>, Time, SessionId);
-
-/// A temporary restriction on which agents get the offer.
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Hold {
-    /// Any free agent may get it.
-    Open,
-    /// Only the preferred agent, until that time.
-    Preferred(Time),
-    /// No agent who declined, until that time.
-    Declined(Time),
-}
-
-#[derive(Clone, Debug)]
-struct Waiting {
-    seek: Seek,
-    hold: Hold,
-    /// A proposal is under way.
-    asked: bool,
-}
-
-impl Waiting {
-    fn place(&self, session: SessionId) -> QueuePosition {
-        (Reverse(self.seek.priority), self.seek.since, session)
-    }
+/// An ordered set of requests that matching walks.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Source {
+    /// The requests that prefer this agent.
+    Preferring(AgentId),
+    Class(Arc<Class>),
 }
 
 #[derive(Clone, Debug, Default)]
-struct WaitQueue {
-    all: BTreeSet<QueuePosition>,
-    /// Requests that may be proposed to any agent.
-    open: BTreeSet<QueuePosition>,
+pub(super) struct WaitQueues {
+    requests: BTreeMap<RequestId, Waiting>,
+    /// The conversations of each queue, for positions. Consults are not included.
+    by_queue: BTreeMap<String, BTreeSet<Rank>>,
+    /// The classes of each queue.
+    classes: BTreeMap<String, BTreeMap<Arc<Class>, BTreeSet<Rank>>>,
+    /// Also holds the requests whose preference does not apply at present.
+    preferring: BTreeMap<AgentId, BTreeSet<Rank>>,
+    timers: BTreeSet<(Time, RequestId)>,
+    /// The sources in which a match may have become possible. Matching skips all others.
+    pub(super) pending: BTreeSet<Source>,
 }
 
-/// The waiting requests of all queues.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Lines {
-    seeks: BTreeMap<SessionId, Waiting>,
-    lines: BTreeMap<String, WaitQueue>,
-    /// Requests that wait for one agent only.
-    preferring: BTreeMap<AgentId, BTreeSet<QueuePosition>>,
-}
-
-impl Lines {
+impl WaitQueues {
     pub(super) fn len(&self) -> usize {
-        self.seeks.len()
+        self.requests.len()
     }
 
-    pub(super) fn knows(&self, session: SessionId) -> bool {
-        self.seeks.contains_key(&session)
+    pub(super) fn get(&self, id: RequestId) -> Option<&Waiting> {
+        self.requests.get(&id)
     }
 
-    pub(super) fn is_same(&self, session: SessionId, seek: &Seek) -> bool {
-        self.seeks.get(&session).is_some_and(|known| known.seek == *seek)
+    pub(super) fn insert(&mut self, mut waiting: Waiting, roster: &Roster, now: Time) {
+        waiting.advance(now);
+        if waiting.id().consult.is_none() {
+            self.by_queue.entry(waiting.request.queue.clone()).or_default().insert(waiting.rank);
+        }
+        self.index(waiting, roster);
     }
 
-    pub(super) fn is_asked(&self, session: SessionId) -> bool {
-        self.seeks.get(&session).is_some_and(|known| known.asked)
+    pub(super) fn remove(&mut self, id: RequestId) -> Option<Waiting> {
+        let waiting = self.unindex(id)?;
+        remove_rank(&mut self.by_queue, &waiting.request.queue, waiting.rank);
+        Some(waiting)
     }
 
-    pub(super) fn get(&self, session: SessionId) -> Option<&Seek> {
-        self.seeks.get(&session).map(|known| &known.seek)
+    pub(super) fn take_all(&mut self) -> Vec<Waiting> {
+        std::mem::take(self).requests.into_values().collect()
     }
 
-    /// The agent whom the session still waits for.
-    pub(super) fn prefers_now(&self, session: SessionId) -> Option<&AgentId> {
-        let known = self.seeks.get(&session)?;
-        matches!(known.hold, Hold::Preferred(_)).then_some(known.seek.prefer.as_ref())?
-    }
-
-    /// Whether agents who declined may get the offer again.
-    pub(super) fn avoids_now(&self, session: SessionId) -> bool {
-        self.seeks.get(&session).is_some_and(|known| matches!(known.hold, Hold::Declined(_)))
-    }
-
-    /// Adds a new request. Returns the time at which to call `waited` for it.
-    pub(super) fn add(&mut self, session: SessionId, mut seek: Seek, asked: bool, now: Time) -> Option<Time> {
-        seek.avoid.truncate(limits::AVOID_MAX);
-        let prefers = seek.prefer.as_ref().is_some_and(|agent| !seek.avoid.contains(agent));
-        let (hold, wake) = if prefers {
-            let until = now.plus(seek.offer_timeout);
-            (Hold::Preferred(until), Some(until))
-        } else if seek.avoid.is_empty() {
-            (Hold::Open, None)
-        } else {
-            let until = now.plus(limits::AVOID_PAUSE);
-            (Hold::Declined(until), Some(until))
+    /// Whether exactly this request is registered. If so, it is renewed.
+    pub(super) fn renew(&mut self, id: RequestId, request: &RoutingRequest, now: Time) -> bool {
+        let Some(waiting) = self.requests.get_mut(&id).filter(|known| known.request == *request) else {
+            return false;
         };
-        let waiting = Waiting { seek, hold, asked };
-        let line = self.lines.entry(waiting.seek.queue.clone()).or_default();
-        line.all.insert(waiting.place(session));
-        self.seeks.insert(session, waiting);
-        if !asked {
-            self.list(session);
+        if let Some(at) = waiting.next_wake() {
+            self.timers.remove(&(at, id));
         }
-        wake
+        waiting.renewed = now;
+        self.timers.extend(waiting.next_wake().map(|at| (at, id)));
+        true
     }
 
-    /// Removes a request. Returns the time of its pending `waited` call.
-    pub(super) fn remove(&mut self, session: SessionId) -> Option<Time> {
-        self.unlist(session);
-        let known = self.seeks.remove(&session)?;
-        if let Some(line) = self.lines.get_mut(&known.seek.queue) {
-            line.all.remove(&known.place(session));
-            if line.all.is_empty() {
-                self.lines.remove(&known.seek.queue);
+    pub(super) fn set_proposal(&mut self, id: RequestId, proposal: Option<ReservationId>, roster: &Roster) {
+        if let Some(waiting) = self.unindex(id) {
+            self.index(Waiting { proposal, ..waiting }, roster);
+        }
+    }
+
+    /// Fires the timers that are due.
+    pub(super) fn advance(&mut self, roster: &Roster, now: Time) {
+        while self.next_wake().is_some_and(|at| at <= now) {
+            let due = self.timers.pop_first().and_then(|(_, id)| self.unindex(id));
+            if let Some(mut waiting) = due.filter(|waiting| waiting.expires().is_none_or(|at| now < at)) {
+                waiting.advance(now);
+                self.index(waiting, roster);
             }
         }
-        match known.hold {
-            Hold::Open => None,
-            Hold::Preferred(until) | Hold::Declined(until) => Some(until),
-        }
     }
 
-    /// Ends the request's restriction.
-    pub(super) fn waited(&mut self, session: SessionId) {
-        self.unlist(session);
-        let Some(known) = self.seeks.get_mut(&session) else { return };
-        known.hold = Hold::Open;
-        if !known.asked {
-            self.list(session);
-        }
+    pub(super) fn next_wake(&self) -> Option<Time> {
+        self.timers.first().map(|(at, _)| *at)
     }
 
-    /// A proposal is under way.
-    pub(super) fn ask(&mut self, session: SessionId) {
-        self.unlist(session);
-        if let Some(known) = self.seeks.get_mut(&session) {
-            known.asked = true;
-        }
-    }
-
-    /// Reopens a request whose proposal failed.
-    pub(super) fn reopen(&mut self, session: SessionId) {
-        let Some(known) = self.seeks.get_mut(&session) else { return };
-        known.asked = false;
-        self.list(session);
-    }
-
-    fn list(&mut self, session: SessionId) {
-        let Some(known) = self.seeks.get(&session) else { return };
-        let place = known.place(session);
-        match (&known.hold, &known.seek.prefer) {
-            (Hold::Preferred(_), Some(agent)) => {
-                self.preferring.entry(agent.clone()).or_default().insert(place);
+    /// Marks the sources for which a changed agent is eligible, and lists the requests that prefer the agent
+    /// again, because the preference may have started or stopped applying.
+    pub(super) fn on_agent_changed(&mut self, agent: &AgentId, roster: &Roster) {
+        for (_, _, id) in self.preferring.get(agent).cloned().unwrap_or_default() {
+            if let Some(waiting) = self.unindex(id) {
+                self.index(waiting, roster);
             }
-            (Hold::Preferred(_), None) | (Hold::Open | Hold::Declined(_), _) => {
-                if let Some(line) = self.lines.get_mut(&known.seek.queue) {
-                    line.open.insert(place);
+        }
+        let Some(member) = roster.get(agent) else { return };
+        let classes = member.announced.queues.iter().filter_map(|queue| self.classes.get(queue));
+        let admitting = classes.flat_map(BTreeMap::keys).filter(|class| class.admits(member));
+        self.pending.extend(admitting.cloned().map(Source::Class));
+    }
+
+    fn index(&mut self, waiting: Waiting, roster: &Roster) {
+        self.timers.extend(waiting.next_wake().map(|at| (at, waiting.id())));
+        if waiting.proposal.is_none() {
+            self.list(&waiting, roster);
+        }
+        self.requests.insert(waiting.id(), waiting);
+    }
+
+    fn list(&mut self, waiting: &Waiting, roster: &Roster) {
+        if let Some(preferred) = &waiting.preferred {
+            self.preferring.entry(preferred.agent.clone()).or_default().insert(waiting.rank);
+        }
+        if let Some(agent) = waiting.exclusive_agent(roster) {
+            self.pending.insert(Source::Preferring(agent.clone()));
+            return;
+        }
+        for tier in waiting.open_tiers() {
+            let classes = self.classes.entry(tier.class.queue.clone()).or_default();
+            classes.entry(tier.class.clone()).or_default().insert(waiting.rank);
+            self.pending.insert(Source::Class(tier.class.clone()));
+        }
+    }
+
+    fn unindex(&mut self, id: RequestId) -> Option<Waiting> {
+        let waiting = self.requests.remove(&id)?;
+        if let Some(at) = waiting.next_wake() {
+            self.timers.remove(&(at, id));
+        }
+        if waiting.proposal.is_some() {
+            return Some(waiting);
+        }
+        if let Some(preferred) = &waiting.preferred {
+            remove_rank(&mut self.preferring, &preferred.agent, waiting.rank);
+        }
+        for tier in waiting.open_tiers() {
+            let Some(classes) = self.classes.get_mut(&tier.class.queue) else { continue };
+            remove_rank(classes, &tier.class, waiting.rank);
+            if classes.is_empty() {
+                self.classes.remove(&tier.class.queue);
+            }
+        }
+        Some(waiting)
+    }
+
+    /// The first request of a source after `after`.
+    pub(super) fn next_in(&self, source: &Source, after: Option<Rank>) -> Option<Rank> {
+        let ranks = match source {
+            Source::Preferring(agent) => self.preferring.get(agent)?,
+            Source::Class(class) => self.classes.get(&class.queue)?.get(class)?,
+        };
+        ranks.range((after.map_or(Unbounded, Excluded), Unbounded)).next().copied()
+    }
+
+    /// The number of conversations before this request in its queue. Walks the queue up to it.
+    pub(super) fn ahead_of(&self, waiting: &Waiting) -> usize {
+        self.by_queue.get(&waiting.request.queue).map_or(0, |ranks| ranks.range(..waiting.rank).count())
+    }
+
+    pub(super) fn length(&self, queue: &str) -> usize {
+        self.by_queue.get(queue).map_or(0, BTreeSet::len)
+    }
+
+    /// Walks each queue once. Returns the estimates that differ from the last walk's, or all of them.
+    pub(super) fn update_estimates(
+        &mut self,
+        all: bool,
+        estimate: impl Fn(&str, u32) -> Estimate,
+    ) -> Vec<(SessionId, Estimate)> {
+        let mut changed = Vec::new();
+        for (queue, ranks) in &self.by_queue {
+            for ((_, _, id), position) in ranks.iter().zip(1..) {
+                let Some(waiting) = self.requests.get_mut(id) else { continue };
+                let current = estimate(queue, position);
+                if waiting.reported.replace(current) != Some(current) || all {
+                    changed.push((id.session, current));
                 }
             }
         }
+        changed
     }
+}
 
-    fn unlist(&mut self, session: SessionId) {
-        let Some(known) = self.seeks.get(&session) else { return };
-        let place = known.place(session);
-        if let Some(line) = self.lines.get_mut(&known.seek.queue) {
-            line.open.remove(&place);
-        }
-        let Some(agent) = &known.seek.prefer else { return };
-        if let Some(places) = self.preferring.get_mut(agent) {
-            places.remove(&place);
-            if places.is_empty() {
-                self.preferring.remove(agent);
-            }
-        }
-    }
-
-    pub(super) fn position(&self, session: SessionId) -> Option<u32> {
-        let known = self.seeks.get(&session)?;
-        let ahead = self.lines.get(&known.seek.queue)?.all.range(..known.place(session)).count();
-        u32::try_from(ahead + 1).ok()
-    }
-
-    pub(super) fn waiting(&self, queue: &str) -> u32 {
-        self.lines.get(queue).map_or(0, |line| u32::try_from(line.all.len()).unwrap_or(u32::MAX))
-    }
-
-    /// The queues with a request that may be proposed.
-    pub(super) fn open_queues(&self) -> impl Iterator<Item = &str> {
-        self.lines.iter().filter(|(_, line)| !line.open.is_empty()).map(|(queue, _)| queue.as_str())
-    }
-
-    /// The queue's first request after `after` that may be proposed to any agent.
-    pub(super) fn open_after(&self, queue: &str, after: Option<QueuePosition>) -> Option<QueuePosition> {
-        use std::ops::Bound::{Excluded, Unbounded};
-        let from = after.map_or(Unbounded, Excluded);
-        self.lines.get(queue)?.open.range((from, Unbounded)).next().copied()
-    }
-
-    /// Each preferred agent, with the first request that waits for them.
-    pub(super) fn preferred(&self) -> impl Iterator<Item = (&AgentId, QueuePosition)> {
-        self.preferring.iter().filter_map(|(agent, places)| Some((agent, *places.first()?)))
-    }
-
-    /// The first request that waits for this agent only.
-    pub(super) fn first_preferring(&self, agent: &AgentId) -> Option<QueuePosition> {
-        self.preferring.get(agent)?.first().copied()
+/// Removes a rank from one set, and the set if it is then empty.
+fn remove_rank<K: Ord>(sets: &mut BTreeMap<K, BTreeSet<Rank>>, key: &K, rank: Rank) {
+    let Some(ranks) = sets.get_mut(key) else { return };
+    ranks.remove(&rank);
+    if ranks.is_empty() {
+        sets.remove(key);
     }
 }

@@ -38,6 +38,7 @@ mod view;
 
 pub use decide::outcome::{Decision, DecisionContext, Draft, Ephemeral, Queues, Receipt, TemplateFailure};
 pub use decide::presence::Presence;
+pub use decide::routing::request::requirements;
 pub use effects::{Effect, OutboundId, PendingEffect, outbound};
 pub use refusal::Refusal;
 pub use sanitize::mask::Hidden;

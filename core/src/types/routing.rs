@@ -102,6 +102,14 @@ pub struct RoutingRequest {
     pub exclude: Vec<AgentId>,
 }
 
+impl RoutingRequest {
+    /// Converts its times to a clock that is `millis` ahead.
+    pub fn shift(&mut self, millis: i64) {
+        self.since = self.since.moved(millis);
+        self.queued_at = self.queued_at.map(|at| at.moved(millis));
+    }
+}
+
 /// What a signed-in agent can be offered.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Availability {
@@ -120,7 +128,7 @@ pub struct Reasons {
     /// The first open tier that the agent met, counted from 1; 0 for the preferred agent.
     #[row(1)]
     pub tier: u32,
-    /// Requests that were ahead in the queue, and could not be offered to anyone.
+    /// The number of conversations that were ahead in the queue.
     #[row(2)]
     pub ahead: u32,
     /// The number of eligible agents, including the chosen one.
@@ -155,7 +163,7 @@ pub enum Cause {
     /// The agent does not belong to the conversation's unit.
     #[row(0)]
     OtherUnit,
-    /// The agent is already in the conversation.
+    /// The agent is already in the conversation, or is a bot and cannot be consulted.
     #[row(1)]
     Participant,
     /// A skill is missing, or its level is too low.

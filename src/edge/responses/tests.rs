@@ -71,6 +71,7 @@ fn summary() -> Summary {
         seq: Seq(2),
         staffing: Default::default(),
         position: None,
+        wait_s: None,
         data: BTreeMap::from([("customer.order".to_owned(), "4711".to_owned())]),
         files: crate::center::FilesSent::default(),
         asks: false,

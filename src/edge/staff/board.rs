@@ -163,6 +163,7 @@ impl<'a> View<'a> {
                 longest_since: known.since.map(Moment),
                 staffed: u32::try_from(staff().count()).unwrap_or(u32::MAX).max(fallback.staffed.into()),
                 ready: u32::try_from(ready).unwrap_or(u32::MAX),
+                wait_s: queues.get(name).and_then(|queue| queue.wait_s),
             }
         };
         visible.map(row).collect()

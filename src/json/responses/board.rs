@@ -36,6 +36,9 @@ pub struct QueueRow<'a> {
     pub staffed: u32,
     /// Signed-in agents who can take an offer now.
     pub ready: u32,
+    /// The estimated wait in seconds of a conversation that enters the queue now; null if it is unknown.
+    #[schema(required)]
+    pub wait_s: Option<u32>,
 }
 
 /// A conversation that waits for an agent.

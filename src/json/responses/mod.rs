@@ -2,6 +2,7 @@
 
 pub mod board;
 mod consult;
+pub mod routing;
 pub mod session;
 
 use serde::{Serialize, Serializer};

@@ -90,6 +90,10 @@ struct QueueStatus {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     position: Option<u32>,
+    /// The estimated wait in seconds. Absent if the queue had fewer than two answers in the last hour.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    wait_s: Option<u32>,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -116,7 +120,7 @@ impl<'a> SessionStatus<'a> {
             seq: summary.seq.0,
             service: &summary.head.service,
             parties: summary.parties.iter().map(|party| PartyJson::new(party, staff)).collect(),
-            queue: QueueStatus { state, position: summary.position },
+            queue: QueueStatus { state, position: summary.position, wait_s: summary.wait_s },
             assigned: staffing.and_then(|staffing| staffing.assigned.as_ref()).map(|agent| agent.0.as_str()),
             consults: staffing.map(|staffing| staffing.consults.iter().map(consult).collect()),
             asks: summary.asks,

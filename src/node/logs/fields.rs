@@ -28,6 +28,8 @@ pub const FIELDS: &[Field] = &[
     field("session", "Session id."),
     field("agent", "Sign-in name of an agent."),
     field("contact", "Contact id."),
+    field("queue", "Name of a queue."),
+    field("skill", "Name of a skill."),
     field("shard", "Shard number."),
     field("error", "Error message."),
     field("who", "Audit: the person, key or node that acted."),

@@ -110,7 +110,7 @@ impl Side for Chat {
         let create = Act::Create { birth: Box::new(birth), customer: Some("Cleo".into()), text: None };
         chat.ask(Actor::Party(PartyId(1)), create, now);
         chat.presence.connected(PartyId(1), now);
-        let seeks = chat.session.effects().iter().any(|effect| matches!(effect.what, Effect::Seek { .. }));
+        let seeks = chat.session.effects().iter().any(|effect| matches!(effect.what, Effect::Seek(_)));
         assert!(seeks && chat.session.seq() > Seq(1), "the chat waits for an agent");
         chat
     }

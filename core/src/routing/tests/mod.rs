@@ -1,155 +1,237 @@
-//! Tests of the matchmaker, as scripts: one command a line, what it shows in place of the line's `=>`.
-//!
-//! `N s1 seeks q [priority P] [since N] [prefer a] [avoid a,b]` · `N s1 leaves` · `N ann has q,r free N idle N` ·
-//! `N ann gone` · `N ann stored` / `N ann refused` (her last proposal) · `N match` · `N unanswered` · `N place s1` · `N why s1` ·
-//! `N queue q` · `N wake`. Times are seconds; an offer lasts 30 s.
+//! Tests of the matchmaker. Most are scripts with one command per line. A line begins with the time in
+//! seconds, and may end with `=>` and the expected output. An offer lasts 30 seconds.
 
+mod limits;
+mod model;
 mod rules;
-mod scale;
+mod skills;
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
+use std::sync::{Arc, LazyLock};
 
-use super::{Explanation, Matchmaker, Passed, Proposal, Seek, Waits};
-use crate::types::{AgentId, ReservationId, SessionId, Time};
+use super::{Matchmaker, Proposal};
+use crate::center::{Agent, Center, Routing, Source, parse};
+use crate::types::routing::{Availability, Estimate, Preference, RequestId, RoutingRequest, Skills, Tier};
+use crate::types::{AgentId, ReservationId, Seq, SessionId, Time};
 
-/// Runs a script and compares each line that has a `=>` with what it shows.
+static CENTER: LazyLock<Center> = LazyLock::new(|| {
+    let text = r#"
+        unit = { shop = {}, bank = {} }
+        skill = { law = {}, tax = {} }
+        queue = { q = { unit = "shop" }, r = { unit = "shop" }, s = { unit = "shop" } }
+
+        [agent.template]
+        nick = "Template"
+        units = ["shop"]
+        roles = ["agent"]
+        password_hash = "$argon2id$v=19$m=19456,t=2,p=1$r9bjPMwyW5czC3YmBoN30Q$g03ZkrHZ+YRpjxChZ8mnf7QBBz1n/nFwhDTo/e5ECt8"
+    "#;
+    parse(&[Source { name: "center.toml", text }]).unwrap()
+});
+
+/// The configuration of an agent, which is added if it is missing.
+fn profile<'a>(center: &'a mut Center, name: &str) -> &'a mut Agent {
+    center.agents.entry(agent(name)).or_insert_with(|| CENTER.agents[&agent("template")].clone())
+}
+
+/// Runs a script, and compares the output of each line that has a `=>`.
 #[track_caller]
 fn check(script: &str) {
-    let mut play = Play::default();
-    let mut shown = String::new();
-    let mut wanted = String::new();
+    let mut run = Run::new();
+    let (mut actual, mut expected) = (String::new(), String::new());
     for line in script.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        let (command, expected) = line.split_once("=>").map_or((line, None), |(c, e)| (c, Some(e.trim())));
-        let seen = play.run(command.trim());
-        if let Some(expected) = expected {
-            let _ = writeln!(shown, "{} => {seen}", command.trim());
-            let _ = writeln!(wanted, "{} => {expected}", command.trim());
+        let (command, wanted) = line.split_once("=>").map_or((line, None), |(c, e)| (c, Some(e.trim())));
+        let output = run.command(command.trim());
+        if let Some(wanted) = wanted {
+            let _ = writeln!(actual, "{} => {output}", command.trim());
+            let _ = writeln!(expected, "{} => {wanted}", command.trim());
         }
     }
-    assert_eq!(shown, wanted);
+    assert_eq!(actual, expected);
 }
 
-#[derive(Default)]
-struct Play {
-    maker: Matchmaker,
-    drawn: u128,
-    last: std::collections::BTreeMap<String, ReservationId>,
+struct Run {
+    center: Center,
+    matchmaker: Matchmaker,
+    generated: u128,
+    /// The last proposal for each agent.
+    last: BTreeMap<String, Proposal>,
 }
 
-impl Play {
-    fn run(&mut self, command: &str) -> String {
+impl Run {
+    fn new() -> Self {
+        let matchmaker = Matchmaker::new(Arc::new(CENTER.clone()));
+        Self { center: CENTER.clone(), matchmaker, generated: 0, last: BTreeMap::new() }
+    }
+
+    fn command(&mut self, command: &str) -> String {
         let words: Vec<&str> = command.split_whitespace().collect();
-        let now = at(words[0]);
+        let (now, matchmaker) = (at(words[0]), &mut self.matchmaker);
         match words[1..] {
-            ["match"] => self.matches(now),
-            ["unanswered"] => self.maker.unanswered().map(told).collect::<Vec<_>>().join(", "),
-            ["wake"] => self.maker.next_wake().map_or("never".into(), |wake| (wake.0 / 1_000).to_string()),
-            ["place", who] => {
-                self.maker.position(session(who)).map_or("none".into(), |place| place.to_string())
+            ["match"] => return self.matches(now),
+            ["set", ref setting @ ..] => self.set(setting, now),
+            [who, "seeks", queue, ref options @ ..] => {
+                let request = RoutingRequest { consult: id(who).consult, ..request(queue, options, now) };
+                assert!(matchmaker.register(id(who).session, request, now));
             }
-            ["why", who] => why(self.maker.explain(session(who))),
-            ["queue", queue] => {
-                format!("{} waiting, staffed {}", self.maker.waiting(queue), self.maker.staffed(queue))
+            [who, "leaves"] => matchmaker.withdraw(id(who), now),
+            [who, "has", queues, "free", free, "idle", idle, ref rest @ ..] => {
+                let ready = rest != ["away"];
+                let announced = availability(queues, free.parse().unwrap(), at(idle));
+                let free_consults = u32::from(ready);
+                matchmaker.announce(&agent(who), Availability { ready, free_consults, ..announced });
             }
-            [who, "seeks", queue, ref rest @ ..] => {
-                self.maker.register(session(who), seek(queue, rest, now), now).to_string()
-            }
-            [who, "leaves"] => {
-                self.maker.withdraw(session(who));
-                String::new()
-            }
-            [who, "has", queues, "free", free, "idle", idle] => {
-                let queues: Vec<_> = queues.split(',').map(str::to_owned).collect();
-                self.maker.announce(&agent(who), &queues, free.parse().unwrap(), at(idle));
-                String::new()
-            }
-            [who, "gone"] => {
-                self.maker.gone(&agent(who));
-                String::new()
-            }
-            [who, "stored"] => {
-                self.maker.reserved(self.last[who]);
-                String::new()
-            }
-            [who, "refused"] => {
-                self.maker.denied(self.last[who], now);
-                String::new()
-            }
-            _ => panic!("no such command: {command}"),
+            [who, "gone"] => matchmaker.gone(&agent(who)),
+            [who, "stored"] => matchmaker.reserved(self.last[who].reservation),
+            [who, "rejected"] => matchmaker.denied(self.last[who].reservation, now),
+            ref query => return self.query(query, now),
         }
+        String::new()
+    }
+
+    fn query(&mut self, query: &[&str], now: Time) -> String {
+        let matchmaker = &mut self.matchmaker;
+        match *query {
+            ["unanswered"] => list(matchmaker.unanswered().map(describe)),
+            ["wake"] => matchmaker.next_wake().map_or("never".into(), |wake| (wake.0 / 1_000).to_string()),
+            ["place", who] => list(matchmaker.estimate(id(who).session, now).map(place)),
+            ["changed"] => {
+                let changed = matchmaker.changed_estimates(false, now).into_iter();
+                list(changed.map(|(session, estimate)| format!("s{} {}", session.0[15], place(estimate))))
+            }
+            ["queue", queue] => {
+                format!("{} waiting, staffed {}", matchmaker.waiting(queue), matchmaker.staffed(queue))
+            }
+            ["outlook", queue] => {
+                format!("{} free, {:?}", matchmaker.free(queue), matchmaker.queue_wait(queue, now))
+            }
+            ["ignored"] => format!("{:?}", matchmaker.take_ignored()),
+            ["chose", who] => reasons(&self.last[who]),
+            ["why", who] => {
+                let report = matchmaker.report(id(who).session, now).unwrap();
+                let prefer = report.prefer.map(|it| format!("{} for {}", it.agent.0, it.duration / 1_000));
+                let next = report.next_tier.map(|(tier, wait)| format!("{} in {}", tier.queue, wait / 1_000));
+                let excluded = report.excluded.iter().map(|(cause, agents)| format!("{agents} {cause:?}"));
+                list(prefer.into_iter().chain(next).chain(excluded))
+            }
+            _ => panic!("unknown command: {query:?}"),
+        }
+    }
+
+    fn set(&mut self, setting: &[&str], now: Time) {
+        let center = &mut self.center;
+        match *setting {
+            ["aging", seconds] => center.routing = Some(Routing { priority_aging: Some(at(seconds).0) }),
+            ["skill_weight", seconds] => center.queues.get_mut("q").unwrap().skill_weight = at(seconds).0,
+            ["without", name] => {
+                center.skills.remove(name);
+                center.queues.remove(name);
+            }
+            [who, "skills", levels] => profile(center, who).skills = skills(levels),
+            [who, "unit", unit] => profile(center, who).units = vec![unit.to_owned()],
+            [who, "bot"] => profile(center, who).is_bot = true,
+            _ => panic!("unknown setting: {setting:?}"),
+        }
+        self.matchmaker.configure(Arc::new(center.clone()), now);
     }
 
     fn matches(&mut self, now: Time) -> String {
-        let drawn = &mut self.drawn;
-        let proposals = self.maker.matches(now, &mut || {
-            *drawn += 1;
-            ReservationId(*drawn)
-        });
-        let mut shown = Vec::new();
-        for proposal in proposals {
+        let proposals = matches(&mut self.matchmaker, &mut self.generated, now);
+        for proposal in &proposals {
             assert_eq!(proposal.deadline, now.plus(30_000));
-            self.last.insert(proposal.agent.0.clone(), proposal.reservation);
-            shown.push(told(&proposal));
+            self.last.insert(proposal.agent.0.clone(), proposal.clone());
         }
-        if shown.is_empty() { "nothing".into() } else { shown.join(", ") }
+        list(proposals.iter().map(describe))
     }
 }
 
-fn told(proposal: &Proposal) -> String {
-    format!("s{} {}", proposal.session.0[15], proposal.agent.0)
+fn matches(matchmaker: &mut Matchmaker, generated: &mut u128, now: Time) -> Vec<Proposal> {
+    matchmaker.matches(now, &mut || {
+        *generated += 1;
+        ReservationId(*generated)
+    })
+}
+
+fn list(items: impl IntoIterator<Item = String>) -> String {
+    let items: Vec<String> = items.into_iter().collect();
+    if items.is_empty() { "nothing".into() } else { items.join(", ") }
+}
+
+fn describe(proposal: &Proposal) -> String {
+    let consult = proposal.consult.map(|seq| format!("/{seq}")).unwrap_or_default();
+    format!("s{}{consult} {}", proposal.session.0[15], proposal.agent.0)
+}
+
+fn place(Estimate { position, wait_s }: Estimate) -> String {
+    wait_s.map_or_else(|| position.to_string(), |seconds| format!("{position} in {seconds}"))
+}
+
+fn reasons(Proposal { queue, reasons, .. }: &Proposal) -> String {
+    let (tier, ahead, eligible, idle) = (reasons.tier, reasons.ahead, reasons.eligible, reasons.idle / 1_000);
+    let levels = reasons.levels.iter().map(|(skill, level)| format!("{skill}={level}"));
+    let runner_up = reasons.runner_up.iter().map(|agent| format!("then {}", agent.0));
+    let skipped = reasons.skipped.iter().map(|it| format!("{} {:?}", it.agent.0, it.cause));
+    let summary = format!("tier {tier} in {queue}, {ahead} ahead, {eligible} eligible, idle {idle}");
+    list([summary].into_iter().chain(levels).chain(runner_up).chain(skipped))
 }
 
 fn at(seconds: &str) -> Time {
     Time(seconds.parse::<u64>().unwrap() * 1_000)
 }
 
-fn session(name: &str) -> SessionId {
-    let mut id = [0; 16];
-    id[15] = name[1..].parse().unwrap();
-    SessionId(id)
+fn session(number: u32) -> SessionId {
+    SessionId(u128::from(number).to_be_bytes())
+}
+
+/// `s1`, or `s1/7` for its consult 7.
+fn id(name: &str) -> RequestId {
+    let mut numbers = name[1..].split('/').map(|number| number.parse::<u32>().unwrap());
+    RequestId {
+        session: session(numbers.next().unwrap()),
+        consult: numbers.next().map(|seq| Seq(seq.into())),
+    }
 }
 
 fn agent(name: &str) -> AgentId {
     AgentId(name.into())
 }
 
-fn seek(queue: &str, rest: &[&str], now: Time) -> Seek {
-    let mut seek = Seek {
-        queue: queue.into(),
-        priority: 0,
-        since: now,
-        prefer: None,
-        avoid: Vec::new(),
-        offer_timeout: 30_000,
-    };
-    for pair in rest.chunks(2) {
-        match *pair {
-            ["priority", value] => seek.priority = value.parse().unwrap(),
-            ["since", value] => seek.since = at(value),
-            ["prefer", who] => seek.prefer = Some(agent(who)),
-            ["avoid", who] => seek.avoid = who.split(',').map(agent).collect(),
-            _ => panic!("no such wish: {pair:?}"),
-        }
-    }
-    seek
+/// `law=3,tax=1`, or an empty text.
+fn skills(text: &str) -> Skills {
+    let pairs = text.split(',').filter_map(|pair| pair.split_once('='));
+    pairs.map(|(skill, level)| (skill.to_owned(), level.parse().unwrap())).collect()
 }
 
-fn why(explanation: Option<Explanation>) -> String {
-    match explanation {
-        None => "unknown".into(),
-        Some(Explanation::Waiting(Waits::ForPreferred(agent))) => format!("waits for {}", agent.0),
-        Some(Explanation::Waiting(waits)) => format!("{waits:?}"),
-        Some(Explanation::Proposed { at, chosen, next, passed, signed_in, .. }) => {
-            let mut text = format!("{} at {} of {signed_in}", chosen.0, at.0 / 1_000);
-            let _ = write!(text, ", next {}", next.map_or("nobody".into(), |next| next.0));
-            for (agent, why) in passed {
-                let why = match why {
-                    Passed::Avoided => "declined",
-                    Passed::NotPreferred => "not preferred",
-                };
-                let _ = write!(text, ", not {} ({why})", agent.0);
+fn availability(queues: &str, free: u32, idle_since: Time) -> Availability {
+    let queues = queues.split(',').map(str::to_owned).collect();
+    Availability { queues, ready: true, free, free_consults: 1, idle_since }
+}
+
+/// A tier is written `AFTER:QUEUE:SKILLS`, and a `prefer_for` preference `last AGENT:SECONDS`.
+fn request(queue: &str, options: &[&str], now: Time) -> RoutingRequest {
+    let unit = Some("shop".to_owned());
+    let mut request = RoutingRequest { queue: queue.into(), since: now, unit, ..RoutingRequest::default() };
+    for option in options.chunks(2) {
+        let (value, parts) = (option[1], option[1].split(':').collect::<Vec<_>>());
+        match option[0] {
+            "priority" => request.priority = value.parse().unwrap(),
+            "since" => request.since = at(value),
+            "queued" => request.queued_at = Some(at(value)),
+            "prefer" => request.prefer = Some(agent(value)),
+            "avoid" => request.avoid = value.split(',').map(agent).collect(),
+            "exclude" => request.exclude = value.split(',').map(agent).collect(),
+            "weight" => request.requirements.weight = value.parse().unwrap(),
+            "last" => {
+                request.requirements.prefer =
+                    Some(Preference { agent: agent(parts[0]), duration: at(parts[1]).0 });
             }
-            text
+            "tier" => {
+                let tier = Tier { after: at(parts[0]).0, queue: parts[1].into(), skills: skills(parts[2]) };
+                request.requirements.tiers.push(tier);
+            }
+            other => panic!("unknown option: {other}"),
         }
     }
+    request
 }

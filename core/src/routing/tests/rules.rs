@@ -1,4 +1,4 @@
-//! One rule each.
+//! Order, proposals in flight, declines and transfers to an agent: the rules that need no configuration.
 
 use super::check;
 
@@ -15,7 +15,7 @@ fn the_longest_waiting_goes_to_the_longest_idle() {
 }
 
 #[test]
-fn a_larger_priority_goes_first_in_its_queue_and_across_queues() {
+fn a_higher_priority_goes_first_in_its_queue_and_across_queues() {
     check(
         "1 s1 seeks q
          2 s2 seeks q priority 5
@@ -30,7 +30,7 @@ fn a_larger_priority_goes_first_in_its_queue_and_across_queues() {
 }
 
 #[test]
-fn a_place_in_line_is_kept_by_the_time_of_waiting_and_not_of_registering() {
+fn the_position_follows_the_start_of_the_wait_not_the_registration() {
     check(
         "10 s1 seeks q
          11 s2 seeks q since 3
@@ -62,7 +62,7 @@ fn a_proposal_counts_against_capacity_until_it_is_answered_or_too_old() {
 }
 
 #[test]
-fn a_stored_reservation_keeps_its_session_out_of_the_line_until_the_offer_is_made() {
+fn a_stored_reservation_blocks_its_request_until_the_offer_is_made() {
     check(
         "0 s1 seeks q
          0 ann has q free 1 idle 0
@@ -77,7 +77,7 @@ fn a_stored_reservation_keeps_its_session_out_of_the_line_until_the_offer_is_mad
 }
 
 #[test]
-fn a_session_that_seeks_again_after_an_offer_does_not_wait_for_the_old_proposal() {
+fn a_request_that_returns_after_an_offer_does_not_wait_for_the_old_proposal() {
     check(
         "0 s1 seeks q
          0 ann has q free 1 idle 0
@@ -87,36 +87,36 @@ fn a_session_that_seeks_again_after_an_offer_does_not_wait_for_the_old_proposal(
          1 s1 leaves
          2 s1 seeks q since 0 avoid ann
          2 match => s1 bob
-         2 why s1 => bob at 2 of 2, next nobody",
+         2 chose bob => tier 1 in q, 0 ahead, 1 eligible, idle 1, ann AtCapacity",
     );
 }
 
 #[test]
-fn an_agent_who_refused_is_left_alone_for_a_moment() {
+fn an_agent_whose_journal_rejected_is_paused() {
     check(
         "0 s1 seeks q
          0 ann has q free 1 idle 0
          0 match => s1 ann
-         0 ann refused
+         0 ann rejected
          0 match => nothing
          0 wake  => 1
          1 match => s1 ann
-         1 ann refused
+         1 ann rejected
          1 ann has q free 1 idle 1
          1 match => s1 ann",
     );
 }
 
 #[test]
-fn who_just_declined_is_asked_again_only_if_nobody_else_is_free_and_after_a_pause() {
+fn an_agent_who_declined_is_asked_again_only_if_nobody_else_is_free_and_after_a_pause() {
     check(
         "0 s1 seeks q avoid ann
          0 ann has q free 1 idle 0
          0 match => nothing
-         0 why s1 => AfterDecline
+         0 why s1 => 1 Declined
          1 bob has q free 1 idle 1
          1 match => s1 bob
-         1 why s1 => bob at 1 of 2, next ann, not ann (declined)
+         1 chose bob => tier 1 in q, 0 ahead, 1 eligible, idle 0, ann Declined
          2 s2 seeks q avoid ann,bob
          3 match => nothing
          3 wake  => 4
@@ -130,7 +130,7 @@ fn a_preferred_agent_is_waited_for_as_long_as_an_offer_lasts() {
         "0 s1 seeks q prefer bob
          0 ann has q free 1 idle 0
          0 match => nothing
-         0 why s1 => waits for bob
+         0 why s1 => bob for 30, 1 NotPreferred
          0 wake  => 30
          29 match => nothing
          30 match => s1 ann",
@@ -142,7 +142,7 @@ fn a_preferred_agent_is_waited_for_as_long_as_an_offer_lasts() {
          1 match => s2 ann
          2 bob has r free 1 idle 2
          2 match => s1 bob
-         2 why s1 => bob at 2 of 1, next nobody",
+         2 chose bob => tier 0 in q, 0 ahead, 1 eligible, idle 0, ann AtCapacity",
     );
 }
 
@@ -156,14 +156,14 @@ fn a_preferred_agent_who_declined_is_not_waited_for() {
 }
 
 #[test]
-fn busy_agents_are_staff_and_gone_ones_are_not() {
+fn a_queue_is_staffed_by_busy_agents_but_not_by_signed_out_ones() {
     check(
         "0 s1 seeks q
          0 queue q => 1 waiting, staffed false
-         0 why s1 => NobodySignedIn
+         0 why s1 => nothing
          0 ann has q free 0 idle 0
          0 queue q => 1 waiting, staffed true
-         0 why s1 => AllBusy { signed_in: 1 }
+         0 why s1 => 1 AtCapacity
          0 match => nothing
          1 ann gone
          1 queue q => 1 waiting, staffed false",
@@ -197,7 +197,7 @@ fn a_change_of_queues_moves_the_agent() {
 }
 
 #[test]
-fn registering_the_same_again_changes_nothing_and_another_wish_replaces_it() {
+fn a_repeated_request_changes_nothing_and_a_different_one_replaces_it() {
     check(
         "0 s1 seeks q prefer bob
          20 s1 seeks q since 0 prefer bob
@@ -211,21 +211,7 @@ fn registering_the_same_again_changes_nothing_and_another_wish_replaces_it() {
 }
 
 #[test]
-fn a_decision_is_explained_after_the_session_has_left_the_line() {
-    check(
-        "0 s1 seeks q
-         0 ann has q free 1 idle 0
-         0 bob has q free 1 idle 4
-         0 eve has q free 0 idle 0
-         0 match => s1 ann
-         1 s1 leaves
-         9 why s1 => ann at 0 of 3, next bob
-         9 why s2 => unknown",
-    );
-}
-
-#[test]
-fn a_proposal_that_nobody_has_answered_is_known_until_it_is_over() {
+fn a_proposal_is_unanswered_until_the_journal_replies() {
     check(
         "1 s1 seeks q
          1 s2 seeks q
@@ -234,7 +220,7 @@ fn a_proposal_that_nobody_has_answered_is_known_until_it_is_over() {
          1 match       => s1 ann, s2 bob
          2 ann stored
          2 unanswered  => s2 bob
-         3 bob refused
-         3 unanswered  => ",
+         3 bob rejected
+         3 unanswered  => nothing",
     );
 }

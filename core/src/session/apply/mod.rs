@@ -33,8 +33,9 @@ impl Session {
                 self.data.retain(|key, _| !removed.contains(key));
             }
             EventKind::Step { step, state } => self.apply_step(event, step, state),
-            EventKind::Queued { queue, priority, since, .. } => {
-                self.apply_queued(event, queue, *priority, *since)
+            EventKind::Queued { queue, priority, since, requirements } => {
+                self.apply_requirements(event, queue, requirements.as_deref());
+                self.apply_queued(event, queue, *priority, *since);
             }
             EventKind::Offered { reservation, agent, deadline, .. } => {
                 self.line.offer =

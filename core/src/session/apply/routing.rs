@@ -3,9 +3,30 @@
 use crate::limits;
 use crate::session::event::{Event, OfferEnd, ReservationCommand, Target};
 use crate::session::{Entry, Phase, QueueEntry, Session, Work};
+use crate::types::routing::Requirements;
 use crate::types::{AgentId, ReservationId, Time};
 
 impl Session {
+    /// Must precede [`Self::apply_queued`]. Tiers keep their times while the wait continues in the same queue.
+    pub(super) fn apply_requirements(
+        &mut self,
+        event: &Event,
+        queue: &str,
+        requirements: Option<&Requirements>,
+    ) {
+        let continues = self.queue() == Some(queue);
+        let start = if continues { self.line.queued_at.unwrap_or(self.line.wait_from) } else { event.at };
+        self.line.queued_at = requirements.map(|_| start);
+        self.line.requirements = requirements.cloned().map(Box::new);
+    }
+
+    /// Ends the preference for `agent`, or for anyone.
+    fn end_preference(&mut self, agent: Option<&AgentId>) {
+        if let Some(requirements) = &mut self.line.requirements {
+            requirements.prefer.take_if(|prefer| agent.is_none_or(|agent| *agent == prefer.agent));
+        }
+    }
+
     pub(super) fn apply_queued(&mut self, event: &Event, queue: &str, priority: i32, since: Time) {
         if !self.line.waiting {
             self.line.wait_from = event.at;
@@ -21,6 +42,8 @@ impl Session {
         self.line.offer = None;
         self.line.waiting = false;
         self.line.prefer = None;
+        self.line.requirements = None;
+        self.line.queued_at = None;
         self.line.avoid.clear();
         self.line.work = Some(Work { reservation, agent: agent.clone() });
         if self.tally.agents.len() < limits::PAST_PARTIES && !self.tally.agents.contains(agent) {
@@ -37,6 +60,7 @@ impl Session {
 
     pub(super) fn apply_transferred(&mut self, target: &Target) {
         self.line.sent = true;
+        self.end_preference(None);
         self.line.prefer = match target {
             Target::Agent(agent) => Some(agent.clone()),
             Target::Queue(_) | Target::Step { .. } => None,
@@ -49,6 +73,7 @@ impl Session {
         if self.line.prefer.as_ref() == Some(&offer.agent) {
             self.line.prefer = None;
         }
+        self.end_preference(Some(&offer.agent));
         if matches!(why, OfferEnd::Declined | OfferEnd::TimedOut) {
             self.line.avoid.retain(|agent| *agent != offer.agent);
             self.line.avoid.push(offer.agent.clone());

@@ -8,7 +8,7 @@ mod custom_flow;
 mod next;
 pub(super) mod outcome;
 pub(super) mod presence;
-mod routing;
+pub(super) mod routing;
 mod settle;
 mod timers;
 

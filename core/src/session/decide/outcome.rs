@@ -7,6 +7,7 @@ use crate::masking::Masks;
 use crate::session::Hidden;
 use crate::session::event::{Actor, Event, EventKind};
 use crate::session::input::ReservationReply;
+use crate::types::routing::Estimate;
 use crate::types::{AgentId, Audience, MessageId, PartyId, Role, Seq, Time};
 
 /// The configuration and outside facts that a decision depends on. The worker builds it for each decision.
@@ -36,6 +37,17 @@ pub struct DecisionContext<'a> {
 pub trait Queues: std::fmt::Debug + Sync {
     /// The length of a queue, and whether an agent is signed in for it.
     fn queue(&self, name: &str) -> (u32, bool);
+
+    /// The number of a queue's agents with free capacity, and the estimated wait in seconds of a conversation
+    /// that enters it now. By default one agent is free if the queue is staffed and empty.
+    fn outlook(&self, name: &str) -> (u32, Option<u32>) {
+        if self.queue(name) == (0, true) { (1, Some(0)) } else { (0, None) }
+    }
+
+    /// The session's own position and estimated wait in a queue, if the matchmaker has reported them.
+    fn estimate(&self, _name: &str) -> Option<Estimate> {
+        None
+    }
 }
 
 /// Every queue is empty and staffed.

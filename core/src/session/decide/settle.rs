@@ -13,7 +13,6 @@ use crate::session::event::{
     Actor, AfterLeave, CloseWhy, ConcludeWhy, EventKind, LeaveReason, OfferEnd, Party, StepState, StopWhy,
 };
 use crate::session::{DecisionContext, Phase, Present, Session, Work};
-use crate::types::routing::Requirements;
 use crate::types::{Audience, PartyId, Role, Time};
 
 /// The userdata that says that a supervisor watches silently.
@@ -85,7 +84,9 @@ impl Session {
         let is_sent = self.line.sent && queues.contains_key(&place.queue);
         let queue = if is_sent { &place.queue } else { &rules.service.queue };
         let priority = queues.get(queue)?.priority;
-        let is_right = place.queue == *queue && place.priority == priority;
+        let is_right = place.queue == *queue
+            && place.priority == priority
+            && self.has_current_requirements(queue, rules);
         (!is_right).then(|| Next::Move { queue: queue.clone(), priority })
     }
 
@@ -254,10 +255,9 @@ impl DecisionBuilder<'_> {
     /// The time waited counts on, whichever line it is.
     pub(super) fn wait_in(&mut self, queue: String, priority: i32) {
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
-        let prefer = self.state.returning_preference(self.rules);
-        let requirements =
-            prefer.map(|prefer| Requirements { prefer: Some(prefer), ..Requirements::default() }.into());
-        self.system(Audience::All, EventKind::Queued { queue, priority, since, requirements });
+        let prefer = self.state.return_preference().or_else(|| self.state.returning_preference(self.rules));
+        let queued = self.queued(queue, priority, since, prefer);
+        self.system(Audience::All, queued);
     }
 }
 

@@ -3,16 +3,15 @@
 use crate::session::event::ConsultTarget;
 use crate::session::{Effect, OpenConsult, PendingEffect, Session};
 use crate::types::Invitation;
+use crate::types::routing::{Requirements, RoutingRequest};
 
 impl Session {
     pub(super) fn consult_effects(&self) -> impl Iterator<Item = PendingEffect> {
         let waiting = self.consults().iter().filter(|consult| consult.colleague.is_none());
-        waiting.filter_map(|consult| {
-            Some(PendingEffect { after: consult.changed, what: self.consult_effect(consult)? })
-        })
+        waiting.map(|consult| PendingEffect { after: consult.changed, what: self.consult_effect(consult) })
     }
 
-    fn consult_effect(&self, consult: &OpenConsult) -> Option<Effect> {
+    fn consult_effect(&self, consult: &OpenConsult) -> Effect {
         match &consult.target {
             ConsultTarget::Agent(agent) => {
                 let invitation = Invitation {
@@ -22,9 +21,19 @@ impl Session {
                     weight: consult.weight,
                     consult: consult.seq,
                 };
-                Some(Effect::Invite { agent: agent.clone(), invitation })
+                Effect::Invite { agent: agent.clone(), invitation }
             }
-            ConsultTarget::Queue(_) => None,
+            ConsultTarget::Queue(queue) => Effect::Seek(Box::new(RoutingRequest {
+                queue: queue.clone(),
+                priority: consult.priority,
+                since: consult.since,
+                avoid: consult.avoid.clone(),
+                consult: Some(consult.seq),
+                unit: Some(self.unit().to_owned()),
+                requirements: Requirements { weight: consult.weight, ..Requirements::default() },
+                exclude: self.involved_agents(consult),
+                ..RoutingRequest::default()
+            })),
         }
     }
 }

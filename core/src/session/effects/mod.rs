@@ -7,7 +7,8 @@ pub mod outbound;
 
 use crate::session::Session;
 use crate::session::event::ReservationCommand;
-use crate::types::{AgentId, Alert, Invitation, PartyId, ReservationId, Seq, Time};
+use crate::types::routing::RoutingRequest;
+use crate::types::{AgentId, Alert, Invitation, PartyId, ReservationId, Seq};
 
 /// An effect, and the event that must be published before it is performed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,19 +20,8 @@ pub struct PendingEffect {
 /// A request of a session to another component.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// Find an agent.
-    Seek {
-        queue: String,
-        /// Larger is served first.
-        priority: i32,
-        /// Earlier is served first.
-        since: Time,
-        /// Gets the offer first, if available.
-        prefer: Option<AgentId>,
-        /// Agents who just declined or missed an offer. They are asked last but not excluded, or a lone agent
-        /// would never be asked again.
-        avoid: Vec<AgentId>,
-    },
+    /// Find an agent for the conversation, or for a consult with a queue.
+    Seek(Box<RoutingRequest>),
     /// A command to an agent's journal, which confirms it with [`crate::session::input::FromAgent::Done`].
     /// `missed` marks the release of an offer that timed out.
     Reservation { agent: AgentId, reservation: ReservationId, errand: ReservationCommand, missed: bool },
@@ -100,13 +90,17 @@ impl Session {
         if !line.waiting || line.offer.is_some() {
             return None;
         }
-        let what = Effect::Seek {
+        let what = Effect::Seek(Box::new(RoutingRequest {
             queue: place.queue.clone(),
             priority: place.priority,
             since: place.since,
             prefer: line.prefer.clone(),
             avoid: line.avoid.clone(),
-        };
+            unit: Some(self.unit().to_owned()),
+            requirements: line.requirements.as_deref().cloned().unwrap_or_default(),
+            queued_at: line.queued_at,
+            ..RoutingRequest::default()
+        }));
         Some(PendingEffect { after: line.changed, what })
     }
 }

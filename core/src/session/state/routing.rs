@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 
 use crate::codec::Row;
 use crate::session::event::ReservationCommand;
+use crate::types::routing::Requirements;
 use crate::types::{AgentId, ReservationId, Seq, Time};
 
 /// The queue, offer and assignment of a session.
@@ -37,6 +38,12 @@ pub(crate) struct RoutingState {
     /// Whether it was transferred, which overrides the service's queue.
     #[store(16)]
     pub(crate) sent: bool,
+    /// Those of the last `Queued`, without a preference that has ended.
+    #[store(160)]
+    pub(crate) requirements: Option<Box<Requirements>>,
+    /// When the wait in this queue began. Only requirements need it, so it is set only with them.
+    #[store(161)]
+    pub(crate) queued_at: Option<Time>,
 }
 
 /// A position in a queue.

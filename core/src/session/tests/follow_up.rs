@@ -25,7 +25,7 @@ fn left_over() -> Play {
 
 fn sought(play: &Play) -> Option<(String, i32)> {
     play.session.effects().into_iter().find_map(|effect| match effect.what {
-        Effect::Seek { queue, priority, .. } => Some((queue, priority)),
+        Effect::Seek(request) => Some((request.queue, request.priority)),
         _ => None,
     })
 }

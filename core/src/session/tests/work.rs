@@ -251,12 +251,16 @@ fn what_is_sought_says_whom_to_ask_first_and_last() {
     let mut play = Play::at(Start::Served);
     play.script("1:00 eve transfers adam\n 1:00 journals answer");
     let agent = |name: &str| AgentId(name.into());
-    let sought = |prefer: Option<&str>, avoid: &[&str]| Effect::Seek {
-        queue: "support".into(),
-        priority: 0,
-        since: Time(1_000_000),
-        prefer: prefer.map(agent),
-        avoid: avoid.iter().copied().map(agent).collect(),
+    let unit = play.session.unit().to_owned();
+    let sought = |prefer: Option<&str>, avoid: &[&str]| {
+        Effect::Seek(Box::new(crate::types::routing::RoutingRequest {
+            queue: "support".into(),
+            since: Time(1_000_000),
+            prefer: prefer.map(agent),
+            avoid: avoid.iter().copied().map(agent).collect(),
+            unit: Some(unit.clone()),
+            ..Default::default()
+        }))
     };
     assert_eq!(seek(&play), [sought(Some("adam"), &[])]);
     play.script("1:01 adam reserved");

@@ -6,9 +6,11 @@ use std::time::Duration;
 
 use crate::agent::AgentRefusal;
 use crate::agent::event::{AgentAct, AgentInput};
+use crate::routing::WaitReport;
 use crate::runtime::oneshot;
 use crate::session::input::{ActRequest, FromAgent, ReservationReply};
 use crate::shard::api::{AgentSummary, EventPage, Mailbox, Principal, Receipt, RequestError, Summary};
+use crate::types::routing::{Availability, Estimate, RequestId, RoutingRequest};
 use crate::types::{AgentId, MessageId, ReservationId, Seq, SessionId};
 
 /// Where the result of a change goes.
@@ -136,6 +138,8 @@ pub enum Msg {
     Session(SessionId, ToSession),
     /// Something for an agent's journal.
     Agent(AgentId, ToAgent),
+    /// The matchmaker's estimates for waiting sessions of this shard.
+    Estimates(Vec<(SessionId, Estimate)>),
     /// Shards have changed their owners: what was said to others may have been said to nobody, and is said again.
     OwnersChanged,
     /// Say when the journals of the active list have been read.
@@ -177,17 +181,19 @@ pub enum ToAgent {
 #[derive(Debug)]
 pub enum ToMatchmaker {
     /// A session seeks an agent.
-    Seek(SessionId, crate::routing::Seek),
-    /// A session seeks nobody any more.
-    Unseek(SessionId),
+    Seek(SessionId, Box<RoutingRequest>),
+    /// A session withdraws a request.
+    Unseek(RequestId),
     /// An agent is signed in.
-    Announce(AgentId, crate::types::routing::Availability),
+    Announce(AgentId, Availability),
     /// An agent is not signed in any more.
     Gone(AgentId),
     /// An agent's journal answered a proposal.
     Answered(ReservationId, Result<(), AgentRefusal>),
     /// Shards have changed their owners: a proposal that nobody has answered may have been made to nobody.
     OwnersChanged,
-    /// A session's place in line.
-    Position(SessionId, oneshot::Sender<Option<u32>>),
+    /// A session's queue position and estimated wait.
+    Position(SessionId, oneshot::Sender<Option<Estimate>>),
+    /// Why a session is waiting.
+    Report(SessionId, oneshot::Sender<Option<WaitReport>>),
 }

@@ -246,6 +246,8 @@ pub struct Summary {
     pub staffing: staffing::Staffing,
     /// The queue position, counted from 1, while it is waiting.
     pub position: Option<u32>,
+    /// The estimated wait in seconds. Only [`SessionRouter::summary`] fills it in; it is not sent with the rest.
+    pub wait_s: Option<u32>,
     /// Userdata, for staff. The first release sends none.
     pub data: BTreeMap<String, String>,
     /// The totals of the customers' files.
@@ -366,7 +368,8 @@ pub trait SessionRouter: Send + Sync + 'static {
         Box::pin(async move {
             let (summary, position) = join(sent, position).await;
             let mut summary = summary?.into_summary()?;
-            summary.position = position.and_then(Response::into_position).ok().flatten();
+            (summary.position, summary.wait_s) =
+                position.and_then(Response::into_position).unwrap_or_default();
             Ok(summary)
         })
     }

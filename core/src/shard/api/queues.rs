@@ -14,6 +14,12 @@ pub struct QueueStatus {
     /// Whether an agent of this queue is signed in.
     #[peer(3)]
     pub staffed: bool,
+    /// The number of its agents with free capacity.
+    #[peer(160, default)]
+    pub free: u32,
+    /// The estimated wait in seconds of a conversation that enters it now.
+    #[peer(161)]
+    pub wait_s: Option<u32>,
 }
 
 /// All queues, as last reported by the matchmaker.
@@ -26,6 +32,11 @@ impl crate::session::Queues for QueueStats {
     fn queue(&self, name: &str) -> (u32, bool) {
         let now = self.queue(name);
         (now.waiting, now.staffed)
+    }
+
+    fn outlook(&self, name: &str) -> (u32, Option<u32>) {
+        let now = self.queue(name);
+        (now.free, now.wait_s)
     }
 }
 

@@ -8,6 +8,7 @@ use super::{AgentSummary, EventPage, Principal, Receipt, RequestError, Summary, 
 use crate::agent::event::AgentAct;
 use crate::codec::{Peer, Row, Writer};
 use crate::contact::{ContactRequest, Outcome};
+use crate::routing::WaitReport;
 use crate::session::input::ActRequest;
 use crate::store::journal::Epoch;
 use crate::types::{AgentId, MessageId, PartyId, Seq, SessionId};
@@ -46,6 +47,9 @@ pub enum Request {
     /// Sent to the matchmaker.
     #[peer(7)]
     QueueStats,
+    /// Why a session is waiting; sent to the matchmaker.
+    #[peer(160)]
+    WaitReport { #[peer(2)] session: SessionId },
     /// Waits until the next owner of a shard that was released in `epoch` has loaded its active journals.
     #[peer(8)]
     Recovered { #[peer(11)] shard: u16, #[peer(12)] epoch: Epoch },
@@ -81,9 +85,11 @@ impl Request {
             Self::ChangeAgent { agent, .. } | Self::AgentSummary { agent } => {
                 place::shard_of_agent(agent, shards)
             }
-            Self::QueuePosition { .. } | Self::QueueStats | Self::StoreAnswers | Self::Overview => {
-                place::shard_of_matchmaker(shards)
-            }
+            Self::QueuePosition { .. }
+            | Self::WaitReport { .. }
+            | Self::QueueStats
+            | Self::StoreAnswers
+            | Self::Overview => place::shard_of_matchmaker(shards),
             Self::Contact(_) => place::shard_of_directory(shards),
             Self::Recovered { shard, .. } => (*shard).min(shards.saturating_sub(1)),
         }
@@ -104,9 +110,12 @@ pub enum Response {
     Summary(Box<Summary>),
     #[peer(4)]
     Agent(#[peer(11)] AgentSummary),
-    /// `None` if the session is not waiting.
+    /// The queue position, which is `None` if the session is not waiting, and the estimated wait in seconds.
     #[peer(5)]
-    Position(#[peer(10)] Option<u32>),
+    Position(#[peer(10)] Option<u32>, #[peer(160)] Option<u32>),
+    /// `None` if the session is not waiting.
+    #[peer(160)]
+    WaitReport(#[peer(161)] Option<Box<WaitReport>>),
     #[peer(6)]
     Queues(#[peer(12)] BTreeMap<String, QueueStatus>),
     #[peer(120)]
@@ -154,8 +163,10 @@ of_kind! {
     into_summary -> Summary: Self::Summary(summary) => *summary;
     /// The state of the agent.
     into_agent -> AgentSummary: Self::Agent(summary) => summary;
-    /// The queue position.
-    into_position -> Option<u32>: Self::Position(position) => position;
+    /// The queue position and the estimated wait.
+    into_position -> (Option<u32>, Option<u32>): Self::Position(position, wait_s) => (position, wait_s);
+    /// Why the session is waiting.
+    into_wait_report -> Option<Box<WaitReport>>: Self::WaitReport(report) => report;
     /// The contact directory's response.
     into_contact -> Outcome: Self::Contact(outcome) => *outcome;
     /// The reopened conversation.

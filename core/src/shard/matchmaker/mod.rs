@@ -1,5 +1,5 @@
-//! The task around the matchmaker of the queue group: hears what sessions seek and who is free, proposes, and is told what
-//! came of it. Soft state: whoever needs it says so again. Never promises anything: only an agent's journal does.
+//! The task that runs the matchmaker: it receives requests and announcements, sends proposals to agents'
+//! journals, and publishes queue statistics and estimates. It stores nothing, because senders repeat.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -9,28 +9,39 @@ use futures_util::future::{Either, select};
 
 use crate::agent::event::AgentInput;
 use crate::limits;
-use crate::routing::{Matchmaker, Proposal};
+use crate::routing::{Ignored, Matchmaker, Proposal};
 use crate::runtime::{Runtime, Steady, mpsc};
 use crate::shard::api::messages::{ToAgent, ToMatchmaker};
+use crate::shard::api::place;
 use crate::shard::api::queues::{QueueStats, QueueStatus};
 use crate::shard::config::centers::Centers;
 use crate::shard::services::local::LocalShards;
-use crate::types::{ReservationId, Time};
+use crate::types::routing::RoutingRequest;
+use crate::types::{ReservationId, SessionId, Time};
+
+/// Milliseconds between two rounds of estimates.
+const ESTIMATE_EVERY: u64 = 5_000;
+/// Milliseconds after which unchanged estimates are sent too, in case a message was lost.
+const ESTIMATE_ALL_EVERY: u64 = 60_000;
+/// Estimates in one message.
+const ESTIMATE_BATCH: usize = 1_000;
 
 /// The matchmaker's task.
 pub struct MatchmakerTask {
     runtime: Arc<dyn Runtime>,
-    /// Nobody waits longer for an agent because the clock was set.
+    /// The matchmaker's clock, so that setting the wall clock delays nobody.
     steady: Steady,
     local_shards: LocalShards,
     centers: Arc<Centers>,
     queue_stats: Arc<QueueStats>,
     inbox: mpsc::Receiver<ToMatchmaker>,
     matchmaker: Matchmaker,
+    next_estimates: Time,
+    next_full_estimates: Time,
 }
 
 impl MatchmakerTask {
-    /// A matchmaker that knows nobody yet.
+    /// A matchmaker without requests and agents.
     #[must_use]
     pub fn new(
         runtime: Arc<dyn Runtime>,
@@ -40,104 +51,147 @@ impl MatchmakerTask {
     ) -> Self {
         Self {
             steady: Steady::new(runtime.clone()),
+            matchmaker: Matchmaker::new(centers.current()),
             runtime,
             local_shards,
             centers,
             queue_stats,
             inbox,
-            matchmaker: Matchmaker::new(),
+            next_estimates: Time(0),
+            next_full_estimates: Time(0),
         }
     }
 
-    /// Serves until every link is gone.
+    /// Runs until all senders are dropped.
     pub async fn run(mut self) {
         loop {
-            let mut heard = Vec::new();
+            let mut messages = Vec::new();
             let wait =
                 self.matchmaker.next_wake().map_or(1_000, |at| at.since(self.steady.now()).clamp(1, 1_000));
             let sleep = self.runtime.sleep(Duration::from_millis(wait));
-            let hear = Box::pin(self.inbox.recv_many(&mut heard, limits::SHARD_TURN));
-            match select(hear, sleep).await {
+            let receive = Box::pin(self.inbox.recv_many(&mut messages, limits::SHARD_TURN));
+            match select(receive, sleep).await {
                 Either::Left((0, _)) => return,
                 Either::Left(_) | Either::Right(_) => {}
             }
             let now = self.steady.now();
-            heard.into_iter().for_each(|what| self.hear(what, now));
+            self.matchmaker.configure(self.centers.current(), now);
+            messages.into_iter().for_each(|message| self.handle(message, now));
             self.propose(now);
-            self.tell();
+            self.publish_statistics(now);
+            self.send_estimates(now);
+            self.matchmaker.take_ignored().iter().for_each(log_ignored);
         }
     }
 
-    fn hear(&mut self, what: ToMatchmaker, now: Time) {
-        match what {
-            ToMatchmaker::Seek(session, mut seek) => {
-                let center = self.centers.current();
-                if let Some(queue) = center.queues.get(&seek.queue) {
-                    seek.offer_timeout = queue.offer_timeout;
-                }
-                if !self.matchmaker.register(session, seek, now) {
-                    crate::metrics::shed("seeks");
-                }
-            }
-            ToMatchmaker::Unseek(session) => self.matchmaker.withdraw(session),
-            ToMatchmaker::Announce(agent, available) => {
-                self.matchmaker.announce(&agent, &available.queues, available.free, available.idle_since);
-            }
+    fn handle(&mut self, message: ToMatchmaker, now: Time) {
+        match message {
+            ToMatchmaker::Seek(session, request) => self.register(session, *request, now),
+            ToMatchmaker::Unseek(id) => self.matchmaker.withdraw(id, now),
+            ToMatchmaker::Announce(agent, availability) => self.matchmaker.announce(&agent, availability),
             ToMatchmaker::Gone(agent) => self.matchmaker.gone(&agent),
             ToMatchmaker::Answered(reservation, Ok(())) => self.matchmaker.reserved(reservation),
             ToMatchmaker::Answered(reservation, Err(_)) => self.matchmaker.denied(reservation, now),
-            ToMatchmaker::OwnersChanged => self.propose_again(now),
+            ToMatchmaker::OwnersChanged => self.resend(now),
+            // The caller may have stopped waiting.
             ToMatchmaker::Position(session, reply) => {
-                // The asker may have gone.
-                let _ = reply.send(self.matchmaker.position(session));
+                let _ = reply.send(self.matchmaker.estimate(session, now));
             }
+            ToMatchmaker::Report(session, reply) => drop(reply.send(self.matchmaker.report(session, now))),
+        }
+    }
+
+    fn register(&mut self, session: SessionId, mut request: RoutingRequest, now: Time) {
+        // Whole seconds, so that a repeated request is equal to the first.
+        let offset = self.steady.now().ahead_of(self.runtime.now()) / 1_000 * 1_000;
+        request.queued_at = request.queued_at.map(|at| at.moved(offset));
+        if !self.matchmaker.register(session, request, now) {
+            crate::metrics::shed("seeks");
         }
     }
 
     fn propose(&mut self, now: Time) {
         let runtime = self.runtime.clone();
-        let mut draw = || ReservationId(runtime.random());
-        for proposal in self.matchmaker.matches(now, &mut draw) {
-            self.ask(proposal, now);
+        for proposal in self.matchmaker.matches(now, &mut || ReservationId(runtime.random())) {
+            self.send_proposal(proposal, now);
         }
     }
 
-    /// Whoever owned an agent's journal may be gone, and a proposal with it: nobody waits until it has lapsed.
-    fn propose_again(&mut self, now: Time) {
+    /// A failed owner may have taken proposals and estimates with it.
+    fn resend(&mut self, now: Time) {
         let unanswered: Vec<Proposal> = self.matchmaker.unanswered().cloned().collect();
-        unanswered.into_iter().for_each(|proposal| self.ask(proposal, now));
+        unanswered.into_iter().for_each(|proposal| self.send_proposal(proposal, now));
+        self.next_full_estimates = now;
     }
 
-    fn ask(&mut self, proposal: Proposal, now: Time) {
-        let Proposal { reservation, session, agent, queue, deadline } = proposal;
+    fn send_proposal(&mut self, proposal: Proposal, now: Time) {
+        let mut terms = proposal.terms();
+        terms.reasons.take_if(|_| self.centers.current().level < 3);
+        let Proposal { reservation, session, agent, queue, deadline, .. } = proposal;
         let deadline = deadline.moved(self.runtime.now().ahead_of(self.steady.now()));
-        let input = AgentInput::Reserve { reservation, session, queue, deadline, terms: Default::default() };
+        let input = AgentInput::Reserve { reservation, session, queue, deadline, terms };
         if !self.local_shards.tell_agent(&agent, ToAgent::Reserve(reservation, input)) {
             self.matchmaker.denied(reservation, now);
         }
     }
 
-    fn tell(&self) {
+    fn publish_statistics(&self, now: Time) {
         let center = self.centers.current();
-        let now = |name: &String| QueueStatus {
+        let status = |name: &String| QueueStatus {
             waiting: self.matchmaker.waiting(name),
             staffed: self.matchmaker.staffed(name),
+            free: self.matchmaker.free(name),
+            wait_s: self.matchmaker.queue_wait(name, now),
         };
-        let queues: BTreeMap<_, _> = center.queues.keys().map(|name| (name.clone(), now(name))).collect();
+        let queues: BTreeMap<_, _> = center.queues.keys().map(|name| (name.clone(), status(name))).collect();
         for (name, queue) in &queues {
-            count(name, queue.waiting);
+            set_waiting_gauge(name, queue.waiting);
         }
         self.queue_stats.set(queues);
+    }
+
+    /// Sends positions and estimated waits to the owners of waiting sessions, for their flows. Below level 3
+    /// no flow can use them, and an owner may not know the message.
+    fn send_estimates(&mut self, now: Time) {
+        if now < self.next_estimates || self.centers.current().level < 3 {
+            return;
+        }
+        self.next_estimates = now.plus(ESTIMATE_EVERY);
+        let all = self.next_full_estimates <= now;
+        if all {
+            self.next_full_estimates = now.plus(ESTIMATE_ALL_EVERY);
+        }
+        let mut by_shard = BTreeMap::<u16, Vec<_>>::new();
+        for (session, estimate) in self.matchmaker.changed_estimates(all, now) {
+            let shard = place::shard_of_session(session, self.local_shards.count());
+            by_shard.entry(shard).or_default().push((session, estimate));
+        }
+        for (shard, estimates) in by_shard {
+            for batch in estimates.chunks(ESTIMATE_BATCH) {
+                self.local_shards.tell_estimates(shard, batch.to_vec());
+            }
+        }
     }
 }
 
 impl Drop for MatchmakerTask {
-    /// The next matchmaker may be on another node: nobody waits here any more.
+    /// The next matchmaker may run on another node, so this node's gauges must not keep their values.
     fn drop(&mut self) {
-        self.centers.current().queues.keys().for_each(|name| count(name, 0));
+        self.centers.current().queues.keys().for_each(|name| set_waiting_gauge(name, 0));
     }
 }
 
-fn count(queue: &str, waiting: u32) {
+fn set_waiting_gauge(queue: &str, waiting: u32) {
     crate::metrics::shard().queue_waiting.with_label_values(&[queue]).set(i64::from(waiting));
+}
+
+fn log_ignored(ignored: &Ignored) {
+    match ignored {
+        Ignored::Skill(skill) => {
+            tracing::warn!(%skill, "ignoring a required skill that is no longer configured");
+        }
+        Ignored::Queue(queue) => {
+            tracing::warn!(%queue, "ignoring an overflow queue that is no longer configured");
+        }
+    }
 }

@@ -11,6 +11,7 @@ use crate::shard::api::messages::{PendingReply, Query, Reply, ReplySink, ToAgent
 use crate::shard::api::request::{Request, Response};
 use crate::shard::api::{Mailbox, Principal, RequestError, Wait};
 use crate::shard::services::local::{LocalShards, Unsent};
+use crate::types::routing::Estimate;
 use crate::types::{AgentId, Seq, SessionId};
 
 /// Why a call has no result.
@@ -51,7 +52,16 @@ impl LocalCalls {
                 let boxed = |summary| Response::Summary(Box::new(summary));
                 self.session(session, boxed, |reply| ToSession::Query(who, Query::Summary(reply)))
             }
-            Request::QueuePosition { session } => self.position(session),
+            Request::QueuePosition { session } => {
+                let wrap = |it: Option<Estimate>| {
+                    Response::Position(it.map(|it| it.position), it.and_then(|it| it.wait_s))
+                };
+                self.matchmaker(wrap, |reply| ToMatchmaker::Position(session, reply))
+            }
+            Request::WaitReport { session } => {
+                let wrap = |report: Option<_>| Response::WaitReport(report.map(Box::new));
+                self.matchmaker(wrap, |reply| ToMatchmaker::Report(session, reply))
+            }
             Request::ChangeAgent { agent, id, act } => {
                 self.to_agent(&agent, Response::Receipt, |reply| ToAgent::Act(id, act, Reply::Once(reply)))
             }
@@ -114,19 +124,20 @@ impl LocalCalls {
         let _ = self.local_shards.agent(agent, ToAgent::Detach(to.clone()));
     }
 
-    /// A session's place in line, if the matchmaker is here.
-    fn position(&self, session: SessionId) -> Called<Response> {
+    /// Asks the matchmaker, if it is on this node.
+    fn matchmaker<T: Send + 'static>(
+        &self,
+        wrap: fn(T) -> Response,
+        make: impl FnOnce(oneshot::Sender<T>) -> ToMatchmaker,
+    ) -> Called<Response> {
         let (reply, answer) = oneshot::channel();
-        let sent =
-            self.local_shards.matchmaker(ToMatchmaker::Position(session, reply)).map_err(
-                |unsent| match unsent {
-                    Unsent::Full(_) => Missed::Refused(busy()),
-                    Unsent::NotHere(_) => Missed::NotOwner,
-                },
-            );
+        let sent = self.local_shards.matchmaker(make(reply)).map_err(|unsent| match unsent {
+            Unsent::Full(_) => Missed::Refused(busy()),
+            Unsent::NotHere(_) => Missed::NotOwner,
+        });
         Box::pin(async move {
             sent?;
-            answer.await.map(Response::Position).map_err(|_| Missed::NotOwner)
+            answer.await.map(wrap).map_err(|_| Missed::NotOwner)
         })
     }
 

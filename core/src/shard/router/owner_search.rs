@@ -75,7 +75,7 @@ impl OwnerSearch {
         if matches!(request, Request::QueuePosition { .. }) {
             // The matchmaker may be moving. The place in line is a hint, which nobody waits for.
             let position = self.ask_owner(&self.owners.owner(shard), request).await;
-            return Ok(position.unwrap_or(Response::Position(None)));
+            return Ok(position.unwrap_or(Response::Position(None, None)));
         }
         let (mut stale, mut gone) = (0_u32, 0_u32);
         loop {

@@ -15,6 +15,7 @@ use crate::shard::api::request::Request;
 use crate::shard::api::{RequestError, Wait, place};
 use crate::shard::services::local::RemoteShards;
 use crate::shard::wire::{Answer, PeerError, PeerNote};
+use crate::types::routing::Estimate;
 use crate::types::{AgentId, SessionId};
 
 /// The way to workers of other nodes.
@@ -88,6 +89,10 @@ impl RemoteShards for PeerShards {
                 }
             }
         })
+    }
+
+    fn estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
+        self.send(shard, &PeerNote::Estimates(estimates));
     }
 
     fn matchmaker(&self, what: ToMatchmaker) -> bool {

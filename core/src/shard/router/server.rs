@@ -181,6 +181,9 @@ impl PeerServer {
         let shard = match &note {
             PeerNote::Session(session, ..) => place::shard_of_session(*session, local_shards.count()),
             PeerNote::Agent(agent, _) => place::shard_of_agent(agent, local_shards.count()),
+            PeerNote::Estimates(estimates) => estimates
+                .first()
+                .map_or(0, |(session, _)| place::shard_of_session(*session, local_shards.count())),
             PeerNote::Matchmaker(_) => place::shard_of_matchmaker(local_shards.count()),
         };
         self.wait_for_worker(shard, 0).await;
@@ -192,6 +195,7 @@ impl PeerServer {
             PeerNote::Agent(agent, note) => {
                 let _ = local_shards.agent(&agent, note.into());
             }
+            PeerNote::Estimates(estimates) => local_shards.estimates(shard, estimates),
             PeerNote::Matchmaker(note) => {
                 let _ = local_shards.matchmaker(note.into());
             }

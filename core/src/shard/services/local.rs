@@ -11,6 +11,7 @@ use crate::runtime::{mpsc, oneshot, watch};
 use crate::shard::api::contacts::{DirectoryError, ToDirectory, identification};
 use crate::shard::api::messages::{Msg, ToAgent, ToMatchmaker, ToSession};
 use crate::shard::api::{RequestError, Wait, place};
+use crate::types::routing::Estimate;
 use crate::types::{AgentId, SessionId};
 
 /// Senders to the workers of this node, by shard, and to the matchmaker, if it is here.
@@ -37,6 +38,9 @@ pub trait RemoteShards: Send + Sync + 'static {
 
     /// To the matchmaker; whether it was sent.
     fn matchmaker(&self, what: ToMatchmaker) -> bool;
+
+    /// To the owner of a shard, for its waiting sessions.
+    fn estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>);
 }
 
 /// There is no other node.
@@ -55,6 +59,8 @@ impl RemoteShards for NoRemoteShards {
     fn matchmaker(&self, _: ToMatchmaker) -> bool {
         false
     }
+
+    fn estimates(&self, _: u16, _: Vec<(SessionId, Estimate)>) {}
 }
 
 /// Why nothing was sent; the message comes back.
@@ -197,6 +203,20 @@ impl LocalShards {
         if let Err(Unsent::NotHere(what)) = self.session(id, what) {
             self.away.session(id, what);
         }
+    }
+
+    /// Sends estimates to the owner of a shard, on any node. They are dropped if its queue is full.
+    pub fn tell_estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
+        if self.is_here(shard) {
+            self.estimates(shard, estimates);
+        } else {
+            self.away.estimates(shard, estimates);
+        }
+    }
+
+    /// Sends estimates to a worker of this node, if it can take them.
+    pub fn estimates(&self, shard: u16, estimates: Vec<(SessionId, Estimate)>) {
+        let _ = self.send(shard, Msg::Estimates(estimates));
     }
 
     /// Says something to an agent's journal, wherever it is; `false` when it was certainly not heard.

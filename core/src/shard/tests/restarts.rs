@@ -123,5 +123,5 @@ fn compare(before: &Seen, now: &Seen, at: &str) -> u32 {
 
 /// The place in line is soft: it is the matchmaker's.
 fn without_place(summary: &Summary) -> Summary {
-    Summary { position: None, ..summary.clone() }
+    Summary { position: None, wait_s: None, ..summary.clone() }
 }

@@ -107,6 +107,7 @@ fn decode_summary(head: &Fields<'_>, mut bodies: Chunks<'_>) -> Decoded<Summary>
         seq: head.get(9)?,
         staffing: head.get_or_default(200)?,
         position: head.get(10)?,
+        wait_s: None,
         data: head.get(15)?,
         files: FilesSent { count: head.get_or_default(19)?, bytes: head.get_or_default(20)? },
         asks: head.get(24)?,

@@ -344,6 +344,7 @@ impl Worker {
                 self.deliver(journals, Key::Session(id), PendingInput::Session(message));
             }
             Msg::Agent(id, message) => self.deliver(journals, Key::Agent(id), PendingInput::Agent(message)),
+            Msg::Estimates(estimates) => effects::routing::store_estimates(journals, estimates),
             Msg::OwnersChanged => self.resend_effects(journals),
             Msg::Recovered(reply) => {
                 self.recovering.push(reply);

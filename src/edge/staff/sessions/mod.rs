@@ -2,6 +2,7 @@
 
 mod events;
 mod files;
+mod routing;
 
 use axum::Json;
 use axum::http::StatusCode;
@@ -31,7 +32,10 @@ use crate::text::normalize::line;
 use crate::types::SessionId;
 
 pub(super) fn routes() -> Routes {
-    handlers![create, invite, join, show].merge(events::routes()).merge(files::routes())
+    handlers![create, invite, join, show]
+        .merge(events::routes())
+        .merge(files::routes())
+        .merge(routing::routes())
 }
 
 /// Create a session for a customer who joins later

@@ -35,6 +35,7 @@ impl DecisionBuilder<'_> {
         let is_awaited = self.state.pending_identification().is_some_and(|seq| seq <= link.covers);
         if is_awaited || known.is_none_or(|known| known.stamp < link.stamp) {
             self.system(Audience::Staff, EventKind::Identified(link));
+            self.refresh_preference();
         }
         Ok(())
     }

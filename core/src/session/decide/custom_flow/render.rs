@@ -1,12 +1,15 @@
 //! Renders the templates of flows and services for a session. A failure never stops the flow: the text is
 //! empty, the condition is false, and the decision carries the failure to the worker, which logs it.
 
+use std::collections::BTreeMap;
+
 use crate::center::flow::steps::Step;
 use crate::center::flow::templates::{Context, TemplateError, is_template};
-use crate::center::{Label, Service, ServiceText};
+use crate::center::{Label, SKILL_LEVEL_MAX, Service, ServiceText};
 use crate::limits;
 use crate::session::TemplateFailure;
 use crate::session::decide::DecisionBuilder;
+use crate::types::routing::Skills;
 
 impl DecisionBuilder<'_> {
     pub(super) fn holds(&mut self, step: &Step) -> bool {
@@ -34,6 +37,18 @@ impl DecisionBuilder<'_> {
     /// Renders a template of the current step.
     pub(super) fn text(&mut self, template: &str) -> String {
         self.text_in(&self.step_name(), template)
+    }
+
+    /// Renders the `skills` of the current step. A level that is 0, empty or invalid is not required.
+    pub(in crate::session::decide) fn skill_levels(
+        &mut self,
+        templates: &BTreeMap<String, String>,
+    ) -> Skills {
+        let levels = templates.iter().map(|(skill, template)| {
+            let level = skill_level(skill, self.text(template).trim());
+            (skill.clone(), self.or_report(&self.step_name(), level))
+        });
+        levels.filter(|(_, level)| *level > 0).collect()
     }
 
     /// Renders a message of the current step in the customer's language.
@@ -80,6 +95,15 @@ impl DecisionBuilder<'_> {
             T::default()
         })
     }
+}
+
+fn skill_level(skill: &str, text: &str) -> Result<u8, TemplateError> {
+    let level = if text.is_empty() { Some(0) } else { text.parse().ok() };
+    level.filter(|level| *level <= SKILL_LEVEL_MAX).ok_or_else(|| {
+        TemplateError::Limit(format!(
+            "the level of skill `{skill}` must be a number from 0 to {SKILL_LEVEL_MAX}"
+        ))
+    })
 }
 
 fn sendable(text: String) -> Result<String, TemplateError> {

@@ -6,6 +6,7 @@ use jiff::tz::TimeZone;
 use crate::center::flow::templates::{self, Context, Value};
 use crate::session::event::CloseWhy;
 use crate::session::{DecisionContext, Session};
+use crate::types::routing::Estimate;
 use crate::types::{AgentId, Audience, Role, Time};
 
 impl Session {
@@ -37,6 +38,7 @@ impl Session {
         let own = self.flow.as_ref().and_then(|at| at.own.as_ref());
         context.put("result", own.map(|own| own.result.as_str()).unwrap_or_default());
         self.put_environment(&mut context, rules, now);
+        self.put_estimate(&mut context, rules);
         context
     }
 
@@ -59,10 +61,30 @@ impl Session {
         context.put_table("open", open.collect());
         let queues = center.queues.keys().map(|name| {
             let (waiting, staffed) = rules.queues.queue(name);
-            let now = [("waiting".to_owned(), waiting.into()), ("staffed".to_owned(), staffed.into())];
-            (name.clone(), templates::map(now))
+            let (free, wait_s) = rules.queues.outlook(name);
+            let fields: [(&str, Value); 4] = [
+                ("waiting", waiting.into()),
+                ("staffed", staffed.into()),
+                ("free", free.into()),
+                ("wait_s", wait_s.map_or(Value::UNDEFINED, Value::from)),
+            ];
+            (name.clone(), templates::map(fields.map(|(name, value)| (name.to_owned(), value))))
         });
         context.put_table("queue", queues.collect());
+    }
+
+    /// Adds the queue position and estimated wait, which are undefined unless the session is waiting. Until
+    /// the matchmaker reports them, the session counts as the last of its queue.
+    fn put_estimate(&self, context: &mut Context, rules: &DecisionContext<'_>) {
+        let Some(queue) = self.queue() else { return };
+        let estimate = rules.queues.estimate(queue).unwrap_or_else(|| Estimate {
+            position: rules.queues.queue(queue).0.saturating_add(1),
+            wait_s: rules.queues.outlook(queue).1,
+        });
+        context.put("position", estimate.position);
+        if let Some(seconds) = estimate.wait_s {
+            context.put("wait_minutes", seconds.div_ceil(60).max(1));
+        }
     }
 
     /// The customer's nickname, also after the chat.

@@ -186,11 +186,8 @@ impl DecisionBuilder<'_> {
         self.push(caller.by.clone(), Audience::Staff, EventKind::Transferred(target.clone()));
         self.end_consults();
         let since = self.state.line.place.as_ref().map_or(self.now, |place| place.since);
-        self.push(
-            caller.by.clone(),
-            Audience::All,
-            EventKind::Queued { queue, priority, since, requirements: None },
-        );
+        let queued = self.queued(queue, priority, since, None);
+        self.push(caller.by.clone(), Audience::All, queued);
         if let Some(party) = assignee.and_then(|agent| self.state.party_of(&agent)) {
             self.remove_party(caller, party, LeaveReason::Transferred);
         }

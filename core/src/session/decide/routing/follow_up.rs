@@ -4,7 +4,6 @@
 use crate::center::flow::steps::{Step, StepAction};
 use crate::session::decide::DecisionBuilder;
 use crate::session::decide::custom_flow::Move;
-use crate::session::event::EventKind;
 use crate::session::{DecisionContext, Phase, Session};
 use crate::types::{Audience, Time};
 
@@ -53,10 +52,8 @@ impl DecisionBuilder<'_> {
         let default = self.rules.center.queues.get(&line.queue).map_or(0, |queue| queue.priority);
         let priority = self.priority(line).unwrap_or(default - 1);
         let since = self.state.closed.map_or(self.now, |closed| closed.at);
-        self.system(
-            Audience::Staff,
-            EventKind::Queued { queue: line.queue.clone(), priority, since, requirements: None },
-        );
+        let queued = self.queued(line.queue.clone(), priority, since, None);
+        self.system(Audience::Staff, queued);
     }
 
     /// Queues the work again after its agent lost it without concluding.

@@ -2,4 +2,5 @@
 
 mod assignment;
 mod follow_up;
+pub(in crate::session) mod request;
 mod reservations;

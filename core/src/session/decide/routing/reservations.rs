@@ -25,8 +25,8 @@ impl Session {
                 terms: Terms { purpose: Purpose::Consult(consult), .. },
                 ..
             } => builder.offer_consult(*consult, (*reservation, agent), *deadline),
-            FromAgent::Reserved { reservation, agent, queue, deadline, .. } => {
-                builder.reserved(*reservation, agent, queue, *deadline)
+            FromAgent::Reserved { reservation, agent, queue, deadline, terms } => {
+                builder.reserved(*reservation, agent, queue, *deadline, terms)
             }
             FromAgent::GaveUp { reservation, agent } => builder.gave_up(*reservation, agent),
             FromAgent::Left { reservation, agent } => builder.signed_out(*reservation, agent),
@@ -73,13 +73,14 @@ impl DecisionBuilder<'_> {
         agent: &AgentId,
         queue: &str,
         deadline: Time,
+        terms: &Terms,
     ) -> ReservationReply {
         let state = &self.state;
         if state.holds(reservation, agent) {
             return ReservationReply::Held;
         }
         let wanted = (state.phase == Phase::Online || state.follows_up(self.rules))
-            && state.queue() == Some(queue)
+            && state.accepts_queue(queue)
             && state.line.offer.is_none()
             && !state.was_used(reservation)
             && self.now < deadline;
@@ -91,7 +92,7 @@ impl DecisionBuilder<'_> {
             agent: agent.clone(),
             queue: queue.to_owned(),
             deadline,
-            reasons: None,
+            reasons: terms.reasons.clone().filter(|_| self.rules.has_level(3)),
         };
         self.system(Audience::Staff, what);
         ReservationReply::Held

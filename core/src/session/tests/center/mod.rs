@@ -6,4 +6,5 @@ mod contact;
 mod deadlines;
 mod park;
 mod pull;
+mod routing;
 mod tags;

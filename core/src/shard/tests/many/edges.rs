@@ -208,6 +208,7 @@ fn an_edge_may_ask_for_nothing_of_staff() {
             ("an agent", Request::AgentSummary { agent: ann() }),
             ("an agent's change", Request::ChangeAgent { agent: ann(), id: MessageId("1".into()), act }),
             ("queues", Request::QueueStats),
+            ("a wait report", Request::WaitReport { session: id }),
             ("the store", Request::StoreAnswers),
             ("a hand-over", Request::Recovered { shard: 0, epoch: Epoch(1) }),
         ] {

@@ -4,7 +4,7 @@
 use super::{AgentNote, MatchmakerNote, PeerNote};
 use crate::agent::event::AgentInput;
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
-use crate::types::routing::Availability;
+use crate::types::routing::{Availability, RequestId};
 use crate::types::{AgentId, SessionId};
 
 impl PeerNote {
@@ -57,7 +57,7 @@ impl PeerNote {
     pub fn for_matchmaker(what: ToMatchmaker) -> Result<Self, ToMatchmaker> {
         Ok(Self::Matchmaker(match what {
             ToMatchmaker::Seek(session, seek) => MatchmakerNote::Seek(session, seek),
-            ToMatchmaker::Unseek(session) => MatchmakerNote::Unseek(session),
+            ToMatchmaker::Unseek(id) => MatchmakerNote::Unseek(id.session, id.consult),
             ToMatchmaker::Announce(
                 agent,
                 Availability { queues, ready, free, free_consults, idle_since },
@@ -67,7 +67,9 @@ impl PeerNote {
             }
             ToMatchmaker::Gone(agent) => MatchmakerNote::Gone(agent),
             ToMatchmaker::Answered(reservation, result) => MatchmakerNote::Answered(reservation, result),
-            ToMatchmaker::OwnersChanged | ToMatchmaker::Position(..) => return Err(what),
+            ToMatchmaker::OwnersChanged | ToMatchmaker::Position(..) | ToMatchmaker::Report(..) => {
+                return Err(what);
+            }
         }))
     }
 }
@@ -95,7 +97,7 @@ impl From<MatchmakerNote> for ToMatchmaker {
     fn from(note: MatchmakerNote) -> Self {
         match note {
             MatchmakerNote::Seek(session, seek) => Self::Seek(session, seek),
-            MatchmakerNote::Unseek(session) => Self::Unseek(session),
+            MatchmakerNote::Unseek(session, consult) => Self::Unseek(RequestId { session, consult }),
             MatchmakerNote::Announce { agent, queues, free, idle_since, is_full, free_consults } => {
                 let ready = is_full || free > 0;
                 Self::Announce(agent, Availability { queues, ready, free, free_consults, idle_since })

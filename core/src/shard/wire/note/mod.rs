@@ -10,21 +10,25 @@ use super::{Fields, KIND, Writer};
 use crate::agent::AgentRefusal;
 use crate::agent::event::WorkbinAlert;
 use crate::codec::{Decoded, Keys, Kinds, Peer, Row};
-use crate::routing::Seek;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
-use crate::types::{AgentId, Invitation, ReservationId, SessionId, Terms, Time};
+use crate::types::routing::{Estimate, RoutingRequest};
+use crate::types::{AgentId, Invitation, ReservationId, Seq, SessionId, Terms, Time};
 
 /// The key of the sender's time.
 const SENT: u64 = 15;
+/// The kind of [`PeerNote::Estimates`].
+const ESTIMATES: u64 = 160;
 
-/// A note and its recipient. The three variants share one range of kinds; kind 1 is `Session`.
+/// A note and its recipient. The variants share one range of kinds; kind 1 is `Session`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PeerNote {
     /// From an agent's journal to a session.
     Session(SessionId, AgentId, FromAgent),
     Agent(AgentId, AgentNote),
     Matchmaker(MatchmakerNote),
+    /// From the matchmaker to the owner of these sessions, which are all in one shard.
+    Estimates(Vec<(SessionId, Estimate)>),
 }
 
 /// A note to an agent's journal. Key 3 holds the agent.
@@ -66,10 +70,10 @@ pub enum AgentNote {
 pub enum MatchmakerNote {
     /// A session needs an agent.
     #[peer(5)]
-    Seek(#[peer(2)] SessionId, #[peer(10)] Seek),
-    /// A session no longer needs an agent.
+    Seek(#[peer(2)] SessionId, #[peer(10)] Box<RoutingRequest>),
+    /// A session no longer needs an agent, for itself or for one consult.
     #[peer(6)]
-    Unseek(#[peer(2)] SessionId),
+    Unseek(#[peer(2)] SessionId, #[peer(160)] Option<Seq>),
     /// An agent is signed in, with `free` unreserved capacity.
     #[peer(7)]
     Announce {
@@ -101,7 +105,7 @@ fn get_error(row: &Fields<'_>, key: u64) -> Decoded<Result<(), AgentRefusal>> {
 }
 
 impl Row<Peer> for PeerNote {
-    const KEYS: Keys = Keys::of(&[2, 3, 5]).union(AgentNote::KEYS).union(MatchmakerNote::KEYS);
+    const KEYS: Keys = Keys::of(&[2, 3, 5, 161]).union(AgentNote::KEYS).union(MatchmakerNote::KEYS);
 
     fn write(&self, row: &mut Writer<'_>) {
         match self {
@@ -116,12 +120,17 @@ impl Row<Peer> for PeerNote {
                 row.flatten(note);
             }
             Self::Matchmaker(note) => row.flatten(note),
+            Self::Estimates(estimates) => {
+                row.u64(KIND, ESTIMATES);
+                row.put(161, estimates);
+            }
         }
     }
 
     fn read(row: &Fields<'_>) -> Decoded<Self> {
         Ok(match row.get(KIND)? {
             1 => Self::Session(row.get(2)?, row.get(3)?, row.get(5)?),
+            ESTIMATES => Self::Estimates(row.get(161)?),
             kind if AgentNote::has_kind(kind) => Self::Agent(row.get(3)?, row.flatten()?),
             _ => Self::Matchmaker(row.flatten()?),
         })
@@ -159,9 +168,12 @@ impl PeerNote {
             Self::Session(_, _, FromAgent::Reserved { deadline, .. }) => deadline,
             Self::Agent(_, AgentNote::Reserve { deadline, .. }) => deadline,
             Self::Agent(_, AgentNote::Invite { invitation, .. }) => &mut invitation.deadline,
-            Self::Matchmaker(MatchmakerNote::Seek(_, seek)) => &mut seek.since,
+            Self::Matchmaker(MatchmakerNote::Seek(_, request)) => {
+                request.shift(millis);
+                return self;
+            }
             Self::Matchmaker(MatchmakerNote::Announce { idle_since, .. }) => idle_since,
-            Self::Session(..) | Self::Agent(..) | Self::Matchmaker(_) => return self,
+            Self::Session(..) | Self::Agent(..) | Self::Matchmaker(_) | Self::Estimates(_) => return self,
         };
         *time = time.moved(millis);
         self

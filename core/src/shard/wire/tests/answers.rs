@@ -29,7 +29,8 @@ kinds!(kind, KINDS, Answer, {
     Answer(Ok(Response::Page(_))) => "page",
     Answer(Ok(Response::Summary(_))) => "summary",
     Answer(Ok(Response::Agent(_))) => "agent",
-    Answer(Ok(Response::Position(_))) => "position",
+    Answer(Ok(Response::Position(..))) => "position",
+    Answer(Ok(Response::WaitReport(_))) => "wait-report",
     Answer(Ok(Response::Queues(_))) => "queues",
     Answer(Ok(Response::Contact(_))) => "contact",
     Answer(Err(_)) => "refused",
@@ -69,6 +70,7 @@ fn summary() -> impl Strategy<Value = Summary> {
             seq,
             staffing: Default::default(),
             position,
+            wait_s: None,
             data,
             files,
             asks,
@@ -92,7 +94,12 @@ fn agent_summary() -> impl Strategy<Value = AgentSummary> {
 }
 
 fn queues() -> impl Strategy<Value = BTreeMap<String, QueueStatus>> {
-    let queue = (any::<u32>(), any::<bool>()).prop_map(|(waiting, staffed)| QueueStatus { waiting, staffed });
+    let queue = (any::<u32>(), any::<bool>()).prop_map(|(waiting, staffed)| QueueStatus {
+        waiting,
+        staffed,
+        free: waiting / 2,
+        wait_s: staffed.then_some(waiting),
+    });
     btree_map(text(), queue, 0..4)
 }
 
@@ -102,7 +109,7 @@ fn answer() -> impl Strategy<Value = Answer> {
         page().boxed().prop_map(|it| Answer(Ok(Response::Page(it)))),
         summary().boxed().prop_map(|summary| Answer(Ok(Response::Summary(summary.into())))),
         agent_summary().boxed().prop_map(|it| Answer(Ok(Response::Agent(it)))),
-        option::of(any::<u32>()).prop_map(|it| Answer(Ok(Response::Position(it)))),
+        option::of(any::<u32>()).prop_map(|it| Answer(Ok(Response::Position(it, it)))),
         queues().boxed().prop_map(|it| Answer(Ok(Response::Queues(it)))),
         why().boxed().prop_map(|why| Answer(Err(why))),
         Just(Answer(Ok(Response::Yes))),
@@ -177,6 +184,7 @@ fn a_summary() -> Summary {
         parties: vec![party],
         seq: Seq(11),
         staffing: Default::default(),
+        wait_s: None,
         position: Some(2),
         data,
         files,
@@ -207,9 +215,23 @@ fn an_agent_summary() -> AgentSummary {
     }
 }
 
+fn a_wait_report() -> crate::routing::WaitReport {
+    let tier = routing::Tier { after: 0, queue: "shop".into(), skills: [("law".into(), 3)].into() };
+    crate::routing::WaitReport {
+        queue: "shop".into(),
+        estimate: routing::Estimate { position: 3, wait_s: Some(90) },
+        weight: 2,
+        prefer: Some(routing::Preference { agent: AgentId("ann".into()), duration: 9_000 }),
+        open_tiers: vec![tier.clone()],
+        next_tier: Some((tier, 4_000)),
+        eligible: 1,
+        excluded: vec![(routing::Cause::Skills, 2)],
+    }
+}
+
 fn a_board() -> BTreeMap<String, QueueStatus> {
     BTreeMap::from([
-        ("shop".into(), QueueStatus { waiting: 3, staffed: true }),
+        ("shop".into(), QueueStatus { waiting: 3, staffed: true, ..QueueStatus::default() }),
         ("support".into(), QueueStatus::default()),
     ])
 }
@@ -266,8 +288,10 @@ pub(super) fn samples() -> Vec<(String, Answer)> {
         ),
         ("agent", Response::Agent(an_agent_summary())),
         ("agent-bare", Response::Agent(AgentSummary::default())),
-        ("position", Response::Position(Some(17))),
-        ("position-none", Response::Position(None)),
+        ("position", Response::Position(Some(17), None)),
+        ("position-wait", Response::Position(Some(17), Some(90))),
+        ("wait-report", Response::WaitReport(Some(Box::new(a_wait_report())))),
+        ("position-none", Response::Position(None, None)),
         ("queues", Response::Queues(a_board())),
         ("yes", Response::Yes),
         ("reopened", Response::Reopened { session: SESSION, receipt: a_receipt() }),
@@ -304,7 +328,7 @@ fn every_variant_has_a_sample() {
 fn a_response_of_another_kind_leaves_the_outcome_unknown() {
     assert_eq!(Response::Receipt(a_receipt()).into_receipt(), Ok(a_receipt()));
     assert_eq!(Response::Page(a_page()).into_page(), Ok(a_page()));
-    assert_eq!(Response::Position(None).into_receipt(), Err(RequestError::Unknown));
+    assert_eq!(Response::Position(None, None).into_receipt(), Err(RequestError::Unknown));
     assert_eq!(Response::Receipt(a_receipt()).into_page(), Err(RequestError::Unknown));
     assert_eq!(Response::Receipt(a_receipt()).into_summary(), Err(RequestError::Unknown));
     assert_eq!(Response::Yes.into_agent(), Err(RequestError::Unknown));

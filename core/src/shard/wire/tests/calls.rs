@@ -71,6 +71,7 @@ pub(super) fn samples() -> Vec<(String, Request)> {
         ("summary", Request::Summary { who: a_supervisor(), session: SESSION }),
         ("agent", Request::AgentSummary { agent: ann() }),
         ("position", Request::QueuePosition { session: SESSION }),
+        ("wait-report", Request::WaitReport { session: SESSION }),
         ("queues", Request::QueueStats),
         ("recovered", Request::Recovered { shard: 171, epoch: Epoch(806) }),
         ("store", Request::StoreAnswers),

@@ -10,12 +10,12 @@ use super::refusals::{agent_refusal, known};
 use super::{covers, kinds, round_trips};
 use crate::agent::AgentRefusal;
 use crate::agent::event::AgentInput;
-use crate::routing::Seek;
 use crate::runtime::oneshot;
 use crate::session::event::ReservationCommand;
 use crate::session::input::{FromAgent, ReservationReply};
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
 use crate::shard::wire::note::{AgentNote, MatchmakerNote, PeerNote};
+use crate::types::routing::{Estimate, Preference, Requirements, RoutingRequest, Tier};
 use crate::types::{AgentId, Invitation, Purpose, ReservationId, Seq, Terms, Time};
 
 kinds!(kind, KINDS, PeerNote, {
@@ -38,8 +38,10 @@ kinds!(kind, KINDS, PeerNote, {
     PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::Denied, .. }) => "agent-told-denied",
     PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::NotHeld, .. }) => "agent-told-not-held",
     PeerNote::Agent(_, AgentNote::Told { answer: ReservationReply::Noted, .. }) => "agent-told-noted",
+    PeerNote::Estimates(_) => "estimates",
+    PeerNote::Matchmaker(MatchmakerNote::Unseek(_, Some(_))) => "desk-unseek-consult",
     PeerNote::Matchmaker(MatchmakerNote::Seek(..)) => "desk-seek",
-    PeerNote::Matchmaker(MatchmakerNote::Unseek(_)) => "desk-unseek",
+    PeerNote::Matchmaker(MatchmakerNote::Unseek(_, None)) => "desk-unseek",
     PeerNote::Matchmaker(MatchmakerNote::Announce { .. }) => "desk-announce",
     PeerNote::Matchmaker(MatchmakerNote::Gone(_)) => "desk-gone",
     PeerNote::Matchmaker(MatchmakerNote::Answered(_, Ok(()))) => "desk-answered",
@@ -85,15 +87,18 @@ fn agent_note() -> impl Strategy<Value = AgentNote> {
     ]
 }
 
-fn seek() -> impl Strategy<Value = Seek> {
+fn seek() -> impl Strategy<Value = Box<RoutingRequest>> {
     (text(), any::<i32>(), time(), option::of(agent()), vec(agent(), 0..4), any::<u64>()).prop_map(
-        |(queue, priority, since, prefer, avoid, offer_timeout)| Seek {
-            queue,
-            priority,
-            since,
-            prefer,
-            avoid,
-            offer_timeout,
+        |(queue, priority, since, prefer, avoid, offer_timeout)| {
+            Box::new(RoutingRequest {
+                queue,
+                priority,
+                since,
+                prefer,
+                avoid,
+                offer_timeout,
+                ..RoutingRequest::default()
+            })
         },
     )
 }
@@ -102,7 +107,8 @@ fn desk_note() -> impl Strategy<Value = MatchmakerNote> {
     let result = prop_oneof![Just(Ok(())), agent_refusal().prop_map(Err)];
     prop_oneof![
         (session(), seek()).prop_map(|(session, seek)| MatchmakerNote::Seek(session, seek)),
-        session().prop_map(MatchmakerNote::Unseek),
+        (session(), option::of(seq()))
+            .prop_map(|(session, consult)| MatchmakerNote::Unseek(session, consult)),
         (agent(), vec(text(), 0..3), any::<u32>(), time()).prop_map(|(agent, queues, free, idle_since)| {
             MatchmakerNote::Announce {
                 agent,
@@ -189,15 +195,16 @@ fn for_agents() -> [AgentNote; 11] {
     ]
 }
 
-fn for_the_desk() -> [MatchmakerNote; 7] {
-    let seek = Seek {
+fn for_the_desk() -> [MatchmakerNote; 8] {
+    let seek = Box::new(RoutingRequest {
         queue: "shop".into(),
         priority: -3,
         since: Time(42),
         prefer: Some(ann()),
         avoid: vec![AgentId("eve".into()), AgentId("sam".into())],
         offer_timeout: 30_000,
-    };
+        ..RoutingRequest::default()
+    });
     let announce = |free, is_full, free_consults| MatchmakerNote::Announce {
         agent: ann(),
         queues: vec!["shop".into()],
@@ -209,7 +216,8 @@ fn for_the_desk() -> [MatchmakerNote; 7] {
     let refusal = AgentRefusal::Malformed { field: known()[1], wants: known()[3] };
     [
         MatchmakerNote::Seek(SESSION, seek),
-        MatchmakerNote::Unseek(SESSION),
+        MatchmakerNote::Unseek(SESSION, None),
+        MatchmakerNote::Unseek(SESSION, Some(Seq(7))),
         announce(2, false, 0),
         announce(0, true, 3),
         MatchmakerNote::Gone(ann()),
@@ -218,12 +226,29 @@ fn for_the_desk() -> [MatchmakerNote; 7] {
     ]
 }
 
+fn a_full_request() -> RoutingRequest {
+    let tier = Tier { after: 45_000, queue: "shop".into(), skills: [("law".into(), 3)].into() };
+    let prefer = Some(Preference { agent: ann(), duration: 120_000 });
+    RoutingRequest {
+        queue: "shop".into(),
+        consult: Some(Seq(7)),
+        unit: Some("demo".into()),
+        requirements: Requirements { weight: 2, prefer, tiers: vec![tier] },
+        queued_at: Some(Time(43)),
+        exclude: vec![ann()],
+        ..RoutingRequest::default()
+    }
+}
+
 /// One of each kind.
 pub(super) fn samples() -> Vec<(String, PeerNote)> {
     let sessions = for_sessions().map(|said| PeerNote::Session(SESSION, ann(), said)).into_iter();
     let agents = for_agents().map(|note| PeerNote::Agent(ann(), note));
     let notes = sessions.chain(agents).chain(for_the_desk().map(PeerNote::Matchmaker));
-    notes.map(|note| (kind(&note).to_owned(), note)).collect()
+    let estimates = PeerNote::Estimates(vec![(SESSION, Estimate { position: 3, wait_s: Some(90) })]);
+    let full = PeerNote::Matchmaker(MatchmakerNote::Seek(SESSION, Box::new(a_full_request())));
+    let named = notes.chain([estimates]).map(|note| (kind(&note).to_owned(), note));
+    named.chain([("desk-seek-requirements".to_owned(), full)]).collect()
 }
 
 #[test]

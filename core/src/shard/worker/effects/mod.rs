@@ -4,13 +4,13 @@
 mod agents;
 mod identify;
 mod outbound;
+pub(super) mod routing;
 
 use super::Worker;
 use super::journal::{Machine, NoteContent, NoteTopic, OpenJournal};
 use crate::agent::event::AgentInput;
 use crate::agent::{AgentEffect, PendingAgentEffect};
 use crate::limits;
-use crate::routing::Seek;
 use crate::session::Effect;
 use crate::session::input::FromAgent;
 use crate::shard::api::messages::{ToAgent, ToMatchmaker, ToSession};
@@ -48,18 +48,15 @@ impl Worker {
     fn session_effects(&mut self, journal: &mut OpenJournal) {
         let Some(session) = journal.session() else { return };
         let (id, effects) = (session.id(), session.effects());
-        let (mut seeks, mut has_outbound) = (false, false);
+        let (mut requests, mut has_outbound) = (Vec::new(), false);
         for effect in effects {
             if !self.check_published(journal, effect.after) {
                 continue;
             }
             match effect.what {
-                Effect::Seek { queue, priority, since, prefer, avoid } => {
-                    seeks = true;
-                    // The matchmaker fills in the queue's current offer timeout.
-                    let since = since.moved(self.clock_offset - journal.clock_offset);
-                    let seek = Seek { queue, priority, since, prefer, avoid, offer_timeout: 0 };
-                    self.announce(journal, NoteContent::Seek(seek.clone()), ToMatchmaker::Seek(id, seek));
+                Effect::Seek(request) => {
+                    requests.push(request.consult);
+                    self.register(journal, id, request);
                 }
                 Effect::Reservation { agent, reservation, errand, missed } => {
                     if self.should_send(journal, NoteTopic::Command(reservation, errand), NoteContent::Once) {
@@ -77,10 +74,7 @@ impl Worker {
             }
         }
         journal.outbound.take_if(|_| !has_outbound);
-        if journal.announced && !seeks {
-            journal.announced = !self.tell_matchmaker(ToMatchmaker::Unseek(id));
-            journal.sent.remove(&NoteTopic::Matchmaker);
-        }
+        self.withdraw_others(journal, id, &requests);
     }
 
     /// Notifies the matchmaker, unless it was just sent the same.
@@ -153,7 +147,7 @@ impl Worker {
         let again = match topic {
             // The matchmaker never replies. It only loses its state with its node, and then its successor is
             // notified.
-            NoteTopic::Matchmaker => limits::ANNOUNCE_AFTER,
+            NoteTopic::Matchmaker | NoteTopic::Consult(_) => limits::ANNOUNCE_AFTER,
             // An alert is answered only if the agent is signed out, and may last an hour.
             NoteTopic::Alert(_) => limits::ANNOUNCE_AFTER,
             NoteTopic::Command(..) | NoteTopic::Invite(_) | NoteTopic::Tell(..) | NoteTopic::Check(..) => {

@@ -13,7 +13,6 @@ use std::sync::Arc;
 use crate::agent::event::AgentEvent;
 use crate::agent::{AgentDay, DevicePresence};
 use crate::limits;
-use crate::routing::Seek;
 use crate::runtime::oneshot;
 use crate::session::event::{Actor, Event, ReservationCommand};
 use crate::session::input::{Act, ActRequest, FromAgent, ReservationReply};
@@ -22,6 +21,7 @@ use crate::shard::api::messages::{Query, Reply, ToAgent, ToSession};
 use crate::shard::api::{AgentSummary, Mailbox, Principal, Receipt, RequestError, Summary};
 use crate::shard::worker::Key;
 use crate::shard::worker::archive::Projection;
+use crate::shard::worker::effects::routing::Registrations;
 use crate::shard::worker::read::Originals;
 use crate::store::codec;
 use crate::store::journal::adopt::Adopted;
@@ -32,6 +32,7 @@ use crate::store::journal::lists::ListPosition;
 use crate::store::journal::window::{Part, Window};
 use crate::store::rows::Batch;
 use crate::types::routing::Availability;
+use crate::types::routing::RoutingRequest;
 use crate::types::{AgentId, JournalId, MessageId, PartyId, ReservationId, Seq, SessionId, Time};
 
 /// The state machine of a journal.
@@ -172,6 +173,8 @@ pub struct WriteInFlight {
 pub enum NoteTopic {
     /// To the matchmaker: a session's request for an agent, or an agent's availability.
     Matchmaker,
+    /// To the matchmaker: the request of a consult with a queue.
+    Consult(Seq),
     /// To an agent's journal.
     Command(ReservationId, ReservationCommand),
     /// To the journal of an agent who is invited to a consult.
@@ -189,7 +192,7 @@ pub enum NoteTopic {
 pub enum NoteContent {
     /// The topic has only one possible message.
     Once,
-    Seek(Seek),
+    Seek(Box<RoutingRequest>),
     Announce(Availability),
     ToSession(FromAgent),
 }
@@ -242,6 +245,7 @@ pub struct OpenJournal {
     pub sent: BTreeMap<NoteTopic, (Time, NoteContent)>,
     /// Whether the matchmaker may have it listed as waiting or available.
     pub announced: bool,
+    pub registrations: Registrations,
     /// Whether a request to the contact directory is in flight.
     pub is_identifying: bool,
     /// The outbound request in flight.
@@ -291,6 +295,7 @@ impl OpenJournal {
             stage: Stage::Active,
             sent: BTreeMap::new(),
             announced: false,
+            registrations: Registrations::default(),
             is_identifying: false,
             outbound: None,
             deferred: None,

@@ -18,11 +18,12 @@ use crate::agent::event::AgentInput;
 use crate::limits;
 use crate::session::event::{Actor, Event, EventKind, Pull};
 use crate::session::input::{Act, ActRequest, FromAgent, Input};
-use crate::session::{Decision, Phase, Refusal, Session};
+use crate::session::{Decision, DecisionContext, Phase, Refusal, Session};
 use crate::shard::api::messages::{Reply, ToAgent, ToSession};
 use crate::shard::api::{Principal, Receipt, RequestError};
 use crate::shard::history::idempotency;
 use crate::shard::history::reading;
+use crate::shard::worker::effects::routing::SessionQueues;
 use crate::store::journal::ids::{IdLookup, hash};
 use crate::store::rows::Refused;
 use crate::types::{AgentId, Seq, Time};
@@ -302,7 +303,8 @@ impl Worker {
         let Some(place) = self.shared.centers.place(&service, begins, self.wall_clock()) else {
             return Err(Refusal::Malformed { field: "service", wants: "names an unknown service" }.into());
         };
-        let rules = self.rules(&place, journal.clock_offset);
+        let queues = SessionQueues(&self.shared.queue_stats, &journal.registrations);
+        let rules = DecisionContext { queues: &queues, ..self.rules(&place, journal.clock_offset) };
         let decided = catch_unwind(AssertUnwindSafe(|| session.decide(presence, input, &rules, now)));
         let Ok(decision) = decided else {
             self.quarantine(journal, &"the state machine panicked on an input");

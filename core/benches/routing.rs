@@ -1,0 +1,189 @@
+//! Routing decisions per second on one core, with 2,000 agents and a mix of queues, skills, tiers, weights
+//! and preferences: `cargo bench -p holdfast-core --bench routing`.
+//!
+//! A decision includes its reasons and all calls that one conversation causes: the registration, the
+//! confirmation, the withdrawal and two announcements. The rounds of estimates are included too.
+
+use std::collections::VecDeque;
+use std::error::Error;
+use std::fmt::Write as _;
+use std::hint::black_box;
+use std::io::Write as _;
+use std::sync::Arc;
+use std::time::Instant;
+
+use holdfast_core::center::{Center, Source, parse};
+use holdfast_core::routing::{Matchmaker, Proposal};
+use holdfast_core::session::requirements;
+use holdfast_core::types::routing::{Availability, Preference, RoutingRequest};
+use holdfast_core::types::{AgentId, ReservationId, SessionId, Time};
+
+const AGENTS: u64 = 2_000;
+const QUEUES: u64 = 20;
+const SKILLS: u64 = 12;
+const CAPACITY: u32 = 4;
+const DECISIONS: u64 = 100_000;
+/// Simulated milliseconds between two arrivals.
+const ARRIVAL_EVERY: u64 = 20;
+/// Decisions per second.
+const TARGET: f64 = 10_000.0;
+
+type Outcome<T> = Result<T, Box<dyn Error>>;
+
+/// A reproducible number below `bound` for each pair of `seed` and `salt`.
+fn pick(seed: u64, salt: u64, bound: u64) -> u64 {
+    xxhash_rust::xxh3::xxh3_64_with_seed(&seed.to_le_bytes(), salt) % bound
+}
+
+fn center() -> Outcome<Center> {
+    let mut text = "[unit.shop]\n[routing]\npriority_aging = \"1m\"\n".to_owned();
+    (0..SKILLS).try_for_each(|skill| writeln!(text, "[skill.k{skill}]"))?;
+    for n in 0..QUEUES {
+        writeln!(text, "[service.q{n}]\nunit = \"shop\"\nqueue = \"q{n}\"\n[queue.q{n}]\nunit = \"shop\"")?;
+        if !n.is_multiple_of(4) {
+            writeln!(
+                text,
+                "skills = {{ k{} = 4 }}\nrelax_every = \"45s\"\nskill_weight = \"30s\"",
+                n % SKILLS
+            )?;
+            writeln!(text, "overflow = [{{ queue = \"q{}\", after = \"2m\" }}]", n / 4 * 4)?;
+        }
+    }
+    let hash =
+        "$argon2id$v=19$m=19456,t=2,p=1$r9bjPMwyW5czC3YmBoN30Q$g03ZkrHZ+YRpjxChZ8mnf7QBBz1n/nFwhDTo/e5ECt8";
+    for n in 0..AGENTS {
+        let queues = [0, 7, 13].map(|step| format!("\"q{}\"", (n + step) % QUEUES)).join(", ");
+        let skills = (0..SKILLS).filter(|skill| pick(n, *skill, 3) > 0);
+        let skills: Vec<_> =
+            skills.map(|skill| format!("k{skill} = {}", 1 + pick(n, SKILLS + skill, 5))).collect();
+        writeln!(
+            text,
+            "[agent.a{n}]\nnick = \"A\"\nunits = [\"shop\"]\nroles = [\"agent\"]\nqueues = [{queues}]"
+        )?;
+        writeln!(text, "skills = {{ {} }}\npassword_hash = \"{hash}\"", skills.join(", "))?;
+    }
+    parse(&[Source { name: "center.toml", text: &text }]).map_err(|problems| format!("{problems:?}").into())
+}
+
+struct Simulation {
+    center: Arc<Center>,
+    matchmaker: Matchmaker,
+    now: Time,
+    arrivals: u64,
+    decisions: u64,
+    free: std::collections::BTreeMap<AgentId, u32>,
+    /// The conversations being served, oldest first.
+    active: VecDeque<(AgentId, u32)>,
+}
+
+impl Simulation {
+    fn new(center: Arc<Center>) -> Self {
+        let free = center.agents.keys().map(|agent| (agent.clone(), CAPACITY)).collect();
+        let (matchmaker, agents) =
+            (Matchmaker::new(center.clone()), center.agents.keys().cloned().collect::<Vec<_>>());
+        let mut simulation = Self {
+            center,
+            matchmaker,
+            now: Time(0),
+            arrivals: 0,
+            decisions: 0,
+            free,
+            active: VecDeque::new(),
+        };
+        agents.iter().for_each(|agent| simulation.announce(agent, |free| free));
+        simulation
+    }
+
+    fn waiting(&self) -> u64 {
+        self.arrivals - self.decisions
+    }
+
+    fn announce(&mut self, agent: &AgentId, change: impl FnOnce(u32) -> u32) {
+        let Some(free) = self.free.get_mut(agent) else { return };
+        *free = change(*free);
+        let queues = self.center.agents[agent].queues.clone();
+        let availability =
+            Availability { queues, ready: true, free: *free, free_consults: 4, idle_since: self.now };
+        self.matchmaker.announce(agent, availability);
+    }
+
+    /// A fifth of the requests are heavy, a third need a second skill, and a tenth prefer an agent.
+    fn arrive(&mut self) {
+        let (n, number) = (self.arrivals, pick(self.arrivals, 0, QUEUES));
+        let queue = format!("q{number}");
+        let mut needs = requirements(&self.center, &self.center.services[&queue], &queue);
+        needs.weight = 1 + u32::from(pick(n, 1, 5) == 0);
+        if pick(n, 2, 3) == 0 {
+            let language = format!("k{}", pick(n, 3, 4));
+            needs.tiers.iter_mut().for_each(|tier| tier.skills.extend([(language.clone(), 1)]));
+        }
+        let agent = AgentId(format!("a{}", pick(n, 4, AGENTS / QUEUES) * QUEUES + number));
+        needs.prefer = (pick(n, 5, 10) == 0).then_some(Preference { agent, duration: 60_000 });
+        let request = RoutingRequest {
+            queue,
+            priority: i32::from(pick(n, 6, 8) == 0),
+            since: self.now,
+            unit: Some("shop".to_owned()),
+            requirements: needs,
+            ..RoutingRequest::default()
+        };
+        self.matchmaker.register(SessionId(u128::from(n).to_be_bytes()), request, self.now);
+        self.arrivals += 1;
+    }
+
+    fn accept(&mut self, proposal: &Proposal) {
+        self.matchmaker.reserved(proposal.reservation);
+        self.matchmaker.withdraw(proposal.request(), self.now);
+        self.announce(&proposal.agent, |free| free - proposal.weight);
+        self.active.push_back((proposal.agent.clone(), proposal.weight));
+        self.decisions += 1;
+    }
+
+    /// Refills the queues to `backlog`, ends the oldest conversation if there are `active`, and matches.
+    fn step(&mut self, backlog: u64, active: usize) {
+        self.now = self.now.plus(ARRIVAL_EVERY);
+        while self.waiting() < backlog {
+            self.arrive();
+        }
+        if self.active.len() >= active
+            && let Some((agent, weight)) = self.active.pop_front()
+        {
+            self.announce(&agent, |free| free + weight);
+        }
+        let mut id = u128::from(self.decisions);
+        let proposals = self.matchmaker.matches(self.now, &mut || {
+            id += 1;
+            ReservationId(id)
+        });
+        black_box(&proposals).iter().for_each(|proposal| self.accept(proposal));
+        if self.now.0.is_multiple_of(5_000) {
+            black_box(self.matchmaker.changed_estimates(false, self.now));
+        }
+    }
+}
+
+#[expect(clippy::disallowed_methods, reason = "a benchmark measures real time")]
+fn measure(center: &Arc<Center>, backlog: u64, active: usize) -> f64 {
+    let mut simulation = Simulation::new(center.clone());
+    while simulation.decisions < DECISIONS / 5 {
+        simulation.step(backlog, active);
+    }
+    let (started, before) = (Instant::now(), simulation.decisions);
+    while simulation.decisions < before + DECISIONS {
+        simulation.step(backlog, active);
+    }
+    (simulation.decisions - before) as f64 / started.elapsed().as_secs_f64()
+}
+
+fn main() -> Outcome<()> {
+    let center = Arc::new(center()?);
+    let mut is_met = true;
+    for (name, backlog, active) in
+        [("10,000 waiting, all agents busy", 10_000, 1), ("most agents free", 1, 1_000)]
+    {
+        let rate = measure(&center, backlog, active);
+        writeln!(std::io::stdout(), "{name}: {rate:.0} decisions per second")?;
+        is_met &= rate >= TARGET;
+    }
+    if is_met { Ok(()) } else { Err(format!("below the target of {TARGET} decisions per second").into()) }
+}

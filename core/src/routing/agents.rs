@@ -1,0 +1,224 @@
+//! The signed-in agents of each queue, longest idle first. Holds no requests.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use crate::center::Center;
+use crate::types::routing::{Availability, Skills};
+use crate::types::{AgentId, Time};
+
+/// What the configuration says about an agent.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Profile {
+    /// `None` if this node does not know the agent yet, as just after their first single sign-on.
+    pub(super) units: Option<Vec<String>>,
+    pub(super) skills: Skills,
+    pub(super) is_bot: bool,
+}
+
+impl Profile {
+    fn of(agent: &AgentId, center: &Center) -> Self {
+        center.agents.get(agent).map_or_else(Self::default, |agent| Self {
+            units: Some(agent.units.clone()),
+            skills: agent.skills.clone(),
+            is_bot: agent.is_bot,
+        })
+    }
+}
+
+/// An agent who is signed in, or who still has proposals in flight.
+#[derive(Clone, Debug)]
+pub(super) struct Member {
+    pub(super) id: Arc<AgentId>,
+    pub(super) profile: Profile,
+    /// As last announced. It has no queues and no capacity while the agent is signed out.
+    pub(super) announced: Availability,
+    pub(super) paused_until: Option<Time>,
+    is_signed_in: bool,
+    /// The total weight of the proposals that the announcement does not include.
+    proposed: u32,
+    /// The number of such proposals with weight 0.
+    proposed_consults: u32,
+}
+
+impl Member {
+    fn new(agent: &AgentId) -> Self {
+        Self {
+            id: Arc::new(agent.clone()),
+            profile: Profile::default(),
+            announced: Availability::default(),
+            paused_until: None,
+            is_signed_in: false,
+            proposed: 0,
+            proposed_consults: 0,
+        }
+    }
+
+    pub(super) fn serves(&self, queue: &str) -> bool {
+        self.announced.queues.iter().any(|served| served == queue)
+    }
+
+    pub(super) const fn has_capacity(&self, weight: u32) -> bool {
+        match weight {
+            0 => self.announced.free_consults > self.proposed_consults,
+            _ => self.announced.free.saturating_sub(self.proposed) >= weight,
+        }
+    }
+
+    /// The smallest has been idle longest.
+    pub(super) fn idle_order(&self) -> (Time, &AgentId) {
+        (self.announced.idle_since, &self.id)
+    }
+}
+
+type ByIdleTime = BTreeMap<(Time, Arc<AgentId>), Arc<Member>>;
+
+/// The agents of one queue.
+#[derive(Clone, Debug, Default)]
+struct Team {
+    all: ByIdleTime,
+    /// Those who have free capacity and are not paused.
+    free: ByIdleTime,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Roster {
+    members: BTreeMap<AgentId, Arc<Member>>,
+    teams: BTreeMap<String, Team>,
+    pauses: BTreeSet<(Time, Arc<AgentId>)>,
+    /// The agents who changed since the last matching.
+    changed: BTreeSet<Arc<AgentId>>,
+}
+
+impl Roster {
+    pub(super) fn configure(&mut self, center: &Center) {
+        let profiles = self.members.iter().map(|(agent, member)| (member, Profile::of(agent, center)));
+        let outdated: Vec<_> = profiles
+            .filter(|(member, profile)| member.profile != *profile)
+            .map(|(member, profile)| (member.id.clone(), profile))
+            .collect();
+        for (agent, profile) in outdated {
+            self.update(&agent, |member| member.profile = profile);
+        }
+    }
+
+    pub(super) fn announce(&mut self, agent: &AgentId, availability: Availability, center: &Center) {
+        let is_repeat = |member: &Member| {
+            member.is_signed_in && member.paused_until.is_none() && member.announced == availability
+        };
+        if self.get(agent).is_some_and(is_repeat) {
+            return;
+        }
+        self.update(agent, |member| {
+            if !member.is_signed_in {
+                member.profile = Profile::of(agent, center);
+            }
+            member.is_signed_in = true;
+            member.announced = availability;
+            member.paused_until = None;
+        });
+    }
+
+    pub(super) fn sign_out(&mut self, agent: &AgentId) {
+        self.update(agent, |member| {
+            member.is_signed_in = false;
+            member.announced = Availability::default();
+            member.paused_until = None;
+        });
+    }
+
+    pub(super) fn pause(&mut self, agent: &AgentId, until: Time) {
+        self.update(agent, |member| member.paused_until = member.is_signed_in.then_some(until));
+    }
+
+    pub(super) fn end_pauses(&mut self, now: Time) {
+        while let Some((_, agent)) = self.pauses.first().filter(|(until, _)| *until <= now).cloned() {
+            self.update(&agent, |member| member.paused_until = None);
+        }
+    }
+
+    pub(super) fn next_resume(&self) -> Option<Time> {
+        self.pauses.first().map(|(until, _)| *until)
+    }
+
+    /// Counts a proposal against the agent's capacity.
+    pub(super) fn reserve(&mut self, agent: &AgentId, weight: u32) {
+        self.update(agent, |member| {
+            member.proposed += weight;
+            member.proposed_consults += u32::from(weight == 0);
+        });
+        // Less capacity enables no match.
+        self.changed.remove(agent);
+    }
+
+    /// Reverses [`Self::reserve`].
+    pub(super) fn release(&mut self, agent: &AgentId, weight: u32) {
+        self.update(agent, |member| {
+            member.proposed = member.proposed.saturating_sub(weight);
+            member.proposed_consults = member.proposed_consults.saturating_sub(u32::from(weight == 0));
+        });
+    }
+
+    /// The only function that changes a member, so that the indexes always agree with it.
+    fn update(&mut self, agent: &AgentId, change: impl FnOnce(&mut Member)) {
+        let known = self.members.remove_entry(agent);
+        let (name, mut member) = known.unwrap_or_else(|| (agent.clone(), Arc::new(Member::new(agent))));
+        self.unindex(&member);
+        // The indexes held the other references, so this does not copy.
+        change(Arc::make_mut(&mut member));
+        self.index(&member);
+        self.changed.insert(member.id.clone());
+        if member.is_signed_in || member.proposed > 0 || member.proposed_consults > 0 {
+            self.members.insert(name, member);
+        }
+    }
+
+    fn index(&mut self, member: &Arc<Member>) {
+        self.pauses.extend(member.paused_until.map(|until| (until, member.id.clone())));
+        let key = (member.announced.idle_since, member.id.clone());
+        for queue in &member.announced.queues {
+            let team = self.teams.entry(queue.clone()).or_default();
+            team.all.insert(key.clone(), member.clone());
+            if member.has_capacity(1) && member.paused_until.is_none() {
+                team.free.insert(key.clone(), member.clone());
+            }
+        }
+    }
+
+    fn unindex(&mut self, member: &Member) {
+        if let Some(until) = member.paused_until {
+            self.pauses.remove(&(until, member.id.clone()));
+        }
+        let key = (member.announced.idle_since, member.id.clone());
+        for queue in &member.announced.queues {
+            let Some(team) = self.teams.get_mut(queue) else { continue };
+            team.all.remove(&key);
+            team.free.remove(&key);
+            if team.all.is_empty() {
+                self.teams.remove(queue);
+            }
+        }
+    }
+
+    pub(super) fn take_changed(&mut self) -> BTreeSet<Arc<AgentId>> {
+        std::mem::take(&mut self.changed)
+    }
+
+    pub(super) fn get(&self, agent: &AgentId) -> Option<&Member> {
+        self.members.get(agent).map(Arc::as_ref)
+    }
+
+    pub(super) fn signed_in(&self, queue: &str) -> impl Iterator<Item = &Member> + use<'_> {
+        self.teams.get(queue).into_iter().flat_map(|team| team.all.values()).map(Arc::as_ref)
+    }
+
+    /// The agents of a queue who may have the capacity for this weight.
+    pub(super) fn candidates(&self, queue: &str, weight: u32) -> impl Iterator<Item = &Member> + use<'_> {
+        let agents = self.teams.get(queue).map(|team| if weight == 0 { &team.all } else { &team.free });
+        agents.into_iter().flat_map(BTreeMap::values).map(Arc::as_ref)
+    }
+
+    pub(super) fn free_count(&self, queue: &str) -> usize {
+        self.teams.get(queue).map_or(0, |team| team.free.len())
+    }
+}

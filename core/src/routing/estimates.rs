@@ -1,0 +1,101 @@
+//! Queue positions and estimated waits. An estimate is the position times the mean interval between the
+//! queue's recent answers, on a clock that runs only while somebody waits in it.
+//!
+//! The matchmaker does not see acceptances. It counts an offer as an answer, and retracts that if the
+//! conversation returns because the offer was declined or missed.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use super::{Matchmaker, count};
+use crate::types::routing::Estimate;
+use crate::types::{SessionId, Time};
+
+/// The number of intervals in the mean.
+const INTERVALS: usize = 20;
+/// An estimate needs two answers within this many milliseconds.
+const RECENT: u64 = 3_600_000;
+
+#[derive(Clone, Copy, Debug)]
+struct Answer {
+    session: SessionId,
+    at: Time,
+    /// The reading of the queue's clock.
+    clock: u64,
+}
+
+#[derive(Clone, Debug, Default)]
+struct AnswerLog {
+    /// Milliseconds during which somebody waited, up to `running_since`.
+    clock: u64,
+    running_since: Option<Time>,
+    /// Oldest first.
+    answers: VecDeque<Answer>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct AnswerRates(BTreeMap<String, AnswerLog>);
+
+impl AnswerRates {
+    pub(super) fn start_clock(&mut self, queue: &str, now: Time) {
+        self.0.entry(queue.to_owned()).or_default().running_since.get_or_insert(now);
+    }
+
+    pub(super) fn stop_clock(&mut self, queue: &str, now: Time) {
+        if let Some(log) = self.0.get_mut(queue) {
+            log.clock += log.running_since.take().map_or(0, |since| now.since(since));
+        }
+    }
+
+    pub(super) fn record(&mut self, queue: &str, session: SessionId, now: Time) {
+        let Some(log) = self.0.get_mut(queue) else { return };
+        if log.answers.len() > INTERVALS {
+            log.answers.pop_front();
+        }
+        let clock = log.clock + log.running_since.map_or(0, |since| now.since(since));
+        log.answers.push_back(Answer { session, at: now, clock });
+    }
+
+    pub(super) fn retract(&mut self, queue: &str, session: SessionId) {
+        let Some(log) = self.0.get_mut(queue) else { return };
+        if let Some(index) = log.answers.iter().rposition(|answer| answer.session == session) {
+            log.answers.remove(index);
+        }
+    }
+
+    pub(super) fn retain(&mut self, keep: impl Fn(&str) -> bool) {
+        self.0.retain(|queue, _| keep(queue));
+    }
+
+    fn estimate(&self, queue: &str, position: u32, now: Time) -> Estimate {
+        let wait_s = self.0.get(queue).and_then(|AnswerLog { answers, .. }| {
+            answers.iter().nth_back(1).filter(|answer| now.since(answer.at) <= RECENT)?;
+            let span = answers.back()?.clock.saturating_sub(answers.front()?.clock);
+            let wait = span.saturating_mul(u64::from(position)) / (answers.len() as u64 - 1);
+            Some(u32::try_from(wait.div_ceil(1_000)).unwrap_or(u32::MAX))
+        });
+        Estimate { position, wait_s }
+    }
+}
+
+impl Matchmaker {
+    /// The position and estimated wait of a conversation; `None` if it is not waiting.
+    #[must_use]
+    pub fn estimate(&self, session: SessionId, now: Time) -> Option<Estimate> {
+        let waiting = self.queues.get(session.into())?;
+        Some(self.rates.estimate(&waiting.request.queue, count(self.queues.ahead_of(waiting) + 1), now))
+    }
+
+    /// The estimated wait in seconds of a conversation that enters the queue now.
+    #[must_use]
+    pub fn queue_wait(&self, queue: &str, now: Time) -> Option<u32> {
+        match self.waiting(queue) {
+            0 if self.free(queue) > 0 => Some(0),
+            waiting => self.rates.estimate(queue, waiting.saturating_add(1), now).wait_s,
+        }
+    }
+
+    /// The estimates that changed since the last call, or all of them.
+    pub fn changed_estimates(&mut self, all: bool, now: Time) -> Vec<(SessionId, Estimate)> {
+        self.queues.update_estimates(all, |queue, position| self.rates.estimate(queue, position, now))
+    }
+}

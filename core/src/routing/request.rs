@@ -1,0 +1,199 @@
+//! One waiting request: its rank, its tiers under the active configuration, and its timers.
+
+use std::sync::Arc;
+
+use super::agents::Roster;
+use super::eligibility::Class;
+use crate::center::Center;
+use crate::limits;
+use crate::types::routing::{Estimate, RequestId, RoutingRequest, Skills};
+use crate::types::{AgentId, ReservationId, Time};
+
+/// A consult's request expires if it is not repeated within this many milliseconds. Its withdrawal may be
+/// lost, and a session forgets a consult that has ended.
+const CONSULT_EXPIRY: u64 = 3 * limits::ANNOUNCE_AFTER;
+
+/// The order of service, smallest first. It does not change with time.
+pub(super) type Rank = (i64, Time, RequestId);
+
+/// Something that a request names but that is no longer configured.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Ignored {
+    /// The skill is not required.
+    Skill(String),
+    /// The overflow queue's tier never opens.
+    Queue(String),
+}
+
+/// A tier that applies under the active configuration.
+#[derive(Clone, Debug)]
+pub(super) struct ActiveTier {
+    /// Its place in the request, counted from 1.
+    pub(super) number: u32,
+    pub(super) after: u64,
+    pub(super) class: Arc<Class>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Preferred {
+    pub(super) agent: AgentId,
+    pub(super) until: Time,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Waiting {
+    pub(super) request: RoutingRequest,
+    pub(super) rank: Rank,
+    /// In the order in which they open.
+    pub(super) tiers: Vec<ActiveTier>,
+    /// How many of them are open.
+    pub(super) open: usize,
+    /// `None` once it has expired.
+    pub(super) preferred: Option<Preferred>,
+    /// Until then, agents who declined are not asked at all.
+    pub(super) avoid_until: Option<Time>,
+    /// When it was last registered.
+    pub(super) renewed: Time,
+    /// The proposal in flight.
+    pub(super) proposal: Option<ReservationId>,
+    /// What the session's owner was last sent.
+    pub(super) reported: Option<Estimate>,
+}
+
+impl Waiting {
+    pub(super) fn new(id: RequestId, request: RoutingRequest, center: &Center, now: Time) -> Self {
+        let mut waiting = Self {
+            rank: (0, request.since, id),
+            tiers: Vec::new(),
+            open: 0,
+            preferred: None,
+            avoid_until: (!request.avoid.is_empty()).then(|| now.plus(limits::AVOID_PAUSE)),
+            renewed: now,
+            proposal: None,
+            reported: None,
+            request,
+        };
+        waiting.preferred = waiting.initial_preference(center, now);
+        waiting.configure(center);
+        waiting
+    }
+
+    fn initial_preference(&self, center: &Center, now: Time) -> Option<Preferred> {
+        let request = &self.request;
+        let (agent, until) = match &request.requirements.prefer {
+            Some(preference) => (&preference.agent, self.start().plus(preference.duration)),
+            None => (request.prefer.as_ref()?, now.plus(self.offer_timeout(&request.queue, center))),
+        };
+        (!request.avoid.contains(agent)).then(|| Preferred { agent: agent.clone(), until })
+    }
+
+    /// Derives the rank and the tiers. [`Self::advance`] must follow.
+    pub(super) fn configure(&mut self, center: &Center) {
+        let request = &self.request;
+        let priority = i64::from(request.priority);
+        self.rank.0 = match center.routing.as_ref().and_then(|routing| routing.priority_aging) {
+            Some(aging) => {
+                request.since.0.cast_signed().saturating_sub(priority.saturating_mul(aging.cast_signed()))
+            }
+            None => -priority,
+        };
+        let class = |queue: &str, skills: &Skills| {
+            let mut skills = skills.clone();
+            skills.retain(|skill, _| center.skills.contains_key(skill));
+            let (unit, weight) = (request.unit.clone(), request.requirements.weight);
+            Arc::new(Class { queue: queue.to_owned(), unit, skills, weight })
+        };
+        self.tiers = (request.requirements.tiers.iter().zip(1..))
+            .filter(|(tier, _)| tier.queue == request.queue || center.queues.contains_key(&tier.queue))
+            .map(|(tier, number)| ActiveTier {
+                number,
+                after: tier.after,
+                class: class(&tier.queue, &tier.skills),
+            })
+            .collect();
+        if self.tiers.is_empty() {
+            self.tiers.push(ActiveTier { number: 1, after: 0, class: class(&request.queue, &Skills::new()) });
+        }
+        self.open = 0;
+    }
+
+    /// The skills and overflow queues that [`Self::configure`] leaves out.
+    pub(super) fn ignored<'a>(&'a self, center: &'a Center) -> impl Iterator<Item = Ignored> {
+        let tiers = self.request.requirements.tiers.iter();
+        let skills = tiers.clone().flat_map(|tier| tier.skills.keys());
+        let skills = skills.filter(|skill| !center.skills.contains_key(*skill));
+        let queues = tiers.map(|tier| &tier.queue);
+        let queues =
+            queues.filter(|queue| **queue != self.request.queue && !center.queues.contains_key(*queue));
+        skills.cloned().map(Ignored::Skill).chain(queues.cloned().map(Ignored::Queue))
+    }
+
+    /// Opens the tiers that are due, and ends the restrictions that have expired.
+    pub(super) fn advance(&mut self, now: Time) {
+        let waited = now.since(self.start());
+        self.open = self.tiers.iter().take_while(|tier| tier.after <= waited).count().max(self.open);
+        self.preferred.take_if(|preferred| preferred.until <= now);
+        self.avoid_until.take_if(|until| *until <= now);
+    }
+
+    /// When [`Self::advance`] next changes something, or the request expires.
+    pub(super) fn next_wake(&self) -> Option<Time> {
+        let preference = self.preferred.as_ref().map(|preferred| preferred.until);
+        let tier = self.next_tier().map(|(_, opens)| opens);
+        [preference, tier, self.avoid_until, self.expires()].into_iter().flatten().min()
+    }
+
+    pub(super) fn expires(&self) -> Option<Time> {
+        self.id().consult.map(|_| self.renewed.plus(CONSULT_EXPIRY))
+    }
+
+    /// The only agent who may be offered the request now. A `prefer_for` preference does not apply while its
+    /// agent is signed out, does not serve the queue, or is not in the unit.
+    pub(super) fn exclusive_agent(&self, roster: &Roster) -> Option<&AgentId> {
+        let (agent, request) = (&self.preferred.as_ref()?.agent, &self.request);
+        let applies = request.requirements.prefer.is_none()
+            || (roster.get(agent))
+                .is_some_and(|member| member.serves(&request.queue) && member.is_in(request.unit.as_ref()));
+        applies.then_some(agent)
+    }
+
+    pub(super) const fn id(&self) -> RequestId {
+        self.rank.2
+    }
+
+    pub(super) const fn weight(&self) -> u32 {
+        self.request.requirements.weight
+    }
+
+    pub(super) fn open_tiers(&self) -> &[ActiveTier] {
+        &self.tiers[..self.open]
+    }
+
+    /// The next tier, and when it opens.
+    pub(super) fn next_tier(&self) -> Option<(&ActiveTier, Time)> {
+        self.tiers.get(self.open).map(|tier| (tier, self.start().plus(tier.after)))
+    }
+
+    /// The queues of the open tiers, each once.
+    pub(super) fn open_queues(&self) -> impl Iterator<Item = &str> {
+        let queues = self.open_tiers().iter().map(|tier| tier.class.queue.as_str());
+        let earlier = queues.clone();
+        (queues.enumerate())
+            .filter(move |(index, queue)| !earlier.clone().take(*index).any(|other| other == *queue))
+            .map(|(_, queue)| queue)
+    }
+
+    /// The names of the skills of the first tier.
+    pub(super) fn required_skills(&self) -> impl Iterator<Item = &String> {
+        self.tiers.iter().take(1).flat_map(|tier| tier.class.skills.keys())
+    }
+
+    pub(super) fn offer_timeout(&self, queue: &str, center: &Center) -> u64 {
+        let queue = center.queues.get(queue);
+        queue.map_or(self.request.offer_timeout, |queue| queue.offer_timeout)
+    }
+
+    fn start(&self) -> Time {
+        self.request.queued_at.unwrap_or(self.request.since)
+    }
+}

@@ -1,0 +1,310 @@
+//! Compares the matchmaker with a reference that has no indexes and examines every pair of request and agent.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use proptest::collection::vec;
+use proptest::option;
+use proptest::prelude::*;
+use proptest::sample::select;
+use proptest::test_runner::RngSeed;
+
+use super::{CENTER, agent, matches, profile, session, skills};
+use crate::center::{Center, Routing};
+use crate::limits;
+use crate::routing::{Matchmaker, Proposal};
+use crate::types::routing::{
+    Availability, Preference, RequestId, Requirements, RoutingRequest, Skills, Tier,
+};
+use crate::types::{AgentId, ReservationId, Seq, Time};
+
+#[derive(Clone, Debug)]
+enum Call {
+    Register(u32, Box<RoutingRequest>),
+    Withdraw(RequestId),
+    Announce(AgentId, Availability),
+    Gone(AgentId),
+    Reserved(usize),
+    Denied(usize),
+    Profile(AgentId, Skills, &'static str),
+    Tuning(Option<u64>, u64),
+    Wait(u64),
+    Match,
+}
+
+fn any_agent() -> impl Strategy<Value = AgentId> {
+    select(vec!["ann", "bob", "cat", "dan"]).prop_map(agent)
+}
+
+fn any_queue() -> impl Strategy<Value = String> {
+    select(vec!["q", "q", "r", "s"]).prop_map(str::to_owned)
+}
+
+fn any_skills() -> impl Strategy<Value = Skills> {
+    select(vec!["", "", "law=1", "law=3", "tax=2", "law=3,tax=2"]).prop_map(skills)
+}
+
+fn any_consult() -> impl Strategy<Value = Option<Seq>> {
+    option::weighted(0.2, Just(Seq(7)))
+}
+
+fn any_request() -> impl Strategy<Value = Box<RoutingRequest>> {
+    let order = (any_queue(), 0..3_i32, 0..9_000_u64, any_consult(), 0..3_u32);
+    let preferences =
+        (option::weighted(0.1, any_agent()), option::weighted(0.25, (any_agent(), 0..60_000_u64)));
+    let agents = (vec(any_agent(), 0..2), vec(any_agent(), 0..2));
+    let tiers = (any_skills(), vec((any_queue(), any_skills()), 0..3));
+    (order, preferences, agents, tiers).prop_map(
+        |(order, (prefer, last), (avoid, exclude), (first, later))| {
+            let (queue, priority, since, consult, weight) = order;
+            let tiers = [(queue.clone(), first)].into_iter().chain(later).zip(0_u64..);
+            let requirements = Requirements {
+                weight: if consult.is_some() { weight } else { weight.max(1) },
+                prefer: last.map(|(agent, duration)| Preference { agent, duration }),
+                tiers: tiers.map(|((queue, skills), n)| Tier { after: n * 10_000, queue, skills }).collect(),
+            };
+            let (since, unit) = (Time(since), Some("shop".to_owned()));
+            let plain = RoutingRequest { queue, priority, since, prefer, avoid, ..RoutingRequest::default() };
+            Box::new(RoutingRequest { consult, unit, requirements, exclude, ..plain })
+        },
+    )
+}
+
+fn any_call() -> impl Strategy<Value = Call> {
+    let availability = (vec(any_queue(), 0..4), prop::bool::weighted(0.85), 0..4_u32, 0..2_u32, 0..9_000_u64);
+    let availability = availability.prop_map(|(queues, ready, free, free_consults, idle)| Availability {
+        queues,
+        ready,
+        free: if ready { free } else { 0 },
+        free_consults,
+        idle_since: Time(idle),
+    });
+    let unit = select(vec!["shop", "shop", "shop", "bank"]);
+    prop_oneof![
+        5 => (0..8_u32, any_request()).prop_map(|(number, request)| Call::Register(number, request)),
+        1 => (0..8_u32, any_consult())
+            .prop_map(|(number, consult)| Call::Withdraw(RequestId { session: session(number), consult })),
+        5 => (any_agent(), availability).prop_map(|(agent, announced)| Call::Announce(agent, announced)),
+        1 => any_agent().prop_map(Call::Gone),
+        2 => (0..8_usize).prop_map(Call::Reserved),
+        1 => (0..8_usize).prop_map(Call::Denied),
+        2 => (any_agent(), any_skills(), unit).prop_map(|(agent, skills, unit)| Call::Profile(agent, skills, unit)),
+        1 => (option::of(Just(2_000)), select(vec![0, 1_500])).prop_map(|(aging, weight)| Call::Tuning(aging, weight)),
+        3 => select(vec![500, 1_000, 2_000, 5_000, 15_000]).prop_map(Call::Wait),
+        6 => Just(Call::Match),
+    ]
+}
+
+struct Registered {
+    request: RoutingRequest,
+    first: Time,
+    renewed: Time,
+    proposal: Option<ReservationId>,
+}
+
+struct InFlight {
+    proposal: Proposal,
+    at: Time,
+    is_confirmed: bool,
+    is_counted: bool,
+}
+
+/// The matchmaker under test, and the reference's own record of the same calls.
+struct Model {
+    matchmaker: Matchmaker,
+    center: Center,
+    now: Time,
+    generated: u128,
+    requests: BTreeMap<RequestId, Registered>,
+    /// The signed-in agents, and until when they are paused.
+    agents: BTreeMap<AgentId, (Availability, Time)>,
+    in_flight: Vec<InFlight>,
+}
+
+impl Model {
+    fn new() -> Self {
+        let mut center = CENTER.clone();
+        for name in ["ann", "bob", "cat", "dan"] {
+            profile(&mut center, name).skills = skills("law=1");
+        }
+        Self {
+            matchmaker: Matchmaker::new(Arc::new(center.clone())),
+            center,
+            now: Time(9_000),
+            generated: 0,
+            requests: BTreeMap::new(),
+            agents: BTreeMap::new(),
+            in_flight: Vec::new(),
+        }
+    }
+
+    fn call(&mut self, call: Call) {
+        let now = self.now;
+        match call {
+            Call::Register(number, request) => self.register(number, *request),
+            Call::Withdraw(id) => {
+                self.matchmaker.withdraw(id, now);
+                self.requests.remove(&id);
+            }
+            Call::Announce(agent, announced) => {
+                self.matchmaker.announce(&agent, announced.clone());
+                let included =
+                    self.in_flight.iter_mut().filter(|it| it.is_confirmed && it.proposal.agent == agent);
+                included.for_each(|it| it.is_counted = false);
+                self.agents.insert(agent, (announced, Time(0)));
+            }
+            Call::Gone(agent) => {
+                self.matchmaker.gone(&agent);
+                self.agents.remove(&agent);
+            }
+            Call::Reserved(index) if index < self.in_flight.len() => {
+                self.matchmaker.reserved(self.in_flight[index].proposal.reservation);
+                self.in_flight[index].is_confirmed = true;
+            }
+            Call::Denied(index) if index < self.in_flight.len() => {
+                let Proposal { reservation, agent, .. } = self.in_flight.remove(index).proposal;
+                self.matchmaker.denied(reservation, now);
+                self.agents.entry(agent).and_modify(|(_, paused)| *paused = now.plus(limits::REFUSED_PAUSE));
+            }
+            Call::Reserved(_) | Call::Denied(_) => {}
+            Call::Profile(agent, skills, unit) => {
+                let profile = profile(&mut self.center, &agent.0);
+                (profile.skills, profile.units) = (skills, vec![unit.to_owned()]);
+                self.matchmaker.configure(Arc::new(self.center.clone()), now);
+            }
+            Call::Tuning(priority_aging, skill_weight) => {
+                self.center.routing = Some(Routing { priority_aging });
+                self.center.queues.get_mut("q").unwrap().skill_weight = skill_weight;
+                self.matchmaker.configure(Arc::new(self.center.clone()), now);
+            }
+            Call::Wait(millis) => self.now = now.plus(millis),
+            Call::Match => self.compare(),
+        }
+    }
+
+    fn register(&mut self, number: u32, request: RoutingRequest) {
+        let (id, now) = (RequestId { session: session(number), consult: request.consult }, self.now);
+        assert!(self.matchmaker.register(id.session, request.clone(), now));
+        let known = self.requests.get(&id);
+        let first = known.filter(|known| known.request == request).map_or(now, |known| known.first);
+        let proposal = known.and_then(|known| known.proposal);
+        self.requests.insert(id, Registered { request, first, renewed: now, proposal });
+    }
+
+    fn compare(&mut self) {
+        let now = self.now;
+        self.in_flight.retain(|it| now < it.at.plus(limits::PROPOSAL_MAX));
+        let expiry = 3 * limits::ANNOUNCE_AFTER;
+        self.requests.retain(|id, known| id.consult.is_none() || now < known.renewed.plus(expiry));
+        for proposal in matches(&mut self.matchmaker, &mut self.generated, now) {
+            assert!(self.fits(&proposal.agent, proposal.weight), "above capacity: {proposal:?}");
+            let (id, ranking) = self.next_match().expect("the reference has no match");
+            let reasons = &proposal.reasons;
+            assert_eq!(
+                (proposal.request(), &proposal.agent, reasons.tier),
+                (id, &ranking[0].0, ranking[0].1)
+            );
+            assert_eq!(reasons.eligible as usize, ranking.len());
+            assert_eq!(reasons.runner_up.as_ref(), ranking.get(1).map(|(agent, _)| agent));
+            self.requests.get_mut(&id).unwrap().proposal = Some(proposal.reservation);
+            self.in_flight.push(InFlight { proposal, at: now, is_confirmed: false, is_counted: true });
+        }
+        assert_eq!(self.next_match(), None, "an eligible agent is idle while a request waits");
+        assert!(self.matchmaker.next_wake().is_none_or(|wake| wake > now), "a timer is overdue");
+    }
+
+    /// Whether the agent's announced capacity has room for this weight, besides the proposals in flight.
+    fn fits(&self, agent: &AgentId, weight: u32) -> bool {
+        let Some((announced, paused)) = self.agents.get(agent) else { return false };
+        let counted = self.in_flight.iter().filter(|it| it.is_counted && it.proposal.agent == *agent);
+        let weights = counted.map(|it| it.proposal.weight);
+        let has_room = match weight {
+            0 => weights.filter(|weight| *weight == 0).count() < announced.free_consults as usize,
+            _ => weights.sum::<u32>() + weight <= announced.free,
+        };
+        has_room && announced.ready && *paused <= self.now
+    }
+
+    /// The first request that has eligible agents, and those agents with their tiers, best first.
+    fn next_match(&self) -> Option<(RequestId, Vec<(AgentId, u32)>)> {
+        let is_open = |known: &Registered| {
+            self.in_flight.iter().all(|it| Some(it.proposal.reservation) != known.proposal)
+        };
+        let mut open: Vec<_> = self.requests.iter().filter(|(_, known)| is_open(known)).collect();
+        let aging = self.center.routing.as_ref().and_then(|routing| routing.priority_aging);
+        open.sort_by_key(|(id, Registered { request, .. })| {
+            let (since, priority) = (request.since.0.cast_signed(), i64::from(request.priority));
+            (aging.map_or(-priority, |aging| since - priority * aging.cast_signed()), since, **id)
+        });
+        open.into_iter().map(|(id, known)| (*id, self.ranking(known))).find(|(_, agents)| !agents.is_empty())
+    }
+
+    fn ranking(&self, known: &Registered) -> Vec<(AgentId, u32)> {
+        let (request, exclusive) = (&known.request, self.exclusive(known));
+        let is_paused =
+            |agent| request.avoid.contains(agent) && self.now < known.first.plus(limits::AVOID_PAUSE);
+        let agents = self.agents.keys().filter(|agent| {
+            self.is_in_unit(agent)
+                && self.fits(agent, request.requirements.weight)
+                && !request.exclude.contains(agent)
+                && !is_paused(*agent)
+        });
+        let tier = |agent: &AgentId| match exclusive {
+            Some(exclusive) => (exclusive == agent).then_some(0),
+            None => self.first_tier(request, agent),
+        };
+        let mut ranking: Vec<_> = agents.filter_map(|agent| Some((agent.clone(), tier(agent)?))).collect();
+        ranking.sort_by_key(|(agent, _)| {
+            let required = request.requirements.tiers[0].skills.keys();
+            let levels: u64 = required.map(|skill| u64::from(self.level(agent, skill))).sum();
+            let bonus = levels * self.center.queues[&request.queue].skill_weight;
+            (request.avoid.contains(agent), self.agents[agent].0.idle_since.ahead_of(Time(bonus)))
+        });
+        ranking
+    }
+
+    fn exclusive<'a>(&self, Registered { request, first, .. }: &'a Registered) -> Option<&'a AgentId> {
+        let agent = match &request.requirements.prefer {
+            Some(Preference { agent, duration }) => Some(agent).filter(|agent| {
+                self.now < request.since.plus(*duration)
+                    && self.serves(agent, &request.queue)
+                    && self.is_in_unit(agent)
+            }),
+            None => request.prefer.as_ref().filter(|_| self.now < first.plus(30_000)),
+        };
+        agent.filter(|agent| !request.avoid.contains(agent))
+    }
+
+    fn first_tier(&self, request: &RoutingRequest, agent: &AgentId) -> Option<u32> {
+        let is_met = |tier: &Tier| {
+            request.since.plus(tier.after) <= self.now
+                && self.serves(agent, &tier.queue)
+                && tier.skills.iter().all(|(skill, level)| self.level(agent, skill) >= *level)
+        };
+        request.requirements.tiers.iter().zip(1..).find(|(tier, _)| is_met(tier)).map(|(_, number)| number)
+    }
+
+    fn serves(&self, agent: &AgentId, queue: &String) -> bool {
+        self.agents.get(agent).is_some_and(|(announced, _)| announced.queues.contains(queue))
+    }
+
+    fn is_in_unit(&self, agent: &AgentId) -> bool {
+        self.center.agents[agent].units == ["shop"]
+    }
+
+    fn level(&self, agent: &AgentId, skill: &str) -> u8 {
+        self.center.agents[agent].skills.get(skill).copied().unwrap_or(0)
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 400, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    /// The reference allows the exceptions: preferences, proposals in flight, and the pauses after a decline
+    /// or a rejection. A cooldown is an announcement without free capacity.
+    #[test]
+    fn nobody_exceeds_their_capacity_and_no_eligible_agent_stays_idle(calls in vec(any_call(), 1..100)) {
+        let mut model = Model::new();
+        calls.into_iter().chain([Call::Match]).for_each(|call| model.call(call));
+    }
+}

@@ -1,0 +1,159 @@
+//! Builds the routing request that a `Queued` event stores, from the configuration, the overrides of the
+//! current queue step and the preferred agent.
+
+use crate::center::flow::steps::{QueueStep, Step, StepAction};
+use crate::center::{Center, Overflow, Queue, Service};
+use crate::session::decide::DecisionBuilder;
+use crate::session::event::EventKind;
+use crate::session::{DecisionContext, Phase, Session};
+use crate::types::routing::{Preference, Requirements, Skills, Tier};
+use crate::types::{AgentId, Audience, Time};
+
+/// The weight and tiers of a service's conversations in a queue, without a step's overrides.
+#[must_use]
+pub fn requirements(center: &Center, service: &Service, queue: &str) -> Requirements {
+    let tiers = center.queues.get(queue).map(|configured| TierRules::of(configured).tiers(queue));
+    Requirements { weight: service.weight.unwrap_or(1), prefer: None, tiers: tiers.unwrap_or_default() }
+}
+
+/// The keys from which tiers follow.
+struct TierRules<'a> {
+    skills: &'a Skills,
+    relax_every: Option<u64>,
+    overflow: &'a [Overflow],
+}
+
+impl<'a> TierRules<'a> {
+    fn of(queue: &'a Queue) -> Self {
+        Self { skills: &queue.skills, relax_every: queue.relax_every, overflow: &queue.overflow }
+    }
+
+    /// The tiers in the order in which they open; none if every agent of the queue, and nobody else, will do.
+    fn tiers(&self, queue: &str) -> Vec<Tier> {
+        if self.skills.is_empty() && self.overflow.is_empty() {
+            return Vec::new();
+        }
+        let highest = self.skills.values().copied().max().unwrap_or(1);
+        let steps = self.relax_every.map_or(0, |_| highest.saturating_sub(1));
+        let relaxed = |by: u8| -> Skills {
+            self.skills
+                .iter()
+                .map(|(skill, level)| (skill.clone(), level.saturating_sub(by).max(1)))
+                .collect()
+        };
+        let own = (0..=steps).map(|step| Tier {
+            after: u64::from(step) * self.relax_every.unwrap_or(0),
+            queue: queue.to_owned(),
+            skills: relaxed(step),
+        });
+        let overflow = self.overflow.iter().map(|overflow| Tier {
+            after: overflow.after,
+            queue: overflow.queue.clone(),
+            skills: overflow.skills.clone().unwrap_or_else(|| relaxed(steps)),
+        });
+        let mut tiers: Vec<Tier> = own.chain(overflow).collect();
+        tiers.sort_by_key(|tier| tier.after);
+        tiers
+    }
+}
+
+impl Session {
+    /// Whether the session is waiting for an agent of this queue, in any tier.
+    pub(in crate::session::decide) fn accepts_queue(&self, queue: &str) -> bool {
+        let mut tiers = self.line.requirements.iter().flat_map(|requirements| &requirements.tiers);
+        self.queue().is_some_and(|own| own == queue || tiers.any(|tier| tier.queue == queue))
+    }
+
+    /// Whether the stored weight and tiers are those that the active configuration gives for this queue.
+    pub(in crate::session::decide) fn has_current_requirements(
+        &self,
+        queue: &str,
+        rules: &DecisionContext<'_>,
+    ) -> bool {
+        let (current, default) = (requirements(rules.center, rules.service, queue), Requirements::default());
+        let stored = self.line.requirements.as_deref().unwrap_or(&default);
+        !rules.has_level(3) || (stored.weight == current.weight && stored.tiers == current.tiers)
+    }
+
+    fn stored_preference(&self) -> Option<&Preference> {
+        self.line.requirements.as_ref()?.prefer.as_ref()
+    }
+
+    /// The agent of the contact's previous conversation, until a person has served or transferred this one.
+    fn last_called_agent(&self, rules: &DecisionContext<'_>) -> Option<&AgentId> {
+        let is_new = !self.line.sent && self.tally.agents.iter().all(|agent| rules.is_bot(agent));
+        self.previous_agent().filter(|agent| is_new && !self.line.avoid.contains(agent))
+    }
+}
+
+impl<'a> DecisionBuilder<'a> {
+    /// The `Queued` event with the complete routing request. `prefer` overrides the agent whom `prefer_for`
+    /// would select.
+    pub(crate) fn queued(
+        &mut self,
+        queue: String,
+        priority: i32,
+        since: Time,
+        prefer: Option<Preference>,
+    ) -> EventKind {
+        if !self.rules.has_level(3) {
+            return EventKind::Queued { queue, priority, since, requirements: None };
+        }
+        let mut request = requirements(self.rules.center, self.rules.service, &queue);
+        if let Some((step, configured)) = self.queue_step(&queue).zip(self.rules.center.queues.get(&queue)) {
+            let skills = step.skills.as_ref().map(|levels| self.skill_levels(levels));
+            let rules = TierRules {
+                skills: skills.as_ref().unwrap_or(&configured.skills),
+                relax_every: step.relax_every.or(configured.relax_every),
+                overflow: step.overflow.as_ref().unwrap_or(&configured.overflow),
+            };
+            request.tiers = rules.tiers(&queue);
+        }
+        request.prefer = self.preference(&queue, prefer.or_else(|| self.configured_preference(&queue)));
+        let requirements = (request != Requirements::default()).then(|| Box::new(request));
+        EventKind::Queued { queue, priority, since, requirements }
+    }
+
+    /// Queues a waiting conversation again, with the same `since`, if it now has a preferred agent.
+    pub(crate) fn refresh_preference(&mut self) {
+        let state = &self.state;
+        let is_open = state.phase == Phase::Online && state.line.waiting && state.line.offer.is_none();
+        let Some(place) = state.line.place.clone().filter(|_| is_open) else { return };
+        if state.stored_preference().is_none() && self.configured_preference(&place.queue).is_some() {
+            let queued = self.queued(place.queue, place.priority, place.since, None);
+            self.system(Audience::Staff, queued);
+        }
+    }
+
+    /// The current step, if it waits in this queue.
+    fn queue_step(&self, queue: &str) -> Option<&'a QueueStep> {
+        let Some(Step { verb: StepAction::Queue(step), .. }) = self.state.custom_step(self.rules) else {
+            return None;
+        };
+        (step.queue == queue).then_some(step)
+    }
+
+    /// With `prefer_for`: the agent whom the step or a transfer names, or else the last-called agent.
+    fn configured_preference(&self, queue: &str) -> Option<Preference> {
+        let of_step = self.queue_step(queue).and_then(|step| step.prefer_for);
+        let duration = of_step.or_else(|| self.rules.center.queues.get(queue)?.prefer_for)?;
+        let agent = self.state.line.prefer.as_ref().or_else(|| self.state.last_called_agent(self.rules))?;
+        (duration > 0).then(|| Preference { agent: agent.clone(), duration })
+    }
+
+    /// The preference to store. While a wait continues in the same queue, an earlier preference keeps its end,
+    /// and a new one counts from now.
+    fn preference(&self, queue: &str, wanted: Option<Preference>) -> Option<Preference> {
+        let line = &self.state.line;
+        if self.state.queue() != Some(queue) {
+            return wanted;
+        }
+        let stored = self.state.stored_preference();
+        let Some(Preference { agent, duration }) = wanted else {
+            return stored.filter(|_| line.prefer.is_none()).cloned();
+        };
+        let waited = self.now.since(line.queued_at.unwrap_or(line.wait_from));
+        let earlier = stored.filter(|stored| stored.agent == agent).cloned();
+        Some(earlier.unwrap_or(Preference { agent, duration: duration.saturating_add(waited) }))
+    }
+}

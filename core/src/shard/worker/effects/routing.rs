@@ -1,0 +1,91 @@
+//! Keeps a session's routing requests registered with the matchmaker, and holds the estimates that it returns.
+
+use std::collections::BTreeSet;
+
+use crate::session::Queues;
+use crate::shard::api::messages::ToMatchmaker;
+use crate::shard::api::queues::QueueStats;
+use crate::shard::worker::Worker;
+use crate::shard::worker::journal::{Journals, Key, Machine, NoteContent, NoteTopic, OpenJournal};
+use crate::types::routing::{Estimate, RequestId, RoutingRequest};
+use crate::types::{Seq, SessionId};
+
+/// What a worker remembers about one session's dealings with the matchmaker.
+#[derive(Debug, Default)]
+pub struct Registrations {
+    /// The consults whose requests were sent.
+    consults: BTreeSet<Seq>,
+    /// The last estimate, and the queue to which it applies.
+    estimate: Option<(String, Estimate)>,
+}
+
+/// The statistics of all queues, with one session's estimate.
+#[derive(Debug)]
+pub struct SessionQueues<'a>(pub &'a QueueStats, pub &'a Registrations);
+
+impl Queues for SessionQueues<'_> {
+    fn queue(&self, name: &str) -> (u32, bool) {
+        Queues::queue(self.0, name)
+    }
+
+    fn outlook(&self, name: &str) -> (u32, Option<u32>) {
+        self.0.outlook(name)
+    }
+
+    fn estimate(&self, name: &str) -> Option<Estimate> {
+        self.1.estimate.as_ref().filter(|(queue, _)| queue == name).map(|(_, estimate)| *estimate)
+    }
+}
+
+impl Worker {
+    pub(super) fn register(
+        &mut self,
+        journal: &mut OpenJournal,
+        id: SessionId,
+        mut request: Box<RoutingRequest>,
+    ) {
+        request.shift(self.clock_offset - journal.clock_offset);
+        let content = NoteContent::Seek(request.clone());
+        let Some(consult) = request.consult else {
+            return self.announce(journal, content, ToMatchmaker::Seek(id, request));
+        };
+        journal.registrations.consults.insert(consult);
+        let topic = NoteTopic::Consult(consult);
+        if self.should_send(journal, topic.clone(), content)
+            && !self.tell_matchmaker(ToMatchmaker::Seek(id, request))
+        {
+            journal.sent.remove(&topic);
+        }
+    }
+
+    /// Withdraws the session's requests except those of `wanted`, where `None` is the conversation's own.
+    pub(super) fn withdraw_others(
+        &self,
+        journal: &mut OpenJournal,
+        session: SessionId,
+        wanted: &[Option<Seq>],
+    ) {
+        if journal.announced && !wanted.contains(&None) {
+            journal.announced = !self.tell_matchmaker(ToMatchmaker::Unseek(session.into()));
+            journal.sent.remove(&NoteTopic::Matchmaker);
+        }
+        let OpenJournal { registrations, sent, machine, .. } = journal;
+        for consult in registrations.consults.extract_if(.., |consult| !wanted.contains(&Some(*consult))) {
+            // If this message is lost, the request expires.
+            self.tell_matchmaker(ToMatchmaker::Unseek(RequestId { session, consult: Some(consult) }));
+            sent.remove(&NoteTopic::Consult(consult));
+        }
+        if let Machine::Session(state, _) = machine {
+            registrations.estimate.take_if(|(queue, _)| state.queue() != Some(queue.as_str()));
+        }
+    }
+}
+
+/// Hands estimates to the sessions that are open and still waiting. Never loads a journal.
+pub fn store_estimates(journals: &mut Journals, estimates: Vec<(SessionId, Estimate)>) {
+    for (id, estimate) in estimates {
+        let Some(journal) = journals.get_open(&Key::Session(id)) else { continue };
+        let queue = journal.session().and_then(|session| session.queue()).map(str::to_owned);
+        journal.registrations.estimate = queue.map(|queue| (queue, estimate));
+    }
+}
