@@ -12,6 +12,7 @@ import contacts
 from harness import KEY, PASSWORD, RELEASE, Document, documents, node, until
 from openapi_spec_validator import OpenAPIV31SpecValidator
 from openapi_spec_validator.validation.exceptions import DuplicateOperationIDError
+from routing import routing
 from tags import tags_and_deadlines
 
 CONFIGURATION = """
@@ -193,6 +194,7 @@ class Documents(unittest.TestCase):
             tour.files()
             tour.administration()
             tour.ending()
+        routing(all_documents)
         tags_and_deadlines(all_documents)
         with node(all_documents, collaboration.CONFIGURATION) as listeners:
             collaboration.tour(listeners)

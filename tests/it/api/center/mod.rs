@@ -5,5 +5,6 @@ mod capacity;
 mod collaboration;
 mod contacts;
 mod embedding;
+mod routing;
 mod scenes;
 mod tags;

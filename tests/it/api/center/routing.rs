@@ -152,7 +152,7 @@ async fn a_returning_customer_waits_for_the_last_agent_until_that_agent_signs_ou
     let returning = Customer::create_with(&node, &body).await;
     let excluded = json!([{"cause": "at_capacity", "agents": 1}, {"cause": "not_preferred", "agents": 1}]);
     assert_eq!(waiting(&node, &returning, excluded).await["prefer"]["agent"], "lou");
-    lou.ask("POST", "/v1/sign-out").json(&json!({})).send().await;
+    assert_eq!(lou.ask("POST", "/v1/sign-out").send().await.status, 204);
     let offered = offer(&mut colleague).await;
     assert_eq!(offered["reasons"]["tier"], 1, "{offered}");
 }

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use crate::session::Queues;
 use crate::shard::api::messages::ToMatchmaker;
 use crate::shard::api::queues::QueueStats;
-use crate::shard::worker::Worker;
-use crate::shard::worker::journal::{Journals, Key, Machine, NoteContent, NoteTopic, OpenJournal};
+use crate::shard::worker::journal::{Journals, Machine, NoteContent, NoteTopic, OpenJournal};
+use crate::shard::worker::{Key, Worker};
 use crate::types::routing::{Estimate, RequestId, RoutingRequest};
 use crate::types::{Seq, SessionId};
 
