@@ -17,7 +17,7 @@ use crate::types::{AgentId, ReservationId, Seq, SessionId, Time};
 
 static CENTER: LazyLock<Center> = LazyLock::new(|| {
     let text = r#"
-        unit = { shop = {}, bank = {} }
+        unit = { shop = { title = "Shop" }, bank = { title = "Bank" } }
         skill = { law = {}, tax = {} }
         queue = { q = { unit = "shop" }, r = { unit = "shop" }, s = { unit = "shop" } }
 
