@@ -1,7 +1,9 @@
-// The single sign-on test that runs against every provider: errors, sign-in, a chat, sign-out.
+// The single sign-on test that runs against every provider: errors, sign-in, a chat, sign-out, a framed desk.
 
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import http from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { look, withBrowser } from "../support/browser.mjs";
@@ -107,6 +109,23 @@ async function shift(node, provider, person) {
   assert.deepEqual([...sean.errors, ...customer.errors], []);
 }
 
+/** A page of another site frames the desk, which signs in through a popup. */
+async function framed(node, provider, page, hostPort) {
+  const html = `<!doctype html><title>Host</title><iframe width="900" height="700" src="${node.staff}/#session=none"></iframe>`;
+  const host = http.createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(html));
+  await once(host.listen(hostPort, "127.0.0.1"), "listening");
+  await page.goto(`http://localhost:${hostPort}/`);
+  const frame = page.frameLocator("iframe");
+  const openPopup = async () => (await Promise.all([page.waitForEvent("popup"), proceed(frame)]))[0];
+  const abandoned = await openPopup();
+  await abandoned.waitForURL(/localhost/);
+  await abandoned.close();
+  await alerted(frame, "did not sign you in");
+  const popup = await openPopup();
+  await Promise.all([popup.waitForEvent("close"), provider.logIn(popup, "sean")]);
+  await frame.locator('#line[data-state="connected"]').waitFor();
+}
+
 /**
  * Runs the test with the binary that the command line names. `start({ port, issuer, redirect, folder })` starts the provider
  * and returns `{ logIn(page, user), stop() }`.
@@ -114,12 +133,14 @@ async function shift(node, provider, person) {
 export async function run(name, issuerPath, start) {
   const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
   const folder = await mkdtemp(path.join(tmpdir(), "holdfast-sso-"));
-  const [port, unused] = await freePorts(2);
+  const [port, unused, hostPort] = await freePorts(3);
   const file = path.join(folder, "center.toml");
   // Another host name than the node's, so that the browser treats the provider as another site.
   const issuer = `http://localhost:${port}${issuerPath}`;
   await writeFile(file, await center(issuer, `http://127.0.0.1:${unused}`));
-  const node = await Node.start(binary, path.join(folder, "data"), file);
+  const node = await Node.start(binary, path.join(folder, "data"), file, {
+    HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS: `http://localhost:${hostPort}`,
+  });
   process.on("exit", () => node.process.kill("SIGKILL"));
   for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
   let provider;
@@ -128,6 +149,7 @@ export async function run(name, issuerPath, start) {
     await withBrowser(name, async (person) => {
       await errors(node, provider, await person());
       await shift(node, provider, person);
+      await framed(node, provider, await person(), hostPort);
     });
     console.log(`single sign-on with ${name}: ok`);
   } catch (error) {

@@ -12,6 +12,7 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
   // After the end the service may still ask something.
   const isOver = hasEnded && !chat.asks.value;
   const place = chat.place.number.value;
+  const minutes = chat.place.minutes.value;
   return (
     <section id="chat" hidden={!model} aria-label={title}>
       {model && (
@@ -29,21 +30,22 @@ export function Conversation({ chat, title }: { chat: Chat; title: string }) {
       )}
       <div id="queue" class="place" role="status" hidden={place === null}>
         {place !== null && <b>{place ? t("wait.place", { count: place }) : t("wait.moment")}</b>}
+        {!!place && minutes !== null && <p>{t("wait.estimate", { count: minutes })}</p>}
         {!!place && <p class="soft">{t("wait.more")}</p>}
       </div>
       <Notices chat={chat} />
-      {model && !isOver && (
+      {model && (!isOver || chat.canReopen.value) && (
         <Composer
           id="text"
           formId="composer"
           draft={chat.text}
           focus={document.hasFocus()}
-          before={<Attach model={model} />}
+          before={!isOver && <Attach model={model} />}
           onSend={(text) => chat.say(text)}
           onTyping={(on, text) => chat.typing(on, text)}
         />
       )}
-      <div id="after" hidden={!hasEnded}>
+      <div id="after" hidden={!hasEnded || chat.canReopen.value}>
         <Button primary id="again" icon={BubbleIcon} onClick={() => chat.again()}>
           {t("menu.new")}
         </Button>

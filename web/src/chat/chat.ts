@@ -3,20 +3,19 @@
  * thrown it away.
  */
 
-import { batch, computed, effect, signal } from "@preact/signals";
-import type { Event } from "../api/index.ts";
+import { batch, computed, effect, type ReadonlySignal, signal } from "@preact/signals";
+import type { Event, ServiceShown } from "../api/index.ts";
 import { ConversationModel, draft, messageText, resetsIdle } from "../conversation/index.ts";
 import { errorText, language, t } from "../i18n/index.ts";
-import { type ConnectionState, CustomerConnection, call, clock, Problem, Store, withRetry } from "../transport/index.ts";
+import { type ConnectionState, CustomerConnection, clock, Problem, Store, withRetry } from "../transport/index.ts";
 import { asked } from "./asked.ts";
-import { data, isShown, known } from "./host.ts";
+import { PageReporter } from "./currentPage.ts";
+import { data, isShown, known, sitePage } from "./host.ts";
 import { ring } from "./sound.ts";
-import { type Created, enter, isCreated, type Visit, Visits } from "./visit.ts";
+import { type Created, enter, isCreated, renew, reopen, type Visit, Visits } from "./visit.ts";
 import { Idle, Place } from "./waiting.ts";
 
 const PEOPLE = ["customer", "agent", "supervisor", "bot"];
-/** Days before its end on which a token is renewed. */
-const RENEW = 3;
 
 const store = new Store("localStorage", "holdfast.");
 
@@ -43,12 +42,18 @@ export class Chat {
     const here = [...(model?.parties.value.values() ?? [])].filter(({ role }) => role === "agent" || role === "supervisor");
     return here.at(-1) ?? null;
   });
+  /** Whether the next message continues the ended conversation in a new one. */
+  readonly canReopen = computed(() => this.ended.value === "over" && !this.isInvited && !!this.service.value?.reopen);
+  private readonly service: ReadonlySignal<ServiceShown | null>;
+  private readonly pages = new PageReporter(store);
+  private isReopening = false;
   private visits: Visits;
   private visit: Visit | null;
   private connection: CustomerConnection | null = null;
   private isInvited = asked.invited !== null;
 
-  constructor() {
+  constructor(service: ReadonlySignal<ServiceShown | null>) {
+    this.service = service;
     // An invitation is a conversation of its own: the reader's own one goes on beside it.
     this.visits = new Visits(store, asked.invited ? `invited.${asked.invited.session}` : asked.service);
     this.visit = this.visits.get();
@@ -56,6 +61,15 @@ export class Chat {
     if (isCreated(this.visit)) this.open(this.visit);
     else if (this.visit) void this.create(this.visit);
     effect(() => this.looked());
+    effect(() => {
+      const [page, isConnected] = [sitePage.value, this.line.value === "connected"];
+      if (page && isConnected && isCreated(this.visit)) this.pages.report(this.visit, page);
+      else this.pages.stop();
+    });
+    effect(() => {
+      const isAsync = !!service.value?.async;
+      if (this.model.value && isCreated(this.visit)) void renew(this.visit, this.visits, isAsync);
+    });
     document.addEventListener("visibilitychange", () => this.looked());
     window.addEventListener("focus", () => this.looked());
   }
@@ -64,7 +78,12 @@ export class Chat {
   begin(fields: { nick?: string; text: string; contact: Record<string, string>; data: Record<string, string> }): void {
     const { token, name, email, phone } = known.value;
     const contact = { ...only({ name, email, phone }), ...fields.contact };
-    const own = { "customer.language": language.value, ...customerData(data.value), ...fields.data };
+    const own = {
+      "customer.language": language.value,
+      ...only({ "customer.page": sitePage.value }),
+      ...customerData(data.value),
+      ...fields.data,
+    };
     const visit: Omit<Visit, "key"> = {
       ...only({ nick: fields.nick || name, text: fields.text, identity: token }),
       ...(Object.keys(contact).length && !this.isInvited ? { contact } : {}),
@@ -75,7 +94,8 @@ export class Chat {
   }
 
   say(text: string): void {
-    this.model.value?.send(text);
+    if (this.canReopen.value && !this.asks.value && isCreated(this.visit)) void this.reopen(this.visit, text);
+    else this.model.value?.send(text);
   }
 
   typing(on: boolean, preview: string): void {
@@ -103,6 +123,22 @@ export class Chat {
     if (isCreated(this.visit)) this.open(this.visit);
   }
 
+  /** The text stays in the draft until the new conversation exists. If that is rejected, it moves to the form. */
+  private async reopen(closed: Created, text: string): Promise<void> {
+    this.text.value = text;
+    if (this.isReopening) return;
+    this.isReopening = true;
+    const next = await reopen(closed, () => (this.line.value = "reconnecting")).catch(() => null);
+    this.isReopening = false;
+    if (this.visit !== closed) return;
+    if (!next) return this.again();
+    this.visits.keep(next);
+    this.open(next);
+    if (!this.text.value.startsWith(text)) return;
+    this.text.value = this.text.value.slice(text.length).trimStart();
+    this.say(text);
+  }
+
   private async create(visit: Visit): Promise<void> {
     this.visit = visit;
     this.view.value = "starting";
@@ -116,6 +152,7 @@ export class Chat {
       const created = { ...made, key, ...only({ nick }) };
       this.visits.keep(created);
       this.question.value = "";
+      this.pages.created(made.session, visit.data?.["customer.page"] ?? "");
       this.open(created);
       // Who joins by an invitation says the first words like all others.
       if (visit.invitation && visit.text) this.say(visit.text);
@@ -156,7 +193,6 @@ export class Chat {
       this.ended.value = "";
       this.view.value = "talk";
     });
-    void this.renew(visit);
   }
 
   private connect(visit: Created, model: ConversationModel): void {
@@ -174,15 +210,6 @@ export class Chat {
       },
     });
     this.connection.start();
-  }
-
-  /** A long conversation outlives its token. */
-  private async renew(visit: Created): Promise<void> {
-    if (!visit.expires_at || Date.parse(visit.expires_at) - Date.now() > RENEW * 86_400_000) return;
-    const { session, token } = visit;
-    const made = await call("POST /v1/sessions/{session}/token", { token, path: { session }, body: {} }).catch(() => ({}));
-    // In place, so that file requests of this page use the new token too.
-    this.visits.keep(Object.assign(visit, made));
   }
 
   private happened(event: Event, visit: Created): void {

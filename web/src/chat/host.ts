@@ -16,14 +16,21 @@ export interface Known {
 }
 
 type FromSite =
-  { holdfast: "shown"; on: boolean } | { holdfast: "identify"; known: Known } | { holdfast: "set"; data: Record<string, string> };
+  | { holdfast: "page"; page: string }
+  | { holdfast: "shown"; on: boolean }
+  | { holdfast: "identify"; known: Known }
+  | { holdfast: "set"; data: Record<string, string> };
+
+const PAGE_LENGTH_MAX = 512;
 
 /** Whether the frame is open on the site; a page of its own always is. */
 export const isShown = signal(!isFramed);
 export const known = signal<Known>({});
 export const data = signal<Record<string, string>>({});
+/** The site's origin and path. The site sends them only after `track`. */
+export const sitePage = signal("");
 
-/** Says something to the site: `ready`, `open`, `close`, `unread`, `peek`, `talking`. */
+/** Says something to the site: `ready`, `open`, `close`, `unread`, `peek`, `talking`, `track`. */
 export function tellSite(holdfast: string, more: Record<string, unknown> = {}): void {
   if (isFramed) window.parent.postMessage({ holdfast, service: asked.service, ...more }, "*");
 }
@@ -32,6 +39,7 @@ window.addEventListener("message", ({ source, data: said }: MessageEvent<FromSit
   if (source !== window.parent || !isFramed) return;
   if (said?.holdfast === "shown") isShown.value = said.on;
   if (said?.holdfast === "identify") known.value = { ...known.value, ...strings(said.known) };
+  if (said?.holdfast === "page") sitePage.value = String(said.page).slice(0, PAGE_LENGTH_MAX);
   if (said?.holdfast === "set") data.value = { ...data.value, ...strings(said.data) };
 });
 

@@ -29,13 +29,14 @@ dark.addEventListener("change", paint);
 paint();
 
 const page = document.getElementById("page");
-const chat = new Chat();
 const service = signal<ServiceShown | null>(null);
+const chat = new Chat(service);
 // The page is there at once, with a name and a question, which can always be asked for. It is shown a moment later, with its language and
 // the service's own form if they come soon.
 const spoken = setLanguage([asked.language, ...navigator.languages].filter(Boolean), CUSTOMER_LANGUAGES);
 const described = describe(asked.service).then((found) => {
   service.value = found;
+  if (found?.track_page) tellSite("track");
 });
 root.classList.add("early");
 void Promise.race([Promise.all([spoken, described]), wait(500)]).then(() => root.classList.remove("early"));

@@ -4,7 +4,7 @@
  */
 
 import type { Entered } from "../api/index.ts";
-import { call, type Store, uid } from "../transport/index.ts";
+import { call, type Store, uid, withRetry } from "../transport/index.ts";
 
 export interface Visit {
   /** The creation key. It is stored before it is used, so that a repeat after a reload finds the same session. */
@@ -35,6 +35,26 @@ export function enter(visit: Visit, service: string): Promise<Entered> {
   return invitation
     ? call("POST /v1/sessions/{session}/join", { path: { session: invited }, header, body: { invitation, nick } })
     : call("POST /v1/sessions", { header, body: { service, nick, text, contact, data, identity } });
+}
+
+/** Starts the next conversation of a closed one's thread. Every tab and device gets the same session. */
+export async function reopen(closed: Created, onRetry: () => void): Promise<Created> {
+  const { session, token } = closed;
+  const next = await withRetry(() => call("POST /v1/sessions/{session}/reopen", { token, path: { session } }), onRetry);
+  return { ...closed, ...next };
+}
+
+/** Days before its expiry from which a token is renewed. An asynchronous one lasts 30, and so is renewed daily. */
+const RENEW_DAYS = { live: 3, asynchronous: 29 };
+
+/** Renews the token of a long conversation. */
+export async function renew(visit: Created, visits: Visits, isAsync: boolean): Promise<void> {
+  const days = RENEW_DAYS[isAsync ? "asynchronous" : "live"];
+  if (!visit.expires_at || Date.parse(visit.expires_at) - Date.now() > days * 86_400_000) return;
+  const { session, token } = visit;
+  const renewed = await call("POST /v1/sessions/{session}/token", { token, path: { session }, body: {} }).catch(() => null);
+  // In place, so that file requests of this page use the new token too. The thread may have moved on meanwhile.
+  if (renewed && visits.get()?.session === session) visits.keep(Object.assign(visit, renewed));
 }
 
 /** The visit of a service, or of one invitation, in the storage that all tabs share. */

@@ -9,6 +9,8 @@ type Timer = ReturnType<typeof setTimeout>;
 /** Our place in line, and 0 while it is not known or an agent is just being asked; null while we do not wait. */
 export class Place {
   readonly number = signal<number | null>(null);
+  /** The estimated wait, if the server has one. */
+  readonly minutes = signal<number | null>(null);
   private timer: Timer | undefined;
   private turn = 0;
 
@@ -21,6 +23,7 @@ export class Place {
     const look = await call("GET /v1/sessions/{session}", { token, path: { session } }).catch(() => null);
     if (turn !== this.turn) return;
     if (look) this.number.value = (look.queue?.state !== "none" && look.queue?.position) || 0;
+    if (look) this.minutes.value = look.queue?.wait_s === undefined ? null : Math.max(1, Math.round(look.queue.wait_s / 60));
     if (look && look.state !== "online") return this.over();
     this.timer = setTimeout(() => void this.wait(visit), 3000 + Math.random() * 1000);
   }
@@ -29,6 +32,7 @@ export class Place {
     this.turn += 1;
     clearTimeout(this.timer);
     this.number.value = null;
+    this.minutes.value = null;
   }
 }
 

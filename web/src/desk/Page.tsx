@@ -5,18 +5,19 @@ import { useCallback, useEffect, useMemo } from "preact/hooks";
 import type { ContactSummary } from "../api/index.ts";
 import { ContactDialog } from "../contacts/index.ts";
 import { Frame, me, pageAddress, SignIn } from "../staff/index.ts";
-import { Button, CloseIcon } from "../ui/index.tsx";
 import { beginAlarm } from "./alarm/index.ts";
 import { type Command, commands, type Page as PageActs, press } from "./commands/commands.ts";
 import { KeyList } from "./commands/KeyList.tsx";
 import { commandOf } from "./commands/keys.ts";
 import { Palette } from "./commands/Palette.tsx";
-import { customerName, tDesk } from "./i18n.ts";
+import { Embedded, embeddedSession } from "./embedded/Embedded.tsx";
+import { customerName } from "./i18n.ts";
 import { Lines } from "./list/Lines.tsx";
 import { Preview } from "./parking/Preview.tsx";
 import { Status } from "./Status.tsx";
 import { Empty } from "./sheet/Empty.tsx";
 import { Sheet } from "./sheet/Sheet.tsx";
+import { Trouble } from "./sheet/Trouble.tsx";
 import { Side } from "./side/Side.tsx";
 import { Desk } from "./state/desk.ts";
 
@@ -24,17 +25,20 @@ import "./desk.css";
 
 export function Page() {
   const agent = me.value?.agent;
-  const desk = useMemo(() => (me.value ? new Desk(me.value) : null), [agent]);
+  const { value: only } = embeddedSession;
+  const desk = useMemo(() => (me.value ? new Desk(me.value, only) : null), [agent, only]);
   useEffect(() => {
     if (!desk) return;
     desk.start();
-    const endAlarm = beginAlarm(desk);
+    // An embedded conversation leaves ringing to its host.
+    const endAlarm = only ? undefined : beginAlarm(desk);
     return () => {
-      endAlarm();
+      endAlarm?.();
       desk.stop();
     };
   }, [desk]);
-  return desk ? <Work key={agent} desk={desk} /> : <SignIn />;
+  if (!desk) return <SignIn />;
+  return only ? <Embedded key={only} desk={desk} session={only} /> : <Work key={agent} desk={desk} />;
 }
 
 function Work({ desk }: { desk: Desk }) {
@@ -93,12 +97,7 @@ function Work({ desk }: { desk: Desk }) {
         ) : (
           <Empty desk={desk} />
         )}
-        {desk.trouble.value && (
-          <p class="toast" role="alert">
-            {desk.trouble.value}
-            <Button bare small icon={CloseIcon} iconLabel={tDesk("trouble.close")} onClick={() => (desk.trouble.value = "")} />
-          </p>
-        )}
+        <Trouble desk={desk} />
       </main>
       {palette.value && (
         <Palette

@@ -1,6 +1,7 @@
 /**
  * `<script src="https://HOST/chat.js" data-service="support"></script>` adds a chat to any site: a button, and a frame with the
- * customer's page. It reads nothing of the site, and the site reads nothing of what is said.
+ * customer's page. It reads nothing of the site except, for a service with `track_page`, its origin and
+ * path. The site cannot read the conversation.
  *
  * The frame hangs on the root of the document and not in its body: a site that puts a new body in place (Turbo, Astro) keeps the running
  * conversation, and the button comes back.
@@ -25,6 +26,7 @@ function widget(settings: Settings) {
   let hasPeek = false;
   let unread = 0;
   let tries = 0;
+  let tracking: ReturnType<typeof setInterval> | undefined;
 
   const key = (name: string) => `holdfast.${name}.${settings.service}`;
   // Where the site forbids storage, the next page begins closed.
@@ -106,6 +108,13 @@ function widget(settings: Settings) {
       post({ holdfast: "shown", on: isOpen });
       told.forEach(post);
     },
+    // Single-page apps navigate without an event that every browser sends, so the address is polled.
+    track: () => {
+      const report = () => document.hidden || post({ holdfast: "page", page: location.origin + location.pathname });
+      clearInterval(tracking);
+      tracking = setInterval(report, 1000);
+      report();
+    },
     close: () => toggle(false),
     open: () => toggle(true),
     peek: ({ on }) => {
@@ -155,6 +164,7 @@ function widget(settings: Settings) {
     use: (other: Settings) => {
       if (other.service === settings.service) return;
       settings = other;
+      clearInterval(tracking);
       frame?.remove();
       frame = undefined;
       unread = 0;

@@ -123,6 +123,7 @@ fn without_servers(args: &Args, filter: &[&str], minutes: &mut Minutes) -> anyho
             ("single sign-on", "sso/oidc-provider.mjs"),
             ("links, Markdown and history", "messages.mjs"),
             ("the responses page", "responses.mjs"),
+            ("embedded pages", "center/embedding.mjs"),
             ("agents and a supervisor", "floor.mjs"),
         ] {
             part(name, &mut script(file))?;

@@ -133,6 +133,7 @@ const en = {
   "finish.go": "Complete",
   "finish.unknown": "No disposition is named {name}. Choose one of: {names}.",
 
+  "embedded.notYours": "This conversation appears here when it is offered or assigned to you.",
   "empty.title": "No open conversations",
   "empty.nobody": "No customers waiting",
   "empty.offer": "Select Accept or press {key}.",

@@ -40,7 +40,8 @@ import "./sheet.css";
 interface SheetProps {
   desk: Desk;
   one: Conversation;
-  onList: () => void;
+  /** Absent if there is no list to return to. */
+  onList?: () => void;
   onPerson: () => void;
 }
 
@@ -76,9 +77,11 @@ export function Sheet({ desk, one, onList, onPerson }: SheetProps) {
   return (
     <section class="sheet" aria-label={tDesk("sheet.title", { name })}>
       <header>
-        <Button bare small class="back" aria-label={tDesk("sheet.back", { count: waiting })} onClick={onList}>
-          <RightIcon class="back-arrow" /> {waiting || ""}
-        </Button>
+        {onList && (
+          <Button bare small class="back" aria-label={tDesk("sheet.back", { count: waiting })} onClick={onList}>
+            <RightIcon class="back-arrow" /> {waiting || ""}
+          </Button>
+        )}
         <h2 class="cut" dir="auto">
           {name}
         </h2>

@@ -49,11 +49,15 @@ export class Desk {
   private reading: ReturnType<typeof setTimeout> | undefined;
   private readonly ends: (() => void)[] = [];
 
-  constructor(me: Me) {
+  /** The only conversation that can be chosen, on an embedded desk. */
+  private readonly only: string | null;
+
+  constructor(me: Me, only: string | null = null) {
+    this.only = only;
     this.agent = me.agent;
     this.store = new Store("localStorage", `holdfast.desk.${me.agent}.`);
     this.tab = new Store("sessionStorage", `holdfast.desk.${me.agent}.`);
-    this.chosen.value = this.tab.get<string>("chosen");
+    this.chosen.value = only ?? this.tab.get<string>("chosen");
     this.socket = new StaffSocket(me, {
       store: this.store,
       onFrame: (frame) => this.receive(frame),
@@ -106,7 +110,7 @@ export class Desk {
     const before = this.current.peek();
     batch(() => {
       this.preview.value = null;
-      this.chosen.value = session;
+      this.chosen.value = this.only ?? session;
       this.current.value?.open();
     });
     if (before && before.session !== session) this.closeIfParked(before);

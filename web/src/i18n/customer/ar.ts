@@ -58,6 +58,7 @@ const ar: CustomerTexts = {
   "line.ended": "انتهت",
   "line.here": "متصل الآن",
   "wait.place": "رقمك في الانتظار: {count}",
+  "wait.estimate": "مدة الانتظار المتوقعة بالدقائق: حوالي {count}",
   "wait.moment": "لحظة من فضلك",
   "wait.more": "نحتفظ بمكانك حتى لو أغلقت هذه الصفحة. اكتب المزيد إن شئت: من يجيبك سيقرأ كل شيء.",
   "idle.left": {

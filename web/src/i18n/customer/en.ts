@@ -59,6 +59,7 @@ const en = {
   "line.ended": "Ended",
   "line.here": "online",
   "wait.place": "You are number {count} in the queue",
+  "wait.estimate": "Estimated wait: about {count} min",
   "wait.moment": "One moment, please",
   "wait.more": "You keep your position if you close this page. You can add details while you wait.",
   "idle.left": {

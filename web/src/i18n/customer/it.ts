@@ -58,6 +58,7 @@ const it: CustomerTexts = {
   "line.ended": "Terminata",
   "line.here": "ora in linea",
   "wait.place": "È il numero {count} in coda",
+  "wait.estimate": "Attesa stimata: circa {count} min",
   "wait.moment": "Un momento, per favore",
   "wait.more": "Le teniamo il posto, anche se chiude questa pagina. Scriva pure ancora: chi risponde leggerà tutto.",
   "idle.left": {

@@ -58,6 +58,7 @@ const pl: CustomerTexts = {
   "line.ended": "Zakończono",
   "line.here": "jest teraz online",
   "wait.place": "Twoje miejsce w kolejce: {count}",
+  "wait.estimate": "Szacowany czas oczekiwania: około {count} min",
   "wait.moment": "Chwileczkę",
   "wait.more":
     "Trzymamy Twoje miejsce, nawet jeśli zamkniesz tę stronę. Możesz pisać dalej: osoba, która odpowie, przeczyta wszystko.",

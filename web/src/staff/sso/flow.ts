@@ -2,11 +2,12 @@
 
 import { quoteNames } from "../../i18n/names.ts";
 import { base, Problem, uid } from "../../transport/index.ts";
-import { browserStore, callStaff, device, persist, staffStore } from "../me.ts";
+import { browserStore, callStaff, device, type Me, persist, remember, staffStore } from "../me.ts";
+import { isFramed, openPopup, POPUP_STATE, popupResponse, relayToOpener } from "./popup.ts";
 
 /** Why a sign-in failed; `detail` is text from the server or the provider. */
 export interface Failure {
-  reason: "insecure" | "unavailable" | "stale" | "denied" | "noGroup" | "rejected" | "silent";
+  reason: "insecure" | "blocked" | "unavailable" | "stale" | "denied" | "noGroup" | "rejected" | "silent";
   detail?: string;
 }
 
@@ -35,22 +36,38 @@ async function challenge(verifier: string): Promise<string> {
     .replaceAll("=", "");
 }
 
-/** Leaves for the provider, or returns why that is not possible. */
+/** Leaves for the provider, or in a frame signs in through a popup. Returns the failure, if any. */
 export async function begin(name: string): Promise<Failure | null> {
   if (!isSecureContext) return { reason: "insecure" };
+  if (isFramed()) return signInThroughPopup(name);
+  const prepared = await prepare(name, uid());
+  if ("reason" in prepared) return prepared;
+  staffStore.set("sso", prepared.pending);
+  location.assign(prepared.url);
+  return null;
+}
+
+async function signInThroughPopup(name: string): Promise<Failure | null> {
+  const popup = openPopup();
+  if (!popup) return { reason: "blocked" };
+  const prepared = await prepare(name, POPUP_STATE + uid());
+  if ("reason" in prepared) {
+    popup.close();
+    return prepared;
+  }
+  popup.location.href = prepared.url.href;
+  const query = await popupResponse(popup);
+  return query ? exchange(query, prepared.pending, remember) : { reason: "denied" };
+}
+
+/** The authorization request, and what its response is checked against. */
+async function prepare(name: string, state: string): Promise<{ url: URL; pending: Pending } | Failure> {
   const methods = await fetchMethods().catch(() => null);
   if (!methods) return { reason: "silent" };
   const provider = methods.providers.find((one) => one.provider === name);
   if (!provider?.authorize || !/^https?:\/\/[^/]/.test(provider.authorize)) return { reason: "unavailable" };
-  const [state, nonce, verifier] = [uid(), uid(), uid() + uid()];
-  staffStore.set("sso", {
-    provider: name,
-    issuer: provider.issuer,
-    state,
-    nonce,
-    verifier,
-    page: location.href,
-  } satisfies Pending);
+  const [nonce, verifier] = [uid(), uid() + uid()];
+  const pending = { provider: name, issuer: provider.issuer, state, nonce, verifier, page: location.href };
   const url = new URL(provider.authorize);
   const parameters = {
     response_type: "code",
@@ -65,8 +82,7 @@ export async function begin(name: string): Promise<Failure | null> {
     ...(browserStore.get("signedOut") ? { max_age: "0" } : {}),
   };
   for (const [key, value] of Object.entries(parameters)) url.searchParams.set(key, value);
-  location.assign(url);
-  return null;
+  return { url, pending };
 }
 
 /** Whether the provider has just redirected to this page. */
@@ -78,16 +94,17 @@ export function isReturning(): boolean {
 /** Completes the sign-in and loads the page that the user asked for, which shows the failure if there was one. */
 export async function finish(): Promise<void> {
   const query = new URLSearchParams(location.search);
+  if (relayToOpener(query)) return;
   const pending = staffStore.get<Pending>("sso");
   staffStore.remove("sso");
   // The code must not stay in the history.
   history.replaceState(null, "", pending?.page ?? base.href);
-  const failure = await exchange(query, pending);
+  const failure = await exchange(query, pending, persist);
   if (failure) staffStore.set("ssoFailure", failure);
   location.reload();
 }
 
-async function exchange(query: URLSearchParams, pending: Pending | null): Promise<Failure | null> {
+async function exchange(query: URLSearchParams, pending: Pending | null, keep: (me: Me) => void): Promise<Failure | null> {
   // Anyone can craft this URL, so nothing in it is used or shown unless this tab started the sign-in.
   if (!pending || pending.state !== query.get("state")) return { reason: "stale" };
   const { provider, issuer, verifier, nonce } = pending;
@@ -99,7 +116,7 @@ async function exchange(query: URLSearchParams, pending: Pending | null): Promis
   }
   try {
     const body = { provider, code, verifier, nonce, redirect: base.href, device: device() };
-    persist(await callStaff("POST /v1/sign-in", { body, timeoutMs: DEADLINE }));
+    keep(await callStaff("POST /v1/sign-in", { body, timeoutMs: DEADLINE }));
     browserStore.remove("signedOut");
     return null;
   } catch (problem) {

@@ -1,0 +1,153 @@
+// embedding.mjs BINARY: Holdfast inside other sites, in Chromium, with the demo. A shop has the widget, and
+// another desktop frames one conversation.
+
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { mkdtemp, rm } from "node:fs/promises";
+import http from "node:http";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { look, PICTURES, withBrowser } from "../support/browser.mjs";
+import { Caller } from "../support/caller.mjs";
+import { Node, until } from "../support/node.mjs";
+
+const TIMEOUT_MS = 30_000;
+const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
+const folder = await mkdtemp(path.join(tmpdir(), "holdfast-embedding-"));
+
+const site = http.createServer((request, response) => {
+  const [, kind, name] = new URL(request.url, "http://site").pathname.split("/");
+  const frame = `<iframe title="Chat" width="1200" height="760" src="${node.staff}/#session=${name}"></iframe>`;
+  const widget = `<script src="${node.public}/chat.js" data-service="${name}" data-label="Ask us"></script>`;
+  response.setHeader("Content-Type", "text/html; charset=utf-8");
+  response.end(`<!doctype html><title>A site</title><h1>A site</h1>${kind === "crm" ? frame : widget}`);
+});
+await once(site.listen(0, "127.0.0.1"), "listening");
+const origin = `http://127.0.0.1:${site.address().port}`;
+const node = await Node.start(binary, path.join(folder, "data"), null, { HOLDFAST_LISTEN__STAFF__FRAME_ANCESTORS: origin });
+process.on("exit", () => node.process.kill("SIGKILL"));
+
+/** Signs in, and returns a function that calls the staff API. */
+async function staff(agent) {
+  let token;
+  const ask = async (route, body) => {
+    const response = await fetch(node.staff + route, {
+      headers: { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) },
+      ...(body && { method: "POST", body: JSON.stringify(token ? { id: randomUUID(), ...body } : body) }),
+    });
+    assert.ok(response.ok, `${route}: ${response.status} ${await response.clone().text()}`);
+    return response.json();
+  };
+  ({ token } = await ask("/v1/sign-in", { agent, password: "holdfast-demo", device: "host" }));
+  return ask;
+}
+
+async function startChat(page, service, query = "") {
+  page.setDefaultTimeout(TIMEOUT_MS);
+  await page.goto(`${origin}/shop/${service}${query}`);
+  await page.getByRole("button", { name: "Ask us" }).click();
+  const chat = page.frameLocator('iframe[title="Ask us"]');
+  await chat.getByLabel("Email").fill("kim@example.com");
+  await chat.getByLabel("Your name").fill("Kim");
+  await chat.getByLabel("Your question").fill("Hello");
+  const created = page.waitForResponse((response) => response.url().endsWith("/v1/sessions"));
+  await chat.getByRole("button", { name: "Start chat" }).click();
+  return { chat, session: (await (await created).json()).session };
+}
+
+async function send(frame, text) {
+  await frame.locator('textarea[name="text"]').fill(text);
+  await frame.locator('textarea[name="text"]').press("Enter");
+}
+
+const TESTS = {
+  async "the widget reports the page without its query, and only if the service asks"(person, sue) {
+    const stored = async (session) => JSON.stringify(await sue(`/v1/sessions/${session}/events`));
+    const page = await person();
+    const { session } = await startChat(page, "contracts", "?token=secret#secret");
+    await page.evaluate(() => history.pushState(null, "", "/shop/contracts/cart?token=secret"));
+    await until("the new page is stored", TIMEOUT_MS, async () => (await stored(session)).includes("/cart"));
+    assert.ok((await stored(session)).includes(`"${origin}/shop/contracts"`));
+    assert.doesNotMatch(await stored(session), /secret/);
+    assert.doesNotMatch(await stored((await startChat(page, "messages")).session), /customer\.page/);
+  },
+
+  async "a message after the close continues the thread"(person, sue) {
+    const page = await person();
+    const { chat, session } = await startChat(page, "messages");
+    await sue(`/v1/sessions/${session}/close`, {});
+    await chat.getByText("The chat has ended").waitFor();
+    await page.screenshot({ path: `${PICTURES}/center-widget-closed.png` });
+    await send(chat, "One more thing");
+    const message = chat.locator("#log .message.mine[data-seq]", { hasText: "One more thing" });
+    await message.waitFor();
+    await page.reload();
+    await message.waitFor();
+    assert.equal(await chat.locator('textarea[name="text"]').inputValue(), "");
+    assert.equal((await sue(`/v1/threads/${session}`)).records.length, 2);
+  },
+
+  async "a framed conversation shows its own offer and messages only"(person, sue) {
+    const [mine, other] = [await Caller.come(node, "Leyla", "My parcel", { service: "sales" }), await Caller.come(node, "Omar", "My bill", { service: "sales" })];
+    const page = await person();
+    page.setDefaultTimeout(TIMEOUT_MS);
+    await page.goto(`${origin}/crm/${mine.session}`);
+    const frame = page.frameLocator("iframe");
+    await frame.getByLabel("Name").fill("ann");
+    await frame.getByLabel("Password").fill("holdfast-demo");
+    await frame.getByRole("button", { name: "Sign in" }).click();
+    await frame.getByText("appears here when it is offered").waitFor();
+    await frame.locator('#line[data-state="connected"]').waitFor();
+    await sue("/v1/agents/ann/state", { state: "ready" });
+    await frame.locator(".offer", { hasText: "Leyla" }).waitFor();
+    await page.screenshot({ path: `${PICTURES}/center-embedded-offer.png` });
+    await frame.getByRole("button", { name: "Accept" }).click();
+    await send(frame, "It arrives today");
+    await until("the customer has the reply", TIMEOUT_MS, async () => (await mine.texts()).includes("It arrives today"));
+    await frame.locator(".side").getByText("Leyla").first().waitFor();
+    assert.equal(await frame.getByText("Omar").count(), 0);
+    await page.screenshot({ path: `${PICTURES}/center-embedded.png` });
+
+    await page.locator("iframe").evaluate((element, src) => (element.src = src), `${node.staff}/#session=${other.session}`);
+    await frame.locator(".offer", { hasText: "Omar" }).waitFor();
+    await page.setViewportSize({ width: 480, height: 700 });
+    await page.goto(`${node.staff}/#session=${mine.session}`);
+    await page.getByText("It arrives today").first().waitFor();
+    await look(page, "center-embedded-narrow");
+  },
+
+  async "the widget shows the estimated wait"(person, sue) {
+    // Two answers give the queue an estimate.
+    const eva = await staff("eva");
+    const waiting = async (nick) => {
+      const caller = await Caller.come(node, nick, undefined, { service: "contracts" });
+      await caller.say("Change my contract");
+      return caller;
+    };
+    const callers = [await waiting("One"), await waiting("Two")];
+    await sue("/v1/agents/ann/state", { state: "not_ready" });
+    for (const { session } of callers) await eva(`/v1/sessions/${session}/pull`, {});
+    const page = await person();
+    const { chat } = await startChat(page, "contracts");
+    await chat.getByRole("button", { name: "Change my contract" }).click();
+    await chat.getByText(/Estimated wait: about .?1.? min/).waitFor();
+    await page.screenshot({ path: `${PICTURES}/center-widget-estimate.png` });
+  },
+};
+
+try {
+  const sue = await staff("sue");
+  await withBrowser("center-embedding", async (person) => {
+    for (const [name, test] of Object.entries(TESTS)) {
+      console.log(`embedding: ${name}`);
+      await test(person, sue);
+    }
+  });
+} catch (error) {
+  console.error(node.log.slice(-3000), error);
+  process.exitCode = 1;
+}
+await node.kill();
+await rm(folder, { recursive: true, force: true, maxRetries: 3 });
+process.exit();
