@@ -6,12 +6,14 @@ import { choices, queueTitle } from "../staff/choices.ts";
 import { type Choice, Choose, meant } from "../staff/parts/Choose.tsx";
 import { Dialog } from "../staff/parts/Dialog.tsx";
 import { Button, Field } from "../ui/index.tsx";
+import { Routing } from "./board/Routing.tsx";
 import { tWatch } from "./i18n.ts";
 import type { DialogRequest, SupervisorState } from "./state.ts";
 
 export function Dialogs({ supervisor }: { supervisor: SupervisorState }) {
   const asks = supervisor.dialog.value;
   if (!asks) return null;
+  if (asks.what === "routing") return <Routing {...asks} onClose={() => (supervisor.dialog.value = null)} />;
   return asks.what === "hand" ? (
     <HandOn key={asks.session} asks={asks} supervisor={supervisor} />
   ) : (

@@ -32,6 +32,7 @@ const board: Board = {
     longest_since: waiting ? ago(wait) : null,
     staffed,
     ready,
+    wait_s: waiting ? waiting * 40 : null,
   })),
   agents: AGENTS.map(([nick, state, reason, capacity, busy]) => ({
     agent: nick.toLowerCase(),
@@ -41,12 +42,15 @@ const board: Board = {
     since: ago(1860),
     capacity,
     busy,
+    load: busy,
+    skills: {},
   })),
   waiting: SAID.slice(0, 4).map((nick, at) => ({
     session: `w${at}`,
     service: "shop",
     queue: "returns",
     nick,
+    overdue: at === 0 ? ("first_reply" as const) : null,
     since: ago(252 - at * 60),
   })),
   open: SAID.slice(4).map((nick, at) => ({
@@ -55,6 +59,7 @@ const board: Board = {
     queue: "orders",
     agent: at % 2 ? "ann" : "ravi",
     nick,
+    overdue: null,
     since: ago(900 - at * 100),
     state: at === 4 ? ("offline" as const) : ("online" as const),
   })),
@@ -62,7 +67,7 @@ const board: Board = {
   partial: false,
 };
 
-choices.value = { version: 1, units: [], queues: [], agents: [], services: [], reasons: [] };
+choices.value = { version: 1, units: [], queues: [], agents: [], services: [], reasons: [], tags: [], contacts: true };
 const supervisor = new SupervisorState({ token: "", agent: "sue" });
 
 export const TheBoard = () => (

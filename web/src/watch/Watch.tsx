@@ -11,6 +11,7 @@ import { Button, CloseIcon, GaugeIcon } from "../ui/index.tsx";
 import { Dialogs } from "./Asks.tsx";
 import { Agents } from "./board/Agents.tsx";
 import { LIMITS, limit, setLimit } from "./board/limit.ts";
+import { Overdue } from "./board/Overdue.tsx";
 import { People } from "./board/People.tsx";
 import { Queues } from "./board/Queues.tsx";
 import { Tiles } from "./board/Tiles.tsx";
@@ -75,6 +76,7 @@ export function Whole({ supervisor, board }: { supervisor: SupervisorState; boar
           {tWatch("board.partial")}
         </p>
       )}
+      <Overdue board={board} />
       <Tiles board={seen} trend={trend} />
       <div class="split">
         <div class="stack">

@@ -20,7 +20,7 @@ export interface Feedback {
 }
 
 export interface DialogRequest {
-  what: "hand" | "close";
+  what: "hand" | "close" | "routing";
   session: string;
   name: string;
 }
@@ -144,6 +144,11 @@ export class SupervisorState {
   async close(session: string): Promise<void> {
     const options = { path: { session }, body: { id: uid() } };
     await this.report(tWatch("done.closed"), () => retryStaff("POST /v1/sessions/{session}/close", options));
+  }
+
+  async setAgentState(agent: string, name: string, state: "ready" | "not_ready"): Promise<void> {
+    const options = { path: { agent }, body: { id: uid(), state } };
+    await this.report(tWatch(`done.${state}`, { name }), () => retryStaff("POST /v1/agents/{agent}/state", options));
   }
 
   /** Runs an action and shows its result. */

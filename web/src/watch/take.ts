@@ -1,10 +1,11 @@
 /**
- * Taking over: the conversation is sent to the supervisor, who gets an offer like everybody else and takes it at once. So it is their
- * work, with their name on it, and nobody has to act if their computer dies. Who is not ready becomes so for that moment only.
+ * A supervisor takes over a conversation by pulling it. Below storage level 3 there is no pull: the page
+ * transfers the conversation to the supervisor, makes them ready for a moment, and accepts the offer.
  */
 
 import { signal } from "@preact/signals";
 import type { AgentState, Frame, OfferDetails } from "../api/index.ts";
+import { hasLevel3 } from "../staff/choices.ts";
 import { retryStaff } from "../staff/index.ts";
 import { uid } from "../transport/index.ts";
 import { tWatch } from "./i18n.ts";
@@ -28,12 +29,26 @@ export class Take {
 
   /** Whether there is room for a conversation of one's own. */
   get isPossible(): boolean {
-    const { capacity = 0, busy = 0 } = this.own.value ?? {};
-    return busy + this.wanted.value.size < capacity;
+    const { capacity = 0, busy = 0, load = busy } = this.own.value ?? {};
+    return load + this.wanted.value.size < capacity;
   }
 
-  async go(session: string): Promise<void> {
+  /** `from` is the agent who has the conversation, as far as the page knows. */
+  async go(session: string, from: string | null): Promise<void> {
     this.want(session, true);
+    await (hasLevel3() ? this.pull(session, from) : this.transferToSelf(session));
+  }
+
+  private async pull(session: string, from: string | null): Promise<void> {
+    await this.supervisor.report(tWatch("take.done"), async () => {
+      const body = { id: uid(), ...(from ? { from } : {}) };
+      await retryStaff("POST /v1/sessions/{session}/pull", { path: { session }, body });
+      this.supervisor.monitor(session);
+    });
+    this.want(session, false);
+  }
+
+  private async transferToSelf(session: string): Promise<void> {
     await this.supervisor.report(tWatch("take.comes"), async () => {
       try {
         const body = { id: uid(), agent: this.supervisor.me };
@@ -49,7 +64,7 @@ export class Take {
 
   receive({ agent, offer }: Frame): void {
     if (agent) this.own.value = agent;
-    if (offer) void this.answer(offer);
+    if (offer && !hasLevel3()) void this.answer(offer);
   }
 
   private async answer({ reservation, session }: OfferDetails): Promise<void> {

@@ -4,11 +4,13 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { isolate } from "../../i18n/index.ts";
 import { ask, asked } from "../../staff/address.ts";
+import { hasLevel3 } from "../../staff/choices.ts";
 import { Button, SearchIcon } from "../../ui/index.tsx";
 import type { Finds } from "../finds.ts";
 import { tHistory } from "../i18n.ts";
 import { FILTERS, isBackwards } from "../search.ts";
 import { Chips } from "./Chips.tsx";
+import { Contacts } from "./Contacts.tsx";
 import { Filters } from "./Filters.tsx";
 import { Hit } from "./Hit.tsx";
 import { SaveList } from "./SaveList.tsx";
@@ -20,6 +22,7 @@ export function Finder({ finds }: { finds: Finds }) {
   return (
     <section class="finder" aria-label={tHistory("finds.title")}>
       <Person />
+      {hasLevel3() && <Contacts text={asked.value["contact"] ?? ""} />}
       <div class="chips">
         <Chips />
         <Filters />

@@ -72,6 +72,10 @@ const de: HistoryTexts = {
   "sum.person": "Person",
 
   "status.zone": "Zeiten in {zone}",
+
+  "contacts.title": "Kontakte",
+  "contacts.open": "Kontakt",
+  "sum.tags": "Tags",
 };
 
 export default de;

@@ -70,6 +70,10 @@ const en = {
   "sum.person": "Contact",
 
   "status.zone": "Times in {zone}",
+
+  "contacts.title": "Contacts",
+  "contacts.open": "Contact",
+  "sum.tags": "Tags",
 };
 
 export default en;

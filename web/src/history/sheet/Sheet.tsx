@@ -7,9 +7,9 @@ import { type ConversationModel, Timeline } from "../../conversation/index.ts";
 import { whisperLabel } from "../../conversation/staff.ts";
 import { clockTime, day, duration, isolate, time } from "../../i18n/index.ts";
 import { ask } from "../../staff/address.ts";
-import { agentName, queueTitle, resultName, serviceTitle } from "../../staff/choices.ts";
+import { agentName, hasLevel3, queueTitle, resultName, serviceTitle, tagTitle } from "../../staff/choices.ts";
 import { authorOf, describeWithNames } from "../../staff/describe.ts";
-import { callStaff } from "../../staff/index.ts";
+import { callStaff, isSupervisor } from "../../staff/index.ts";
 import { Menu } from "../../staff/parts/Menu.tsx";
 import { readRecord } from "../../staff/record.ts";
 import { Problem } from "../../transport/index.ts";
@@ -17,6 +17,7 @@ import { Button, DownloadIcon, RightIcon } from "../../ui/index.tsx";
 import { nameOf } from "../finder/Hit.tsx";
 import { tHistory } from "../i18n.ts";
 import { saveTranscript } from "../save.ts";
+import { ContactButton } from "./ContactButton.tsx";
 import { sum } from "./sum.ts";
 
 interface Read {
@@ -84,6 +85,7 @@ function Transcript({ read: { head, model, at }, onAgain }: { read: Read; onAgai
           {name}
         </h2>
         <span class="soft cut grow">{[place, day(started), time(started)].join(", ")}</span>
+        {hasLevel3() && isSupervisor.value && <ContactButton id={head.contact_id} name={name} />}
         <Menu label={tHistory("save.title")} icon={DownloadIcon} worded>
           {(["json", "xml"] as const).map((kind) => (
             <Button key={kind} bare onClick={() => void saveTranscript(session, kind).catch(onAgain)}>
@@ -117,6 +119,7 @@ export function Figures({ head, all }: { head: RecordHead; all: ReturnType<typeo
     ["sum.talked", all.talked === null ? "" : duration(all.talked)],
     ["sum.result", resultName(head.disposition ?? all.result)],
     ["sum.by", by],
+    ["sum.tags", (head.tags ?? []).map(tagTitle).join(", ")],
     ["sum.person", person.map(([, value]) => isolate(value)).join(", ")],
   ];
   if (rows.every(([, value]) => !value)) return null;

@@ -3,11 +3,13 @@
 import type { AgentRow } from "../../api/index.ts";
 import { duration, isolate } from "../../i18n/index.ts";
 import { ask } from "../../staff/address.ts";
+import { hasLevel3, skillLevels } from "../../staff/choices.ts";
 import { secondsSince } from "../../staff/index.ts";
-import { EyeIcon } from "../../ui/index.tsx";
+import { Menu } from "../../staff/parts/Menu.tsx";
+import { Button, EyeIcon, MoreIcon } from "../../ui/index.tsx";
 import { tWatch } from "../i18n.ts";
 import type { SupervisorState } from "../state.ts";
-import { type Group, groups } from "./board.ts";
+import { type Group, groups, loadOf } from "./board.ts";
 
 export function Agents({ agents, supervisor }: { agents: readonly AgentRow[]; supervisor: SupervisorState }) {
   const here = agents.filter(({ state }) => state === "ready" || state === "not_ready").length;
@@ -38,6 +40,9 @@ function Agent({ row, group, supervisor }: { row: AgentRow; group: Group; superv
   const { agent, nick, busy, capacity, reason, since } = row;
   const isFollowed = supervisor.followed.value.includes(agent);
   const name = isolate(nick);
+  const load = loadOf(row);
+  const other = row.state === "ready" ? "not_ready" : "ready";
+  const skills = skillLevels(row.skills);
   return (
     <li>
       <button
@@ -53,14 +58,22 @@ function Agent({ row, group, supervisor }: { row: AgentRow; group: Group; superv
         <EyeIcon size="small" />
       </button>
       {group === "look" && <span class="soft cut grow">{tWatch("agents.lost", { count: busy })}</span>}
-      {group === "away" && <span class="soft cut grow">{reason}</span>}
-      {group === "away" && busy === 0 ? (
+      {group === "away" && <span class="soft cut grow">{reason === "no_answer" ? tWatch("agents.noAnswer") : reason}</span>}
+      {group === "away" && load === 0 ? (
         <span class="end soft">{since ? duration(secondsSince(since)) : ""}</span>
       ) : (
         <button type="button" class="load end" title={tWatch("agents.listOf", { name })} onClick={() => ask({ agent })}>
-          <span class="full" style={{ "--t": capacity ? Math.min(1, busy / capacity) : 1 }} />
-          {tWatch("agents.load", { busy, capacity })}
+          <span class="full" style={{ "--t": capacity ? Math.min(1, load / capacity) : 1 }} />
+          {tWatch("agents.load", { busy: load, capacity })}
         </button>
+      )}
+      {group !== "look" && hasLevel3() && (
+        <Menu label={tWatch("agents.actions", { name })} icon={MoreIcon}>
+          {skills && <p class="soft">{tWatch("routing.skills", { skills })}</p>}
+          <Button bare onClick={() => void supervisor.setAgentState(agent, name, other)}>
+            {tWatch(`agents.${other}`)}
+          </Button>
+        </Menu>
       )}
     </li>
   );

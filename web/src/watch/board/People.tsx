@@ -15,7 +15,7 @@ import { useStill } from "./still.ts";
 
 /** Rows at first, and more each time that somebody asks. */
 const STEP = 50;
-const STATES = ["", "late", "waiting", "open", "after"] as const;
+const STATES = ["", "late", "overdue", "waiting", "open", "after"] as const;
 
 export function People({ supervisor, board }: { supervisor: SupervisorState; board: Board }) {
   const shown = useSignal(STEP);
@@ -160,7 +160,10 @@ function Row({ row, gone, supervisor }: { row: Person; gone: boolean; supervisor
         </span>
         {!gone && <Acts row={row} name={name} supervisor={supervisor} />}
       </td>
-      <td class="cut">{gone ? tWatch("people.gone") : where(row)}</td>
+      <td class="cut">
+        {row.overdue && !gone && <span class="overdue">{tWatch("people.overdue")} · </span>}
+        {gone ? tWatch("people.gone") : where(row)}
+      </td>
       <td class={`n time ${wait?.heat ?? ""}`}>{gone ? "–" : duration(seconds)}</td>
     </tr>
   );
@@ -174,13 +177,16 @@ function Acts({ row: { session, state, agent }, name, supervisor }: { row: Perso
       <Button small onClick={() => supervisor.monitor(session)}>
         {tWatch("act.look")}
       </Button>
+      <Button small title={tWatch("act.routingLong")} onClick={() => (supervisor.dialog.value = { what: "routing", session, name })}>
+        {tWatch("act.routing")}
+      </Button>
       {state !== "after" && (
         <Button small onClick={() => (supervisor.dialog.value = { what: "hand", session, name })}>
           {tWatch("act.hand")}
         </Button>
       )}
       {state !== "after" && agent !== supervisor.me && (isComing || take.isPossible) && (
-        <Button small disabled={isComing} onClick={() => void take.go(session)}>
+        <Button small disabled={isComing} onClick={() => void take.go(session, agent)}>
           {tWatch(isComing ? "act.taking" : "act.take")}
         </Button>
       )}

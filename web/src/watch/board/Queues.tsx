@@ -33,6 +33,9 @@ export function Queues({ queues, trend }: { queues: readonly QueueRow[]; trend: 
               <th scope="col" class="n">
                 {tWatch("queues.longest")}
               </th>
+              <th scope="col" class="n estimate">
+                {tWatch("queues.estimate")}
+              </th>
               <th scope="col" class="hour">
                 {tWatch("queues.hour")}
               </th>
@@ -77,6 +80,7 @@ function Queue({ row, trend }: { row: QueueRow; trend: Trend }) {
       </th>
       <td class="n">{waiting}</td>
       <td class="n time">{since ? duration(wait.seconds) : "–"}</td>
+      <td class="n estimate">{waiting > 0 && typeof row.wait_s === "number" ? duration(row.wait_s) : "–"}</td>
       <td class="hour">
         <Hour counts={minutes(trend, queue, now.value)} />
       </td>

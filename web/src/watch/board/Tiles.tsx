@@ -5,6 +5,7 @@ import { duration } from "../../i18n/index.ts";
 import { queueTitle } from "../../staff/choices.ts";
 import { now } from "../../staff/index.ts";
 import { tWatch } from "../i18n.ts";
+import { loadOf } from "./board.ts";
 import { type Heat, limit, waitOf } from "./limit.ts";
 import { minutes, type Trend } from "./trend.ts";
 
@@ -16,8 +17,8 @@ export function Tiles({ board, trend }: { board: Board; trend: Trend }) {
     .sort((a, b) => (a.longest_since ?? "").localeCompare(b.longest_since ?? ""))[0];
   const wait = waitOf(worst?.longest_since);
   const here = agents.filter(({ state }) => state === "ready" || state === "not_ready");
-  const ready = here.filter(({ state, busy, capacity }) => state === "ready" && busy < capacity);
-  const room = ready.reduce((sum, { busy, capacity }) => sum + capacity - busy, 0);
+  const ready = here.filter((agent) => agent.state === "ready" && loadOf(agent) < agent.capacity);
+  const room = ready.reduce((sum, agent) => sum + agent.capacity - loadOf(agent), 0);
   const before = queues.map(({ queue }) => minutes(trend, queue, now.value)[0]);
   const hourAgo = before.every((count) => count !== undefined)
     ? before.reduce((sum, count) => (sum ?? 0) + (count ?? 0), 0)

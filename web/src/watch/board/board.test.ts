@@ -11,6 +11,7 @@ const queue = (name: string, waiting: number, since: string | null, ready = 1): 
   longest_since: since,
   staffed: 2,
   ready,
+  wait_s: null,
 });
 const agent = (nick: string, state: "ready" | "not_ready" | "signed_out", busy: number, capacity = 2) => ({
   agent: nick.toLowerCase(),
@@ -20,6 +21,8 @@ const agent = (nick: string, state: "ready" | "not_ready" | "signed_out", busy: 
   since: null,
   capacity,
   busy,
+  load: busy,
+  skills: {},
 });
 const row = (session: string, nick: string, more = {}) => ({
   session,
@@ -27,6 +30,7 @@ const row = (session: string, nick: string, more = {}) => ({
   service: "shop",
   queue: "web",
   since: "2026-12-24T12:00:00Z",
+  overdue: null,
   ...more,
 });
 
@@ -36,7 +40,7 @@ const board: Board = {
   agents: [],
   waiting: [row("1", "Zofia"), row("2", "Jürgen", { since: "2026-12-24T12:09:30Z" })],
   open: [
-    { ...row("3", "Huda"), agent: "ann", state: "online" },
+    { ...row("3", "Huda"), agent: "ann", state: "online", overdue: "next_reply" },
     { ...row("4", "Emil"), agent: "ben", state: "offline" },
   ],
   more: { waiting: 0, agents: 0, open: 0 },
@@ -58,6 +62,7 @@ test("conversations are found by state, agent and any word, whatever its accents
   const found = (wanted: Parameters<typeof choose>[1]) => choose(people(board), wanted, about).map(({ session }) => session);
   expect(found({})).toEqual(["1", "2", "3", "4"]);
   expect(found({ state: "late" })).toEqual(["1"]);
+  expect(found({ state: "overdue" })).toEqual(["3"]);
   expect(found({ state: "after" })).toEqual(["4"]);
   expect(found({ agent: "ann" })).toEqual(["3"]);
   expect(found({ text: "jurgen" })).toEqual(["2"]);

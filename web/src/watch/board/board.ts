@@ -42,7 +42,8 @@ export function choose(
 ): Person[] {
   const words = fold(text).split(/\s+/).filter(Boolean);
   return all.filter((one) => {
-    const isState = state === "late" ? one.state === "waiting" && Date.parse(one.since) <= late : !state || one.state === state;
+    const isLate = one.state === "waiting" && Date.parse(one.since) <= late;
+    const isState = !state || one.state === state || (state === "late" && isLate) || (state === "overdue" && !!one.overdue);
     const isPlace = (!queue || one.queue === queue) && (!service || one.service === service) && (!agent || one.agent === agent);
     const said = fold([one.nick, one.queue, one.service, one.agent, one.agent && nameOf(one.agent)].filter(Boolean).join(" "));
     return isState && isPlace && (!unit || unitOf(one.service) === unit) && words.every((word) => said.includes(word));
@@ -70,8 +71,12 @@ export function groups(agents: readonly AgentRow[]): Map<Group, AgentRow[]> {
   return out;
 }
 
-function groupOf({ state, busy, capacity }: AgentRow): Group | null {
+/** The capacity in use. A node of the previous release reports only the number of conversations. */
+export const loadOf = ({ load, busy }: AgentRow): number => load ?? busy;
+
+function groupOf(row: AgentRow): Group | null {
+  const { state, busy, capacity } = row;
   if (state === "signed_out" || state === "unknown") return busy > 0 ? "look" : null;
   if (state === "not_ready") return "away";
-  return busy < capacity ? "room" : "full";
+  return loadOf(row) < capacity ? "room" : "full";
 }

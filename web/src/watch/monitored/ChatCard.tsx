@@ -118,10 +118,13 @@ function ActionMenu({
         {tWatch("act.hand")}
       </Button>
       {summary.value.agent !== supervisor.me && (isComing || take.isPossible) && (
-        <Button bare disabled={isComing} onClick={() => void take.go(session)}>
+        <Button bare disabled={isComing} onClick={() => void take.go(session, summary.value.agent || null)}>
           {tWatch(isComing ? "act.taking" : "act.take")}
         </Button>
       )}
+      <Button bare onClick={() => (supervisor.dialog.value = { what: "routing", session, name })}>
+        {tWatch("act.routingLong")}
+      </Button>
       <Button bare onClick={() => (supervisor.dialog.value = { what: "close", session, name })}>
         {tWatch("act.close")}
       </Button>

@@ -1,0 +1,101 @@
+// supervisor.mjs BINARY: routing reasons, overdue replies, takeover, agent states and contact search on the
+// supervisor's pages, in Chromium.
+
+import assert from "node:assert/strict";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { look, withBrowser } from "../support/browser.mjs";
+import { Caller } from "../support/caller.mjs";
+import { Node } from "../support/node.mjs";
+import { DeskUser } from "./setup.mjs";
+
+const DEMO = await readFile(new URL("../../../config/demo.toml", import.meta.url), "utf8");
+const CENTER = `${DEMO.replace("[agent.ann]", "[agent.ann]\nskills = { billing = 4 }")}
+[skill.billing]
+[service.billing]
+unit = "demo"
+queue = "sales"
+flow = "billing"
+first_reply = "1s"
+[[flow.billing]]
+step = "agent"
+queue = "sales"
+skills = { billing = 3 }
+overflow = [{ queue = "support", after = "10m" }]
+`;
+
+const binary = path.resolve(process.argv[2] ?? "../../target/debug/holdfast");
+const folder = await mkdtemp(path.join(tmpdir(), "holdfast-supervisor-"));
+await writeFile(path.join(folder, "center.toml"), CENTER);
+const node = await Node.start(binary, path.join(folder, "data"), path.join(folder, "center.toml"));
+process.on("exit", () => node.process.kill("SIGKILL"));
+
+async function story(person) {
+  const [ann, ben] = [await DeskUser.arrive(await person(), node, "ann"), await DeskUser.arrive(await person(), node, "ben")];
+  await ben.setReady(true);
+  const sue = new DeskUser(await person(), "Sue");
+  const { page } = sue;
+  await sue.signIn(`${node.staff}/watch`, "sue", "holdfast-demo", { ready: false });
+  const customer = await Caller.come(node, "Leyla", "My bill", { service: "billing", contact: { name: "Leyla Demir", phone: "+49 30 1234567" } });
+  const act = async (name) => {
+    const row = page.locator(".waits tr", { hasText: "Leyla" });
+    await row.hover();
+    await sue.button(name, row).click();
+  };
+
+  console.log("supervisor: an overdue reply, and why the customer is still waiting");
+  await page.getByRole("alert").filter({ hasText: "missed its reply deadline" }).waitFor();
+  await page.locator(".waits tr", { hasText: "Reply overdue" }).hover();
+  await look(page, "center-watch");
+  await act("Why?");
+  await sue.dialog().getByText("Lacks the required skills").waitFor();
+  assert.match(await sue.dialog().textContent(), /Why still waiting.*Billing 3.*Expands to .?Support.*Unavailable/);
+  await look(page, "center-why-waiting");
+  await page.keyboard.press("Escape");
+
+  console.log("supervisor: an agent's state, and why that agent was chosen");
+  await page.getByRole("button", { name: /^Actions for .?Ann/ }).click();
+  await sue.button("Set available").click();
+  await ann.accept();
+  await page.locator(".waits tr", { hasText: /With .?Ann/ }).waitFor();
+  await act("Why?");
+  await sue.dialog().getByText(/^Accepted/).waitFor();
+  assert.match(await sue.dialog().textContent(), /Why this agent.*Ann.*Billing 4.*Skipped .?Ben/);
+  await look(page, "center-why-agent");
+  await page.keyboard.press("Escape");
+
+  console.log("supervisor: takeover");
+  await act("Take over");
+  await page.getByText("This conversation is assigned to you").waitFor();
+  await ann.phase("done");
+  await page.locator(".seat textarea").fill("Sue here");
+  await page.keyboard.press("Enter");
+  await page.locator(".seat .log:not(.pending)").getByText("Sue here").waitFor();
+  assert.ok((await customer.texts()).includes("Sue here"));
+  await page.getByRole("alert").filter({ hasText: "missed its reply deadline" }).waitFor({ state: "detached" });
+
+  console.log("supervisor: contact search in the history");
+  await page.goto(`${node.staff}/history`);
+  await page.getByLabel("Search by customer").fill("demir");
+  await page.keyboard.press("Enter");
+  await page.getByRole("list", { name: "Contacts" }).getByText("Leyla Demir").waitFor();
+  await look(page, "center-history");
+  await page.getByRole("list", { name: "Contacts" }).getByRole("button").click();
+  await sue.dialog().getByRole("button", { name: /Sales|Billing/ }).click();
+  await page.locator(".sheet").getByText("Sue here").waitFor();
+  await sue.button("Contact").click();
+  await sue.dialog().getByText("+49301234567").waitFor();
+  await look(page, "center-history-contact");
+  assert.deepEqual([...sue.errors, ...ann.errors], []);
+}
+
+try {
+  await withBrowser("center-supervisor", story);
+} catch (error) {
+  console.error(node.log.slice(-3000), error);
+  process.exitCode = 1;
+}
+await node.kill();
+await rm(folder, { recursive: true, force: true, maxRetries: 3 });
+process.exit();
