@@ -177,7 +177,11 @@ function Acts({ row: { session, state, agent }, name, supervisor }: { row: Perso
       <Button small onClick={() => supervisor.monitor(session)}>
         {tWatch("act.look")}
       </Button>
-      <Button small title={tWatch("act.routingLong")} onClick={() => (supervisor.dialog.value = { what: "routing", session, name })}>
+      <Button
+        small
+        title={tWatch("act.routingLong")}
+        onClick={() => (supervisor.dialog.value = { what: "routing", session, name })}
+      >
         {tWatch("act.routing")}
       </Button>
       {state !== "after" && (

@@ -138,7 +138,10 @@ const de: WatchTexts = {
   "people.overdue": "Antwort überfällig",
   "act.routing": "Warum?",
   "act.routingLong": "Routing-Details",
-  "overdue.count": { one: "{count} Unterhaltung hat ihre Antwortfrist überschritten.", other: "{count} Unterhaltungen haben ihre Antwortfrist überschritten." },
+  "overdue.count": {
+    one: "{count} Unterhaltung hat ihre Antwortfrist überschritten.",
+    other: "{count} Unterhaltungen haben ihre Antwortfrist überschritten.",
+  },
   "overdue.show": "Anzeigen",
   "agents.actions": "Aktionen für {name}",
   "agents.ready": "Auf bereit setzen",
@@ -157,7 +160,10 @@ const de: WatchTexts = {
   "routing.next": "Wird in {time} auf {target} erweitert.",
   "routing.eligible": "Geeignete Agenten: {eligible} von {signedIn} angemeldeten",
   "routing.nobody": "Kein Agent dieser Warteschlangen ist angemeldet.",
-  "routing.chosen": { one: "Einziger geeigneter Agent, seit {idle} frei.", other: "Bester von {count} geeigneten Agenten, seit {idle} frei." },
+  "routing.chosen": {
+    one: "Einziger geeigneter Agent, seit {idle} frei.",
+    other: "Bester von {count} geeigneten Agenten, seit {idle} frei.",
+  },
   "routing.skills": "Skills: {skills}.",
   "routing.tier": "Stufe {tier} ({queue}), {ahead} davor in der Warteschlange.",
   "routing.runnerUp": "Zweite Wahl: {name}.",

@@ -135,7 +135,10 @@ const en = {
   "people.overdue": "Reply overdue",
   "act.routing": "Why?",
   "act.routingLong": "Routing details",
-  "overdue.count": { one: "{count} conversation has missed its reply deadline.", other: "{count} conversations have missed their reply deadline." },
+  "overdue.count": {
+    one: "{count} conversation has missed its reply deadline.",
+    other: "{count} conversations have missed their reply deadline.",
+  },
   "overdue.show": "Show",
   "agents.actions": "Actions for {name}",
   "agents.ready": "Set available",
@@ -154,7 +157,10 @@ const en = {
   "routing.next": "Expands to {target} in {time}.",
   "routing.eligible": "Eligible agents: {eligible} of {signedIn} signed in",
   "routing.nobody": "No agent of these queues is signed in.",
-  "routing.chosen": { one: "The only eligible agent, idle for {idle}.", other: "Best match of {count} eligible agents, idle for {idle}." },
+  "routing.chosen": {
+    one: "The only eligible agent, idle for {idle}.",
+    other: "Best match of {count} eligible agents, idle for {idle}.",
+  },
   "routing.skills": "Skills: {skills}.",
   "routing.tier": "Tier {tier} ({queue}), with {ahead} ahead in the queue.",
   "routing.runnerUp": "Runner-up: {name}.",

@@ -90,5 +90,50 @@ pub const BOARD: Board = Board {
                 ),
             ],
         },
+        Row {
+            title: "Consults and parked conversations",
+            panels: &[
+                stack(
+                    ("Invitations", "cpm"),
+                    "Invitations to consults and conferences per minute, by result.",
+                    &[(
+                        "sum by (mode, result) (rate(holdfast_consults_total[$__rate_interval])) * 60",
+                        "{{mode}} {{result}}",
+                    )],
+                ),
+                lines(
+                    ("Parked and woken", "cpm"),
+                    "Conversations parked per minute, and those that woke, by cause.",
+                    &[
+                        ("sum(rate(holdfast_parked_total[$__rate_interval])) * 60", "parked"),
+                        (
+                            "sum by (why) (rate(holdfast_unparked_total[$__rate_interval])) * 60",
+                            "woken by {{why}}",
+                        ),
+                    ],
+                ),
+            ],
+        },
+        Row {
+            title: "Contacts",
+            panels: &[
+                stack(
+                    ("Contact directory", "cpm"),
+                    "Requests per minute, by result. `matched` counts returning customers.",
+                    &[(
+                        "sum by (result) (rate(holdfast_contacts_total[$__rate_interval])) * 60",
+                        "{{result}}",
+                    )],
+                ),
+                lines(
+                    ("Time to identify, p99", "s"),
+                    "Above 500 ms, conversations are routed without their previous agent.",
+                    &[(
+                        "histogram_quantile(0.99, sum by (le) (rate(holdfast_identify_seconds_bucket[$__rate_interval])))",
+                        "p99",
+                    )],
+                ),
+            ],
+        },
     ],
 };
