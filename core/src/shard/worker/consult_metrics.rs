@@ -6,10 +6,12 @@ use crate::types::ConsultMode;
 
 /// Counts an event that settles an invitation. Call it before the event is applied.
 pub(super) fn record(session: &Session, event: &EventKind) {
-    let (seq, result) = match event {
-        EventKind::ConsultAccepted(accepted) => (accepted.consult, "accepted"),
-        EventKind::ConsultEnded(ended) => (ended.consult, result(ended.why)),
-        _ => return,
+    let (seq, result) = if let EventKind::ConsultAccepted(accepted) = event {
+        (accepted.consult, "accepted")
+    } else if let EventKind::ConsultEnded(ended) = event {
+        (ended.consult, result(ended.why))
+    } else {
+        return;
     };
     let Some(consult) = session.find_consult(seq).filter(|consult| consult.active().is_none()) else {
         return;

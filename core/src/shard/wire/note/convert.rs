@@ -24,6 +24,7 @@ impl PeerNote {
     ///
     /// # Errors
     /// Returns the message if it is not a note.
+    #[expect(clippy::result_large_err, reason = "the caller needs its message back to answer it")]
     pub fn for_agent(agent: AgentId, what: ToAgent) -> Result<Self, ToAgent> {
         let note = match what {
             ToAgent::Errand(session, AgentInput::Errand { reservation, errand, missed }) => {

@@ -96,15 +96,19 @@ fn samples() -> Vec<(&'static str, Event)> {
         ("stopped", EventKind::Stopped { why: StopWhy::TooLong }),
         ("settled", EventKind::Settled { reservation, errand: ReservationCommand::Release }),
     ];
-    let mut events: Vec<_> = whats.into_iter().map(|(name, what)| (name, sample(what))).collect();
+    whats.into_iter().map(|(name, what)| (name, sample(what))).chain(authors_and_audiences()).collect()
+}
+
+fn authors_and_audiences() -> Vec<(&'static str, Event)> {
     let message = || EventKind::message("x");
     let bare = Event { by: Actor::System, audience: Audience::All, id: None, ..sample(message()) };
-    events.push(("by-system-for-all", bare));
-    events.push(("by-staff", Event { by: Actor::Staff(AgentId("eve".into())), ..sample(message()) }));
-    events.push(("by-integration", Event { by: Actor::Integration("crm".into()), ..sample(message()) }));
-    events.push(("for-one", Event { audience: Audience::Only(PartyId(9)), ..sample(message()) }));
-    events.push(("for-nobody", Event { audience: Audience::Nobody, ..sample(message()) }));
-    events
+    vec![
+        ("by-system-for-all", bare),
+        ("by-staff", Event { by: Actor::Staff(AgentId("eve".into())), ..sample(message()) }),
+        ("by-integration", Event { by: Actor::Integration("crm".into()), ..sample(message()) }),
+        ("for-one", Event { audience: Audience::Only(PartyId(9)), ..sample(message()) }),
+        ("for-nobody", Event { audience: Audience::Nobody, ..sample(message()) }),
+    ]
 }
 
 /// An invited customer, who has a holder.
